@@ -93,14 +93,12 @@ Result<Transition> make_plan(const Planner& planner, const cib::Document& docume
   if (!transition) {
     return transition;
   }
-  bool again = false;
+  std::erase_if(undecided,
+                [&](const auto& each) { return !transition->unwanted().contains(each.first); });
   for (const auto& [key, action] : undecided) {
-    if (transition->unwanted().contains(key)) {
-      assume(assumed(), action, action.task == "stop" ? Assume::stopped : Assume::promoted);
-      again = true;
-    }
+    assume(assumed(), action, action.task == "stop" ? Assume::stopped : Assume::promoted);
   }
-  return again ? walk(planner(*other, now)) : std::move(transition);
+  return !undecided.empty() ? walk(planner(*other, now)) : std::move(transition);
 }
 
 }  // namespace mainstay::controller

@@ -62,11 +62,12 @@ void Controller::State::on(const ViewChanged& event) {
     tell_of_hosts(before);
   }
   const auto names = [this](const auto& nodes) {
-    std::string text;
+    std::vector<std::string> all;
+    all.reserve(nodes.size());
     for (const model::Node& node : nodes) {
-      text += (text.empty() ? "" : " ") + name_of(node.id);
+      all.push_back(name_of(node.id));
     }
-    return text;
+    return join(all, " ");
   };
   note(LogLevel::notice, "the membership changed",
        {{"members", names(view_.members)},

@@ -134,11 +134,12 @@ void Transition::adopt(const InFlight& in_flight) {
   for (const auto& [key, running] : in_flight) {
     const auto [begin_of, end_of] = of_resource.equal_range(running.resource);
     // A start that is to follow a stop is not the one that runs.
-    const auto comes_later = [&, begin = begin_of, end = end_of](std::size_t index) {
+    const auto comes_later = [&, begin = begin_of, end = end_of,
+                              &node = running.node](std::size_t index) {
       return std::any_of(begin, end, [&](const auto& entry) {
         const model::GraphAction& earlier = graph_.actions[entry.second];
         const std::vector<std::size_t>& later = steps_[entry.second].dependents;
-        return earlier.kind != model::ActionKind::pseudo && earlier.node == running.node &&
+        return earlier.kind != model::ActionKind::pseudo && earlier.node == node &&
                std::find(later.begin(), later.end(), index) != later.end();
       });
     };

@@ -94,7 +94,9 @@ Duration time_until_missed(std::string_view cmap) {
   std::istringstream lines{std::string(cmap)};
   for (std::string line; std::getline(lines, line);) {
     std::istringstream words(line);  // "runtime.config.totem.token (u32) = 3000"
-    std::string key, type, equals;
+    std::string key;
+    std::string type;
+    std::string equals;
     std::int64_t milliseconds = 0;
     if (words >> key >> type >> equals >> milliseconds) {
       if (key == std::string(kTotem) + "token") {

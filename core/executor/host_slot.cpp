@@ -357,7 +357,7 @@ void HostSlot::give_up(const std::string& why) {
   }
 }
 
-void HostSlot::finish(const JobPtr& job, Verdict&& verdict) {
+void HostSlot::finish(const JobPtr& job, Verdict&& verdict) const {
   listener_.finished(job, std::move(verdict));
 }
 

@@ -79,7 +79,7 @@ class HostSlot {
   void after_crash(const std::string& fault, std::vector<JobPtr> victims);
   void retry(std::vector<JobPtr> jobs, const std::string& fault);
   void give_up(const std::string& why);
-  void finish(const JobPtr& job, Verdict&& verdict);
+  void finish(const JobPtr& job, Verdict&& verdict) const;
   bool has_suspect() const;
 
   boost::asio::io_context& reactor_;

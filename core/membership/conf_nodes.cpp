@@ -327,7 +327,8 @@ Status add_node(ConfSection& conf, const std::string& name, const Words& address
       return fits;
     }
     if (const std::string owner = other_owner(conf, 0, {}, name, address); !owner.empty()) {
-      return fail(Errc::already_exists, "address " + address + " belongs to node '" + owner + "'");
+      return fail(Errc::already_exists,
+                  formatted("address {} belongs to node '{}'", address, owner));
     }
   }
   ConfSection& node = conf.sections("nodelist").front()->add_section("node");

@@ -41,7 +41,7 @@ class ConfSection {
     std::vector<ConfSection> inner{};
   };
 
-  std::string indent() const { return std::string(depth_ * 4, ' '); }
+  std::string indent() const { return std::string().append(depth_ * 4, ' '); }
   /// What ends its lines before the line feed, where somebody has edited it on Windows.
   std::string ending() const;
 

@@ -66,7 +66,7 @@ class CorosyncMembership::State : public std::enable_shared_from_this<State> {
     return Done{};
   }
 
-  Status broadcast(std::string payload) {
+  Status broadcast(const std::string& payload) {
     if (payload.size() > kMaxPayload) {
       return fail(Errc::limit_exceeded,
                   "message of " + std::to_string(payload.size()) + " bytes is too long");

@@ -55,8 +55,8 @@ std::string port_of(const std::string& listen) {
 
 class Reader {
  public:
-  Reader(const ConfigFiles& files, const std::map<std::string, std::string>& environment)
-      : files_(files), variables_(environment) {}
+  Reader(const ConfigFiles& files, std::map<std::string, std::string> environment)
+      : files_(files), variables_(std::move(environment)) {}
 
   bool read(const std::string& path, int depth) {
     if (depth > kDeepestInclude || ++read_ > kMostFiles) {

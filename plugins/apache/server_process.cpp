@@ -16,7 +16,7 @@
 namespace mainstay::apache {
 namespace {
 
-constexpr std::size_t kLargestEnvironment = 1024 * 1024;
+constexpr std::size_t kLargestEnvironment = 1UL << 20U;
 constexpr std::size_t kDigits = 8;  ///< of 32 bits
 
 std::set<std::string> sockets_of(const std::string& process) {

@@ -6,10 +6,10 @@
 #include <linux/if_addr.h>
 #include <linux/rtnetlink.h>
 #include <sched.h>
-#include <signal.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <csignal>
 #include <cstdio>
 #include <cstdlib>
 #include <set>
@@ -144,7 +144,8 @@ TEST_F(KernelNetlinkTest, ThousandsOfNewRoutesHideNoOtherChange) {
     change("add", routes);
     shell("ip addr add 192.168.56.10/24 dev eth0");
     EXPECT_EQ(count(), 1U) << routes;
-    EXPECT_EQ(netlink_->routes(Family::inet, RT_TABLE_MAIN)->size(), 2U + routes);
+    EXPECT_EQ(netlink_->routes(Family::inet, RT_TABLE_MAIN)->size(),
+              2U + static_cast<unsigned>(routes));
     change("del", routes);
     shell("ip addr del 192.168.56.10/24 dev eth0");
     EXPECT_EQ(count(), 0U) << routes;

@@ -339,17 +339,20 @@ TEST_F(SystemdUnits, AreWatchedHoweverManyTheyAre) {
   const auto quiet = [](auto, const std::string&) {};
   for (int number = 0; number < kMany; ++number) {
     call.type = "mainstay-test@" + std::to_string(number);
-    const auto watched = agent.watch(call, quiet, watching.input(&changes[number]));
+    const auto watched =
+        agent.watch(call, quiet, watching.input(&changes[static_cast<std::size_t>(number)]));
     ASSERT_NE(watched.watch, nullptr) << number << ": " << watched.result.reason;
     watches.push_back(watched.watch);
   }
   for (const int number : {0, kMany - 1}) {
     const std::string unit = "mainstay-test@" + std::to_string(number);
     ASSERT_EQ(shell("systemctl start " + unit), 0);
-    EXPECT_TRUE(watching.wait_for(changes[number])) << "the end of the job for " << unit;
-    changes[number] = 0;
+    EXPECT_TRUE(watching.wait_for(changes[static_cast<std::size_t>(number)]))
+        << "the end of the job for " << unit;
+    changes[static_cast<std::size_t>(number)] = 0;
     ASSERT_EQ(shell("systemctl kill -s KILL " + unit), 0);
-    EXPECT_TRUE(watching.wait_for(changes[number])) << "the end of " << unit;
+    EXPECT_TRUE(watching.wait_for(changes[static_cast<std::size_t>(number)]))
+        << "the end of " << unit;
   }
   EXPECT_EQ(changes[1], 0);
   for (void* watch : watches) {

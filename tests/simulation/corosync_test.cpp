@@ -180,19 +180,19 @@ class CorosyncTest : public ::testing::Test {
  protected:
   void SetUp() override { set_log_level(LogLevel::error); }
   static void TearDownTestSuite() {
-    std::cout << days_ << " bad days, " << lived_.count() / 3'600'000 << " simulated hours\n";
+    std::cout << all_days << " bad days, " << all_lived.count() / 3'600'000 << " simulated hours\n";
   }
   static void run_seed(std::uint64_t seed, bool daemons_die) {
     SCOPED_TRACE("MAINSTAY_SEED=" + std::to_string(seed) + (daemons_die ? ", daemons die" : ""));
     BadDay day(seed, daemons_die);
     day.run();
-    ++days_;
-    lived_ += day.lasted();
+    ++all_days;
+    all_lived += day.lasted();
   }
 
  private:
-  static inline std::size_t days_ = 0;
-  static inline Duration lived_{0};
+  static inline std::size_t all_days = 0;
+  static inline Duration all_lived{0};
 };
 
 TEST_F(CorosyncTest, BadDaysOfFixedSeedsEndWell) {

@@ -44,7 +44,7 @@ cib::Change refresh() {
 
 class FaultRun {
  public:
-  explicit FaultRun(std::uint64_t seed) : seed_(seed) {
+  explicit FaultRun(std::uint64_t seed) {
     const auto nodes = static_cast<std::uint32_t>(2 + seed % 4);
     cluster_.emplace(Options{.nodes = nodes,
                              .seed = seed,
@@ -185,7 +185,6 @@ class FaultRun {
     }
   }
 
-  std::uint64_t seed_;
   std::uint32_t nodes_ = 0;
   std::optional<SimulatedCluster> cluster_;
 };

@@ -34,7 +34,8 @@ class FencingSituation : public FencingTest, public ::testing::WithParamInterfac
   /// Who runs the agent against node1.
   std::uint32_t executor() {
     for (const controller::ClusterInfo& info :
-         {cluster().controller(2).info(), cluster().controller(GetParam()).info()}) {
+         {cluster().controller(2).info(),
+          cluster().controller(static_cast<std::uint32_t>(GetParam())).info()}) {
       if (!info.fencings.empty() && !info.fencings[0].attempts.empty()) {
         return static_cast<std::uint32_t>(
             std::stoi(info.fencings[0].attempts.back().executor.substr(4)));

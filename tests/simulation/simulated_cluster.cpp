@@ -392,6 +392,55 @@ void SimulatedCluster::order_next(std::uint32_t id) {
   }
 }
 
+void SimulatedCluster::drop_waiting(std::uint32_t id, std::uint64_t call_id) {
+  Host& host = hosts_[id];
+  for (auto& [resource, queue] : host.queues) {
+    for (auto entry = queue.begin(); entry != queue.end(); ++entry) {
+      if (entry->call_id == call_id && entry != queue.begin()) {
+        queue.erase(entry);
+        on_host(Duration{0}, id, [this, id, call = call_id](Host&) {
+          model::ActionOutcome dropped;
+          dropped.call_id = call;
+          dropped.status = model::OperationStatus::cancelled;
+          give(id, controller::OperationFinished{dropped});
+        });
+        return;
+      }
+    }
+  }
+}
+
+void SimulatedCluster::let_go(std::uint32_t id) {
+  Host& host = hosts_[id];
+  tell(node_name(id) + " left");
+  host.engine = false;  // it hears nothing more
+  at(Duration{0}, [this, id, incarnation = host.incarnation] {
+    if (hosts_[id].incarnation != incarnation) {
+      return;
+    }
+    if (std::exchange(hosts_[id].stays, false)) {
+      end_controller(hosts_[id]);
+      hosts_[id].no_daemon = true;
+      regroup();
+    } else {
+      crash(id);
+    }
+  });
+}
+
+void SimulatedCluster::arm_timer(std::uint32_t id, const controller::ArmTimer& arm) {
+  Host& host = hosts_[id];
+  host.timers[arm.timer] = arm.due;
+  const Duration delay = std::max(Duration{0}, arm.due - now_.steady);
+  on_host(delay, id, [this, id, timer = arm.timer, due = arm.due](Host& later) {
+    const auto armed = later.timers.find(timer);
+    if (armed != later.timers.end() && armed->second == due) {
+      later.timers.erase(armed);
+      give(id, controller::TimerFired{timer});
+    }
+  });
+}
+
 void SimulatedCluster::perform(std::uint32_t id, const controller::Effect& effect) {
   Host& host = hosts_[id];
   if (const auto* broadcast = std::get_if<controller::Broadcast>(&effect)) {
@@ -414,34 +463,13 @@ void SimulatedCluster::perform(std::uint32_t id, const controller::Effect& effec
       begin_action(id, run->request.resource);
     }
   } else if (const auto* cancel = std::get_if<controller::CancelAction>(&effect)) {
-    for (auto& [resource, queue] : host.queues) {
-      for (auto entry = queue.begin(); entry != queue.end(); ++entry) {
-        if (entry->call_id == cancel->call_id && entry != queue.begin()) {
-          queue.erase(entry);
-          on_host(Duration{0}, id, [this, id, call = cancel->call_id](Host&) {
-            model::ActionOutcome dropped;
-            dropped.call_id = call;
-            dropped.status = model::OperationStatus::cancelled;
-            give(id, controller::OperationFinished{dropped});
-          });
-          return;
-        }
-      }
-    }
+    drop_waiting(id, cancel->call_id);
   } else if (std::holds_alternative<controller::ListStarted>(effect)) {
     on_host(Duration{0}, id, [this, id](Host& later) {
       give(id, controller::StartedHere{{later.active.begin(), later.active.end()}});
     });
   } else if (const auto* arm = std::get_if<controller::ArmTimer>(&effect)) {
-    host.timers[arm->timer] = arm->due;
-    const Duration delay = std::max(Duration{0}, arm->due - now_.steady);
-    on_host(delay, id, [this, id, timer = arm->timer, due = arm->due](Host& later) {
-      const auto armed = later.timers.find(timer);
-      if (armed != later.timers.end() && armed->second == due) {
-        later.timers.erase(armed);
-        give(id, controller::TimerFired{timer});
-      }
-    });
+    arm_timer(id, *arm);
   } else if (const auto* disarm = std::get_if<controller::CancelTimer>(&effect)) {
     host.timers.erase(disarm->timer);
   } else if (const auto* store = std::get_if<controller::StoreCib>(&effect)) {
@@ -457,20 +485,7 @@ void SimulatedCluster::perform(std::uint32_t id, const controller::Effect& effec
   } else if (std::holds_alternative<controller::KeepAside>(effect)) {
     ++kept_aside_;
   } else if (std::holds_alternative<controller::Left>(effect)) {
-    tell(node_name(id) + " left");
-    host.engine = false;  // it hears nothing more
-    at(Duration{0}, [this, id, incarnation = host.incarnation] {
-      if (hosts_[id].incarnation != incarnation) {
-        return;
-      }
-      if (std::exchange(hosts_[id].stays, false)) {
-        end_controller(hosts_[id]);
-        hosts_[id].no_daemon = true;
-        regroup();
-      } else {
-        crash(id);
-      }
-    });
+    let_go(id);
   } else if (const auto* line = std::get_if<controller::Note>(&effect)) {
     tell(node_name(id) + ": " + line->message + " " + render_fields(line->fields));
     if (line->message.find(kGoesOn) != std::string::npos) {
@@ -627,7 +642,7 @@ void SimulatedCluster::check_accepted(std::uint32_t id, const std::string& cib) 
   }
 }
 
-void SimulatedCluster::note_order(Host& host, const std::string& payload) {
+void SimulatedCluster::note_order(Host& host, const std::string& payload) const {
   host.order_given.reset();
   if (now_.wall - host.noticed_pause > kPauseIsOver) {
     return;
@@ -834,7 +849,7 @@ void SimulatedCluster::change_marked(std::uint32_t id) {
   marked_[next_request_] = {name, id, hosts_[id].incarnation};
   change(id, {{.kind = cib::Edit::Kind::create,
                .path = "/cib/configuration/crm_config/cluster_property_set",
-               .xml = "<nvpair id=\"" + name + "\" name=\"" + name + "\" value=\"1\"/>"}});
+               .xml = "<nvpair id=\"" + name + "\" name=\"" + name + R"(" value="1"/>)"}});
 }
 
 std::uint64_t SimulatedCluster::change_attribute(std::uint32_t id, const std::string& node,

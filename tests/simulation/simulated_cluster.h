@@ -207,6 +207,9 @@ class SimulatedCluster {
     return options_.host_name.empty() ? node_name(id) : std::string();
   }
   void perform(std::uint32_t id, const controller::Effect& effect);
+  void drop_waiting(std::uint32_t id, std::uint64_t call_id);
+  void let_go(std::uint32_t id);
+  void arm_timer(std::uint32_t id, const controller::ArmTimer& arm);
   void end_controller(Host& host);
   void forget_witnesses();
   void pump(std::uint32_t id);
@@ -222,7 +225,7 @@ class SimulatedCluster {
   void check_order(std::uint32_t id, const model::ActionRequest& request);
   void check_start(std::uint32_t id, const std::string& resource);
   bool has_witness(const Host& host) const;
-  void note_order(Host& host, const std::string& payload);
+  void note_order(Host& host, const std::string& payload) const;
   bool step(TimePoint until);
 
   Options options_;

@@ -278,8 +278,8 @@ void SimulatedCorosync::reform() {
     const bool one_ring = std::all_of(hosts.begin(), hosts.end(), [&](std::uint32_t host) {
       return engines_.at(host).ring.get() == &ring;
     });
-    const auto is_awaited = [&](const auto& member) {
-      return std::find(hosts.begin(), hosts.end(), member.first) == hosts.end() &&
+    const auto is_awaited = [this, &ring = hosts](const auto& member) {
+      return std::find(ring.begin(), ring.end(), member.first) == ring.end() &&
              world_.now() - engines_.at(member.first).silent_since < settings_.token;
     };
     const bool any_awaited = std::any_of(hosts.begin(), hosts.end(), [&](std::uint32_t host) {

@@ -87,7 +87,7 @@ class Circles {
   }
 
   std::optional<Step> step_of(int resource, std::string_view name) const {
-    const auto known = std::find(kTasks.begin(), kTasks.end(), name);
+    const auto* const known = std::find(kTasks.begin(), kTasks.end(), name);
     if (resource < 0 || known == kTasks.end()) {
       return std::nullopt;
     }

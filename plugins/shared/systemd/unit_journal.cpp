@@ -28,13 +28,14 @@ constexpr std::string_view kJournald = "/run/systemd/journal/io.systemd.journal"
 
 /// journald answers when it has taken in all that was written before it was asked.
 void await_journald(std::chrono::steady_clock::time_point deadline) {
-  static constexpr char kCall[] = R"({"method":"io.systemd.Journal.Synchronize"})";
+  constexpr std::string_view kCall = R"({"method":"io.systemd.Journal.Synchronize"})";
   const UniqueFd fd(::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0));
   sockaddr_un address{};
   address.sun_family = AF_UNIX;
   kJournald.copy(static_cast<char*>(address.sun_path), kJournald.size());
   if (::connect(fd.get(), reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0 ||
-      ::send(fd.get(), kCall, sizeof kCall, MSG_NOSIGNAL) < 0) {  // the 0 ends the message
+      ::send(fd.get(), kCall.data(), kCall.size() + 1, MSG_NOSIGNAL) <
+          0) {  // the 0 ends the message
     return;
   }
   const auto left =
@@ -106,6 +107,7 @@ std::string cause_in(const std::vector<JournalLine>& lines) {
   const bool marked = std::any_of(lines.begin(), lines.end(),
                                   [](const JournalLine& line) { return line.priority <= kError; });
   std::string cause;
+  // NOLINTNEXTLINE(modernize-loop-convert): clang 14 cannot read the library's reverse_view
   for (auto line = lines.rbegin(); line != lines.rend(); ++line) {
     if ((marked && line->priority > kError) || line->text.empty() || may_hold_secret(line->text)) {
       continue;

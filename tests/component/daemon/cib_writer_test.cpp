@@ -19,7 +19,7 @@ using testing::ElementsAre;
 using testing::HasSubstr;
 
 class Writer : public testing::Test {
- protected:
+ public:
   Writer() {
     std::string pattern = (std::filesystem::temp_directory_path() / "mainstay-cib-XXXXXX").string();
     directory_ = ::mkdtemp(pattern.data());

@@ -13,7 +13,7 @@ namespace mainstay::daemon {
 namespace {
 
 class CorosyncConf : public testing::Test {
- protected:
+ public:
   CorosyncConf() {
     std::string pattern = (std::filesystem::temp_directory_path() / "corosync-XXXXXX").string();
     const int fd = ::mkstemp(pattern.data());

@@ -188,7 +188,7 @@ const std::vector<Case> kServedAlone = {
            kPorts)},
     {"Condition",
      {{"testregex", "comes from"}},
-     after("printf '<IfDefine NOBODY>\\nListen 8080\\n</IfDefine>\\nListen 80\\n' > " + kPorts)},
+     after(R"(printf '<IfDefine NOBODY>\nListen 8080\n</IfDefine>\nListen 80\n' > )" + kPorts)},
     {"ListenInSitesEnabled",
      {},
      after(": > " + kPorts + "; echo Listen 8080 >> /etc/apache2/sites-enabled/000-default.conf")},

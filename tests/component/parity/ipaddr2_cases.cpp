@@ -109,8 +109,8 @@ const std::vector<Case> kCases = {
      {"probe", "start", "monitor", "stop", "monitor"}},
     {"HadByAnotherMachine",
      with({{"run_arping", "true"}}),
-     {"!ip netns add other && ip link set peer-eth0 netns other && ip -n other addr add "
-      "192.168.56.10/24 dev peer-eth0 && ip -n other link set peer-eth0 up",
+     {("!ip netns add other && ip link set peer-eth0 netns other && ip -n other addr add "
+       "192.168.56.10/24 dev peer-eth0 && ip -n other link set peer-eth0 up"),
       "probe", "start", "monitor", "stop", "!ip netns del other"}},
     {.name = "CloneWithAddressesOfItsOwn",
      .parameters = with({{"unique_clone_address", "true"}}),

@@ -155,9 +155,10 @@ void add_colocated_scores(Assignment& work, int source, int target, const Coloca
   const bool group = r.variant == model::Variant::group && !r.children.empty();
   work.of(source).merging = true;
   Weights merged = nodes;
-  if (group) {
-    const int member = link == nullptr ? r.children.back() : r.children.front();
-    add_colocated_scores(work, member, target, link, factor, mode, merged);
+  if (group && link == nullptr) {
+    add_colocated_scores(work, r.children.back(), target, link, factor, mode, merged);
+  } else if (group) {
+    add_colocated_scores(work, r.children.front(), target, link, factor, mode, merged);
   } else if (link == nullptr) {
     merged = work.weights(source);
   } else {
@@ -167,10 +168,10 @@ void add_colocated_scores(Assignment& work, int source, int target, const Coloca
     work.of(source).merging = false;
     return;
   }
+  const Colocations& all = work.colocations;
+  const int end = group && !mode.follow_primaries ? r.children.back() : source;
+  const Links further = mode.follow_primaries ? all.with_others[at(end)] : all.with_this[at(end)];
   if (any_node_usable(work, merged)) {
-    const Colocations& all = work.colocations;
-    const int end = group && !mode.follow_primaries ? r.children.back() : source;
-    const Links further = mode.follow_primaries ? all.with_others[at(end)] : all.with_this[at(end)];
     for (const int index : further) {
       const ColocationLink& next = all[index];
       if (!mode.follow_primaries && !has_influence(work, next)) {

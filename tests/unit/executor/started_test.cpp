@@ -29,7 +29,7 @@ ActionRequest action(const std::string& name, Values parameters, const std::stri
 }
 
 class Started : public testing::Test {
- protected:
+ public:
   Started() {
     std::string pattern = testing::TempDir() + "/mainstay-started-XXXXXX";
     directory_ = ::mkdtemp(pattern.data());

@@ -6,7 +6,7 @@
 namespace mainstay::fencing {
 namespace {
 
-Device with(model::Values parameters) {
+Device with(const model::Values& parameters) {
   return {.id = "ipmi", .agent = {"stonith", "", "fence_ipmilan"}, .parameters = parameters};
 }
 

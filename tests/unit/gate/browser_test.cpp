@@ -59,7 +59,7 @@ TEST(Tags, SpareWhatTheBrowserHas) {
   const ApiResponse response{.body = "text", .tag = "7"};
   EXPECT_EQ(http_response(response, "").body, "text");
   EXPECT_EQ(http_response(response, "\"6\"").status, 200U);
-  for (const char* known : {"\"7\"", "W/\"7\"", "\"6\", \"7\"", "*"}) {
+  for (const char* known : {"\"7\"", "W/\"7\"", R"("6", "7")", "*"}) {
     const remote::HttpResponse spared = http_response(response, known);
     EXPECT_EQ(spared.status, 304U) << known;
     EXPECT_EQ(spared.body, "");

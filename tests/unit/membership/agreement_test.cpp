@@ -41,7 +41,7 @@ TEST(Agreement, GivesOneViewWhenRingGroupAndQuorumAreKnown) {
   EXPECT_THAT(agreement.take_view(), Optional(View{.ring_seq = 4,
                                                    .quorate = true,
                                                    .hosts = {{1, "alpha"}, {2, "beta"}},
-                                                   .members = {{1, "alpha", 1}},
+                                                   .members = {{{1, "alpha"}, 1}},
                                                    .configured = {{1, "alpha"}, {2, "beta"}}}));
   EXPECT_EQ(agreement.take_view(), std::nullopt) << "taken once";
 }

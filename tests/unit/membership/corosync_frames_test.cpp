@@ -34,7 +34,7 @@ TEST(CorosyncFrames, KeepEverythingHoweverTheStreamIsCut) {
           EXPECT_EQ(end->reason.code, Errc::already_exists);
           seen.push_back(end->reason.context);
         } else {
-          seen.push_back(std::holds_alternative<LeaveFrame>(**frame) ? "leave" : "payload");
+          seen.emplace_back(std::holds_alternative<LeaveFrame>(**frame) ? "leave" : "payload");
         }
       }
     }
