@@ -34,6 +34,14 @@ struct QueryCounters {};
 struct ChangeCib {
   cib::Change change;
   cib::Origin origin;
+  /// Of one user's changes with one such key only the first is applied, whichever nodes they come
+  /// through; all are acknowledged. At most kLongestKey bytes.
+  std::string once = {};
+};
+inline constexpr std::size_t kLongestKey = 256;
+/// Whether the user's change with that key was applied. Its detail: "yes", or empty.
+struct QueryDone {
+  std::string once;
 };
 struct ReplaceCib {
   std::string xml;
@@ -70,8 +78,8 @@ struct ForgetFencings {
 };
 
 using Request =
-    std::variant<QueryStatus, QueryTimes, QueryCounters, ChangeCib, ReplaceCib, ChangeAttribute,
-                 AwaitIdle, AwaitChange, FenceNode, ConfirmFenced, ForgetFencings>;
+    std::variant<QueryStatus, QueryTimes, QueryCounters, QueryDone, ChangeCib, ReplaceCib,
+                 ChangeAttribute, AwaitIdle, AwaitChange, FenceNode, ConfirmFenced, ForgetFencings>;
 
 struct ClusterStatus : model::ClusterStatus {
   std::string membership;  ///< "corosync" or "standalone"

@@ -100,6 +100,14 @@ Json to_json(const ChangeAttribute& change) {
   return json;
 }
 
+std::string key_from(const Json& json) {
+  std::string key = json.contains("once") ? text(json, "once") : "";
+  if (key.size() > kLongestKey) {
+    throw Malformed{"'once' is longer than " + std::to_string(kLongestKey) + " bytes"};
+  }
+  return key;
+}
+
 Request request_from(const Json& json) {
   const std::string kind = text(json, "request");
   if (kind == "status") {
@@ -110,6 +118,9 @@ Request request_from(const Json& json) {
   }
   if (kind == "counters") {
     return QueryCounters{};
+  }
+  if (kind == "done") {
+    return QueryDone{key_from(json)};
   }
   if (kind == "await-idle") {
     return AwaitIdle{};
@@ -140,6 +151,7 @@ Request request_from(const Json& json) {
     throw Malformed{"'request' is '" + kind + "', which is no request"};
   }
   ChangeCib change;
+  change.once = key_from(json);
   change.origin = origin_from(member(json, "origin"));
   const Json& edits = list(json, "edits");
   if (edits.size() > kMaxEdits) {
@@ -163,6 +175,8 @@ std::string encode(const Request& request) {
           return to_line({{"request", "times"}});
         } else if constexpr (std::is_same_v<Asked, QueryCounters>) {
           return to_line({{"request", "counters"}});
+        } else if constexpr (std::is_same_v<Asked, QueryDone>) {
+          return to_line({{"request", "done"}, {"once", asked.once}});
         } else if constexpr (std::is_same_v<Asked, AwaitIdle>) {
           return to_line({{"request", "await-idle"}});
         } else if constexpr (std::is_same_v<Asked, AwaitChange>) {
@@ -187,8 +201,10 @@ std::string encode(const Request& request) {
           for (const cib::Edit& edit : asked.change) {
             edits.push_back(to_json(edit));
           }
-          return to_line(
-              {{"request", "change"}, {"edits", edits}, {"origin", to_json(asked.origin)}});
+          return to_line({{"request", "change"},
+                          {"edits", edits},
+                          {"origin", to_json(asked.origin)},
+                          {"once", asked.once}});
         }
       },
       request);

@@ -60,6 +60,10 @@ ClusterInfo Controller::info() const {
   return state_->info();
 }
 
+bool Controller::has_done(const std::string& once) const {
+  return state_->has_done(once);
+}
+
 std::vector<model::MonitorTimes> Controller::monitor_times() const {
   return state_->monitor_times();
 }
@@ -381,7 +385,7 @@ bool Controller::State::permitted(std::uint64_t request, const Status& allowed) 
 void Controller::State::on(const ChangeCib& event) {
   if (accept(event) && permitted(event.request, cib::may_apply(cib(), event.change, event.user))) {
     clients_.sent(event.request);
-    send(EditCib{event.request, event.change, event.origin});
+    send(EditCib{event.request, event.change, event.origin, event.once});
   }
 }
 

@@ -51,6 +51,8 @@ class Controller {
   ClusterInfo info() const;
   /// Of this node's recurring operations.
   std::vector<model::MonitorTimes> monitor_times() const;
+  /// Whether a change with that key (ChangeCib::once) was applied lately, through any node.
+  bool has_done(const std::string& once) const;
 
  private:
   class State;

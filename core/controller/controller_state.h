@@ -33,6 +33,7 @@ class Controller::State {
   ClusterInfo info() const;
   void rest() { replica_.rest(); }
   std::vector<model::MonitorTimes> monitor_times() const { return local_.times(); }
+  bool has_done(const std::string& once) const { return replica_.has_done(once); }
 
  private:
   enum Timer : std::uint64_t {

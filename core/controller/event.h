@@ -78,6 +78,7 @@ struct ChangeCib {
   cib::Change change;
   cib::Origin origin;
   cib::User user = {};
+  std::string once = {};  ///< as EditCib's
 };
 struct ReplaceCib {
   std::uint64_t request = 0;

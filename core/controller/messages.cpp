@@ -77,7 +77,12 @@ struct BodyWriter {
     for (const cib::Edit& entry : edit.change) {
       edits.push_back(edit_to_json(entry));
     }
-    return {{"request", edit.request}, {"edits", edits}, {"origin", origin_to_json(edit.origin)}};
+    Json body = {
+        {"request", edit.request}, {"edits", edits}, {"origin", origin_to_json(edit.origin)}};
+    if (!edit.once.empty()) {
+      body["once"] = bytes_to_json(edit.once);
+    }
+    return body;
   }
   Json operator()(const SwapCib& swap) const {
     return {{"request", swap.request},
@@ -190,7 +195,8 @@ Offer read_offer(const Json& body) {
 EditCib read_edit_cib(const Json& body) {
   EditCib edit{.request = body.at("request").get<std::uint64_t>(),
                .change = {},
-               .origin = read_origin(body.at("origin"))};
+               .origin = read_origin(body.at("origin")),
+               .once = body.contains("once") ? read_bytes(body.at("once")) : ""};
   for (const Json& entry : body.at("edits")) {
     edit.change.push_back(read_edit(entry));
   }

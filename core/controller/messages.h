@@ -33,7 +33,7 @@ inline constexpr int kWireVersion = 5;
 /// 2: operations are recorded as Pacemaker records them, a failure that is forgotten leaves the
 ///    history, and an action says which of its parameters are its own; members say what they
 ///    have on disk, and take no Facts of other hosts than those of their view; lost nodes are
-///    fenced.
+///    fenced; a change that is repeated is done once.
 inline constexpr int kLevel = 2;
 
 /// What a member knows, sent when a view brings somebody new. `ballot` orders rounds: a higher one
@@ -66,6 +66,7 @@ struct EditCib {
   std::uint64_t request = 0;  ///< of the sender's client; 0: nobody waits
   cib::Change change;
   cib::Origin origin;
+  std::string once = {};  ///< of changes with one such key the first alone counts. From level 2 on
 };
 struct SwapCib {
   std::uint64_t request = 0;

@@ -265,8 +265,20 @@ void Replica::miss(const std::vector<std::uint32_t>& silent) {
   }
 }
 
+bool Replica::has_done(const std::string& once) const {
+  return std::find(done_.begin(), done_.end(), fingerprint(once)) != done_.end();
+}
+
 Status Replica::apply(const EditCib& edit, WallTime sent) {
+  const bool has_key = level_ >= 2 && !edit.once.empty();
+  if (has_key && has_done(edit.once)) {
+    return Done{};
+  }
   Status done = document_.apply(edit.change, edit.origin, sent);
+  if (done && has_key) {
+    done_.erase(done_.begin(), done_.begin() + (done_.size() == kDoneChanges ? 1 : 0));
+    done_.push_back(fingerprint(edit.once));
+  }
   if (done) {
     ++position_;
     configuration_changed();

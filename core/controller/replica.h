@@ -41,6 +41,7 @@ bool forgets_history(const OrderedAction& action);
 class Replica {
  public:
   static constexpr std::size_t kPastConfigurations = 32;
+  static constexpr std::size_t kDoneChanges = 256;
 
   explicit Replica(cib::Document document, const cib::Accepted& accepted = {});
 
@@ -75,6 +76,9 @@ class Replica {
   /// Whether a configuration of that version and digest was once ours; unknown when too old.
   std::optional<bool> had_configuration(const cib::Version& version,
                                         const std::string& digest) const;
+
+  /// Whether one of the last kDoneChanges changes that had a key had this one.
+  bool has_done(const std::string& once) const;
 
   /// The connection is lost: what other members do is not known from here on.
   void forget_cluster();
@@ -153,6 +157,7 @@ class Replica {
   cib::Accepted accepted_;
   std::map<std::string, fencing::Fencing> fencings_;
   std::vector<fencing::PastFencing> past_fencings_;
+  std::vector<std::uint64_t> done_;  ///< fingerprints of keys, the oldest first
 };
 
 /// Whether this outcome is what `expected_rc` asked for (degraded counts as running).

@@ -69,6 +69,7 @@ std::string Replica::encode() const {
     }
     json["fencings"] = std::move(fencings);
     json["past_fencings"] = std::move(past_fencings);
+    json["done"] = done_;
   }
   return to_cbor(json);
 }
@@ -103,6 +104,7 @@ Result<Replica> Replica::decode(const std::string& bytes) {
     }
     if (replica.level_ >= 2) {
       replica.accepted_ = read_accepted(json.at("accepted"));
+      replica.done_ = json.value("done", std::vector<std::uint64_t>());
       for (const Json& entry : json.at("fencings")) {
         fencing::Fencing fencing = read_fencing(entry);
         const std::string target = fencing.target;

@@ -305,6 +305,15 @@ void Daemon::notice_agent_note(const std::string& resource, const std::string& n
   }
 }
 
+namespace {
+
+/// No user's keys count for another.
+std::string key_of(const cib::User& user, const std::string& key) {
+  return key.empty() ? key : user.name + " " + key;
+}
+
+}  // namespace
+
 /// What the kernel says of a client counts; root may speak for others.
 void Daemon::on_request(std::uint64_t id, control::Request&& request, const Peer& peer) {
   audit_.asked(id, request, peer);
@@ -325,8 +334,13 @@ void Daemon::on_request(std::uint64_t id, control::Request&& request, const Peer
           answer(id, reply);
         } else if constexpr (std::is_same_v<Asked, control::QueryCounters>) {
           answer(id, {.detail = counters_.text()});
+        } else if constexpr (std::is_same_v<Asked, control::QueryDone>) {
+          answer(id,
+                 {.detail =
+                      controller_ && controller_->has_done(key_of(user, asked.once)) ? "yes" : ""});
         } else if constexpr (std::is_same_v<Asked, control::ChangeCib>) {
-          handle(controller::ChangeCib{id, std::move(asked.change), origin(asked.origin), user});
+          handle(controller::ChangeCib{id, std::move(asked.change), origin(asked.origin), user,
+                                       key_of(user, asked.once)});
         } else if constexpr (std::is_same_v<Asked, control::ReplaceCib>) {
           handle(controller::ReplaceCib{id, std::move(asked.xml), origin(asked.origin), user});
         } else if constexpr (std::is_same_v<Asked, control::ChangeAttribute>) {

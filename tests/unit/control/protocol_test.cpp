@@ -35,7 +35,7 @@ TEST(Protocol, KeepsEveryFieldOfAStatus) {
   status.view = {.ring_seq = 7,
                  .quorate = true,
                  .hosts = {{1, "node1"}, {2, "node2"}},
-                 .members = {{1, "node1"}},
+                 .members = {{{1, "node1"}}},
                  .configured = {{1, "node1"}, {2, "node2"}}};
   status.dc = "node1";
   status.in_flight = {"start VIP on node1"};

@@ -77,7 +77,8 @@ TEST(Messages, OffersEditsFactsAndReportsComeBack) {
                        .xml = "<a b=\"\xc3\xa4\"/>",
                        .attributes = {{"k", "v"}},
                        .before = "z"};
-  const EditCib edits = round_trip(EditCib{7, {edit}, {"cibadmin", "root", "node1"}});
+  const EditCib edits = round_trip(EditCib{7, {edit}, {"cibadmin", "root", "node1"}, "key"});
+  EXPECT_EQ(edits.once, "key");
   EXPECT_EQ(edits.change, cib::Change{edit});
   EXPECT_EQ(edits.origin.user, "root");
   const NodeAttribute set = round_trip(NodeAttribute{"node2", "pingd", "100 \xff", 7});

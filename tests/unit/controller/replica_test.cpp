@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/controller/replica.h"
+
+#include <gtest/gtest.h>
+
+#include <string>
+
+namespace mainstay::controller {
+namespace {
+
+Replica at_level(int level) {
+  Replica replica{cib::Document()};
+  replica.admit({{1, {"node1", "session"}}}, {1}, level, {});
+  return replica;
+}
+
+EditCib creation(const std::string& id, const std::string& once) {
+  return {.change = {{.path = "/cib/configuration/resources",
+                      .xml = "<primitive id='" + id + "' class='ocf' provider='p' type='T'/>"}},
+          .origin = {},
+          .once = once};
+}
+
+TEST(Replica, AppliesAChangeWithAKeyOnceAndTellsThoseWhoJoin) {
+  Replica first = at_level(kLevel);
+  ASSERT_TRUE(first.apply(creation("A", "key"), {}));
+  auto joiner = Replica::decode(first.encode());
+  ASSERT_TRUE(joiner);
+  EXPECT_TRUE(joiner->has_done("key"));
+  EXPECT_TRUE(joiner->apply(creation("A", "key"), {}));
+  EXPECT_EQ(joiner->digest(), first.digest());
+}
+
+TEST(Replica, RemembersNoKeyOfWhatWasRefused) {
+  Replica replica = at_level(kLevel);
+  ASSERT_TRUE(replica.apply(creation("A", ""), {}));
+  EXPECT_FALSE(replica.apply(creation("A", "key"), {}));
+  EXPECT_FALSE(replica.has_done("key"));
+}
+
+TEST(Replica, ForgetsTheOldestKey) {
+  Replica replica = at_level(kLevel);
+  for (std::size_t i = 0; i <= Replica::kDoneChanges; ++i) {
+    ASSERT_TRUE(replica.apply(EditCib{.change = {}, .origin = {}, .once = std::to_string(i)}, {}));
+  }
+  EXPECT_FALSE(replica.has_done("0"));
+  EXPECT_TRUE(replica.has_done("1"));
+}
+
+TEST(Replica, KnowsNoKeysBesideAnEarlierRelease) {
+  Replica replica = at_level(0);
+  ASSERT_TRUE(replica.apply(creation("A", "key"), {}));
+  EXPECT_FALSE(replica.apply(creation("A", "key"), {}));  // as that one does
+}
+
+}  // namespace
+}  // namespace mainstay::controller
