@@ -195,7 +195,7 @@ void append_nvpairs(pugi::xml_node parent, const char* set_tag, const std::strin
       set.append_attribute("id") = set_id.c_str();
     }
     pugi::xml_node pair = set.append_child("nvpair");
-    pair.append_attribute("id") = (set_id + "-" + name).c_str();
+    pair.append_attribute("id") = formatted("{}-{}", set_id, name).c_str();
     pair.append_attribute("name") = name.c_str();
     pair.append_attribute("value") = value.c_str();
   }
@@ -209,7 +209,7 @@ void set_nvpairs(cib::Change& change, const cib::Document& cib, const pugi::xml_
                                  : owner.find_child_by_attribute(set_tag, "id", set_id.c_str());
   if (!set) {
     pugi::xml_document scratch;
-    append_nvpairs(scratch, set_tag, free_id(cib, set_id), values);
+    append_nvpairs(scratch.root(), set_tag, free_id(cib, set_id), values);
     if (scratch.first_child()) {
       append_in_front(change, owner, scratch.first_child(),
                       place == NewSet::in_front ? owner.first_child() : pugi::xml_node());

@@ -22,6 +22,9 @@ struct Snapshot {
 /// explained.
 LocalTime moment_of(const Snapshot& snapshot);
 
+/// A file says itself what the daemon says of a cluster.
+control::ClusterStatus cluster_of(const Snapshot& snapshot);
+
 /// The node that is meant where none is named.
 inline const std::string& local_node(const Snapshot& snapshot) {
   return snapshot.cluster ? snapshot.cluster->self.name : snapshot.host;

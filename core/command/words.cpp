@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/command/words.h"
 
-#include <time.h>
-
 #include <cctype>
+#include <ctime>
 
 namespace mainstay::command {
 
@@ -19,8 +18,9 @@ Status check_id(const std::string& id, const std::string& what) {
   for (const char c : id) {
     const auto byte = static_cast<unsigned char>(c);
     if (!letter(byte) && std::isdigit(byte) == 0 && c != '-' && c != '.') {
-      return fail(Errc::invalid_input, "invalid " + what + " '" + id + "', '" + c +
-                                           "' is not a valid character for a " + what);
+      return fail(
+          Errc::invalid_input,
+          formatted("invalid {0} '{1}', '{2}' is not a valid character for a {0}", what, id, c));
     }
   }
   return Done{};

@@ -22,6 +22,8 @@ struct NamedBody {
 // By topic, each beside its functions.
 std::span<const NamedBody> agent_bodies();
 std::span<const NamedBody> agent_list_bodies();
+std::span<const NamedBody> booth_bodies();
+std::span<const NamedBody> checkpoint_bodies();
 std::span<const NamedBody> cib_bodies();
 std::span<const NamedBody> cluster_bodies();
 std::span<const NamedBody> cluster_setup_bodies();
@@ -31,7 +33,9 @@ std::span<const NamedBody> corosync_bodies();
 std::span<const NamedBody> host_bodies();
 std::span<const NamedBody> import_bodies();
 std::span<const NamedBody> plan_bodies();
+std::span<const NamedBody> qdevice_bodies();
 std::span<const NamedBody> quorum_device_bodies();
+std::span<const NamedBody> recovery_bodies();
 std::span<const NamedBody> relocation_bodies();
 std::span<const NamedBody> resource_bodies();
 std::span<const NamedBody> sbd_bodies();

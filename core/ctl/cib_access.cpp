@@ -99,11 +99,17 @@ Status CibAccess::tell(const control::Request& request) const {
   return Done{};
 }
 
-Status CibAccess::apply(const cib::Change& change) const {
-  if (change.empty()) {
+Status CibAccess::apply(const cib::Change& change, const std::string& once) const {
+  if (change.empty() && (once.empty() || is_file())) {
     return Done{};
   }
-  return is_file() ? change_file(change) : tell(control::ChangeCib{change, origin()});
+  return is_file() ? change_file(change) : tell(control::ChangeCib{change, origin(), once});
+}
+
+Result<bool> CibAccess::has_done(const std::string& once) const {
+  const auto joined = load();
+  const auto reply = joined ? ask(control::QueryDone{once}) : joined.error();
+  return reply ? Result<bool>(!reply->detail.empty()) : reply.error();
 }
 
 Status CibAccess::replace(const std::string& xml) const {
@@ -129,7 +135,7 @@ Status CibAccess::set_transient_attributes(const cib::Document& before,
       }
     }
     for (const model::AttributeUpdate& update : updates) {
-      if (const Status done = set_attribute(node, update); !done) {
+      if (Status done = set_attribute(node, update); !done) {
         return done;
       }
     }
@@ -151,8 +157,7 @@ Status CibAccess::patch(const std::string& diff) const {
       return replaced ? write(snapshot->cib.text()) : replaced;
     }
     const std::string wanted = result->configuration_text();
-    const Status done =
-        wanted == snapshot->cib.configuration_text() ? Status(Done{}) : replace(wanted);
+    Status done = wanted == snapshot->cib.configuration_text() ? Status(Done{}) : replace(wanted);
     if (done) {
       return set_transient_attributes(snapshot->cib, *result);
     }

@@ -31,7 +31,10 @@ class CibAccess {
   Result<Snapshot> load() const;
   /// What there is at this moment.
   Result<Snapshot> load_now() const;
-  Status apply(const cib::Change& change) const;
+  /// `once`: as control::ChangeCib's; a file knows no such keys.
+  Status apply(const cib::Change& change, const std::string& once = {}) const;
+  /// Whether a change with that key was applied.
+  Result<bool> has_done(const std::string& once) const;
   Status replace(const std::string& xml) const;
   /// Of the configuration and of attributes of nodes, by a patch in Pacemaker's form
   /// (core/cib/patch.h).

@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
-// `mainstay cib push` and `verify`.
-#include <string_view>
+// `mainstay cluster cib`, `cib-push`, `edit` and `verify`.
+#include <utility>
 
 #include <pugixml.hpp>
 
 #include "core/base/format.h"
 #include "core/base/write_file.h"
 #include "core/cib/node_names.h"
+#include "core/cib/patch.h"
+#include "core/cib/print.h"
+#include "core/cib/value_kind.h"
 #include "core/command/cib_index.h"
 #include "core/command/show/verify.h"
 #include "core/ctl/agent_verdict.h"
@@ -18,37 +21,119 @@
 namespace mainstay::ctl {
 namespace {
 
-/// Splits off "scope=configuration"; another scope is an error.
 struct FileAndScope {
   Words files;
-  bool configuration = false;
+  std::string scope;     ///< "configuration", or a section of it; empty: all
+  std::string original;  ///< the file that a change was made from
 };
 
 Result<FileAndScope> read_scope(const Invocation& invocation) {
-  constexpr std::string_view kScope = "scope=";
-  FileAndScope asked{.files = {}, .configuration = invocation.has("config")};
+  FileAndScope asked{
+      .files = {}, .scope = invocation.has("config") ? "configuration" : "", .original = ""};
   for (const std::string& word : invocation.words) {
-    if (!word.starts_with(kScope)) {
-      asked.files.push_back(word);
-    } else if (word.substr(kScope.size()) == "configuration") {
-      asked.configuration = true;
+    const auto [name, value] = split_option(word).value_or({});
+    if (name == "scope" &&
+        !cib::is_one_of(value, {"acls", "alerts", "configuration", "constraints", "crm_config",
+                                "fencing-topology", "nodes", "op_defaults", "resources",
+                                "rsc_defaults", "tags"})) {
+      return fail(
+          Errc::invalid_input,
+          "invalid CIB scope '" + value + "': configuration, or a section of it such as resources");
+    }
+    if (name == "scope" || name == "diff-against") {
+      (name == "scope" ? asked.scope : asked.original) = value;
     } else {
-      return fail(Errc::unsupported, "'" + word + "' is not supported, use scope=configuration");
+      asked.files.push_back(word);
     }
   }
-  return asked;
+  return asked.scope.empty() || asked.original.empty()
+             ? Result<FileAndScope>(asked)
+             : fail(Errc::invalid_input, "Cannot use both scope and diff-against");
 }
 
 bool is_older(const cib::Version& one, const cib::Version& other) {
   return std::pair(one.admin_epoch, one.epoch) < std::pair(other.admin_epoch, other.epoch);
 }
 
-/// What was saved as the configuration alone is a <cib> without its first line.
-std::string as_cib(const std::string& text) {
-  const std::size_t root = text.find("<configuration");
-  return text.find("<cib") == std::string::npos && root != std::string::npos
-             ? "<cib>" + text.substr(root) + "</cib>"
-             : text;
+/// What was saved as the configuration or a section alone lacks the lines around it.
+Result<cib::Document> read_saved(const std::string& file, const std::string& scope) {
+  auto text = read_cib_text(file);
+  if (!text) {
+    return text.error();
+  }
+  const auto begins = [&text](const std::string& tag) { return text->find("<" + tag); };
+  if (begins("cib") == std::string::npos && begins("configuration") != std::string::npos) {
+    *text = "<cib>" + text->substr(begins("configuration")) + "</cib>";
+  } else if (begins("cib") == std::string::npos && !scope.empty() &&
+             begins(scope) != std::string::npos) {
+    *text = "<cib><configuration>" + text->substr(begins(scope)) + "</configuration></cib>";
+  }
+  return cib::Document::parse(std::move(*text), file);
+}
+
+/// What others have changed since `original` was saved stays.
+Status push_difference(const CibAccess& access, cib::Document changed,
+                       const std::string& original) {
+  const auto before = read_saved(original, "");
+  if (!before) {
+    return before.error();
+  }
+  changed.set_version(before->version());
+  const auto without_status = [](const cib::Document& cib) {
+    return *cib::Document::parse(cib.configuration_text(), "");
+  };
+  const std::string patch = cib::patch_between(without_status(*before), without_status(changed));
+  if (patch.empty()) {
+    tell("The new CIB is the same as the original CIB, nothing to push.");
+  }
+  return patch.empty() ? Done{} : access.patch(patch);
+}
+
+Status push_section(const CibAccess& access, const cib::Document& saved, const std::string& scope) {
+  const pugi::xml_node section = command::section(saved, scope.c_str());
+  const auto present = section
+                           ? access.load()
+                           : fail(Errc::not_found, "scope '" + scope + "' not present in new CIB");
+  if (!present) {
+    return present.error();
+  }
+  const bool is_there = command::section(present->cib, scope.c_str());
+  return access.apply({{.kind = is_there ? cib::Edit::Kind::replace : cib::Edit::Kind::create,
+                        .path = "/cib/configuration" + (is_there ? "/" + scope : ""),
+                        .xml = command::xml_text(section)}});
+}
+
+Status push_whole(const Invocation& invocation, cib::Document saved, const std::string& file,
+                  bool any_version) {
+  Words renamed;
+  if (!invocation.cib().is_file()) {
+    const auto present = invocation.cib().load();
+    if (!present) {
+      return present.error();
+    }
+    const std::vector<model::Member>& hosts = present->cluster->view.members;
+    if (const Words clashes = cib::clashing_names(saved, hosts); !clashes.empty()) {
+      return fail(Errc::conflict, join(clashes, "; "));
+    }
+    renamed = cib::other_names(saved, hosts);
+    if (is_older(saved.version(),
+                 present->cib.version())) {  // a backup, or one that was kept aside
+      if (!any_version) {
+        return fail(
+            Errc::conflict,
+            formatted("{} has version {}, the cluster's configuration has {}: it was changed "
+                      "meanwhile. Repeat your change on a fresh copy, or put the file back as it "
+                      "is: mainstay cluster cib-push {} --config",
+                      file, saved.version().text(), present->cib.version().text(), file));
+      }
+      saved.set_version(present->cib.version());
+    }
+  }
+  Status replaced = invocation.cib().replace(saved.text());
+  for (const std::string& sentence : replaced ? renamed : Words{}) {
+    tell("Warning: " + sentence);
+  }
+  return replaced;
 }
 
 int push(const Invocation& invocation) {
@@ -56,52 +141,21 @@ int push(const Invocation& invocation) {
   if (!asked || asked->files.size() != 1) {
     return asked ? bad_words("push wants one file") : complain(asked.error());
   }
-  const std::string& file = asked->files[0];
-  const bool any_version = invocation.force || asked->configuration;
-  auto text = read_cib_text(file);
-  if (!text) {
-    return complain(text.error());
+  auto saved = read_saved(asked->files[0], asked->scope);
+  if (!saved) {
+    return complain(saved.error());
   }
-  *text = as_cib(*text);
-  // Parsed here too: complaints then name the file.
-  auto parsed = cib::Document::parse(*text, file);
-  if (!parsed) {
-    return complain(parsed.error());
-  }
-  Words renamed;
-  if (!invocation.cib().is_file()) {
-    const auto present = invocation.cib().load();
-    if (!present) {
-      return complain(present.error());
-    }
-    const std::vector<model::Member>& hosts = present->cluster->view.members;
-    if (const Words clashes = cib::clashing_names(*parsed, hosts); !clashes.empty()) {
-      return complain(fail(Errc::conflict, join(clashes, "; ")));
-    }
-    renamed = cib::other_names(*parsed, hosts);
-    if (is_older(parsed->version(),
-                 present->cib.version())) {  // a backup, or one that was kept aside
-      if (!any_version) {
-        return complain(fail(
-            Errc::conflict,
-            formatted("{} has version {}, the cluster's configuration has {}: it was changed "
-                      "meanwhile. Repeat your change on a fresh copy, or put the file back as it "
-                      "is: mainstay cluster cib-push {} --config",
-                      file, parsed->version().text(), present->cib.version().text(), file)));
-      }
-      parsed->set_version(present->cib.version());
-      *text = parsed->text();
-    }
-  }
-  const auto replaced = invocation.cib().replace(*text);
-  if (!replaced) {
-    return complain(replaced.error());
-  }
-  for (const std::string& sentence : renamed) {
-    tell("Warning: " + sentence);
+  const bool is_whole = asked->scope.empty() || asked->scope == "configuration";
+  const Status pushed = !asked->original.empty()
+                            ? push_difference(invocation.cib(), std::move(*saved), asked->original)
+                        : is_whole ? push_whole(invocation, std::move(*saved), asked->files[0],
+                                                invocation.force || !asked->scope.empty())
+                                   : push_section(invocation.cib(), *saved, asked->scope);
+  if (!pushed) {
+    return complain(pushed.error());
   }
   tell("CIB updated");
-  return kDone;
+  return await_outcome(invocation);
 }
 
 int save(const Invocation& invocation) {
@@ -113,9 +167,16 @@ int save(const Invocation& invocation) {
   if (!snapshot) {
     return complain(snapshot.error());
   }
-  const std::string text =
-      asked->configuration ? command::xml_text(snapshot->cib.root().child("configuration")) + "\n"
-                           : snapshot->cib.text();
+  const pugi::xml_node part = asked->scope == "configuration"
+                                  ? snapshot->cib.root().child("configuration")
+                                  : command::section(snapshot->cib, asked->scope.c_str());
+  if (!asked->scope.empty() && !part) {
+    return complain(fail(Errc::not_found, "the configuration has no " + asked->scope));
+  }
+  std::string text = asked->scope.empty() ? snapshot->cib.text() : "";
+  if (!asked->scope.empty()) {
+    cib::print(text, part, 0);
+  }
   if (asked->files.empty()) {
     print(text);
     return kDone;

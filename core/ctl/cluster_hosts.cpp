@@ -16,9 +16,9 @@
 #include "core/base/write_file.h"
 #include "core/control/json_fields.h"
 #include "core/ctl/cib_access.h"
+#include "core/ctl/gates.h"
 #include "core/ctl/process.h"
 #include "core/membership/packaged_conf.h"
-#include "core/remote/host_client.h"
 #include "core/remote/known_hosts.h"
 
 namespace mainstay::ctl {
@@ -166,6 +166,30 @@ Words hosts_of_cluster() {
   return is_alone ? Words{host_name()} : names_of(*conf);
 }
 
+Words those_reached(const Invocation& invocation, Words hosts) {
+  if (invocation.has("skip-offline")) {
+    for (const RemoteOutcome& outcome : do_everywhere(hosts, command::HostOrder{"show-conf"})) {
+      if (outcome.error) {
+        tell("Warning: " + outcome.error->context + "; it is left out, and keeps what it has");
+        std::erase(hosts, outcome.host);
+      }
+    }
+  }
+  return hosts;
+}
+
+Words hosts_for(const Invocation& invocation) {
+  return those_reached(invocation, hosts_of_cluster());
+}
+
+Result<std::string> new_cluster_uuid() {
+  auto uuid = read_file("/proc/sys/kernel/random/uuid", 64);
+  if (uuid) {
+    std::erase_if(*uuid, [](char each) { return each == '-' || each == '\n'; });
+  }
+  return uuid;
+}
+
 std::string reason_in(const remote::HostResponse& response) {
   return control::decode(response.body, "response", read_reason)
       .value_or("no mainstay-gate answers");
@@ -206,31 +230,21 @@ std::vector<remote::HostRequest> requests_to_gates(const Words& nodes,
   const auto body = command::encode(action);
   std::vector<remote::HostRequest> requests;
   for (const std::string& node : nodes) {
-    const Words keys = known ? remote::keys_of(*known, node) : Words{};
-    if (way != Way::ssh && body && !keys.empty() && !is_this_host(node)) {
-      requests.push_back({node, keys, "/api/v1/hosts/self", *body});
+    if (way != Way::ssh && body && known && !remote::keys_of(*known, node).empty() &&
+        !is_this_host(node)) {
+      requests.push_back(remote::request_to(*known, node, "/api/v1/hosts/self", *body));
     }
   }
   return requests;
 }
 
-std::vector<RemoteOutcome> ask_gates(const std::vector<remote::HostRequest>& requests,
-                                     const membership::RemoteOptions& options) {
+std::vector<RemoteOutcome> by_gates(const std::vector<remote::HostRequest>& requests,
+                                    const membership::RemoteOptions& options) {
+  const std::vector<remote::HostResponse> responses = ask_gates(
+      requests,
+      {.connect = std::min<Duration>(options.connect_timeout, remote::HostPatience{}.connect),
+       .all = options.timeout});
   std::vector<RemoteOutcome> outcomes;
-  if (requests.empty()) {
-    return outcomes;
-  }
-  std::vector<remote::HostResponse> responses(requests.size());
-  if (const auto own = remote::open_host_key(remote::kGateDirectory)) {
-    responses = remote::ask_hosts(
-        requests, *own,
-        {.connect = std::min<Duration>(options.connect_timeout, remote::HostPatience{}.connect),
-         .all = options.timeout});
-  } else {
-    for (remote::HostResponse& response : responses) {
-      response.error = own.error();
-    }
-  }
   for (std::size_t i = 0; i < requests.size(); ++i) {
     outcomes.push_back(outcome_of(requests[i].host, responses[i]));
   }
@@ -266,7 +280,7 @@ std::vector<RemoteOutcome> do_everywhere(const Words& nodes, const command::Host
   }
   std::vector<RemoteOutcome> outcomes = membership::run_remote(commands, options);
   std::for_each(outcomes.begin(), outcomes.end(), explain_ssh);
-  for (RemoteOutcome& outcome : ask_gates(requests, options)) {
+  for (RemoteOutcome& outcome : by_gates(requests, options)) {
     outcomes.push_back(std::move(outcome));
   }
   std::vector<RemoteOutcome> ordered;
@@ -278,7 +292,7 @@ std::vector<RemoteOutcome> do_everywhere(const Words& nodes, const command::Host
     } else if (!is_this_host(node)) {
       ordered.emplace_back().error =
           fail(Errc::not_found,
-               node + ": its gate is not known here; first: mainstay host auth " + node);
+               formatted("{0}: its gate is not known here; first: mainstay host auth {0}", node));
     } else {
       ordered.push_back(outcome_of(node, here ? end_here(std::move(*here)) : do_here(action)));
       here.reset();

@@ -8,7 +8,7 @@
 #include "core/membership/conf_section.h"
 #include "core/membership/corosync_conf.h"
 #include "core/membership/remote.h"
-#include "core/remote/host_client.h"
+#include "core/remote/host_request.h"
 
 namespace mainstay::ctl {
 
@@ -24,6 +24,13 @@ command::HostFile corosync_conf_file(const membership::ConfSection& conf);
 Words names_of(const membership::CorosyncConf& conf);
 /// Those that corosync.conf names; a host without a cluster is alone.
 Words hosts_of_cluster();
+
+/// The same; with --skip-offline without those that do not answer, which are told.
+Words hosts_for(const Invocation& invocation);
+Words those_reached(const Invocation& invocation, Words hosts);
+
+/// 32 hexadecimal digits.
+Result<std::string> new_cluster_uuid();
 
 /// How other hosts are reached.
 enum class Way {

@@ -1,13 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 // `mainstay cluster setup`, `cluster node add|remove`: what writes corosync.conf.
+#include <unistd.h>
+
 #include <algorithm>
+#include <iterator>
 #include <optional>
 
 #include "core/base/read_file.h"
+#include "core/base/write_file.h"
 #include "core/command/hosts/cluster.h"
 #include "core/command/hosts/quorum_device.h"
+#include "core/command/hosts/sbd.h"
 #include "core/ctl/bodies.h"
 #include "core/ctl/cluster_hosts.h"
+#include "core/ctl/gates.h"
 #include "core/membership/conf_device.h"
 #include "core/membership/conf_nodes.h"
 #include "core/membership/corosync_options.h"
@@ -30,6 +36,11 @@ HostFile key_file(std::string key) {
 
 Status resolve(CorosyncConf& conf, bool force) {
   const std::vector<ConfNode> given = conf.nodes;
+  const auto known = remote::read_known_hosts(remote::kKnownHostsPath).value_or({});
+  for (ConfNode& node : conf.nodes) {
+    const auto gate = remote::parse_endpoint(remote::address_of(known, node.name));
+    node.address = node.address.empty() && gate ? gate->host : node.address;
+  }
   if (Status found = membership::find_addresses(conf, force); !found) {
     return found;
   }
@@ -191,17 +202,31 @@ std::optional<HostFile> known_hosts_file(const Words& nodes) {
       return std::nullopt;
     }
     for (const std::string& key : keys) {
-      members.push_back({node, key});
+      members.push_back({node, key, remote::address_of(*known, node)});
     }
   }
   return HostFile{"known hosts", remote::kKnownHostsPath, 0600, remote::known_hosts_text(members)};
 }
 
 command::Afterwards afterwards(const Invocation& invocation) {
-  return {.start = invocation.has("start"), .enable = invocation.has("enable")};
+  return {.start = invocation.has("start"),
+          .enable = invocation.has("enable"),
+          .wait = patience(invocation)};
+}
+
+int write_conf_alone(const Invocation& invocation, const ConfSection& conf) {
+  const std::string path = invocation.value_of("corosync_conf");
+  const Status written =
+      !invocation.has("overwrite") && ::access(path.c_str(), F_OK) == 0
+          ? fail(Errc::already_exists, path + " already exists, use --overwrite to replace it")
+          : write_file(path, conf.text());
+  return written ? kDone : complain(written.error());
 }
 
 int setup(const Invocation& invocation) {
+  if (patience(invocation) && !invocation.has("start")) {
+    return bad_words("Cannot specify '--wait' without specifying '--start'");
+  }
   const auto parts = membership::by_keyword(
       invocation.words, {"transport", "link", "compression", "crypto", "totem", "quorum"});
   Words nodes_typed = parts.front().words;
@@ -217,6 +242,12 @@ int setup(const Invocation& invocation) {
   if (!put) {
     return complain(put.error());
   }
+  if (!invocation.has("no-cluster-uuid")) {
+    sections->section("totem").set("cluster_uuid", new_cluster_uuid().value_or(""));
+  }
+  if (invocation.has("corosync_conf")) {
+    return write_conf_alone(invocation, *sections);
+  }
   auto key = membership::make_authkey();
   if (!key) {
     return complain(key.error());
@@ -229,7 +260,10 @@ int setup(const Invocation& invocation) {
   if (!are_free(nodes, invocation.force, *way)) {
     return kFailed;
   }
-  std::vector<HostFile> files = {key_file(std::move(*key)), corosync_conf_file(*sections)};
+  std::vector<HostFile> files = {corosync_conf_file(*sections)};
+  if (!invocation.has("no-keys-sync")) {
+    files.insert(files.begin(), key_file(std::move(*key)));
+  }
   if (const auto known = known_hosts_file(names_of(*conf))) {
     files.push_back(*known);
   }
@@ -279,6 +313,22 @@ Status add_device_files(std::vector<HostFile>& files, command::Afterwards& then,
   return Done{};
 }
 
+/// Takes "device=" and "watchdog=" out of the words: where this host has sbd, the new one needs it.
+Result<command::Procedure> take_sbd_steps(const std::string& host, Words& words) {
+  const auto own = std::stable_partition(words.begin(), words.end(), [](const std::string& word) {
+    return !word.starts_with("device=") && !word.starts_with("watchdog=");
+  });
+  Words of_sbd(own, words.end());
+  words.erase(own, words.end());
+  const auto enabled = run_captured({"systemctl", "is-enabled", "--quiet", "sbd"});
+  if (!enabled || enabled->exit_status != 0) {
+    return of_sbd.empty() ? Result<command::Procedure>(command::Procedure{})
+                          : fail(Errc::invalid_input,
+                                 "this cluster does not use sbd, so a host has no device for it");
+  }
+  return command::join_sbd(host, do_here(command::sbd_settings()).output, of_sbd);
+}
+
 int add_node(const Invocation& invocation) {
   auto changed = corosync_sections_here();
   const auto conf = configured_cluster();
@@ -289,9 +339,10 @@ int add_node(const Invocation& invocation) {
   if (name.empty()) {
     return bad_words("cluster node add wants the name of a node");
   }
+  Words given(invocation.words.begin() + 1, invocation.words.end());
+  const auto sbd = take_sbd_steps(name, given);
   const auto addresses =
-      addresses_of({.id = 0, .name = name, .address = {}},
-                   {invocation.words.begin() + 1, invocation.words.end()}, *conf);
+      sbd ? addresses_of({.id = 0, .name = name, .address = {}}, given, *conf) : sbd.error();
   if (!addresses) {
     return complain(addresses.error());
   }
@@ -310,8 +361,9 @@ int add_node(const Invocation& invocation) {
   if (const Status has_device = add_device_files(files, then, *changed); !has_device) {
     return complain(has_device.error());
   }
-  const Words others = names_of(*conf);
-  Words all = others;
+  then.before_start = *sbd;
+  const Words others = those_reached(invocation, names_of(*conf));
+  Words all = names_of(*conf);
   all.push_back(name);
   const auto known = known_hosts_file(all);
   if (known) {
@@ -348,8 +400,14 @@ int remove_nodes(const Invocation& invocation) {
   if (!rest) {
     return complain(rest.error());
   }
-  return carry_out(command::remove_nodes(nodes, names_of(*rest), corosync_conf_file(*changed),
-                                         invocation.force));
+  const Words others = those_reached(invocation, names_of(*rest));
+  const bool may_be_away = invocation.force || invocation.has("skip-offline");
+  const int code =
+      carry_out(command::remove_nodes(nodes, others, corosync_conf_file(*changed), may_be_away));
+  if (code == kDone && may_be_away) {
+    warn_of_corosync_key("a host that was not reached");
+  }
+  return code == kDone ? forget_gates(nodes, others) : code;
 }
 
 /// "corosync [FILE]".

@@ -147,6 +147,20 @@ int restore(const Invocation& invocation) {
                   : complain(restored.error());
 }
 
+/// The configuration, and those before it that this host has kept.
+void add_configurations(const Invocation& invocation, Files& files) {
+  if (const auto cib = cib_text(invocation)) {
+    const auto document = cib::Document::parse(*cib, kCib);
+    files[kCib] = document ? command::without_secrets(*document) : document.error().context;
+  }
+  for (const store::Generation& past :
+       store::past_generations(fs::path(command::kStoredCib).parent_path())) {
+    const auto loaded = store::load_generation(past.path);
+    files[formatted("checkpoints/{}.xml", past.number)] =
+        loaded ? command::without_secrets(loaded->document) : loaded.error().context;
+  }
+}
+
 int report(const Invocation& invocation) {
   if (invocation.words.size() != 1) {
     return bad_words("cluster report wants the name of the archive");
@@ -174,10 +188,7 @@ int report(const Invocation& invocation) {
       files[outcome.host + "/" + name] = content;
     }
   }
-  if (const auto cib = cib_text(invocation)) {
-    const auto document = cib::Document::parse(*cib, kCib);
-    files[kCib] = document ? command::without_secrets(*document) : document.error().context;
-  }
+  add_configurations(invocation, files);
   const auto archive = pack(files);
   const Status written = archive ? write_file(path, *archive, 0600) : archive.error();
   if (written) {

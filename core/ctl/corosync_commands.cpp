@@ -6,6 +6,7 @@
 
 #include "core/base/format.h"
 #include "core/base/read_file.h"
+#include "core/base/write_file.h"
 #include "core/command/catalog/formats.h"
 #include "core/command/hosts/cluster.h"
 #include "core/ctl/bodies.h"
@@ -20,28 +21,32 @@ namespace {
 using membership::ConfSection;
 using membership::KeywordWords;
 
-/// Runs one of corosync's tools, which say themselves what went wrong.
-int run_tool(const std::vector<std::string>& words) {
-  const auto status = run_attached(words);
-  return status ? (*status == 0 ? kDone : kFailed) : complain(status.error());
+/// This host's, or the file of --corosync_conf.
+Result<ConfSection> conf_of(const Invocation& invocation) {
+  if (!invocation.has("corosync_conf")) {
+    return corosync_sections_here();
+  }
+  const auto text = read_file(invocation.value_of("corosync_conf"), membership::kMaxCorosyncConf);
+  return text ? ConfSection::parse(*text) : text.error();
 }
 
 /// Only where corosync reads the change while it runs may it run.
 int change_conf(const Invocation& invocation, bool while_running,
                 const std::function<Status(ConfSection&)>& change) {
-  auto conf = corosync_sections_here();
-  if (!conf) {
-    return complain(conf.error());
-  }
-  if (const Status changed = change(*conf); !changed) {
+  auto conf = conf_of(invocation);
+  if (const Status changed = conf ? change(*conf) : conf.error(); !changed) {
     return complain(changed.error());
   }
-  return carry_out(command::change_corosync_conf(hosts_of_cluster(), corosync_conf_file(*conf),
+  if (invocation.has("corosync_conf")) {
+    const Status written = write_file(invocation.value_of("corosync_conf"), conf->text());
+    return written ? kDone : complain(written.error());
+  }
+  return carry_out(command::change_corosync_conf(hosts_for(invocation), corosync_conf_file(*conf),
                                                  while_running || invocation.force));
 }
 
-int quorum_config(const Invocation& /*invocation*/) {
-  const auto conf = corosync_sections_here();
+int quorum_config(const Invocation& invocation) {
+  const auto conf = conf_of(invocation);
   if (!conf) {
     return complain(conf.error());
   }
@@ -58,7 +63,7 @@ int quorum_update(const Invocation& invocation) {
 
 int expected_votes(const Invocation& invocation) {
   return invocation.words.size() == 1
-             ? run_tool({"corosync-quorumtool", "-e", invocation.words[0]})
+             ? run_program({"corosync-quorumtool", "-e", invocation.words[0]})
              : bad_words("quorum expected-votes wants the number of votes");
 }
 
@@ -68,11 +73,11 @@ int unblock(const Invocation& invocation) {
                          "If hosts that have not joined run and reach shared storage, data will be "
                          "damaged. Switch them off, then use --force"));
   }
-  return run_tool({"corosync-cmapctl", "-s", "quorum.cancel_wait_for_all", "u8", "1"});
+  return run_program({"corosync-cmapctl", "-s", "quorum.cancel_wait_for_all", "u8", "1"});
 }
 
 int cluster_config(const Invocation& invocation) {
-  const auto conf = corosync_sections_here();
+  const auto conf = conf_of(invocation);
   if (!conf) {
     return complain(conf.error());
   }
@@ -112,27 +117,27 @@ int generate_uuid(const Invocation& invocation) {
   if (invocation.words != Words{"generate"}) {
     return bad_words("cluster config uuid wants: generate");
   }
-  const auto uuid = read_file("/proc/sys/kernel/random/uuid", 64);
+  const auto uuid = new_cluster_uuid();
   return !uuid ? complain(uuid.error()) : change_conf(invocation, true, [&](ConfSection& conf) {
     ConfSection& totem = conf.section("totem");
     if (!totem.value_of("cluster_uuid").empty() && !invocation.force) {
       return Status(
           fail(Errc::already_exists, "Cluster UUID has already been set, use --force to override"));
     }
-    totem.set("cluster_uuid", uuid->substr(0, uuid->find('\n')));
+    totem.set("cluster_uuid", *uuid);
     return Status(Done{});
   });
 }
 
-int sync_conf(const Invocation& /*invocation*/) {
+int sync_conf(const Invocation& invocation) {
   auto text = corosync_conf_here();
-  return text ? carry_out(
-                    {command::send_file(hosts_of_cluster(), corosync_conf_file(std::move(*text)))})
+  return text ? carry_out({command::send_file(hosts_for(invocation),
+                                              corosync_conf_file(std::move(*text)))})
               : complain(text.error());
 }
 
 int reload(const Invocation& invocation) {
-  return invocation.words == Words{"corosync"} ? run_tool({"corosync-cfgtool", "-R"})
+  return invocation.words == Words{"corosync"} ? run_program({"corosync-cfgtool", "-R"})
                                                : bad_words("cluster reload wants: corosync");
 }
 

@@ -66,7 +66,8 @@ bool is_from_afar() {
 
 bool may_come_from_afar(const command::Command& command, std::string_view path,
                         const Invocation& invocation) {
-  const bool here_only = !invocation.cib_file.empty() || invocation.socket != usual_socket();
+  const bool here_only = !invocation.cib_file.empty() || invocation.has("corosync_conf") ||
+                         invocation.socket != usual_socket();
   return !here_only && (command.run != nullptr ||
                         std::find(kAllowed.begin(), kAllowed.end(), path) != kAllowed.end());
 }

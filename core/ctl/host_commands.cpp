@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// `mainstay host …` and `status pcsd`: hosts that manage each other by their gates.
+// `mainstay host …`, `pcsd …` and `status pcsd`: hosts that manage each other by their gates.
 #include <algorithm>
 #include <chrono>
+#include <iterator>
 
 #include "core/base/json.h"
 #include "core/base/read_file.h"
@@ -9,12 +10,13 @@
 #include "core/command/hosts/verbs.h"
 #include "core/ctl/bodies.h"
 #include "core/ctl/cluster_hosts.h"
-#include "core/ctl/gate_states.h"
+#include "core/ctl/gates.h"
 #include "core/ctl/hidden_input.h"
 #include "core/ctl/journals.h"
-#include "core/remote/host_client.h"
+#include "core/remote/host_key.h"
 #include "core/remote/invitation.h"
 #include "core/remote/known_hosts.h"
+#include "core/remote/tokens.h"
 
 namespace mainstay::ctl {
 namespace {
@@ -54,24 +56,34 @@ bool all_answer(const std::vector<HostResponse>& responses) {
   return well;
 }
 
-/// The keys that the hosts show now, before anything is told to them.
-std::vector<HostRequest> with_keys(const Words& hosts, const KnownHosts& known, bool replace) {
+/// "HOST [addr=ADDRESS[:PORT]]…". They ask for the keys that the hosts show now, before anything
+/// is told to them.
+Result<std::vector<HostRequest>> with_keys(const Words& words, const KnownHosts& known,
+                                           bool replace) {
+  constexpr std::string_view kAddress = "addr=";
   std::vector<HostRequest> requests;
-  for (const std::string& host : hosts) {
-    requests.push_back({host, replace ? Words{} : remote::keys_of(known, host), "", ""});
+  for (const std::string& word : words) {
+    if (!word.starts_with(kAddress) || requests.empty()) {
+      requests.push_back(remote::request_to(known, word));
+      requests.back().keys.resize(replace ? 0 : requests.back().keys.size());
+      continue;
+    }
+    requests.back().address = word.substr(kAddress.size());
+    if (const auto endpoint = remote::parse_endpoint(requests.back().address); !endpoint) {
+      return endpoint.error();
+    }
   }
   return requests;
 }
 
 /// Each that lets this host manage it is known from now on.
-int log_in_everywhere(const std::vector<HostRequest>& requests, const remote::HostKey& own,
-                      KnownHosts known) {
-  const std::vector<HostResponse> responses = remote::ask_hosts(requests, own, kAuthPatience);
+int log_in_everywhere(const std::vector<HostRequest>& requests, KnownHosts known) {
+  const std::vector<HostResponse> responses = ask_gates(requests, kAuthPatience);
   bool well = all_answer(responses);
   for (std::size_t i = 0; i < requests.size(); ++i) {
     const std::string& host = requests[i].host;
     if (responses[i].status == 200) {
-      remote::remember(known, {host, responses[i].key});
+      remote::remember(known, {host, responses[i].key, requests[i].address});
       print(host + ": Authorized\n");
     } else if (!responses[i].error) {
       well = false;
@@ -102,28 +114,29 @@ void keep_to(const std::vector<HostResponse>& shown, std::vector<HostRequest>& r
 }
 
 int auth(const Invocation& invocation) {
-  const Words hosts = invocation.words.empty() ? hosts_of_cluster() : invocation.words;
+  const auto known = remote::read_known_hosts(remote::kKnownHostsPath);
+  if (!known) {
+    return complain(known.error());
+  }
   const bool is_invited = invocation.has("code");
   const auto invitation = is_invited ? remote::parse_invitation(invocation.value_of("code"))
                                      : Result<remote::Invitation>(remote::Invitation{});
-  if (!invitation || (is_invited && invocation.words.size() != 1)) {
-    return bad_words(invitation ? "a code is for one host" : invitation.error().context);
-  }
-  const auto own = remote::open_host_key(remote::kGateDirectory);
-  const auto known = remote::read_known_hosts(remote::kKnownHostsPath);
-  if (!own || !known) {
-    return complain(own ? known.error() : own.error());
-  }
   // An invitation tells the key: what was known of an earlier installation does not matter then.
-  std::vector<HostRequest> requests =
-      with_keys(hosts, *known, invocation.has("replace") || is_invited);
-  const std::vector<HostResponse> shown = remote::ask_hosts(requests, *own, kAuthPatience);
+  auto asked = invitation
+                   ? with_keys(invocation.words.empty() ? hosts_of_cluster() : invocation.words,
+                               *known, invocation.has("replace") || is_invited)
+                   : invitation.error();
+  if (!asked || (is_invited && (invocation.words.empty() || asked->size() != 1))) {
+    return bad_words(asked ? "a code is for one host" : asked.error().context);
+  }
+  std::vector<HostRequest>& requests = *asked;
+  const std::vector<HostResponse> shown = ask_gates(requests, kAuthPatience);
   if (!all_answer(shown)) {
     return kFailed;
   }
   if (!shown.front().key.starts_with(invitation->key)) {
     return complain(fail(Errc::conflict, "the code was not made by the host that answers as '" +
-                                             hosts.front() + "'; nothing was sent to it"));
+                                             requests.front().host + "'; nothing was sent to it"));
   }
   keep_to(shown, requests);
   const auto login = is_invited ? to_line({{"code", invitation->secret}, {"name", host_name()}})
@@ -135,23 +148,23 @@ int auth(const Invocation& invocation) {
     request.path = "/api/v1/hosts";
     request.body = *login;
   }
-  return log_in_everywhere(requests, *own, *known);
+  return log_in_everywhere(requests, *known);
 }
 
 int invite(const Invocation& invocation) {
   if (!invocation.words.empty()) {
     return bad_words("host invite wants no words: it is for the host where it is typed");
   }
-  const auto own = remote::open_host_key(remote::kGateDirectory);
+  const auto own = own_key();
   if (!own) {
     return complain(own.error());
   }
   // Whoever comes must be let in by this host's gate.
-  if (!all_answer(remote::ask_hosts({{"localhost", {own->digest}, "", ""}}, *own))) {
+  if (!all_answer(ask_gates({{.host = "localhost", .keys = {*own}}}))) {
     return kFailed;
   }
   const auto now = std::chrono::steady_clock::now().time_since_epoch();
-  const auto invitation = remote::invite(remote::kInvitationsPath, own->digest,
+  const auto invitation = remote::invite(remote::kInvitationsPath, *own,
                                          TimePoint(std::chrono::duration_cast<Duration>(now)));
   if (!invitation) {
     return complain(invitation.error());
@@ -164,9 +177,8 @@ int invite(const Invocation& invocation) {
 
 int rekey(const Invocation& /*invocation*/) {
   const auto known = remote::read_known_hosts(remote::kKnownHostsPath);
-  const auto old_key = remote::open_host_key(remote::kGateDirectory);
-  const auto new_key =
-      old_key ? remote::open_host_key(remote::kGateDirectory, remote::kNextKey) : old_key;
+  const auto old_key = own_key();
+  const auto new_key = old_key ? own_key(remote::kNextKey) : old_key;
   if (!known || !new_key) {
     return complain(known ? new_key.error() : known.error());
   }
@@ -176,37 +188,57 @@ int rekey(const Invocation& /*invocation*/) {
       hosts.push_back(host.name);
     }
   }
-  return carry_out(command::renew_key(hosts, hosts.front(), old_key->digest, new_key->digest));
+  return carry_out(command::renew_key(hosts, hosts.front(), *old_key, *new_key));
 }
 
-/// On the others of the cluster as well: who has left it manages none of them.
 int deauth(const Invocation& invocation) {
-  auto known = remote::read_known_hosts(remote::kKnownHostsPath);
+  const auto known = remote::read_known_hosts(remote::kKnownHostsPath);
   if (!known) {
     return complain(known.error());
   }
-  if (invocation.words.empty()) {
-    return bad_words("host deauth wants the names of hosts");
+  if (invocation.words.empty() && !invocation.force) {
+    return bad_words("host deauth wants the names of hosts; with --force it forgets all");
   }
-  for (const std::string& host : invocation.words) {
-    if (std::erase_if(*known, [&](const auto& each) { return each.name == host; }) == 0) {
+  Words hosts = invocation.words;
+  for (const std::string& host : hosts) {
+    if (remote::keys_of(*known, host).empty()) {
       return complain(fail(Errc::not_found, "'" + host + "' is not known here"));
     }
   }
-  Words others;
-  for (const std::string& host : hosts_of_cluster()) {
-    if (!is_this_host(host) && !remote::keys_of(*known, host).empty()) {
-      others.push_back(host);
+  if (hosts.empty()) {
+    std::ranges::transform(*known, std::back_inserter(hosts), &remote::KnownHost::name);
+  }
+  for (const std::string& member : hosts_of_cluster()) {
+    if (!is_this_host(member) && std::ranges::find(hosts, member) != hosts.end()) {
+      warn_of_corosync_key(member);
     }
   }
-  const command::HostFile list{"known hosts", remote::kKnownHostsPath, 0600,
-                               remote::known_hosts_text(*known)};
-  const int told = carry_out({{.announced = {},
-                               .hosts = others,
-                               .action = list,
-                               .failure = "unable to tell the other hosts"}});
-  const Status written = remote::write_known_hosts(remote::kKnownHostsPath, *known);
-  return written ? told : complain(written.error());
+  return forget_gates(hosts, hosts_of_cluster());
+}
+
+constexpr std::size_t kLongestPem = 32UL * 1024;
+
+int show_to_browsers(const Words& hosts, const Result<std::string>& pem) {
+  const Status checked = pem ? check_certificate(*pem) : pem.error();
+  return checked ? carry_out(command::show_certificate(hosts, *pem)) : complain(checked.error());
+}
+
+/// "CERTIFICATE KEY".
+int use_certificate(const Invocation& invocation) {
+  if (invocation.words.size() != 2) {
+    return bad_words("pcsd certkey wants the files of a certificate and of its key");
+  }
+  const auto certificate = read_file(invocation.words[0], kLongestPem);
+  const auto key = certificate ? read_file(invocation.words[1], kLongestPem) : certificate;
+  return show_to_browsers({host_name()},
+                          key ? Result<std::string>(*certificate + "\n" + *key) : key);
+}
+
+int send_certificate(const Invocation& /*invocation*/) {
+  const auto pem = read_file(
+      formatted("{}/{}", remote::kGateDirectory, remote::kBrowsersCertificate), 2 * kLongestPem);
+  return show_to_browsers(hosts_of_cluster(),
+                          pem ? pem : within("first: mainstay pcsd certkey", pem.error()));
 }
 
 /// For mainstay-session: another host's order on stdin, what became of it on stdout.
@@ -227,7 +259,7 @@ int obey(const Invocation& /*invocation*/) {
 int gate_status(const Invocation& invocation) {
   constexpr int kSomeAreNot = 2;
   const auto states =
-      gate_states(invocation.words.empty() ? hosts_of_cluster() : invocation.words, true,
+      gate_states(invocation.words.empty() ? hosts_of_cluster() : invocation.words,
                   {.connect = std::chrono::seconds(2), .all = std::chrono::seconds(5)});
   if (!states) {
     return complain(states.error());
@@ -241,14 +273,17 @@ int gate_status(const Invocation& invocation) {
 }  // namespace
 
 std::span<const NamedBody> host_bodies() {
-  static constexpr auto kBodies = std::to_array<NamedBody>({{"cluster auth", auth},
-                                                            {"host auth", auth},
-                                                            {"host deauth", deauth},
-                                                            {"host invite", invite},
-                                                            {"host journals", serve_journals},
-                                                            {"host rekey", rekey},
-                                                            {"host order", obey},
-                                                            {"status pcsd", gate_status}});
+  static constexpr auto kBodies =
+      std::to_array<NamedBody>({{"cluster auth", auth},
+                                {"host auth", auth},
+                                {"host deauth", deauth},
+                                {"host invite", invite},
+                                {"host journals", serve_journals},
+                                {"host rekey", rekey},
+                                {"host order", obey},
+                                {"pcsd certkey", use_certificate},
+                                {"pcsd sync-certificates", send_certificate},
+                                {"status pcsd", gate_status}});
   return kBodies;
 }
 

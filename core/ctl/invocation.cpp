@@ -6,6 +6,7 @@
 #include "core/base/format.h"
 #include "core/cib/duration.h"
 #include "core/command/show/change_plan.h"
+#include "core/command/show/places.h"
 #include "core/ctl/from_afar.h"
 #include "core/ctl/planned.h"
 
@@ -31,6 +32,12 @@ int bad_words(const std::string& message) {
   return kBadUsage;
 }
 
+int run_program(const Words& words) {
+  std::fflush(stdout);
+  const auto status = run_attached(words);
+  return status ? (*status == 0 ? kDone : kFailed) : complain(status.error());
+}
+
 std::optional<Duration> patience(const Invocation& invocation) {
   if (invocation.wait.empty()) {
     return std::nullopt;
@@ -50,7 +57,7 @@ int carry_out(const Invocation& invocation, const Result<CibChange>& change) {
     tell("Warning: " + warning);
   }
   const CibAccess cib = invocation.cib();
-  const auto applied = cib.apply(with_conditions(invocation, change->edits));
+  const auto applied = apply_as_agreed(invocation, change->edits);
   if (!applied) {
     complain(applied.error());
     return code_of_failure(invocation, applied.error());
@@ -61,16 +68,25 @@ int carry_out(const Invocation& invocation, const Result<CibChange>& change) {
   if (const auto now = is_from_afar() ? cib.load_now() : Result<Snapshot>(Error{}); now) {
     tell("Version: " + command::configuration_version(now->cib));
   }
+  return await_outcome(invocation, change->expected);
+}
+
+int await_outcome(const Invocation& invocation, const std::vector<command::Expectation>& expected) {
   const auto limit = patience(invocation);
-  if (limit) {
-    const auto idle = cib.await_idle(limit);
-    if (!idle) {
-      return complain(idle.error());
-    }
-    if (!idle->empty()) {
-      tell(*idle);
-    }
+  if (!limit) {
+    return kDone;
   }
+  const auto idle = invocation.cib().await_idle(limit);
+  if (idle && !idle->empty()) {
+    tell(*idle);
+  }
+  const auto after = idle ? invocation.cib().load() : idle.error();
+  const auto sentences =
+      after ? command::outcomes(after->cib, after->now, expected) : after.error();
+  if (!sentences) {
+    return complain(sentences.error());
+  }
+  std::ranges::for_each(*sentences, tell);
   return kDone;
 }
 

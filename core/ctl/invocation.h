@@ -38,8 +38,16 @@ int bad_words(const std::string& message);
 void print(const std::string& text);
 void tell(const std::string& line);  ///< one line on stderr
 
+/// Runs a program that says itself what it did and what went wrong; kDone or kFailed.
+int run_program(const Words& words);
+
 /// Warns, applies, says. Waits for the cluster if --wait was given.
 int carry_out(const Invocation& invocation, const Result<CibChange>& change);
+
+/// With --wait: waits until the cluster has nothing left to do, and tells what became of the
+/// resources; kFailed where that is not what was expected.
+int await_outcome(const Invocation& invocation,
+                  const std::vector<command::Expectation>& expected = {});
 
 /// --wait's seconds, or nothing.
 std::optional<Duration> patience(const Invocation& invocation);

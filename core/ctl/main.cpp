@@ -27,7 +27,7 @@ void hide_login(std::span<char*> arguments) {
                         '*');
     }
     is_secret = authorizes && !is_secret && text == option;
-    authorizes = authorizes || text == "auth";
+    authorizes = authorizes || text == "auth" || text == "local-auth";
   }
 }
 

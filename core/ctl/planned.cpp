@@ -19,6 +19,7 @@ constexpr auto kPlanned =
 constexpr const char* kPlanFlag = "plan";
 constexpr const char* kIfVersion = "if-version";
 constexpr const char* kIfPlan = "if-plan";
+constexpr const char* kOnce = "once";
 
 }  // namespace
 
@@ -35,6 +36,9 @@ void add_conditions(Grammar grammar, Invocation& invocation) {
   grammar.add_option("--if-plan", keep(kIfPlan),
                      "Do it only if --plan=json has this plan still; else show the new one, and "
                      "exit with 4");
+  grammar.add_option(
+      "--once", keep(kOnce),
+      "Do nothing if you have made a change with this key lately, on whichever host");
 }
 
 bool can_be_planned(std::string_view path) {
@@ -45,7 +49,19 @@ bool is_only_planned(const Invocation& invocation) {
   return !invocation.value_of(kPlanFlag).empty();
 }
 
-cib::Change with_conditions(const Invocation& invocation, cib::Change edits) {
+std::optional<int> look_for_repetition(const Invocation& invocation) {
+  if (invocation.value_of(kOnce).empty()) {
+    return std::nullopt;
+  }
+  const auto done = invocation.cib().has_done(invocation.value_of(kOnce));
+  if (done && *done) {
+    tell("This was done before; it is not done again");
+    return kDone;
+  }
+  return done ? std::nullopt : std::optional(complain(done.error()));
+}
+
+Status apply_as_agreed(const Invocation& invocation, cib::Change edits) {
   const std::string seen = invocation.value_of(kIfVersion);
   if (const std::size_t dot = seen.find('.'); dot != std::string::npos && !edits.empty()) {
     cib::Version version;
@@ -53,7 +69,7 @@ cib::Change with_conditions(const Invocation& invocation, cib::Change edits) {
     std::from_chars(seen.data() + dot + 1, seen.data() + seen.size(), version.epoch);
     edits.insert(edits.begin(), cib::unchanged_since(version));
   }
-  return edits;
+  return invocation.cib().apply(edits, invocation.value_of(kOnce));
 }
 
 int code_of_failure(const Invocation& invocation, const Error& error) {

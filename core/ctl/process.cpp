@@ -20,25 +20,25 @@ int exit_status_of(pid_t child) {
 }
 
 /// False at the end.
-bool read_some(int fd, std::string& text) {
+bool read_some(int fd, std::string& text, std::size_t most) {
   std::array<char, 65536> buffer{};
   const ssize_t got = ::read(fd, buffer.data(), buffer.size());
-  if (got > 0 && text.size() < kMaxCaptured) {
+  if (got > 0 && text.size() < most) {
     text.append(buffer.data(), static_cast<std::size_t>(got));
   }
   return got > 0 || (got < 0 && errno == EINTR);
 }
 
-void read_both(int output, int complaints, Ended& ended) {
+void read_both(int output, int complaints, Ended& ended, std::size_t most) {
   std::array<pollfd, 2> watched = {pollfd{output, POLLIN, 0}, pollfd{complaints, POLLIN, 0}};
   while (watched[0].fd >= 0 || watched[1].fd >= 0) {
     if (::poll(watched.data(), watched.size(), -1) < 0 && errno != EINTR) {
       return;
     }
-    if (watched[0].revents != 0 && !read_some(output, ended.output)) {
+    if (watched[0].revents != 0 && !read_some(output, ended.output, most)) {
       watched[0].fd = -1;
     }
-    if (watched[1].revents != 0 && !read_some(complaints, ended.complaints)) {
+    if (watched[1].revents != 0 && !read_some(complaints, ended.complaints, most)) {
       watched[1].fd = -1;
     }
   }
@@ -72,25 +72,30 @@ std::string libexec_program(const std::string& name) {
   return MAINSTAY_LIBEXEC_DIR "/" + name;
 }
 
-Result<Running> start_captured(const std::vector<std::string>& argv) {
+Result<Running> start_captured(const std::vector<std::string>& argv, std::string_view input) {
+  const auto text = file_in_memory(input);
+  if (!text) {
+    return text.error();
+  }
   auto output = make_pipe();
   auto complaints = make_pipe();
   if (!output || !complaints) {
     return output ? complaints.error() : output.error();
   }
-  auto child = start_child(
-      {.arguments = argv,
-       .search_path = true,
-       .fds = {{output->write.get(), STDOUT_FILENO}, {complaints->write.get(), STDERR_FILENO}}});
+  auto child = start_child({.arguments = argv,
+                            .search_path = true,
+                            .fds = {{text->get(), STDIN_FILENO},
+                                    {output->write.get(), STDOUT_FILENO},
+                                    {complaints->write.get(), STDERR_FILENO}}});
   if (!child) {
     return child.error();
   }
   return Running{*child, std::move(output->read), std::move(complaints->read)};
 }
 
-Ended finish(Running running) {
+Ended finish(Running running, std::size_t most) {
   Ended ended;
-  read_both(running.output.get(), running.complaints.get(), ended);
+  read_both(running.output.get(), running.complaints.get(), ended, most);
   ended.exit_status = exit_status_of(running.process);
   return ended;
 }

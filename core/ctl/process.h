@@ -3,6 +3,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/base/result.h"
@@ -12,7 +13,7 @@ namespace mainstay::ctl {
 
 struct Ended {
   int exit_status = -1;  ///< 128 + signal when it was killed
-  std::string output;    ///< at most kMaxCaptured bytes each
+  std::string output;
   std::string complaints;
 };
 
@@ -31,10 +32,11 @@ struct Running {
   UniqueFd output;
   UniqueFd complaints;
 };
-Result<Running> start_captured(const std::vector<std::string>& argv);
-Ended finish(Running running);
+Result<Running> start_captured(const std::vector<std::string>& argv, std::string_view input = {});
+/// What it prints beyond `most` bytes is lost.
+Ended finish(Running running, std::size_t most = kMaxCaptured);
 
-/// Both in one. Standard input is /dev/null. Errors: the program cannot be started.
+/// Both in one. Errors: the program cannot be started.
 Result<Ended> run_captured(const std::vector<std::string>& argv);
 
 /// The program inherits this one's output. Gives its exit status.

@@ -80,7 +80,26 @@ std::string words_of(const Command& command) {
   return text;
 }
 
-void add(Grammar parent, Choice& choice, const Command& command, const std::string& above) {
+/// The words that are still to be read.
+using Rest = std::span<const std::string>;
+
+void add(Grammar parent, Choice& choice, const Command& command, const std::string& above,
+         Rest rest);
+
+/// The one that the next word calls, else all: to build all of them takes longer than most run.
+void add_some(Grammar parent, Choice& choice, std::span<const Command> all,
+              const std::string& above, Rest rest) {
+  static const Words unknown = {""};  // whichever is chosen then has all its commands
+  const auto named = std::ranges::find_if(all, [&](const Command& command) {
+    return !rest.empty() && command::is_called(command, rest.front());
+  });
+  for (const Command& each : named == all.end() ? all : std::span(named, 1)) {
+    add(parent, choice, each, above, named == all.end() ? Rest(unknown) : rest.subspan(1));
+  }
+}
+
+void add(Grammar parent, Choice& choice, const Command& command, const std::string& above,
+         Rest rest) {
   const std::string path = above + command::names_of(command).front();
   const auto choose = [&choice, &command, path] {
     choice.command = &command;
@@ -88,11 +107,11 @@ void add(Grammar parent, Choice& choice, const Command& command, const std::stri
   };
   const bool can_run = command.run != nullptr || find_body(path) != nullptr;
   if (!command.commands.empty()) {
-    const auto fill = [&choice, &command, path](Grammar group) {
+    const auto fill = [&choice, &command, path, rest, can_run](Grammar group) {
       add_cib_file(group, choice.invocation);
       add_switches(group, choice.invocation, command);
-      for (const Command& each : command.commands) {
-        add(group, choice, each, path + " ");
+      if (!can_run || !rest.empty()) {
+        add_some(group, choice, command.commands, path + " ", rest);
       }
     };
     parent.add_group(command.names, command.text, fill,
@@ -116,12 +135,14 @@ void add(Grammar parent, Choice& choice, const Command& command, const std::stri
   }
 }
 
-/// The one that is called so, else all: to build all of them takes longer than most run.
-std::span<const Command> commands_for(const std::string& word) {
-  const std::span<const Command> all = command::commands();
-  const auto named = std::ranges::find_if(
-      all, [&](const Command& command) { return command::is_called(command, word); });
-  return named == all.end() ? all : std::span(named, 1);
+/// Without "-f FILE" and the like, which stand in front.
+Rest command_in(const Words& arguments) {
+  Rest rest = arguments;
+  while (rest.size() > 1 && rest.front().starts_with('-')) {
+    const bool is_whole = rest.front().find('=') != std::string::npos || rest.front() == "--plan";
+    rest = rest.subspan(is_whole ? 1 : 2);
+  }
+  return rest;
 }
 
 /// "resource defaults", said with "set create", is "resource defaults set create".
@@ -166,6 +187,9 @@ int run(const Choice& choice) {
         fail(Errc::permission_denied,
              "'" + choice.path + "' is for who is at a host: it works on files or hosts"));
   }
+  if (const auto end = look_for_repetition(invocation)) {
+    return *end;
+  }
   if (choice.command->run == nullptr) {
     return run_body(choice);
   }
@@ -200,11 +224,11 @@ int run_command_line(int argc, char** argv) {
       .from_environment("MAINSTAY_SOCKET");
   add_conditions(app, choice.invocation);
   Words arguments = command::in_todays_words({argv + std::min(argc, 1), argv + argc});
-  for (const Command& command : commands_for(arguments.empty() ? "" : arguments.front())) {
-    add(app, choice, command, "");
-  }
   std::transform(arguments.begin(), arguments.end(), arguments.begin(), protect_score);
-  if (const auto stop = command_line.read(std::move(arguments))) {
+  if (arguments != Words{"--version"}) {
+    add_some(app, choice, command::commands(), "", command_in(arguments));
+  }
+  if (const auto stop = command_line.read(arguments)) {
     if (stop->served) {
       return kDone;
     }

@@ -56,10 +56,8 @@ Status introduce(const Words& hosts, const std::string& server, const std::strin
 }
 
 /// The new file on all hosts, and then what else there is to do.
-int put_conf(const Invocation& invocation, const ConfSection& conf, bool while_running,
-             Procedure then) {
-  Procedure steps = command::change_corosync_conf(hosts_of_cluster(), corosync_conf_file(conf),
-                                                  while_running || invocation.force);
+int put_conf(const Words& hosts, const ConfSection& conf, bool while_running, Procedure then) {
+  Procedure steps = command::change_corosync_conf(hosts, corosync_conf_file(conf), while_running);
   std::move(then.begin(), then.end(), std::back_inserter(steps));
   return carry_out(steps);
 }
@@ -77,9 +75,7 @@ bool contradicts_device(const ConfSection& conf) {
 }
 
 int device_status(const Invocation& invocation) {
-  const auto status =
-      run_attached({"corosync-qdevice-tool", invocation.has("full") ? "-sv" : "-s"});
-  return status ? (*status == 0 ? kDone : kFailed) : complain(status.error());
+  return run_program({"corosync-qdevice-tool", invocation.has("full") ? "-sv" : "-s"});
 }
 
 int device_add(const Invocation& invocation) {
@@ -92,13 +88,13 @@ int device_add(const Invocation& invocation) {
   if (const Status added = add_device(*conf, invocation.words); !added) {
     return complain(added.error());
   }
-  const Words hosts = hosts_of_cluster();
+  const Words hosts = hosts_for(invocation);
   const std::string server = quorum_device(*conf).of_model.at("host");
   tell("Setting up certificates of the hosts and of '" + server + "'...");
   if (const Status known = introduce(hosts, server, cluster->cluster_name); !known) {
     return complain(known.error());
   }
-  return put_conf(invocation, *conf, while_running, command::start_device(hosts));
+  return put_conf(hosts, *conf, while_running || invocation.force, command::start_device(hosts));
 }
 
 int change_device(const Invocation& invocation, const std::function<Status(ConfSection&)>& change,
@@ -107,9 +103,11 @@ int change_device(const Invocation& invocation, const std::function<Status(ConfS
   if (!conf) {
     return complain(conf.error());
   }
-  const Status changed = change(*conf);
-  return changed ? put_conf(invocation, *conf, true, then(hosts_of_cluster()))
-                 : complain(changed.error());
+  if (const Status changed = change(*conf); !changed) {
+    return complain(changed.error());
+  }
+  const Words hosts = hosts_for(invocation);
+  return put_conf(hosts, *conf, true, then(hosts));
 }
 
 int device_update(const Invocation& invocation) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// `resource move` and `resource delete`: changes that wait for the cluster in between.
+// `resource move`, `restart` and `delete`: changes that wait for the cluster in between.
 #include <signal.h>
 #include <sys/signalfd.h>
 
@@ -10,9 +10,12 @@
 
 #include "core/base/format.h"
 #include "core/base/unique_fd.h"
+#include "core/cib/value_kind.h"
 #include "core/command/cib_index.h"
 #include "core/command/edit/bans.h"
 #include "core/command/edit/resources.h"
+#include "core/command/show/moves.h"
+#include "core/command/show/places.h"
 #include "core/command/show/what_if.h"
 #include "core/ctl/bodies.h"
 #include "core/ctl/planned.h"
@@ -20,6 +23,8 @@
 
 namespace mainstay::ctl {
 namespace {
+
+using command::Move;
 
 constexpr Duration kRelocationPatience = std::chrono::minutes(5);
 
@@ -45,119 +50,48 @@ class HeldSignals {
   UniqueFd fd_;
 };
 
-/// Names of the nodes where any primitive of `resource` is active; each once.
-Result<Words> active_nodes(const CibAccess& access, const std::string& resource) {
+Result<Words> active_nodes(const CibAccess& access, const std::string& resource,
+                           bool promoted = false) {
   const auto snapshot = access.load();
-  if (!snapshot) {
-    return snapshot.error();
-  }
-  const auto state = scheduler::read_cluster_state(snapshot->cib.root(), local_now());
-  if (!state) {
-    return state.error();
-  }
-  Words nodes;
-  for (const pugi::xml_node primitive :
-       command::primitives_of(command::find_resource(snapshot->cib, resource))) {
-    const std::string id = primitive.attribute("id").value();
-    for (const model::Resource& candidate : state->resources) {
-      if (candidate.base != id && candidate.id != id) {
-        continue;
-      }
-      for (const int node : candidate.running_on) {
-        const std::string& name = state->nodes[static_cast<std::size_t>(node)].name;
-        if (std::find(nodes.begin(), nodes.end(), name) == nodes.end()) {
-          nodes.push_back(name);
-        }
-      }
-    }
-  }
-  return nodes;
+  return snapshot ? command::active_nodes(snapshot->cib, snapshot->now, resource, promoted)
+                  : snapshot.error();
 }
 
-struct Move {
-  std::string resource;  ///< the group when a member was named
-  std::string from;
-  std::string to;  ///< empty: anywhere else
-};
+/// Applies what `make` makes of the configuration as it is now.
+template <class Make>
+Status change_now(const CibAccess& access, const Make& make) {
+  const auto snapshot = access.load();
+  const Result<CibChange> change = snapshot ? make(snapshot->cib) : snapshot.error();
+  return change ? access.apply(change->edits) : change.error();
+}
 
-Result<Move> plan_move(const Invocation& invocation, const Snapshot& snapshot) {
+/// Waits until nothing is left to do; then it is where it was to go. `failure` begins the error.
+Result<Words> await_arrival(const CibAccess& access, const Move& move, Duration limit,
+                            int interrupt, const std::string& failure) {
+  tell("Waiting for the cluster to apply configuration changes...");
+  const auto settled = access.await_idle(limit, interrupt);
+  auto active = settled ? active_nodes(access, move.resource, move.promoted) : settled.error();
+  if (!active) {
+    return within(failure, active.error());
+  }
+  return move.has_arrived(*active)
+             ? active
+             : fail(Errc::conflict, formatted("{}: it {}{}{}", failure,
+                                              command::whereabouts_text(*active, move.promoted),
+                                              settled->empty() ? "" : "; ", *settled));
+}
+
+Result<Move> wanted_move(const Invocation& invocation, const Snapshot& at) {
   const Words& words = invocation.words;
   if (words.empty() || words.size() > 2) {
     return fail(Errc::invalid_input, "must specify a resource to move and, at choice, a node");
   }
-  const pugi::xml_node resource = command::find_resource(snapshot.cib, words[0]);
-  if (!resource) {
-    return fail(Errc::not_found, "bundle/clone/group/resource '" + words[0] + "' does not exist");
-  }
-  const pugi::xml_node outer = command::outermost(resource);
-  const std::string_view kind = outer.name();
-  if (kind != "primitive" && kind != "group") {
-    return fail(Errc::unsupported, "cannot move " + std::string(kind) + " resources");
-  }
-  Move move{outer.attribute("id").value(), "", words.size() == 2 ? words[1] : ""};
-  if (!move.to.empty() && !command::find_node(snapshot.cib, move.to)) {
-    return command::no_such_node(move.to);
-  }
-  const auto active = active_nodes(invocation.cib(), move.resource);
-  if (!active) {
-    return active.error();
-  }
-  if (active->empty()) {
-    return fail(Errc::conflict,
-                "It is not possible to move stopped resources: '" + move.resource + "' is stopped");
-  }
-  if (active->size() > 1) {
-    return fail(Errc::conflict, "'" + move.resource +
-                                    "' is running on more than one node: " + quoted_list(*active));
-  }
-  move.from = active->front();
-  if (move.from == move.to) {
-    return fail(Errc::conflict,
-                "resource '" + move.resource + "' is already running on node '" + move.to + "'");
-  }
-  return move;
-}
-
-/// A resource that may go nowhere else would only be stopped and started again.
-Status check_destination(const Move& move, const Snapshot& snapshot) {
-  const auto state = scheduler::read_cluster_state(snapshot.cib.root(), local_now());
-  if (!state) {
-    return state.error();
-  }
-  for (const model::NodeState& node : state->nodes) {
-    const bool usable = node.online && !node.standby && !node.maintenance && !node.unclean;
-    if (usable && node.name != move.from && (move.to.empty() || node.name == move.to)) {
-      return Done{};
-    }
-  }
-  return fail(Errc::conflict, move.to.empty()
-                                  ? "there is no other node that can run '" + move.resource + "'"
-                                  : "node '" + move.to + "' cannot run resources now: it is " +
-                                        "offline, in standby or in maintenance");
-}
-
-bool arrived(const Move& move, const Words& active) {
-  return active.size() == 1 && (move.to.empty() ? active[0] != move.from : active[0] == move.to);
-}
-
-std::string whereabouts(const Words& active) {
-  return active.empty() ? std::string("is not running")
-                        : "is running on node" + std::string(active.size() == 1 ? " " : "s ") +
-                              quoted_list(active);
-}
-
-/// Takes the constraint back, whatever happened. Everything else is worth less.
-Status take_back(const CibAccess& access, const Move& move) {
-  const auto snapshot = access.load();
-  if (!snapshot) {
-    return snapshot.error();
-  }
-  const auto change =
-      command::clear_bans(snapshot->cib, move.resource, move.to.empty() ? move.from : move.to);
-  if (!change) {
-    return change.error();
-  }
-  return access.apply(change->edits);
+  auto move = command::plan_move(
+      at.cib, at.now, {words[0], words.size() == 2 ? words[1] : "", invocation.has("promoted")});
+  const Status foreseen = move && !invocation.force
+                              ? command::foresee(at.cib, at.now, *move, invocation.has("strict"))
+                              : Done{};
+  return foreseen ? move : foreseen.error();
 }
 
 int move_resource(const Invocation& invocation) {
@@ -167,20 +101,8 @@ int move_resource(const Invocation& invocation) {
         fail(Errc::unsupported, "Specified option '-f' is not supported in this command"));
   }
   const auto snapshot = access.load();
-  if (!snapshot) {
-    return complain(snapshot.error());
-  }
-  const auto move = plan_move(invocation, *snapshot);
-  if (!move) {
-    return complain(move.error());
-  }
-  const auto possible = check_destination(*move, *snapshot);
-  if (!possible) {
-    return complain(possible.error());
-  }
-  const auto constraint = move->to.empty()
-                              ? command::ban(snapshot->cib, move->resource, move->from)
-                              : command::prefer(snapshot->cib, move->resource, move->to);
+  const auto move = snapshot ? wanted_move(invocation, *snapshot) : snapshot.error();
+  const auto constraint = move ? command::constraint_for(snapshot->cib, *move) : move.error();
   if (!constraint) {
     return complain(constraint.error());
   }
@@ -189,44 +111,29 @@ int move_resource(const Invocation& invocation) {
   }
   const HeldSignals signals;
   const Duration limit = patience(invocation).value_or(kRelocationPatience);
-  const auto applied = access.apply(with_conditions(invocation, constraint->edits));
-  if (!applied) {
+  if (const Status applied = apply_as_agreed(invocation, constraint->edits); !applied) {
     return complain(applied.error());
   }
-  tell("Location constraint to move resource '" + move->resource + "' has been created");
-  tell("Waiting for the cluster to apply configuration changes...");
-  const auto settled = access.await_idle(limit, signals.fd());
-  const auto active = active_nodes(access, move->resource);
-  const auto removed = take_back(access, *move);
+  const std::string name = "resource '" + move->resource + "'";
+  tell("Location constraint to move " + name + " has been created");
+  const auto arrived = await_arrival(access, *move, limit, signals.fd(), "Unable to move " + name);
+  // Whatever happened: everything else is worth less.
+  const Status removed = change_now(
+      access, [&](const cib::Document& cib) { return command::without_constraint(cib, *move); });
   if (!removed) {
     return complain(within("the constraint that moves '" + move->resource +
                                "' is still there, remove it with: mainstay resource clear " +
                                move->resource,
                            removed.error()));
   }
-  tell("Location constraint created to move resource '" + move->resource + "' has been removed");
-  if (!settled) {
-    return complain(within("resource '" + move->resource + "' was not moved", settled.error()));
+  tell("Location constraint created to move " + name + " has been removed");
+  const auto stayed =
+      arrived ? await_arrival(access, *move, limit, signals.fd(), name + " was moved but went back")
+              : arrived;
+  if (!stayed) {
+    return complain(stayed.error());
   }
-  if (!active || !arrived(*move, *active)) {
-    return complain(active ? fail(Errc::conflict, "Unable to move resource '" + move->resource +
-                                                      "': it " + whereabouts(*active) +
-                                                      (settled->empty() ? "" : "; " + *settled))
-                           : active.error());
-  }
-  tell("Waiting for the cluster to apply configuration changes...");
-  const auto again = access.await_idle(limit, signals.fd());
-  const auto finally = active_nodes(access, move->resource);
-  if (!again || !finally) {
-    return complain(again ? finally.error() : again.error());
-  }
-  if (!arrived(*move, *finally)) {
-    return complain(fail(Errc::conflict,
-                         "resource '" + move->resource + "' was moved but went back: it " +
-                             whereabouts(*finally) +
-                             "; its constraints or a missing resource-stickiness took it there"));
-  }
-  tell("resource '" + move->resource + "' " + whereabouts(*finally));
+  tell(name + " " + command::whereabouts_text(*stayed, move->promoted));
   return kDone;
 }
 
@@ -273,93 +180,130 @@ int relocate(const Invocation& invocation) {
   for (const auto& [resource, node] : *places) {
     Invocation move = invocation;
     move.words = {resource, node};
+    move.force = true;  // some stay only once the others have followed
+    move.switches.erase("once");
     result = std::max(result, move_resource(move));
+  }
+  if (result == kDone) {
+    static_cast<void>(apply_as_agreed(invocation, {}));  // for --once
   }
   return result;
 }
 
-/// Its target-role as it was, whatever happened.
-Status give_back_role(const CibAccess& access, const std::string& resource,
-                      const std::string& role) {
-  const auto snapshot = access.load();
-  if (!snapshot) {
-    return snapshot.error();
-  }
-  const auto change = command::set_meta(snapshot->cib, {resource}, {{"target-role", role}});
-  return change ? access.apply(change->edits) : Status(change.error());
-}
+/// What keeps a resource from running for a while, and what lets it again.
+struct Pause {
+  std::string id;
+  std::string node;  ///< empty: everywhere
+  std::string role;  ///< its target-role before
 
-/// What stops and starts for the one that was named, if it runs.
-Result<std::string> restarted(const CibAccess& access, const Snapshot& snapshot,
-                              const std::string& name) {
-  const pugi::xml_node named = command::find_resource(snapshot.cib, name);
-  if (!named) {
-    return command::no_such_resource(name);
+  Result<CibChange> begin(const cib::Document& cib) const {
+    return node.empty() ? command::disable_resources(cib, {id}) : command::pause_on(cib, id, node);
   }
-  // What is in a clone can only be stopped with it.
+  Result<CibChange> end(const cib::Document& cib) const {
+    return node.empty() ? command::set_meta(cib, {id}, {{"target-role", role}})
+                        : command::resume_on(cib, id, node);
+  }
+  std::string way_back() const {
+    return node.empty() ? "mainstay resource enable " + id
+                        : formatted("mainstay resource clear {} {}", id, node);
+  }
+  bool is_among(const Words& active) const {
+    return node.empty() ? !active.empty() : std::ranges::find(active, node) != active.end();
+  }
+};
+
+/// "ID [NODE]". What is in a clone can only be stopped with it, but on one node alone.
+Result<Pause> pause_for(const Snapshot& snapshot, const Words& words) {
+  const pugi::xml_node named = command::find_resource(snapshot.cib, words[0]);
+  if (!named) {
+    return command::no_such_resource(words[0]);
+  }
   const pugi::xml_node outer = command::outermost(named);
-  const std::string id = command::id_of(std::string_view(outer.name()) == "group" ? named : outer);
-  const auto active = active_nodes(access, id);
+  const bool is_single = cib::is_one_of(outer.name(), {"primitive", "group"});
+  const pugi::xml_node paused = is_single ? named : outer;
+  Pause pause{command::id_of(paused), words.size() == 2 ? words[1] : "",
+              command::nvpair_value(paused, "meta_attributes", "target-role")};
+  const auto active = command::active_nodes(snapshot.cib, snapshot.now, pause.id);
   if (!active) {
     return active.error();
   }
-  return active->empty()
-             ? fail(Errc::conflict, id + " is not running anywhere and so cannot be restarted")
-             : Result<std::string>(id);
+  if (!pause.is_among(*active)) {
+    return fail(Errc::conflict,
+                formatted("{} is not running {} and so cannot be restarted", pause.id,
+                          pause.node.empty() ? "anywhere" : "on " + pause.node));
+  }
+  pause.node = is_single ? "" : pause.node;  // a ban would move it
+  return pause;
 }
 
 /// Waits until nothing is left to do; then it runs, or does not.
-Status await_change(const CibAccess& access, const std::string& id, bool runs, Duration limit,
+Status await_change(const CibAccess& access, const Pause& pause, bool runs, Duration limit,
                     int interrupt) {
   const auto settled = access.await_idle(limit, interrupt);
-  const auto active = settled ? active_nodes(access, id) : Result<Words>(settled.error());
+  const auto active = settled ? active_nodes(access, pause.id) : Result<Words>(settled.error());
   if (!active) {
     return active.error();
   }
-  return active->empty() == runs
-             ? fail(Errc::conflict, "'" + id + "' " + whereabouts(*active) + ": mainstay status")
-             : Status(Done{});
+  return pause.is_among(*active) == runs
+             ? Status(Done{})
+             : fail(Errc::conflict, formatted("'{}' {}: mainstay status", pause.id,
+                                              command::whereabouts_text(*active)));
 }
 
 int restart_resource(const Invocation& invocation) {
   const CibAccess access = invocation.cib();
-  if (invocation.words.size() != 1 || access.is_file()) {
+  if (invocation.words.empty() || invocation.words.size() > 2 || access.is_file()) {
     return access.is_file()
                ? complain(fail(Errc::unsupported,
                                "Specified option '-f' is not supported in this command"))
-               : bad_words("resource restart wants one resource id");
+               : bad_words("resource restart wants a resource id and, at choice, a node");
   }
   const auto snapshot = access.load();
-  if (!snapshot) {
-    return complain(snapshot.error());
+  const auto pause = snapshot ? pause_for(*snapshot, invocation.words) : snapshot.error();
+  const auto stop = pause ? pause->begin(snapshot->cib) : pause.error();
+  if (!stop) {
+    return complain(stop.error());
   }
-  const auto id = restarted(access, *snapshot, invocation.words[0]);
-  const auto disable =
-      id ? command::disable_resources(snapshot->cib, {*id}) : Result<CibChange>(id.error());
-  if (!disable) {
-    return complain(disable.error());
-  }
-  const std::string role = command::nvpair_value(command::find_resource(snapshot->cib, *id),
-                                                 "meta_attributes", "target-role");
   const HeldSignals signals;
   const Duration limit = patience(invocation).value_or(kRelocationPatience);
-  if (const Status applied = access.apply(disable->edits); !applied) {
+  if (const Status applied = apply_as_agreed(invocation, stop->edits); !applied) {
     return complain(applied.error());
   }
-  const Status stopped = await_change(access, *id, false, limit, signals.fd());
-  if (const Status given = give_back_role(access, *id, role); !given) {
-    return complain(within("'" + *id +
-                               "' is still disabled, start it with: mainstay resource "
-                               "enable " +
-                               *id,
-                           given.error()));
+  const Status stopped = await_change(access, *pause, false, limit, signals.fd());
+  const Status freed =
+      change_now(access, [&](const cib::Document& cib) { return pause->end(cib); });
+  if (!freed) {
+    return complain(
+        within(formatted("'{}' is still kept from running; then: {}", pause->id, pause->way_back()),
+               freed.error()));
   }
-  const Status started = stopped ? await_change(access, *id, true, limit, signals.fd()) : stopped;
+  const Status started =
+      stopped ? await_change(access, *pause, true, limit, signals.fd()) : stopped;
   if (!started) {
     return complain(within("restart", started.error()));
   }
-  tell(*id + " successfully restarted");
+  tell(pause->id + " successfully restarted");
   return kDone;
+}
+
+Status stop_first(const Invocation& invocation, const cib::Document& cib, const std::string& id) {
+  const CibAccess access = invocation.cib();
+  const auto active =
+      access.is_file() || invocation.force ? Result<Words>(Words{}) : active_nodes(access, id);
+  if (!active || active->empty()) {
+    return active ? Status(Done{}) : active.error();
+  }
+  tell("Attempting to stop: " + id + "...");
+  const auto disable = command::disable_resources(cib, {id});
+  if (Status applied = disable ? access.apply(disable->edits) : disable.error(); !applied) {
+    return applied;
+  }
+  const auto settled = access.await_idle(patience(invocation).value_or(kRelocationPatience));
+  const auto left = active_nodes(access, id);
+  return settled && left && left->empty()
+             ? Status(Done{})
+             : fail(Errc::conflict, "Unable to stop: " + id +
+                                        " before deleting (re-run with --force to force deletion)");
 }
 
 int delete_resource(const Invocation& invocation) {
@@ -385,27 +329,14 @@ int delete_resource(const Invocation& invocation) {
       return *end;
     }
     asked = without_conditions(asked);  // what follows is our own doing
-    const auto active =
-        access.is_file() || invocation.force ? Result<Words>(Words{}) : active_nodes(access, id);
-    if (!active) {
-      return complain(active.error());
+    if (const Status stopped = stop_first(invocation, snapshot->cib, id); !stopped) {
+      return complain(stopped.error());
     }
-    if (!active->empty()) {
-      tell("Attempting to stop: " + id + "...");
-      const auto disable = command::disable_resources(snapshot->cib, {id});
-      const auto applied = disable ? access.apply(disable->edits) : Status(disable.error());
-      if (!applied) {
-        return complain(applied.error());
-      }
-      const auto settled = access.await_idle(patience(invocation).value_or(kRelocationPatience));
-      const auto left = active_nodes(access, id);
-      if (!settled || !left || !left->empty()) {
-        return complain(fail(Errc::conflict, "Unable to stop: " + id +
-                                                 " before deleting (re-run with --force to force "
-                                                 "deletion)"));
-      }
+    Invocation removal = asked;
+    if (&id != &invocation.words.back()) {
+      removal.switches.erase("once");  // the key stands for all of them
     }
-    const int code = carry_out(asked, change);
+    const int code = carry_out(removal, change);
     if (code != kDone) {
       return code;
     }

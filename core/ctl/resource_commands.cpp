@@ -8,12 +8,12 @@
 
 #include "core/base/format.h"
 #include "core/cib/value_kind.h"
+#include "core/command/catalog/resource_status.h"
 #include "core/command/cib_index.h"
-#include "core/command/crm/mon_view.h"
 #include "core/command/edit/clones.h"
+#include "core/command/edit/nodes.h"
 #include "core/command/edit/resources.h"
 #include "core/command/show/resource_text.h"
-#include "core/command/show/status_view.h"
 #include "core/ctl/agent_verdict.h"
 #include "core/ctl/bodies.h"
 #include "core/model/operation_codes.h"
@@ -69,6 +69,19 @@ int create(const Invocation& invocation) {
     change = judged_by_agent(invocation, snapshot->cib, std::move(*change), arguments->id);
   }
   return carry_out(invocation, change);
+}
+
+int add_remote_node(const Invocation& invocation) {
+  const auto snapshot = invocation.cib().load();
+  const auto words = snapshot ? command::remote_node_as_resource(snapshot->cib, invocation.words)
+                              : snapshot.error();
+  if (!words) {
+    return command::is_bad_words(words.error()) ? bad_words(words.error().context)
+                                                : complain(words.error());
+  }
+  Invocation connection = invocation;
+  connection.words = *words;
+  return create(connection);
 }
 
 int update(const Invocation& invocation) {
@@ -215,37 +228,13 @@ int latency(const Invocation& invocation) {
   return kDone;
 }
 
-/// "[ID] [node=NODE]".
 int resource_status(const Invocation& invocation) {
-  report::StatusOptions shown{.show_inactive = !invocation.has("hide-inactive")};
-  std::string resource;
-  std::string node;
-  for (const std::string& word : invocation.words) {
-    const bool is_node = word.starts_with("node=");
-    (is_node ? node : resource) = is_node ? word.substr(5) : word;
-  }
   const auto snapshot = invocation.cib().load_now();
-  if (!snapshot) {
-    return complain(snapshot.error());
-  }
-  auto view = command::make_status_view(
-      snapshot->cib, snapshot->cluster.value_or(control::ClusterStatus{}), local_now());
-  if (!view) {
-    return complain(view.error());
-  }
-  if (!resource.empty() && !command::find_resource(snapshot->cib, resource) &&
-      !view->state.tags.contains(resource)) {
-    return complain(fail(Errc::not_found, "resource or tag id '" + resource + "' not found"));
-  }
-  shown.only = command::crm::selection(view->state, resource, node);
-  if (resource.empty()) {  // `stonith status` shows the others
-    std::erase_if(view->state.top_level, [&](int index) {
-      return view->state.resources[static_cast<std::size_t>(index)].agent.standard == "stonith";
-    });
-  }
-  print(view->state.resources.empty() ? "NO resources configured\n"
-                                      : command::resource_list_text(*view, shown));
-  return kDone;
+  const auto text =
+      snapshot ? command::resource_status_text(*snapshot, invocation, command::Which::resources)
+               : snapshot.error();
+  print(text.value_or(""));
+  return text ? kDone : complain(text.error());
 }
 
 }  // namespace
@@ -256,6 +245,7 @@ std::span<const NamedBody> resource_bodies() {
                                 {"resource status", resource_status},
                                 {"status resources", resource_status},
                                 {"resource create", create},
+                                {"cluster node add-remote", add_remote_node},
                                 {"resource update", update},
                                 {"resource clone", clone},
                                 {"resource promotable", promotable},

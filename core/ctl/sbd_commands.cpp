@@ -12,31 +12,16 @@ namespace {
 
 int run_sbd(std::vector<std::string> words) {
   words.insert(words.begin(), "sbd");
-  const auto status = run_attached(words);
-  return status ? (*status == 0 ? kDone : kFailed) : complain(status.error());
+  return run_program(words);
 }
 
 int enable_sbd(const Invocation& invocation) {
-  const auto procedure = command::enable_sbd(hosts_of_cluster(), invocation.words);
+  const auto procedure = command::enable_sbd(hosts_for(invocation), invocation.words);
   return procedure ? carry_out(*procedure) : complain(procedure.error());
 }
 
-int disable_sbd(const Invocation& /*invocation*/) {
-  return carry_out(command::disable_sbd(hosts_of_cluster()));
-}
-
-/// NAME=VALUE of sbd's file, without quotes.
-Options sbd_settings_in(const std::string& text) {
-  Options settings;
-  std::istringstream lines(text);
-  for (std::string line; std::getline(lines, line);) {
-    std::erase(line, '"');
-    const auto option = split_option(line);
-    if (option && !line.starts_with('#')) {
-      settings.insert_or_assign(option->first, option->second);
-    }
-  }
-  return settings;
+int disable_sbd(const Invocation& invocation) {
+  return carry_out(command::disable_sbd(hosts_for(invocation)));
 }
 
 /// Of the hosts that have any.
@@ -44,10 +29,16 @@ std::map<std::string, Options> sbd_settings_of(const Words& hosts) {
   std::map<std::string, Options> settings;
   for (const auto& outcome : do_everywhere(hosts, command::sbd_settings())) {
     if (!outcome.error) {
-      settings[outcome.host] = sbd_settings_in(outcome.output);
+      settings[outcome.host] = command::sbd_settings_in(outcome.output);
     }
   }
   return settings;
+}
+
+void show_disk(const char* heading, const std::string& device, const char* verb) {
+  const auto shown = run_captured({"sbd", "-d", device, verb});
+  print(formatted("\n{} on device '{}':\n{}", heading, device,
+                  shown && shown->exit_status == 0 ? shown->output : "<unknown>\n"));
 }
 
 int show_sbd_state(const Invocation& invocation) {
@@ -64,13 +55,9 @@ int show_sbd_state(const Invocation& invocation) {
     }
     std::istringstream list(devices->second);
     for (std::string device; std::getline(list, device, ';');) {
-      for (const char* const what : {"list", "dump"}) {
-        const bool is_list = what == std::string("list");
-        if (is_list || invocation.has("full")) {
-          const auto shown = run_captured({"sbd", "-d", device, what});
-          print((is_list ? "\nMessages list on device '" : "\nSBD header on device '") + device +
-                "':\n" + (shown && shown->exit_status == 0 ? shown->output : "<unknown>\n"));
-        }
+      show_disk("Messages list", device, "list");
+      if (invocation.has("full")) {
+        show_disk("SBD header", device, "dump");
       }
     }
   }
@@ -84,7 +71,7 @@ int show_sbd_settings(const Invocation& /*invocation*/) {
   }
   for (const auto& [name, value] : settings.begin()->second) {
     if (name != "SBD_DEVICE" && name != "SBD_WATCHDOG_DEV") {
-      print(name + "=" + value + "\n");
+      print(formatted("{}={}\n", name, value));
     }
   }
   for (const auto& [heading, name] :
@@ -99,19 +86,19 @@ int show_sbd_settings(const Invocation& /*invocation*/) {
 }
 
 int set_up_sbd_device(const Invocation& invocation) {
-  static const std::map<std::string, std::string> kSwitches = {{"watchdog-timeout", "-1"},
-                                                               {"allocate-timeout", "-2"},
-                                                               {"loop-timeout", "-3"},
-                                                               {"msgwait-timeout", "-4"}};
+  static const std::map<std::string, std::string> switches = {{"watchdog-timeout", "-1"},
+                                                              {"allocate-timeout", "-2"},
+                                                              {"loop-timeout", "-3"},
+                                                              {"msgwait-timeout", "-4"}};
   std::vector<std::string> words;
   Words devices;
   for (const std::string& word : invocation.words) {
     const auto option = split_option(word);
-    const auto known = option ? kSwitches.find(option->first) : kSwitches.end();
+    const auto known = option ? switches.find(option->first) : switches.end();
     if (option && option->first == "device") {
       devices.push_back(option->second);
       words.insert(words.end(), {"-d", option->second});
-    } else if (known != kSwitches.end()) {
+    } else if (known != switches.end()) {
       words.insert(words.end(), {known->second, option->second});
     } else {
       return bad_words("'" + word + "' is not understood");
@@ -139,6 +126,16 @@ int list_watchdogs(const Invocation& /*invocation*/) {
   return run_sbd({"query-watchdog"});
 }
 
+int test_watchdog(const Invocation& invocation) {
+  if (!invocation.force) {
+    return complain(fail(Errc::conflict,
+                         "a watchdog that works resets this host at once, without stopping "
+                         "anything, use --force to override"));
+  }
+  return run_sbd(invocation.words.empty() ? Words{"test-watchdog"}
+                                          : Words{"-w", invocation.words[0], "test-watchdog"});
+}
+
 }  // namespace
 
 std::span<const NamedBody> sbd_bodies() {
@@ -149,7 +146,8 @@ std::span<const NamedBody> sbd_bodies() {
                                 {"stonith sbd config", show_sbd_settings},
                                 {"stonith sbd device setup", set_up_sbd_device},
                                 {"stonith sbd device message", send_sbd_message},
-                                {"stonith sbd watchdog list", list_watchdogs}});
+                                {"stonith sbd watchdog list", list_watchdogs},
+                                {"stonith sbd watchdog test", test_watchdog}});
   return kBodies;
 }
 

@@ -8,6 +8,7 @@
 #include <sstream>
 
 #include "core/base/read_file.h"
+#include "core/cib/value_kind.h"
 #include "core/command/cib_index.h"
 #include "core/command/show/audit.h"
 #include "core/command/show/events.h"
@@ -15,7 +16,7 @@
 #include "core/ctl/bodies.h"
 #include "core/ctl/clock.h"
 #include "core/ctl/cluster_hosts.h"
-#include "core/ctl/gate_states.h"
+#include "core/ctl/gates.h"
 #include "core/ctl/journals.h"
 #include "core/ctl/process.h"
 #include "core/ctl/unit_state.h"
@@ -135,18 +136,24 @@ int status(const Invocation& invocation) {
   if (invocation.cib_file.empty() && !invocation.has("json")) {
     view->gates = gate_states_soon(invocation.has("full"));
   }
-  print(invocation.has("json")
-            ? command::status_json(*view)
-            : command::status_text(*view, invocation.has("full"), wants_color()));
+  print(invocation.has("json") ? command::status_json(*view)
+                               : command::status_text(*view, invocation.has("full"), wants_color(),
+                                                      !invocation.has("hide-inactive")));
   return kDone;
 }
 
 int status_nodes(const Invocation& invocation) {
+  const std::string which = join(invocation.words, " ");
+  if (!cib::is_one_of(which, {"", "corosync", "both", "config"})) {
+    return bad_words("status nodes takes corosync, both or config");
+  }
   const auto view = current_view(invocation);
   if (!view) {
     return complain(view.error());
   }
-  print(command::nodes_text(*view));
+  print(which == "config" ? command::configured_nodes_text(*view) : "");
+  print(which == "corosync" || which == "both" ? command::hosts_text(*view) : "");
+  print(which.empty() || which == "both" ? command::nodes_text(*view) : "");
   return kDone;
 }
 

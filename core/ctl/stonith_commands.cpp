@@ -6,6 +6,7 @@
 #include "core/command/agents/description.h"
 #include "core/command/edit/fencing_levels.h"
 #include "core/ctl/bodies.h"
+#include "core/ctl/planned.h"
 
 namespace mainstay::ctl {
 namespace {
@@ -82,6 +83,7 @@ int fence_node(const Invocation& invocation) {
     return complain(within("unable to fence '" + node + "'", done.error()));
   }
   tell("Node: " + node + " fenced");
+  static_cast<void>(apply_as_agreed(invocation, {}));  // for --once; the node is off all the same
   return kDone;
 }
 

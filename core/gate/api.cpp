@@ -117,15 +117,14 @@ struct Question {
 };
 
 const std::vector<Question>& questions() {
-  static const std::vector<Question> kQuestions = {
-      {"/status", {"status", "--json"}, status},
-      {"/history", {"events", "--json"}},
-      {"/explain/", {"explain", "*", "--json"}},
-      {"/agents", {"agents", "--json"}},
-      {"/agents/", {"resource", "describe", "*", "--json"}},
-      {"/options", {"property", "describe", "--json"}},
-      {"/cib", {"cib"}, xml}};
-  return kQuestions;
+  static const std::vector<Question> all = {{"/status", {"status", "--json"}, status},
+                                            {"/history", {"events", "--json"}},
+                                            {"/explain/", {"explain", "*", "--json"}},
+                                            {"/agents", {"agents", "--json"}},
+                                            {"/agents/", {"resource", "describe", "*", "--json"}},
+                                            {"/options", {"property", "describe", "--json"}},
+                                            {"/cib", {"cib"}, xml}};
+  return all;
 }
 
 bool is_asked(const Question& question, const std::string& path) {
@@ -167,7 +166,7 @@ struct Order {
 Order read_order(const Json& json) {
   Order order{.words = control::texts(json, "words"), .plan = {}, .reason = {}};
   if (order.words.empty() || order.words.size() > kMostWords) {
-    throw control::Malformed{"'words' is a command, such as [\"node\",\"standby\",\"node2\"]"};
+    throw control::Malformed{R"('words' is a command, such as ["node","standby","node2"])"};
   }
   for (auto [name, value] : {std::pair("plan", &order.plan), std::pair("reason", &order.reason)}) {
     if (json.contains(name) && !json.at(name).is_null()) {
@@ -217,6 +216,9 @@ Result<Call> order_for(const ApiRequest& request) {
       .words = {}, .respond = done, .change = summary_of(order->words), .reason = order->reason};
   if (const std::string version = version_in(request.if_match); !version.empty()) {
     call.words.push_back("--if-version=" + version);
+  }
+  if (!request.repetition.empty()) {
+    call.words.push_back("--once=" + request.repetition);
   }
   if (!order->plan.empty()) {
     call.words.push_back("--if-plan=" + order->plan);

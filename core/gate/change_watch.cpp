@@ -11,12 +11,16 @@ namespace {
 constexpr std::size_t kLongestAnswer = 64UL << 10U;
 }
 
-void ChangeWatch::turn(bool on) {
-  pause_.cancel();
+void ChangeWatch::hang_up() {
   if (socket_) {
     socket_->close();
     socket_.reset();
   }
+}
+
+void ChangeWatch::turn(bool on) {
+  pause_.cancel();
+  hang_up();
   seen_.clear();
   told_once_ = false;
   if (on) {

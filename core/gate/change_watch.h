@@ -27,11 +27,12 @@ class ChangeWatch {
       : io_(io), pause_(io), path_(std::move(socket_path)), told_(std::move(told)) {}
   ChangeWatch(const ChangeWatch&) = delete;
   ChangeWatch& operator=(const ChangeWatch&) = delete;
-  ~ChangeWatch() { turn(false); }
+  ~ChangeWatch() { hang_up(); }
 
   void turn(bool on);
 
  private:
+  void hang_up();
   void connect();
   void ask();
   void on_answer(const std::string& frame);

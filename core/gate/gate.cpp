@@ -12,7 +12,7 @@
 #include "core/gate/browser.h"
 #include "core/gate/page_files.h"
 #include "core/gate/session_link.h"
-#include "core/remote/host_key.h"
+#include "core/remote/tokens.h"
 
 namespace mainstay::gate {
 namespace {

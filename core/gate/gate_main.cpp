@@ -5,7 +5,9 @@
 
 #include <chrono>
 #include <csignal>
+#include <cstdio>
 #include <cstdlib>
+#include <exception>
 #include <functional>
 #include <string>
 
@@ -65,7 +67,8 @@ class Program {
     if (!socket) {
       return socket.error();
     }
-    if (Status listens = server_.listen(*key, std::move(*socket)); !listens) {
+    const std::string for_browsers = options.state + "/" + remote::kBrowsersCertificate;
+    if (Status listens = server_.listen(*key, std::move(*socket), for_browsers); !listens) {
       return listens;
     }
     await_beat();
@@ -97,7 +100,7 @@ class Program {
 }  // namespace
 }  // namespace mainstay::gate
 
-int main(int argc, char** argv) {
+int main(int argc, char** argv) try {
   using namespace mainstay;
   gate::Options options;
   const CommandLine command_line("mainstay-gate", "Answers browsers and other hosts for mainstay.");
@@ -116,4 +119,7 @@ int main(int argc, char** argv) {
     log(LogLevel::error, "mainstay-gate cannot run: " + ended.error().context);
   }
   return ended ? 0 : 1;
+} catch (const std::exception& error) {
+  std::fprintf(stderr, "mainstay-gate: %s\n", error.what());
+  return 1;
 }

@@ -56,6 +56,7 @@ class Pam {
  public:
   Pam(const Login& login, const std::string& directory)
       : conversation_{converse, const_cast<std::string*>(&login.password)} {  // NOLINT: PAM's type
+    // NOLINTNEXTLINE(cppcoreguidelines-prefer-member-initializer): it writes handle_
     result_ = ::pam_start_confdir(kService, login.user.c_str(), &conversation_,
                                   directory.empty() ? nullptr : directory.c_str(), &handle_);
     if (result_ == PAM_SUCCESS) {

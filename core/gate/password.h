@@ -16,6 +16,6 @@ Result<std::string> check_password(const Login& login, const std::string& direct
 
 /// For good: this process has the user's rights and no others, and commands find his home.
 /// Errors: Errc::permission_denied, he is neither root nor a member of haclient.
-Status become(const std::string& user);
+Status become(const std::string& name);
 
 }  // namespace mainstay::gate

@@ -92,6 +92,12 @@ void SessionLink::beat() {
   }
 }
 
+SessionLink::~SessionLink() {
+  if (socket_) {
+    socket_->close();
+  }
+}
+
 void SessionLink::close() {
   patience_.cancel();
   if (socket_) {

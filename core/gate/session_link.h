@@ -30,7 +30,7 @@ class SessionLink : public std::enable_shared_from_this<SessionLink> {
   explicit SessionLink(boost::asio::io_context& io) : io_(io), patience_(io) {}
   SessionLink(const SessionLink&) = delete;
   SessionLink& operator=(const SessionLink&) = delete;
-  ~SessionLink() { close(); }
+  ~SessionLink();
 
   /// `who`: Login or HostLogin. `ended` is called if the session ends by itself later on.
   void log_in(const std::string& socket_path, const ToSession& who, Answered answered,

@@ -4,7 +4,9 @@
 
 #include <chrono>
 #include <csignal>
+#include <cstdio>
 #include <cstdlib>
+#include <exception>
 #include <filesystem>
 #include <string>
 
@@ -39,7 +41,7 @@ mainstay::TimePoint now() {
 
 }  // namespace
 
-int main(int argc, char** argv) {
+int main(int argc, char** argv) try {
   using namespace mainstay;
   std::string pam_directory;
   std::string known_hosts = remote::kKnownHostsPath;
@@ -75,4 +77,7 @@ int main(int argc, char** argv) {
                                .clock = now});
   io.run();
   return 0;
+} catch (const std::exception& error) {
+  std::fprintf(stderr, "mainstay-session: %s\n", error.what());
+  return 1;
 }

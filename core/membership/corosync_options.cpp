@@ -101,8 +101,9 @@ Options options_in(const ConfSection& conf, const OptionGroup& group) {
 }
 
 Status put_options(ConfSection& conf, const std::string& keyword, const Words& words) {
-  const auto group = std::find_if(kGroups.begin(), kGroups.end(),
-                                  [&](const OptionGroup& each) { return each.keyword == keyword; });
+  const auto* const group =
+      std::find_if(kGroups.begin(), kGroups.end(),
+                   [&](const OptionGroup& each) { return each.keyword == keyword; });
   if (group == kGroups.end()) {
     return fail(Errc::invalid_input, "'" + join(words, " ") + "' is not understood here");
   }

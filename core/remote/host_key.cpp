@@ -3,6 +3,7 @@
 
 #include <openssl/bio.h>
 #include <openssl/ec.h>
+#include <openssl/err.h>
 #include <openssl/evp.h>
 #include <openssl/pem.h>
 #include <openssl/rand.h>
@@ -12,8 +13,6 @@
 #include <sys/utsname.h>
 #include <unistd.h>
 
-#include <array>
-#include <cctype>
 #include <cerrno>
 #include <memory>
 
@@ -21,6 +20,7 @@
 #include "core/base/read_file.h"
 #include "core/base/write_file.h"
 #include "core/remote/openssl.h"
+#include "core/remote/tokens.h"
 
 namespace mainstay::remote {
 namespace {
@@ -29,16 +29,6 @@ constexpr std::size_t kLongestPem = 64UL * 1024;
 constexpr long kSecondsOfLife = 10L * 365 * 24 * 3600;  // browsers alone look at it
 
 using Extension = std::unique_ptr<X509_EXTENSION, Freed<&X509_EXTENSION_free>>;
-
-std::string hexadecimal(const unsigned char* bytes, std::size_t size) {
-  constexpr std::string_view kDigits = "0123456789abcdef";
-  std::string text;
-  for (std::size_t i = 0; i < size; ++i) {
-    text += kDigits[bytes[i] >> 4U];
-    text += kDigits[bytes[i] & 15U];
-  }
-  return text;
-}
 
 std::string own_name() {
   utsname names{};
@@ -106,11 +96,34 @@ Status make_file(const std::string& directory, const std::string& path) {
 
 }  // namespace
 
-std::string digest_of(std::string_view bytes) {
-  std::array<unsigned char, EVP_MAX_MD_SIZE> digest{};
-  unsigned size = 0;
-  EVP_Digest(bytes.data(), bytes.size(), digest.data(), &size, EVP_sha256(), nullptr);
-  return hexadecimal(digest.data(), size);
+Result<Context> context_of(std::string_view pem, const SSL_METHOD* side) {
+  const auto text = [pem] {
+    return Memory(BIO_new_mem_buf(pem.data(), static_cast<int>(pem.size())));
+  };
+  const auto no_passphrase = [](char* /*into*/, int /*size*/, int /*writing*/, void* /*user*/) {
+    return -1;
+  };
+  const Key key(PEM_read_bio_PrivateKey(text().get(), nullptr, no_passphrase, nullptr));
+  const Memory certificates = text();
+  const auto next = [&certificates] {
+    return Certificate(PEM_read_bio_X509(certificates.get(), nullptr, nullptr, nullptr));
+  };
+  const Certificate first = next();
+  Context context(SSL_CTX_new(side));
+  const bool fits =
+      context && key && first &&
+      SSL_CTX_set_min_proto_version(context.get(), TLS1_3_VERSION) == 1 &&
+      SSL_CTX_use_cert_and_key(context.get(), first.get(), key.get(), nullptr, 1) == 1;
+  for (Certificate issuer = next(); fits && issuer; issuer = next()) {
+    SSL_CTX_add1_chain_cert(context.get(), issuer.get());  // NOLINT: the library's own cast
+  }
+  ERR_clear_error();  // the end of the text counts as one
+  if (!fits) {
+    return fail(Errc::corrupt, !first ? "there is no certificate in PEM form"
+                               : !key ? "there is no private key in PEM form without a passphrase"
+                                      : "the key is not the certificate's, or is too weak");
+  }
+  return context;
 }
 
 std::string digest_of_key(X509* certificate) {
@@ -119,7 +132,7 @@ std::string digest_of_key(X509* certificate) {
   if (size <= 0) {
     return {};
   }
-  const std::string digest =
+  std::string digest =
       digest_of({reinterpret_cast<const char*>(bytes), static_cast<std::size_t>(size)});  // NOLINT
   OPENSSL_free(bytes);
   return digest;
@@ -146,23 +159,9 @@ Result<HostKey> open_host_key(const std::string& directory, const char* file) {
   return HostKey{std::move(*pem), digest_of_key(certificate.get())};
 }
 
-std::string in_groups(std::string_view digits) {
-  std::string text;
-  for (const char digit : digits) {
-    text += text.size() % 5 == 4 ? "-" : "";
-    text += static_cast<char>(std::toupper(static_cast<unsigned char>(digit)));
-  }
-  return text;
-}
-
-std::string key_text(const std::string& digest) {
-  return in_groups(std::string_view(digest).substr(0, 32));
-}
-
-std::string random_token() {
-  std::array<unsigned char, 32> bytes{};
-  MAINSTAY_CHECK(RAND_bytes(bytes.data(), static_cast<int>(bytes.size())) == 1);
-  return hexadecimal(bytes.data(), bytes.size());
+Status check_certificate(std::string_view pem) {
+  const auto context = context_of(pem, TLS_server_method());
+  return context ? Status(Done{}) : context.error();
 }
 
 }  // namespace mainstay::remote

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The key by which others know this host, and digests of keys.
+// The key by which others know this host, and the certificate that browsers see.
 #pragma once
 
 #include <string>
@@ -22,16 +22,10 @@ struct HostKey {
 Result<HostKey> open_host_key(const std::string& directory, const char* file = "host.pem");
 /// The file of a key that others are being told of before it takes the other one's place.
 inline constexpr const char* kNextKey = "next.pem";
+/// The file, at choice, of a key and the certificates that browsers are shown instead.
+inline constexpr const char* kBrowsersCertificate = "browser.pem";
 
-/// SHA-256 in 64 small hexadecimal digits.
-std::string digest_of(std::string_view bytes);
-
-/// For people to compare or type: "3F9A-77C0-…".
-std::string in_groups(std::string_view digits);
-/// The first half of a digest in groups.
-std::string key_text(const std::string& digest);
-
-/// 256 bits that nobody can guess, as hexadecimal digits.
-std::string random_token();
+/// Whether the text has a private key and its certificate. Errors: Errc::corrupt says what lacks.
+Status check_certificate(std::string_view pem);
 
 }  // namespace mainstay::remote

@@ -22,6 +22,8 @@
 #include <boost/beast/http/read.hpp>
 
 #include "core/base/format.h"
+#include "core/base/log.h"
+#include "core/base/read_file.h"
 #include "core/remote/openssl.h"
 #include "core/remote/request_parser.h"
 
@@ -50,20 +52,6 @@ bool offers_host_protocol(const unsigned char* list, std::size_t size) {
   return false;
 }
 
-/// Before anything else is decided: browsers would bother people with a question for a certificate.
-int on_client_hello(SSL* connection, int* /*alert*/, void* /*unused*/) {
-  const unsigned char* extension = nullptr;
-  std::size_t size = 0;
-  if (SSL_client_hello_get0_ext(connection, TLSEXT_TYPE_application_layer_protocol_negotiation,
-                                &extension, &size) == 1 &&
-      size > 2 && offers_host_protocol(extension + 2, size - 2)) {
-    // Any key will do here: whether it is known is for others to say.
-    SSL_set_verify(connection, SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT,
-                   [](int /*good*/, X509_STORE_CTX* /*chain*/) { return 1; });
-  }
-  return SSL_CLIENT_HELLO_SUCCESS;
-}
-
 int choose_protocol(SSL* /*connection*/, const unsigned char** chosen, unsigned char* size,
                     const unsigned char* offered, unsigned offered_size, void* /*unused*/) {
   static constexpr std::string_view kHosts = "\x0fmainstay-host/1";
@@ -77,23 +65,56 @@ int choose_protocol(SSL* /*connection*/, const unsigned char** chosen, unsigned 
   return result == OPENSSL_NPN_NEGOTIATED ? SSL_TLSEXT_ERR_OK : SSL_TLSEXT_ERR_NOACK;
 }
 
-Status prepare(asio::ssl::context& context, const HostKey& key) {
-  error_code failure;
-  const asio::const_buffer pem = asio::buffer(key.pem);
-  context.use_certificate_chain(pem, failure);
-  if (!failure) {
-    context.use_private_key(pem, asio::ssl::context::pem, failure);
+/// Errors: Errc::corrupt.
+Result<Context> server_context(std::string_view pem) {
+  auto context = context_of(pem, TLS_server_method());
+  if (context) {
+    SSL_CTX_set_session_cache_mode(context->get(), SSL_SESS_CACHE_OFF);
+    SSL_CTX_set_num_tickets(context->get(), 0);
+    SSL_CTX_set_alpn_select_cb(context->get(), choose_protocol, nullptr);
   }
-  if (failure) {
-    return fail(Errc::corrupt, "the key of this host cannot be used: " + failure.message());
+  return context;
+}
+
+/// What browsers are shown instead of the host's own certificate: a file, as it is just now.
+class BrowsersCertificate {
+ public:
+  std::string path;
+
+  /// Null: there is none that can be used.
+  SSL_CTX* context() {
+    constexpr std::size_t kLongest = 64UL * 1024;
+    if (std::string now = read_file(path, kLongest).value_or(""); now != pem_) {
+      pem_ = std::move(now);
+      auto made = server_context(pem_);
+      if (!made && !pem_.empty()) {
+        log(LogLevel::warning, "browsers are shown this host's own certificate",
+            {{"file", path}, {"why", made.error().context}});
+      }
+      context_ = made ? std::move(*made) : nullptr;
+    }
+    return context_.get();
   }
-  SSL_CTX* const native = context.native_handle();
-  SSL_CTX_set_min_proto_version(native, TLS1_3_VERSION);
-  SSL_CTX_set_session_cache_mode(native, SSL_SESS_CACHE_OFF);
-  SSL_CTX_set_num_tickets(native, 0);
-  SSL_CTX_set_client_hello_cb(native, on_client_hello, nullptr);
-  SSL_CTX_set_alpn_select_cb(native, choose_protocol, nullptr);
-  return Done{};
+
+ private:
+  std::string pem_;
+  Context context_;
+};
+
+/// Before anything else is decided: browsers would bother people with a question for a certificate.
+int on_client_hello(SSL* connection, int* /*alert*/, void* for_browsers) {
+  const unsigned char* extension = nullptr;
+  std::size_t size = 0;
+  if (SSL_client_hello_get0_ext(connection, TLSEXT_TYPE_application_layer_protocol_negotiation,
+                                &extension, &size) == 1 &&
+      size > 2 && offers_host_protocol(extension + 2, size - 2)) {
+    // Any key will do here: whether it is known is for others to say.
+    SSL_set_verify(connection, SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT,
+                   [](int /*good*/, X509_STORE_CTX* /*chain*/) { return 1; });
+  } else if (SSL_CTX* const other = static_cast<BrowsersCertificate*>(for_browsers)->context()) {
+    SSL_set_SSL_CTX(connection, other);
+  }
+  return SSL_CLIENT_HELLO_SUCCESS;
 }
 
 std::string address_text(const tcp::socket& socket) {
@@ -123,6 +144,7 @@ struct HttpsServer::State {
 
   asio::io_context& io;
   Handler handler;
+  BrowsersCertificate for_browsers;
   asio::ssl::context tls{asio::ssl::context::tls_server};
   tcp::acceptor acceptor;
   asio::steady_timer retry;
@@ -407,10 +429,14 @@ HttpsServer::~HttpsServer() {
   }
 }
 
-Status HttpsServer::listen(const HostKey& key, UniqueFd socket) {
-  if (Status prepared = prepare(state_->tls, key); !prepared) {
-    return prepared;
+Status HttpsServer::listen(const HostKey& key, UniqueFd socket, std::string for_browsers) {
+  auto context = server_context(key.pem);
+  if (!context) {
+    return within("the key of this host cannot be used", context.error());
   }
+  state_->for_browsers.path = std::move(for_browsers);
+  SSL_CTX_set_client_hello_cb(context->get(), on_client_hello, &state_->for_browsers);
+  state_->tls = asio::ssl::context(context->release());
   sockaddr_storage address{};
   socklen_t size = sizeof address;
   ::getsockname(socket.get(), reinterpret_cast<sockaddr*>(&address), &size);  // NOLINT: the API's

@@ -55,8 +55,9 @@ class HttpsServer {
   HttpsServer& operator=(const HttpsServer&) = delete;
   ~HttpsServer();
 
-  /// `socket` listens already. Errors: Errc::corrupt, the key is none.
-  Status listen(const HostKey& key, UniqueFd socket);
+  /// `socket` listens already. `for_browsers`: a file that may come and change, with a key and the
+  /// certificates that they see; hosts always see `key`. Errors: Errc::corrupt, the key is none.
+  Status listen(const HostKey& key, UniqueFd socket, std::string for_browsers = {});
   std::size_t connections() const;
 
  private:

@@ -11,7 +11,7 @@
 
 #include "core/base/read_file.h"
 #include "core/base/write_file.h"
-#include "core/remote/host_key.h"
+#include "core/remote/tokens.h"
 
 namespace mainstay::remote {
 namespace {

@@ -13,6 +13,8 @@ namespace mainstay::remote {
 struct KnownHost {
   std::string name;
   std::string key;  ///< digest_of() its public key
+  /// Where its gate answers: "10.0.0.2", "10.0.0.2:2225", "[fd00::2]:2225"; empty: by its name.
+  std::string address = {};
   bool operator==(const KnownHost&) const = default;
 };
 using KnownHosts = std::vector<KnownHost>;
@@ -21,8 +23,16 @@ using KnownHosts = std::vector<KnownHost>;
 inline constexpr const char* kKnownHostsPath = "/var/lib/mainstay/known-hosts";
 inline constexpr std::size_t kMaxKnownHosts = 1024;
 
-/// A host's key a line: "node2 3f9a…", 64 digits; "#" begins a comment. While a host gets a new key
-/// it has two. Errors name the line.
+struct Endpoint {
+  std::string host;
+  std::string port = "2224";
+  bool operator==(const Endpoint&) const = default;
+};
+/// Of an address as KnownHost has it. Errors: Errc::invalid_input.
+Result<Endpoint> parse_endpoint(std::string_view address);
+
+/// A host's key a line: "node2 3f9a…", 64 digits, then perhaps its address; "#" begins a comment.
+/// While a host gets a new key it has two. Errors name the line.
 Result<KnownHosts> parse_known_hosts(std::string_view text);
 std::string known_hosts_text(const KnownHosts& hosts);
 
@@ -33,7 +43,8 @@ Status write_known_hosts(const std::string& path, const KnownHosts& hosts);
 /// Empty: it is not known.
 std::vector<std::string> keys_of(const KnownHosts& hosts, std::string_view name);
 std::string name_of(const KnownHosts& hosts, std::string_view key);
-/// In the place of all keys that it had.
+std::string address_of(const KnownHosts& hosts, std::string_view name);
+/// In the place of all keys that it had. Its address stays, unless it comes with one.
 void remember(KnownHosts& hosts, const KnownHost& host);
 
 }  // namespace mainstay::remote

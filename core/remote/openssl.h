@@ -4,10 +4,14 @@
 
 #include <openssl/bio.h>
 #include <openssl/evp.h>
+#include <openssl/ssl.h>
 #include <openssl/x509.h>
 
 #include <memory>
 #include <string>
+#include <string_view>
+
+#include "core/base/result.h"
 
 namespace mainstay::remote {
 
@@ -21,6 +25,10 @@ struct Freed {
 using Key = std::unique_ptr<EVP_PKEY, Freed<&EVP_PKEY_free>>;
 using Certificate = std::unique_ptr<X509, Freed<&X509_free>>;
 using Memory = std::unique_ptr<BIO, Freed<&BIO_free_all>>;
+using Context = std::unique_ptr<SSL_CTX, Freed<&SSL_CTX_free>>;
+
+/// TLS 1.3 with the private key and the certificates of a text. Errors: Errc::corrupt.
+Result<Context> context_of(std::string_view pem, const SSL_METHOD* side);
 
 /// digest_of() the certificate's public key as X.509 writes it; empty: it has none.
 std::string digest_of_key(X509* certificate);

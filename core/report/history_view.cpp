@@ -78,6 +78,19 @@ std::string operation_text(const HistoryEntry& entry, const std::string& node) {
   return text + "): " + status_code_text(entry.status);
 }
 
+std::vector<std::string> ticket_lines(const model::ClusterState& state) {
+  std::vector<std::string> lines;
+  for (const auto& [id, ticket] : state.tickets) {
+    std::string line = formatted("* {}: {}{}", id, ticket.granted ? "granted" : "revoked",
+                                 ticket.standby ? " [standby]" : "");
+    if (ticket.last_granted >= 0) {
+      line += " last-granted=\"" + clock_text(ticket.last_granted) + "\"";
+    }
+    lines.push_back(std::move(line));
+  }
+  return lines;
+}
+
 std::string ticket_text(const model::Ticket& ticket) {
   std::string text = formatted("{}\t{}{:10}", ticket.id, ticket.granted ? "granted" : "revoked",
                                ticket.standby ? " [standby]" : "");

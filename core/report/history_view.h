@@ -60,6 +60,8 @@ std::string operation_text(const model::HistoryEntry& entry, const std::string& 
 
 /// "site\tgranted", with blanks where it is not in standby, and since when.
 std::string ticket_text(const model::Ticket& ticket);
+/// "* siteA: granted", for each.
+std::vector<std::string> ticket_lines(const model::ClusterState& state);
 
 /// "probe" for a monitor that ran once.
 std::string task_text(const model::HistoryEntry& entry);

@@ -26,6 +26,6 @@ void add_node_history(XmlLines& xml, const model::ClusterState& state, bool oper
 void add_failures(XmlLines& xml, const model::ClusterState& state, const Selection& only = {});
 void add_tickets(XmlLines& xml, const model::ClusterState& state);
 /// Locations that keep resources off nodes.
-void add_bans(XmlLines& xml, const std::vector<Ban>& bans);
+void add_bans(XmlLines& xml, const std::vector<Ban>& all);
 
 }  // namespace mainstay::report

@@ -50,11 +50,6 @@ Result<std::string_view> checked(std::string_view stored) {
   return text;
 }
 
-struct Generation {
-  std::uint64_t number = 0;
-  std::string path;
-};
-
 /// Files "<prefix>N.xml" of the directory, newest first.
 std::vector<Generation> generations(const std::string& directory, std::string_view prefix) {
   std::vector<Generation> found;
@@ -88,7 +83,13 @@ void prune(const std::vector<Generation>& existing, std::size_t keep) {
   }
 }
 
-Result<Loaded> load(const std::string& path) {
+}  // namespace
+
+std::vector<Generation> past_generations(const std::string& directory) {
+  return generations(directory, kOldPrefix);
+}
+
+Result<Loaded> load_generation(const std::string& path) {
   const auto stored = read_file(path, cib::Document::kMaxBytes);
   if (!stored) {
     return stored.error();
@@ -103,8 +104,6 @@ Result<Loaded> load(const std::string& path) {
   }
   return Loaded{std::move(*document), cib::accepted_in(*text), {}};
 }
-
-}  // namespace
 
 std::string with_digest(std::string_view text) {
   std::string out(text);
@@ -177,7 +176,7 @@ Result<Loaded> load_newest(const std::string& directory) {
   }
   std::string complaints;
   for (const std::string& path : candidates) {
-    auto found = load(path);
+    auto found = load_generation(path);
     if (found) {
       if (!complaints.empty()) {
         loaded.notices.push_back(

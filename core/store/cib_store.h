@@ -3,6 +3,7 @@
 // cib.xml.
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -37,6 +38,15 @@ struct Loaded {
 /// The newest generation whose digest and structure are good. No file at all: a new, empty CIB.
 /// Files, but none good: an error that names each with what is wrong with it.
 Result<Loaded> load_newest(const std::string& directory);
+
+struct Generation {
+  std::uint64_t number = 0;
+  std::string path;
+};
+/// Those before the newest, the youngest first.
+std::vector<Generation> past_generations(const std::string& directory);
+/// Errors: it cannot be read; Errc::corrupt.
+Result<Loaded> load_generation(const std::string& path);
 
 /// Writes `text` to a file of its own (cib-aside-N.xml) that no other function here touches; at
 /// most kAsideKept of them stay. Gives the file's path.

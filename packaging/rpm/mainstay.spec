@@ -46,9 +46,9 @@ BuildRequires:  gtest-devel, gmock-devel, google-benchmark-devel, python3
 # Only an alert agent is written in it.
 %global __requires_exclude ^/usr/bin/python3$
 %{?systemd_requires}
-Requires:       bzip2, corosync, dbus, iproute, openssh-clients, systemd, tar
+Requires:       bzip2, corosync, dbus, diffutils, iproute, openssh-clients, systemd, tar
 Recommends:     fence-agents-all, python3, resource-agents
-Suggests:       corosync-qdevice, mainstay-doc
+Suggests:       booth-site, corosync-qdevice, mainstay-doc
 
 %description
 Keeps services running on a few hosts: starts, monitors, recovers and moves

@@ -26,7 +26,8 @@ SCHEMA = "/usr/share/pacemaker/api/api-result.rng"
 # What each program says of itself, and of the moment.
 OWN = {"cib-last-written", "update-origin", "update-client", "update-user", "crm_feature_set", "crm-debug-origin", "request"}
 IN_FILES = {"num_updates", "epoch", "execution-date"}
-MOMENT = re.compile(r"(Last updated: ).*|(<last_update).*|(fail-count-|last-failure)\S*=\d+ |(until: ).*|(last-failure-\S+ value=)\"\d+\"")
+MOMENT = re.compile(r"(Last updated: ).*|(<last_update).*|(fail-count-|last-failure)\S*=\d+ |(until: ).*"
+                    r"|(last-failure-.* value=|last-granted=)\"\d+\"|(<date_expression end=)\"[^\"]*\"(?= id=\"cli-)")
 
 
 def element_lines(element, left_out, level=0):

@@ -8,6 +8,7 @@
 #include <boost/asio/buffer.hpp>
 
 #include "core/base/check.h"
+#include "core/remote/host_request.h"
 #include "core/remote/http.h"
 #include "core/remote/https_server.h"
 #include "core/remote/invitation.h"
@@ -52,6 +53,10 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     const auto again = parse_known_hosts(known_hosts_text(*hosts));
     MAINSTAY_CHECK(again.has_value() && *again == *hosts);
   }
+  if (const auto requests = decode_requests(input)) {
+    MAINSTAY_CHECK(decode_requests(encode(*requests)).has_value());
+  }
+  static_cast<void>(decode_responses(input));
   if (const auto invitation = parse_invitation(input)) {
     const auto again = parse_invitation(invitation_code(*invitation));
     MAINSTAY_CHECK(again.has_value() && again->secret == invitation->secret);

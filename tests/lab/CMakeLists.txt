@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Each boots hosts of its own and needs the packages in out/ (packaging/build deb rpm); 77 means skipped. They run side by
 # side, but for the story, which measures how fast mainstay is. ctest begins with what has the highest cost.
-foreach(script story first_cluster standalone corosync_service gate nodes fencing monitoring upgrade units rpm_package pacemaker agent_environment)
+foreach(script story first_cluster standalone corosync_service gate nodes everyday fencing monitoring upgrade units rpm_package pacemaker agent_environment)
   add_test(NAME lab_${script} COMMAND ${MAINSTAY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/${script}.py)
   set_tests_properties(lab_${script} PROPERTIES LABELS lab TIMEOUT 600 SKIP_RETURN_CODE 77)
 endforeach()
@@ -38,6 +38,10 @@ endforeach()
 # A second link and a quorum device, whose packages are fetched.
 add_test(NAME night_corosync_settings COMMAND ${MAINSTAY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/corosync_settings.py)
 set_tests_properties(night_corosync_settings PROPERTIES LABELS "night;hosts" TIMEOUT 900 SKIP_RETURN_CODE 77)
+
+# Two sites with Booth, whose packages are fetched.
+add_test(NAME night_booth COMMAND ${MAINSTAY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/booth.py)
+set_tests_properties(night_booth PROPERTIES LABELS "night;hosts" TIMEOUT 900 SKIP_RETURN_CODE 77)
 
 # DRBD's handlers, whose package is fetched.
 add_test(NAME night_drbd COMMAND ${MAINSTAY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/drbd.py)

@@ -165,6 +165,13 @@ def use_pcs(pcs):
     pcs.type("pcs -f /root/work.xml resource create D3 ocf:heartbeat:Dummy")
     pcs.type("pcs cluster cib-push /root/work.xml --config --wait=120", "CIB updated")
     pcs.status(runs("D3", "node."))
+    pcs.type("pcs resource update D3 fake=new --agent-validation")
+    pcs.type("pcs resource cleanup D3 operation=monitor interval=10s")
+    pcs.type("pcs status xml", '<resource id="D3"')
+    pcs.type("pcs constraint ticket add site D3")
+    pcs.status(r"D3.*Stopped")
+    pcs.type("crm_ticket --ticket site --grant --force")
+    pcs.status(runs("D3", "node."))
     pcs.type("pcs cluster verify")
     pcs.type("pcs config", "192.168.56.10")
 
@@ -228,8 +235,14 @@ def use(admin, client):
     use_crm(client)
     client.comparing = False
     admin.chapter("It is stopped, and returns")
+    # Here alone: Debian's cibsecret does not find its Pacemaker.
+    admin.type("node1", "crm resource secret c3 set fake hush && crm resource secret c3 show fake", expect="hush")
+    client.configured("fake=lrm://", "hush")
+    client.type("pcs config backup /root/saved")
+    client.type("pcs resource delete ClusterIP")
     client.type(f"pcs cluster stop --all {PATIENT}", "node2: Stopping Cluster")
     admin.type("node1", "systemctl is-active mainstayd corosync", code=3, reject="^active")
+    client.type(f"pcs config restore /root/saved.tar.bz2 {PATIENT}", "node2: Succeeded")
     client.type(f"pcs cluster start --all --wait={TIMEOUT_S} {PATIENT}")
     client.status(runs("ClusterIP", "node."))
     admin.say(f"{pcs_lines} lines of pcs, {client.lines - pcs_lines} of crmsh and of the end")

@@ -37,10 +37,13 @@ def change_links(admin):
 
 def use_device(lab, admin):
     admin.chapter("A third vote")
+    admin.type("arbiter", "mainstay qdevice destroy net && mainstay qdevice setup model net --enable --start", expect="device started")
     admin.type("node1", "mainstay quorum device add model net host=arbiter algorithm=ffsplit", expect="configuration reloaded")
     admin.type_until("node1", VOTES, code=None, expect=(r"Total votes:\s+3", "Qdevice"))
     admin.type_until("node1", "mainstay quorum device status", expect=r"State:\s+Connected")
     admin.type("node1", "mainstay cluster config", expect=("Quorum Device: net", "host: arbiter"))
+    admin.type("arbiter", "mainstay qdevice status net", expect='Cluster "demo"')
+    admin.type("arbiter", "mainstay qdevice destroy net", code=1, expect="clusters use this quorum device")
     admin.chapter("By which one host goes on")
     lab.hosts["node2"].power_off()
     admin.type_until("node1", VOTES, code=None, expect=(r"Total votes:\s+2", r"Quorate:\s+Yes"))
@@ -52,6 +55,7 @@ def use_device(lab, admin):
     admin.type("node1", "mainstay quorum device remove", expect="configuration reloaded")
     admin.type_until("node1", VOTES, code=None, expect=(r"Expected votes:\s+2", r"Flags:.*2Node"))
     admin.type("node1", "systemctl is-active corosync-qdevice", code=3)
+    admin.type("arbiter", "mainstay qdevice stop net && mainstay qdevice disable net && systemctl is-active corosync-qnetd", code=3)
 
 
 def tell(lab, admin):

@@ -40,7 +40,7 @@ def renew_trust(admin):
     admin.type("node2", "mainstay status pcsd", expect=("node1: Online", "node2: Online"))
 
     admin.chapter("Who is let go manages nobody, until he is invited")
-    admin.type("node2", "pcs host deauth node1")
+    admin.type("node2", "pcs host deauth node1", expect="with corosync's key node1 can still join")
     admin.type("node1", "pcs cluster stop node2 --via gate", code=1, expect="node2")
     foreign = admin.type("node1", "mainstay host invite", expect="^mainstay host auth node1 --code").out.split()[-1]
     admin.type("node1", f"mainstay host auth node2 --code {foreign}", code=1, expect="was not made by the host that answers as 'node2'")
@@ -48,6 +48,22 @@ def renew_trust(admin):
     admin.type("node1", line, expect="^node2: Authorized$")
     admin.type("node1", line, code=1, expect="was used already")
     admin.type("node1", "mainstay status pcsd", expect="node2: Online")
+
+
+def show_certificate(admin):
+    admin.chapter("Browsers see the company's certificate, hosts still each other's keys")
+    seen = "openssl s_client -connect node2:2224 </dev/null 2>/dev/null | grep ^subject"
+    for name in ("ours", "other"):
+        admin.type("node1", f"openssl req -x509 -newkey rsa:2048 -nodes -subj /CN={name} -keyout {name}.key -out {name}.crt 2>/dev/null")
+    admin.type("node1", "pcs pcsd certkey ours.crt other.key", code=1, expect="the key is not the certificate's")
+    admin.type("node1", seen, expect="CN = node2")
+    admin.type("node1", "pcs pcsd certkey ours.crt ours.key && pcs pcsd sync-certificates", expect="node2: Certificate and key updated")
+    admin.type("node1", seen, expect="CN = ours")
+    admin.type("node1", "pcs status pcsd", expect=("node1: Online", "node2: Online"))
+
+    admin.chapter("A host by another address than its name's")
+    admin.type("node1", f"pcs host auth twin addr=192.168.56.2:2224 -p {PASSWORD} && pcs status pcsd twin", expect="twin: Online")
+    admin.type("node1", "pcs host deauth twin")
 
 
 def tell(lab, admin):
@@ -96,12 +112,17 @@ def tell(lab, admin):
 
     refuse_strangers(admin)
     renew_trust(admin)
+    show_certificate(admin)
 
     admin.chapter("Who did what")
     admin.type("node2", "mainstay audit", expect=(
         "node1 .*hacluster from .*: let the host node1 manage this one: denied: user or password is wrong",
         "node2 .*hacluster from .*: let the host node1 manage this one: done", "node2 .*host node1: write corosync.conf: done",
         "node1 .*root: .*VIP.*: done"), reject=(PASSWORD, "wrong --force"))
+
+    admin.chapter("Who leaves the cluster manages it no longer")
+    admin.type("node1", "pcs cluster node remove node2")
+    admin.type("node2", "pcs cluster stop node1 --via gate", code=1, expect="does not know the one that asks")
 
 
 if __name__ == "__main__":

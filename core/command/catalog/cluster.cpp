@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-// `mainstay cluster …`, `host`, `status` and `quorum`: all of them ask more than a CIB.
+// `mainstay cluster …`, `host`, `pcsd`, `status` and `quorum`: most of them ask more than a CIB.
+#include <algorithm>
 #include <array>
 
 #include "core/command/catalog/formats.h"
 #include "core/command/catalog/groups.h"
 #include "core/command/crm/cib_changes.h"
+#include "core/command/crm/mon_view.h"
+#include "core/command/edit/nodes.h"
 
 namespace mainstay::command {
 namespace {
@@ -20,35 +23,71 @@ Result<Answer> upgrade_cib(const Snapshot& at, const Asked& /*asked*/) {
 constexpr Switch kVia = {"--via",
                          "Reach other hosts by their gate or over ssh: gate, ssh; by the gate "
                          "where its key is known, unless given"};
+constexpr Switch kOtherConf = {"--corosync_conf", "Work on this file instead of the hosts' own"};
 constexpr auto kSetupSwitches = std::to_array<Switch>({
     {"--name", "The cluster's name, if it is not the first word"},
     {"--local", "Write the files of this host only", Switch::Kind::flag},
     {"--start", "Start the cluster afterwards", Switch::Kind::flag},
     {"--enable", "Start the cluster at boot", Switch::Kind::flag},
+    {"--no-keys-sync", "Send no key: the hosts have been given one", Switch::Kind::flag},
+    {"--no-cluster-uuid", "Give the cluster no id", Switch::Kind::flag},
+    {"--overwrite", "Replace the file of --corosync_conf", Switch::Kind::flag},
+    kOtherConf,
     kVia,
 });
 constexpr auto kAddSwitches = std::to_array<Switch>({
     {"--start", "Start the cluster there afterwards", Switch::Kind::flag},
     {"--enable", "Start the cluster there at boot", Switch::Kind::flag},
+    kNoWatchdogValidation,
+    kSkipOffline,
 });
-Result<Answer> no_remote_nodes(const Snapshot& /*nothing*/, const Asked& /*asked*/) {
-  return fail(Errc::unsupported,
-              "mainstay reaches no remote and guest nodes yet: 'mainstay cluster node add' takes a "
-              "host into the cluster");
+constexpr std::array kChangeConfSwitches = {kOtherConf, kSkipOffline};
+constexpr std::array kShowConfSwitches = {kOutputFormat, kOtherConf};
+constexpr std::array kOfOtherConf = {kOtherConf};
+
+Result<Answer> add_guest(const Snapshot& at, const Asked& asked) {
+  return answer(add_guest_node(at.cib, asked.words));
+}
+Result<Answer> remove_guest(const Snapshot& at, const Asked& asked) {
+  return asked.words.size() == 1 ? answer(remove_guest_node(at.cib, asked.words[0]))
+                                 : bad_words("wants the name, address or resource of a guest node");
+}
+Result<Answer> remove_remote(const Snapshot& at, const Asked& asked) {
+  return asked.words.size() == 1 ? answer(remove_remote_node(at.cib, asked.words[0]))
+                                 : bad_words("wants the name or address of a remote node");
+}
+Result<Answer> clear_node(const Snapshot& at, const Asked& asked) {
+  if (asked.words.size() != 1) {
+    return bad_words("cluster node clear wants the name of a node");
+  }
+  const std::string& name = asked.words[0];
+  const auto is_it = [&name](const model::Node& node) { return node.name == name; };
+  return at.cluster && std::ranges::any_of(at.cluster->view.configured, is_it)
+             ? fail(Errc::conflict,
+                    "node '" + name +
+                        "' seems to be still in the cluster; this command is for "
+                        "nodes that have been removed: mainstay cluster node remove")
+             : Result<Answer>(forget_node(at.cib, name));
 }
 
 constexpr auto kClusterNodeCommands = std::to_array<Command>({
     {.names = "add",
      .text = "Take a host into the cluster",
-     .words = "NODE [addr=ADDRESS]…",
-     .switches = kAddSwitches},
-    {"remove,delete", "Stop the cluster on nodes and take them out of it", "NODE [NODE]…"},
-    {.names = "add-remote,add-guest,delete-remote,remove-remote,delete-guest,remove-guest",
-     .text = "Not here; says what to do instead",
-     .words = "…",
-     .run = no_remote_nodes,
-     .needs_cib = false,
-     .unlisted = true},
+     .words = "NODE [addr=ADDRESS]… [device=PATH]… [watchdog=PATH]: the latter two for sbd",
+     .switches = kAddSwitches,
+     .can_wait = true},
+    {"remove,delete", "Stop the cluster on nodes and take them out of it", "NODE [NODE]…", nullptr,
+     kOfReached},
+    {"clear", "Forget a node that is no longer of the cluster", "NODE", clear_node},
+    {"add-remote", "Configure a remote node; nothing runs there yet",
+     "NODE [ADDRESS] [NAME=VALUE]… [op OPERATION NAME=VALUE…]… [meta NAME=VALUE…]", nullptr,
+     kOfReached, true},
+    {"remove-remote,delete-remote", "Take it out", "NODE|ADDRESS", remove_remote, kOfReached},
+    {"add-guest", "Configure a resource as a guest node; nothing runs there yet",
+     "NODE RESOURCE [remote-addr=ADDRESS] [remote-port=PORT] [remote-connect-timeout=DURATION]",
+     add_guest, kOfReached, true},
+    {"remove-guest,delete-guest", "Make it a plain resource again", "NODE|ADDRESS|RESOURCE",
+     remove_guest, kOfReached, true},
 });
 constexpr auto kAllHosts =
     std::to_array<Switch>({{"--all", "All nodes of the cluster", Switch::Kind::flag}, kVia});
@@ -75,23 +114,25 @@ constexpr auto kReportSwitches = std::to_array<Switch>({
 constexpr auto kClusterConfigCommands = std::to_array<Command>({
     {.names = "show",
      .text = "Show the cluster's name, nodes and options",
-     .switches = kFormatSwitches},
+     .switches = kShowConfSwitches},
     {"update", "Change options on all nodes",
      "[transport NAME=VALUE…] [compression NAME=VALUE…] [crypto NAME=VALUE…] [totem NAME=VALUE…]; "
-     "an empty VALUE removes"},
-    {"uuid", "Give the cluster an id that no other has", "generate"},
+     "an empty VALUE removes",
+     nullptr, kChangeConfSwitches},
+    {"uuid", "Give the cluster an id that no other has", "generate", nullptr, kChangeConfSwitches},
 });
 constexpr auto kLinkCommands = std::to_array<Command>({
     {"add", "Give all nodes another network to reach each other",
-     "NODE=ADDRESS… [options [linknumber=N] NAME=VALUE…]"},
-    {"remove,delete", "Do without some of them", "LINK…"},
+     "NODE=ADDRESS… [options [linknumber=N] NAME=VALUE…]", nullptr, kChangeConfSwitches},
+    {"remove,delete", "Do without some of them", "LINK…", nullptr, kChangeConfSwitches},
     {"update", "Change addresses or options, while the cluster is stopped",
-     "LINK [NODE=ADDRESS]… [options NAME=VALUE…]; an empty VALUE removes"},
+     "LINK [NODE=ADDRESS]… [options NAME=VALUE…]; an empty VALUE removes", nullptr,
+     kChangeConfSwitches},
 });
 
 constexpr Command kAuth = {.names = "auth",
                            .text = "Let this host manage others, by a user's password there",
-                           .words = "[NODE]…",
+                           .words = "[NODE [addr=ADDRESS[:PORT]]]…",
                            .switches = kAuthSwitches};
 
 constexpr auto kUidgidCommands = std::to_array<Command>({
@@ -105,7 +146,8 @@ constexpr auto kClusterCommands = std::to_array<Command>({
      .words = "CLUSTER NODE [addr=ADDRESS]… [NODE [addr=ADDRESS]…]… [transport knet|udp|udpu "
               "[NAME=VALUE]… [link NAME=VALUE…]… [compression NAME=VALUE…] [crypto NAME=VALUE…]] "
               "[totem NAME=VALUE…] [quorum NAME=VALUE…]",
-     .switches = kSetupSwitches},
+     .switches = kSetupSwitches,
+     .can_wait = true},
     {"start", "Start the cluster on nodes (this one unless named)", "[NODE]…", nullptr, kAllHosts,
      true},
     {"stop", "Stop the cluster on nodes (this one unless named)", "[NODE]…", nullptr, kAllHosts},
@@ -116,21 +158,22 @@ constexpr auto kClusterCommands = std::to_array<Command>({
     {"status", "Show the cluster's summary"},
     {"kill", "End the cluster's daemons on this host at once; what runs stays up"},
     {"corosync", "Show the corosync.conf of this host or another", "[NODE]"},
-    {"sync", "Send this host's corosync.conf to all nodes", "[corosync]"},
+    {"sync", "Send this host's corosync.conf to all nodes", "[corosync]", nullptr, kOfReached},
     {"reload", "Let corosync read its configuration again, on all nodes", "corosync"},
     {"authkey", "Give all nodes a new key, while the cluster is stopped", "corosync [FILE]"},
     {.names = "config",
      .text = "Show the cluster's name, nodes and options",
-     .switches = kFormatSwitches,
+     .switches = kShowConfSwitches,
      .commands = kClusterConfigCommands},
     {.names = "link", .text = "The networks between the nodes", .commands = kLinkCommands},
-    {"cib", "Show the configuration, or write it to a file", "[FILE] [scope=configuration]",
-     nullptr, kConfigOnly},
+    {"cib", "Show the configuration, or write it to a file", "[FILE] [scope=SECTION]", nullptr,
+     kConfigOnly},
     {"cib-push",
      "Replace the configuration by a file's; with --config also by one that was saved long ago",
-     "FILE [scope=configuration]", nullptr, kConfigOnly},
+     "FILE [scope=SECTION | diff-against=FILE]: the latter only what differs from that file",
+     nullptr, kConfigOnly, true},
     {"cib-upgrade", "Name the newest schema in the configuration", "", upgrade_cib},
-    {"edit", "Change the configuration in $EDITOR", "[scope=configuration]", nullptr, kConfigOnly},
+    {"edit", "Change the configuration in $EDITOR", "[scope=SECTION]", nullptr, kConfigOnly},
     {"verify", "Check the configuration of the cluster or a file", "[FILE]", nullptr, kVerifyAll},
     {"report", "Collect logs and state of all hosts in an archive, without passwords", "FILE",
      nullptr, kReportSwitches},
@@ -142,7 +185,8 @@ constexpr auto kClusterCommands = std::to_array<Command>({
 
 constexpr auto kHostCommands = std::to_array<Command>({
     kAuth,
-    {"deauth", "Let hosts no longer manage those of this cluster", "NODE [NODE]…"},
+    {"deauth", "Let hosts no longer manage those of this cluster",
+     "[NODE]…; without: all, with --force"},
     {"invite", "Print what lets another host manage this one, once and within 15 minutes"},
     {"rekey", "Give this host a new key, and tell all that know it"},
     {.names = "order",
@@ -156,10 +200,21 @@ constexpr auto kHostCommands = std::to_array<Command>({
 constexpr auto kStatusSwitches = std::to_array<Switch>({
     {"--full", "Fail counts and actions in progress, too", Switch::Kind::flag},
     {"--json", "Everything, as JSON", Switch::Kind::flag},
+    kRunningOnly[0],
 });
+
+Result<Answer> status_as_xml(const Snapshot& at, const Asked& /*asked*/) {
+  const auto view = make_status_view(at.cib, cluster_of(at), at.now);
+  return view ? Result<Answer>(
+                    crm::mon_xml(*view, {.sections = crm::Sections::usual(true), .inactive = true},
+                                 "crm_mon --one-shot --inactive --output-as xml"))
+              : view.error();
+}
+
 constexpr auto kStatusCommands = std::to_array<Command>({
     {"cluster", "Show the cluster's summary"},
-    {"nodes", "Show the nodes by state"},
+    {"nodes", "Show the nodes by state", "[corosync|both|config]"},
+    {"xml", "Show all in crm_mon's XML", "", status_as_xml},
     {"resources", "Show the resources and where they run", "[ID] [node=NODE]", nullptr,
      kRunningOnly},
     {"corosync", "Show corosync's members"},
@@ -168,14 +223,16 @@ constexpr auto kStatusCommands = std::to_array<Command>({
 });
 
 constexpr auto kHeuristicsCommands = std::to_array<Command>({
-    {"remove,delete", "Do without them"},
+    {"remove,delete", "Do without them", "", nullptr, kOfReached},
 });
 constexpr auto kDeviceCommands = std::to_array<Command>({
     {"add", "Give a host outside of the cluster a vote, where corosync-qnetd is installed",
      "[sync_timeout=MS] [timeout=MS] model net host=HOST algorithm=ffsplit|lms [NAME=VALUE]… "
-     "[heuristics mode=on|sync|off exec_NAME=COMMAND…]"},
-    {"update", "Change its options", "[NAME=VALUE]… [model NAME=VALUE…] [heuristics NAME=VALUE…]"},
-    {"remove,delete", "Do without it"},
+     "[heuristics mode=on|sync|off exec_NAME=COMMAND…]",
+     nullptr, kOfReached},
+    {"update", "Change its options", "[NAME=VALUE]… [model NAME=VALUE…] [heuristics NAME=VALUE…]",
+     nullptr, kOfReached},
+    {"remove,delete", "Do without it", "", nullptr, kOfReached},
     {.names = "heuristics",
      .text = "Commands by which a host judges itself",
      .commands = kHeuristicsCommands},
@@ -183,16 +240,44 @@ constexpr auto kDeviceCommands = std::to_array<Command>({
 });
 constexpr auto kQuorumCommands = std::to_array<Command>({
     {"status", "Show votes and quorum"},
-    {"config", "Show what corosync.conf says of quorum"},
+    {"config", "Show what corosync.conf says of quorum", "", nullptr, kOfOtherConf},
     {"update", "Change it, while the cluster is stopped",
      "[auto_tie_breaker=0|1] [last_man_standing=0|1] [last_man_standing_window=MS] "
-     "[wait_for_all=0|1]"},
+     "[wait_for_all=0|1]",
+     nullptr, kChangeConfSwitches},
     {"expected-votes", "Let the running cluster expect so many votes", "VOTES"},
     {"unblock", "Do not wait for hosts that are off (with --force)"},
     {.names = "device", .text = "The quorum device", .commands = kDeviceCommands},
 });
 
+constexpr auto kPcsdCommands = std::to_array<Command>({
+    {"certkey", "Show browsers this certificate instead of the host's own",
+     "CERTIFICATE-FILE KEY-FILE, in PEM form"},
+    {"sync-certificates", "Give it to all nodes"},
+});
+
+Result<Answer> no_local_login(const Snapshot& /*nothing*/, const Asked& /*asked*/) {
+  return fail(Errc::unsupported,
+              "there is nothing to log in to: members of haclient may use the cluster as they are, "
+              "and hosts are started and stopped by root");
+}
+
 }  // namespace
+
+Command pcsd_command() {
+  return {.names = "pcsd", .text = "The certificate of the web page", .commands = kPcsdCommands};
+}
+
+Command client_command() {
+  static constexpr std::array kLogin = {kAuthSwitches[0], kAuthSwitches[1]};
+  return {.names = "client",
+          .text = "Not needed here",
+          .words = "local-auth",
+          .run = no_local_login,
+          .switches = kLogin,
+          .needs_cib = false,
+          .unlisted = true};
+}
 
 Command cluster_command() {
   return {.names = "cluster",

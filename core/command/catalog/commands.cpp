@@ -82,7 +82,18 @@ constexpr std::array kExplainSwitches = {kJson};
 
 constexpr auto kRestoreSwitches = std::to_array<Switch>(
     {{"--local", "On this host only, not on all of the cluster", Switch::Kind::flag}});
+constexpr auto kCheckpointCommands = std::to_array<Command>({
+    {"view", "Show one as text", "NUMBER"},
+    {"diff", "Show what differs between two", "NUMBER|live NUMBER|live"},
+    {.names = "restore",
+     .text = "Make one the configuration again",
+     .words = "NUMBER",
+     .can_wait = true},
+});
 constexpr auto kConfigCommands = std::to_array<Command>({
+    {.names = "checkpoint",
+     .text = "List the earlier configurations that this host has kept",
+     .commands = kCheckpointCommands},
     {"show", "Show the whole configuration as text", "", show_config},
     {"backup", "Save the configuration, corosync.conf and the keys in an archive", "[FILE]"},
     {"restore", "Bring back what such an archive holds, also one of pcs", "[FILE]", nullptr,
@@ -105,7 +116,10 @@ constexpr auto kCibCommands = std::to_array<Command>({
     {"push",
      "Replace the configuration by a file's; with --force even if it is an "
      "older one",
-     "FILE"},
+     "FILE",
+     nullptr,
+     {},
+     true},
 });
 
 constexpr auto kNewSwitches = std::to_array<Switch>({
@@ -129,30 +143,6 @@ constexpr auto kAgentCommands = std::to_array<Command>({
      nullptr, kTestSwitches},
 });
 
-/// Words of pcs for what is not here: the answer says what to do instead.
-template <const char* const& kInstead>
-Result<Answer> refer(const Snapshot& /*nothing*/, const Asked& /*asked*/) {
-  return fail(Errc::unsupported, kInstead);
-}
-constexpr const char* kNoBooth =
-    "mainstay grants no tickets between sites. A node attribute can do a ticket's job: 'mainstay "
-    "constraint location RESOURCE rule score=-INFINITY not_defined ATTRIBUTE', and 'mainstay node "
-    "attribute NODE ATTRIBUTE=yes' on the site that is to run it";
-constexpr const char* kNoRecoverySite =
-    "mainstay keeps no list of recovery sites: run 'mainstay status' on a host of the other site";
-constexpr const char* kNoQuorumServer =
-    "'mainstay quorum device add model net host=HOST algorithm=ffsplit', run in the cluster, sets "
-    "up the quorum device's host, too; 'corosync-qnetd-tool -l' there shows who is connected";
-constexpr const char* kNoPcsd =
-    "there is no pcsd: 'mainstay host auth' lets hosts manage each other, 'mainstay status pcsd' "
-    "shows which answer; see 'mainstay help host'";
-constexpr auto kReferredSwitches = std::to_array<Switch>({
-    {"--enable", "Not here", Switch::Kind::flag},
-    {"--start", "Not here", Switch::Kind::flag},
-    {"--full", "Not here", Switch::Kind::flag},
-    {"--name", "Not here"},
-});
-
 /// Stands in the list to be found: in_todays_words() makes "--help" of it.
 Result<Answer> help(const Snapshot& /*nothing*/, const Asked& asked) {
   return bad_words("write 'mainstay help " + join(asked.words, " ") + "'");
@@ -161,7 +151,7 @@ Result<Answer> help(const Snapshot& /*nothing*/, const Asked& asked) {
 }  // namespace
 
 std::span<const Command> commands() {
-  static const auto kAll = std::to_array<Command>({
+  static const auto all = std::to_array<Command>({
       status_command(),
       quorum_command(),
       {"events", "Tell what happened in the cluster, from the logs of all its hosts",
@@ -201,77 +191,18 @@ std::span<const Command> commands() {
       {.names = "agent", .text = "Write and test resource agents", .commands = kAgentCommands},
       {"completion", "Complete words in a shell: source <(mainstay completion bash)",
        "[bash|zsh|fish], or a line: what its last word may become"},
-      {.names = "booth",
-       .text = "Not here; says what to do instead",
-       .words = "…",
-       .run = refer<kNoBooth>,
-       .switches = kReferredSwitches,
-       .needs_cib = false,
-       .unlisted = true},
-      {.names = "dr",
-       .text = "Not here; says what to do instead",
-       .words = "…",
-       .run = refer<kNoRecoverySite>,
-       .switches = kReferredSwitches,
-       .needs_cib = false,
-       .unlisted = true},
-      {.names = "qdevice",
-       .text = "Not here; says what to do instead",
-       .words = "…",
-       .run = refer<kNoQuorumServer>,
-       .switches = kReferredSwitches,
-       .needs_cib = false,
-       .unlisted = true},
-      {.names = "pcsd",
-       .text = "Not here; says what to do instead",
-       .words = "…",
-       .run = refer<kNoPcsd>,
-       .switches = kReferredSwitches,
-       .needs_cib = false,
-       .unlisted = true},
+      booth_command(),
+      recovery_command(),
+      qdevice_command(),
+      pcsd_command(),
+      client_command(),
       {.names = "help",
        .text = "Tell what a command takes, as its --help does",
        .words = "[COMMAND]...",
        .run = help,
        .needs_cib = false},
   });
-  return kAll;
-}
-
-Words in_todays_words(Words typed) {
-  struct Older {
-    Words was;
-    Words is;
-  };
-  static const std::vector<Older> kOlder = {{{"cluster", "standby"}, {"node", "standby"}},
-                                            {{"cluster", "unstandby"}, {"node", "unstandby"}},
-                                            {{"cluster", "quorum"}, {"quorum"}},
-                                            {{"status", "groups"}, {"resource", "group", "list"}},
-                                            {{"stonith", "show"}, {"stonith", "config"}},
-                                            {{"pcsd", "status"}, {"status", "pcsd"}}};
-  // What pcs tells of its own work and waits for is its daemon's.
-  std::erase_if(typed, [](const std::string& word) {
-    return word == "--debug" || word.starts_with("--request-timeout=");
-  });
-  // Behind "-f FILE" and "--socket PATH".
-  std::ptrdiff_t before = 0;
-  while (before + 2 <= std::ssize(typed) && typed[static_cast<std::size_t>(before)][0] == '-') {
-    before += 2;
-  }
-  const auto first = typed.begin() + before;
-  const auto third = first + std::min<std::ptrdiff_t>(2, typed.end() - first);
-  if (const auto help = std::find(first, third, "help"); help != third) {
-    typed.erase(help);
-    typed.emplace_back("--help");
-    return typed;
-  }
-  for (const Older& older : kOlder) {
-    if (third - first == 2 && std::equal(older.was.begin(), older.was.end(), first)) {
-      typed.insert(typed.erase(first, third), older.is.begin(), older.is.end());
-      break;
-    }
-  }
-  return typed;
+  return all;
 }
 
 const Command& command_at(const Words& path) {

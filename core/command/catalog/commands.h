@@ -14,7 +14,7 @@ std::span<const Command> commands();
 const Command& command_at(const Words& path);
 
 /// What was typed, in the grammar's words: "cluster standby" of an older pcs is "node standby", and
-/// "help resource" and "resource help" are "resource --help".
+/// "help resource" and "resource help" are "resource --help". Options may have stood anywhere.
 Words in_todays_words(Words typed);
 
 }  // namespace mainstay::command

@@ -22,6 +22,18 @@ Command tag_command();
 Command acl_command();
 Command alert_command();
 Command stonith_command();
+Command pcsd_command();
+Command client_command();
+Command booth_command();
+Command recovery_command();
+Command qdevice_command();
+
+inline constexpr Switch kSkipOffline = {"--skip-offline", "Go on without hosts that do not answer",
+                                        Switch::Kind::flag};
+
+inline constexpr Switch kNoWatchdogValidation = {
+    "--no-watchdog-validation", "It is never asked before sbd starts", Switch::Kind::flag};
+inline constexpr std::array kOfReached = {kSkipOffline};
 
 inline constexpr auto kRunningOnly =
     std::to_array<Switch>({{"--hide-inactive", "Only what runs", Switch::Kind::flag}});

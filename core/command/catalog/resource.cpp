@@ -22,11 +22,11 @@
 #include "core/command/edit/operations.h"
 #include "core/command/edit/resources.h"
 #include "core/command/show/config_json.h"
+#include "core/command/show/places.h"
 #include "core/command/show/relations.h"
 #include "core/command/show/resource_commands.h"
 #include "core/command/show/resource_text.h"
 #include "core/command/show/section_commands.h"
-#include "core/command/show/status_view.h"
 #include "core/command/show/what_if.h"
 
 namespace mainstay::command {
@@ -94,22 +94,17 @@ Answered unmanage(const Snapshot& at, const Asked& asked) {
 }
 
 /// The uname where a resource runs alone, for `ban` without a node.
-Result<std::string> where_it_runs(const Snapshot& at, const std::string& id) {
-  const auto view = make_status_view(at.cib, at.cluster.value_or(control::ClusterStatus{}), at.now);
-  if (!view) {
-    return view.error();
-  }
-  const int found = view->state.find_resource(id);
-  if (found < 0) {
+Result<std::string> where_it_runs(const Snapshot& at, const std::string& id, bool promoted) {
+  if (!find_resource(at.cib, id)) {
     return fail(Errc::not_found, "bundle/clone/group/resource '" + id + "' does not exist");
   }
-  const auto& nodes = view->state.resources[static_cast<std::size_t>(found)].running_on;
-  if (nodes.size() != 1) {
-    return fail(Errc::invalid_input, "Resource '" + id + "' runs on " +
-                                         std::to_string(nodes.size()) +
-                                         " nodes: you must specify a node");
+  const auto nodes = active_nodes(at.cib, at.now, id, promoted);
+  if (nodes && nodes->size() != 1) {
+    return fail(Errc::invalid_input,
+                formatted("Resource '{}' {} on {} nodes: you must specify a node", id,
+                          promoted ? "is promoted" : "runs", nodes->size()));
   }
-  return view->state.nodes[static_cast<std::size_t>(nodes[0])].name;
+  return nodes ? Result<std::string>(nodes->front()) : nodes.error();
 }
 
 /// "ID [NODE] [lifetime=DURATION]".
@@ -134,7 +129,8 @@ Answered place_resource(const Snapshot& at, const Asked& asked, const char* verb
   if (words.empty() || words.size() > 2) {
     return bad_words(formatted("resource {} wants a resource id and, at choice, a node", verb));
   }
-  const auto node = words.size() == 2 ? Result<std::string>(words[1]) : where_it_runs(at, words[0]);
+  const auto node = words.size() == 2 ? Result<std::string>(words[1])
+                                      : where_it_runs(at, words[0], asked.has("promoted"));
   const BannedRole role = asked.has("promoted") ? BannedRole::promoted : BannedRole::any;
   return node ? answer(place(at.cib, words[0], *node, until, role)) : node.error();
 }
@@ -143,8 +139,12 @@ Answered ban_resource(const Snapshot& at, const Asked& asked) {
 }
 Answered prefer_node(const Snapshot& at, const Asked& asked) {
   const bool has_node = asked.words.size() > 1 && !asked.words[1].starts_with("lifetime=");
-  return has_node ? place_resource(at, asked, "move-with-constraint", prefer)
-                  : place_resource(at, asked, "move-with-constraint", ban);
+  auto placed = place_resource(at, asked, "move-with-constraint", has_node ? prefer : ban);
+  if (placed && !has_node) {  // away, and not just down
+    auto& expected = std::get<CibChange>(*placed).expected;
+    expected.push_back({expected.front().resource, Expectation::Kind::runs});
+  }
+  return placed;
 }
 
 Answered clear(const Snapshot& at, const Asked& asked) {
@@ -156,18 +156,8 @@ Answered clear(const Snapshot& at, const Asked& asked) {
 }
 
 Answered forget(const Snapshot& at, const Asked& asked, Forget what) {
-  std::string resource;
-  std::string node;
-  for (const std::string& word : asked.words) {
-    if (word.starts_with("node=")) {
-      node = word.substr(5);
-    } else if (resource.empty() && word.find('=') == std::string::npos) {
-      resource = word;
-    } else {
-      return bad_words("'" + word + "' is not understood");
-    }
-  }
-  return answer(forget_history(at.cib, resource, node, what));
+  const auto which = parse_failures(asked.words);
+  return which ? answer(forget_history(at.cib, *which, what, asked.has("strict"))) : which.error();
 }
 Answered cleanup(const Snapshot& at, const Asked& asked) {
   return forget(at, asked, Forget::failures);
@@ -303,11 +293,14 @@ Answered list_groups(const Snapshot& at, const Asked& /*asked*/) {
 }
 
 Answered show_failcounts(const Snapshot& at, const Asked& asked) {
-  if (!asked.words.empty() && asked.words[0] == "reset") {
-    return bad_words("fail counts are reset by resource cleanup [ID] [node=NODE]");
-  }
-  return answer(failcount_text(at.cib, at.now, asked.words));
+  const auto which = parse_failures(asked.words);
+  return which ? answer(failcount_text(at.cib, at.now, *which, asked.has("full"))) : which.error();
 }
+constexpr const char* kFailureWords = "[ID] [node=NODE] [operation=NAME [interval=DURATION]]";
+constexpr auto kFailcountVerbs = std::to_array<Command>({
+    {"show", "Show them", kFailureWords, show_failcounts},
+    {"reset", "The older name of cleanup", "ID [NODE]", cleanup},
+});
 
 Answered utilization(const Snapshot& at, const Asked& asked) {
   return show_or_set_attributes(at, asked, AttributePlace::Section::capacity);
@@ -337,30 +330,44 @@ constexpr std::array kDisableSwitches = {
     Switch{"--safe", "Only if no other resource is disturbed by it", Switch::Kind::flag}, kSimulate,
     kBrief, kNoStrict};
 constexpr std::array kSafeSwitches = {kSimulate, kBrief, kNoStrict};
-constexpr auto kPromoted =
-    std::to_array<Switch>({{"--master,--promoted", "Only what is promoted", Switch::Kind::flag}});
-constexpr auto kExpired = std::to_array<Switch>(
-    {{"--expired", "Only what has outlived its lifetime", Switch::Kind::flag}});
+constexpr Switch kPromotedOnly = {"--master,--promoted", "Only what is promoted",
+                                  Switch::Kind::flag};
+constexpr std::array kPromoted = {kPromotedOnly};
+constexpr std::array kMoveSwitches = {
+    kPromotedOnly,
+    Switch{"--strict", "Only if nothing happens when the constraint goes", Switch::Kind::flag},
+    Switch{"--autodelete", "The constraint always goes", Switch::Kind::flag}};
+constexpr std::array kClearSwitches = {
+    Switch{"--expired", "Only what has outlived its lifetime", Switch::Kind::flag},
+    Switch{"--master,--promoted", "Those of all roles are removed anyhow", Switch::Kind::flag}};
 constexpr auto kMonitorSwitch =
     std::to_array<Switch>({{"--monitor", "Switch their monitors, too", Switch::Kind::flag}});
-constexpr auto kDefaultsSwitches =
-    std::to_array<Switch>({kOutputFormat,
-                           {"--full", "Show ids of rules", Switch::Kind::flag},
-                           {"--all", "Those whose time is over, too", Switch::Kind::flag},
-                           {"--no-expire-check", "The same, unmarked", Switch::Kind::flag}});
+constexpr auto kDefaultsSwitches = std::to_array<Switch>(
+    {kOutputFormat,
+     {"--full", "Show ids of rules", Switch::Kind::flag},
+     {"--all", "Those whose time is over, too", Switch::Kind::flag},
+     {"--no-check-expired,--no-expire-check", "The same, unmarked", Switch::Kind::flag}});
 constexpr auto kShowSwitches =
     std::to_array<Switch>({{"--full", "All is shown anyhow", Switch::Kind::flag}});
 
 constexpr auto kStrict = std::to_array<Switch>(
-    {{"--strict", "Only what is named: it never is more", Switch::Kind::flag}});
+    {{"--full,--strict", "Only what is named, not its group or clone", Switch::Kind::flag}});
+constexpr auto kByOperation =
+    std::to_array<Switch>({{"--full", "For each operation", Switch::Kind::flag}});
 
 constexpr auto kRelationSwitches = std::to_array<Switch>(
     {{"--full", "With the ids of constraints and the kinds of resources", Switch::Kind::flag}});
 
 constexpr auto kGroupCommands = std::to_array<Command>({
-    {"add", "Put resources into a group", "GROUP RESOURCE [RESOURCE]…", group_add, kGroupSwitches},
+    {"add", "Put resources into a group", "GROUP RESOURCE [RESOURCE]…", group_add, kGroupSwitches,
+     true},
     {"list", "Show groups and their members", "", list_groups},
-    {"remove,delete", "Take resources (or all) out of a group", "GROUP [RESOURCE]…", group_remove},
+    {"remove,delete",
+     "Take resources (or all) out of a group",
+     "GROUP [RESOURCE]…",
+     group_remove,
+     {},
+     true},
 });
 
 constexpr auto kOperationCommands = std::to_array<Command>({
@@ -408,7 +415,19 @@ constexpr auto kBundleCommands = std::to_array<Command>({
      kBundleSwitches, true},
 });
 
+Answered clear_relocations(const Snapshot& at, const Asked& /*asked*/) {
+  CibChange change;
+  for (const pugi::xml_node each : section(at.cib, "constraints").children("rsc_location")) {
+    if (id_of(each).starts_with("pcs-relocate-")) {
+      remove_element(change.edits, each);
+      change.messages.push_back("Removing constraint " + id_of(each));
+    }
+  }
+  return Answer(change);
+}
+
 constexpr auto kRelocateCommands = std::to_array<Command>({
+    {"clear", "Remove the constraints that pcs has left of it", "", clear_relocations},
     {"show,dry-run", "Show which would move", "[ID]…"},
     {.names = "run", .text = "Move them, one after the other", .words = "[ID]…", .can_wait = true},
 });
@@ -422,10 +441,14 @@ constexpr auto kDescribeAgentSwitches =
                            {"--full", "All is described anyhow", Switch::Kind::flag}});
 
 constexpr auto kCommonCommands = std::to_array<Command>({
-    {"cleanup", "Forget failures", "[ID] [node=NODE]", cleanup, kStrict},
+    {"cleanup", "Forget failures", kFailureWords, cleanup, kStrict},
     {"refresh", "Forget the history and look again", "[ID] [node=NODE]", refresh, kStrict},
-    {"failcount", "Show how often resources have failed", "[show] [ID] [node=NODE]",
-     show_failcounts, kShowSwitches},
+    {.names = "failcount",
+     .text = "Show how often resources have failed",
+     .words = kFailureWords,
+     .run = show_failcounts,
+     .switches = kByOperation,
+     .verbs = kFailcountVerbs},
     {.names = "meta",
      .text = "Set meta attributes",
      .words = "ID NAME=VALUE…; an empty VALUE removes",
@@ -469,6 +492,7 @@ constexpr auto kResourceCommands = std::to_array<Command>({
     {.names = "move",
      .text = "Move a resource to another node; leaves no constraint behind",
      .words = "ID [NODE]",
+     .switches = kMoveSwitches,
      .can_wait = true},
     {"move-with-constraint", "Move a resource and leave the constraint that does it",
      "ID [NODE] [lifetime=DURATION]", prefer_node, kPromoted, true},
@@ -477,11 +501,11 @@ constexpr auto kResourceCommands = std::to_array<Command>({
      .commands = kRelocateCommands},
     {.names = "restart",
      .text = "Stop a resource and start it again",
-     .words = "ID",
+     .words = "ID [NODE]; of a clone only the instance there",
      .can_wait = true},
     {"ban", "Keep a resource off a node", "ID [NODE] [lifetime=DURATION]", ban_resource, kPromoted,
      true},
-    {"clear", "Remove what ban and move left", "ID [NODE]", clear, kExpired, true},
+    {"clear", "Remove what ban and move left", "ID [NODE]", clear, kClearSwitches, true},
     {"config", "Show how resources are configured", "[ID]…", show_resources, kFormatSwitches},
     {"show", "The older name of config", "[ID]…", show_resources, kShowSwitches},
     {"relations", "Show what a resource waits for, and what waits for it", "ID", show_relations,
@@ -506,7 +530,12 @@ constexpr auto kResourceCommands = std::to_array<Command>({
     {"manage", "Manage resources again", "ID…", manage, kMonitorSwitch},
     {.names = "group", .text = "Groups of resources", .commands = kGroupCommands},
     {.names = "bundle", .text = "Resources in containers", .commands = kBundleCommands},
-    {"ungroup", "Take resources (or all) out of a group", "GROUP [RESOURCE]…", group_remove},
+    {"ungroup",
+     "Take resources (or all) out of a group",
+     "GROUP [RESOURCE]…",
+     group_remove,
+     {},
+     true},
     {.names = "clone",
      .text = "Run a resource or group on several nodes",
      .words = kCloneWords,
@@ -533,8 +562,11 @@ std::vector<Command> with_common_commands(std::span<const Command> own) {
 }
 
 Command resource_command() {
-  static const std::vector<Command> kAll = with_common_commands(kResourceCommands);
-  return {.names = "resource", .text = "Manage cluster resources", .commands = kAll};
+  static const std::vector<Command> all = with_common_commands(kResourceCommands);
+  return {.names = "resource",
+          .text = "Manage cluster resources",
+          .switches = kRunningOnly,
+          .commands = all};
 }
 
 }  // namespace mainstay::command

@@ -2,9 +2,15 @@
 // `mainstay stonith …`: fencing devices, their levels, and who was fenced.
 #include <algorithm>
 #include <array>
+#include <set>
 
+#include <pugixml.hpp>
+
+#include "core/cib/value_kind.h"
 #include "core/command/catalog/formats.h"
 #include "core/command/catalog/groups.h"
+#include "core/command/catalog/resource_status.h"
+#include "core/command/cib_index.h"
 #include "core/command/edit/fencing_levels.h"
 #include "core/command/edit/resources.h"
 #include "core/command/show/config_json.h"
@@ -12,7 +18,6 @@
 #include "core/command/show/resource_commands.h"
 #include "core/command/show/resource_text.h"
 #include "core/command/show/section_commands.h"
-#include "core/command/show/status_view.h"
 
 namespace mainstay::command {
 namespace {
@@ -42,17 +47,37 @@ Result<Answer> show_devices(const Snapshot& at, const Asked& asked) {
                            .json = [&] { return resources_json(at, Which::devices, ids); }});
 }
 
-Result<Answer> device_status(const Snapshot& at, const Asked& /*asked*/) {
-  auto view = make_status_view(at.cib, at.cluster.value_or(control::ClusterStatus{}), at.now);
-  if (!view) {
-    return view.error();
+Result<Answer> device_status(const Snapshot& at, const Asked& asked) {
+  const auto text = resource_status_text(at, asked, Which::devices);
+  return text ? Result<Answer>(*text + levels_below(at.cib)) : text.error();
+}
+
+/// The list that `stonith update` would be given, for who may let resources restart.
+Result<Answer> update_disks(const Snapshot& at, const Asked& asked) {
+  const pugi::xml_node device =
+      asked.words.empty() ? pugi::xml_node() : find_resource(at.cib, asked.words[0]);
+  if (asked.words.size() < 3 || !is_device(device)) {
+    return bad_words("wants a fencing device, and set, add or remove with paths");
   }
-  std::erase_if(view->state.top_level, [&](int index) {
-    return view->state.resources[static_cast<std::size_t>(index)].agent.standard != "stonith";
-  });
-  return Answer((view->state.top_level.empty() ? "NO stonith devices configured\n"
-                                               : resource_list_text(*view)) +
-                levels_below(at.cib));
+  std::set<std::string> disks;
+  const std::string now = nvpair_value(device, "instance_attributes", "devices");
+  for (std::string_view rest = asked.words[1] == "set" ? std::string_view() : now; !rest.empty();) {
+    disks.emplace(take_until(rest, ','));
+  }
+  bool adds = true;
+  for (auto word = asked.words.begin() + 1; word != asked.words.end(); ++word) {
+    if (cib::is_one_of(*word, {"set", "add", "delete", "remove"})) {
+      adds = *word == "set" || *word == "add";
+    } else if (adds) {
+      disks.insert(*word);
+    } else {
+      disks.erase(*word);
+    }
+  }
+  return fail(Errc::unsupported,
+              formatted("disks cannot be changed without unfencing all hosts anew, which restarts "
+                        "what needs them. To do that: mainstay stonith update {} devices={}",
+                        asked.words[0], join(Words(disks.begin(), disks.end()), ",")));
 }
 
 Result<Answer> show_history(const Snapshot& at, const Asked& asked) {
@@ -118,6 +143,9 @@ constexpr auto kHistoryVerbs = std::to_array<Command>({
 
 constexpr auto kCreateDeviceSwitches = std::to_array<Switch>({
     {"--disabled", "Do not use it yet", Switch::Kind::flag},
+    {"--group", "Put it into this group, made if need be"},
+    {"--before", "In the group: in front of this member"},
+    {"--after", "In the group: behind this member"},
     kAgentValidation,
     {"--no-default-ops", "Only its monitor: it never has others", Switch::Kind::flag},
 });
@@ -136,12 +164,15 @@ constexpr auto kSbdDeviceCommands = std::to_array<Command>({
 });
 constexpr auto kSbdWatchdogCommands = std::to_array<Command>({
     {"list", "List the watchdogs of this host"},
+    {"test", "Let one reset this host (with --force)", "[PATH]"},
 });
+constexpr std::array kSbdEnableSwitches = {kNoWatchdogValidation, kSkipOffline};
 constexpr auto kSbdCommands = std::to_array<Command>({
     {"enable", "Let all hosts use a shared disk from the next start of the cluster on",
      "device=PATH[@NODE]… [watchdog=PATH[@NODE]]… [SBD_WATCHDOG_TIMEOUT=S] [SBD_DELAY_START=…] "
-     "[SBD_STARTMODE=…] [SBD_TIMEOUT_ACTION=…]"},
-    {"disable", "Do without it"},
+     "[SBD_STARTMODE=…] [SBD_TIMEOUT_ACTION=…]",
+     nullptr, kSbdEnableSwitches},
+    {"disable", "Do without it", "", nullptr, kOfReached},
     {"status", "Show where it runs, and the messages on the disks", "", nullptr,
      kSbdStatusSwitches},
     {"config", "Show its settings on all hosts"},
@@ -152,8 +183,11 @@ constexpr auto kSbdCommands = std::to_array<Command>({
 constexpr auto kVerbose =
     std::to_array<Switch>({{"--full", "All is described anyhow", Switch::Kind::flag}});
 
+constexpr std::array kShowDeviceSwitches = {kOutputFormat, kVerbose[0]};
+
 constexpr auto kStonithCommands = std::to_array<Command>({
-    {"status", "Show the devices and where they run", "", device_status},
+    {"status", "Show the devices and where they run", "[ID] [node=NODE]", device_status,
+     kRunningOnly},
     {.names = "create",
      .text = "Create a fencing device",
      .words = "ID AGENT [NAME=VALUE]… [op OPERATION [NAME=VALUE]…]… [meta NAME=VALUE…]",
@@ -164,10 +198,12 @@ constexpr auto kStonithCommands = std::to_array<Command>({
      .words = "ID [NAME=VALUE]… [meta NAME=VALUE…]; an empty VALUE removes",
      .switches = kUpdateDeviceSwitches,
      .can_wait = true},
+    {"update-scsi-devices", "Tell how the disks of fence_scsi or fence_mpath are changed",
+     "ID set PATH… | [add PATH…] [remove PATH…]", update_disks, kOfReached},
     {.names = "delete,remove", .text = "Delete devices", .words = "ID [ID]…", .can_wait = true},
     {"enable", "Use devices again", "ID [ID]…", use_device, {}, true},
     {"disable", "Do not use devices for fencing", "ID [ID]…", leave_device, {}, true},
-    {"config", "Show how devices are configured", "[ID]…", show_devices, kFormatSwitches},
+    {"config", "Show how devices are configured", "[ID]…", show_devices, kShowDeviceSwitches},
     {"list", "List the installed fence agents", "[FILTER]", nullptr, kListSwitches},
     {"describe", "Show what an agent understands", "AGENT", nullptr, kVerbose},
     {.names = "level",
@@ -190,11 +226,12 @@ constexpr auto kStonithCommands = std::to_array<Command>({
 }  // namespace
 
 Command stonith_command() {
-  static const std::vector<Command> kAll = with_common_commands(kStonithCommands);
+  static const std::vector<Command> all = with_common_commands(kStonithCommands);
   return {.names = "stonith",
           .text = "Manage fencing devices, fence nodes",
           .run = device_status,
-          .commands = kAll};
+          .switches = kRunningOnly,
+          .commands = all};
 }
 
 }  // namespace mainstay::command

@@ -69,6 +69,26 @@ std::string date_text(const LocalTime& moment, DateForm form) {
   return mainstay::date_text(utc, "%Y-%m-%d %H:%M:%SZ");
 }
 
+namespace {
+
+/// False: there is no such unit on that side of the "T".
+bool add_unit(IsoDuration& duration, int count, char unit, bool of_day) {
+  if (of_day && (unit == 'H' || unit == 'M' || unit == 'S')) {
+    duration.seconds += count * (unit == 'H' ? 3600 : unit == 'M' ? 60 : 1);
+  } else if (!of_day && unit == 'Y') {
+    duration.years = count;
+  } else if (!of_day && unit == 'M') {
+    duration.months = count;
+  } else if (!of_day && (unit == 'W' || unit == 'D')) {
+    duration.days += unit == 'W' ? count * 7 : count;
+  } else {
+    return false;
+  }
+  return true;
+}
+
+}  // namespace
+
 std::optional<IsoDuration> IsoDuration::parse(const std::string& text) {
   std::string_view rest = text;
   if (rest.size() < 2 || rest.front() != 'P') {
@@ -91,15 +111,7 @@ std::optional<IsoDuration> IsoDuration::parse(const std::string& text) {
     }
     const char unit = rest[length];
     rest.remove_prefix(length + 1);
-    if (of_day && (unit == 'H' || unit == 'M' || unit == 'S')) {
-      duration.seconds += count * (unit == 'H' ? 3600 : unit == 'M' ? 60 : 1);
-    } else if (!of_day && unit == 'Y') {
-      duration.years = count;
-    } else if (!of_day && unit == 'M') {
-      duration.months = count;
-    } else if (!of_day && (unit == 'W' || unit == 'D')) {
-      duration.days += unit == 'W' ? count * 7 : count;
-    } else {
+    if (!add_unit(duration, count, unit, of_day)) {
       return std::nullopt;
     }
   }

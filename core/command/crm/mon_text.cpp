@@ -119,19 +119,6 @@ Lines failure_lines(const ClusterState& state, const MonOptions& options) {
   return lines;
 }
 
-Lines ticket_lines(const ClusterState& state) {
-  Lines lines;
-  for (const auto& [id, ticket] : state.tickets) {
-    std::string line = formatted("* {}: {}{}", id, ticket.granted ? "granted" : "revoked",
-                                 ticket.standby ? " [standby]" : "");
-    if (ticket.last_granted >= 0) {
-      line += " last-granted=\"" + report::clock_text(ticket.last_granted) + "\"";
-    }
-    lines.push_back(std::move(line));
-  }
-  return lines;
-}
-
 Lines ban_lines(const std::vector<report::Ban>& bans) {
   Lines lines;
   for (const report::Ban& ban : bans) {
@@ -327,7 +314,7 @@ std::string mon_text(const StatusView& view, const MonOptions& options) {
     page.add("Failed Fencing Actions", starred(failed_fencings(view.cluster.past_fencings)));
   }
   if (sections.has(Section::tickets)) {
-    page.add("Tickets", ticket_lines(state));
+    page.add("Tickets", report::ticket_lines(state));
   }
   if (sections.has(Section::bans)) {
     page.add("Negative Location Constraints",
@@ -342,10 +329,21 @@ std::string mon_text(const StatusView& view, const MonOptions& options) {
   return page.text();
 }
 
-MonVerdict mon_verdict(const StatusView& view) {
-  const auto counted = [](const char* what, int count) {
-    return formatted("{} {} node{}", count, what, count == 1 ? "" : "s");
+namespace {
+
+std::string all_is_well(int online, int standby, int maintenance, int resources) {
+  const auto counted = [](int count, const char* what) {
+    return formatted("{} {}{}", count, what, count == 1 ? "" : "s");
   };
+  return formatted("CLUSTER OK: {} online{}{}, {} configured\n", counted(online, "node"),
+                   standby == 0 ? "" : ", " + counted(standby, "standby node"),
+                   maintenance == 0 ? "" : ", " + counted(maintenance, "maintenance node"),
+                   counted(resources, "resource instance"));
+}
+
+}  // namespace
+
+MonVerdict mon_verdict(const StatusView& view) {
   int online = 0;
   int standby = 0;
   int maintenance = 0;
@@ -364,11 +362,7 @@ MonVerdict mon_verdict(const StatusView& view) {
                       has_dc || missing.empty() ? "" : ", ", missing),
             false};
   }
-  const int resources = report::count_instances(view.state).all;
-  return {formatted("CLUSTER OK: {} node{} online{}{}, {} resource instance{} configured\n", online,
-                    online == 1 ? "" : "s", standby == 0 ? "" : ", " + counted("standby", standby),
-                    maintenance == 0 ? "" : ", " + counted("maintenance", maintenance), resources,
-                    resources == 1 ? "" : "s")};
+  return {all_is_well(online, standby, maintenance, report::count_instances(view.state).all)};
 }
 
 std::string mon_html(const StatusView& view, const MonOptions& options, const PageOptions& page) {

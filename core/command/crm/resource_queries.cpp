@@ -122,9 +122,7 @@ class ConstraintText : public Visitor {
   void line(int level, const std::string& words) {
     text_ += formatted("{}* {}\n", blanks(level), words);
   }
-  static std::string blanks(int level) {
-    return std::string(static_cast<std::size_t>(level) * 2, ' ');
-  }
+  static std::string blanks(int level) { return formatted("{:{}}", "", level * 2); }
 
   const model::ClusterState& state_;
   std::string text_;

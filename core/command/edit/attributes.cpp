@@ -69,6 +69,18 @@ std::string id_for_set(const AttributePlace& place, const pugi::xml_node& owner)
              : place.set_id;
 }
 
+void name_new_pair(cib::Change& change, const std::string& id) {
+  for (cib::Edit& edit : change) {
+    pugi::xml_document made;
+    made.load_string(edit.xml.c_str());
+    if (pugi::xml_node pair = made.find_node(
+            [](const pugi::xml_node& node) { return node.name() == std::string_view("nvpair"); })) {
+      pair.attribute("id") = id.c_str();
+      edit.xml = xml_text(made.first_child());
+    }
+  }
+}
+
 }  // namespace
 
 const char* section_name(Section section) {
@@ -112,12 +124,14 @@ Result<CibChange> set_attributes(const cib::Document& cib, const AttributePlace&
                ? no_such_node(place.owner)
                : no_such_resource(place.owner);
   }
-  CibChange change;
-  if (!owner) {
-    return set_defaults(cib, row.name, values);
+  auto change = owner ? CibChange{} : set_defaults(cib, row.name, values);
+  if (owner) {
+    set_nvpairs(change->edits, cib, owner, row.set_tag, id_for_set(place, owner), values,
+                place.set_id.empty() ? SetChoice::first : SetChoice::of_that_id);
   }
-  set_nvpairs(change.edits, cib, owner, row.set_tag, id_for_set(place, owner), values,
-              place.set_id.empty() ? SetChoice::first : SetChoice::of_that_id);
+  if (change && !place.pair_id.empty()) {
+    name_new_pair(change->edits, place.pair_id);
+  }
   return change;
 }
 

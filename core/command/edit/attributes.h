@@ -25,8 +25,9 @@ struct AttributePlace {
   };
 
   Section section = Section::crm_config;
-  std::string owner;   ///< uname of the node, id of the resource
-  std::string set_id;  ///< empty: the first set
+  std::string owner;         ///< uname of the node, id of the resource
+  std::string set_id;        ///< empty: the first set
+  std::string pair_id = {};  ///< of one value that is new; empty: one is made up
 };
 
 /// As Pacemaker calls it: "crm_config".

@@ -17,6 +17,7 @@ struct Place {
   std::string resource;
   std::string node;
   std::string score;
+  Words rule_ids;  ///< of the rule, and of what it says of the node and of the time
   BannedRole role = BannedRole::any;
 };
 
@@ -68,15 +69,15 @@ Result<CibChange> place(const cib::Document& cib, const Place& wanted,
              {{"id", wanted.id}, {"rsc", wanted.resource}, {"role", text_of(wanted.role)}});
   const pugi::xml_node rule =
       append(constraint, "rule",
-             {{"id", wanted.id + "-rule"}, {"score", wanted.score}, {"boolean-op", "and"}});
+             {{"id", wanted.rule_ids[0]}, {"score", wanted.score}, {"boolean-op", "and"}});
   append(rule, "expression",
-         {{"id", wanted.id + "-expr"},
+         {{"id", wanted.rule_ids[1]},
           {"attribute", "#uname"},
           {"operation", "eq"},
           {"value", wanted.node},
           {"type", "string"}});
   append(rule, "date_expression",
-         {{"id", wanted.id + "-lifetime"}, {"operation", "lt"}, {"end", date_text_of(*until)}});
+         {{"id", wanted.rule_ids[2]}, {"operation", "lt"}, {"end", date_text_of(*until)}});
   create_constraint(change, constraint);
   change.messages.push_back("Migration will take effect until: " + date_text_of(*until));
   return change;
@@ -84,6 +85,10 @@ Result<CibChange> place(const cib::Document& cib, const Place& wanted,
 
 std::string ban_id(const std::string& resource, const std::string& node) {
   return "cli-ban-" + resource + "-on-" + node;
+}
+
+std::string pause_id(const std::string& resource, const std::string& node) {
+  return ban_id(resource, node) + "-for-a-restart";
 }
 
 /// Whose time is over at `now`.
@@ -100,13 +105,17 @@ Result<CibChange> ban(const cib::Document& cib, const std::string& resource,
                       const std::string& node, const std::optional<WallTime>& until,
                       BannedRole role) {
   const std::string id = ban_id(resource, node);
-  auto change = place(cib, {id, resource, node, "-INFINITY", role}, until);
+  auto change = place(
+      cib, {id, resource, node, "-INFINITY", {id + "-rule", id + "-expr", id + "-lifetime"}, role},
+      until);
   if (change) {
-    change->warnings.push_back(
-        "Creating location constraint '" + id + "' with a score of -INFINITY for resource " +
-        resource + " on " + node + ".\n\tThis will prevent " + resource + " from running on " +
-        node + " until the constraint is removed\n\tThis will be the case even if " + node +
-        " is the last node in the cluster");
+    const bool promoted = role == BannedRole::promoted;
+    change->warnings.push_back(formatted(
+        "Creating location constraint '{0}' with a score of -INFINITY for resource {1} on {2}.\n"
+        "\tThis will prevent {1} from {3} on {2} until the constraint is removed\n"
+        "\tThis will be the case even if {2} is the last node in the cluster",
+        id, resource, node, promoted ? "being promoted" : "running"));
+    change->expected = {{resource, Expectation::Kind::off_node, node, promoted}};
   }
   return change;
 }
@@ -114,10 +123,30 @@ Result<CibChange> ban(const cib::Document& cib, const std::string& resource,
 Result<CibChange> prefer(const cib::Document& cib, const std::string& resource,
                          const std::string& node, const std::optional<WallTime>& until,
                          BannedRole role) {
-  auto change = place(cib, {"cli-prefer-" + resource, resource, node, "INFINITY", role}, until);
+  const Words rule_ids = {"cli-prefer-rule-" + resource, "cli-prefer-expr-" + resource,
+                          "cli-prefer-lifetime-end-" + resource};
+  auto change =
+      place(cib, {"cli-prefer-" + resource, resource, node, "INFINITY", rule_ids, role}, until);
+  if (change) {
+    change->expected = {{resource, Expectation::Kind::on_node, node, role == BannedRole::promoted}};
+  }
   const pugi::xml_node ban = find_by_id(cib, ban_id(resource, node));
   if (change && ban) {
     remove_element(change->edits, ban);  // it would go on keeping the resource away
+  }
+  return change;
+}
+
+Result<CibChange> pause_on(const cib::Document& cib, const std::string& resource,
+                           const std::string& node) {
+  return place(cib, {pause_id(resource, node), resource, node, "-INFINITY", {}}, std::nullopt);
+}
+
+Result<CibChange> resume_on(const cib::Document& cib, const std::string& resource,
+                            const std::string& node) {
+  CibChange change;
+  if (const pugi::xml_node found = find_by_id(cib, pause_id(resource, node))) {
+    remove_element(change.edits, found);
   }
   return change;
 }
@@ -128,6 +157,7 @@ Result<CibChange> clear_bans(const cib::Document& cib, const std::string& resour
     return fail(Errc::not_found, "bundle/clone/group/resource '" + resource + "' does not exist");
   }
   CibChange change;
+  change.expected = {{resource}};
   for (const pugi::xml_node constraint : section(cib, "constraints").children("rsc_location")) {
     const std::string id = constraint.attribute("id").value();
     const bool ours =

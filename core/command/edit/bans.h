@@ -19,6 +19,11 @@ Result<CibChange> ban(const cib::Document& cib, const std::string& resource,
 Result<CibChange> prefer(const cib::Document& cib, const std::string& resource,
                          const std::string& node, const std::optional<WallTime>& until = {},
                          BannedRole role = BannedRole::any);
+/// A ban for a moment, beside those that are there; and its end.
+Result<CibChange> pause_on(const cib::Document& cib, const std::string& resource,
+                           const std::string& node);
+Result<CibChange> resume_on(const cib::Document& cib, const std::string& resource,
+                            const std::string& node);
 /// Removes cli-ban-* and cli-prefer-* of a resource; an empty node means all. With a time only
 /// those that have ended by then.
 Result<CibChange> clear_bans(const cib::Document& cib, const std::string& resource,

@@ -98,6 +98,45 @@ Status check_order_option(const std::string& name, const std::string& value) {
 
 }  // namespace
 
+namespace {
+
+Result<Options> order_options(Words words) {
+  // The older way to say it.
+  std::ranges::replace(words, std::string("symmetrical"), std::string("symmetrical=true"));
+  std::ranges::replace(words, std::string("nonsymmetrical"), std::string("symmetrical=false"));
+  auto options = parse_options(words);
+  if (!options) {
+    return options;
+  }
+  for (const auto& [name, value] : *options) {
+    if (const Status fits = check_order_option(name, value); !fits) {
+      return fits.error();
+    }
+  }
+  return options->contains("kind") && options->contains("score")
+             ? fail(Errc::invalid_input,
+                    "an order has either a kind or a score: 0 is Optional, any other Mandatory")
+             : options;
+}
+
+Status check_colocation_option(const std::string& name, const std::string& value) {
+  if (name == "influence" && !cib::fits(cib::ValueKind::boolean, value)) {
+    return fail(Errc::invalid_input, "invalid influence value '" + value + "', use true or false");
+  }
+  if (name.ends_with("rsc-role") && !is_role(value)) {
+    return fail(Errc::invalid_input,
+                "invalid role value '" + value + "', use Started, Stopped, Promoted or Unpromoted");
+  }
+  return cib::is_one_of(name,
+                        {"id", "influence", "node-attribute", "rsc-role", "score", "with-rsc-role"})
+             ? Status(Done{})
+             : unknown_option(
+                   name,
+                   "'id', 'influence', 'node-attribute', 'rsc-role', 'score', 'with-rsc-role'");
+}
+
+}  // namespace
+
 Result<CibChange> add_order(const cib::Document& cib, const Words& words, bool force) {
   auto pair = split_pair(cib, words, "then",
                          "write constraint order [ACTION] RESOURCE then [ACTION] RESOURCE "
@@ -107,12 +146,7 @@ Result<CibChange> add_order(const cib::Document& cib, const Words& words, bool f
   if (!pair) {
     return pair.error();
   }
-  // The older way to say it.
-  std::replace(pair->rest.begin(), pair->rest.end(), std::string("symmetrical"),
-               std::string("symmetrical=true"));
-  std::replace(pair->rest.begin(), pair->rest.end(), std::string("nonsymmetrical"),
-               std::string("symmetrical=false"));
-  auto options = parse_options(pair->rest);
+  const auto options = order_options(pair->rest);
   if (!options) {
     return options.error();
   }
@@ -120,29 +154,17 @@ Result<CibChange> add_order(const cib::Document& cib, const Words& words, bool f
   const std::string then_action = pair->right.qualifier.empty() ? "start" : pair->right.qualifier;
   std::string told = "first-action=" + first_action + " then-action=" + then_action;
   for (const auto& [name, value] : *options) {
-    auto fits = check_order_option(name, value);
-    if (!fits) {
-      return fits.error();
-    }
-    if (name == "symmetrical" || name == "require-all") {
-      told += " " + name + "=" + value;
-    }
-  }
-  if (options->contains("kind") && options->contains("score")) {
-    return fail(Errc::invalid_input,
-                "an order has either a kind or a score: 0 is Optional, any other Mandatory");
+    told += name == "symmetrical" || name == "require-all" ? formatted(" {}={}", name, value) : "";
   }
   // A score is the older way to say it.
   const std::string strength = options->contains("score") ? "score" : "kind";
   const std::string given = options->contains(strength) ? options->at(strength) : "";
-  if (!force) {
-    for (const pugi::xml_node constraint : section(cib, "constraints").children("rsc_order")) {
-      if (same_order(constraint, *pair)) {
-        return duplicate(first_action + " " + pair->left.id + " then " + then_action + " " +
-                             pair->right.id +
-                             " (kind:" + constraint.attribute("kind").as_string("Mandatory") + ")",
-                         constraint);
-      }
+  for (const pugi::xml_node constraint : section(cib, "constraints").children("rsc_order")) {
+    if (!force && same_order(constraint, *pair)) {
+      return duplicate(
+          formatted("{} {} then {} {} (kind:{})", first_action, pair->left.id, then_action,
+                    pair->right.id, constraint.attribute("kind").as_string("Mandatory")),
+          constraint);
     }
   }
   auto id = chosen_id(cib, *options,
@@ -193,33 +215,30 @@ Result<CibChange> add_colocation(const cib::Document& cib, const Words& words, b
   }
   const std::string wanted = formatted("colocation-{}-{}-{}", pair->left.id, pair->right.id, score);
   for (const auto& [name, value] : *options) {
-    if (name == "score") {
-      score = value;
-    } else if (name == "influence" && !cib::fits(cib::ValueKind::boolean, value)) {
-      return fail(Errc::invalid_input,
-                  "invalid influence value '" + value + "', use true or false");
-    } else if (!cib::is_one_of(name, {"id", "influence", "node-attribute"})) {
-      return unknown_option(name, "'id', 'influence', 'node-attribute', 'score'");
+    if (const Status fits = check_colocation_option(name, value); !fits) {
+      return fits.error();
     }
   }
+  const auto given_or = [&options](const char* name, const std::string& otherwise) {
+    return options->contains(name) ? options->at(name) : otherwise;
+  };
+  score = given_or("score", score);
   if (const Status fits = check_score(score); !fits) {
     return fits.error();
   }
   const auto role_of = [](const std::string& word) {
     return word.empty() ? std::string("Started") : role_word(word);
   };
-  const std::string role = role_of(pair->left.qualifier);
-  const std::string with_role = role_of(pair->right.qualifier);
-  if (!force) {
-    for (const pugi::xml_node constraint : section(cib, "constraints").children("rsc_colocation")) {
-      if (pair->left.id == constraint.attribute("rsc").value() &&
-          pair->right.id == constraint.attribute("with-rsc").value() &&
-          role == role_of(constraint.attribute("rsc-role").value()) &&
-          with_role == role_of(constraint.attribute("with-rsc-role").value())) {
-        return duplicate(pair->left.id + " with " + pair->right.id +
-                             " (score:" + constraint.attribute("score").value() + ")",
-                         constraint);
-      }
+  const std::string role = role_of(given_or("rsc-role", pair->left.qualifier));
+  const std::string with_role = role_of(given_or("with-rsc-role", pair->right.qualifier));
+  for (const pugi::xml_node constraint : section(cib, "constraints").children("rsc_colocation")) {
+    if (!force && pair->left.id == constraint.attribute("rsc").value() &&
+        pair->right.id == constraint.attribute("with-rsc").value() &&
+        role == role_of(constraint.attribute("rsc-role").value()) &&
+        with_role == role_of(constraint.attribute("with-rsc-role").value())) {
+      return duplicate(formatted("{} with {} (score:{})", pair->left.id, pair->right.id,
+                                 constraint.attribute("score").value()),
+                       constraint);
     }
   }
   const auto id = chosen_id(cib, *options, wanted);
@@ -228,9 +247,12 @@ Result<CibChange> add_colocation(const cib::Document& cib, const Words& words, b
   }
   Attributes attributes = {
       {"id", *id}, {"rsc", pair->left.id}, {"with-rsc", pair->right.id}, {"score", score}};
-  if (!pair->left.qualifier.empty() || !pair->right.qualifier.empty()) {
-    attributes.emplace_back("rsc-role", role);
-    attributes.emplace_back("with-rsc-role", with_role);
+  const bool has_roles = !pair->left.qualifier.empty() || !pair->right.qualifier.empty();
+  for (const auto& [name, value] :
+       {std::pair("rsc-role", role), std::pair("with-rsc-role", with_role)}) {
+    if (has_roles || options->contains(name)) {
+      attributes.emplace_back(name, value);
+    }
   }
   for (const char* name : {"influence", "node-attribute"}) {
     if (const auto given = options->find(name); given != options->end()) {

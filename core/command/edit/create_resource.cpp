@@ -153,7 +153,7 @@ Words unknown_operations(const agent::AgentInfo& metadata, const CreateArguments
 /// Stops a new resource in the way of `disable`, which puts a set of its own in front.
 void disable(pugi::xml_node resource) {
   pugi::xml_document scratch;
-  append_nvpairs(scratch, "meta_attributes", id_of(resource) + "-meta_attributes",
+  append_nvpairs(scratch.root(), "meta_attributes", id_of(resource) + "-meta_attributes",
                  {{"target-role", "Stopped"}});
   const pugi::xml_node role = scratch.first_child().first_child();
   pugi::xml_node meta = resource.child("meta_attributes");
@@ -166,6 +166,18 @@ void disable(pugi::xml_node resource) {
   } else {
     meta.append_copy(role);
   }
+}
+
+bool is_to_run(const CreateArguments& arguments) {
+  const auto says = [](const Options& meta, const char* name,
+                       std::initializer_list<std::string_view> values) {
+    const auto found = meta.find(name);
+    return found != meta.end() && std::ranges::find(values, found->second) != values.end();
+  };
+  return !arguments.disabled && !says(arguments.meta, "target-role", {"Stopped", "stopped"}) &&
+         !says(arguments.clone_meta, "target-role", {"Stopped", "stopped"}) &&
+         !says(arguments.clone_meta, "clone-max", {"0"}) &&
+         !says(arguments.clone_meta, "clone-node-max", {"0"});
 }
 
 /// Whether a group, a place in it and a clone are asked for that go together.
@@ -244,6 +256,72 @@ Status place_in_bundle(const cib::Document& cib, const std::string& id, cib::Edi
   return Done{};
 }
 
+/// What is wrong whatever the agent says.
+Status check_arguments(const cib::Document& cib, const CreateArguments& arguments) {
+  auto usable = check_id(arguments.id, "resource name");
+  if (!usable) {
+    return usable.error();
+  }
+  if (find_by_id(cib, arguments.id)) {
+    return fail(Errc::already_exists, "'" + arguments.id + "' already exists");
+  }
+  Words complaints = repeated_operations(arguments);
+  for (const auto& [name, value] : arguments.parameters) {
+    if (value.empty()) {
+      complaints.push_back(name + " cannot be empty");
+    }
+  }
+  for (const OperationArguments& operation : arguments.operations) {
+    const Words more = operation_complaints(operation);
+    complaints.insert(complaints.end(), more.begin(), more.end());
+  }
+  if (!complaints.empty()) {
+    return fail(Errc::invalid_input, join(complaints, "\nError: "));
+  }
+  return Done{};
+}
+
+/// The new element, with the group or clone around it, and where it goes.
+Result<cib::Edit> creation(const cib::Document& cib, const CreateArguments& arguments,
+                           const model::AgentName& agent, const agent::AgentInfo* metadata) {
+  pugi::xml_document scratch;
+  append_primitive(scratch.root(), arguments, agent, metadata);
+  if (arguments.disabled && !arguments.clone) {
+    disable(scratch.first_child());
+  }
+  cib::Edit edit;
+  edit.path = "/cib/configuration/resources";
+  edit.xml = xml_text(scratch.first_child());
+  if (const Status possible = check_place(arguments); !possible) {
+    return possible.error();
+  }
+  if (!arguments.group.empty()) {
+    auto placed = place_in_group(cib, arguments, scratch, edit);
+    if (!placed) {
+      return placed.error();
+    }
+  }
+  if (!arguments.bundle.empty()) {
+    if (const Status placed = place_in_bundle(cib, arguments.bundle, edit); !placed) {
+      return placed.error();
+    }
+  }
+  if (arguments.clone) {
+    const auto id = clone_id(cib, arguments.id, arguments.clone_id);
+    if (!id) {
+      return id.error();
+    }
+    pugi::xml_document cloned;
+    append_clone(cloned.root(), *id, scratch.first_child(), arguments.clone_meta,
+                 arguments.promotable);
+    if (arguments.disabled) {
+      disable(cloned.first_child());
+    }
+    edit.xml = xml_text(cloned.first_child());
+  }
+  return edit;
+}
+
 }  // namespace
 
 Words parameter_complaints(const agent::AgentInfo& metadata, const Options& parameters,
@@ -295,25 +373,8 @@ Words parameter_complaints(const agent::AgentInfo& metadata, const Options& para
 Result<CibChange> create_resource(const cib::Document& cib, const CreateArguments& arguments,
                                   const model::AgentName& agent,
                                   const std::optional<agent::AgentInfo>& metadata) {
-  auto usable = check_id(arguments.id, "resource name");
-  if (!usable) {
-    return usable.error();
-  }
-  if (find_by_id(cib, arguments.id)) {
-    return fail(Errc::already_exists, "'" + arguments.id + "' already exists");
-  }
-  Words complaints = repeated_operations(arguments);
-  for (const auto& [name, value] : arguments.parameters) {
-    if (value.empty()) {
-      complaints.push_back(name + " cannot be empty");
-    }
-  }
-  for (const OperationArguments& operation : arguments.operations) {
-    const Words more = operation_complaints(operation);
-    complaints.insert(complaints.end(), more.begin(), more.end());
-  }
-  if (!complaints.empty()) {
-    return fail(Errc::invalid_input, join(complaints, "\nError: "));
+  if (const Status sound = check_arguments(cib, arguments); !sound) {
+    return sound.error();
   }
   CibChange change;
   if (metadata) {
@@ -337,44 +398,18 @@ Result<CibChange> create_resource(const cib::Document& cib, const CreateArgument
     return fail(Errc::invalid_input, "No need to clone stonith resource '" + arguments.id +
                                          "', any node can use a stonith resource");
   }
-  pugi::xml_document scratch;
-  append_primitive(scratch, arguments, agent, metadata ? &*metadata : nullptr);
-  if (arguments.disabled && !arguments.clone) {
-    disable(scratch.first_child());
+  const auto edit = creation(cib, arguments, agent, metadata ? &*metadata : nullptr);
+  if (!edit) {
+    return edit.error();
   }
-  cib::Edit edit;
-  edit.path = "/cib/configuration/resources";
-  edit.xml = xml_text(scratch.first_child());
-  if (const Status possible = check_place(arguments); !possible) {
-    return possible.error();
+  change.edits.push_back(*edit);
+  const bool is_node = agent.type == "remote" || arguments.meta.contains("remote-node");
+  for (const Words& more : {newly_shared_addresses(cib, change.edits),
+                            is_node ? newly_unsupported(cib, change.edits) : Words{}}) {
+    change.warnings.insert(change.warnings.end(), more.begin(), more.end());
   }
-  if (!arguments.group.empty()) {
-    auto placed = place_in_group(cib, arguments, scratch, edit);
-    if (!placed) {
-      return placed.error();
-    }
-  }
-  if (!arguments.bundle.empty()) {
-    if (const Status placed = place_in_bundle(cib, arguments.bundle, edit); !placed) {
-      return placed.error();
-    }
-  }
-  if (arguments.clone) {
-    const auto id = clone_id(cib, arguments.id, arguments.clone_id);
-    if (!id) {
-      return id.error();
-    }
-    pugi::xml_document cloned;
-    append_clone(cloned.root(), *id, scratch.first_child(), arguments.clone_meta,
-                 arguments.promotable);
-    if (arguments.disabled) {
-      disable(cloned.first_child());
-    }
-    edit.xml = xml_text(cloned.first_child());
-  }
-  change.edits.push_back(edit);
-  const Words shared = newly_shared_addresses(cib, change.edits);
-  change.warnings.insert(change.warnings.end(), shared.begin(), shared.end());
+  change.expected = {
+      {arguments.id, is_to_run(arguments) ? Expectation::Kind::runs : Expectation::Kind::stopped}};
   return change;
 }
 

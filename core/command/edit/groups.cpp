@@ -46,6 +46,49 @@ Status remove_emptied(CibChange& change, const cib::Document& cib, const Words& 
 
 }  // namespace
 
+namespace {
+
+/// The member in front of which they go; empty: at the end.
+Result<std::string> place_among(const pugi::xml_node& existing, const std::string& group,
+                                const Words& ids, const std::string& before,
+                                const std::string& after) {
+  pugi::xml_node neighbour;
+  const std::string& beside = before.empty() ? after : before;
+  if (!beside.empty()) {
+    neighbour = existing.find_child_by_attribute("primitive", "id", beside.c_str());
+    if (!neighbour || std::find(ids.begin(), ids.end(), beside) != ids.end()) {
+      return fail(Errc::not_found, "there is no resource '" + beside + "' in the group '" + group +
+                                       "' to put others beside");
+    }
+  }
+  std::string in_front_of = before;
+  if (!after.empty()) {
+    do {
+      neighbour = neighbour.next_sibling("primitive");
+    } while (neighbour && std::find(ids.begin(), ids.end(), id_of(neighbour)) != ids.end());
+    in_front_of = neighbour ? id_of(neighbour) : "";
+  }
+  return in_front_of;
+}
+
+Status check_member(const cib::Document& cib, const std::string& id, const Words& ids) {
+  const pugi::xml_node primitive = find_resource(cib, id);
+  if (!primitive || std::string_view(primitive.name()) != "primitive") {
+    return fail(Errc::not_found, primitive
+                                     ? "'" + id + "' is not a primitive"
+                                     : "bundle/clone/group/resource '" + id + "' does not exist");
+  }
+  if (primitive.parent() != section(cib, "resources") && !is_group(primitive.parent())) {
+    return fail(Errc::conflict, "'" + id + "' is already in '" + id_of(primitive.parent()) + "'");
+  }
+  if (std::count(ids.begin(), ids.end(), id) > 1) {
+    return fail(Errc::invalid_input, "Resource '" + id + "' is named twice");
+  }
+  return Done{};
+}
+
+}  // namespace
+
 Result<CibChange> add_to_group(const cib::Document& cib, const std::string& group, const Words& ids,
                                const std::string& before, const std::string& after) {
   if (ids.empty()) {
@@ -65,21 +108,9 @@ Result<CibChange> add_to_group(const cib::Document& cib, const std::string& grou
   if (existing && !is_group(existing)) {
     return fail(Errc::invalid_input, "'" + group + "' is not a group");
   }
-  pugi::xml_node neighbour;
-  const std::string& beside = before.empty() ? after : before;
-  if (!beside.empty()) {
-    neighbour = existing.find_child_by_attribute("primitive", "id", beside.c_str());
-    if (!neighbour || std::find(ids.begin(), ids.end(), beside) != ids.end()) {
-      return fail(Errc::not_found, "there is no resource '" + beside + "' in the group '" + group +
-                                       "' to put others beside");
-    }
-  }
-  std::string in_front_of = before;
-  if (!after.empty()) {
-    do {
-      neighbour = neighbour.next_sibling("primitive");
-    } while (neighbour && std::find(ids.begin(), ids.end(), id_of(neighbour)) != ids.end());
-    in_front_of = neighbour ? id_of(neighbour) : "";
+  const auto in_front_of = place_among(existing, group, ids, before, after);
+  if (!in_front_of) {
+    return in_front_of.error();
   }
   CibChange change;
   pugi::xml_document scratch;
@@ -87,20 +118,13 @@ Result<CibChange> add_to_group(const cib::Document& cib, const std::string& grou
   fresh.append_attribute("id") = group.c_str();
   for (const std::string& id : ids) {
     const pugi::xml_node primitive = find_resource(cib, id);
-    if (!primitive || std::string_view(primitive.name()) != "primitive") {
-      return fail(Errc::not_found, primitive
-                                       ? "'" + id + "' is not a primitive"
-                                       : "bundle/clone/group/resource '" + id + "' does not exist");
+    if (const Status may = check_member(cib, id, ids); !may) {
+      return may.error();
     }
-    if (primitive.parent() != section(cib, "resources") && !is_group(primitive.parent())) {
-      return fail(Errc::conflict, "'" + id + "' is already in '" + id_of(primitive.parent()) + "'");
-    }
-    if (primitive.parent() == existing && beside.empty()) {
-      return fail(Errc::already_exists, "Cannot add resource '" + id +
-                                            "', it is already present in group '" + group + "'");
-    }
-    if (std::count(ids.begin(), ids.end(), id) > 1) {
-      return fail(Errc::invalid_input, "Resource '" + id + "' is named twice");
+    if (primitive.parent() == existing && before.empty() && after.empty()) {
+      return fail(
+          Errc::already_exists,
+          formatted("Cannot add resource '{}', it is already present in group '{}'", id, group));
     }
     fresh.append_copy(primitive);
     remove_element(change.edits, primitive);
@@ -110,7 +134,7 @@ Result<CibChange> add_to_group(const cib::Document& cib, const std::string& grou
       cib::Edit edit;
       edit.path = path_of(existing);
       edit.xml = xml_text(member);
-      edit.before = in_front_of;
+      edit.before = *in_front_of;
       change.edits.push_back(edit);
     }
   } else {
@@ -144,7 +168,7 @@ Result<CibChange> remove_from_group(const cib::Document& cib, const std::string&
     const pugi::xml_node member = existing.find_child_by_attribute("primitive", "id", id.c_str());
     if (!member) {
       return fail(Errc::not_found,
-                  "there is no resource '" + id + "' in the group '" + group + "'");
+                  formatted("there is no resource '{}' in the group '{}'", id, group));
     }
     remove_element(change.edits, member);
     cib::Edit edit;

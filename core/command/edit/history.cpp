@@ -2,13 +2,16 @@
 #include "core/command/edit/history.h"
 
 #include <algorithm>
+#include <charconv>
 #include <set>
 #include <string_view>
 
 #include <pugixml.hpp>
 
+#include "core/cib/duration.h"
 #include "core/cib/history.h"
 #include "core/command/cib_index.h"
+#include "core/command/command.h"
 
 namespace mainstay::command {
 namespace {
@@ -63,9 +66,11 @@ void remove_all(cib::Change& change, const std::string& path) {
 
 class NodeCleaner {
  public:
-  NodeCleaner(cib::Change& change, const pugi::xml_node& node_state, Forget what)
+  NodeCleaner(cib::Change& change, const pugi::xml_node& node_state, const Failures& which,
+              Forget what)
       : change_(change),
         state_(node_state),
+        which_(which),
         what_(what),
         path_(std::string("/cib/status/node_state[@id='") + node_state.attribute("id").value() +
               "']") {}
@@ -74,8 +79,10 @@ class NodeCleaner {
     for (const pugi::xml_node set :
          state_.child("transient_attributes").children("instance_attributes")) {
       for (const pugi::xml_node pair : set.children("nvpair")) {
-        const std::string resource = resource_of_attribute(pair.attribute("name").value());
+        const std::string name = pair.attribute("name").value();
+        const std::string resource = resource_of_attribute(name);
         if (!resource.empty() && (everything || wanted.contains(without_instance(resource))) &&
+            which_.are_of(name.substr(name.find('#') + 1)) &&
             quotable(pair.attribute("id").value())) {
           remove_all(change_, path_ + "//nvpair[@id='" + pair.attribute("id").value() + "']");
         }
@@ -91,19 +98,25 @@ class NodeCleaner {
   }
 
  private:
+  bool is_meant(const pugi::xml_node& op) const {
+    return which_.are_of(op.attribute("operation").value(),
+                         Duration(op.attribute("interval").as_llong()));
+  }
+
   void clean_history(const pugi::xml_node& history) {
     const std::string path =
         path_ + "//lrm_resource[@id='" + history.attribute("id").value() + "']";
     const auto operations = history.children("lrm_rsc_op");
-    const bool ends_in_failure = std::any_of(
-        operations.begin(), operations.end(),
-        [](const pugi::xml_node& op) { return is_failure(op) && !is_failure_record(op); });
+    const bool ends_in_failure =
+        std::any_of(operations.begin(), operations.end(), [this](const pugi::xml_node& op) {
+          return is_meant(op) && is_failure(op) && !is_failure_record(op);
+        });
     if (what_ == Forget::all || ends_in_failure) {
       remove_all(change_, path);
       return;
     }
     for (const pugi::xml_node op : operations) {
-      if (is_failure_record(op) && quotable(op.attribute("id").value())) {
+      if (is_meant(op) && is_failure_record(op) && quotable(op.attribute("id").value())) {
         remove_all(change_, path + "/lrm_rsc_op[@id='" + op.attribute("id").value() + "']");
       }
     }
@@ -111,22 +124,58 @@ class NodeCleaner {
 
   cib::Change& change_;
   pugi::xml_node state_;
+  const Failures& which_;
   Forget what_;
   std::string path_;
 };
 
 }  // namespace
 
-Result<CibChange> forget_history(const cib::Document& cib, const std::string& resource,
-                                 const std::string& node, Forget what) {
+bool Failures::are_of(std::string_view its_operation, Duration its_interval) const {
+  return (operation.empty() || operation == its_operation) &&
+         interval.value_or(its_interval) == its_interval;
+}
+
+bool Failures::are_of(std::string_view key) const {
+  const std::size_t end = std::min(key.rfind('_'), key.size());
+  Duration::rep milliseconds = 0;
+  std::from_chars(key.data() + std::min(end + 1, key.size()), key.data() + key.size(),
+                  milliseconds);
+  return are_of(key.substr(0, end), Duration(milliseconds));
+}
+
+Result<Failures> parse_failures(const Words& words) {
+  Failures which;
+  for (const std::string& word : words) {
+    const auto [name, value] = split_option(word).value_or({"", word});
+    if (name.empty() && which.resource.empty()) {
+      which.resource = value;
+    } else if (name == "node" || (name.empty() && which.node.empty())) {
+      which.node = value;
+    } else if (name == "operation") {
+      which.operation = value;
+    } else if (const auto length = cib::parse_duration(value); name == "interval" && length) {
+      which.interval = *length;
+    } else {
+      return bad_words("'" + word + "' is not understood");
+    }
+  }
+  return which.interval && which.operation.empty()
+             ? bad_words("'interval' is of an operation: name it with operation=NAME")
+             : Result<Failures>(which);
+}
+
+Result<CibChange> forget_history(const cib::Document& cib, const Failures& which, Forget what,
+                                 bool strict) {
+  const std::string& resource = which.resource;
+  const std::string& node = which.node;
   Names wanted;
   if (!resource.empty()) {
     const pugi::xml_node found = find_resource(cib, without_instance(resource));
     if (!found) {
       return fail(Errc::not_found, "Resource '" + resource + "' does not exist");
     }
-    // Members of a group or clone share one fate: the whole is looked at again.
-    for (const pugi::xml_node primitive : primitives_of(outermost(found))) {
+    for (const pugi::xml_node primitive : primitives_of(strict ? found : outermost(found))) {
       wanted.insert(primitive.attribute("id").value());
     }
   }
@@ -139,9 +188,9 @@ Result<CibChange> forget_history(const cib::Document& cib, const std::string& re
     if (!node.empty() && node != uname) {
       continue;
     }
-    NodeCleaner(change.edits, state, what).clean(wanted, resource.empty());
+    NodeCleaner(change.edits, state, which, what).clean(wanted, resource.empty());
     for (const std::string& id : wanted) {
-      change.messages.push_back("Cleaned up " + id + " on " + uname);
+      change.messages.push_back(formatted("Cleaned up {} on {}", id, uname));
     }
   }
   if (resource.empty()) {

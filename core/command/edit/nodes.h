@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Nodes that leave the cluster for good.
+// Nodes that leave the cluster for good; remote and guest nodes, which are resources.
 #pragma once
 
 #include "core/command/cib_change.h"
@@ -8,5 +8,15 @@ namespace mainstay::command {
 
 /// Takes a node out of <nodes>, with what happened on it. Nothing to change if it is not there.
 CibChange forget_node(const cib::Document& cib, const std::string& name);
+
+/// "NODE [ADDRESS] [NAME=VALUE]… [op …] [meta …]" as the words of `resource create`.
+Result<Words> remote_node_as_resource(const cib::Document& cib, const Words& words);
+/// By its name or address.
+Result<CibChange> remove_remote_node(const cib::Document& cib, const std::string& which);
+
+/// "NODE RESOURCE [NAME=VALUE]…".
+Result<CibChange> add_guest_node(const cib::Document& cib, const Words& words);
+/// By its name, address or resource.
+Result<CibChange> remove_guest_node(const cib::Document& cib, const std::string& which);
 
 }  // namespace mainstay::command

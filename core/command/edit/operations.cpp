@@ -59,8 +59,7 @@ void create_operation(CibChange& change, const cib::Document& cib, const pugi::x
                       const OperationArguments& operation, const pugi::xml_node& next = {}) {
   pugi::xml_document scratch;
   const pugi::xml_node operations = primitive.child("operations");
-  const pugi::xml_node parent =
-      operations ? pugi::xml_node(scratch) : scratch.append_child("operations");
+  const pugi::xml_node parent = operations ? scratch.root() : scratch.append_child("operations");
   append_operation(parent, operation,
                    free_id(cib, id_of(primitive) + "-" + operation.name + "-interval-" +
                                     interval_of(operation)));

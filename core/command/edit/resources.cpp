@@ -124,6 +124,13 @@ std::vector<pugi::xml_node> with_members(const pugi::xml_node& resource) {
   return all;
 }
 
+void warn_of_guest(CibChange& change, const cib::Document& cib, const Options& meta) {
+  if (meta.contains("remote-node")) {
+    const Words unsupported = newly_unsupported(cib, change.edits);
+    change.warnings.insert(change.warnings.end(), unsupported.begin(), unsupported.end());
+  }
+}
+
 }  // namespace
 
 Result<CibChange> update_resource(const cib::Document& cib, const CreateArguments& arguments,
@@ -162,6 +169,8 @@ Result<CibChange> update_resource(const cib::Document& cib, const CreateArgument
               arguments.meta);
   const Words shared = newly_shared_addresses(cib, change.edits);
   change.warnings.insert(change.warnings.end(), shared.begin(), shared.end());
+  warn_of_guest(change, cib, arguments.meta);
+  change.expected = {{arguments.id}};
   return change;
 }
 
@@ -174,7 +183,9 @@ Result<CibChange> set_meta(const cib::Document& cib, const Words& ids, const Opt
       return fail(Errc::not_found, "unable to find a resource/clone/group: " + id);
     }
     set_nvpairs(change.edits, cib, resource, "meta_attributes", id + "-meta_attributes", values);
+    change.expected.push_back({id});
   }
+  warn_of_guest(change, cib, values);
   return change;
 }
 
@@ -186,6 +197,7 @@ Result<CibChange> enable_resources(const cib::Document& cib, const Words& ids) {
   CibChange change;
   std::vector<pugi::xml_node> done;
   for (const pugi::xml_node resource : *resources) {
+    change.expected.push_back({id_of(resource), Expectation::Kind::runs});
     auto targets = with_surroundings(resource, false);
     if (is_kind(resource, "clone") || is_kind(resource, "master") || is_kind(resource, "bundle")) {
       if (const auto inner = resource.find_child(is_resource)) {
@@ -211,6 +223,7 @@ Result<CibChange> disable_resources(const cib::Document& cib, const Words& ids) 
   CibChange change;
   for (const pugi::xml_node resource : *resources) {
     set_first_meta(change, cib, resource, "target-role", "Stopped");
+    change.expected.push_back({id_of(resource), Expectation::Kind::stopped});
   }
   return change;
 }

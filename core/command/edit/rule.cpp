@@ -48,7 +48,8 @@ constexpr auto kDateParts = std::to_array<DatePart>({{"hours", 0, 23},
 
 /// Null if it is none.
 const DatePart* find_date_part(std::string_view word) {
-  const auto found = std::ranges::find(kDateParts, word.substr(0, word.find('=')), &DatePart::name);
+  const auto* const found =
+      std::ranges::find(kDateParts, word.substr(0, word.find('=')), &DatePart::name);
   return found == kDateParts.end() ? nullptr : &*found;
 }
 

@@ -59,13 +59,10 @@ Result<CibChange> create_tag(const cib::Document& cib, const Words& words) {
   return change;
 }
 
-Result<CibChange> update_tag(const cib::Document& cib, const Words& words,
-                             const std::string& before, const std::string& after) {
-  const pugi::xml_node tag = find_tag(cib, words.empty() ? "" : words[0]);
-  if (!tag) {
-    return fail(Errc::not_found,
-                "tag '" + (words.empty() ? std::string() : words[0]) + "' does not exist");
-  }
+namespace {
+
+/// "TAG [add ID…] [remove ID…]".
+Result<std::pair<Words, Words>> added_and_removed(const Words& words) {
   Words added;
   Words removed;
   Words* list = nullptr;
@@ -81,6 +78,24 @@ Result<CibChange> update_tag(const cib::Document& cib, const Words& words,
   if (added.empty() && removed.empty()) {
     return fail(Errc::invalid_input, "Specify at least one id for 'add' or 'remove' arguments");
   }
+  return std::pair(added, removed);
+}
+
+}  // namespace
+
+Result<CibChange> update_tag(const cib::Document& cib, const Words& words,
+                             const std::string& before, const std::string& after) {
+  const pugi::xml_node tag = find_tag(cib, words.empty() ? "" : words[0]);
+  if (!tag) {
+    return fail(Errc::not_found,
+                "tag '" + (words.empty() ? std::string() : words[0]) + "' does not exist");
+  }
+  const auto lists = added_and_removed(words);
+  if (!lists) {
+    return lists.error();
+  }
+  const Words& added = lists->first;
+  const Words& removed = lists->second;
   if (!before.empty() && !after.empty()) {
     return fail(Errc::invalid_input, "Cannot specify both --before and --after");
   }

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/command/hosts/cluster.h"
 
+#include <algorithm>
 #include <iterator>
 #include <utility>
+
+#include "core/command/hosts/verbs.h"
 
 namespace mainstay::command {
 namespace {
@@ -11,7 +14,7 @@ namespace {
 Words each(const Words& hosts, const std::string& what) {
   Words lines;
   for (const std::string& host : hosts) {
-    lines.push_back(host + ": " + what);
+    lines.push_back(formatted("{}: {}", host, what));
   }
   return lines;
 }
@@ -37,13 +40,14 @@ HostStep send_file(const Words& hosts, const HostFile& file) {
 
 namespace {
 
-void append_what_follows(Procedure& procedure, const Words& hosts, Afterwards then) {
+void append_what_follows(Procedure& procedure, const Words& hosts, const Afterwards& then) {
   if (!then.first.empty()) {
     procedure.push_back({.announced = {},
                          .hosts = hosts,
                          .action = then.first,
                          .failure = "unable to prepare the host"});
   }
+  append(procedure, then.before_start);
   if (then.enable) {
     procedure.push_back({.announced = {},
                          .hosts = hosts,
@@ -54,6 +58,9 @@ void append_what_follows(Procedure& procedure, const Words& hosts, Afterwards th
     procedure.push_back(
         {.announced = {"Starting cluster on hosts: " + quoted_list(hosts) + "..."}, .hosts = {}});
     append(procedure, start_cluster(hosts));
+    if (then.wait) {
+      procedure.push_back(await_start(hosts, *then.wait));
+    }
   }
 }
 
@@ -69,7 +76,7 @@ HostStep send_new_conf(const Words& hosts, const HostFile& corosync_conf) {
 void append_new_conf(Procedure& procedure, const Words& hosts, const HostFile& corosync_conf) {
   procedure.push_back(send_new_conf(hosts, corosync_conf));
   procedure.push_back({.announced = {},
-                       .hosts = {hosts.front()},
+                       .hosts = {hosts.begin(), hosts.begin() + (hosts.empty() ? 0 : 1)},
                        .action = HostOrder{"reload-corosync"},
                        .done = "Corosync configuration reloaded",
                        .failure = "unable to reload corosync.conf"});
@@ -139,8 +146,13 @@ Procedure destroy_cluster(const Words& hosts) {
            .failure = "unable to destroy the cluster"}};
 }
 
-Procedure set_up_cluster(const Words& hosts, const std::vector<HostFile>& files, Afterwards then) {
+Procedure set_up_cluster(const Words& hosts, const std::vector<HostFile>& files,
+                         const Afterwards& then) {
   Procedure procedure = destroy_cluster(hosts);
+  if (std::ranges::none_of(files,
+                           [](const HostFile& file) { return file.path.ends_with("authkey"); })) {
+    procedure.front().action = HostOrder{"destroy-but-key"};
+  }
   for (const HostFile& file : files) {
     procedure.push_back(send_file(hosts, file));
   }
@@ -150,7 +162,7 @@ Procedure set_up_cluster(const Words& hosts, const std::vector<HostFile>& files,
 }
 
 Procedure add_node(const std::string& host, const Words& others, const std::vector<HostFile>& files,
-                   const HostFile& corosync_conf, Afterwards then) {
+                   const HostFile& corosync_conf, const Afterwards& then) {
   Procedure procedure = destroy_cluster({host});
   for (const HostFile& file : files) {
     procedure.push_back(send_file({host}, file));
@@ -188,6 +200,15 @@ Procedure remove_nodes(const Words& hosts, const Words& others, const HostFile& 
                          .failure = "unable to remove node '" + host + "' from the configuration"});
   }
   return procedure;
+}
+
+Procedure show_certificate(const Words& hosts, const std::string& pem) {
+  return {send_file(hosts, *cluster_file("certificate for browsers", pem)),
+          {.announced = {},
+           .hosts = hosts,
+           .action = HostOrder{"show-certificate"},
+           .done = "Certificate and key updated",
+           .failure = "unable to give the certificate to mainstay-gate"}};
 }
 
 Procedure renew_key(const Words& hosts, const std::string& here, const std::string& old_key,

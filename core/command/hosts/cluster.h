@@ -2,6 +2,8 @@
 // `cluster …` for whole hosts: what is done where, in pcs's order and words.
 #pragma once
 
+#include <optional>
+
 #include "core/base/time.h"
 #include "core/command/hosts/procedure.h"
 
@@ -26,15 +28,19 @@ HostStep send_file(const Words& hosts, const HostFile& file);
 struct Afterwards {
   Script first{};  ///< done there before anything starts
   bool start = false;
-  bool enable = false;  ///< at boot
+  bool enable = false;                ///< at boot
+  std::optional<Duration> wait = {};  ///< until it has started
+  Procedure before_start = {};
 };
 
-/// The files make the cluster; what the hosts had of another one is gone.
-Procedure set_up_cluster(const Words& hosts, const std::vector<HostFile>& files, Afterwards then);
+/// The files make the cluster; what the hosts had of another one is gone, but for a key where
+/// the files bring none.
+Procedure set_up_cluster(const Words& hosts, const std::vector<HostFile>& files,
+                         const Afterwards& then);
 
 /// `files` for the new host; `corosync_conf` names it, for all.
 Procedure add_node(const std::string& host, const Words& others, const std::vector<HostFile>& files,
-                   const HostFile& corosync_conf, Afterwards then);
+                   const HostFile& corosync_conf, const Afterwards& then);
 
 /// All hosts get the file. Where it is not read while the cluster runs, that is refused on hosts
 /// where one does.
@@ -45,6 +51,9 @@ Procedure change_corosync_conf(const Words& hosts, const HostFile& corosync_conf
 /// well.
 Procedure remove_nodes(const Words& hosts, const Words& others, const HostFile& corosync_conf,
                        bool force);
+
+/// Browsers see this key and its certificates from their next connection on.
+Procedure show_certificate(const Words& hosts, const std::string& pem);
 
 /// Each host accepts the new key beside the old one before `here` uses it, and it alone after.
 Procedure renew_key(const Words& hosts, const std::string& here, const std::string& old_key,

@@ -31,10 +31,23 @@ HostStep step(const Words& hosts, const Script& script, const std::string& failu
 
 }  // namespace
 
-Script serve_quorum() {
+Script prepare_quorum_server() {
   return needs("corosync-qnetd-certutil", "corosync-qnetd") +
-         "test -e /etc/corosync/qnetd/nssdb/cert9.db || corosync-qnetd-certutil -i >/dev/null; "
-         "systemctl enable --now --quiet corosync-qnetd && "
+         // Debian runs it as a user of its own, and leaves it to who makes the files to let that
+         // read.
+         "cd /etc/corosync/qnetd && { test -e nssdb/cert9.db || { said=$(corosync-qnetd-certutil "
+         "-i "
+         "2>&1) || { echo \"$said\" >&2; exit 1; }; user=$(systemctl show -P User corosync-qnetd); "
+         "chgrp \"${user:-root}\" nssdb nssdb/cert9.db nssdb/key4.db; }; }";
+}
+
+Script destroy_quorum_server() {
+  return "systemctl disable --now --quiet corosync-qnetd && rm -rf /etc/corosync/qnetd/nssdb";
+}
+
+Script serve_quorum() {
+  return prepare_quorum_server() +
+         "; systemctl enable --now --quiet corosync-qnetd && "
          "base64 -w0 /etc/corosync/qnetd/nssdb/qnetd-cacert.crt";
 }
 

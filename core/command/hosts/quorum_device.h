@@ -9,6 +9,9 @@ namespace mainstay::command {
 
 /// On the server: it runs, and prints its certificate.
 Script serve_quorum();
+/// On the server: makes its certificates if it has none; ends it and removes them.
+Script prepare_quorum_server();
+Script destroy_quorum_server();
 /// On the server: prints the cluster's certificate that is made of the request.
 Script sign_certificate(const std::string& cluster, const std::string& request);
 

@@ -5,6 +5,7 @@
 #include <array>
 #include <cctype>
 #include <map>
+#include <sstream>
 #include <string_view>
 
 #include "core/base/format.h"
@@ -50,14 +51,13 @@ Script enabling_script(const Options& settings) {
       kFile, names, lines);
 }
 
-HostStep needs_a_start() {
-  return {.announced = {"Warning: Cluster restart is required in order to apply these changes."},
-          .hosts = {}};
-}
+struct SbdWishes {
+  Paths devices;
+  Paths watchdogs;
+  Options common;
+};
 
-}  // namespace
-
-Result<Procedure> enable_sbd(const Words& hosts, const Words& words) {
+Result<SbdWishes> read_wishes(const Words& hosts, const Words& words) {
   Paths devices;
   Paths watchdogs;
   Options common = {{"SBD_PACEMAKER", "no"}, {"SBD_SYNC_RESOURCE_STARTUP", "no"}};
@@ -86,6 +86,22 @@ Result<Procedure> enable_sbd(const Words& hosts, const Words& words) {
                     quoted_list(Words(kOptions.begin(), kOptions.end()))));
     }
   }
+  return SbdWishes{devices, watchdogs, common};
+}
+
+HostStep needs_a_start() {
+  return {.announced = {"Warning: Cluster restart is required in order to apply these changes."},
+          .hosts = {}};
+}
+
+}  // namespace
+
+Result<Procedure> enable_sbd(const Words& hosts, const Words& words) {
+  const auto wanted = read_wishes(hosts, words);
+  if (!wanted) {
+    return wanted.error();
+  }
+  const auto& [devices, watchdogs, common] = *wanted;
   std::map<Script, Words> scripts;
   for (const std::string& host : hosts) {
     const Words disks = paths_for(devices, host);
@@ -116,6 +132,40 @@ Result<Procedure> enable_sbd(const Words& hosts, const Words& words) {
                          .failure = "unable to enable sbd"});
   }
   procedure.push_back(needs_a_start());
+  return procedure;
+}
+
+Options sbd_settings_in(const std::string& text) {
+  Options settings;
+  std::istringstream lines(text);
+  for (std::string line; std::getline(lines, line);) {
+    std::erase(line, '"');
+    const auto option = split_option(line);
+    if (option && !line.starts_with('#')) {
+      settings.insert_or_assign(option->first, option->second);
+    }
+  }
+  return settings;
+}
+
+Result<Procedure> join_sbd(const std::string& host, const std::string& settings, Words words) {
+  const auto lacks = [&words](std::string_view name) {
+    return std::ranges::none_of(words,
+                                [&](const std::string& word) { return word.starts_with(name); });
+  };
+  const bool lacks_devices = lacks("device=");
+  for (const auto& [name, value] : sbd_settings_in(settings)) {
+    if (std::ranges::find(kOptions, name) != kOptions.end() && !value.empty()) {
+      words.push_back(formatted("{}={}", name, value));
+    }
+    for (std::string_view rest = value; name == "SBD_DEVICE" && lacks_devices && !rest.empty();) {
+      words.push_back(formatted("device={}", take_until(rest, ';')));
+    }
+  }
+  auto procedure = enable_sbd({host}, words);
+  if (procedure) {
+    procedure->pop_back();  // the others need no start
+  }
   return procedure;
 }
 

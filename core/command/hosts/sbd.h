@@ -11,11 +11,16 @@ namespace mainstay::command {
 /// "device=PATH[@HOST]… [watchdog=PATH[@HOST]]… [SBD_NAME=VALUE]…". Errors: a host without a disk,
 /// one that is not of the cluster, settings that sbd does not have or cannot read.
 Result<Procedure> enable_sbd(const Words& hosts, const Words& words);
+/// For a new host: the `settings` of one that is there, with its disks unless the words name
+/// others.
+Result<Procedure> join_sbd(const std::string& host, const std::string& settings, Words words);
 Procedure disable_sbd(const Words& hosts);
 
 /// Prints "YES |  NO |  NO": installed, enabled, running.
 Script sbd_state();
 /// Prints the file.
 Script sbd_settings();
+/// NAME=VALUE of that file, without quotes.
+Options sbd_settings_in(const std::string& text);
 
 }  // namespace mainstay::command

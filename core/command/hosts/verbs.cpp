@@ -7,6 +7,8 @@
 #include "core/base/json.h"
 #include "core/base/shell_quote.h"
 #include "core/command/hosts/backup.h"
+#include "core/command/hosts/booth.h"
+#include "core/command/hosts/recovery_sites.h"
 #include "core/command/show/audit.h"
 #include "core/command/show/journal.h"
 #include "core/control/json_fields.h"
@@ -31,6 +33,15 @@ std::string services(const char* verb) {
       verb);
 }
 
+/// Ends with files that are removed.
+std::string destroying_script() {
+  return formatted(
+      "systemctl stop mainstayd 2>/dev/null; systemctl stop corosync 2>/dev/null; "
+      "systemctl disable corosync-qdevice 2>/dev/null; rm -rf /etc/corosync/qdevice/net; "
+      "rm -rf /var/lib/mainstay/cib/* /etc/corosync/corosync.conf /var/lib/corosync/ringid_* {}",
+      kRecoverySitesPath);
+}
+
 std::string forgetting_script(const Words& node) {
   return "! systemctl is-active --quiet mainstayd || "
          "\"$(readlink -f \"$(command -v mainstay)\" | sed 's,bin/mainstay$,libexec/mainstay,')"
@@ -49,7 +60,7 @@ std::string known_hosts_script(const std::string& key_variables, const std::stri
 std::string second_key_script(const Words& keys) {
   return known_hosts_script(
       "-v old=" + shell_quote(keys[0]) + " -v new=" + shell_quote(keys[1]),
-      "NR == FNR || $2 == new { next } { print } $2 == old { print $1, new }");
+      "NR == FNR || $2 == new { next } { print } $2 == old { $2 = new; print }");
 }
 
 /// Whoever has this key has no other.
@@ -73,11 +84,9 @@ constexpr auto kVerbs = std::to_array<HostVerb>({
     {"stop-corosync", "! systemctl is-active --quiet corosync || systemctl stop corosync"},
     {"enable", nullptr, 0, [](const Words& /*none*/) { return services("enable"); }},
     {"disable", nullptr, 0, [](const Words& /*none*/) { return services("disable"); }},
-    {"destroy",
-     "systemctl stop mainstayd 2>/dev/null; systemctl stop corosync 2>/dev/null; "
-     "systemctl disable corosync-qdevice 2>/dev/null; rm -rf /etc/corosync/qdevice/net; "
-     "rm -rf /var/lib/mainstay/cib/* /etc/corosync/corosync.conf /etc/corosync/authkey "
-     "/var/lib/corosync/ringid_*"},
+    {"destroy", nullptr, 0,
+     [](const Words& /*none*/) { return destroying_script() + " /etc/corosync/authkey"; }},
+    {"destroy-but-key", nullptr, 0, [](const Words& /*none*/) { return destroying_script(); }},
     // One that runs tells all the others; while hosts come or go, it must be asked again.
     {"reload-corosync",
      "! systemctl is-active --quiet corosync || { tries=0; until corosync-cfgtool -R >/dev/null; "
@@ -114,6 +123,20 @@ constexpr auto kVerbs = std::to_array<HostVerb>({
     {"start-for-good", "systemctl enable --now mainstayd"},
     {"accept-second-key", nullptr, 2, second_key_script},
     {"accept-only-key", nullptr, 1, only_key_script},
+    {"show-booth-file", nullptr, 1,
+     [](const Words& name) {
+       return check_booth_file(name[0]) ? "cat " + (kBoothDirectory + name[0]) : "false";
+     },
+     true},
+    {"status", nullptr, 2,
+     [](const Words& yes_or_no) {
+       return formatted("mainstay status{}{}", yes_or_no[0] == "yes" ? " --full" : "",
+                        yes_or_no[1] == "yes" ? " --hide-inactive" : "");
+     },
+     true},
+    {"forget-sites", nullptr, 0,
+     [](const Words& /*none*/) { return formatted("rm -f {}", kRecoverySitesPath); }},
+    {"show-certificate", "chown --no-dereference mainstay-gate /var/lib/mainstay-gate/browser.pem"},
     {"use-next-key",
      "cd /var/lib/mainstay-gate && mv next.pem host.pem && systemctl try-restart mainstay-gate"},
 });
@@ -128,6 +151,8 @@ constexpr auto kPlaces = std::to_array<FilePlace>({
     {"corosync authkey", "/etc/corosync/authkey", 0400},
     {"cib.xml", kStoredCib, 0600},
     {"known hosts", "/var/lib/mainstay/known-hosts", 0600},
+    {"certificate for browsers", "/var/lib/mainstay-gate/browser.pem", 0600},
+    {"disaster-recovery config", kRecoverySitesPath, 0644},
 });
 
 /// JSON's text is UTF-8: each byte travels as the character of its number.
@@ -201,6 +226,14 @@ std::string deed_of(const HostAction& action) {
 }
 
 Result<HostFile> cluster_file(const std::string& label, std::string content) {
+  if (constexpr std::string_view kOfBooth = "booth/"; label.starts_with(kOfBooth)) {
+    const std::string name = label.substr(kOfBooth.size());
+    const Status plain = check_booth_file(name);
+    const unsigned mode = name.ends_with(".conf") ? 0644 : 0600;
+    return plain
+               ? Result<HostFile>(HostFile{label, kBoothDirectory + name, mode, std::move(content)})
+               : plain.error();
+  }
   const auto* const place = std::find_if(
       kPlaces.begin(), kPlaces.end(), [&](const FilePlace& each) { return each.label == label; });
   if (place == kPlaces.end()) {

@@ -65,20 +65,20 @@ std::string placed_lines(const std::vector<pugi::xml_node>& constraints, bool by
   for (const pugi::xml_node constraint : constraints) {
     const std::string score = constraint.attribute("score").value();
     const std::string role = constraint.attribute("role").value();
-    const std::string discovery = constraint.attribute("resource-discovery").value();
+    const std::string wanted = constraint.attribute("resource-discovery").value();
+    const std::string discovery =
+        wanted.empty() ? "" : formatted(" (resource-discovery={})", wanted);
     if (constraint.attribute("node")) {
       (score[0] == '-' ? disabled : enabled) +=
           formatted("      {} (score:{}){}{}{}\n",
                     by_node ? subject_text(constraint)
                             : formatted("Node: {}", constraint.attribute("node").value()),
-                    score, role.empty() ? "" : formatted(" (role:{})", role),
-                    discovery.empty() ? "" : formatted(" (resource-discovery={})", discovery),
+                    score, role.empty() ? "" : formatted(" (role:{})", role), discovery,
                     id_suffix(constraint, shown.full));
       continue;
     }
     rules += formatted("    Constraint{}: {}{}\n", is_over(constraint, shown) ? " (expired)" : "",
-                       id_of(constraint),
-                       discovery.empty() ? "" : formatted(" (resource-discovery={})", discovery));
+                       id_of(constraint), discovery);
     for (const pugi::xml_node rule : constraint.children("rule")) {
       rules += rule_lines(rule, "      ", shown);
     }

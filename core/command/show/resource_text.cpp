@@ -156,32 +156,27 @@ std::string element_text(const pugi::xml_node& element, const std::string& inden
 }
 
 /// "[show] [ID] [[node=]NODE]": the resource and the node.
-std::pair<std::string, std::string> read_failures_asked(const Words& words) {
-  std::pair<std::string, std::string> asked;
-  auto word = words.begin();
-  word += word != words.end() && *word == "show" ? 1 : 0;
-  for (; word != words.end(); ++word) {
-    if (word->starts_with("node=")) {
-      asked.second = word->substr(5);
-    } else {
-      (asked.first.empty() ? asked.first : asked.second) = *word;
-    }
-  }
-  return asked;
-}
-
-/// "  node1: 3" for each resource, or for the one that is asked for.
-void add_failures(const model::NodeState& node, const std::string& resource,
+/// "  node1: 3" for each resource that is asked for; `full`: "    monitor 10000ms: 3" below it.
+void add_failures(const model::NodeState& node, const Failures& which, bool full,
                   std::map<std::string, std::string>& lines) {
-  std::map<std::string, long> counts;
+  const auto text_of = [](long count) {
+    return count >= model::kInfinity ? "INFINITY" : std::to_string(count);
+  };
+  std::map<std::string, std::pair<long, std::string>> counts;
   for (const auto& [key, count] : node.fail_counts) {
-    counts[key.substr(0, key.find('#'))] += count;
+    std::string_view operation = key;
+    const std::string id(take_until(operation, '#'));
+    if ((which.resource.empty() || which.resource == id.substr(0, id.find(':'))) &&
+        which.are_of(operation)) {
+      const std::size_t end = operation.rfind('_');
+      counts[id].first += count;
+      counts[id].second += formatted("    {} {}ms: {}\n", operation.substr(0, end),
+                                     operation.substr(end + 1), text_of(count));
+    }
   }
   for (const auto& [id, count] : counts) {
-    if (resource.empty() || resource == id) {
-      lines[id] += formatted("  {}: {}\n", node.name,
-                             count >= model::kInfinity ? "INFINITY" : std::to_string(count));
-    }
+    lines[id] += full ? formatted("  {}\n{}", node.name, count.second)
+                      : formatted("  {}: {}\n", node.name, text_of(count.first));
   }
 }
 
@@ -240,16 +235,18 @@ std::string group_list_text(const cib::Document& cib) {
   return text;
 }
 
-Result<std::string> failcount_text(const cib::Document& cib, LocalTime now, const Words& words) {
+Result<std::string> failcount_text(const cib::Document& cib, LocalTime now, const Failures& which,
+                                   bool full) {
   const auto state = scheduler::read_cluster_state(cib.root(), now);
   if (!state) {
     return state.error();
   }
-  const auto [resource, node] = read_failures_asked(words);
+  const std::string& resource = which.resource;
+  const std::string& node = which.node;
   std::map<std::string, std::string> lines;
   for (const model::NodeState& each : state->nodes) {
     if (node.empty() || node == each.name) {
-      add_failures(each, resource, lines);
+      add_failures(each, which, full, lines);
     }
   }
   std::string text;

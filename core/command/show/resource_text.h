@@ -4,6 +4,7 @@
 
 #include "core/base/time.h"
 #include "core/cib/document.h"
+#include "core/command/edit/history.h"
 #include "core/command/snapshot.h"
 #include "core/command/words.h"
 #include "core/model/monitor_times.h"
@@ -22,8 +23,9 @@ std::string indented(const std::string& text, const std::string& margin);
 /// "grp: A B".
 std::string group_list_text(const cib::Document& cib);
 
-/// "[show] [ID] [node=NODE]": how often what has failed where.
-Result<std::string> failcount_text(const cib::Document& cib, LocalTime now, const Words& words);
+/// How often what has failed where; `full`: by operation.
+Result<std::string> failcount_text(const cib::Document& cib, LocalTime now, const Failures& which,
+                                   bool full = false);
 
 /// `tag` is "rsc_defaults" or "op_defaults". `full`: with ids; `expired`: also what no time brings
 /// back.

@@ -170,7 +170,7 @@ std::vector<std::string> resource_lines(const StatusView& view,
   }
   auto lines = report::resource_lines(view.state, options);
   if (lines.empty()) {
-    lines.emplace_back("* No resources");
+    lines.emplace_back(options.show_inactive ? "* No resources" : "* No active resources");
   }
   return lines;
 }
@@ -246,7 +246,7 @@ std::string resource_list_text(const StatusView& view, const report::StatusOptio
   return indented(resource_lines(view, options), false);
 }
 
-std::string status_text(const StatusView& view, bool full, bool color) {
+std::string status_text(const StatusView& view, bool full, bool color, bool inactive) {
   std::string text =
       view.cluster_name.empty() ? std::string() : "Cluster name: " + view.cluster_name + "\n";
   const std::vector<Advice> warnings = advice(view);
@@ -258,10 +258,12 @@ std::string status_text(const StatusView& view, bool full, bool color) {
   text += trouble.empty() ? trouble : trouble + "\n";
   text += "Cluster Summary:\n" + summary_text(view);
   text += heading("Node List", node_lines(view), color);
-  text += heading("Full List of Resources", resource_lines(view), color);
+  text += heading(inactive ? "Full List of Resources" : "Active Resources",
+                  resource_lines(view, {.show_inactive = inactive}), color);
   if (full) {
     text += heading("Node Attributes", report::attribute_lines(view.state), color);
     text += heading("Migration Summary", migration_lines(view), color);
+    text += heading("Tickets", report::ticket_lines(view.state), color);
   }
   text += heading("Failed Resource Actions", report::failed_operation_lines(view.state), color);
   text += heading("Failed Fencing Actions", bullets(failed_fencings(view.cluster.past_fencings)),
@@ -278,6 +280,29 @@ std::string status_text(const StatusView& view, bool full, bool color) {
   }
   text += view.gates.empty() ? "" : "\nPCSD Status:\n" + gates_text(view.gates);
   return text + daemons_text(view);
+}
+
+std::string hosts_text(const StatusView& view) {
+  std::string online;
+  std::string offline;
+  const std::vector<model::Node>& there = view.cluster.view.hosts;
+  for (const model::Node& node : view.cluster.view.configured) {
+    (std::ranges::find(there, node.id, &model::Node::id) != there.end() ? online : offline) +=
+        " " + node.name;
+  }
+  return formatted("Corosync Nodes:\n Online:{}\n Offline:{}\n", online, offline);
+}
+
+std::string configured_nodes_text(const StatusView& view) {
+  std::string text = "Corosync Nodes:\n";
+  for (const model::Node& node : view.cluster.view.configured) {
+    text += " " + node.name;
+  }
+  text += "\nPacemaker Nodes:\n";
+  for (const model::NodeState& node : view.state.nodes) {
+    text += " " + node.name;
+  }
+  return text + "\n";
 }
 
 std::string nodes_text(const StatusView& view) {

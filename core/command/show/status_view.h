@@ -55,13 +55,17 @@ struct StatusView {
 Result<StatusView> make_status_view(const cib::Document& cib, const control::ClusterStatus& cluster,
                                     LocalTime now);
 
-std::string status_text(const StatusView& view, bool full, bool color);
+/// `inactive`: with resources that run nowhere.
+std::string status_text(const StatusView& view, bool full, bool color, bool inactive = true);
 /// The part under "Cluster Summary:", as `cluster status` shows it.
 std::string summary_text(const StatusView& view);
 /// The resource list alone, as `resource status` shows it.
 std::string resource_list_text(const StatusView& view, const report::StatusOptions& options = {});
 /// `status nodes`.
 std::string nodes_text(const StatusView& view);
+/// `status nodes corosync`, and `status nodes config`.
+std::string hosts_text(const StatusView& view);
+std::string configured_nodes_text(const StatusView& view);
 /// Every name in it is documented in docs of `status --json` and stays.
 std::string status_json(const StatusView& view);
 

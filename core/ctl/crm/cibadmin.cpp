@@ -99,7 +99,7 @@ void append(std::string& text, const pugi::xml_node& node, bool alone, int level
 }
 
 pugi::xml_node section_named(const pugi::xml_node& root, const std::string& name) {
-  if (name.empty() || name == "cib") {
+  if (name.empty() || name == "cib" || name == "all") {
     return root;
   }
   return name == "configuration" || name == "status"

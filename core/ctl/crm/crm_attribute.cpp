@@ -195,7 +195,7 @@ int serve(Run& run, AttributeOptions& asked) {
   if (!snapshot) {
     return run.complain(snapshot.error());
   }
-  command::AttributePlace place{*section, "", asked.set_id};
+  command::AttributePlace place{*section, "", asked.set_id, asked.id};
   if (*section == Section::status || *section == Section::nodes ||
       *section == Section::utilization) {
     place.owner = asked.node.empty() ? local_node(*snapshot) : asked.node;

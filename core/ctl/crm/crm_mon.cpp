@@ -11,7 +11,6 @@
 #include "core/base/format.h"
 #include "core/base/write_file.h"
 #include "core/cib/duration.h"
-#include "core/command/cib_index.h"
 #include "core/command/crm/mon_view.h"
 #include "core/ctl/crm/answer.h"
 #include "core/ctl/crm/tool.h"
@@ -128,20 +127,6 @@ Status choose_sections(const Run& run, MonArguments& asked) {
              : sections.include(
                    asked.fence_history == "1" ? "fencing-failed,fencing-pending" : "fencing",
                    as_xml);
-}
-
-/// A file says itself what the daemon says of the cluster.
-control::ClusterStatus cluster_of(const Snapshot& snapshot) {
-  if (snapshot.cluster) {
-    return *snapshot.cluster;
-  }
-  control::ClusterStatus told;
-  const std::string stack = command::property(snapshot.cib, "cluster-infrastructure");
-  told.membership = stack.empty() ? "unknown" : stack;
-  told.daemon_version = command::property(snapshot.cib, "dc-version");
-  told.view.quorate = snapshot.cib.attribute("have-quorum") == "1";
-  told.connected = told.synced = true;
-  return told;
 }
 
 int tell_verdict(Run& run) {

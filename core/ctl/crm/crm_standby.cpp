@@ -171,7 +171,7 @@ int crm_failcount(int argc, char** argv) {
   }
   return asked.query ? show_failures(run, asked)
                      : run.carry_out(command::forget_history(
-                           snapshot->cib, asked.resource, asked.node, command::Forget::failures));
+                           snapshot->cib, {asked.resource, asked.node}, command::Forget::failures));
 }
 
 }  // namespace mainstay::ctl::crm

@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
-// crm_ticket: what is known of tickets, and which constraints they have. Booth, which gives and
-// takes them, is not served: nothing changes them here.
+// crm_ticket: what is known of tickets, which constraints they have, and their change, which is
+// mostly Booth's.
 #include <string>
 
 #include <pugixml.hpp>
 
 #include "core/base/format.h"
 #include "core/cib/print.h"
+#include "core/cib/value_kind.h"
 #include "core/command/cib_index.h"
+#include "core/command/edit/tickets.h"
 #include "core/ctl/crm/answer.h"
 #include "core/ctl/crm/tool.h"
 #include "core/report/history_view.h"
@@ -24,7 +26,13 @@ struct TicketOptions {
   bool ids = false;
   bool xml = false;
   bool constraints = false;
-  bool change = false;
+  bool forget = false;
+  bool force = false;
+  Options values;  ///< empty: removed
+  Words names;     ///< of -S, each with its -v
+  Words given;
+
+  bool changes() const { return forget || !values.empty() || !names.empty(); }
 };
 
 pugi::xml_node states_of(const Snapshot& snapshot) {
@@ -108,9 +116,76 @@ int show_constraints(Run& run, const TicketOptions& asked, const Snapshot& snaps
   return kOk;
 }
 
+/// Who gives a ticket by hand is not asked whether another site has it.
+int refuse_without_force(Run& run, const std::string& ticket, bool grants) {
+  constexpr int kNotAllowed = 4;
+  run.print(
+      grants ? formatted("Nothing here knows whether another site has '{0}'. To grant it all the "
+                         "same: --force\n",
+                         ticket)
+             : formatted("What needs '{0}' is stopped, demoted or fenced when it is revoked: "
+                         "crm_ticket --ticket {0} --constraints\nTo stop it in order first: "
+                         "crm_ticket --ticket {0} --standby\nTo revoke it now: --force\n",
+                         ticket));
+  return run.complain(kNotAllowed, "Ticket modification not allowed");
+}
+
+int change(Run& run, const TicketOptions& asked) {
+  if (asked.ticket.empty() || asked.names.size() != asked.given.size()) {
+    return run.complain(kUsage, asked.ticket.empty() ? "Must supply ticket ID with -t"
+                                                     : "Each -S wants its value with -v");
+  }
+  const auto snapshot = run.cib().load();
+  if (!snapshot) {
+    return run.complain(snapshot.error());
+  }
+  Options values = asked.values;
+  for (std::size_t i = 0; i < asked.names.size(); ++i) {
+    values[asked.names[i]] = asked.given[i];
+  }
+  const bool was_granted = command::is_granted(snapshot->cib, asked.ticket);
+  const bool is_decided = values.contains("granted");
+  const bool grants = is_decided && cib::parse_boolean(values["granted"]).value_or(false);
+  if (!asked.force && (is_decided || (asked.forget && was_granted))) {
+    return refuse_without_force(run, asked.ticket, grants);
+  }
+  if (grants && !was_granted) {
+    values["last-granted"] = std::to_string(
+        std::chrono::floor<std::chrono::seconds>(snapshot->now.utc).time_since_epoch().count());
+  }
+  const int code = run.carry_out(asked.forget ? command::forget_ticket(asked.ticket)
+                                              : command::change_ticket(asked.ticket, values));
+  if (code == kOk && asked.forget) {
+    run.print("Cleaned up " + asked.ticket + "\n");
+  }
+  return code;
+}
+
+void add_changes(Grammar app, TicketOptions& asked) {
+  const auto sets = [&](const char* names, const char* name, const char* value, const char* text) {
+    app.add_flag(
+        names, [&asked, name, value] { asked.values[name] = value; }, text);
+  };
+  const auto collect = [](Words& words) {
+    return [&words](const std::string& word) { words.push_back(word); };
+  };
+  sets("-g,--grant", "granted", "true", "Give it to this site");
+  sets("-r,--revoke", "granted", "false", "Take it from this site");
+  sets("-s,--standby", "standby", "true", "Stop in order what needs it");
+  sets("-a,--activate", "standby", "false", "Use it again");
+  app.add_flag("-C,--cleanup", asked.forget, "Forget all that is known of it");
+  app.add_option("-S,--set-attr", collect(asked.names), "Set an attribute").may_repeat();
+  app.add_option("-v,--attr-value", collect(asked.given), "To this value").may_repeat();
+  app.add_option(
+         "-D,--delete-attr", [&asked](const std::string& name) { asked.values[name].clear(); },
+         "Remove an attribute")
+      .may_repeat();
+  app.add_flag("-f,--force", asked.force, "Grant or revoke, whatever other sites have");
+}
+
 int serve(Run& run, const TicketOptions& asked) {
-  if (asked.change) {
-    return run.complain(fail(Errc::invalid_input, "tickets cannot be changed on this cluster"));
+  if (asked.changes()) {
+    return change(run, asked);
   }
   const auto known = run.state();
   if (!known) {
@@ -132,7 +207,6 @@ int crm_ticket(int argc, char** argv) {
   Run run("crm_ticket");
   TicketOptions asked;
   std::string value;
-  bool force = false;
   const Grammar app = run.grammar();
   app.add_flag("-l,--info", asked.info, "All tickets, or the one given");
   app.add_flag("-L,--details", asked.details, "The same with all that is known of them");
@@ -143,18 +217,13 @@ int crm_ticket(int argc, char** argv) {
   app.add_option("-G,--get-attr", asked.attribute, "One attribute of a ticket");
   app.add_option("-d,--default", asked.fallback, "What to show if it is not set");
   app.add_flag("-Q,--quiet", run.quiet, "Of no effect");
-  app.add_flag("-g,--grant,-r,--revoke,-s,--standby,-a,--activate,-C,--cleanup", asked.change,
-               "Refused: nothing changes tickets here");
-  app.add_option(
-      "-S,--set-attr,-D,--delete-attr", [&](const std::string&) { asked.change = true; },
-      "Refused, too");
-  app.add_option("-v,--attr-value,-n,--set-name,-i,--nvpair", value, "Of no effect");
-  app.add_flag("-f,--force", force, "Of no effect");
+  add_changes(app, asked);
+  app.add_option("-n,--set-name,-i,--nvpair", value, "Of no effect");
   if (const auto ended = run.parse(argc, argv)) {
     return *ended;
   }
   const bool is_asked = asked.info || asked.details || asked.ids || asked.xml ||
-                        asked.constraints || asked.change || !asked.attribute.empty();
+                        asked.constraints || asked.changes() || !asked.attribute.empty();
   return run.end(is_asked ? serve(run, asked) : run.complain(kUsage, "Must supply a command"));
 }
 

@@ -72,6 +72,7 @@ command::AttributePlace place_to_change(Run& run, const ResourceRequest& asked,
                                         const cib::Document& cib) {
   command::AttributePlace place = place_of(asked);
   place.set_id = asked.set_id;
+  place.pair_id = asked.pair_id;
   const pugi::xml_node clone = command::find_resource(cib, asked.resource).parent();
   if (place.section != Section::meta || asked.force || std::string_view(clone.name()) != "clone" ||
       !command::attributes_at(cib, place, asked.subject).empty()) {
@@ -140,14 +141,6 @@ int delete_resource(Run& run, const ResourceRequest& asked) {
   return run.carry_out(change);
 }
 
-using Places = std::vector<command::crm::Whereabouts>;
-
-Places promoted_places(const model::ClusterState& state, const std::string& resource) {
-  Places places = command::crm::whereabouts(state, command::crm::primitives_in(state, resource));
-  std::erase_if(places, [](const auto& place) { return !place.promoted; });
-  return places;
-}
-
 /// As mainstay's own command is called that moves resources by constraints.
 command::Asked placement(const ResourceRequest& asked) {
   command::Asked said;
@@ -169,13 +162,7 @@ command::Asked placement(const ResourceRequest& asked) {
 }
 
 int ban(Run& run, const ResourceRequest& asked) {
-  ResourceRequest there = asked;
-  if (asked.promoted && asked.node.empty()) {
-    const auto known = run.state();
-    const auto places = known ? promoted_places(known->state, asked.resource) : Places{};
-    there.node = places.size() == 1 ? places.front().node : "";
-  }
-  return run.serve({"resource", "ban"}, placement(there));
+  return run.serve({"resource", "ban"}, placement(asked));
 }
 
 /// To a node, or away from where it is.
@@ -202,6 +189,9 @@ int clear(Run& run, const ResourceRequest& asked) {
 
 command::Asked history_of(const ResourceRequest& asked) {
   command::Asked said;
+  if (asked.force) {
+    said.switches["strict"] = "true";
+  }
   if (!asked.resource.empty()) {
     said.words.push_back(asked.resource);
   }
@@ -234,16 +224,17 @@ int wait(Run& run, const ResourceRequest& asked) {
 }
 
 /// By the body of mainstay's own command, on this host or with a wait for the cluster.
-int serve_by_body(Run& run, const ResourceRequest& asked, const char* command) {
+int serve_by_body(Run& run, const ResourceRequest& asked, const char* command,
+                  const std::string& node = {}) {
   Invocation invocation;
   invocation.socket = run.socket;
-  invocation.words = {asked.resource};
+  invocation.words = node.empty() ? Words{asked.resource} : Words{asked.resource, node};
   invocation.force = asked.force;
   invocation.wait = asked.timeout;
   return find_body(command)(invocation);
 }
 int restart(Run& run, const ResourceRequest& asked) {
-  return serve_by_body(run, asked, "resource restart");
+  return serve_by_body(run, asked, "resource restart", asked.node);
 }
 int force_start(Run& run, const ResourceRequest& asked) {
   return serve_by_body(run, asked, "resource debug-start");

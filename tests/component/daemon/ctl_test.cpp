@@ -82,6 +82,55 @@ TEST_F(Operator, BringsAnOlderConfigurationBack) {
   EXPECT_THAT(type("status"), HasSubstr("D1\t(ocf:heartbeat:Dummy):"));
 }
 
+TEST_F(Operator, PushesWhatDiffersAndLeavesWhatOthersHaveChanged) {
+  const std::string original = path("original.xml");
+  const std::string edited = path("edited.xml");
+  type("cluster cib " + original);
+  type("cluster cib " + edited);
+  type("-f " + edited + " resource create D1 ocf:heartbeat:Dummy state=" + path("D1.state"));
+  type("property set cluster-delay=77s");
+  type("cluster cib-push " + edited + " diff-against=" + original + " --wait");
+  EXPECT_THAT(type("status"), HasSubstr("D1\t(ocf:heartbeat:Dummy):\t Started node1"));
+  EXPECT_THAT(type("cib"), HasSubstr("77s"));
+  EXPECT_THAT(type("cluster cib-push " + original + " diff-against=" + original),
+              HasSubstr("nothing to push"));
+}
+
+TEST_F(Operator, SavesAndPushesOneSection) {
+  type(dummy("D1"));
+  const std::string kept = path("resources.xml");
+  type("cluster cib " + kept + " scope=resources");
+  type("resource delete D1");
+  type("property set cluster-delay=77s");
+  type("cluster cib-push " + kept + " scope=resources");
+  EXPECT_THAT(type("cib"), testing::AllOf(HasSubstr("id=\"D1\""), HasSubstr("77s")));
+  refuse("cluster cib scope=status", 1, "invalid CIB scope");
+}
+
+TEST_F(Operator, WhoWaitsHearsThatItDidNotHappen) {
+  EXPECT_THAT(type(dummy("D1")), HasSubstr("resource 'D1' is running on node 'node1'"));
+  type("resource unmanage D1");
+  refuse("resource disable D1 --wait", 1, "resource 'D1' is running on node 'node1'");
+  refuse("resource ban D1 node1 --wait", 1, "mainstay explain D1");
+  type("resource manage D1");
+  refuse("resource enable D1 --wait", 1, "is not running on any node");
+  EXPECT_THAT(type("resource clear D1 --wait"), HasSubstr("is running on node 'node1'"));
+}
+
+TEST_F(Operator, GivesAndTakesATicket) {
+  const std::string crm_ticket = MAINSTAY_PROGRAM_DIRECTORY "/../crm/crm_ticket -t db ";
+  type(dummy("D1"));
+  type("constraint ticket add db D1");
+  EXPECT_EQ(call(crm_ticket + "--grant").code, 4);
+  refuse("resource enable D1 --wait", 1, "is not running");
+  EXPECT_EQ(call(crm_ticket + "-g --force -S owner -v1 -S term -v7").code, 0);
+  type("resource enable D1 --wait");
+  EXPECT_EQ(call(crm_ticket + "-G term").text, "7\n");
+  EXPECT_THAT(type("status --full"), HasSubstr("db: granted"));
+  type("booth ticket standby db --wait");
+  EXPECT_THAT(type("status"), HasSubstr("Stopped"));
+}
+
 TEST_F(Operator, RestartsAResource) {
   type(dummy("D1"));
   EXPECT_THAT(type("resource restart D1"), HasSubstr("D1 successfully restarted"));

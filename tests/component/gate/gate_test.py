@@ -217,6 +217,16 @@ class Changes(unittest.TestCase):
         self.assertEqual(self.do(*create, Idempotency_Key="5d0c"), first)
         self.assertNotEqual(self.do(*create)[0], 200)  # it is there already
 
+    def test_a_repetition_is_done_once_in_another_login(self):
+        words = ("resource", "create", "Again", "ocf:heartbeat:Dummy")
+        seen = {"Idempotency_Key": "5d0e", "If_Match": f'"{self.plan(*words)["version"]}"'}
+        self.assertEqual(self.do(*words, **seen)[0], 200)
+        gate.mainstay("resource", "delete", "Again")
+        self.assertEqual(self.browser.log_in()[0], 200)
+        status, answer = self.do(*words, **seen)
+        self.assertEqual((status, answer["messages"]), (200, ["This was done before; it is not done again"]))
+        self.assertNotIn("Again", gate.mainstay("cib"))
+
     def test_a_repetition_waits_for_what_is_being_done(self):
         create = ("resource", "create", "Slow", "ocf:heartbeat:Dummy", "--wait")
         answers = []
@@ -236,6 +246,7 @@ class Changes(unittest.TestCase):
 
     def test_files_and_hosts_are_out_of_reach(self):
         for words in (["-f", "/etc/passwd", "cib"], ["cib", "-f/etc/passwd"], ["--socket=/run/x", "status"], ["cib", "push", "/etc/passwd"],
+                      ["cluster", "config", "--corosync_conf=/etc/passwd"], ["config", "checkpoint"], ["booth", "config"],
                       ["config", "backup", "/tmp/x"], ["cluster", "stop"], ["host", "order"], ["host", "journals"]):
             status, answer = self.do(*words)
             self.assertEqual(status, 403, (words, answer))

@@ -57,11 +57,11 @@ TEST_F(Clones, UnderstandsTheOlderOptions) {
 
 TEST_F(Clones, TakesItOutAgainWithTheConstraintsOfTheClone) {
   must_apply(cib_, clone("VIP"));
-  const auto constrained = cib_.apply(
-      {{.kind = cib::Edit::Kind::create,
-        .path = "/cib/configuration/constraints",
-        .xml = "<rsc_location id=\"where\" rsc=\"VIP-clone\" node=\"node1\" score=\"5\"/>"}},
-      {}, WallTime{});
+  const auto constrained =
+      cib_.apply({{.kind = cib::Edit::Kind::create,
+                   .path = "/cib/configuration/constraints",
+                   .xml = R"(<rsc_location id="where" rsc="VIP-clone" node="node1" score="5"/>)"}},
+                 {}, WallTime{});
   ASSERT_TRUE(constrained) << constrained.error().context;
   const auto change = unclone(cib_, "VIP");
   must_apply(cib_, change);

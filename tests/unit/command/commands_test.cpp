@@ -38,7 +38,7 @@ class Typed : public testing::Test {
   CibChange change(const std::string& line) {
     const auto answer = answer_to(line);
     EXPECT_TRUE(answer) << line << ": " << answer.error().context;
-    const CibChange change = std::get<CibChange>(*answer);
+    CibChange change = std::get<CibChange>(*answer);
     EXPECT_TRUE(at_.cib.apply(change.edits, {}, WallTime{})) << line;
     return change;
   }

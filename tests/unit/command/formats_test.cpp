@@ -13,7 +13,6 @@
 namespace mainstay::command {
 namespace {
 
-using testing::ElementsAre;
 using testing::HasSubstr;
 
 constexpr const char* kConfiguration = R"(
@@ -59,7 +58,7 @@ class Formats : public testing::Test {
       must_apply(at_.cib,
                  create(at_.cib, std::string(name) + " ocf:heartbeat:IPaddr2 ip=10.0.0.1"));
     }
-    again_ = at_;
+    again_ = at_;  // NOLINT(cppcoreguidelines-prefer-member-initializer): as it is by now
     pugi::xml_document added;
     added.load_string(("<all>" + std::string(kConfiguration) + "</all>").c_str());
     CibChange change;
@@ -187,21 +186,6 @@ TEST_F(Formats, OtherPartsHaveTheirs) {
   EXPECT_TRUE(json("property config")["nvsets"].empty());
   EXPECT_TRUE(json("stonith level config")["target_node"].empty());
   EXPECT_TRUE(is_bad_words(answer_to(at_, words("tag config --output-format=xml")).error()));
-}
-
-TEST(OlderWords, AreTodays) {
-  EXPECT_THAT(in_todays_words({"cluster", "standby", "node1"}),
-              ElementsAre("node", "standby", "node1"));
-  EXPECT_THAT(in_todays_words({"cluster", "quorum"}), ElementsAre("quorum"));
-  EXPECT_THAT(in_todays_words({"-f", "x.xml", "stonith", "show"}),
-              ElementsAre("-f", "x.xml", "stonith", "config"));
-  EXPECT_THAT(in_todays_words({"cluster"}), ElementsAre("cluster"));
-  EXPECT_THAT(in_todays_words({"help"}), ElementsAre("--help"));
-  EXPECT_THAT(in_todays_words({"help", "resource", "create"}),
-              ElementsAre("resource", "create", "--help"));
-  EXPECT_THAT(in_todays_words({"resource", "help"}), ElementsAre("resource", "--help"));
-  EXPECT_THAT(in_todays_words({"tag", "create", "help", "A"}),
-              ElementsAre("tag", "create", "help", "A"));
 }
 
 }  // namespace

@@ -150,11 +150,31 @@ INSTANTIATE_TEST_SUITE_P(
                     refused("alert recipient add al value=v", "already exists"),
                     Line{"alert recipient add al value=v --force", "al-recipient"}));
 
-INSTANTIATE_TEST_SUITE_P(Elsewhere, Grammar,
-                         testing::Values(refused("booth status", "node attribute"),
-                                         refused("dr config", "mainstay status"),
-                                         refused("qdevice status net", "quorum device add"),
-                                         refused("pcsd certkey a b", "host auth")));
+INSTANTIATE_TEST_SUITE_P(
+    OtherNodes, Grammar,
+    testing::Values(
+        Line{"cluster node add-guest vm A remote-port=3122", R"(name="remote-node" value="vm")"},
+        refused("cluster node add-guest node1 A", "'node1' already exists"),
+        refused("cluster node add-guest vm g", "Unable to find resource"),
+        refused("cluster node add-guest vm A port=1", "invalid guest option 'port'"),
+        refused("cluster node remove-guest A", "guest node 'A' does not exist"),
+        refused("cluster node remove-remote far", "remote node 'far' does not exist"),
+        Line{"cluster node clear node2", "uname=\"node1\"", "uname=\"node2\""},
+        refused("stonith update-scsi-devices f1 add /dev/b /dev/a", "f1 devices=/dev/a,/dev/b"),
+        refused("client local-auth", "nothing to log in to")));
+
+INSTANTIATE_TEST_SUITE_P(
+    RolesAsOptions, Grammar,
+    testing::Values(Line{"constraint colocation add A with B INFINITY with-rsc-role=Master",
+                         R"(with-rsc-role="Promoted")", " rsc-role"},
+                    refused("constraint colocation add A with B rsc-role=Boss",
+                            "invalid role value")));
+
+INSTANTIATE_TEST_SUITE_P(
+    Tickets, Grammar,
+    testing::Values(Line{"booth ticket standby db", R"(<ticket_state id="db" standby="true"/>)"},
+                    Line{"booth ticket cleanup db", "", "ticket_state"},
+                    refused("booth ticket standby d'b", "no name of a ticket")));
 
 TEST(GrammarOfUpdate, ChangesTheOperationThatIsMeant) {
   const Snapshot at = cluster();
@@ -200,6 +220,18 @@ TEST(GrammarOfSbd, GivesEachHostItsDisks) {
   for (const char* const wrong : {"", "device=/dev/a@n3", "device=$(x)", "SBD_OPTS=-v"}) {
     EXPECT_FALSE(enable_sbd({"n1", "n2"}, words(wrong))) << wrong;
   }
+}
+
+TEST(GrammarOfSbd, ANewHostTakesTheSettingsOfAnOldOne) {
+  const auto script = [](const char* given) {
+    const auto steps =
+        join_sbd("n3", "SBD_DEVICE=\"/dev/a;/dev/b\"\nSBD_WATCHDOG_TIMEOUT=7\n", words(given));
+    return steps && steps->size() == 1 ? std::get<Script>(steps->front().action) : "";
+  };
+  EXPECT_THAT(script(""), HasSubstr("'SBD_DEVICE=\"/dev/a;/dev/b\"'"));
+  EXPECT_THAT(script(""), HasSubstr("'SBD_WATCHDOG_TIMEOUT=\"7\"'"));
+  EXPECT_THAT(script("device=/dev/c"), HasSubstr("'SBD_DEVICE=\"/dev/c\"'"));
+  EXPECT_THAT(script("watchdog=/dev/w"), HasSubstr("'SBD_WATCHDOG_DEV=\"/dev/w\"'"));
 }
 
 }  // namespace

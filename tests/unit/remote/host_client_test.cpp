@@ -39,7 +39,7 @@ Listener listen_here() {
 }
 
 class HostClient : public ::testing::Test {
- protected:
+ public:
   HostClient() {
     std::string pattern = (std::filesystem::temp_directory_path() / "client-XXXXXX").string();
     directory_ = ::mkdtemp(pattern.data());
@@ -47,7 +47,8 @@ class HostClient : public ::testing::Test {
     other_ = *open_host_key(directory_, "other.pem");
     Listener listener = listen_here();
     port_ = listener.port;
-    EXPECT_TRUE(server_.listen(other_, std::move(listener.socket)));
+    // What browsers are shown makes no difference to hosts.
+    EXPECT_TRUE(server_.listen(other_, std::move(listener.socket), directory_ + "/host.pem"));
     thread_ = std::thread([this] { io_.run(); });
   }
   ~HostClient() override {
@@ -58,7 +59,8 @@ class HostClient : public ::testing::Test {
 
   /// `keys`: that the other host may have.
   HostResponse ask(std::vector<std::string> keys) {
-    return ask_hosts({{"127.0.0.1", std::move(keys), "/here", "{}"}}, own_, {}, port_).front();
+    return ask_hosts({{"other", std::move(keys), "/here", "{}", "127.0.0.1:" + port_}}, own_)
+        .front();
   }
 
   std::string directory_;
@@ -97,8 +99,7 @@ TEST_F(HostClient, WaitsForNobodyForLong) {
   const Listener silent = listen_here();
   constexpr HostPatience kHurry{.connect = std::chrono::milliseconds(100),
                                 .all = std::chrono::milliseconds(200)};
-  const auto responses = ask_hosts({{"127.0.0.1", {}, "", ""}, {"no such name", {}, "", ""}}, own_,
-                                   kHurry, silent.port);
+  const auto responses = ask_hosts({{"127.0.0.1:" + silent.port}, {"no such name"}}, own_, kHurry);
   ASSERT_TRUE(responses[0].error && responses[1].error);
   EXPECT_EQ(responses[0].error->code, make_error_code(Errc::timed_out));
   EXPECT_EQ(responses[1].error->code, make_error_code(Errc::not_found));

@@ -8,6 +8,8 @@
 #include <fstream>
 #include <string>
 
+#include "core/remote/tokens.h"
+
 namespace mainstay::remote {
 namespace {
 
@@ -51,6 +53,15 @@ TEST_F(HostKeys, ADamagedFileIsNamedAndKept) {
   EXPECT_EQ(key.error().code, make_error_code(Errc::corrupt));
   EXPECT_NE(key.error().context.find("host.pem"), std::string::npos);
   EXPECT_TRUE(std::filesystem::exists(directory_ + "/host.pem"));
+}
+
+TEST_F(HostKeys, ACertificateNeedsItsOwnKey) {
+  const std::string one = open_host_key(directory_)->pem;
+  const std::string other = open_host_key(directory_, "other.pem")->pem;
+  const auto middle = [](const std::string& pem) { return pem.find("-----BEGIN CERTIFICATE"); };
+  EXPECT_TRUE(check_certificate(one.substr(middle(one)) + one.substr(0, middle(one))));
+  EXPECT_FALSE(check_certificate(one.substr(middle(one))));
+  EXPECT_FALSE(check_certificate(one.substr(0, middle(one)) + other.substr(middle(other))));
 }
 
 TEST(Digests, AreSha256) {

@@ -1,0 +1,88 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""Two sites and an arbitrator with Debian's Booth: a service runs where its ticket is, and goes to the other site when one is lost.
+
+Exit 0 only if it did, 77 if this machine cannot boot hosts or has no way to get the packages.
+"""
+
+import os
+import re
+import sys
+
+sys.dont_write_bytecode = True
+sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
+from lab import packages  # noqa: E402
+from lab.process import call  # noqa: E402
+from lab.running import ROOT, run_script  # noqa: E402
+
+PACKAGES = f"{ROOT}/out/lab/booth-packages"
+BOOTH = ("booth", "booth-pacemaker")
+SITES = {"east1": "192.168.56.21", "west": "192.168.56.22"}
+ARBITRATOR = "192.168.56.4"
+SHOP = "mainstay resource status Shop"
+
+
+def set_up(admin):
+    admin.chapter("Two clusters")
+    admin.type("east1", "mainstay cluster setup east east1 east2 --start --wait=60")
+    admin.type("west", "mainstay cluster setup west west --start --wait=60")
+    admin.chapter("One configuration of Booth for all")
+    admin.type("east1", f"mainstay booth setup sites {' '.join(SITES.values())} arbitrators {ARBITRATOR}")
+    admin.type("east1", "mainstay booth ticket add shop expire=12 timeout=1 retries=3")
+    admin.type("east1", "mainstay booth sync", expect="east2: successful distribution of the file 'booth/booth.key'")
+    for host in ("west", "arbiter"):
+        admin.type(host, "mainstay booth pull east1", expect="Booth config saved")
+    admin.type("west", "mainstay booth config east2", expect='ticket = "shop"')
+    admin.type("arbiter", "mainstay booth start && mainstay booth enable && systemctl is-enabled booth@booth")
+    for host, address in SITES.items():
+        admin.type(host, "mainstay property set stonith-enabled=false")
+        admin.type(host, f"mainstay booth create ip {address} --wait", expect="'booth-booth-service' is running")
+        admin.type(host, "mainstay resource create Shop ocf:heartbeat:Dummy --disabled")
+        admin.type(host, "mainstay constraint ticket add shop Shop && mainstay resource enable Shop")
+        advice = admin.type(host, "mainstay status", expect="would run on here if Booth stopped").out
+        admin.type(host, re.search("mainstay constraint order .*", advice).group())
+        admin.type(host, "mainstay status", reject="WARNINGS")
+
+
+def tell(lab, admin):
+    packages.fetch(BOOTH, PACKAGES)
+    lab.boot_all()
+    for host in lab.hosts.values():
+        packages.install(host, BOOTH, PACKAGES)
+        call("c++", "-shared", "-fPIC", "-o", f"{host.root}/usr/lib/booth_netlink.so", f"{ROOT}/tests/lab/booth_netlink.cpp")
+        host.run("echo /usr/lib/booth_netlink.so >/etc/ld.so.preload")
+    set_up(admin)
+
+    admin.chapter("It runs where the ticket is")
+    admin.type("east1", SHOP, expect="Stopped")
+    admin.type("east1", "mainstay booth ticket grant shop")
+    admin.type_until("east2", SHOP, expect="Started east")
+    admin.type("west", SHOP, expect="Stopped")
+    admin.type("west", "mainstay booth status", expect=f"ticket: shop, leader: {SITES['east1']}")
+    admin.type("east1", "mainstay booth restart", expect="successfully restarted")
+    admin.type_until("east2", SHOP, expect="Started east")
+
+    admin.chapter("It is given to the other site")
+    admin.type("east1", "mainstay booth ticket standby shop --wait")
+    admin.type("east1", SHOP, expect="Stopped")
+    admin.type("east1", "mainstay booth ticket revoke shop && mainstay booth ticket unstandby shop")
+    admin.type("arbiter", f"mainstay booth ticket grant shop {SITES['west']}")
+    admin.type_until("west", SHOP, expect="Started west")
+
+    admin.chapter("That site is cut off: it stops before the other starts")
+    lab.hosts["west"].pull_cables()
+    admin.type_until("east1", SHOP, expect="Started east", timeout=90)
+    admin.type("west", SHOP, expect="Stopped")
+
+    admin.chapter("Booth goes")
+    admin.type("east1", "mainstay booth destroy", code=1, expect="is used in a cluster resource")
+    admin.type("east1", "mainstay booth remove", code=1, expect="ticket 'shop' is granted here")
+    admin.type("east1", "mainstay booth ticket revoke shop", code=None)
+    admin.type_until("east1", SHOP, expect="Stopped")
+    admin.type("east1", "mainstay booth remove && mainstay booth destroy")
+    admin.type("east1", "mainstay resource status; ls /etc/booth", reject="booth")
+    admin.type("arbiter", "mainstay booth stop && mainstay booth disable && mainstay booth destroy")
+
+
+if __name__ == "__main__":
+    sys.exit(run_script(__doc__.split("\n", maxsplit=1)[0], ["east1", "east2", "west", "arbiter"], tell))
