@@ -1,12 +1,14 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""Runs clang-tidy, and shows that files compile alone: lint.py BUILD [--since COMMIT]
+"""Runs clang-tidy, and shows that files compile alone: lint.py BUILD [--since COMMIT [--alone-since COMMIT]]
 
 BUILD is a configured folder; nothing in it needs to be built. Sources that are compiled together are linted together,
-which takes a tenth of the time. With --since only what changed since is judged. What passed once is not looked at again
-on this machine until it, a header of its or the rules change. Exit 1 if anything was found.
+which takes a tenth of the time. With --since only what changed since is judged, with --alone-since fewer files are compiled
+alone. What passed once is not looked at again on this machine until it, a header of its or the rules change. Exit 1 if anything
+was found.
 """
 
+import argparse
 import concurrent.futures
 import hashlib
 import json
@@ -79,8 +81,9 @@ def tidy(path, build, flags, lines, rules):
     if lines and not judged:
         return ""
     only = [f"--line-filter={json.dumps(judged)}"] if lines else []
-    # A unit is nothing but sources that it includes.
-    command = ["clang-tidy", "--quiet", "--checks=-bugprone-suspicious-include", *only, "-p", build, path]
+    # A unit is nothing but sources that it includes. In tests the analyser spends two thirds of all time on GoogleTest's macros.
+    checks = "-bugprone-suspicious-include" + (",-clang-analyzer-*" if path.startswith("tests/") else "")
+    command = ["clang-tidy", "--quiet", f"--checks={checks}", *only, "-p", build, path]
     return once(f"tidy {rules} {judged} {text}", lambda: run(command))
 
 
@@ -90,12 +93,14 @@ def compiles_alone(path, flags):
 
 
 def main():
-    if len(sys.argv) not in (2, 4) or sys.argv[2:3] not in ([], ["--since"]):
-        print(__doc__, file=sys.stderr)
-        return 2
-    build = sys.argv[1]
-    lines = changed_lines(sys.argv[3]) if len(sys.argv) == 4 else []
-    if len(sys.argv) == 4 and not lines:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("build")
+    parser.add_argument("--since")
+    parser.add_argument("--alone-since")
+    options = parser.parse_args()
+    build = options.build
+    lines = changed_lines(options.since) if options.since else []
+    if options.since and not lines:
         print("no source has changed")
         return 0
     commands = Commands(build)
@@ -103,10 +108,11 @@ def main():
     with open(".clang-tidy", encoding="utf-8") as file:
         rules = file.read()
     changed = {entry["name"] for entry in lines}
-    alone = changed or set(run(["git", "ls-files", "*.cpp", "*.h"]).stdout.split())
+    judged = changed or set(run(["git", "ls-files", "*.cpp", "*.h"]).stdout.split())
+    alone = {entry["name"] for entry in changed_lines(options.alone_since)} if options.alone_since else judged
     # Tests are compiled one by one; the old ones of them are not read again.
     units = [path for path in commands.of_file
-             if "/Unity/" in path or os.path.relpath(path) in alone]
+             if "/Unity/" in path or os.path.relpath(path) in judged]
     with concurrent.futures.ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
         found = [pool.submit(tidy, path, build, commands.flags(path), lines, rules) for path in units]
         found += [pool.submit(compiles_alone, path, commands.flags(path)) for path in sorted(alone)
