@@ -39,11 +39,11 @@ void ChangeWatch::connect() {
   socket_ = std::make_shared<FrameSocket>(std::move(socket), kLongestAnswer);
   socket_->start({.on_frame = [this](const std::string& frame) { on_answer(frame); },
                   .on_end = [this] { on_silence(); }});
-  ask();
+  ask_after(seen_);
 }
 
-void ChangeWatch::ask() {
-  socket_->send(control::encode(control::AwaitChange{seen_}));
+void ChangeWatch::ask_after(const std::string& version) {
+  socket_->send(control::encode(control::AwaitChange{version}));
 }
 
 void ChangeWatch::on_answer(const std::string& frame) {
@@ -53,11 +53,11 @@ void ChangeWatch::on_answer(const std::string& frame) {
     on_silence();
     return;
   }
-  tell(reply->detail);
-  pause_.expires_after(kPause);
-  pause_.async_wait([this](const error_code& stopped) {
-    if (!stopped) {
-      ask();
+  pause_.expires_after(told_once_ ? kPause : std::chrono::milliseconds::zero());
+  pause_.async_wait([this, version = reply->detail](const error_code& stopped) {
+    if (!stopped && socket_) {  // a timer that has run out cannot be cancelled
+      ask_after(version);
+      tell(version);
     }
   });
 }

@@ -18,9 +18,9 @@ class ChangeWatch {
  public:
   /// `version` is empty while mainstayd does not answer.
   using Told = std::function<void(const std::string& version)>;
-  /// The first change is told at once, those of the next moment together: a recovery is many, each
-  /// page asks for all of the state, and the host has better things to do just then.
-  static constexpr std::chrono::milliseconds kPause{500};
+  /// A change is told this much later, with those that followed it: a recovery is many, each page
+  /// asks for all of the state, and the host has better things to do just then.
+  static constexpr std::chrono::milliseconds kPause{400};
   static constexpr std::chrono::seconds kRetry{2};
 
   ChangeWatch(boost::asio::io_context& io, std::string socket_path, Told told)
@@ -34,7 +34,7 @@ class ChangeWatch {
  private:
   void hang_up();
   void connect();
-  void ask();
+  void ask_after(const std::string& version);
   void on_answer(const std::string& frame);
   void on_silence();
   void tell(const std::string& version);
