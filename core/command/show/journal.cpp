@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "core/base/shell_quote.h"
+#include "core/base/unix_time.h"
 
 namespace mainstay::command {
 
@@ -26,7 +27,7 @@ std::vector<JournalLine> read_journal(const std::string& journal) {
   std::istringstream lines(journal);
   for (std::string line; std::getline(lines, line);) {
     std::int64_t seconds = 0;
-    std::int64_t micros = 0;
+    std::uint32_t micros = 0;
     const char* const end = line.data() + line.size();
     const auto [dot, bad] = std::from_chars(line.data(), end, seconds);
     const std::size_t message = line.find("]: ");
@@ -34,8 +35,7 @@ std::vector<JournalLine> read_journal(const std::string& journal) {
         std::from_chars(dot + 1, end, micros).ec != std::errc()) {
       continue;
     }
-    read.push_back({.at = WallTime(std::chrono::duration_cast<WallTime::duration>(
-                        std::chrono::seconds(seconds) + std::chrono::microseconds(micros))),
+    read.push_back({.at = from_unix_seconds(seconds) + Duration(micros / 1000),
                     .told = parse_log_line(std::string_view(line).substr(message + 3))});
   }
   return read;

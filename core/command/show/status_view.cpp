@@ -6,6 +6,7 @@
 #include <pugixml.hpp>
 
 #include "core/base/format.h"
+#include "core/base/unix_time.h"
 #include "core/cib/node_names.h"
 #include "core/cib/value_kind.h"
 #include "core/command/cib_index.h"
@@ -104,8 +105,7 @@ std::vector<std::string> migration_lines(const StatusView& view) {
           "  * {}: migration-threshold={} fail-count={}", id, threshold,
           sum.first >= model::kInfinity ? std::string("INFINITY") : std::to_string(sum.first));
       if (sum.second > 0) {
-        line +=
-            formatted(" last-failure='{}'", local_time(WallTime(std::chrono::seconds(sum.second))));
+        line += formatted(" last-failure='{}'", local_time(from_unix_seconds(sum.second)));
       }
       lines.push_back(line);
     }

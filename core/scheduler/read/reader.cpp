@@ -3,6 +3,7 @@
 // node attributes of the status).
 #include "core/scheduler/read/reader.h"
 
+#include "core/base/unix_time.h"
 #include "core/scheduler/read/parts.h"
 
 namespace mainstay::scheduler {
@@ -12,7 +13,7 @@ std::optional<WallTime> execution_date(pugi::xml_node cib) {
   if (text.empty()) {
     return std::nullopt;
   }
-  return WallTime{std::chrono::seconds(std::strtoll(text.c_str(), nullptr, 10))};
+  return from_unix_seconds(std::strtoll(text.c_str(), nullptr, 10));
 }
 
 Result<model::ClusterState> read_cluster_state(pugi::xml_node cib, LocalTime now) {

@@ -33,6 +33,11 @@ TEST(AuditList, HasWhatAllHostsTellInTheOrderOfTimeAndOnce) {
                           "node1         host node2: stop-manager: done"));
 }
 
+TEST(AuditList, TakesATimeBeyondAllDatesAsTheLastOne) {
+  EXPECT_THAT(audit_json({{"node1", "17665848176658402.100000 node1 s[9]: audit user=a did=b\n"}}),
+              HasSubstr("\"user\": \"a\""));
+}
+
 TEST(AuditList, IsThereForPrograms) {
   const std::string json = audit_json(kJournals);
   EXPECT_THAT(json, HasSubstr("\"from\": \"192.0.2.7\""));
