@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/format.h"
 #include "core/cib/query.h"
 #include "core/controller/controller_state.h"
 

@@ -26,12 +26,12 @@ def run(command):
 
 
 class Commands:
-    """How things are compiled: {file: flags}; a header and a source of a unit like others of their folder."""
+    """How things are compiled: {file: flags}; a source of a unit like that, a header like sources of its folder."""
 
     def __init__(self, build):
         with open(os.path.join(build, "compile_commands.json"), encoding="utf-8") as file:
             entries = json.load(file)
-        self.of_file, self.of_folder = {}, {}
+        self.of_file, self.of_part, self.of_folder = {}, {}, {}
         for entry in entries:
             path = os.path.relpath(entry["file"])
             words = shlex.split(entry["command"])
@@ -40,13 +40,15 @@ class Commands:
             folder = os.path.dirname(path)
             if "/Unity/" in path:
                 folder = re.sub(r"/CMakeFiles/.*", "", os.path.relpath(path, build))
+                with open(path, encoding="utf-8") as unit:
+                    self.of_part.update({os.path.relpath(part): flags for part in re.findall(r'#include "(.*)"', unit.read())})
             self.of_folder.setdefault(folder, flags)
 
     def flags(self, path):
         folder = os.path.dirname(path)
         while folder and folder not in self.of_folder:
             folder = os.path.dirname(folder)
-        return self.of_file.get(path) or self.of_folder.get(folder) or next(iter(self.of_file.values()))
+        return self.of_file.get(path) or self.of_part.get(path) or self.of_folder.get(folder) or next(iter(self.of_file.values()))
 
 
 def changed_lines(commit):

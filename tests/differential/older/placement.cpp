@@ -143,6 +143,10 @@ void add_matching(const Assignment& work, int source, const std::string& attribu
   }
 }
 
+Links further_links(const Colocations& all, int source, int last, PullMode mode) {
+  return mode.follow_primaries ? all.with_others[at(source)] : all.with_this[at(last)];
+}
+
 /// A dependent never attracts its primary to nodes that it cannot have itself; the scores of
 /// further dependents count in full, whatever the links before them weigh; a group pulls through
 /// its first member and, once more, through what is with its last.
@@ -168,12 +172,11 @@ void add_colocated_scores(Assignment& work, int source, int target, const Coloca
     work.of(source).merging = false;
     return;
   }
-  const Colocations& all = work.colocations;
-  const int end = group && !mode.follow_primaries ? r.children.back() : source;
-  const Links further = mode.follow_primaries ? all.with_others[at(end)] : all.with_this[at(end)];
+  const int last = group ? r.children.back() : source;
+  const Links further = further_links(work.colocations, source, last, mode);
   if (any_node_usable(work, merged)) {
     for (const int index : further) {
-      const ColocationLink& next = all[index];
+      const ColocationLink& next = work.colocations[index];
       if (!mode.follow_primaries && !has_influence(work, next)) {
         continue;
       }

@@ -58,7 +58,7 @@ class HostClient : public ::testing::Test {
   }
 
   /// `keys`: that the other host may have.
-  HostResponse ask(std::vector<std::string> keys) {
+  HostResponse ask(std::vector<std::string> keys) const {
     return ask_hosts({{"other", std::move(keys), "/here", "{}", "127.0.0.1:" + port_}}, own_)
         .front();
   }
