@@ -86,16 +86,22 @@ void read_operations(Reading& reading, pugi::xml_node xml, Resource& resource) {
     operation.interval = parse_duration(attr(op, "interval")).value_or(Duration(0));
     add_attributes(op, {"id"}, operation.meta);
     RuleContext context = reading.rule_context();
-    read_blocks(op, "instance_attributes", reading.ids, context, operation.parameters);
+    const bool has_blocks = !op.first_child().empty();  // few have, and there are many
+    if (has_blocks) {
+      read_blocks(op, "instance_attributes", reading.ids, context, operation.parameters);
+    }
     context.agent = &resource.agent;
     context.operation = operation.name;
     context.interval = operation.interval;
-    read_blocks(op, "meta_attributes", reading.ids, context, operation.meta);
+    if (has_blocks) {
+      read_blocks(op, "meta_attributes", reading.ids, context, operation.meta);
+    }
     defaults.add(context, operation.meta);
     check_on_fail(reading, resource, operation);
     read_origin(reading, operation);
     // Only the operation itself says so: what op_defaults and blocks say does not count.
-    operation.enabled = parse_bool(attr(op, "enabled")).value_or(true);
+    const pugi::xml_attribute enabled = op.attribute("enabled");
+    operation.enabled = enabled.empty() || parse_bool(enabled.value()).value_or(true);
     resource.operations.push_back(std::move(operation));
   }
   if (defaults.has_rules()) {
