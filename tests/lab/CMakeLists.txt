@@ -40,8 +40,11 @@ add_test(NAME night_corosync_settings COMMAND ${MAINSTAY_PYTHON} ${CMAKE_CURRENT
 set_tests_properties(night_corosync_settings PROPERTIES LABELS "night;hosts" TIMEOUT 900 SKIP_RETURN_CODE 77)
 
 # Two sites with Booth, whose packages are fetched.
+add_library(booth_netlink MODULE booth_netlink.cpp)
+set_target_properties(booth_netlink PROPERTIES PREFIX "" LIBRARY_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 add_test(NAME night_booth COMMAND ${MAINSTAY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/booth.py)
-set_tests_properties(night_booth PROPERTIES LABELS "night;hosts" TIMEOUT 900 SKIP_RETURN_CODE 77)
+set_tests_properties(night_booth PROPERTIES LABELS "night;hosts" TIMEOUT 900 SKIP_RETURN_CODE 77
+  ENVIRONMENT MAINSTAY_BUILD=${CMAKE_BINARY_DIR})
 
 # DRBD's handlers, whose package is fetched.
 add_test(NAME night_drbd COMMAND ${MAINSTAY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/drbd.py)

@@ -2,18 +2,19 @@
 # SPDX-License-Identifier: Apache-2.0
 """Two sites and an arbitrator with Debian's Booth: a service runs where its ticket is, and goes to the other site when one is lost.
 
-Exit 0 only if it did, 77 if this machine cannot boot hosts or has no way to get the packages.
+MAINSTAY_BUILD names the build folder (default: build/dev). Exit 0 only if it did, 77 if this machine cannot boot hosts or has no
+way to get the packages.
 """
 
 import os
 import re
+import shutil
 import sys
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 from lab import packages  # noqa: E402
-from lab.process import call  # noqa: E402
-from lab.running import ROOT, run_script  # noqa: E402
+from lab.running import BUILD, ROOT, run_script  # noqa: E402
 
 PACKAGES = f"{ROOT}/out/lab/booth-packages"
 BOOTH = ("booth", "booth-pacemaker")
@@ -49,7 +50,7 @@ def tell(lab, admin):
     lab.boot_all()
     for host in lab.hosts.values():
         packages.install(host, BOOTH, PACKAGES)
-        call("c++", "-shared", "-fPIC", "-o", f"{host.root}/usr/lib/booth_netlink.so", f"{ROOT}/tests/lab/booth_netlink.cpp")
+        shutil.copy(f"{BUILD}/tests/booth_netlink.so", f"{host.root}/usr/lib")
         host.run("echo /usr/lib/booth_netlink.so >/etc/ld.so.preload")
     set_up(admin)
 

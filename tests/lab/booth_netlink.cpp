@@ -27,21 +27,21 @@ bool is_booths_netlink(int socket) {
 
 }  // namespace
 
-extern "C" ssize_t recvmsg(int socket, msghdr* message, int flags) {
-  if (socket == ended_socket) {
+extern "C" ssize_t recvmsg(int fd, msghdr* message, int flags) {
+  if (fd == ended_socket) {
     ended_socket = -1;
     std::memcpy(message->msg_iov->iov_base, &end_of_dump, sizeof end_of_dump);
     return sizeof end_of_dump;
   }
-  const ssize_t got = ::syscall(SYS_recvmsg, socket, message, flags);
-  if (got > 0 && is_booths_netlink(socket)) {
+  const ssize_t got = ::syscall(SYS_recvmsg, fd, message, flags);
+  if (got > 0 && is_booths_netlink(fd)) {
     auto* const first = static_cast<nlmsghdr*>(message->msg_iov->iov_base);
     ssize_t left = got;
     for (nlmsghdr* each = first; NLMSG_OK(each, left); each = NLMSG_NEXT(each, left)) {
       if (each->nlmsg_type == NLMSG_DONE && each != first) {
         end_of_dump = *each;
         end_of_dump.nlmsg_len = sizeof end_of_dump;
-        ended_socket = socket;
+        ended_socket = fd;
       }
     }
   }

@@ -19,7 +19,8 @@ def set_up(admin):
     admin.type("node1", "mainstay cluster setup --start --name old node1 node2 --token 4000 --wait=60", expect="node2: Started")
     admin.type("node2", "mainstay cluster config", expect=("token: 4000", "Cluster UUID: [0-9a-f]{32}"))
     admin.type("node1", "mainstay property set stonith-enabled=false")
-    admin.type_until("node1", "mainstay status nodes both", expect=r"Corosync Nodes:\n Online: node1 node2\n Offline:\n.*\n Online: node1 node2")
+    admin.type_until("node1", "mainstay status nodes both",
+                     expect=r"Corosync Nodes:\n Online: node1 node2\n Offline:\n.*\n Online: node1 node2")
     admin.type("node1", "mainstay resource defaults resource-stickiness=100")
     admin.type("node1", "mainstay resource create Db ocf:pacemaker:Stateful --master --wait", expect="running on nodes 'node1', 'node2'")
     admin.type("node1", "mainstay resource create Mail ocf:heartbeat:Dummy --wait")
@@ -71,7 +72,8 @@ def see_two_sites(lab, admin):
     admin.type("node1", "mainstay dr set-recovery-site node2", code=1, expect="part of local cluster")
     admin.type("node1", "mainstay dr set-recovery-site far")
     admin.type("far", "mainstay dr config", expect=r"Role: Recovery\nRemote site:\n  Role: Primary\n  Nodes:\n    node1\n    node2")
-    admin.type("far", "mainstay dr status", expect=r"(?s)Local cluster - Recovery site.*name: recovery.*Remote cluster - Primary.*name: old")
+    admin.type("far", "mainstay dr status",
+               expect=r"(?s)Local cluster - Recovery site.*name: recovery.*Remote cluster - Primary.*name: old")
     lab.hosts["far"].power_off()
     admin.type("node2", "mainstay dr status", code=1, expect=("name: old", "Unable to get status of the cluster from any node"))
     admin.type("node2", "mainstay dr destroy --skip-offline", expect="Warning: far: .*left out")
