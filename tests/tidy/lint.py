@@ -79,7 +79,10 @@ def preprocessed(path, flags):
 
 def tidy(path, build, flags, lines, rules):
     text = preprocessed(path, flags)
-    judged = [entry for entry in lines if entry["name"] in text]
+    # To search megabytes for each of a thousand names would take longer than all else of a run that finds nothing new.
+    folders = {entry["name"].partition("/")[0] for entry in lines}
+    named = " ".join({name for folder in folders for name in re.findall(re.escape(folder) + r"/\S+", text)})
+    judged = [entry for entry in lines if entry["name"] in named]
     if lines and not judged:
         return ""
     only = [f"--line-filter={json.dumps(judged)}"] if lines else []
