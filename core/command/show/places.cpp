@@ -22,6 +22,17 @@ bool runs_whole(const cib::Document& cib, const model::ClusterState& state, cons
   return !primitives.empty() && std::ranges::all_of(primitives, runs);
 }
 
+/// Where the cluster was told not to act, nothing has gone wrong.
+bool is_held(const cib::Document& cib, const model::ClusterState& state, const std::string& id) {
+  const auto is_unmanaged = [&state](const pugi::xml_node& primitive) {
+    return std::ranges::any_of(state.resources, [&](const model::Resource& each) {
+      return each.base == id_of(primitive) && !each.managed && !each.failed;
+    });
+  };
+  return state.options.maintenance_mode || state.options.stop_all_resources ||
+         std::ranges::any_of(primitives_of(find_resource(cib, id)), is_unmanaged);
+}
+
 bool is_met(const Expectation& expected, const Words& nodes, bool is_whole) {
   const bool is_there = std::ranges::find(nodes, expected.node) != nodes.end();
   switch (expected.kind) {
@@ -87,6 +98,8 @@ Result<Words> outcomes(const cib::Document& cib, LocalTime now,
         formatted("resource '{}' {}", each.resource, whereabouts_text(nodes, each.promoted));
     if (is_met(each, nodes, is_whole)) {
       met.push_back(sentence);
+    } else if (is_held(cib, *state, each.resource)) {
+      met.push_back(sentence + ": the cluster was told to leave it so");
     } else {
       missed.push_back(formatted(
           "{}{}; why: mainstay status, mainstay explain {}", sentence,

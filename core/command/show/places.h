@@ -20,7 +20,7 @@ Result<Words> active_nodes(const cib::Document& cib, LocalTime now, const std::s
 std::string whereabouts_text(const Words& nodes, bool promoted = false);
 
 /// A sentence for each resource. Errors: Errc::conflict, with those that are not as expected and
-/// the command that tells why.
+/// the command that tells why; maintenance and the like excuse them.
 Result<Words> outcomes(const cib::Document& cib, LocalTime now,
                        const std::vector<Expectation>& expected);
 

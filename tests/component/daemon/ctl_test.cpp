@@ -110,10 +110,10 @@ TEST_F(Operator, SavesAndPushesOneSection) {
 TEST_F(Operator, WhoWaitsHearsThatItDidNotHappen) {
   EXPECT_THAT(type(dummy("D1")), HasSubstr("resource 'D1' is running on node 'node1'"));
   type("resource unmanage D1");
-  refuse("resource disable D1 --wait", 1, "resource 'D1' is running on node 'node1'");
-  refuse("resource ban D1 node1 --wait", 1, "mainstay explain D1");
+  EXPECT_THAT(type("resource disable D1 --wait"), HasSubstr("told to leave it so"));
+  EXPECT_THAT(type("resource ban D1 node1 --wait"), HasSubstr("is running on node 'node1'"));
   type("resource manage D1");
-  refuse("resource enable D1 --wait", 1, "is not running on any node");
+  refuse("resource enable D1 --wait", 1, "any node; why: mainstay status, mainstay explain D1");
   EXPECT_THAT(type("resource clear D1 --wait"), HasSubstr("is running on node 'node1'"));
 }
 

@@ -57,6 +57,16 @@ TEST_F(Shop, AMemberMovesWithItsGroup) {
   EXPECT_EQ(move->from, "node1");
 }
 
+TEST_F(Shop, WhatWasToldToStayIsNoFailureOfWaiting) {
+  const Expectation stopped{.resource = "Web", .kind = Kind::stopped};
+  EXPECT_THAT(outcome(stopped), Not(HasSubstr("met: ")));
+  change("property set maintenance-mode=true");
+  EXPECT_THAT(outcome(stopped), HasSubstr("met: resource 'Web' is running on node 'node1': the"));
+  change("property unset maintenance-mode");
+  change("resource unmanage Web");
+  EXPECT_THAT(outcome(stopped), HasSubstr("told to leave it so"));
+}
+
 TEST_F(Shop, WhatCannotBeMovedIsNamed) {
   EXPECT_THAT(objection({"Off", ""}), HasSubstr("is stopped"));
   EXPECT_THAT(objection({"Mail", "node1"}), HasSubstr("already running on node 'node1'"));
