@@ -71,6 +71,15 @@ function(mainstay_library name)
   target_precompile_headers(mainstay_${name} REUSE_FROM mainstay_headers)
 endfunction()
 
+# mainstay_inline_freely(<library>): for what every plan runs through. g++ lets inlining grow a large unit by 40 % only, and
+# sources that are compiled together reach that long before their hot calls. Precompiled headers would bring their own limit.
+function(mainstay_inline_freely library)
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND NOT CMAKE_BUILD_TYPE STREQUAL "Debug")
+    target_compile_options(${library} PRIVATE --param=inline-unit-growth=200)
+    set_target_properties(${library} PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
+  endif()
+endfunction()
+
 # mainstay_program(<name> DESTINATION <folder> SOURCES ... [DEPENDS ...]): a program that is installed.
 function(mainstay_program name)
   cmake_parse_arguments(arg "" "DESTINATION" "SOURCES;DEPENDS" ${ARGN})

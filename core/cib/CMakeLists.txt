@@ -7,3 +7,4 @@ mainstay_library(cib
     validate.cpp validate_ids.cpp validate_structure.cpp validate_values.cpp value_kind.cpp node_names.cpp unchanged_since.cpp
   DEPENDS mainstay_base mainstay_model PkgConfig::pugixml)
 target_link_libraries(mainstay_cib PRIVATE PkgConfig::nettle)
+mainstay_inline_freely(mainstay_cib)

@@ -20,5 +20,6 @@ mainstay_library(scheduler
     act/propagation.cpp act/recurring.cpp act/remote_orderings.cpp act/role_changes.cpp act/summary.cpp
     act/transition.cpp
   DEPENDS mainstay_base mainstay_model mainstay_cib PkgConfig::pugixml)
+mainstay_inline_freely(mainstay_scheduler)
 # g++ 12 sees moves of boost::container::small_vector that read too far where there are none.
 target_compile_options(mainstay_scheduler PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-stringop-overread>)
