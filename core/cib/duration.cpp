@@ -6,6 +6,7 @@
 #include <array>
 #include <cctype>
 #include <charconv>
+#include <string>
 
 #include "core/cib/value_kind.h"
 #include "core/model/score.h"
@@ -46,7 +47,7 @@ std::int64_t iso_unit(char designator, bool after_t) {
   }
 }
 
-std::optional<Duration> parse_iso_duration(const std::string& text) {
+std::optional<Duration> parse_iso_duration(std::string_view text) {
   Duration total{0};
   bool after_t = false;
   bool any = false;
@@ -76,8 +77,8 @@ std::optional<Duration> parse_iso_duration(const std::string& text) {
 }
 
 /// 0: no such unit. As Pacemaker, only the beginning of the word counts.
-std::int64_t unit_of(const std::string& word) {
-  if (word.rfind("ms", 0) == 0) {
+std::int64_t unit_of(std::string_view word) {
+  if (word.starts_with("ms")) {
     return 1;
   }
   if (word.empty() || word[0] == 's' || word[0] == '.') {
@@ -96,12 +97,12 @@ std::string_view trimmed(std::string_view text) {
 
 }  // namespace
 
-std::optional<Duration> parse_duration(const std::string& written) {
-  const auto begin = written.find_first_not_of(" \t");
-  if (begin == std::string::npos) {
+std::optional<Duration> parse_duration(std::string_view text) {
+  const auto begin = text.find_first_not_of(" \t");
+  if (begin == std::string_view::npos) {
     return std::nullopt;
   }
-  const std::string text = written.substr(begin);
+  text.remove_prefix(begin);
   if (text == "INFINITY" || text == "+INFINITY") {
     return Duration(model::kInfinity * kSecond);
   }
@@ -115,7 +116,7 @@ std::optional<Duration> parse_duration(const std::string& written) {
   }
   std::string unit(end, text.data() + text.size());
   std::erase_if(unit, [](unsigned char c) { return std::isspace(c) != 0; });
-  if (unit.rfind("us", 0) == 0) {
+  if (unit.starts_with("us")) {
     return Duration(number / 1000);
   }
   const std::int64_t milliseconds = unit_of(unit);

@@ -3,7 +3,7 @@
 #pragma once
 
 #include <optional>
-#include <string>
+#include <string_view>
 
 #include "core/base/time.h"
 
@@ -11,6 +11,6 @@ namespace mainstay::cib {
 
 /// "10s", "2min", "500ms", "10" (seconds), "INFINITY", and ISO 8601 ("PT5M"; a year has 365 days, a
 /// month 30). Nothing for other texts and for what exceeds a thousand years.
-std::optional<Duration> parse_duration(const std::string& written);
+std::optional<Duration> parse_duration(std::string_view text);
 
 }  // namespace mainstay::cib

@@ -211,18 +211,16 @@ std::span<const Option> options() {
 }
 
 std::span<const Option> options_of(OptionOwner owner) {
-  const auto of_owner = [owner](const Option& option) { return option.owner == owner; };
-  const auto* const begin = std::find_if(kOptions.begin(), kOptions.end(), of_owner);
-  return {begin, std::find_if_not(begin, kOptions.end(), of_owner)};
+  return std::ranges::equal_range(kOptions, owner, {}, &Option::owner);
 }
 
 const Option* find_option(OptionOwner owner, std::string_view name) {
-  for (const Option& option : options_of(owner)) {
-    if (option.name == name || (!option.older.empty() && option.older == name)) {
-      return &option;
-    }
+  const auto own = options_of(owner);
+  auto found = std::ranges::find(own, name, &Option::name);
+  if (found == own.end() && !name.empty()) {
+    found = std::ranges::find(own, name, &Option::older);
   }
-  return nullptr;
+  return found == own.end() ? nullptr : &*found;
 }
 
 }  // namespace mainstay::cib

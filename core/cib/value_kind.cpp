@@ -16,7 +16,7 @@ using KnownWords = std::span<const std::string_view>;
 
 bool is_same_word(std::string_view a, std::string_view b) {
   return std::equal(a.begin(), a.end(), b.begin(), b.end(), [](unsigned char x, unsigned char y) {
-    return std::tolower(x) == std::tolower(y);
+    return x == y || std::tolower(x) == std::tolower(y);
   });
 }
 

@@ -24,7 +24,7 @@ ActionTable::ActionTable(std::size_t resources) : by_resource_(resources) {
   actions_.reserve(kMostHave * resources);
 }
 
-int ActionTable::add(Action action) {
+int ActionTable::add(Action&& action) {
   const int index = size();
   action.is_notice =
       action.resource >= 0 && action.name.find(task::kNotice) != std::string_view::npos;

@@ -174,7 +174,7 @@ class ActionTable {
  public:
   explicit ActionTable(std::size_t resources);
 
-  int add(Action action);
+  int add(Action&& action);
   Action& operator[](int action) { return actions_[at(action)]; }
   const Action& operator[](int action) const { return actions_[at(action)]; }
   int size() const { return static_cast<int>(actions_.size()); }

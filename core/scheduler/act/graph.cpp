@@ -26,8 +26,12 @@ class GraphBuilder {
   model::TransitionGraph build() {
     ids_.assign(at(plan_.table.size()), -1);
     for (const model::Resource& resource : plan_.state.resources) {
-      names_.insert(resource.id);
-      names_.insert(resource.history_id);
+      if (!resource.history_id.empty()) {
+        recorded_names_.insert(resource.history_id);
+      }
+      if (resource.removed) {
+        recorded_names_.insert(resource.id);
+      }
     }
     for (const int index : plan_.placement.top_level) {
       list(index);
@@ -38,7 +42,7 @@ class GraphBuilder {
     take_awaited_in_vain();
     graph_.actions.reserve(order_.size());
     for (const int index : order_) {
-      graph_.actions.push_back(convert(index));
+      describe(index, graph_.actions.emplace_back());
     }
     graph_.recheck_at = plan_.state.recheck_at;
     graph_.warnings = plan_.state.problems;
@@ -46,6 +50,10 @@ class GraphBuilder {
   }
 
  private:
+  bool is_known_as(const model::Resource& resource, std::string_view name) const {
+    return name == resource.id || recorded_names_.contains(name);
+  }
+
   void name_resource(const Action& action, GraphAction& out) const {
     const model::Resource& resource = plan_.resource(action.resource);
     const std::string& recorded = resource.history_id;
@@ -67,7 +75,7 @@ class GraphBuilder {
       out.resource = resource.base;
     }
     out.label = out.resource;
-    if (action.task != task::kClearFailcount && !names_.contains(out.label)) {
+    if (action.task != task::kClearFailcount && !is_known_as(resource, out.label)) {
       out.label = recorded.empty() ? resource.id : recorded;
     }
   }
@@ -131,9 +139,8 @@ class GraphBuilder {
     }
   }
 
-  GraphAction convert(int index) const {
+  void describe(int index, GraphAction& out) const {
     const Action& action = plan_.table[index];
-    GraphAction out;
     out.id = ids_[at(index)];
     out.task = action.pseudo ? action.name : action.task;
     out.kind = action.pseudo                 ? ActionKind::pseudo
@@ -143,9 +150,6 @@ class GraphBuilder {
                        (action.resource < 0 && action.node >= 0)
                    ? ActionKind::cluster
                    : ActionKind::resource;
-    if (action.task == task::kFence && !action.pseudo) {
-      out.task = task::kFence;
-    }
     out.runnable = belongs_in_graph(plan_, action);
     out.interval = action.interval;
     out.expected_rc = action.expected_rc;
@@ -172,7 +176,6 @@ class GraphBuilder {
     }
     std::sort(out.inputs.begin(), out.inputs.end());
     out.inputs.erase(std::unique(out.inputs.begin(), out.inputs.end()), out.inputs.end());
-    return out;
   }
 
   /// Of a connection into a container: where the container will be.
@@ -210,13 +213,10 @@ class GraphBuilder {
       out.own_parameters = own_parameters(resource, action);
     }
     model::Values meta = told_meta(plan_.state, resource);
-    const auto overlay = [&](const model::Values& stronger) {
-      for (const auto& [name, value] : stronger) {
-        meta[name] = value;
-      }
-    };
-    overlay(out.meta);
-    overlay(operation_meta(resource, out.task, action.interval));
+    meta.update(std::move(out.meta));
+    for (const auto& [name, value] : operation_meta(resource, out.task, action.interval)) {
+      meta[name] = value;
+    }
     if (action.task == task::kStop) {
       tell_lock(action, meta);
     }
@@ -258,7 +258,7 @@ class GraphBuilder {
 
   const Plan& plan_;
   std::vector<int> ids_;
-  std::set<std::string_view> names_;
+  std::set<std::string_view> recorded_names_;
   std::vector<int> order_;
   model::TransitionGraph graph_;
 };

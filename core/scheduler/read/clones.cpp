@@ -75,7 +75,11 @@ void read_clone(Reading& reading, pugi::xml_node cloned, Resource& clone) {
 }
 
 model::Values told_meta(const model::ClusterState& state, const Resource& resource) {
-  model::Values meta = resource.meta;
+  constexpr std::size_t kUsuallyAdded = 6;  // of the action
+  constexpr std::size_t kOfClone = 9;
+  model::Values meta;
+  meta.reserve(resource.meta.size() + kUsuallyAdded + (resource.parent >= 0 ? kOfClone : 0));
+  meta = resource.meta;
   for (int parent = resource.parent; parent >= 0; parent = state.resources[at(parent)].parent) {
     const Resource& clone = state.resources[at(parent)];
     if (clone.variant != model::Variant::clone) {

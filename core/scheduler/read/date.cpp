@@ -223,7 +223,8 @@ Seconds end_of_range(const DateField& field, std::string_view range, Seconds fro
 Seconds next_chance(pugi::xml_node spec, Seconds from) {
   Seconds chance = from;
   for (const DateField& field : kDateFields) {
-    if (!field.holds(attr_view(spec, field.name), from)) {
+    const std::string_view range = attr_view(spec, field.name);
+    if (!range.empty() && !field.holds(range, from)) {
       chance = std::max(chance, field.next(from));
     }
   }

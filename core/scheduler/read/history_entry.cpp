@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // One recorded operation (lrm_rsc_op) as a value, and whether it tells anything.
-#include <algorithm>
 #include <array>
+#include <cstdint>
 #include <cstdlib>
-#include <set>
 #include <string_view>
 
+#include "core/cib/value_kind.h"
 #include "core/model/operation_codes.h"
 #include "core/scheduler/read/history.h"
 
@@ -28,15 +28,13 @@ int expected_rc(std::string_view key) {
 
 struct Field {
   std::string_view name;
-  void (*read)(HistoryEntry& entry, const char* value);  ///< null: nobody asks for it
+  void (*read)(HistoryEntry& entry, const char* value);
 };
 
-/// All that an entry has, in the order in which controllers write it.
-constexpr std::array<Field, 24> kFields{{
+constexpr auto kFields = std::to_array<Field>({
     {"id", [](HistoryEntry& e, const char* value) { e.id = value; }},
     {"operation_key", [](HistoryEntry& e, const char* value) { e.key = value; }},
     {"operation", [](HistoryEntry& e, const char* value) { e.task = value; }},
-    {"crm-debug-origin", nullptr},
     {"crm_feature_set", [](HistoryEntry& e, const char* value) { e.feature_set = value; }},
     {"transition-key",
      [](HistoryEntry& e, const char* value) { e.expected_rc = expected_rc(value); }},
@@ -50,7 +48,6 @@ constexpr std::array<Field, 24> kFields{{
      [](HistoryEntry& e, const char* value) {
        e.interval = Duration(std::strtoll(value, nullptr, 10));
      }},
-    {"last-run", nullptr},
     {"last-rc-change",
      [](HistoryEntry& e, const char* value) { e.last_change = std::strtoll(value, nullptr, 10); }},
     {"exec-time", [](HistoryEntry& e, const char* value) { e.exec_time = parse_int(value, -1); }},
@@ -62,21 +59,39 @@ constexpr std::array<Field, 24> kFields{{
     {"op-restart-digest", [](HistoryEntry& e, const char* value) { e.restart_digest = value; }},
     {"op-secure-params", [](HistoryEntry& e, const char* value) { e.secure_parameters = value; }},
     {"op-secure-digest", [](HistoryEntry& e, const char* value) { e.secure_digest = value; }},
-}};
+});
 
-/// The field of that name; the search begins at `next`, where it mostly is, and moves that on.
-const Field* find_field(std::string_view name, const Field*& next) {
-  const auto is_it = [&](const Field& known) { return known.name == name; };
-  const Field* const end = kFields.data() + kFields.size();
-  const Field* found = std::find_if(next, end, is_it);
-  if (found == end) {
-    found = std::find_if(kFields.data(), next, is_it);
-    if (found == next) {
-      return nullptr;
+// Histories are most of a CIB, so their fields are found by a hash table with linear probing.
+constexpr std::size_t kSlots = 128;
+static_assert(kFields.size() < kSlots / 2);
+
+constexpr std::size_t slot_of(std::string_view name) {
+  return name.empty() ? 0 : (7 * name.size() + static_cast<unsigned char>(name.front())) % kSlots;
+}
+
+/// Indices of kFields; its size where a slot is free.
+constexpr auto kFieldInSlot = [] {
+  std::array<std::uint8_t, kSlots> slots{};
+  slots.fill(kFields.size());
+  for (std::size_t field = 0; field < kFields.size(); ++field) {
+    std::size_t slot = slot_of(kFields[field].name);
+    while (slots[slot] != kFields.size()) {
+      slot = (slot + 1) % kSlots;
+    }
+    slots[slot] = static_cast<std::uint8_t>(field);
+  }
+  return slots;
+}();
+
+/// Null: nobody asks for it.
+const Field* find_field(std::string_view name) {
+  for (std::size_t slot = slot_of(name); kFieldInSlot[slot] != kFields.size();
+       slot = (slot + 1) % kSlots) {
+    if (const Field& field = kFields[kFieldInSlot[slot]]; field.name == name) {
+      return &field;
     }
   }
-  next = found + 1;
-  return found;
+  return nullptr;
 }
 
 /// Who asked for an operation, and in which of its transitions; -1 is a shutdown, the last there
@@ -139,10 +154,8 @@ HistoryEntry read_entry(pugi::xml_node xml) {
   entry.status = -2;  // neither this nor an exit code: no result at all
   entry.rc = -1;
   entry.call_id = -1;
-  const Field* next = kFields.data();
   for (const pugi::xml_attribute& given : xml.attributes()) {
-    const Field* const field = find_field(given.name(), next);
-    if (field != nullptr && field->read != nullptr) {
+    if (const Field* const field = find_field(given.name())) {
       field->read(entry, given.value());
     }
   }
@@ -152,11 +165,10 @@ HistoryEntry read_entry(pugi::xml_node xml) {
 /// Results of the actions that are known to; not that something was cancelled, nor what has no
 /// result.
 bool rules::affects_state(const HistoryEntry& entry) {
-  static const std::set<std::string_view> tasks{
-      "monitor", "start", "stop", "promote", "demote", "migrate_to", "migrate_from", "asyncmon"};
-  return tasks.contains(entry.task) && entry.status >= model::kOpPending &&
-         entry.status <= model::kOpNoSecrets && entry.status != model::kOpCancelled &&
-         entry.rc >= 0;
+  return cib::is_one_of(entry.task, {"monitor", "start", "stop", "promote", "demote", "migrate_to",
+                                     "migrate_from", "asyncmon"}) &&
+         entry.status >= model::kOpPending && entry.status <= model::kOpNoSecrets &&
+         entry.status != model::kOpCancelled && entry.rc >= 0;
 }
 
 }  // namespace mainstay::scheduler

@@ -69,8 +69,8 @@ void read_lrm_resource(Reading& reading, pugi::xml_node xml, int node) {
   for (const pugi::xml_node op : operations) {
     history.entries.push_back(read_entry(op));
   }
-  if (history.entries.empty() &&
-      (!reading.state.options.shutdown_lock || attr(xml, "shutdown-lock").empty())) {
+  const std::string lock = reading.state.options.shutdown_lock ? attr(xml, "shutdown-lock") : "";
+  if (history.entries.empty() && lock.empty()) {
     return;
   }
   if (history.entries.size() > 1) {
@@ -85,8 +85,7 @@ void read_lrm_resource(Reading& reading, pugi::xml_node xml, int node) {
     }
     index = removed_resource(reading, history);
   }
-  const std::string lock = attr(xml, "shutdown-lock");
-  if (!lock.empty() && reading.state.options.shutdown_lock) {
+  if (!lock.empty()) {
     const Second since = std::strtoll(lock.c_str(), nullptr, 10);
     const Duration limit = reading.state.options.shutdown_lock_limit;
     if (since > 0 && limit > Duration(0) && reading.clock.reached(after(since, limit) + 1)) {

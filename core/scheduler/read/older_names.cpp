@@ -88,12 +88,11 @@ bool is_named(std::string_view name, std::string_view wanted) {
                     [](char a, char b) { return (a == '_' ? '-' : a) == b; });
 }
 
-bool concerns(const Rewrite& rewrite, pugi::xml_node pair) {
-  const std::string_view value = attr_view(pair, "value");
+bool concerns(const Rewrite& rewrite, std::string_view name, std::string_view value) {
   const bool fits = rewrite.value.ends_with(':') ? value.starts_with(rewrite.value) &&
                                                        value.find(',') == std::string_view::npos
                                                  : rewrite.value.empty() || value == rewrite.value;
-  return fits && is_named(attr_view(pair, "name"), rewrite.name);
+  return fits && is_named(name, rewrite.name);
 }
 
 /// Adds it to an owner's meta attributes, for where these say nothing of it, under the rule that it
@@ -131,8 +130,10 @@ void rewrite_blocks(pugi::xml_node parent, const char* tag, std::span<const Rewr
   for (const pugi::xml_node block : parent.children(tag)) {
     for (pugi::xml_node pair = block.child("nvpair"); pair;) {
       const pugi::xml_node next = pair.next_sibling("nvpair");
+      const std::string_view name = attr_view(pair, "name");
+      const std::string_view value = attr_view(pair, "value");
       const auto found = std::find_if(table.begin(), table.end(), [&](const Rewrite& rewrite) {
-        return concerns(rewrite, pair);
+        return concerns(rewrite, name, value);
       });
       if (found != table.end()) {
         apply(*found, pair, owners);

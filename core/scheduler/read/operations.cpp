@@ -81,10 +81,16 @@ void read_operations(Reading& reading, pugi::xml_node xml, Resource& resource) {
   for (const pugi::xml_node raw : reading.ids.resolve(xml.child("operations")).children("op")) {
     const pugi::xml_node op = reading.ids.resolve(raw);
     model::Operation operation;
-    operation.id = attr(op, "id");
-    operation.name = attr(op, "name");
-    operation.interval = parse_duration(attr(op, "interval")).value_or(Duration(0));
     add_attributes(op, {"id"}, operation.meta);
+    // Of these only its own attributes count, not what op_defaults and blocks add below.
+    const auto own = [&](std::string_view name) {
+      const auto found = operation.meta.find(name);
+      return found == operation.meta.end() ? std::string_view() : found->second;
+    };
+    operation.id = attr_view(op, "id");
+    operation.name = own("name");
+    operation.interval = parse_duration(own("interval")).value_or(Duration(0));
+    operation.enabled = parse_bool(own("enabled")).value_or(true);
     RuleContext context = reading.rule_context();
     const bool has_blocks = !op.first_child().empty();  // few have, and there are many
     if (has_blocks) {
@@ -99,9 +105,6 @@ void read_operations(Reading& reading, pugi::xml_node xml, Resource& resource) {
     defaults.add(context, operation.meta);
     check_on_fail(reading, resource, operation);
     read_origin(reading, operation);
-    // Only the operation itself says so: what op_defaults and blocks say does not count.
-    const pugi::xml_attribute enabled = op.attribute("enabled");
-    operation.enabled = enabled.empty() || parse_bool(enabled.value()).value_or(true);
     resource.operations.push_back(std::move(operation));
   }
   if (defaults.has_rules()) {

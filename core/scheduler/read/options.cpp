@@ -36,7 +36,9 @@ class Properties {
  public:
   explicit Properties(model::Values set) : set_(std::move(set)) {}
 
-  std::string text(std::string_view name) const { return value_of(option_named(name)); }
+  std::string text(std::string_view name) const {
+    return std::string(value_of(option_named(name)));
+  }
   bool flag(std::string_view name) const {
     const cib::Option& option = option_named(name);
     return parse_bool(value_of(option)).value_or(option.fallback == "true");
@@ -44,7 +46,7 @@ class Properties {
   Duration time(std::string_view name) const {
     const cib::Option& option = option_named(name);
     const auto value = parse_duration(value_of(option));
-    return value ? *value : parse_duration(std::string(option.fallback)).value_or(Duration(0));
+    return value ? *value : parse_duration(option.fallback).value_or(Duration(0));
   }
   int score(std::string_view name) const {
     const cib::Option& option = option_named(name);
@@ -58,12 +60,12 @@ class Properties {
     return *option;
   }
 
-  std::string value_of(const cib::Option& option) const {
-    auto found = set_.find(std::string(option.name));
+  std::string_view value_of(const cib::Option& option) const {
+    auto found = set_.find(option.name);
     if (found == set_.end() && !option.older.empty()) {
-      found = set_.find(std::string(option.older));
+      found = set_.find(option.older);
     }
-    return found == set_.end() ? std::string(option.fallback) : found->second;
+    return found == set_.end() ? option.fallback : found->second;
   }
 
   model::Values set_;

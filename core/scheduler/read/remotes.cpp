@@ -16,8 +16,8 @@ using model::Role;
 
 /// Also of a template: Pacemaker takes that for a node, and not the primitives that use it.
 bool is_connection(pugi::xml_node xml) {
-  return attr_is(xml, "class", "ocf") && attr_is(xml, "provider", "pacemaker") &&
-         attr_is(xml, "type", "remote");
+  return attr_is(xml, "type", "remote") && attr_is(xml, "provider", "pacemaker") &&
+         attr_is(xml, "class", "ocf");
 }
 
 /// The guest that a primitive's meta attributes define; an empty node if none.

@@ -21,6 +21,26 @@ bool is_resource_element(pugi::xml_node node) {
   return std::find(kVariantNames.begin(), kVariantNames.end(), node.name()) != kVariantNames.end();
 }
 
+/// What there is to expect below `holder`, in groups, clones and bundles too; templates count.
+struct Inventory {
+  std::size_t elements = 0;
+  bool has_fencing_device = false;
+};
+
+void take_inventory(pugi::xml_node holder, Inventory& inventory) {
+  for (const pugi::xml_node xml : holder.children()) {
+    const std::string_view tag = xml.name();
+    if (tag == "primitive" || tag == "template") {
+      ++inventory.elements;
+      inventory.has_fencing_device =
+          inventory.has_fencing_device || attr_is(xml, "class", "stonith");
+    } else if (is_resource_element(xml)) {
+      ++inventory.elements;
+      take_inventory(xml, inventory);
+    }
+  }
+}
+
 struct Builder {
   Reading& reading;
   Values explicit_meta{};  ///< of the enclosing resources
@@ -312,12 +332,10 @@ int add_removed_resource(Reading& reading, const std::string& id, const model::A
 
 void read_resources(Reading& reading) {
   const pugi::xml_node resources = reading.configuration.child("resources");
-  for (const pugi::xml_node xml : resources.children()) {
-    const auto fences = [](pugi::xml_node n) { return attr_is(n, "class", "stonith"); };
-    if (fences(xml) || xml.find_node(fences)) {
-      reading.state.options.have_fencing_device = true;
-    }
-  }
+  Inventory inventory;
+  take_inventory(resources, inventory);
+  reading.state.options.have_fencing_device = inventory.has_fencing_device;
+  reading.state.resources.reserve(inventory.elements);
   for (const pugi::xml_node xml : resources.children()) {
     const bool bundle = std::string_view(xml.name()) == "bundle";
     if (std::string fault = bundle ? fault_of_bundle(xml) : ""; !fault.empty()) {

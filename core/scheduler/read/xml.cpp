@@ -27,7 +27,7 @@ bool attr_is(pugi::xml_node node, const char* name, const char* value) {
   return std::strcmp(node.attribute(name).value(), value) == 0;
 }
 
-std::optional<bool> parse_bool(const std::string& text) {
+std::optional<bool> parse_bool(std::string_view text) {
   return cib::parse_boolean(text);
 }
 

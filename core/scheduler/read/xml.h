@@ -22,8 +22,8 @@ std::string attr(pugi::xml_node node, const char* name);
 std::string_view attr_view(pugi::xml_node node, const char* name);
 bool attr_is(pugi::xml_node node, const char* name, const char* value);
 /// Nothing if it is none of the words for true and false.
-std::optional<bool> parse_bool(const std::string& text);
-inline bool is_true(const std::string& text) {
+std::optional<bool> parse_bool(std::string_view text);
+inline bool is_true(std::string_view text) {
   return parse_bool(text).value_or(false);
 }
 bool read_bool(const model::Values& values, std::string_view name, bool fallback);

@@ -7,6 +7,7 @@
 #include <map>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace mainstay {
 namespace {
@@ -41,6 +42,25 @@ TEST(FlatMap, InsertsOnlyWhatIsNew) {
   map["a"] = "overwritten";
   map["d"];
   EXPECT_EQ(map, (Map{{"a", "overwritten"}, {"b", "2"}, {"c", "3"}, {"d", ""}}));
+}
+
+TEST(FlatMap, OrdersAsStringsDo) {
+  const std::map<std::string, std::string> all{
+      {"", "1"}, {"#id", "2"}, {"Z", "3"}, {"a", "4"}, {"ab", "5"}, {"b", "6"}, {"\xC3\xA4", "7"}};
+  const Map map(all.rbegin(), all.rend());
+  EXPECT_EQ(std::vector(map.begin(), map.end()),
+            (std::vector<Map::value_type>(all.begin(), all.end())));
+  for (const auto& [name, value] : all) {
+    EXPECT_EQ(map.at(name), value);
+  }
+}
+
+TEST(FlatMap, TakesOverWhatIsStronger) {
+  Map map{{"a", "weak"}, {"c", "weak"}, {"e", "weak"}};
+  map.update({{"b", "strong"}, {"c", "strong"}, {"f", "strong"}});
+  map.update({});
+  EXPECT_EQ(map,
+            (Map{{"a", "weak"}, {"b", "strong"}, {"c", "strong"}, {"e", "weak"}, {"f", "strong"}}));
 }
 
 TEST(FlatMap, Erases) {
