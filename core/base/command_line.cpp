@@ -3,11 +3,12 @@
 
 #include <algorithm>
 #include <cstdio>
-#include <sstream>
+#include <string_view>
 
 #include <CLI/CLI.hpp>
 
 #include "core/base/nearest_word.h"
+#include "core/base/words.h"
 
 namespace mainstay {
 namespace {
@@ -133,12 +134,10 @@ void Grammar::leave_out_of_help() const {
 
 Grammar Grammar::add_command(const char* names, const char* text,
                              std::function<void()> when_chosen) const {
-  std::istringstream known(names);
-  std::string name;
-  std::getline(known, name, ',');
-  CLI::App* const added = app_->add_subcommand(name, text);
-  while (std::getline(known, name, ',')) {
-    added->alias(name);
+  std::string_view rest = names;
+  CLI::App* const added = app_->add_subcommand(std::string(take_until(rest, ',')), text);
+  while (!rest.empty()) {
+    added->alias(std::string(take_until(rest, ',')));
   }
   added->callback(std::move(when_chosen));
   return Grammar(*added);

@@ -7,10 +7,6 @@
 
 namespace mainstay {
 
-/// For programs that live for milliseconds: their code and constants are mapped in one step instead
-/// of a page fault for every 64 KiB that is reached, a tenth of such a run.
-void map_own_code();
-
 /// To be called before anything else: what one plan lets go of stays for the next, until it is
 /// given back. By itself the C library returns the heap's end to the system whenever enough is free
 /// there, and every plan begins with faults for the same pages.

@@ -2,7 +2,7 @@
 #include "core/command/command.h"
 
 #include <algorithm>
-#include <sstream>
+#include <string_view>
 
 namespace mainstay::command {
 namespace {
@@ -24,9 +24,8 @@ bool is_bad_words(const Error& error) {
 
 Words names_of(const Command& command) {
   Words names;
-  std::istringstream text(command.names);
-  for (std::string name; std::getline(text, name, ',');) {
-    names.push_back(name);
+  for (std::string_view rest = command.names; !rest.empty();) {
+    names.emplace_back(take_until(rest, ','));
   }
   return names;
 }

@@ -20,11 +20,12 @@ mainstay_program(mainstay DESTINATION ${CMAKE_INSTALL_BINDIR} SOURCES
   crm/crm_shadow.cpp crm/crm_simulate.cpp crm/crm_standby.cpp crm/crm_ticket.cpp crm/crm_verify.cpp crm/crmadmin.cpp crm/iso8601.cpp crm/pacemaker_daemons.cpp crm/resource_agents.cpp crm/resource_changes.cpp crm/resource_queries.cpp crm/stonith_admin.cpp
   crm/tool.cpp daemon_client.cpp import_commands.cpp invocation.cpp main.cpp plan_commands.cpp process.cpp program.cpp quorum_device.cpp relocation.cpp
   resource_commands.cpp secret_commands.cpp secrets.cpp status_commands.cpp stonith_commands.cpp temporary_directory.cpp test_host.cpp planned.cpp from_afar.cpp
-  gates.cpp hidden_input.cpp host_commands.cpp journals.cpp sbd_commands.cpp uidgid_commands.cpp
+  gates.cpp hidden_input.cpp host_commands.cpp journals.cpp late_libm.cpp sbd_commands.cpp uidgid_commands.cpp
   booth_commands.cpp checkpoint_commands.cpp qdevice_commands.cpp recovery_commands.cpp
   DEPENDS mainstay_command mainstay_ctl mainstay_simulate mainstay_membership mainstay_store mainstay_ocf_compat mainstay_executor mainstay_conformance mainstay_remote
           nlohmann_json::nlohmann_json)
 mainstay_carries_libraries(mainstay)
+target_link_options(mainstay PRIVATE -Wl,--wrap=fmod) # late_libm.cpp
 add_dependencies(mainstay mainstay-tls)
 target_compile_definitions(mainstay PRIVATE
   MAINSTAY_VERSION="${PROJECT_VERSION}"

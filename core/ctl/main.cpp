@@ -8,7 +8,6 @@
 #include <string_view>
 #include <vector>
 
-#include "core/base/memory.h"
 #include "core/base/secrets.h"
 #include "core/ctl/crm/tool.h"
 #include "core/ctl/invocation.h"
@@ -45,7 +44,6 @@ int main(int argc, char** argv) {
     copies.push_back(each.data());
   }
   copies.push_back(nullptr);
-  mainstay::map_own_code();
   try {
     if (const auto tool = argc > 0 ? mainstay::ctl::crm::tool_named(copies[0]) : nullptr) {
       return tool(argc, copies.data());

@@ -50,8 +50,12 @@ Words split(std::string_view text) {
 }
 
 bool begins(const Words& words, std::string_view beginning) {
-  const Words wanted = split(beginning);
-  return words.size() >= wanted.size() && std::equal(wanted.begin(), wanted.end(), words.begin());
+  for (auto word = words.begin(); !beginning.empty(); ++word) {
+    if (word == words.end() || *word != take_until(beginning, ' ')) {
+      return false;
+    }
+  }
+  return true;
 }
 
 std::string_view name_of_option(std::string_view word) {
@@ -148,8 +152,11 @@ Words setup_in_todays_words(const Words& typed) {
 
 void replace_older(Words& typed) {
   for (const Older& older : kOlder) {
-    const std::size_t length = split(older.was).size();
-    if (begins(typed, older.was) && (!older.alone || typed.size() == length)) {
+    if (!begins(typed, older.was)) {
+      continue;
+    }
+    if (const std::size_t length = split(older.was).size();
+        !older.alone || typed.size() == length) {
       const Words is = split(older.is);
       typed.insert(typed.erase(typed.begin(), typed.begin() + std::ptrdiff_t(length)), is.begin(),
                    is.end());
