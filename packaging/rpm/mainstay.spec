@@ -144,6 +144,10 @@ fi
 if [ -d /run/systemd/system ]; then
   systemctl daemon-reload
   systemctl start var-lib-pacemaker-cib.mount || :
+  # Either of the two enables the other.
+  if systemctl --quiet is-enabled mainstayd.service pacemaker.service; then
+    systemctl --quiet enable pacemaker.service || :
+  fi
   # It is active where mainstayd is.
   if systemctl --quiet is-active mainstayd.service; then
     systemctl --no-block start pacemaker.service
@@ -153,7 +157,11 @@ fi
 %preun pacemaker-compat
 # The unit is not stopped: mainstayd, and the resources with it, would be.
 if [ "$1" = 0 ] && [ -d /run/systemd/system ]; then
-  systemctl --no-reload disable pacemaker.service
+  # mainstayd is disabled with it, and is to start at boot as before.
+  if systemctl --quiet is-enabled mainstayd.service pacemaker.service; then
+    systemctl --quiet --no-reload disable pacemaker.service
+    systemctl --quiet --no-reload add-wants multi-user.target mainstayd.service
+  fi
   systemctl stop var-lib-pacemaker-cib.mount || :
 fi
 

@@ -91,6 +91,7 @@ def set_up(pcs):
     pcs.type(f"pcs cluster enable --all {PATIENT}", "node2: Cluster Enabled")
     pcs.status(r"Online: \[ node1 node2 \]")
     pcs.type("pcs status", ("pacemaker: active/enabled", "2 nodes configured"))
+    pcs.status("mainstayd: active/enabled")
     pcs.type("pcs status corosync", "node2")
     pcs.type("pcs cluster status", "Cluster Status")
     pcs.type("pcs quorum status", "Quorate:")
@@ -245,6 +246,8 @@ def use(admin, client):
     client.type(f"pcs config restore /root/saved.tar.bz2 {PATIENT}", "node2: Succeeded")
     client.type(f"pcs cluster start --all --wait={TIMEOUT_S} {PATIENT}")
     client.status(runs("ClusterIP", "node."))
+    admin.type("node1", "dpkg --remove --force-depends mainstay-pacemaker-compat && systemctl is-enabled mainstayd")
+    admin.type("node1", "ls /etc/systemd/system/multi-user.target.wants", reject="pacemaker")
     admin.say(f"{pcs_lines} lines of pcs, {client.lines - pcs_lines} of crmsh and of the end")
     admin.claim(not client.different, "both clusters came to the same states")
 

@@ -18,6 +18,7 @@ from lab.running import built_package, run_script  # noqa: E402
 RPM = "rpm --force-debian --dbpath=/root/rpmdb"
 PACKAGES = ("mainstay", "mainstay-devel", "mainstay-doc")
 COMPAT = "mainstay-pacemaker-compat"
+AT_BOOT = "systemctl is-enabled mainstayd pacemaker"
 PCS = "mainstay-pcs"
 UNIT = r"/systemd/system/([^/@]+)@?\.(?:service|socket|target|mount)$"
 PROGRAM = r"^/usr/(?:s?bin|libexec/mainstay|lib/systemd/system-generators)/([^/]+)$"
@@ -62,13 +63,17 @@ def tell(lab, admin):
     admin.type("node1", f"{RPM} -V --nodeps {' '.join(PACKAGES)}", reject=".")
 
     admin.chapter("In Pacemaker's place")
-    admin.type("node1", f"{RPM} -i --nodeps {files[COMPAT]}")
+    admin.type("node1", f"systemctl enable mainstayd && {RPM} -i --nodeps {files[COMPAT]}")
     missing = without_manual(admin.type("node1", f"{RPM} -ql {COMPAT}").out.split())
     admin.claim(not missing, f"every program and unit has a page in the manual {' '.join(missing)}")
     admin.type("node1", "crm_mon -1", expect="VIP.*Started node1")
     admin.type("node1", "systemctl is-active pacemaker")
     admin.type("node1", f"{RPM} -V --nodeps {COMPAT}", reject=".")
+    admin.type("node1", AT_BOOT, expect=r"\Aenabled\nenabled$")
+    for verb, unit in (("disable", "mainstayd"), ("enable", "pacemaker"), ("disable", "pacemaker"), ("enable", "mainstayd")):
+        admin.type("node1", f"systemctl --quiet {verb} {unit}; {AT_BOOT}", code=None, expect=rf"\A{verb}d\n{verb}d$")
     admin.type("node1", f"{RPM} -e {COMPAT}")
+    admin.type("node1", "systemctl is-enabled mainstayd && ls /etc/systemd/system/multi-user.target.wants", reject="pacemaker")
 
     admin.chapter("By the names of pcs")
     admin.type("node1", f"{RPM} -i --nodeps {files[PCS]}")
