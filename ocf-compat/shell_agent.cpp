@@ -49,7 +49,10 @@ class ErrorLines {
 };
 
 bool is_ocf_code(int code) {
-  return (code >= 0 && code <= 9) || code == 190 || code == 191;
+  using enum agent::OcfExitCode;
+  const auto told = static_cast<agent::OcfExitCode>(code);
+  return (told >= success && told <= failed_promoted) || told == degraded ||
+         told == degraded_promoted;
 }
 
 agent::ActionResult result_of(const ProcessEnd& end, const std::string& reason) {

@@ -22,11 +22,10 @@
 #include "core/base/own_program.h"
 #include "core/base/secrets.h"
 #include "core/executor/scripts.h"
+#include "core/model/operation_codes.h"
 
 namespace mainstay::agenthost {
 namespace {
-
-constexpr int kNotInstalled = 5;
 
 struct Options {
   std::string plugin;
@@ -127,7 +126,8 @@ int serve_scripts(const Options& options) {
 
 int complain(const Error& error) {
   std::cerr << "mainstay-agent-host: " << error.context << '\n';
-  return error.code == make_error_code(Errc::not_found) ? kNotInstalled : 1;
+  return error.code == make_error_code(Errc::not_found) ? model::kOcfErrInstalled
+                                                        : model::kOcfErrGeneric;
 }
 
 int print_catalog(const Places& places) {

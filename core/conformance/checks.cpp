@@ -4,17 +4,19 @@
 #include <algorithm>
 
 #include "core/base/format.h"
+#include "core/model/operation_codes.h"
 
 namespace mainstay::conformance {
 namespace {
 
-constexpr int kSuccess = 0;
-constexpr int kGeneric = 1;
-constexpr int kUnimplemented = 3;
-constexpr int kNotInstalled = 5;
-constexpr int kMisconfigured = 6;
-constexpr int kNotRunning = 7;
-constexpr int kPromoted = 8;
+using model::kOcfErrConfigured;
+using model::kOcfErrGeneric;
+using model::kOcfErrInstalled;
+using model::kOcfErrUnimplemented;
+using model::kOcfNotRunning;
+using model::kOcfOk;
+using model::kOcfRunningPromoted;
+
 constexpr Duration kInterval{10'000};
 
 /// What an agent that promotes is told: only clones are promoted, and scripts look whether they are
@@ -66,16 +68,16 @@ class Maker {
   }
 
  private:
-  Check& add(std::string claim, Step step, std::vector<int> accepted = {kSuccess}) {
+  Check& add(std::string claim, Step step, std::vector<int> accepted = {kOcfOk}) {
     checks_.push_back({std::move(claim), {std::move(step)}, std::move(accepted)});
     return checks_.back();
   }
 
   void stopped() {
-    add("before the first start, monitor says that it does not run", monitor(), {kNotRunning})
+    add("before the first start, monitor says that it does not run", monitor(), {kOcfNotRunning})
         .essential = true;
     add("so does a probe, or that it is not installed", step("monitor"),
-        {kNotRunning, kNotInstalled});
+        {kOcfNotRunning, kOcfErrInstalled});
     if (agent::has_action(subject_.info, "validate-all")) {
       add("validate-all accepts the parameters", step("validate-all"));
     }
@@ -92,7 +94,7 @@ class Maker {
       add("an agent host that knows nothing of it finds that it runs", monitor()).host =
           Host::fresh;
     }
-    add("notify succeeds or is not implemented", step("notify"), {kSuccess, kUnimplemented});
+    add("notify succeeds or is not implemented", step("notify"), {kOcfOk, kOcfErrUnimplemented});
   }
 
   bool promotes() const {
@@ -106,9 +108,9 @@ class Maker {
     }
     add("demote of what is not promoted succeeds", step("demote"));
     add("promote succeeds", step("promote"));
-    add("then monitor says that it runs promoted", monitor(), {kPromoted});
+    add("then monitor says that it runs promoted", monitor(), {kOcfRunningPromoted});
     add("promote of what is promoted succeeds", step("promote"));
-    add("and it is still promoted", monitor(), {kPromoted});
+    add("and it is still promoted", monitor(), {kOcfRunningPromoted});
     add("demote succeeds", step("demote"));
     add("then monitor says that it runs, not promoted", monitor());
     add("demote once more succeeds", step("demote"));
@@ -127,7 +129,7 @@ class Maker {
         Step migration = step(action);
         migration.meta["migrate_source"] = migration.meta["migrate_target"] = subject_.node;
         add(formatted("{} to and from this very host succeeds", action), migration).undecided = {
-            kGeneric};
+            kOcfErrGeneric};
       }
       add("and it runs after the migration", monitor());
     }
@@ -135,21 +137,23 @@ class Maker {
 
   void stopped_again() {
     add("stop succeeds", step("stop"));
-    add("then monitor says that it does not run", monitor(), {kNotRunning});
+    add("then monitor says that it does not run", monitor(), {kOcfNotRunning});
     add("stop of what is stopped succeeds", step("stop"));
-    add("and it still does not run", monitor(), {kNotRunning});
+    add("and it still does not run", monitor(), {kOcfNotRunning});
     add("it can be started again", step("start"));
     add("and runs again", monitor());
     add("and can be stopped again", step("stop"));
-    add("and does not run again", monitor(), {kNotRunning});
+    add("and does not run again", monitor(), {kOcfNotRunning});
     if (subject_.native) {
-      add("and no process is left that has ended and is not waited for", monitor(), {kNotRunning})
+      add("and no process is left that has ended and is not waited for", monitor(),
+          {kOcfNotRunning})
           .host = Host::examined;
     }
   }
 
   void refusals() {
-    add("an action that nobody knows is not implemented", step("no-such-action"), {kUnimplemented});
+    add("an action that nobody knows is not implemented", step("no-such-action"),
+        {kOcfErrUnimplemented});
     for (const agent::ParameterInfo& parameter : subject_.info.parameters) {
       if (parameter.required) {
         Step lacking =
@@ -157,7 +161,7 @@ class Maker {
         lacking.parameters.erase(parameter.name);
         add(formatted("{} without the required parameter {} is a wrong configuration",
                       lacking.action, parameter.name),
-            lacking, {kMisconfigured});
+            lacking, {kOcfErrConfigured});
       }
     }
   }
@@ -168,11 +172,11 @@ class Maker {
     }
     add("it starts beside a second instance", step("start"));
     Check& another =
-        add("which does not run because the first one does", monitor(kSecond), {kNotRunning});
+        add("which does not run because the first one does", monitor(kSecond), {kOcfNotRunning});
     const auto& parameters = subject_.info.parameters;
     if (std::none_of(parameters.begin(), parameters.end(),
                      [](const agent::ParameterInfo& parameter) { return parameter.unique; })) {
-      another.undecided = {kSuccess};  // nothing tells instances apart
+      another.undecided = {kOcfOk};  // nothing tells instances apart
     }
     another.otherwise = "what is tested exists once on a host";
     another.essential = true;
@@ -180,13 +184,13 @@ class Maker {
     const auto both = [&](std::string claim, std::vector<Step> steps, int accepted) {
       checks_.push_back({std::move(claim), std::move(steps), {accepted}});
     };
-    both("two instances start at the same time", {step("start"), step("start", kSecond)}, kSuccess);
-    both("both run", {monitor(), monitor(kSecond)}, kSuccess);
-    both("one is stopped", {step("stop")}, kSuccess);
-    both("and does not run any more", {monitor()}, kNotRunning);
-    both("while the other one still does", {monitor(kSecond)}, kSuccess);
-    both("both are stopped at the same time", {step("stop"), step("stop", kSecond)}, kSuccess);
-    both("and neither runs", {monitor(), monitor(kSecond)}, kNotRunning);
+    both("two instances start at the same time", {step("start"), step("start", kSecond)}, kOcfOk);
+    both("both run", {monitor(), monitor(kSecond)}, kOcfOk);
+    both("one is stopped", {step("stop")}, kOcfOk);
+    both("and does not run any more", {monitor()}, kOcfNotRunning);
+    both("while the other one still does", {monitor(kSecond)}, kOcfOk);
+    both("both are stopped at the same time", {step("stop"), step("stop", kSecond)}, kOcfOk);
+    both("and neither runs", {monitor(), monitor(kSecond)}, kOcfNotRunning);
   }
 
   void leaks() {

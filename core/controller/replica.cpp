@@ -10,13 +10,10 @@
 #include "core/cib/history.h"
 #include "core/cib/node_names.h"
 #include "core/cib/query.h"
+#include "core/model/operation_codes.h"
 
 namespace mainstay::controller {
 namespace {
-
-constexpr int kPendingRc = 193;
-constexpr int kPendingStatus = -1;
-constexpr int kTimedOutRc = 1;
 
 std::string seconds_text(WallTime time) {
   return std::to_string(
@@ -58,8 +55,9 @@ bool contains(const std::vector<model::Node>& nodes, std::uint32_t id) {
 }  // namespace
 
 bool is_expected(const OperationResult& result, int expected_rc) {
-  const bool degraded = (result.rc == 190 && expected_rc == 0) ||  // OCF_DEGRADED
-                        (result.rc == 191 && expected_rc == 8);    // OCF_DEGRADED_PROMOTED
+  const bool degraded =
+      (result.rc == model::kOcfDegraded && expected_rc == model::kOcfOk) ||
+      (result.rc == model::kOcfDegradedPromoted && expected_rc == model::kOcfRunningPromoted);
   return result.status == model::OperationStatus::done && (result.rc == expected_rc || degraded);
 }
 
@@ -328,8 +326,8 @@ void Replica::apply(const RunActions& run, WallTime sent) {
       continue;
     }
     cib::OperationRecord record = record_of(action, level_);
-    record.rc = kPendingRc;
-    record.op_status = kPendingStatus;
+    record.rc = model::kOcfUnknown;
+    record.op_status = model::kOpPending;
     record.call_id = -1;
     record.last_rc_change = sent;
     cib::record_operation(document_, record);
@@ -397,7 +395,7 @@ void Replica::apply(const OperationLost& lost, WallTime sent) {
   }
   OperationResult result;
   result.action = found->second;
-  result.rc = kTimedOutRc;
+  result.rc = model::kOcfErrGeneric;
   result.status = model::OperationStatus::timed_out;
   result.exit_reason = "no answer from " + result.action.node;
   result.took = result.action.timeout;

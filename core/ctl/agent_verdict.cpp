@@ -20,7 +20,6 @@
 namespace mainstay::ctl {
 namespace {
 
-constexpr int kUnimplemented = 3;
 constexpr Duration kPatience{20'000};
 constexpr Duration kGrace{3'000};
 
@@ -101,7 +100,7 @@ Result<std::optional<Complaint>> complaint_of(const Invocation& invocation,
   if (answer->timed_out || !answer->fault.empty()) {
     return fail(Errc::unavailable, answer->timed_out ? "it did not answer in time" : answer->fault);
   }
-  if (answer->exit_code == model::kOcfOk || answer->exit_code == kUnimplemented) {
+  if (answer->exit_code == model::kOcfOk || answer->exit_code == model::kOcfErrUnimplemented) {
     return std::optional<Complaint>();
   }
   return std::optional(Complaint{

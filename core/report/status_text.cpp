@@ -5,6 +5,7 @@
 #include <map>
 
 #include "core/base/format.h"
+#include "core/model/operation_codes.h"
 #include "core/report/status_printer.h"
 
 namespace mainstay::report {
@@ -14,7 +15,7 @@ using model::Role;
 using model::Variant;
 
 const char* probe_text(int code) {
-  return code == 5 ? "Not installed" : exit_code_text(code);
+  return code == model::kOcfErrInstalled ? "Not installed" : exit_code_text(code);
 }
 
 std::string Printer::pending_text(const Resource& r) const {
@@ -90,7 +91,7 @@ int Printer::probe_failure(int index, int where) const {
       (cloned ? resource(whole.children.front()).base : resource(index).id) + "_monitor_0";
   for (const model::FailedOperation& failed : state.failed_operations) {
     if (failed.tells_node && (where < 0 || failed.node == where) &&
-        (failed.rc == 5 || failed.rc == 2) &&
+        (failed.rc == model::kOcfErrInstalled || failed.rc == model::kOcfErrArgs) &&
         (failed.key.empty() ? failed.id : failed.key) == key) {
       return failed.rc;
     }

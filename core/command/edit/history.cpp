@@ -12,6 +12,7 @@
 #include "core/cib/history.h"
 #include "core/command/cib_index.h"
 #include "core/command/command.h"
+#include "core/model/operation_codes.h"
 
 namespace mainstay::command {
 namespace {
@@ -39,7 +40,9 @@ bool is_failure(const pugi::xml_node& op) {
   const int rc = op.attribute("rc-code").as_int();
   const bool probe = std::string_view(op.attribute("operation").value()) == "monitor" &&
                      op.attribute("interval").as_int() == 0;
-  if (op.attribute("op-status").as_int() == -1 || (probe && (rc == 0 || rc == 7 || rc == 8))) {
+  const bool is_state =
+      rc == model::kOcfOk || rc == model::kOcfNotRunning || rc == model::kOcfRunningPromoted;
+  if (op.attribute("op-status").as_int() == model::kOpPending || (probe && is_state)) {
     return false;
   }
   return rc != cib::expected_rc(op.attribute("transition-key").value()) ||
