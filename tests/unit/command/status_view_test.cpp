@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/command/show/status_view.h"
 
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 namespace mainstay::command {
@@ -73,6 +74,25 @@ TEST(StatusView, ShowsWhatAnAgentSaysOfAResourceThatWorks) {
   const std::string full = status_text(*view, true, false);
   EXPECT_NE(full.find("Node Attributes:\n  * Node: node1:\n    * notice-VIP "), std::string::npos)
       << full;
+}
+
+TEST(StatusView, ShowsMomentsBeyondAllCalendarsAsTheLastOne) {
+  const auto cib = cib::Document::parse(
+      "<cib><configuration><crm_config/><nodes><node id='1' uname='node1'/></nodes><resources/>"
+      "<constraints/></configuration><status><node_state id='1' uname='node1' crmd='online' "
+      "in_ccm='true' join='member'><transient_attributes id='1'><instance_attributes id='s'>"
+      "<nvpair id='c' name='fail-count-VIP#start_0' value='1'/>"
+      "<nvpair id='l' name='last-failure-VIP#start_0' value='9223372036854775807'/>"
+      "</instance_attributes></transient_attributes></node_state></status></cib>",
+      "test");
+  ASSERT_TRUE(cib);
+  control::ClusterStatus cluster;
+  cluster.connected = cluster.synced = true;
+  const auto view = make_status_view(*cib, cluster, LocalTime{});
+  ASSERT_TRUE(view);
+  // East of Greenwich it is the next year.
+  EXPECT_THAT(status_text(*view, true, false),
+              testing::ContainsRegex("last-failure='.* (9999|10000)'"));
 }
 
 }  // namespace

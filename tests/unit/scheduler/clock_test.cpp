@@ -181,6 +181,13 @@ TEST(TimeDependence, ARecurringOperationKeepsToItsOrigin) {
   EXPECT_EQ(monitor->meta.at("start-delay"), "1000000");  // 22:30:00
 }
 
+TEST(ExecutionDate, BeyondAllCalendarsIsTheirLastSecond) {
+  using namespace std::chrono_literals;
+  pugi::xml_document document;
+  ASSERT_TRUE(document.load_string("<cib execution-date='9223372036854775807'/>"));
+  EXPECT_EQ(execution_date(document.child("cib")), WallTime(253'402'300'799s));
+}
+
 /// Whatever a story is about: nothing changes before the moment that its plan names.
 TEST(TimeDependence, OfEveryStoryIsNamed) {
   constexpr std::chrono::hours kLater{24 * 365 * 10};
