@@ -211,7 +211,8 @@ std::span<const Option> options() {
 }
 
 std::span<const Option> options_of(OptionOwner owner) {
-  return std::ranges::equal_range(kOptions, owner, {}, &Option::owner);
+  return {std::ranges::lower_bound(kOptions, owner, {}, &Option::owner),
+          std::ranges::upper_bound(kOptions, owner, {}, &Option::owner)};
 }
 
 const Option* find_option(OptionOwner owner, std::string_view name) {

@@ -97,6 +97,7 @@ void apply_orderings(Plan& plan) {
     apply(plan, ordering);
   }
   settle(plan);
+  plan.orderings = std::vector<Ordering>();  // their memory is the graph's then
   for (int index = plan.table.size() - 1; index >= 0; --index) {
     for (const int edge : plan.table[index].before) {
       if (is_invalid(plan, plan.table.edge(edge))) {

@@ -50,6 +50,7 @@ class GraphBuilder {
   }
 
  private:
+  /// Whether the name is its own, or one that some history has.
   bool is_known_as(const model::Resource& resource, std::string_view name) const {
     return name == resource.id || recorded_names_.contains(name);
   }
@@ -214,7 +215,10 @@ class GraphBuilder {
     }
     model::Values meta = told_meta(plan_.state, resource);
     meta.update(std::move(out.meta));
-    for (const auto& [name, value] : operation_meta(resource, out.task, action.interval)) {
+    const model::Values& of_operation = operation_meta(resource, out.task, action.interval);
+    constexpr std::size_t kAlwaysTold = 3;  // timeout, on_node and on_node_uuid
+    meta.reserve(meta.size() + of_operation.size() + kAlwaysTold);
+    for (const auto& [name, value] : of_operation) {
       meta[name] = value;
     }
     if (action.task == task::kStop) {

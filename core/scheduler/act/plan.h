@@ -31,7 +31,7 @@ struct Plan {
   const Placement& placement;
   const ActionRules rules;
   ActionTable table;
-  std::vector<Ordering> orderings;
+  std::vector<Ordering> orderings;           ///< until they are edges
   std::vector<NodeOutlook> nodes;            ///< as known now; once placed, as they will be
   std::vector<char> requires_reset;          ///< by node: a guest that must be recovered
   std::vector<char> reloading;               ///< by resource

@@ -18,6 +18,7 @@ class Summariser {
   explicit Summariser(const Plan& plan) : plan_(plan) {}
 
   std::vector<Decision> run() {
+    decisions_.reserve(plan_.state.resources.size());
     for (int index = plan_.table.size() - 1; index >= 0; --index) {
       decide_node(plan_.table[index]);
     }

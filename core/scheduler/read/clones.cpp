@@ -75,16 +75,14 @@ void read_clone(Reading& reading, pugi::xml_node cloned, Resource& clone) {
 }
 
 model::Values told_meta(const model::ClusterState& state, const Resource& resource) {
-  constexpr std::size_t kUsuallyAdded = 6;  // of the action
-  constexpr std::size_t kOfClone = 9;
-  model::Values meta;
-  meta.reserve(resource.meta.size() + kUsuallyAdded + (resource.parent >= 0 ? kOfClone : 0));
-  meta = resource.meta;
+  model::Values meta = resource.meta;
   for (int parent = resource.parent; parent >= 0; parent = state.resources[at(parent)].parent) {
     const Resource& clone = state.resources[at(parent)];
     if (clone.variant != model::Variant::clone) {
       continue;
     }
+    constexpr std::size_t kToCome = 15;  // these, and those of an action
+    meta.reserve(meta.size() + kToCome);
     const std::size_t colon = resource.id.rfind(':');
     meta["clone"] = colon == std::string::npos ? "0" : resource.id.substr(colon + 1);
     meta["clone-max"] = std::to_string(clone.clone_max);

@@ -21,7 +21,7 @@ bool is_resource_element(pugi::xml_node node) {
   return std::find(kVariantNames.begin(), kVariantNames.end(), node.name()) != kVariantNames.end();
 }
 
-/// What there is to expect below `holder`, in groups, clones and bundles too; templates count.
+/// What the configuration has of resources, in groups, clones and bundles too; templates count.
 struct Inventory {
   std::size_t elements = 0;
   bool has_fencing_device = false;
