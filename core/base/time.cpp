@@ -3,11 +3,12 @@
 
 #include <array>
 
+#include "core/base/unix_time.h"
+
 namespace mainstay {
 
 LocalTime in_local_zone(WallTime when) {
-  const std::time_t seconds =
-      std::chrono::floor<std::chrono::seconds>(when).time_since_epoch().count();
+  const std::time_t seconds = to_unix_seconds(when);
   std::tm shown{};
   localtime_r(&seconds, &shown);
   return {when, std::chrono::seconds(shown.tm_gmtoff)};

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/format.h"
+#include "core/base/unix_time.h"
 #include "core/cib/document.h"
 #include "core/cib/edit.h"
 #include "core/cib/tree.h"
@@ -18,8 +19,7 @@ using Attributes = std::vector<std::pair<std::string, std::string>>;
 
 /// Ctime's form, but UTC and English, so that every copy has the same bytes.
 std::string written_at(WallTime now) {
-  const std::time_t seconds =
-      std::chrono::floor<std::chrono::seconds>(now).time_since_epoch().count();
+  const std::time_t seconds = to_unix_seconds(now);
   std::tm parts{};
   gmtime_r(&seconds, &parts);
   return date_text(parts, "%a %b %e %H:%M:%S %Y");

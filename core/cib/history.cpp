@@ -11,6 +11,7 @@
 #include <string_view>
 
 #include "core/base/format.h"
+#include "core/base/unix_time.h"
 #include "core/cib/digest.h"
 #include "core/cib/status.h"
 #include "core/cib/tree.h"
@@ -25,7 +26,7 @@ std::string operation_key(const std::string& resource, const std::string& operat
 }
 
 std::string seconds_of(WallTime time) {
-  return std::to_string(std::chrono::floor<std::chrono::seconds>(time).time_since_epoch().count());
+  return std::to_string(to_unix_seconds(time));
 }
 
 bool has_failed(const OperationRecord& record) {

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/base/format.h"
+#include "core/base/unix_time.h"
 #include "core/cib/history.h"
 #include "core/cib/status.h"
 #include "core/cib/tree.h"
@@ -152,7 +153,7 @@ void count_failure(Document& document, const std::string& node, const std::strin
   const std::string name = std::string(kFailCount) + what;
   const int before = failures_of(transient_attribute(document, node, name));
   const int after = infinite ? kInfinity : std::min(before + 1, kInfinity);
-  const auto seconds = std::chrono::floor<std::chrono::seconds>(when).time_since_epoch().count();
+  const auto seconds = to_unix_seconds(when);
   Document::Tree& tree = TreeAccess::of(document);
   write_attribute(tree, node, name, after == kInfinity ? "INFINITY" : std::to_string(after));
   write_attribute(tree, node, std::string(kLastFailure) + what, std::to_string(seconds));

@@ -4,6 +4,8 @@
 #include <cctype>
 #include <ctime>
 
+#include "core/base/unix_time.h"
+
 namespace mainstay::command {
 
 Status check_id(const std::string& id, const std::string& what) {
@@ -27,8 +29,7 @@ Status check_id(const std::string& id, const std::string& what) {
 }
 
 std::string local_time(WallTime time) {
-  const std::time_t seconds = std::chrono::system_clock::to_time_t(
-      std::chrono::time_point_cast<std::chrono::system_clock::duration>(time));
+  const std::time_t seconds = to_unix_seconds(time);
   std::tm parts{};
   if (::localtime_r(&seconds, &parts) == nullptr) {
     return "unknown time";

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/base/format.h"
+#include "core/base/unix_time.h"
 #include "core/cib/query.h"
 #include "core/controller/controller_state.h"
 #include "core/fencing/choice.h"
@@ -188,8 +189,7 @@ void Controller::State::mark_as_unfenced(const std::string& node, const model::V
   for (const auto& [name, value] : marks) {
     send(NodeAttribute{.node = node, .name = name, .value = value});
   }
-  const auto seconds =
-      std::chrono::duration_cast<std::chrono::seconds>(now_.wall.time_since_epoch()).count();
+  const auto seconds = to_unix_seconds(now_.wall);
   send(NodeAttribute{.node = node, .name = "#node-unfenced", .value = std::to_string(seconds)});
 }
 

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/unix_time.h"
 #include "core/base/xml_escape.h"
 #include "core/cib/history.h"
 #include "core/cib/node_names.h"
@@ -16,8 +17,7 @@ namespace mainstay::controller {
 namespace {
 
 std::string seconds_text(WallTime time) {
-  return std::to_string(
-      std::chrono::duration_cast<std::chrono::seconds>(time.time_since_epoch()).count());
+  return std::to_string(to_unix_seconds(time));
 }
 
 bool is_probe(const OrderedAction& action) {

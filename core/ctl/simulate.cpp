@@ -14,6 +14,7 @@
 #include <pugixml.hpp>
 
 #include "core/base/format.h"
+#include "core/base/unix_time.h"
 #include "core/cib/document.h"
 #include "core/command/show/what_if.h"
 #include "core/ctl/cib_file.h"
@@ -32,8 +33,7 @@ namespace mainstay::ctl {
 namespace {
 
 std::string utc_text(WallTime when) {
-  const std::time_t seconds =
-      std::chrono::duration_cast<std::chrono::seconds>(when.time_since_epoch()).count();
+  const std::time_t seconds = to_unix_seconds(when);
   std::tm utc{};
   gmtime_r(&seconds, &utc);
   return mainstay::date_text(utc, "%Y-%m-%d %H:%M:%SZ");

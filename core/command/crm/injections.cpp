@@ -10,6 +10,7 @@
 #include <pugixml.hpp>
 
 #include "core/base/format.h"
+#include "core/base/unix_time.h"
 
 namespace mainstay::command::crm {
 namespace {
@@ -140,8 +141,7 @@ void count_failure(pugi::xml_node node, const Operation& operation, WallTime now
   const pugi::xml_node count =
       attributes.find_child_by_attribute("nvpair", "name", ("fail-count-" + suffix).c_str());
   change("fail-count-" + suffix, std::to_string(count.attribute("value").as_int() + 1), "value++");
-  const std::string when =
-      std::to_string(std::chrono::floor<std::chrono::seconds>(now.time_since_epoch()).count());
+  const std::string when = std::to_string(to_unix_seconds(now));
   change("last-failure-" + suffix, when, when);
 }
 
@@ -166,8 +166,7 @@ void record(pugi::xml_node history, const Operation& operation, WallTime now) {
   set(entry, "rc-code", operation.code);
   set(entry, "op-status", "0");
   set(entry, "interval", operation.interval);
-  set(entry, "last-rc-change",
-      std::to_string(std::chrono::floor<std::chrono::seconds>(now.time_since_epoch()).count()));
+  set(entry, "last-rc-change", std::to_string(to_unix_seconds(now)));
   set(entry, "exec-time", "0");
   set(entry, "queue-time", "0");
 }

@@ -8,6 +8,7 @@
 #include <pugixml.hpp>
 
 #include "core/base/format.h"
+#include "core/base/unix_time.h"
 #include "core/scheduler/read/date.h"
 
 namespace mainstay::command::crm {
@@ -31,9 +32,7 @@ LocalTime moved(const LocalTime& from, const IsoDuration& by, int direction) {
 }
 
 std::tm parts_of(const LocalTime& moment) {
-  const std::time_t seconds =
-      std::chrono::floor<std::chrono::seconds>(moment.utc).time_since_epoch().count() +
-      moment.offset.count();
+  const std::time_t seconds = to_unix_seconds(moment.utc) + moment.offset.count();
   std::tm parts{};
   gmtime_r(&seconds, &parts);
   return parts;
@@ -49,8 +48,7 @@ std::string zone_text(std::chrono::seconds offset) {
 }  // namespace
 
 std::string date_text(const LocalTime& moment, DateForm form) {
-  const std::int64_t epoch =
-      std::chrono::floor<std::chrono::seconds>(moment.utc).time_since_epoch().count();
+  const std::int64_t epoch = to_unix_seconds(moment.utc);
   const std::tm utc = parts_of({moment.utc, std::chrono::seconds(0)});
   switch (form) {
     case DateForm::epoch:

@@ -5,6 +5,7 @@
 
 #include <pugixml.hpp>
 
+#include "core/base/unix_time.h"
 #include "core/command/cib_index.h"
 #include "core/command/edit/constraint_parts.h"
 #include "core/scheduler/read/date.h"
@@ -26,8 +27,7 @@ const char* text_of(BannedRole role) {
 }
 
 std::string date_text_of(WallTime time) {
-  const std::time_t seconds = std::chrono::system_clock::to_time_t(
-      std::chrono::time_point_cast<std::chrono::system_clock::duration>(time));
+  const std::time_t seconds = to_unix_seconds(time);
   std::tm parts{};
   ::gmtime_r(&seconds, &parts);
   return date_text(parts, "%Y-%m-%d %H:%M:%SZ");

@@ -6,6 +6,7 @@
 #include <pugixml.hpp>
 
 #include "core/base/format.h"
+#include "core/base/unix_time.h"
 #include "core/cib/print.h"
 #include "core/cib/value_kind.h"
 #include "core/command/cib_index.h"
@@ -150,8 +151,7 @@ int change(Run& run, const TicketOptions& asked) {
     return refuse_without_force(run, asked.ticket, grants);
   }
   if (grants && !was_granted) {
-    values["last-granted"] = std::to_string(
-        std::chrono::floor<std::chrono::seconds>(snapshot->now.utc).time_since_epoch().count());
+    values["last-granted"] = std::to_string(to_unix_seconds(snapshot->now.utc));
   }
   const int code = run.carry_out(asked.forget ? command::forget_ticket(asked.ticket)
                                               : command::change_ticket(asked.ticket, values));

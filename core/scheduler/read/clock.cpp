@@ -4,12 +4,13 @@
 #include <algorithm>
 #include <limits>
 
+#include "core/base/unix_time.h"
 #include "core/scheduler/read/date.h"
 
 namespace mainstay::scheduler {
 
 Second second_of(const LocalTime& moment) {
-  return std::chrono::floor<std::chrono::seconds>(moment.utc).time_since_epoch().count();
+  return to_unix_seconds(moment.utc);
 }
 
 Second after(Second moment, Duration time) {

@@ -212,6 +212,13 @@ TEST(Ban, EndsWithItsLifetime) {
   EXPECT_EQ(clear_at(noon + std::chrono::minutes(1)), 1U);
 }
 
+TEST(Ban, MayLastForCenturies) {
+  using namespace std::chrono_literals;
+  auto cib = vip_and_web();
+  must_apply(cib, ban(cib, "Web", "node1", WallTime(std::chrono::sys_days(2500y / 1 / 1))));
+  EXPECT_THAT(part(cib, "constraints"), HasSubstr("end=\"2500-01-01 00:00:00Z\""));
+}
+
 TEST(Ban, IsTakenBackByClear) {
   auto cib = vip_and_web();
   const std::string before = cib.compact_text().substr(cib.compact_text().find("<constraints"));

@@ -55,44 +55,37 @@ TEST(StatusView, ShowsWhoseGatesAnswerWhereHostsAreKnown) {
             std::string::npos);
 }
 
-TEST(StatusView, ShowsWhatAnAgentSaysOfAResourceThatWorks) {
+/// Of one node that is online and has these nvpairs among its transient attributes.
+std::string status_with(const std::string& pairs, bool full) {
   const auto cib = cib::Document::parse(
       "<cib><configuration><crm_config/><nodes><node id='1' uname='node1'/></nodes><resources/>"
       "<constraints/></configuration><status><node_state id='1' uname='node1' crmd='online' "
-      "in_ccm='true' join='member'><transient_attributes id='1'><instance_attributes id='s'>"
-      "<nvpair id='n' name='notice-VIP' value='another machine has it'/></instance_attributes>"
-      "</transient_attributes></node_state></status></cib>",
+      "in_ccm='true' join='member'><transient_attributes id='1'><instance_attributes id='s'>" +
+          pairs + "</instance_attributes></transient_attributes></node_state></status></cib>",
       "test");
-  ASSERT_TRUE(cib);
+  if (!cib) {
+    return cib.error().context;
+  }
   control::ClusterStatus cluster;
   cluster.connected = cluster.synced = true;
   const auto view = make_status_view(*cib, cluster, LocalTime{});
-  ASSERT_TRUE(view);
-  const std::string text = status_text(*view, false, false);
-  EXPECT_NE(text.find("Notices:\n  * VIP on node1: another machine has it"), std::string::npos)
-      << text;
-  const std::string full = status_text(*view, true, false);
-  EXPECT_NE(full.find("Node Attributes:\n  * Node: node1:\n    * notice-VIP "), std::string::npos)
-      << full;
+  return view ? status_text(*view, full, false) : view.error().context;
+}
+
+TEST(StatusView, ShowsWhatAnAgentSaysOfAResourceThatWorks) {
+  const std::string notice = "<nvpair id='n' name='notice-VIP' value='another machine has it'/>";
+  EXPECT_THAT(status_with(notice, false),
+              testing::HasSubstr("Notices:\n  * VIP on node1: another machine has it"));
+  EXPECT_THAT(status_with(notice, true),
+              testing::HasSubstr("Node Attributes:\n  * Node: node1:\n    * notice-VIP "));
 }
 
 TEST(StatusView, ShowsMomentsBeyondAllCalendarsAsTheLastOne) {
-  const auto cib = cib::Document::parse(
-      "<cib><configuration><crm_config/><nodes><node id='1' uname='node1'/></nodes><resources/>"
-      "<constraints/></configuration><status><node_state id='1' uname='node1' crmd='online' "
-      "in_ccm='true' join='member'><transient_attributes id='1'><instance_attributes id='s'>"
+  const std::string failure =
       "<nvpair id='c' name='fail-count-VIP#start_0' value='1'/>"
-      "<nvpair id='l' name='last-failure-VIP#start_0' value='9223372036854775807'/>"
-      "</instance_attributes></transient_attributes></node_state></status></cib>",
-      "test");
-  ASSERT_TRUE(cib);
-  control::ClusterStatus cluster;
-  cluster.connected = cluster.synced = true;
-  const auto view = make_status_view(*cib, cluster, LocalTime{});
-  ASSERT_TRUE(view);
+      "<nvpair id='l' name='last-failure-VIP#start_0' value='9223372036854775807'/>";
   // East of Greenwich it is the next year.
-  EXPECT_THAT(status_text(*view, true, false),
-              testing::ContainsRegex("last-failure='.* (9999|10000)'"));
+  EXPECT_THAT(status_with(failure, true), testing::ContainsRegex("last-failure='.* (9999|10000)'"));
 }
 
 }  // namespace
