@@ -8,6 +8,8 @@
 #include <linux/rtnetlink.h>
 
 #include <algorithm>
+#include <atomic>
+#include <memory>
 #include <set>
 #include <utility>
 
@@ -86,6 +88,16 @@ Result<HolderAnswer> ask_holder(const netlink::Link& link, const netlink::IpAddr
   }
   return HolderAnswer([shared = std::make_shared<netlink::HolderQuery>(std::move(*query))](
                           auto until) { return shared->answer(until); });
+}
+
+/// From one monitor to the next a question holds a socket, which hears all ARP of its link: only so
+/// many addresses ask at a time. The turn lasts as long as what is returned; null: none is free.
+std::shared_ptr<void> take_turn_to_ask() {
+  constexpr int kMostAtOnce = 64;
+  static std::atomic<int> asking = 0;
+  const bool is_free = ++asking <= kMostAtOnce;
+  const std::shared_ptr<std::atomic<int>> turn(&asking, [](std::atomic<int>* count) { --*count; });
+  return is_free ? turn : nullptr;
 }
 
 /// What to do about it depends on whose machine that is.
@@ -320,9 +332,13 @@ void Ipaddr2Agent::look_for_other_machine(const ActionContext& context, const Ta
     context.set_notice(had + ": mainstay resource update " + std::string(context.resource_id()) +
                        " ip=ADDRESS");
   }
+  const auto turn = take_turn_to_ask();
+  if (!turn) {
+    return;
+  }
   const auto link = target.netlink->find_link(target.link->index);
   if (auto asked = link ? kernel_.ask_holder(*link, ip) : Result<HolderAnswer>(link.error())) {
-    other_machine_ = std::move(*asked);
+    other_machine_ = [turn, answer = std::move(*asked)](auto until) { return answer(until); };
   }
 }
 

@@ -8,6 +8,7 @@
 #include <linux/rtnetlink.h>
 #include <unistd.h>
 
+#include <list>
 #include <map>
 #include <mutex>
 #include <vector>
@@ -117,18 +118,18 @@ class Ipaddr2 : public ::testing::Test {
   int asked_ = 0;
   std::map<std::string, std::string> attributes_;
   std::vector<std::string> logged_;
-  Ipaddr2Agent agent_{
-      Kernel{[this]() -> Result<std::shared_ptr<Netlink>> {
-               return std::shared_ptr<Netlink>(std::make_shared<FakeNetlink>(kernel_));
-             },
-             [this](const Link& link, const IpAddress& address) -> Status {
-               announced_.push_back(link.name + " " + address.text());
-               return Done{};
-             },
-             [this](const Link&, const IpAddress&) -> Result<mainstay::ipaddr2::HolderAnswer> {
-               ++asked_;
-               return mainstay::ipaddr2::HolderAnswer([this](auto) { return other_holder_; });
-             }}};
+  Kernel fake_{[this]() -> Result<std::shared_ptr<Netlink>> {
+                 return std::shared_ptr<Netlink>(std::make_shared<FakeNetlink>(kernel_));
+               },
+               [this](const Link& link, const IpAddress& address) -> Status {
+                 announced_.push_back(link.name + " " + address.text());
+                 return Done{};
+               },
+               [this](const Link&, const IpAddress&) -> Result<mainstay::ipaddr2::HolderAnswer> {
+                 ++asked_;
+                 return mainstay::ipaddr2::HolderAnswer([this](auto) { return other_holder_; });
+               }};
+  Ipaddr2Agent agent_{fake_};
 };
 
 #define EXPECT_CODE(result, expected)                               \
@@ -310,6 +311,22 @@ TEST_F(Ipaddr2, TellsWhichOtherMachineHasTheAddress) {
   const int asked = asked_;
   EXPECT_CODE(run("monitor", vip), success);
   EXPECT_EQ(asked_, asked);
+}
+
+TEST_F(Ipaddr2, ManyAddressesAskTheNeighboursInTurns) {
+  ActionCall call{.action = "monitor", .parameters = {{"ip", "192.168.56.10"}}};
+  call.recurring = true;
+  EXPECT_CODE(run("start", call.parameters), success);
+  std::list<Ipaddr2Agent> agents;
+  for (int i = 0; i < 100; ++i) {
+    agents.emplace_back(fake_);
+  }
+  for (const int asked_by_now : {64, 100, 100}) {
+    for (Ipaddr2Agent& each : agents) {
+      EXPECT_CODE(call.run(each, ipaddr2_record()), success);
+    }
+    EXPECT_EQ(asked_, asked_by_now);
+  }
 }
 
 TEST_F(Ipaddr2, WhatIsNewIsLookedForInTheNetwork) {
