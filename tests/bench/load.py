@@ -15,6 +15,7 @@ import tempfile
 import time
 
 LINK = "load0"
+RUN = "/run/load"  # in memory, as on a host: the daemon keeps a file there for each resource that it starts
 
 
 def primitive(number, agent):
@@ -56,11 +57,11 @@ def children(pid):
 class Daemon:
     def __init__(self, build, folder):
         self.program = os.path.join(build, "bin", "mainstay")
-        self.socket = os.path.join(folder, "run", "mainstayd.sock")
+        self.socket = os.path.join(RUN, "mainstayd.sock")
         self.log = os.path.join(folder, "log")
         with open(self.log, "wb") as log:
             self.process = subprocess.Popen(
-                [self.program + "d", "--membership=standalone", "--node-name=node1", f"--run-dir={folder}/run",
+                [self.program + "d", "--membership=standalone", "--node-name=node1", f"--run-dir={RUN}",
                  f"--state-dir={folder}/state", f"--agent-dir={build}/lib/mainstay/agents",
                  f"--libexec-dir={build}/bin", "--log-level=warning"], stderr=log)
 
