@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: Apache-2.0
-// The packet of neighbour discovery, and the socket that sends it.
 #include "netlink/announce.h"
 
 #include <arpa/inet.h>
@@ -19,6 +18,16 @@ namespace {
 
 void push_bytes(std::vector<std::uint8_t>& out, const std::uint8_t* data, std::size_t size) {
   out.insert(out.end(), data, data + size);
+}
+
+/// Some neighbours learn from the request only, some from the reply only.
+Status send_gratuitous_arp(ArpSocket& arp, const Link& link, const IpAddress& ip) {
+  for (const auto operation : {ArpOperation::request, ArpOperation::reply}) {
+    if (auto sent = arp.broadcast(link, encode_gratuitous_arp(operation, ip, link.mac)); !sent) {
+      return sent;
+    }
+  }
+  return Done{};
 }
 
 Status send_advertisement(const Link& link, const IpAddress& ip) {
@@ -69,11 +78,12 @@ std::vector<std::uint8_t> encode_neighbour_advertisement(const Link& link, const
   return packet;
 }
 
-Status announce_once(const Link& link, const IpAddress& ip) {
+Status announce_once(ArpSocket& arp, const Link& link, const IpAddress& ip) {
   if (!has_neighbours(link)) {
     return Done{};
   }
-  return ip.family() == Family::inet ? send_gratuitous_arp(link, ip) : send_advertisement(link, ip);
+  return ip.family() == Family::inet ? send_gratuitous_arp(arp, link, ip)
+                                     : send_advertisement(link, ip);
 }
 
 }  // namespace mainstay::netlink

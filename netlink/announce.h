@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/base/result.h"
+#include "netlink/arp_socket.h"
 #include "netlink/records.h"
 
 namespace mainstay::netlink {
@@ -18,6 +19,6 @@ std::vector<std::uint8_t> encode_neighbour_advertisement(const Link& link, const
 /// One round: for IPv4 an ARP request and an ARP reply, for IPv6 an advertisement, each to all
 /// neighbours. Needs CAP_NET_RAW. A link without a hardware address (loopback, tunnel) is nothing
 /// to announce on: success.
-Status announce_once(const Link& link, const IpAddress& ip);
+Status announce_once(ArpSocket& arp, const Link& link, const IpAddress& ip);
 
 }  // namespace mainstay::netlink

@@ -4,35 +4,43 @@
 #pragma once
 
 #include <chrono>
+#include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 
 #include "core/base/result.h"
 #include "core/base/unique_fd.h"
+#include "netlink/arp_socket.h"
 #include "netlink/records.h"
 
 namespace mainstay::netlink {
 
+/// Of IPv4 addresses any number may be open at a time; one of IPv6 holds a socket.
 class HolderQuery {
  public:
   using Clock = std::chrono::steady_clock;
 
   /// Asks, and does not wait. A link without neighbours (loopback, tunnel) has nobody to answer.
-  static Result<HolderQuery> begin(const Link& link, const IpAddress& ip);
+  static Result<HolderQuery> begin(ArpSocket& arp, const Link& link, const IpAddress& ip);
 
   /// The hardware address ("02:00:00:00:00:09") of another machine that says it has the address.
   /// Waits until `until`, asking again every second; where that is over, tells who has answered.
   std::optional<std::string> answer(Clock::time_point until);
 
  private:
-  HolderQuery(Link link, const IpAddress& ip, UniqueFd socket)
-      : link_(std::move(link)), ip_(ip), socket_(std::move(socket)) {}
+  HolderQuery(ArpSocket& arp, Link link, const IpAddress& ip)
+      : arp_(&arp), link_(std::move(link)), ip_(ip) {}
+  Status listen();
   Status ask();
+  std::set<std::string> take_answers();
 
+  ArpSocket* arp_;  ///< used only while by_arp_ keeps it alive
   Link link_;
   IpAddress ip_;
-  UniqueFd socket_;  ///< none: there is nobody to ask
+  std::unique_ptr<ArpSocket::Listener> by_arp_;
+  UniqueFd by_discovery_;
   Clock::time_point asked_;
 };
 

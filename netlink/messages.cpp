@@ -182,6 +182,12 @@ Message encode_link_query(const std::string& alternative_name) {
   return message;
 }
 
+Message encode_link_dump() {
+  auto message = encode_link_query(0);
+  nlmsg_hdr(message.get())->nlmsg_flags |= NLM_F_DUMP;
+  return message;
+}
+
 Message encode_address_addition(const Address& address) {
   auto message = begin(RTM_NEWADDR, NLM_F_REQUEST | NLM_F_CREATE | NLM_F_EXCL);
   append(message, fixed_part(address));

@@ -33,6 +33,8 @@ std::optional<Change> decode_change(const nlmsghdr& header);
 Message encode_address_dump(Family family, int link);
 Message encode_route_dump(Family family, std::uint32_t table);
 
+/// "List all links".
+Message encode_link_dump();
 /// "Describe one link", by number or by alternative name.
 Message encode_link_query(int index);
 Message encode_link_query(const std::string& alternative_name);

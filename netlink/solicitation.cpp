@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <array>
 #include <cstring>
+#include <utility>
 
 namespace mainstay::netlink {
 namespace {
@@ -87,6 +88,22 @@ Status send_solicitation(const UniqueFd& socket, const Link& link, const IpAddre
   return ::sendto(socket.get(), packet.data(), packet.size(), 0, group, sizeof to) < 0
              ? fail_errno("send neighbour solicitation")
              : Status(Done{});
+}
+
+std::set<std::string> take_advertisers(const UniqueFd& socket, const IpAddress& ip) {
+  constexpr int kMostPackets = 4096;  // neighbours that talk without end keep nobody here
+  std::set<std::string> all;
+  for (int packets = 0; packets < kMostPackets; ++packets) {
+    std::array<std::uint8_t, 256> packet{};
+    const ssize_t size = ::recv(socket.get(), packet.data(), packet.size(), MSG_DONTWAIT);
+    if (size < 0) {
+      break;
+    }
+    if (auto mac = advertised_by(std::span(packet).first(static_cast<std::size_t>(size)), ip)) {
+      all.insert(std::move(*mac));
+    }
+  }
+  return all;
 }
 
 }  // namespace mainstay::netlink

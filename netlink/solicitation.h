@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <vector>
@@ -24,5 +25,7 @@ std::optional<std::string> advertised_by(std::span<const std::uint8_t> packet, c
 Result<UniqueFd> listen_to_advertisements(const Link& link);
 /// Answers come to the same socket.
 Status send_solicitation(const UniqueFd& socket, const Link& link, const IpAddress& ip);
+/// The hardware addresses of those who have advertised `ip` since the last call. Does not wait.
+std::set<std::string> take_advertisers(const UniqueFd& socket, const IpAddress& ip);
 
 }  // namespace mainstay::netlink

@@ -8,7 +8,6 @@
 #include <linux/rtnetlink.h>
 
 #include <algorithm>
-#include <atomic>
 #include <memory>
 #include <set>
 #include <utility>
@@ -81,23 +80,14 @@ milliseconds time_left(const ActionContext& context, milliseconds most) {
   return std::clamp(left, milliseconds(0), most);
 }
 
-Result<HolderAnswer> ask_holder(const netlink::Link& link, const netlink::IpAddress& ip) {
-  auto query = netlink::HolderQuery::begin(link, ip);
+Result<HolderAnswer> ask_holder(netlink::ArpSocket& arp, const netlink::Link& link,
+                                const netlink::IpAddress& ip) {
+  auto query = netlink::HolderQuery::begin(arp, link, ip);
   if (!query) {
     return query.error();
   }
   return HolderAnswer([shared = std::make_shared<netlink::HolderQuery>(std::move(*query))](
                           auto until) { return shared->answer(until); });
-}
-
-/// From one monitor to the next a question holds a socket, which hears all ARP of its link: only so
-/// many addresses ask at a time. The turn lasts as long as what is returned; null: none is free.
-std::shared_ptr<void> take_turn_to_ask() {
-  constexpr int kMostAtOnce = 64;
-  static std::atomic<int> asking = 0;
-  const bool is_free = ++asking <= kMostAtOnce;
-  const std::shared_ptr<std::atomic<int>> turn(&asking, [](std::atomic<int>* count) { --*count; });
-  return is_free ? turn : nullptr;
 }
 
 /// What to do about it depends on whose machine that is.
@@ -111,7 +101,10 @@ std::string had_by(const std::string& machine, const netlink::IpAddress& ip) {
 Kernel real_kernel() {
   static netlink::KernelNetlinkPool pool;
   static network::KernelWatches watches(netlink::Topics::addresses_and_links);
-  return {[] { return pool.borrow(); }, netlink::announce_once, ask_holder,
+  static const auto arp = std::make_shared<netlink::ArpSocket>();
+  return {[] { return pool.borrow(); },
+          [](const auto& link, const auto& ip) { return netlink::announce_once(*arp, link, ip); },
+          [](const auto& link, const auto& ip) { return ask_holder(*arp, link, ip); },
           [](const netlink::Interest& interest, const agent::Watcher& watcher) {
             return watches.begin(interest, watcher);
           }};
@@ -340,13 +333,9 @@ void Ipaddr2Agent::look_for_other_machine(const ActionContext& context, const Ta
     context.set_notice(had + ": mainstay resource update " + std::string(context.resource_id()) +
                        " ip=ADDRESS");
   }
-  const auto turn = take_turn_to_ask();
-  if (!turn) {
-    return;
-  }
   const auto link = target.netlink->find_link(target.link->index);
   if (auto asked = link ? kernel_.ask_holder(*link, ip) : Result<HolderAnswer>(link.error())) {
-    other_machine_ = [turn, answer = std::move(*asked)](auto until) { return answer(until); };
+    other_machine_ = std::move(*asked);
   }
 }
 

@@ -5,15 +5,21 @@
 #include <linux/if.h>
 #include <linux/if_addr.h>
 #include <linux/rtnetlink.h>
+#include <linux/sockios.h>
+#include <poll.h>
 #include <sched.h>
+#include <sys/ioctl.h>
+#include <sys/socket.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include <csignal>
 #include <cstdio>
 #include <cstdlib>
+#include <filesystem>
 #include <set>
 
+#include "netlink/announce.h"
 #include "netlink/holder_query.h"
 #include "netlink/kernel_netlink.h"
 
@@ -46,6 +52,7 @@ class KernelNetlinkTest : public ::testing::Test {
 
   KernelNetlinkPool pool_;
   std::shared_ptr<Netlink> netlink_;
+  std::shared_ptr<ArpSocket> arp_ = std::make_shared<ArpSocket>();
 };
 
 TEST_F(KernelNetlinkTest, ListsTheAddressesOfOneLinkOrOfAll) {
@@ -185,7 +192,7 @@ TEST_F(KernelNetlinkTest, ANeighbourSaysThatItHasAnAddress) {
   const auto link = netlink_->find_link(*netlink_->link_index("eth0"));
   ASSERT_TRUE(link) << link.error().context;
   const auto who_has = [&](const char* address, std::chrono::milliseconds patience) {
-    auto query = HolderQuery::begin(*link, ip(address));
+    auto query = HolderQuery::begin(*arp_, *link, ip(address));
     EXPECT_TRUE(query) << query.error().context;
     return query ? query->answer(HolderQuery::Clock::now() + patience) : std::nullopt;
   };
@@ -200,9 +207,93 @@ TEST_F(KernelNetlinkTest, AnotherInterfaceOfThisHostIsNoNeighbour) {
   shell("ip addr add 192.168.56.10/24 dev eth1");
   const auto link = netlink_->find_link(*netlink_->link_index("eth0"));
   ASSERT_TRUE(link) << link.error().context;
-  auto query = HolderQuery::begin(*link, ip("192.168.56.10"));
+  auto query = HolderQuery::begin(*arp_, *link, ip("192.168.56.10"));
   ASSERT_TRUE(query) << query.error().context;
   EXPECT_EQ(query->answer(HolderQuery::Clock::now() + std::chrono::milliseconds(50)), std::nullopt);
+}
+
+bool is_readable(int descriptor, int within_ms) {
+  pollfd waiting{descriptor, POLLIN, 0};
+  return ::poll(&waiting, 1, within_ms) > 0;
+}
+
+std::ptrdiff_t open_descriptors() {
+  return std::distance(std::filesystem::directory_iterator("/proc/self/fd"), {});
+}
+
+TEST_F(KernelNetlinkTest, ThousandsAskThroughOneSocketAndEachGetsItsAnswer) {
+  const Neighbour neighbour(
+      "ip link set eth1 address 02:00:00:00:00:07 up; ip link set lo up; "
+      "ip route add local 10.7.0.0/22 dev lo");
+  const auto link = netlink_->find_link(*netlink_->link_index("eth0"));
+  ASSERT_TRUE(link) << link.error().context;
+  const auto before = open_descriptors();
+  constexpr std::size_t kTaken = 1024;
+  std::vector<HolderQuery> queries;
+  for (std::size_t i = 0; i < 2 * kTaken; ++i) {
+    const std::string address = "10.7." + std::to_string(i / 256) + "." + std::to_string(i % 256);
+    auto query = HolderQuery::begin(*arp_, *link, ip(address.c_str()));
+    ASSERT_TRUE(query) << query.error().context;
+    queries.push_back(std::move(*query));
+  }
+  EXPECT_EQ(open_descriptors(), before + 1);
+  const auto until = HolderQuery::Clock::now() + std::chrono::seconds(10);
+  for (std::size_t i = 0; i < kTaken; ++i) {
+    ASSERT_EQ(queries[i].answer(until), "02:00:00:00:00:07") << i;
+    ASSERT_EQ(queries[kTaken + i].answer({}), std::nullopt) << i;
+  }
+}
+
+TEST_F(KernelNetlinkTest, WhoSpeaksIsHeardOnItsLinkAndOnlyWhileSomebodyListens) {
+  const auto eth0 = netlink_->find_link(*netlink_->link_index("eth0"));
+  const auto eth1 = netlink_->find_link(*netlink_->link_index("eth1"));
+  ASSERT_TRUE(eth0 && eth1);
+  const IpAddress vip = ip("192.168.56.10");
+  const auto witness = std::make_shared<ArpSocket>();
+  const auto say = [&] {
+    const auto arrival = witness->listen(*eth0, vip);
+    ASSERT_TRUE(arrival && announce_once(*arp_, *eth1, vip));
+    ASSERT_TRUE(is_readable((*arrival)->descriptor(), 10'000));
+  };
+  for (int round = 0; round < 2; ++round) {
+    auto here = arp_->listen(*eth0, vip);
+    auto elsewhere = arp_->listen(*eth1, vip);
+    ASSERT_TRUE(here && elsewhere);
+    const int socket = (*here)->descriptor();
+    say();
+    ASSERT_TRUE(is_readable(socket, 10'000));
+    EXPECT_TRUE((*elsewhere)->take().empty());
+    EXPECT_EQ((*here)->take(), ArpSocket::Senders{hardware_address_text(eth1->mac)});
+    here->reset();
+    elsewhere->reset();
+    say();
+    EXPECT_FALSE(is_readable(socket, 0));
+  }
+}
+
+TEST_F(KernelNetlinkTest, AStalledLinkKeepsNoOtherFromAnnouncing) {
+  shell("ip link add slow0 type veth peer name slow1; ip link set slow0 up; ip link set slow1 up");
+  // NOLINTNEXTLINE(cert-env33-c,concurrency-mt-unsafe)
+  if (std::system("tc qdisc add dev slow0 root tbf rate 8bit burst 100 limit 10000000") != 0) {
+    GTEST_SKIP() << "this kernel cannot hold packets back (sch_tbf)";
+  }
+  const auto slow = netlink_->find_link(*netlink_->link_index("slow0"));
+  const auto eth0 = netlink_->find_link(*netlink_->link_index("eth0"));
+  ASSERT_TRUE(slow && eth0);
+  const IpAddress vip = ip("192.168.56.10");
+  const auto listener = arp_->listen(*slow, vip);
+  ASSERT_TRUE(listener) << listener.error().context;
+  int room = 0;
+  int used = 0;
+  socklen_t size = sizeof room;
+  ASSERT_EQ(::getsockopt((*listener)->descriptor(), SOL_SOCKET, SO_SNDBUF, &room, &size), 0);
+  for (int round = 0; used < room; ++round) {
+    ASSERT_LT(round, 100'000);
+    ASSERT_TRUE(announce_once(*arp_, *slow, vip));
+    ASSERT_EQ(::ioctl((*listener)->descriptor(), SIOCOUTQ, &used), 0);
+  }
+  const auto sent = announce_once(*arp_, *eth0, vip);
+  EXPECT_TRUE(sent) << sent.error().context;
 }
 
 TEST(KernelChanges, AreToldAsMissedOnceTheQueueHasRoomAgain) {

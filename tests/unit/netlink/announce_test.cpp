@@ -9,12 +9,13 @@
 namespace {
 
 using mainstay::netlink::ArpOperation;
+using mainstay::netlink::ArpSender;
+using mainstay::netlink::decode_arp_sender;
 using mainstay::netlink::encode_arp_probe;
 using mainstay::netlink::encode_gratuitous_arp;
 using mainstay::netlink::encode_neighbour_advertisement;
 using mainstay::netlink::encode_solicitation;
 using mainstay::netlink::IpAddress;
-using mainstay::netlink::other_holder;
 using Bytes = std::vector<std::uint8_t>;
 
 const Bytes kMac{2, 0, 0, 0, 0, 9};
@@ -40,19 +41,16 @@ TEST(ArpProbe, AsksWithoutAnAddressOfItsOwn) {
   EXPECT_EQ(encode_arp_probe(*IpAddress::parse("192.168.56.10"), kMac), expected);
 }
 
-TEST(ArpProbe, IsAnsweredByWhoeverElseHasTheAddress) {
+TEST(ArpSender, IsWhoSpeaksNotWhoIsAskedFor) {
   const IpAddress wanted = *IpAddress::parse("192.168.56.10");
   const Bytes other_mac{2, 0, 0, 0, 0, 0xA7};
-  const auto said_by = [&](const Bytes& mac, const char* address) {
-    return encode_gratuitous_arp(ArpOperation::reply, *IpAddress::parse(address), mac);
-  };
-  EXPECT_EQ(other_holder(said_by(other_mac, "192.168.56.10"), wanted, kMac), "02:00:00:00:00:a7");
-  EXPECT_EQ(other_holder(said_by(other_mac, "192.168.56.11"), wanted, kMac), std::nullopt);
-  EXPECT_EQ(other_holder(said_by(kMac, "192.168.56.10"), wanted, kMac), std::nullopt);
-  EXPECT_EQ(other_holder(encode_arp_probe(wanted, other_mac), wanted, kMac), std::nullopt);
-  auto cut = said_by(other_mac, "192.168.56.10");
-  cut.resize(17);
-  EXPECT_EQ(other_holder(cut, wanted, kMac), std::nullopt);
+  Bytes said = encode_gratuitous_arp(ArpOperation::reply, wanted, other_mac);
+  EXPECT_EQ(decode_arp_sender(said), (ArpSender{wanted, "02:00:00:00:00:a7"}));
+  EXPECT_EQ(decode_arp_sender(encode_arp_probe(wanted, other_mac)),
+            (ArpSender{IpAddress(), "02:00:00:00:00:a7"}));
+  for (said.resize(17); !said.empty(); said.pop_back()) {
+    EXPECT_EQ(decode_arp_sender(said), std::nullopt) << said.size();
+  }
 }
 
 TEST(NeighbourAdvertisement, OverridesWithTheLinkLayerAddress) {

@@ -8,7 +8,6 @@
 #include <linux/rtnetlink.h>
 #include <unistd.h>
 
-#include <list>
 #include <map>
 #include <mutex>
 #include <vector>
@@ -322,22 +321,6 @@ TEST_F(Ipaddr2, TakesBackAnOldNoticeAtOnceAndIsSilentThen) {
   attributes_["notice-R"] = "stays unless the daemon is bothered";
   EXPECT_CODE(run("monitor", vip), success);
   EXPECT_EQ(attributes_.size(), 1U);
-}
-
-TEST_F(Ipaddr2, ManyAddressesAskTheNeighboursInTurns) {
-  ActionCall call{.action = "monitor", .parameters = {{"ip", "192.168.56.10"}}};
-  call.recurring = true;
-  EXPECT_CODE(run("start", call.parameters), success);
-  std::list<Ipaddr2Agent> agents;
-  for (int i = 0; i < 100; ++i) {
-    agents.emplace_back(fake_);
-  }
-  for (const int asked_by_now : {64, 100, 100}) {
-    for (Ipaddr2Agent& each : agents) {
-      EXPECT_CODE(call.run(each, ipaddr2_record()), success);
-    }
-    EXPECT_EQ(asked_, asked_by_now);
-  }
 }
 
 TEST_F(Ipaddr2, WhatIsNewIsLookedForInTheNetwork) {
