@@ -201,6 +201,7 @@ void Controller::State::lead() {
 
 void Controller::State::plan() {
   leadership_->outdated = false;
+  leadership_->transition.reset();  // the next one takes its memory
   plan_log_.pace.planned(now_.steady);
   const bool exhausted = plan_log_.pace.exhausted();
   if (exhausted && !plan_log_.hurry) {
@@ -221,7 +222,6 @@ void Controller::State::plan() {
       make_plan(planner_, awaiting ? *awaiting : replica_.document(), replica_.in_flight(), lost,
                 fencings_for_plan(), now_.local());
   if (!made) {
-    leadership_->transition.reset();
     if (plan_log_.error != made.error().context) {
       plan_log_.error = made.error().context;
       note(LogLevel::error, "no plan can be made", {{"reason", plan_log_.error}});

@@ -25,6 +25,9 @@ class Summariser {
     for (const int index : plan_.placement.top_level) {
       visit(index);
     }
+    if (decisions_.size() < decisions_.capacity() / 2) {
+      decisions_.shrink_to_fit();  // a daemon keeps its last plan, in which little is left to do
+    }
     return std::move(decisions_);
   }
 
