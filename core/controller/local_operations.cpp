@@ -15,7 +15,8 @@ namespace {
 constexpr Duration kShortestInterval{10};
 constexpr Duration kLongestDelay = std::chrono::days{366};
 
-Duration first_gap(const std::string& name, Duration interval) {
+Duration first_gap(const PackedAction& action, Duration interval) {
+  const std::string name = std::string(action.resource()).append("_").append(action.task());
   const auto share = static_cast<std::int64_t>(fingerprint(name) % 1000);
   return std::max(kShortestInterval, interval * (share + 1) / 1000);
 }
@@ -55,6 +56,18 @@ int tolerance_of(const OrderedAction& action) {
   return std::clamp(value, 1, kMostTolerance);
 }
 
+OperationResult result_of(OrderedAction action, const model::ActionOutcome& outcome) {
+  return {.action = std::move(action),
+          .call_id = static_cast<std::int64_t>(outcome.call_id),
+          .rc = outcome.exit_code,
+          .status = outcome.status,
+          .exit_reason = outcome.exit_reason,
+          .took = outcome.took,
+          .queued = outcome.queued,
+          .watched = outcome.watched,
+          .kinds = outcome.kinds ? std::optional(*outcome.kinds) : std::nullopt};
+}
+
 }  // namespace
 
 Duration start_delay(const OrderedAction& action) {
@@ -67,44 +80,45 @@ Duration start_delay(const OrderedAction& action) {
   return std::clamp(Duration{value}, Duration{0}, kLongestDelay);
 }
 
-LocalOperations::Key LocalOperations::key_of(const OrderedAction& action) {
-  return {action.resource, action.task, action.interval};
-}
-
-Effect LocalOperations::run(const Action& action, bool first) {
+Effect LocalOperations::run(OrderedAction action, Running running) {
   const std::uint64_t call = next_call_++;
-  running_[call] = {.action = action, .first = first};
-  model::ActionRequest request;
-  request.call_id = call;
-  request.resource = action->resource;
-  request.agent = action->agent;
-  request.action = action->task;
-  request.parameters = action->parameters;
-  request.own_parameters = action->own_parameters;
-  request.meta = action->meta;
-  request.timeout = action->timeout;
-  request.interval = action->interval;
-  request.force_shell = wants_shell(*action);
-  return RunAction{std::move(request)};
+  running_.emplace(call, std::move(running));
+  const bool force_shell = wants_shell(action);
+  return RunAction{{.call_id = call,
+                    .resource = std::move(action.resource),
+                    .agent = std::move(action.agent),
+                    .action = std::move(action.task),
+                    .parameters = std::move(action.parameters),
+                    .own_parameters = std::move(action.own_parameters),
+                    .meta = std::move(action.meta),
+                    .timeout = action.timeout,
+                    .interval = action.interval,
+                    .force_shell = force_shell}};
 }
 
-void LocalOperations::end(std::map<Key, Recurring>::iterator entry, std::vector<Effect>& effects) {
-  const Recurring& recurring = entry->second;
-  effects.emplace_back(CancelTimer{recurring.timer});
-  timers_.erase(recurring.timer);
-  if (recurring.running != 0) {
-    effects.emplace_back(CancelAction{recurring.running});
+Effect LocalOperations::run_awaited(const OrderedAction& action, std::uint64_t timer) {
+  return run(action, {.awaited = std::make_unique<const OrderedAction>(action), .timer = timer});
+}
+
+Effect LocalOperations::repeat(Recurring& entry) {
+  entry.running = next_call_;
+  return run(entry.action.unpacked(), {.timer = entry.timer});
+}
+
+void LocalOperations::end(TimerByKey::iterator entry, std::vector<Effect>& effects) {
+  const auto ended = recurring_.extract(entry->second);
+  timers_.erase(entry);
+  effects.emplace_back(CancelTimer{ended.key()});
+  if (ended.mapped().running != 0) {
+    effects.emplace_back(CancelAction{ended.mapped().running});
   }
-  recurring_.erase(entry);
 }
 
-std::vector<Effect> LocalOperations::order(const OrderedAction& ordered, TimePoint now) {
+std::vector<Effect> LocalOperations::order(const OrderedAction& action, TimePoint now) {
   std::vector<Effect> effects;
-  const auto kept = std::make_shared<const OrderedAction>(ordered);
-  const OrderedAction& action = *kept;
   if (changes_state(action.task)) {
-    auto entry = recurring_.lower_bound(Key{action.resource, "", Duration{0}});
-    while (entry != recurring_.end() && entry->first.resource == action.resource) {
+    auto entry = timers_.lower_bound(Key{action.resource, "", Duration{0}});
+    while (entry != timers_.end() && entry->first.resource == action.resource) {
       end(entry++, effects);
     }
     end_watch_unless_monitored(action.resource, effects);
@@ -112,28 +126,28 @@ std::vector<Effect> LocalOperations::order(const OrderedAction& ordered, TimePoi
   const Duration delay = start_delay(action);
   if (action.interval == Duration{0}) {
     if (delay > Duration{0}) {
-      delayed_[next_timer_] = kept;
+      delayed_[next_timer_] = action;
       effects.emplace_back(ArmTimer{next_timer_++, now + delay});
     } else {
-      effects.push_back(run(kept, true));
+      effects.push_back(run_awaited(action));
     }
     return effects;
   }
-  const Key key = key_of(action);
-  const auto old = recurring_.find(key);
-  if (old != recurring_.end()) {
+  if (const auto old = timers_.find({action.resource, action.task, action.interval});
+      old != timers_.end()) {
     end(old, effects);
   }
-  Recurring& entry = recurring_[key];
-  entry.action = kept;
-  entry.timer = next_timer_++;
-  timers_[entry.timer] = key;
+  const std::uint64_t timer = next_timer_++;
+  Recurring& entry =
+      recurring_.emplace(timer, Recurring{.action = PackedAction(action), .timer = timer})
+          .first->second;
+  timers_[{entry.action.resource(), entry.action.task(), action.interval}] = timer;
   if (delay > Duration{0}) {
     entry.due = now + delay;
     effects.emplace_back(ArmTimer{entry.timer, entry.due});
   } else {
     entry.running = next_call_;
-    effects.push_back(run(kept, true));
+    effects.push_back(run_awaited(action, timer));
   }
   return effects;
 }
@@ -150,10 +164,10 @@ std::optional<OperationResult> LocalOperations::assumed(const OrderedAction& ord
 }
 
 void LocalOperations::schedule_next(Recurring& entry, TimePoint now, std::vector<Effect>& effects) {
-  const OrderedAction& action = *entry.action;
-  const Duration interval = std::max(action.interval, kShortestInterval);
+  const PackedAction& action = entry.action;
+  const Duration interval = std::max(action.interval(), kShortestInterval);
   if (entry.due == TimePoint{}) {
-    entry.due = now + first_gap(action.resource + "_" + action.task, interval);
+    entry.due = now + first_gap(action, interval);
   } else if (entry.due <= now) {  // if it took longer than its interval, what was missed is skipped
     entry.due += interval * ((now - entry.due) / interval + 1);
   }
@@ -169,27 +183,20 @@ std::optional<OperationResult> LocalOperations::finished(const model::ActionOutc
   }
   const Running ran = std::move(found->second);
   running_.erase(found);
-  OperationResult result{.action = *ran.action,
-                         .call_id = static_cast<std::int64_t>(outcome.call_id),
-                         .rc = outcome.exit_code,
-                         .status = outcome.status,
-                         .exit_reason = outcome.exit_reason,
-                         .took = outcome.took,
-                         .queued = outcome.queued,
-                         .watched = outcome.watched,
-                         .kinds = outcome.kinds ? std::optional(*outcome.kinds) : std::nullopt};
-  if (ran.action->interval == Duration{0}) {
+  if (ran.timer == 0) {
+    OperationResult result = result_of(*ran.awaited, outcome);
     if (outcome.run_as) {  // the history is to tell what runs here; the scheduler sees the change
       result.action.agent = outcome.run_as->agent;
       result.action.parameters = outcome.run_as->parameters;
     }
     return result;
   }
-  const auto recurring = recurring_.find(key_of(*ran.action));
-  if (recurring == recurring_.end() || recurring->second.running != outcome.call_id) {
-    if (!ran.first) {
+  const auto recurring = recurring_.find(ran.timer);
+  if (recurring == recurring_.end()) {
+    if (!ran.awaited) {
       return std::nullopt;
     }
+    OperationResult result = result_of(*ran.awaited, outcome);
     result.status = model::OperationStatus::cancelled;  // ended before anybody heard of it
     return result;
   }
@@ -210,7 +217,7 @@ std::optional<OperationResult> LocalOperations::finished(const model::ActionOutc
   entry.reported = true;
   entry.rc = outcome.exit_code;
   entry.status = outcome.status;
-  return result;
+  return result_of(entry.action.unpacked(), outcome);
 }
 
 bool LocalOperations::tolerated(const model::ActionOutcome& outcome, Recurring& entry,
@@ -220,14 +227,14 @@ bool LocalOperations::tolerated(const model::ActionOutcome& outcome, Recurring& 
     entry.timeouts = 0;
     return false;
   }
-  const int tolerance = tolerance_of(*entry.action);
+  const int tolerance = tolerance_of(entry.action.unpacked());
   if (++entry.timeouts >= tolerance) {
     entry.timeouts = 0;
     return false;
   }
   effects.emplace_back(Note{LogLevel::warning,
                             "a monitor timed out, which is tolerated",
-                            {{"resource", entry.action->resource},
+                            {{"resource", std::string(entry.action.resource())},
                              {"in_a_row", std::to_string(entry.timeouts)},
                              {"monitor-tolerance", std::to_string(tolerance)}}});
   return true;
@@ -235,7 +242,7 @@ bool LocalOperations::tolerated(const model::ActionOutcome& outcome, Recurring& 
 
 void LocalOperations::remark(const model::ActionOutcome& outcome, Recurring& entry,
                              std::vector<Effect>& effects) {
-  const Latency::Remark made = entry.latency.add(outcome.took, entry.action->timeout);
+  const Latency::Remark made = entry.latency.add(outcome.took, entry.action.timeout());
   if (made == Latency::Remark::none) {
     return;
   }
@@ -243,21 +250,22 @@ void LocalOperations::remark(const model::ActionOutcome& outcome, Recurring& ent
                             made == Latency::Remark::rising
                                 ? "a monitor takes longer and longer"
                                 : "a monitor took almost as long as it may take",
-                            {{"resource", entry.action->resource},
+                            {{"resource", std::string(entry.action.resource())},
                              {"took_ms", std::to_string(outcome.took.count())},
                              {"recently_ms", std::to_string(entry.latency.recent().count())},
                              {"usually_ms", std::to_string(entry.latency.usual().count())},
-                             {"timeout_ms", std::to_string(entry.action->timeout.count())}}});
+                             {"timeout_ms", std::to_string(entry.action.timeout().count())}}});
 }
 
 std::vector<model::MonitorTimes> LocalOperations::times() const {
   std::vector<model::MonitorTimes> times;
-  for (const auto& [key, entry] : recurring_) {
+  for (const auto& [key, timer] : timers_) {
+    const Recurring& entry = recurring_.at(timer);
     if (entry.latency.runs() > 0) {
-      times.push_back({.resource = entry.action->resource,
-                       .operation = entry.action->task,
+      times.push_back({.resource = std::string(entry.action.resource()),
+                       .operation = std::string(key.operation),
                        .interval = key.interval,
-                       .timeout = entry.action->timeout,
+                       .timeout = entry.action.timeout(),
                        .runs = entry.latency.runs(),
                        .last = entry.latency.last(),
                        .recent = entry.latency.recent(),
@@ -269,41 +277,30 @@ std::vector<model::MonitorTimes> LocalOperations::times() const {
 }
 
 std::vector<Effect> LocalOperations::timer_fired(std::uint64_t timer, TimePoint now) {
+  std::vector<Effect> effects;
   if (const auto delayed = delayed_.extract(timer)) {
-    return {run(delayed.mapped(), true)};
+    effects.push_back(run_awaited(delayed.mapped()));
+  } else if (const auto found = recurring_.find(timer);
+             found != recurring_.end() && found->second.running == 0) {
+    Recurring& entry = found->second;
+    if (now < entry.due) {  // it is because of a hint
+      entry.pace.began(now);
+    }
+    effects.push_back(repeat(entry));
   }
-  const auto key = timers_.find(timer);
-  if (key == timers_.end()) {
-    return {};
-  }
-  Recurring& entry = recurring_.at(key->second);
-  if (entry.running != 0) {
-    return {};
-  }
-  if (now < entry.due) {  // it is because of a hint
-    entry.pace.began(now);
-  }
-  entry.running = next_call_;
-  return {run(entry.action, false)};
+  return effects;
 }
 
 std::vector<Effect> LocalOperations::changed(const std::string& resource, TimePoint now) {
   std::vector<Effect> effects;
-  auto best = recurring_.end();
-  for (auto entry = recurring_.lower_bound(Key{resource, "monitor", Duration{0}});
-       entry != recurring_.end() && entry->first.resource == resource &&
-       entry->first.operation == "monitor";
-       ++entry) {
-    if (best == recurring_.end() || entry->first.interval < best->first.interval) {
-      best = entry;
-    }
-  }
-  if (best == recurring_.end()) {
+  const auto most_frequent = timers_.lower_bound(Key{resource, "monitor", Duration{0}});
+  if (most_frequent == timers_.end() || most_frequent->first.resource != resource ||
+      most_frequent->first.operation != "monitor") {
     effects.emplace_back(EndWatch{resource});
-  } else if (best->second.running != 0) {
-    best->second.hinted = true;  // it may have looked before the change
+  } else if (Recurring& entry = recurring_.at(most_frequent->second); entry.running != 0) {
+    entry.hinted = true;  // it may have looked before the change
   } else {
-    follow_hint(best->second, now, effects);
+    follow_hint(entry, now, effects);
   }
   return effects;
 }
@@ -316,8 +313,7 @@ void LocalOperations::follow_hint(Recurring& entry, TimePoint now, std::vector<E
   const TimePoint due = entry.pace.next(now);
   if (due <= now) {
     entry.pace.began(now);
-    entry.running = next_call_;
-    effects.push_back(run(entry.action, false));
+    effects.push_back(repeat(entry));
   } else if (due < entry.due) {
     effects.emplace_back(ArmTimer{entry.timer, due});
   }
@@ -326,16 +322,16 @@ void LocalOperations::follow_hint(Recurring& entry, TimePoint now, std::vector<E
 /// Hints for what nobody monitors would only be thrown away.
 void LocalOperations::end_watch_unless_monitored(const std::string& resource,
                                                  std::vector<Effect>& effects) const {
-  const auto entry = recurring_.lower_bound(Key{resource, "", Duration{0}});
-  if (entry == recurring_.end() || entry->first.resource != resource) {
+  const auto entry = timers_.lower_bound(Key{resource, "", Duration{0}});
+  if (entry == timers_.end() || entry->first.resource != resource) {
     effects.emplace_back(EndWatch{resource});
   }
 }
 
 bool LocalOperations::cancel(const std::string& resource, const std::string& operation,
                              Duration interval, std::vector<Effect>& effects) {
-  const auto found = recurring_.find(Key{resource, operation, interval});
-  if (found == recurring_.end()) {
+  const auto found = timers_.find(Key{resource, operation, interval});
+  if (found == timers_.end()) {
     return false;
   }
   end(found, effects);
@@ -346,10 +342,10 @@ bool LocalOperations::cancel(const std::string& resource, const std::string& ope
 std::vector<Effect> LocalOperations::keep_only(
     const std::function<bool(const OrderedAction&)>& wanted) {
   std::vector<Effect> effects;
-  for (auto entry = recurring_.begin(); entry != recurring_.end();) {
+  for (auto entry = timers_.begin(); entry != timers_.end();) {
     const auto here = entry++;
-    if (!wanted(*here->second.action)) {
-      const std::string resource = here->second.action->resource;
+    if (!wanted(recurring_.at(here->second).action.unpacked())) {
+      const std::string resource(here->first.resource);
       end(here, effects);
       end_watch_unless_monitored(resource, effects);
     }

@@ -10,6 +10,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <unordered_map>
 #include <utility>
 #include <vector>
 
@@ -18,6 +19,7 @@
 #include "core/controller/hint_pace.h"
 #include "core/controller/latency.h"
 #include "core/controller/messages.h"
+#include "core/controller/packed_action.h"
 #include "core/model/monitor_times.h"
 
 namespace mainstay::controller {
@@ -34,7 +36,7 @@ class LocalOperations {
   /// Runs an ordered action. A recurring one keeps running until it is cancelled; what changes the
   /// resource's state (start, stop, promote, …) ends the recurring ones of that resource. It begins
   /// after its start_delay().
-  std::vector<Effect> order(const OrderedAction& ordered, TimePoint now);
+  std::vector<Effect> order(const OrderedAction& action, TimePoint now);
 
   /// What is to be told at once of a recurring operation that was ordered to begin later: nobody
   /// waits for it, and until then it counts as good.
@@ -70,9 +72,7 @@ class LocalOperations {
   std::size_t running() const { return running_.size(); }
 
  private:
-  using Action = std::shared_ptr<const OrderedAction>;
-
-  /// Names what an action keeps; a key in a map looks into the action of its own entry.
+  /// Names what an action keeps; a key in a map looks into the action that it leads to.
   struct Key {
     std::string_view resource;
     std::string_view operation;
@@ -80,26 +80,29 @@ class LocalOperations {
     auto operator<=>(const Key&) const = default;
   };
   struct Recurring {
-    Action action;
+    PackedAction action;
     std::uint64_t timer = 0;
     std::uint64_t running = 0;  ///< executor's call id while it runs
-    TimePoint due;              ///< of the next run by the clock
-    HintPace pace;              ///< of runs because of hints
-    bool hinted = false;        ///< a hint came while it ran
-    Latency latency;
+    TimePoint due = {};         ///< of the next run by the clock
+    HintPace pace = {};         ///< of runs because of hints
+    Latency latency = {};
     int timeouts = 0;  ///< in a row
-    bool reported = false;
     int rc = 0;
     model::OperationStatus status = model::OperationStatus::done;
+    bool reported = false;
+    bool hinted = false;  ///< a hint came while it ran
   };
   struct Running {
-    Action action;
-    bool first = true;  ///< somebody waits for its end
+    std::unique_ptr<const OrderedAction> awaited =
+        {};                   ///< null: a repetition, which nobody waits for
+    std::uint64_t timer = 0;  ///< of a recurring one; 0: a single one
   };
+  using TimerByKey = std::map<Key, std::uint64_t>;
 
-  static Key key_of(const OrderedAction& action);
-  Effect run(const Action& action, bool first);
-  void end(std::map<Key, Recurring>::iterator entry, std::vector<Effect>& effects);
+  Effect run(OrderedAction action, Running running);
+  Effect run_awaited(const OrderedAction& action, std::uint64_t timer = 0);
+  Effect repeat(Recurring& entry);
+  void end(TimerByKey::iterator entry, std::vector<Effect>& effects);
   void end_watch_unless_monitored(const std::string& resource, std::vector<Effect>& effects) const;
   void follow_hint(Recurring& entry, TimePoint now, std::vector<Effect>& effects);
   static bool tolerated(const model::ActionOutcome& outcome, Recurring& entry,
@@ -111,9 +114,11 @@ class LocalOperations {
   std::uint64_t next_call_ = 1;
   std::uint64_t next_timer_ = kFirstTimer;
   std::map<std::uint64_t, Running> running_;
-  std::map<Key, Recurring> recurring_;
-  std::map<std::uint64_t, Key> timers_;
-  std::map<std::uint64_t, Action> delayed_;  ///< single ones that have not begun, by their timer
+  /// By their timer: a run, of which there are thousands a second, compares no names.
+  std::unordered_map<std::uint64_t, Recurring> recurring_;
+  TimerByKey timers_;
+  std::map<std::uint64_t, OrderedAction>
+      delayed_;  ///< single ones that have not begun, by their timer
 };
 
 }  // namespace mainstay::controller

@@ -7,6 +7,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <unordered_map>
 #include <vector>
 
 #include <boost/asio/io_context.hpp>
@@ -110,7 +111,7 @@ class Daemon final : public membership::Listener {
   metrics::Counters counters_;
   boost::asio::signal_set signals_;
   boost::asio::steady_timer heartbeat_;
-  std::map<std::uint64_t, timer::TimerId> timers_;  // the controller's id -> the wheel's
+  std::unordered_map<std::uint64_t, timer::TimerId> timers_;  // the controller's id -> the wheel's
   std::size_t changing_ = 0;   // actions that run and change a resource's state
   bool handing_over_ = false;  // nothing begins any more; what runs comes to its end
   std::vector<controller::RunAction> postponed_;  // in case that we are stopped after all

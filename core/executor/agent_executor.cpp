@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 #include <unordered_map>
+#include <unordered_set>
 #include <utility>
 #include <vector>
 
@@ -101,6 +102,7 @@ class AgentExecutor::Engine {
     for (const auto& [resource, entry] : started_.entries()) {
       names.push_back(resource);
     }
+    std::sort(names.begin(), names.end());
     return names;
   }
 
@@ -405,8 +407,8 @@ class AgentExecutor::Engine {
   std::map<std::string, std::unique_ptr<HostSlot>> slots_;  // see Job::slot
   std::uint64_t last_slot_ = 0;
   Offenders offenders_;
-  std::set<std::string> own_slots_;                       // keys of slots for one resource alone
-  std::map<std::string, std::set<std::string>> watched_;  // resources, by Job::slot
+  std::set<std::string> own_slots_;  // keys of slots for one resource alone
+  std::map<std::string, std::unordered_set<std::string>> watched_;  // resources, by Job::slot
   ChangeListener on_change_;
   AttributeListener on_attribute_;
   AgentsListener on_agents_;

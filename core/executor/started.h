@@ -4,9 +4,9 @@
 #pragma once
 
 #include <cstddef>
-#include <map>
 #include <optional>
 #include <string>
+#include <unordered_map>
 
 #include "core/model/operation.h"
 
@@ -51,7 +51,7 @@ class StartedResources {
   void ended(const model::ActionRequest& action, model::OperationStatus status, int exit_code);
   void forget(const std::string& resource);
 
-  const std::map<std::string, Started>& entries() const { return entries_; }
+  const std::unordered_map<std::string, Started>& entries() const { return entries_; }
 
  private:
   void read(const std::string& path);
@@ -59,7 +59,7 @@ class StartedResources {
   std::string file_of(const std::string& resource) const;
 
   std::string directory_;
-  std::map<std::string, Started> entries_;
+  std::unordered_map<std::string, Started> entries_;
 };
 
 }  // namespace mainstay::executor
