@@ -385,13 +385,23 @@ void Controller::State::watch_lost() {
 
 void Controller::State::watch_deadlines() {
   std::map<std::string, TimePoint>& deadlines = leadership_->deadlines;
-  std::erase_if(deadlines,
-                [this](const auto& entry) { return !replica_.in_flight().contains(entry.first); });
   bool changed = false;
+  // Both are in the order of their keys, and this follows every message: one walk, no search.
+  auto known = deadlines.begin();
   for (const auto& [key, action] : replica_.in_flight()) {
-    const Duration most = start_delay(action) + action.timeout + kAnswerGrace;
-    changed |= deadlines.emplace(key, now_.steady + most).second;
+    int order = 1;
+    while (known != deadlines.end() && (order = known->first.compare(key)) < 0) {
+      known = deadlines.erase(known);
+    }
+    if (order == 0) {
+      ++known;
+      continue;
+    }
+    deadlines.emplace_hint(known, key,
+                           now_.steady + start_delay(action) + action.timeout + kAnswerGrace);
+    changed = true;
   }
+  deadlines.erase(known, deadlines.end());
   if (changed) {
     const auto first =
         std::min_element(deadlines.begin(), deadlines.end(),

@@ -77,8 +77,9 @@ struct BodyWriter {
     for (const cib::Edit& entry : edit.change) {
       edits.push_back(edit_to_json(entry));
     }
-    Json body = {
-        {"request", edit.request}, {"edits", edits}, {"origin", origin_to_json(edit.origin)}};
+    Json body = {{"request", edit.request},
+                 {"edits", std::move(edits)},
+                 {"origin", origin_to_json(edit.origin)}};
     if (!edit.once.empty()) {
       body["once"] = bytes_to_json(edit.once);
     }
@@ -94,17 +95,17 @@ struct BodyWriter {
     for (const OrderedAction& action : run.actions) {
       actions.push_back(to_json(action));
     }
-    return {{"actions", actions}};
+    return object_of({{"actions", std::move(actions)}});
   }
   Json operator()(const OperationResult& result) const {
-    Json body = {{"action", to_json(result.action)},
-                 {"call_id", result.call_id},
-                 {"rc", result.rc},
-                 {"status", static_cast<int>(result.status)},
-                 {"exit_reason", bytes_to_json(result.exit_reason)},
-                 {"took", result.took.count()},
-                 {"queued", result.queued.count()},
-                 {"watched", result.watched}};
+    Json body = object_of({{"action", to_json(result.action)},
+                           {"call_id", result.call_id},
+                           {"rc", result.rc},
+                           {"status", static_cast<int>(result.status)},
+                           {"exit_reason", bytes_to_json(result.exit_reason)},
+                           {"took", result.took.count()},
+                           {"queued", result.queued.count()},
+                           {"watched", result.watched}});
     if (result.kinds) {
       body["secret"] = result.kinds->secret;
       if (result.kinds->restart) {
@@ -301,11 +302,11 @@ Message read_message(const std::string& type, const Json& body) {
 }  // namespace
 
 std::string encode(const Envelope& envelope) {
-  return to_cbor({{"v", kWireVersion},
-                  {"s", envelope.session},
-                  {"w", envelope.sent.time_since_epoch().count()},
-                  {"t", kTypes.at(envelope.message.index())},
-                  {"b", std::visit(BodyWriter{}, envelope.message)}});
+  return to_cbor(object_of({{"v", kWireVersion},
+                            {"s", envelope.session},
+                            {"w", envelope.sent.time_since_epoch().count()},
+                            {"t", kTypes.at(envelope.message.index())},
+                            {"b", std::visit(BodyWriter{}, envelope.message)}}));
 }
 
 Result<Envelope> decode(std::string_view bytes) {

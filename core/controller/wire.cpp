@@ -2,22 +2,31 @@
 // See wire.h.
 #include "core/controller/wire.h"
 
+#include <utility>
+#include <vector>
+
 namespace mainstay::controller {
 namespace {
 
-/// Refuses deep nesting before the recursive reader of the library sees it whole.
-class DepthGuard : public nlohmann::json_sax<Json> {
+/// Takes what the library's reader finds, and ends it at deep nesting: it calls itself for each
+/// level. Json::from_cbor() has no such limit.
+class ShallowJson final : public nlohmann::json_sax<Json> {
  public:
-  bool null() override { return true; }
-  bool boolean(bool) override { return true; }
-  bool number_integer(number_integer_t) override { return true; }
-  bool number_unsigned(number_unsigned_t) override { return true; }
-  bool number_float(number_float_t, const string_t&) override { return true; }
-  bool string(string_t&) override { return true; }
-  bool binary(binary_t&) override { return true; }
-  bool key(string_t&) override { return true; }
-  bool start_object(std::size_t) override { return ++depth_ <= kMaxWireDepth; }
-  bool start_array(std::size_t) override { return ++depth_ <= kMaxWireDepth; }
+  explicit ShallowJson(Json& whole) : next_(&whole) {}
+
+  bool null() override { return put(nullptr); }
+  bool boolean(bool value) override { return put(value); }
+  bool number_integer(number_integer_t value) override { return put(value); }
+  bool number_unsigned(number_unsigned_t value) override { return put(value); }
+  bool number_float(number_float_t value, const string_t&) override { return put(value); }
+  bool string(string_t& value) override { return put(std::move(value)); }
+  bool binary(binary_t& value) override { return put(Json::binary(std::move(value))); }
+  bool key(string_t& name) override {
+    next_ = &open_.back()->get_ref<Json::object_t&>()[std::move(name)];
+    return true;
+  }
+  bool start_object(std::size_t) override { return enter(Json::value_t::object); }
+  bool start_array(std::size_t) override { return enter(Json::value_t::array); }
   bool end_object() override { return leave(); }
   bool end_array() override { return leave(); }
   bool parse_error(std::size_t, const std::string&, const nlohmann::detail::exception&) override {
@@ -25,11 +34,24 @@ class DepthGuard : public nlohmann::json_sax<Json> {
   }
 
  private:
-  bool leave() {
-    --depth_;
+  Json& place() {
+    return !open_.empty() && open_.back()->is_array() ? open_.back()->emplace_back() : *next_;
+  }
+  bool put(Json value) {
+    place() = std::move(value);
     return true;
   }
-  int depth_ = 0;
+  bool enter(Json::value_t kind) {
+    open_.push_back(&(place() = Json(kind)));
+    return open_.size() <= kMaxWireDepth;
+  }
+  bool leave() {
+    open_.pop_back();
+    return true;
+  }
+
+  std::vector<Json*> open_;
+  Json* next_;  ///< where a value goes that is in no array
 };
 
 Json nodes_to_json(const std::vector<model::Node>& nodes) {
@@ -41,9 +63,11 @@ Json nodes_to_json(const std::vector<model::Node>& nodes) {
 }
 
 model::Values values_of(const Json& json) {
+  const auto& given = json.get_ref<const Json::object_t&>();
   model::Values values;
-  for (const auto& [name, value] : json.get_ref<const Json::object_t&>()) {
-    values[name] = value.get<std::string>();
+  values.reserve(given.size());
+  for (const auto& [name, value] : given) {
+    values.try_emplace(name, value.get_ref<const std::string&>());
   }
   return values;
 }
@@ -59,11 +83,12 @@ std::vector<model::Node> read_nodes(const Json& json) {
 }  // namespace
 
 Json parse_cbor(std::string_view bytes) {
-  DepthGuard guard;
-  if (!Json::sax_parse(bytes, &guard, Json::input_format_t::cbor)) {
+  Json json;
+  ShallowJson reader(json);
+  if (!Json::sax_parse(bytes, &reader, Json::input_format_t::cbor)) {
     throw WireError("malformed or too deeply nested CBOR");
   }
-  return Json::from_cbor(bytes);
+  return json;
 }
 
 std::string to_cbor(const Json& json) {
@@ -81,19 +106,27 @@ std::string read_bytes(const Json& json) {
   return {binary.begin(), binary.end()};
 }
 
+Json object_of(std::initializer_list<WireField> fields) {
+  Json::object_t object;
+  for (const WireField& field : fields) {
+    object.emplace(field.name, std::move(field.value));
+  }
+  return object;
+}
+
 Json to_json(const OrderedAction& action) {
-  Json json = {{"key", action.key},
-               {"node", action.node},
-               {"resource", action.resource},
-               {"task", action.task},
-               {"class", action.agent.standard},
-               {"provider", action.agent.provider},
-               {"type", action.agent.type},
-               {"interval", action.interval.count()},
-               {"timeout", action.timeout.count()},
-               {"on_fail", action.on_fail},
-               {"parameters", action.parameters},
-               {"meta", action.meta}};
+  Json json = object_of({{"key", action.key},
+                         {"node", action.node},
+                         {"resource", action.resource},
+                         {"task", action.task},
+                         {"class", action.agent.standard},
+                         {"provider", action.agent.provider},
+                         {"type", action.agent.type},
+                         {"interval", action.interval.count()},
+                         {"timeout", action.timeout.count()},
+                         {"on_fail", action.on_fail},
+                         {"parameters", action.parameters},
+                         {"meta", action.meta}});
   if (action.own_parameters) {
     json["own"] = *action.own_parameters;
   }

@@ -3,6 +3,7 @@
 // WireError): only for the decode functions of this folder, which catch everything.
 #pragma once
 
+#include <initializer_list>
 #include <string_view>
 
 #include "core/base/json.h"
@@ -22,6 +23,14 @@ inline constexpr int kMaxWireDepth = 16;
 /// CBOR bytes to JSON. Throws on malformed or too deeply nested input.
 Json parse_cbor(std::string_view bytes);
 std::string to_cbor(const Json& json);
+
+struct WireField {
+  const char* name;
+  mutable Json value;  ///< to be moved out of a list
+};
+/// As Json{{name, value}, …} without the array that this makes of every pair first: for the
+/// messages that come by the thousand.
+Json object_of(std::initializer_list<WireField> fields);
 
 Json to_json(const OrderedAction& action);
 OrderedAction read_ordered_action(const Json& json);
