@@ -41,6 +41,28 @@ bool is_volatile(std::string_view attribute) {
   return attribute == "have-quorum" || attribute == "dc-uuid";
 }
 
+pugi::xml_node append_without_children(pugi::xml_node parent, const pugi::xml_node& element) {
+  pugi::xml_node copy = parent.append_child(element.name());
+  for (const pugi::xml_attribute& attribute : element.attributes()) {
+    copy.append_copy(attribute);
+  }
+  return copy;
+}
+
+std::shared_ptr<const Document::Tree> make_outline(const Document::Tree& whole) {
+  auto outline = std::make_shared<Document::Tree>();
+  pugi::xml_node cib = append_without_children(outline->xml, whole.cib());
+  pugi::xml_node configuration = cib.append_child("configuration");
+  for (const char* section : {"crm_config", "nodes"}) {
+    configuration.append_copy(whole.configuration().child(section));
+  }
+  const pugi::xml_node status = cib.append_child("status");
+  for (const pugi::xml_node& state : whole.status().children("node_state")) {
+    append_without_children(status, state).append_copy(state.child("transient_attributes"));
+  }
+  return outline;
+}
+
 }  // namespace
 
 std::string Version::text() const {
@@ -58,6 +80,9 @@ Document::Tree& TreeAccess::of(Document& document) {
 }
 const Document::Tree& TreeAccess::of(const Document& document) {
   return document.tree();
+}
+const Document::Tree& TreeAccess::outline_of(const Document& document) {
+  return document.is_at_rest() ? *document.outline_ : *document.tree_;
 }
 
 void set_attribute(pugi::xml_node node, const char* name, std::string value) {
@@ -108,7 +133,7 @@ Document::Document() : tree_(std::make_unique<Tree>()) {
   ensure_sections(cib);
 }
 
-Document::Document(const Document& other) : resting_(other.resting_) {
+Document::Document(const Document& other) : resting_(other.resting_), outline_(other.outline_) {
   if (!other.is_at_rest()) {
     tree_ = std::make_unique<Tree>();
     tree_->xml.reset(other.tree_->xml);
@@ -157,7 +182,7 @@ Result<Document> Document::parse(std::string xml, const std::string& source) {
 }
 
 Version Document::version() const {
-  const pugi::xml_node cib = tree().cib();
+  const pugi::xml_node cib = TreeAccess::outline_of(*this).cib();
   return {counter_of(cib, "admin_epoch"), counter_of(cib, "epoch"), counter_of(cib, "num_updates")};
 }
 
@@ -169,7 +194,7 @@ void Document::set_version(const Version& version) {
 }
 
 std::string Document::attribute(const std::string& name) const {
-  return tree().cib().attribute(name.c_str()).value();
+  return TreeAccess::outline_of(*this).cib().attribute(name.c_str()).value();
 }
 
 void Document::set_attribute(const std::string& name, const std::string& value) {
@@ -238,6 +263,7 @@ void Document::rest() {
   if (!is_at_rest()) {
     resting_ = compact_text();
     resting_.shrink_to_fit();
+    outline_ = make_outline(*tree_);
     tree_.reset();
   }
 }

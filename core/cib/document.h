@@ -113,7 +113,8 @@ class Document {
   /// Counts a change made through mutable_root() below status.
   void count_status_update();
   /// Keeps the compact text alone, which takes a third of the tree's memory and is what readers
-  /// mostly ask for. Whatever needs the tree, readers too, builds it again, in less time than a
+  /// mostly ask for, and an outline that tells the version, the cluster's options, the nodes and
+  /// their attributes. Whatever needs more, readers too, builds the tree again, in less time than a
   /// plan takes. For times when nothing else is to be done; nothing that can be seen changes, but
   /// what root() gave is no longer valid.
   void rest();
@@ -123,7 +124,8 @@ class Document {
   friend struct TreeAccess;  // the other sources of core/cib
   Tree& tree() const;
   mutable std::unique_ptr<Tree> tree_;
-  mutable std::string resting_;  ///< the compact text while there is no tree
+  mutable std::string resting_;          ///< the compact text while there is no tree
+  std::shared_ptr<const Tree> outline_;  ///< as of the last rest()
 };
 
 }  // namespace mainstay::cib

@@ -8,12 +8,13 @@
 #include <pugixml.hpp>
 
 #include "core/base/format.h"
+#include "core/cib/tree.h"
 
 namespace mainstay::cib {
 namespace {
 
 pugi::xml_node nodes_of(const Document& document) {
-  return document.root().child("configuration").child("nodes");
+  return TreeAccess::outline_of(document).configuration().child("nodes");
 }
 
 std::string path_of(const pugi::xml_node& entry) {

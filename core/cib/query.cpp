@@ -53,7 +53,8 @@ std::string cluster_option(const Document& document, std::string_view name) {
   const Option* const known = find_option(OptionOwner::cluster, name);
   MAINSTAY_CHECK(known != nullptr);
   const std::string fallback(known->fallback);
-  const pugi::xml_node config = document.root().child("configuration").child("crm_config");
+  const pugi::xml_node config =
+      TreeAccess::outline_of(document).configuration().child("crm_config");
   for (const std::string_view each : {known->name, known->older}) {
     for (const pugi::xml_node set : config.children("cluster_property_set")) {
       const pugi::xml_node option =

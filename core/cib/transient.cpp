@@ -139,8 +139,9 @@ void set_transient_attribute(Document& document, const std::string& uname, const
 
 std::optional<std::string> transient_attribute(const Document& document, const std::string& uname,
                                                const std::string& name) {
-  const pugi::xml_node pair = child_with(
-      attribute_set(find_node_state(TreeAccess::of(document), uname)), "nvpair", "name", name);
+  const pugi::xml_node pair =
+      child_with(attribute_set(find_node_state(TreeAccess::outline_of(document), uname)), "nvpair",
+                 "name", name);
   if (!pair) {
     return std::nullopt;
   }

@@ -43,6 +43,9 @@ struct Document::Tree {
 struct TreeAccess {
   static Document::Tree& of(Document& document);
   static const Document::Tree& of(const Document& document);
+  /// Has at least the attributes of <cib>, crm_config, nodes, and every node_state without its
+  /// history. Does not wake a document that rests.
+  static const Document::Tree& outline_of(const Document& document);
 };
 
 /// The value of an attribute, empty if there is none.

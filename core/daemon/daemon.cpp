@@ -302,6 +302,7 @@ void Daemon::notice_agent_note(const std::string& resource, const std::string& n
   } else if (known == agent_notes_.end() || known->second != note) {
     log(LogLevel::notice, "agent is not run natively", {{"resource", resource}, {"why", note}});
     agent_notes_[resource] = note;
+    notes_fit_.reset();
   }
 }
 
@@ -391,8 +392,13 @@ control::ClusterStatus Daemon::status() {
   status.fencings = info.fencings;
   status.past_fencings = info.past_fencings;
   const cib::Document& cib = controller_ ? controller_->cib() : stored_;
-  std::erase_if(agent_notes_,
-                [&](const auto& entry) { return !cib::has_resource(cib, entry.first); });
+  // Once for a configuration: looking for a resource wakes a CIB that rests.
+  cib::Version configuration = cib.version();
+  configuration.num_updates = 0;
+  if (std::exchange(notes_fit_, configuration) != configuration) {
+    std::erase_if(agent_notes_,
+                  [&](const auto& entry) { return !cib::has_resource(cib, entry.first); });
+  }
   for (const auto& [resource, note] : agent_notes_) {
     status.notices.push_back(resource);
     status.notices.back().append(": ").append(note);

@@ -92,6 +92,7 @@ class Daemon final : public membership::Listener {
   bool corosync_;
   std::vector<std::string> notices_;
   std::map<std::string, std::string> agent_notes_;  // resource -> how it is run, if not natively
+  std::optional<cib::Version> notes_fit_;  // the configuration that has all their resources
   std::map<std::uint64_t, std::string> onlookers_;  // AwaitChange -> the state it has seen
   bool onlookers_due_ = false;
   cib::Document stored_;    // until there is a controller

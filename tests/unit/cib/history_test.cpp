@@ -6,6 +6,7 @@
 #include <pugixml.hpp>
 
 #include "core/cib/digest.h"
+#include "core/cib/node_names.h"
 #include "core/cib/query.h"
 
 namespace mainstay::cib {
@@ -300,6 +301,30 @@ TEST(History, RestsWithoutAChangeOfTheText) {
   record_operation(document, monitor_of_vip(0));
   EXPECT_THAT(entries(document),
               testing::ElementsAre("VIP_last_failure_0=7", "VIP_monitor_10000=0"));
+}
+
+TEST(History, AtRestTellsOfTheClusterAndItsNodesWithoutWaking) {
+  Result<Document> document = Document::parse(
+      R"(<cib epoch="4" have-quorum="1"><configuration><crm_config><cluster_property_set id="o">)"
+      R"(<nvpair id="b" name="batch-limit" value="7"/></cluster_property_set></crm_config>)"
+      R"(<nodes><node id="1" uname="node1"/></nodes></configuration></cib>)",
+      "test");
+  ASSERT_TRUE(document);
+  record_operation(*document, monitor_of_vip(0));
+  for (const std::string value : {"1", "2"}) {
+    set_transient_attribute(*document, "node1", "pingd", value);
+    const Version version = document->version();
+    document->rest();
+    for (const Document& each : {*document, Document(*document)}) {
+      EXPECT_EQ(each.version(), version);
+      EXPECT_EQ(each.attribute("have-quorum"), "1");
+      EXPECT_EQ(cluster_option(each, "batch-limit"), "7");
+      EXPECT_EQ(name_of_node(each, 1), "node1");
+      EXPECT_EQ(transient_attribute(each, "node1", "pingd"), value);
+      EXPECT_EQ(transient_attribute(each, "node1", "other"), std::nullopt);
+      EXPECT_TRUE(each.is_at_rest());
+    }
+  }
 }
 
 TEST(History, TakesTheNodeIdFromTheConfiguration) {

@@ -97,6 +97,19 @@ TEST_F(ClusterTest, AnUnchangedMonitorSendsNothing) {
   EXPECT_EQ(cluster().broadcasts(), before);
 }
 
+TEST_F(ClusterTest, WhoWatchesAQuietClusterLetsItsCibRest) {
+  make(with(3, {"A"}));
+  cluster().boot(1);
+  cluster().boot(2);
+  settle();
+  for (const std::uint32_t id : {1U, 2U}) {
+    const auto& controller = cluster().controller(id);
+    ASSERT_TRUE(cluster().run_until([&] { return controller.cib().is_at_rest(); }, kLong));
+    EXPECT_TRUE(controller.info().may_restart);
+    EXPECT_TRUE(controller.cib().is_at_rest());
+  }
+}
+
 TEST_F(ClusterTest, ADeadResourceIsRestartedAndCounted) {
   make(with(2, {"A"}));
   cluster().boot_all();
