@@ -311,19 +311,11 @@ void Ipaddr2Agent::look_for_other_machine(const ActionContext& context, const Ta
     return;
   }
   const netlink::IpAddress& ip = *target.settings.ip;
-  // That of an earlier agent host goes now, when the daemon has the CIB at hand for the first
-  // result: later each such word would wake it.
-  if (!told_) {
-    told_.emplace();
-    context.delete_notice();
-  }
   if (const HolderAnswer heard = std::exchange(other_machine_, nullptr)) {
     const auto machine = heard(ActionContext::Clock::now());
     if (!machine) {
       knows_neighbours_ = true;
-      if (!told_->empty()) {
-        context.delete_notice();
-      }
+      context.delete_notice();
       return;
     }
     const std::string had = had_by(*machine, ip);

@@ -78,9 +78,9 @@ class Ipaddr2Agent : public agent::ResourceAgent {
 
   Kernel kernel_;
   Announcer announcer_;
-  HolderAnswer other_machine_;       ///< asked by one monitor, heard by the next
-  std::optional<std::string> told_;  ///< of another machine; none: not known yet
-  bool knows_neighbours_ = false;    ///< nobody else had the address
+  HolderAnswer other_machine_;     ///< asked by one monitor, heard by the next
+  std::string told_;               ///< the log, of another machine
+  bool knows_neighbours_ = false;  ///< nobody else had the address
 };
 
 }  // namespace mainstay::ipaddr2

@@ -312,15 +312,14 @@ TEST_F(Ipaddr2, TellsWhichOtherMachineHasTheAddress) {
   EXPECT_EQ(asked_, asked);
 }
 
-TEST_F(Ipaddr2, TakesBackAnOldNoticeAtOnceAndIsSilentThen) {
+TEST_F(Ipaddr2, AnOldNoticeStaysUntilTheNeighboursAreHeard) {
   const std::map<std::string, std::string> vip{{"ip", "192.168.56.10"}};
   EXPECT_CODE(run("start", vip), success);
   attributes_["notice-R"] = "of an earlier agent host";
   EXPECT_CODE(run("monitor", vip), success);
-  EXPECT_TRUE(attributes_.empty());
-  attributes_["notice-R"] = "stays unless the daemon is bothered";
-  EXPECT_CODE(run("monitor", vip), success);
   EXPECT_EQ(attributes_.size(), 1U);
+  EXPECT_CODE(run("monitor", vip), success);
+  EXPECT_TRUE(attributes_.empty());
 }
 
 TEST_F(Ipaddr2, WhatIsNewIsLookedForInTheNetwork) {
