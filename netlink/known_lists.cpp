@@ -91,15 +91,19 @@ std::uint64_t KnownLists::settle() {
 
 void KnownLists::take(const Change& change) {
   const auto* told = std::get_if<AddressChange>(&change);
-  if (told == nullptr && !std::holds_alternative<RouteChange>(change)) {
+  const auto* of_route = std::get_if<RouteChange>(&change);
+  if (told == nullptr && of_route == nullptr) {
     forget();
     return;
   }
   ++state_;
-  for (const auto& [table, routes] : routes_) {
-    kept_ -= routes.size();
-  }
-  routes_.clear();
+  const bool gone = told != nullptr ? told->gone : of_route->gone;
+  std::erase_if(routes_, [&](const auto& known) {
+    const auto& [table, routes] = known;
+    const bool changed = gone || (of_route != nullptr && of_route->route.table == table.second);
+    kept_ -= changed ? routes.size() : 0;
+    return changed;
+  });
   if (told == nullptr) {
     return;
   }

@@ -20,10 +20,10 @@ namespace mainstay::netlink {
 /// The kernel puts word of a change into our queue as it makes the change, so an empty queue proves
 /// that what was listed before still holds; asking costs one system call instead of a list. The
 /// exception is a new IPv6 address, told of when its duplicate detection begins: an IPv6 address
-/// that is not known is looked for. A changed address is changed here too. Any change makes routes
-/// unknown, which vanish with addresses and links without a word of their own; one of a link, or
-/// one that was missed, makes everything unknown. Where no word can be had, nothing is kept.
-/// Threading: any; all in one network namespace.
+/// that is not known is looked for. A changed address is changed here too. A new route makes its
+/// table unknown, and any removal all routes, which vanish with addresses without a word of their
+/// own; a change of a link, or one that was missed, makes everything unknown. Where no word can be
+/// had, nothing is kept. Threading: any; all in one network namespace.
 class KnownLists {
  public:
   using ListAddresses = std::function<Result<std::vector<Address>>()>;

@@ -126,6 +126,25 @@ TEST_F(KernelNetlinkTest, RoutesThatVanishWithoutAWordAreNotKnownAnyMore) {
   EXPECT_TRUE(netlink_->routes(Family::inet, RT_TABLE_MAIN)->empty());
 }
 
+TEST(KernelChanges, HaveATableListedAgainOnlyWhenItMayHaveChanged) {
+  ASSERT_EQ(::unshare(CLONE_NEWNET), 0);
+  KnownLists known;
+  int listed = 0;
+  const auto listed_after = [&](const std::string& command) {
+    shell(command);
+    EXPECT_TRUE(known.routes(Family::inet, RT_TABLE_MAIN, [&] {
+      ++listed;
+      return std::vector<Route>();
+    }));
+    return std::exchange(listed, 0) > 0;
+  };
+  EXPECT_TRUE(listed_after("ip link set lo up"));
+  EXPECT_FALSE(listed_after("ip addr add 10.2.0.1/32 dev lo"));
+  EXPECT_FALSE(listed_after("ip route add 10.3.0.0/16 dev lo table 7"));
+  EXPECT_TRUE(listed_after("ip route add 10.3.0.0/16 dev lo src 10.2.0.1"));
+  EXPECT_TRUE(listed_after("ip addr del 10.2.0.1/32 dev lo"));
+}
+
 TEST_F(KernelNetlinkTest, MoreChangesThanTheKernelKeepsAreNoneMissed) {
   const int eth0 = *netlink_->link_index("eth0");
   EXPECT_EQ(netlink_->addresses_of(ip("192.168.56.11"), eth0)->size(), 1U);
