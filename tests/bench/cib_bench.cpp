@@ -7,6 +7,8 @@
 #include <cstdlib>
 #include <string>
 
+#include <pugixml.hpp>
+
 #include "core/cib/document.h"
 #include "core/cib/history.h"
 #include "core/cib/validate.h"
@@ -148,7 +150,7 @@ void rest_and_wake(benchmark::State& state) {
   Document& document = shared_cluster(state.range(0) != 0);
   for ([[maybe_unused]] auto _ : state) {
     document.rest();
-    benchmark::DoNotOptimize(document.version());
+    benchmark::DoNotOptimize(document.root());
   }
 }
 BENCHMARK(rest_and_wake)->ArgName("large")->Arg(0)->Arg(1)->Unit(benchmark::kMicrosecond);
