@@ -15,6 +15,7 @@ import tempfile
 import time
 
 LINK = "load0"
+CALM_S = 0.2
 RUN = "/run/load"  # in memory, as on a host: the daemon keeps a file there for each resource that it starts
 
 
@@ -44,8 +45,11 @@ def status_value(pid, name):
 
 
 def cpu_ticks(pid):
-    with open(f"/proc/{pid}/stat", encoding="ascii") as file:
-        fields = file.read().rsplit(")", 1)[1].split()
+    try:
+        with open(f"/proc/{pid}/stat", encoding="ascii") as file:
+            fields = file.read().rsplit(")", 1)[1].split()
+    except (FileNotFoundError, ProcessLookupError):  # a helper that has done its work
+        return 0
     return int(fields[11]) + int(fields[12])
 
 
@@ -77,6 +81,13 @@ class Daemon:
         with open(self.log, encoding="utf-8", errors="replace") as log:
             sys.exit(f"the daemon did not get there; the end of its log:\n{log.read()[-3000:]}")
 
+    def is_calm(self):
+        """Whether the daemon and its agent hosts use less than a third of a core, for CALM_S from now."""
+        processes = [self.process.pid, *children(self.process.pid)]
+        before = sum(map(cpu_ticks, processes))
+        time.sleep(CALM_S)
+        return (sum(map(cpu_ticks, processes)) - before) / os.sysconf("SC_CLK_TCK") < CALM_S / 3
+
     def started(self):
         answer = self.ask("status", "--json")
         resources = json.loads(answer.stdout)["resources"] if answer.returncode == 0 else []
@@ -97,8 +108,14 @@ def measure(arguments):
             pushed = daemon.ask("cib", "push", path)
             if pushed.returncode != 0:
                 sys.exit(pushed.stderr)
-            daemon.until(lambda: daemon.started() == arguments.count, 5, arguments.patience)
-            took = time.monotonic() - begin
+            took = 0.0
+
+            def all_started():  # asking a busy daemon would hold it up
+                nonlocal took
+                took = time.monotonic() - begin
+                return daemon.is_calm() and daemon.started() == arguments.count
+
+            daemon.until(all_started, 0, arguments.patience)
             time.sleep(15)  # every monitor has had its first turn
             processes = [pid, *children(pid)]
             first = [cpu_ticks(process) for process in processes]
@@ -107,7 +124,7 @@ def measure(arguments):
             share = [100 * ticks / os.sysconf("SC_CLK_TCK") / arguments.seconds for ticks in used]
             memory = status_value(pid, "VmRSS")
             print(f"{arguments.count} x {arguments.agent}, monitor every 10 s, load average {os.getloadavg()[0]:.1f}")
-            print(f"all started after         {took:8.1f} s (looked at every 5 s)")
+            print(f"all started after         {took:8.1f} s (looked at every {CALM_S} s)")
             print(f"CPU of one core           {sum(share):8.2f} %  (daemon {share[0]:.2f}, agent hosts {sum(share[1:]):.2f})")
             print(f"memory of the daemon      {memory / 1024:8.1f} MiB ({(memory - before) / arguments.count:.1f} KiB per resource), "
                   f"at most {status_value(pid, 'VmHWM') / 1024:.1f} MiB while it planned")
