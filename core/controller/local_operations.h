@@ -93,8 +93,8 @@ class LocalOperations {
     bool hinted = false;  ///< a hint came while it ran
   };
   struct Running {
-    std::unique_ptr<const OrderedAction> awaited =
-        {};                   ///< null: a repetition, which nobody waits for
+    /// Null: a repetition, which nobody waits for.
+    std::unique_ptr<const OrderedAction> awaited = {};
     std::uint64_t timer = 0;  ///< of a recurring one; 0: a single one
   };
   using TimerByKey = std::map<Key, std::uint64_t>;
@@ -117,8 +117,8 @@ class LocalOperations {
   /// By their timer: a run, of which there are thousands a second, compares no names.
   std::unordered_map<std::uint64_t, Recurring> recurring_;
   TimerByKey timers_;
-  std::map<std::uint64_t, OrderedAction>
-      delayed_;  ///< single ones that have not begun, by their timer
+  /// Single ones that have not begun, by their timer.
+  std::map<std::uint64_t, OrderedAction> delayed_;
 };
 
 }  // namespace mainstay::controller
