@@ -51,7 +51,7 @@ pugi::xml_node append_without_children(pugi::xml_node parent, const pugi::xml_no
 
 std::shared_ptr<const Document::Tree> make_outline(const Document::Tree& whole) {
   auto outline = std::make_shared<Document::Tree>();
-  pugi::xml_node cib = append_without_children(outline->xml, whole.cib());
+  pugi::xml_node cib = append_without_children(outline->xml.root(), whole.cib());
   pugi::xml_node configuration = cib.append_child("configuration");
   for (const char* section : {"crm_config", "nodes"}) {
     configuration.append_copy(whole.configuration().child(section));
