@@ -28,7 +28,7 @@
 %endif
 
 Name:           mainstay
-Version:        0.2.0
+Version:        0.3.0
 Release:        1%{?dist}
 Summary:        High-availability cluster resource manager
 License:        Apache-2.0
@@ -263,5 +263,7 @@ fi
 %{_mandir}/man8/pcs*.8*
 
 %changelog
+* Sat Dec 26 2026 mainstay maintainers <maintainers@mainstay.invalid> - 0.3.0-1
+- Safety fixes in fencing, joining and the acknowledgement of changes. Supports rolling upgrades from 0.1.0 and 0.2.0.
 * Thu Dec 24 2026 mainstay maintainers <maintainers@mainstay.invalid> - 0.2.0-1
 - See the commits of the source.
