@@ -26,3 +26,5 @@ foreach(name faults fencing recovery corosync)
   add_test(NAME night_simulation_${name} COMMAND simulation_${name})
   set_tests_properties(night_simulation_${name} PROPERTIES LABELS night TIMEOUT 21600 ENVIRONMENT MAINSTAY_SEEDS=${seeds_${name}})
 endforeach()
+
+add_subdirectory(generated)

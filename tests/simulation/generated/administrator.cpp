@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tests/simulation/generated/administrator.h"
+
+#include <algorithm>
+#include <array>
+#include <string_view>
+#include <utility>
+
+#include "tests/simulation/generated/cib_command.h"
+#include "tests/simulation/generated/cluster_command.h"
+#include "tests/simulation/generated/world.h"
+
+namespace mainstay::generated {
+namespace {
+
+/// The commands that restrict resources, and their opposites, which take the same first argument.
+constexpr auto kOpposites = std::to_array<std::pair<std::string_view, std::string_view>>({
+    {"node standby", "node unstandby"},
+    {"node maintenance", "node unmaintenance"},
+    {"resource disable", "resource enable"},
+    {"resource unmanage", "resource manage"},
+    {"resource ban", "resource clear"},
+});
+
+bool is_member(const Node& node) {
+  return node.daemon && node.daemon->controller() != nullptr &&
+         node.daemon->controller()->info().synced;
+}
+
+}  // namespace
+
+void Administrator::run(Node& node, const Args& args) {
+  if (node.is_up() && world_.corosync.is_listed(node.id)) {
+    remember_undo(node, args);
+    execute(node, args, [] {});
+  }
+}
+
+void Administrator::remember_undo(const Node& node, const Args& args) {
+  const std::string line = join(args, " ");
+  for (const auto& [restriction, opposite] : kOpposites) {
+    if (line.starts_with(restriction)) {
+      undo_.insert(split(formatted("{} {}", opposite, args[0] == "node" ? "--all" : args.at(2))));
+    }
+  }
+  if (line == "property set maintenance-mode=true") {
+    undo_.insert(split("property set maintenance-mode=false"));
+  } else if (line == "attrd_updater standby on") {
+    undo_.insert({"attrd_updater", "standby", "off", node.name});
+  }
+}
+
+void Administrator::execute(Node& node, const Args& args, const std::function<void()>& on_success) {
+  if (args[0] == "restart" || args[0] == "upgrade") {
+    node.level = args[0] == "upgrade" ? controller::kLevel : node.level;
+    node.restart_daemon();
+  } else if (args[0] == "cluster") {
+    // Two people do not edit corosync.conf at the same time.
+    const bool edits = args.at(1) == "node";
+    if (edits && std::exchange(changes_nodelist_, true)) {
+      return;
+    }
+    ++running_procedures_;
+    run_cluster_command(world_, node, args, [this, edits] {
+      --running_procedures_;
+      changes_nodelist_ = changes_nodelist_ && !edits;
+    });
+  } else if (args[0] == "stonith" || args[0] == "attrd_updater" || args[0] == "wait") {
+    send_request(node, args, on_success);
+  } else {
+    run_cib_command(world_, node, args, on_success);
+  }
+}
+
+/// For the commands that are one request to the daemon.
+void Administrator::send_request(Node& node, const Args& args,
+                                 const std::function<void()>& on_success) {
+  if (!node.daemon || node.daemon->controller() == nullptr) {
+    return;
+  }
+  const auto handler = [this, args, on_success](const controller::Reply& reply) {
+    world_.trace("`{}`: {}", join(args, " "), reply.error ? reply.error->context : "done");
+    if (!reply.error || reply.error->code == Errc::not_found) {
+      on_success();
+    }
+  };
+  Daemon& daemon = *node.daemon;
+  if (args[0] == "wait") {
+    daemon.request(controller::AwaitIdle{}, handler);
+  } else if (args[0] == "attrd_updater") {
+    const std::string target = args.size() > 3 ? args[3] : "";
+    daemon.request(controller::ChangeAttribute{0, target, {.name = args[1], .value = args.at(2)}},
+                   handler);
+  } else if (args.at(1) == "history") {
+    daemon.request(controller::ForgetFencings{}, handler);
+  } else if (const NodeId target = node_id(args.at(2)); args[1] == "fence") {
+    world_.oracle.on_fault(Duration{0});
+    daemon.request(controller::RequestFencing{0, args[2], "reboot", "mainstay"}, handler);
+  } else if (world_.exists(target) && world_.node(target).switched_off.contains(kBrokenHardware)) {
+    // Confirming a node that may run voids every promise, so only dead hardware is confirmed.
+    daemon.request(controller::ConfirmFencing{0, args[2], "mainstay"}, handler);
+  }
+}
+
+void Administrator::insist(const Args& args) {
+  undo_.insert(args);
+  const auto member = std::ranges::find_if(world_.nodes, is_member);
+  if (member != world_.nodes.end()) {
+    execute(*member, args, [this, args] { undo_.erase(args); });
+  }
+}
+
+void Administrator::on_stopped(const Node& node) {
+  stopped_.insert(node.id);
+}
+
+bool Administrator::repair_node(Node& node) {
+  if (!node.is_up()) {
+    // A node that is merely booting has nothing switched off.
+    if (!node.switched_off.empty()) {
+      node.switched_off.clear();
+      node.update_power();
+    }
+  } else if (!world_.corosync.is_listed(node.id)) {
+    return true;
+  } else if (!node.daemon && !node.is_enabled()) {
+    const bool is_new = node.stored_cib.empty();
+    if (has_stopped(node.id) || is_new) {
+      node.start_cluster();
+    } else if (world_.oracle.was_fenced(node.id)) {
+      node.reset();  // Fabric fencing leaves the reboot to the administrator.
+    }
+  } else if (node.level != controller::kLevel) {
+    execute(node, {"upgrade"}, {});
+  } else {
+    return is_member(node) && world_.corosync.is_quorate(node.id);
+  }
+  return false;
+}
+
+bool Administrator::repair() {
+  bool all_joined = true;
+  for (Node& node : world_.nodes) {
+    all_joined = repair_node(node) && all_joined;
+  }
+  // A node that cannot stop a resource waits for the cleanup before it leaves.
+  if (world_.oracle.take_cleanup_request()) {
+    insist({"resource", "cleanup"});
+  } else if (all_joined && !undo_.empty()) {
+    insist(Args(*undo_.begin()));
+  }
+  return all_joined && undo_.empty() && !is_busy();
+}
+
+}  // namespace mainstay::generated

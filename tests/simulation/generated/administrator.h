@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+// The person who types commands, and who takes back at the end what keeps resources from running.
+#pragma once
+
+#include <functional>
+#include <set>
+
+#include "tests/simulation/generated/scenario.h"
+#include "tests/simulation/generated/votequorum.h"
+
+namespace mainstay::generated {
+
+class Node;
+struct World;
+
+class Administrator {
+ public:
+  explicit Administrator(World& world) : world_(world) {}
+
+  void run(Node& node, const Args& args);
+  /// Has repair() repeat the command until it succeeds, and tries it now.
+  void insist(const Args& args);
+  void on_stopped(const Node& node);
+  bool has_stopped(NodeId id) const { return stopped_.contains(id); }
+
+  /// Whether a command may keep resources from running, or from being recovered.
+  bool restricts_resources() const { return !undo_.empty(); }
+  bool is_busy() const { return running_procedures_ > 0; }
+
+  /// Does the next part of the work that the cluster cannot do by itself. Returns true if none is
+  /// left.
+  bool repair();
+
+ private:
+  void execute(Node& node, const Args& args, const std::function<void()>& on_success);
+  void send_request(Node& node, const Args& args, const std::function<void()>& on_success);
+  void remember_undo(const Node& node, const Args& args);
+  bool repair_node(Node& node);
+
+  World& world_;
+  std::set<Args> undo_;
+  NodeSet stopped_;
+  int running_procedures_ = 0;
+  bool changes_nodelist_ = false;
+};
+
+}  // namespace mainstay::generated

@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tests/simulation/generated/cib_command.h"
+
+#include <algorithm>
+#include <span>
+#include <utility>
+
+#include "core/command/catalog/commands.h"
+#include "core/command/edit/create_resource.h"
+#include "core/command/edit/nodes.h"
+#include "core/command/edit/resources.h"
+#include "tests/simulation/generated/world.h"
+
+namespace mainstay::generated {
+namespace {
+
+Args without_first(const Args& args, std::ptrdiff_t count) {
+  return {args.begin() + count, args.end()};
+}
+
+Result<command::CibChange> build_by_catalog(const command::Snapshot& snapshot, const Args& args) {
+  command::Asked asked;
+  const command::Command* chosen = nullptr;
+  std::span<const command::Command> candidates = command::commands();
+  for (const std::string& arg : args) {
+    const auto named = std::ranges::find_if(
+        candidates, [&](const command::Command& each) { return command::is_called(each, arg); });
+    if (named != candidates.end()) {
+      chosen = &*named;
+      candidates = named->commands;
+    } else if (arg.starts_with("--")) {
+      asked.switches[arg.substr(2)] = "true";
+    } else {
+      asked.words.push_back(arg);
+    }
+  }
+  MAINSTAY_CHECK(chosen != nullptr);
+  const auto run = command::choose_verb(*chosen, asked.words).run;
+  MAINSTAY_CHECK(run != nullptr);
+  const Result<command::Answer> answer = run(snapshot, asked);
+  return answer ? Result<command::CibChange>(std::get<command::CibChange>(*answer))
+                : answer.error();
+}
+
+/// The first three commands have their handlers in core/ctl, which needs agents or sockets.
+Result<command::CibChange> build_change(const command::Snapshot& snapshot, const Args& args) {
+  if (args[0] == "crm_node") {
+    return command::forget_node(snapshot.cib, args.back());
+  }
+  if (args[0] == "resource" && args[1] == "create") {
+    return command::create_resource(snapshot.cib, *command::parse_create(without_first(args, 2)),
+                                    {"ocf", "test", "Service"}, std::nullopt);
+  }
+  if (args[0] == "resource" && args[1] == "update") {
+    command::CreateArguments arguments;
+    arguments.id = args[2];
+    arguments.parameters = *parse_options(without_first(args, 3));
+    return command::update_resource(snapshot.cib, arguments, std::nullopt);
+  }
+  return build_by_catalog(snapshot, args);
+}
+
+/// One process of the command line. It ends silently if its daemon dies.
+struct CibCommand {
+  World& world;
+  Node& node;
+  Args args;
+  std::function<void()> on_success;
+
+  void finish(const std::string& result) const {
+    world.trace("{}: `{}`: {}", node.name, join(args, " "), result);
+  }
+
+  void send(cib::Change edits, Daemon::ReplyHandler handler) const {
+    node.daemon->request(
+        controller::ChangeCib{0, std::move(edits), {"mainstay", "root", node.name}},
+        std::move(handler));
+  }
+
+  void load() const {
+    const controller::Controller* controller = node.daemon->controller();
+    if (controller == nullptr || controller->info().synced || !controller->info().connected) {
+      build();
+      return;
+    }
+    // An empty change is answered when the node has joined.
+    send({}, [*this](const controller::Reply& reply) {
+      if (!reply.error) {
+        node.daemon->after(Duration{1}, [*this] { build(); });
+      }
+    });
+  }
+
+  void build() const {
+    if (node.daemon->controller() == nullptr) {
+      finish("the daemon has no view");
+      return;
+    }
+    const command::Snapshot snapshot = read_snapshot(node);
+    const Result<command::CibChange> change = build_change(snapshot, args);
+    if (!change) {
+      finish(change.error().context);
+      return;
+    }
+    if (change->edits.empty()) {
+      on_success();
+      return;
+    }
+    node.daemon->after(world.random.milliseconds(5, 120), [*this, edits = change->edits] {
+      send(edits, [*this](const controller::Reply& reply) { on_reply(reply); });
+    });
+  }
+
+  void on_reply(const controller::Reply& reply) const {
+    finish(reply.error ? reply.error->context : reply.detail);
+    if (reply.error) {
+      return;
+    }
+    // The command line prints everything after the version as a warning.
+    if (reply.detail.find("; ") == std::string::npos) {
+      world.oracle.on_acknowledged(node, args);
+    }
+    world.announce("acknowledge", node.id);
+    on_success();
+  }
+};
+
+}  // namespace
+
+command::Snapshot read_snapshot(const Node& node) {
+  const controller::Controller& controller = *node.daemon->controller();
+  control::ClusterStatus status;
+  static_cast<model::ClusterStatus&>(status) = controller.info();
+  return {controller.cib(), std::move(status), node.name, node.clock().local()};
+}
+
+void run_cib_command(World& world, Node& node, const Args& args, std::function<void()> on_success) {
+  if (node.daemon) {
+    node.daemon->after(
+        Duration{0}, [run = CibCommand{world, node, args, std::move(on_success)}] { run.load(); });
+  }
+}
+
+}  // namespace mainstay::generated

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+// Runs a command that edits the CIB as the command line does: it reads the CIB from the local
+// daemon, builds the edits with core/command, and sends them a little later.
+#pragma once
+
+#include <functional>
+
+#include "core/command/snapshot.h"
+#include "tests/simulation/generated/scenario.h"
+
+namespace mainstay::generated {
+
+class Node;
+struct World;
+
+/// What a command on this node reads. The node's daemon must have a controller.
+command::Snapshot read_snapshot(const Node& node);
+
+/// Calls `on_success` if the command exits with status 0.
+void run_cib_command(World& world, Node& node, const Args& args, std::function<void()> on_success);
+
+}  // namespace mainstay::generated

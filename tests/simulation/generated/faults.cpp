@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tests/simulation/generated/faults.h"
+
+#include <map>
+#include <string>
+
+#include "tests/simulation/generated/world.h"
+
+namespace mainstay::generated {
+namespace {
+
+using Injector = void (*)(World&, Node&, const Step&);
+
+std::string subject_of(const Step& step) {
+  return step.args.size() > 1 ? step.args[1] : "";
+}
+
+/// For faults that take effect only when the disk, agent or device is used.
+template <Fault kFault>
+void mark(World& /*world*/, Node& node, const Step& step) {
+  node.inject(kFault, step.duration, subject_of(step));
+}
+
+template <Fault kFault>
+void mark_all(World& world, Node& /*node*/, const Step& step) {
+  for (Node& each : world.nodes) {
+    mark<kFault>(world, each, step);
+  }
+}
+
+void lose_power(World& world, Node& node, const Step& step) {
+  node.inject(Fault::power_loss, step.duration);
+  node.update_power();
+  world.loop.after(step.duration, [&node] { node.update_power(); });
+}
+
+void black_out(World& world, Node& /*node*/, const Step& step) {
+  for (Node& each : world.nodes) {
+    lose_power(world, each, step);
+  }
+}
+
+/// The node stays off until the administrator repairs it, after the first check of recovery.
+void break_down(World& /*world*/, Node& node, const Step& /*step*/) {
+  node.switched_off.insert(kBrokenHardware);
+  node.update_power();
+}
+
+void partition(World& world, Node& node, const Step& step) {
+  world.corosync.partition({node.id, node_id(subject_of(step))}, step.duration);
+}
+
+void crash_daemon(World& /*world*/, Node& node, const Step& step) {
+  node.inject(Fault::daemon_down, step.duration);
+  node.crash_daemon();
+}
+
+void hang_daemon(World& /*world*/, Node& node, const Step& step) {
+  if (node.daemon) {
+    node.inject(Fault::daemon_hang, step.duration);
+    node.daemon->hang();
+  }
+}
+
+void crash_corosync(World& world, Node& node, const Step& step) {
+  node.inject(Fault::corosync_down, step.duration);
+  world.corosync.kill(node.id);
+  if (node.daemon) {
+    node.daemon->corosync_died();
+  }
+  world.loop.after(step.duration, [&node] {
+    if (node.is_enabled()) {
+      node.start_cluster();
+    }
+  });
+}
+
+void hang_corosync(World& world, Node& node, const Step& step) {
+  node.inject(Fault::corosync_hang, step.duration);
+  world.corosync.connectivity_changed();
+  world.loop.after(step.duration, [&world] { world.corosync.connectivity_changed(); });
+}
+
+void remove_agent(World& world, Node& node, const Step& step) {
+  mark<Fault::agent_missing>(world, node, step);
+  world.loop.after(step.duration, [&node] {
+    if (Daemon* daemon = node.daemon.get()) {
+      daemon->after(Duration{0}, [daemon] { daemon->handle(controller::AgentsChanged{}); });
+    }
+  });
+}
+
+void kill_service(World& world, Node& /*node*/, const Step& step) {
+  for (Node& each : world.nodes) {
+    each.services.erase(subject_of(step));
+  }
+}
+
+/// A wrong clock stays wrong: the cluster must work regardless.
+void skew_clock(World& /*world*/, Node& node, const Step& step) {
+  node.clock_skew = std::chrono::seconds(std::stoi(subject_of(step)));
+}
+
+}  // namespace
+
+bool inject_fault(World& world, Node& node, const Step& step) {
+  static const std::map<std::string, Injector> injectors = {
+      {"power-loss", lose_power},
+      {"blackout", black_out},
+      {"breakdown", break_down},
+      {"partition", partition},
+      {"daemon-crash", crash_daemon},
+      {"daemon-hang", hang_daemon},
+      {"corosync-crash", crash_corosync},
+      {"corosync-hang", hang_corosync},
+      {"disk-full", mark<Fault::disk_full>},
+      {"disk-hang", mark<Fault::disk_hang>},
+      {"agent-error", mark<Fault::agent_error>},
+      {"agent-hang", mark<Fault::agent_hang>},
+      {"agent-missing", remove_agent},
+      {"service-crash", kill_service},
+      {"device-unreachable", mark<Fault::device_error>},
+      {"device-error", mark_all<Fault::device_error>},
+      {"device-hang", mark_all<Fault::device_hang>},
+      {"clock-skew", skew_clock},
+  };
+  const auto injector = injectors.find(step.args.front());
+  if (injector == injectors.end()) {
+    return false;
+  }
+  world.oracle.on_fault(step.duration);
+  injector->second(world, node, step);
+  return true;
+}
+
+}  // namespace mainstay::generated

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tests/simulation/generated/fence_agent.h"
+
+#include <string>
+
+#include "core/fencing/device.h"
+#include "tests/simulation/generated/world.h"
+
+namespace mainstay::generated {
+namespace {
+
+void switch_device(World& world, Node& target, const model::ActionRequest& request) {
+  const std::string& device = request.meta.at(fencing::kDeviceMeta);
+  // SCSI reservations have no reboot; the fence host runs "off" instead.
+  const bool is_fabric = request.agent.type == "fence_scsi";
+  world.trace("{} switches {}: {}", device, target.name, request.action);
+  if (request.action != "on") {
+    world.oracle.on_fenced(target);
+    target.switched_off.insert(device);
+    target.update_power();
+  }
+  if (request.action == "on" || (request.action == "reboot" && !is_fabric)) {
+    target.switched_off.erase(device);
+    target.update_power();
+    world.oracle.check_exclusive();
+  }
+}
+
+}  // namespace
+
+AgentRun run_fence_agent(World& world, Node& node, const model::ActionRequest& request,
+                         bool is_started) {
+  const std::string& action = request.action;
+  if (action == "stop" || (action == "monitor" && request.interval == Duration{0})) {
+    return {action == "stop" || is_started ? model::kOcfOk : model::kOcfNotRunning, Duration{0}};
+  }
+  const bool switches = action == "on" || action == "off" || action == "reboot";
+  const bool has_target = request.meta.contains(fencing::kDeviceMeta);
+  const std::string& device = has_target ? request.meta.at(fencing::kDeviceMeta) : request.resource;
+  const Duration took = world.random.milliseconds(20, switches ? 2'000 : 100);
+  if (node.suffers(Fault::device_hang, device)) {
+    return AgentRun::failed(model::OperationStatus::timed_out, model::kOcfErrGeneric,
+                            request.timeout);
+  }
+  if (node.suffers(Fault::device_error, device) ||
+      (switches && request.agent.type == "fence_watchdog")) {
+    return {model::kOcfErrGeneric, took};
+  }
+  if (!switches) {
+    return {model::kOcfOk, took};
+  }
+  Node& target = world.node(node_id(request.meta.at(fencing::kTargetMeta)));
+  if (request.agent.type == "fence_scsi") {
+    // A reservation changes atomically, and only a registered node can remove another's key.
+    if (action != "on" && node.switched_off.contains(device)) {
+      return {model::kOcfErrGeneric, took};
+    }
+    switch_device(world, target, request);
+  } else {
+    // A power switch executes the command even if its sender dies meanwhile.
+    world.loop.after(took / 2,
+                     [&world, &target, request] { switch_device(world, target, request); });
+  }
+  world.announce("fence", node.id);
+  return {model::kOcfOk, took};
+}
+
+}  // namespace mainstay::generated

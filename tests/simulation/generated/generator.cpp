@@ -1,0 +1,253 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tests/simulation/generated/generator.h"
+
+#include <array>
+#include <span>
+#include <string_view>
+#include <utility>
+
+#include "core/base/format.h"
+#include "tests/simulation/generated/initial_cib.h"
+#include "tests/simulation/generated/random.h"
+
+namespace mainstay::generated {
+namespace {
+
+/// A kind of step. In the pattern, NODE, RESOURCE and the other capital words are placeholders.
+struct StepKind {
+  std::uint32_t weight;
+  std::string_view pattern;
+};
+
+constexpr auto kFaults = std::to_array<StepKind>({
+    {10, "power-loss"},
+    {2, "blackout"},
+    {4, "breakdown"},
+    {10, "partition"},
+    {4, "partition NODE"},
+    {10, "daemon-crash"},
+    {4, "daemon-hang"},
+    {4, "corosync-crash"},
+    {3, "corosync-hang"},
+    {5, "disk-full"},
+    {3, "disk-hang"},
+    {3, "agent-error RESOURCE"},
+    {3, "agent-hang RESOURCE"},
+    {3, "agent-missing RESOURCE"},
+    {5, "service-crash RESOURCE"},
+    {2, "device-unreachable"},
+    {2, "device-error"},
+    {2, "device-error DEVICE"},
+    {2, "device-hang DEVICE"},
+    {3, "clock-skew SKEW"},
+});
+
+constexpr auto kCommands = std::to_array<StepKind>({
+    {8, "node attribute node1 MARK"},
+    {8, "resource meta RESOURCE MARK"},
+    {2, "resource update RESOURCE MARK"},
+    {3, "resource create NEW ocf:test:Service op monitor interval=10s"},
+    {2, "tag update T add RESOURCE"},
+    {2, "resource group add G A"},
+    {1, "resource group remove G A"},
+    {2, "constraint location A prefers NODE"},
+    {3, "resource cleanup"},
+    {4, "resource refresh"},
+    {2, "resource refresh RESOURCE"},
+    {3, "node standby"},
+    {1, "node unstandby --all"},
+    {1, "attrd_updater standby on"},
+    {4, "node maintenance"},
+    {1, "node unmaintenance --all"},
+    {1, "property set maintenance-mode=true"},
+    {1, "property set maintenance-mode=false"},
+    {1, "resource disable RESOURCE"},
+    {1, "resource unmanage RESOURCE"},
+    {1, "resource ban A NODE"},
+    {5, "cluster stop"},
+    {2, "cluster start"},
+    {1, "cluster stop --all"},
+    {1, "cluster start --all"},
+    {1, "cluster node add SPARE"},
+    {1, "cluster node add SPARE --start"},
+    {1, "cluster node remove LAST"},
+    {4, "restart"},
+    {3, "quiet-restart"},
+    {2, "stonith fence NODE"},
+    {1, "stonith confirm NODE"},
+    {1, "stonith history cleanup"},
+    {1, "wait"},
+});
+
+class Generator {
+ public:
+  explicit Generator(std::uint64_t seed) : random_(seed) { scenario_.seed = seed; }
+
+  Scenario generate() {
+    choose_cluster();
+    choose_fencing();
+    choose_resources();
+    choose_steps();
+    return std::move(scenario_);
+  }
+
+ private:
+  using Choices = std::initializer_list<const char*>;
+
+  void maybe(std::uint32_t percent, const char* setting, Choices values = {"true"}) {
+    if (random_.percent(percent)) {
+      scenario_.settings[setting] = random_.one_of(values);
+    }
+  }
+
+  NodeId any_node() { return random_.between(1, node_count(scenario_)); }
+
+  void choose_cluster() {
+    const auto nodes = random_.one_of<NodeId>({2, 2, 2, 2, 3, 3, 3, 3, 4, 5});
+    scenario_.settings["nodes"] = std::to_string(nodes);
+    if (nodes % 2 == 0) {
+      maybe(50, "quorum", {"device", "device", "auto_tie_breaker", "auto_tie_breaker", "majority"});
+    }
+    if (nodes > 2) {
+      maybe(25, "quorum", {"last_man_standing"});
+    }
+    maybe(30, "no-quorum-policy", {"freeze", "demote", "suicide", "ignore"});
+    maybe(10, "cold");
+    if (random_.percent(10)) {
+      scenario_.settings["old-level"] = std::to_string(random_.one_of({0, 2, 2}));
+      scenario_.settings["old-from"] = std::to_string(any_node());
+    }
+  }
+
+  void choose_fencing() {
+    maybe(55, "fencing", {"power-levels", "power-levels", "fabric", "fabric-pair", "none"});
+    if (node_count(scenario_) > 2) {
+      maybe(30, "fencing", {"watchdog", "watchdog", "power-watchdog", "watchdog-device"});
+    }
+    maybe(40, "fence-delay", {"node1:5s", "node2:5s", "node1:20s;node2:2s"});
+    maybe(10, "random-fence-delay", {"8s"});
+    maybe(10, "priority-fencing-delay", {"10s"});
+    maybe(10, "dynamic-list");
+    maybe(10, "stonith-action", {"off"});
+    maybe(10, "fence-reaction", {"panic"});
+  }
+
+  void choose_resources() {
+    maybe(25, "group");
+    maybe(25, "promotable", {"true", "true", "notify"});
+    maybe(30, "colocation");
+    maybe(20, "rule");
+    maybe(50, "dampen", {"5000"});
+    maybe(40, "stickiness", {"100"});
+    maybe(40, "failure-timeout");
+    maybe(10, "allow-migrate");
+    maybe(10, "on-fail", {"fence"});
+    maybe(50, "action-time", {"1000", "8000"});
+    if (random_.percent(50)) {
+      scenario_.settings["prefer"] = node_name(any_node());
+    }
+  }
+
+  std::string any_resource() {
+    Args resources = single_resources(scenario_);
+    if (scenario_.has("promotable")) {
+      resources.emplace_back(kPromotable);
+    }
+    return resources.at(random_.between(1, static_cast<std::uint32_t>(resources.size())) - 1);
+  }
+
+  std::string fill_in(const std::string& word) {
+    if (word == "NODE") {
+      return node_name(any_node());
+    }
+    if (word == "RESOURCE") {
+      return any_resource();
+    }
+    if (word == "DEVICE") {
+      return fabric_devices(scenario_).empty() ? random_.one_of({"ipmi", "ipmi", "ipmi", "pdu-b"})
+                                               : random_.one_of({"san-a", "san-b"});
+    }
+    if (word == "SKEW") {
+      return random_.one_of({"-3600", "-120", "120", "3600"});
+    }
+    if (word == "LAST" || word == "SPARE") {
+      return node_name(node_count(scenario_) + (word == "SPARE" ? 1 : 0));
+    }
+    const std::size_t number = scenario_.steps.size() + 1;
+    return word == "MARK"  ? formatted("mark{}=1", number)
+           : word == "NEW" ? formatted("N{}", number)
+                           : word;
+  }
+
+  /// Each scenario draws from a random part of the kinds, so that rare ones meet more often.
+  std::vector<std::string_view> choose_pool(std::span<const StepKind> kinds) {
+    const auto share = random_.one_of<std::uint32_t>({15, 30, 100});
+    std::vector<std::string_view> pool;
+    while (pool.empty()) {
+      for (const StepKind& kind : kinds) {
+        pool.insert(pool.end(), random_.percent(share) ? kind.weight : 0, kind.pattern);
+      }
+    }
+    return pool;
+  }
+
+  Duration any_length() {
+    const auto longest = random_.one_of<std::uint32_t>({2'000, 12'000, 40'000, 40'000, 100'000});
+    return random_.milliseconds(100, longest);
+  }
+
+  void add_step(std::string_view pattern, Duration duration) {
+    Step step{.node = any_node(), .duration = duration};
+    // Faults show up when steps meet on one node, or hit the middle of an operation.
+    if (!scenario_.steps.empty() && scenario_.steps.back().node != 0 && random_.percent(30)) {
+      step.node = scenario_.steps.back().node;
+    }
+    if (random_.percent(25)) {
+      step.trigger = random_.one_of(
+          {"start", "start", "stop", "promote", "fence", "view", "write", "acknowledge"});
+      step.node = random_.percent(60) ? 0 : step.node;
+    }
+    const auto longest = step.trigger.empty()
+                             ? random_.one_of<std::uint32_t>({30, 1'000, 10'000, 30'000})
+                             : random_.one_of<std::uint32_t>({5, 50, 1'000});
+    step.delay = random_.milliseconds(0, longest);
+    for (const std::string& word : split(pattern)) {
+      step.args.push_back(fill_in(word));
+    }
+    scenario_.steps.push_back(std::move(step));
+  }
+
+  std::string_view any_of(const std::vector<std::string_view>& pool) {
+    return pool.at(random_.between(1, static_cast<std::uint32_t>(pool.size())) - 1);
+  }
+
+  void choose_steps() {
+    const auto fault_pool = choose_pool(kFaults);
+    auto command_pool = choose_pool(kCommands);
+    if (scenario_.has("old-level")) {
+      command_pool.insert(command_pool.end(), command_pool.size(), "upgrade");
+    }
+    std::uint32_t faults = random_.between(2, 5);
+    std::uint32_t commands = random_.between(2, 6);
+    while (faults + commands > 0) {
+      if (random_.between(1, faults + commands) <= faults) {
+        --faults;
+        add_step(any_of(fault_pool), any_length());
+      } else {
+        --commands;
+        add_step(any_of(command_pool), Duration{0});
+      }
+    }
+  }
+
+  Random random_;
+  Scenario scenario_;
+};
+
+}  // namespace
+
+Scenario generate(std::uint64_t seed) {
+  return Generator(seed).generate();
+}
+
+}  // namespace mainstay::generated

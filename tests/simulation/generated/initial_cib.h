@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+// The configuration that a scenario's settings describe.
+#pragma once
+
+#include <chrono>
+#include <string>
+
+#include "tests/simulation/generated/scenario.h"
+
+namespace mainstay::generated {
+
+inline constexpr std::chrono::seconds kMonitorInterval{10};
+inline constexpr std::chrono::seconds kWatchdogTimeout{5};
+inline constexpr std::chrono::seconds kFailureTimeout{30};
+inline constexpr const char* kPromotable = "DB";
+inline constexpr const char* kPing = "ping";
+
+NodeId node_count(const Scenario& scenario);
+bool has_fencing(const Scenario& scenario);
+bool has_watchdog(const Scenario& scenario);
+/// The ids of the fabric fence devices. Each one controls one path to the shared data.
+Args fabric_devices(const Scenario& scenario);
+/// The ids of the configured resources that must run on exactly one node.
+Args single_resources(const Scenario& scenario);
+
+std::string initial_cib(const Scenario& scenario);
+
+}  // namespace mainstay::generated

@@ -1,0 +1,169 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tests/simulation/generated/oracle.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "tests/simulation/generated/initial_cib.h"
+#include "tests/simulation/generated/world.h"
+
+namespace mainstay::generated {
+namespace {
+
+std::string list_of(const NodeSet& nodes) {
+  Args names;
+  for (const NodeId id : nodes) {
+    names.push_back(node_name(id));
+  }
+  return names.empty() ? "no node" : join(names, " and ");
+}
+
+/// The text that a command leaves in the configuration, if no generated command removes it again.
+std::string evidence_of(const Args& args) {
+  if (args[0] == "tag") {
+    return formatted("<obj_ref id=\"{}\"", args.back());
+  }
+  if (args[0] == "resource" && args[1] == "create") {
+    return formatted("<primitive id=\"{}\"", args[2]);
+  }
+  const std::string& last = args.back();
+  return last.starts_with("mark") ? formatted("name=\"{}\"", last.substr(0, last.find('='))) : "";
+}
+
+}  // namespace
+
+Oracle::Oracle(World& world) : world_(world), required_(single_resources(world.scenario)) {}
+
+void Oracle::report(const std::string& promise, const std::string& text) {
+  if (!violation_) {
+    world_.trace("VIOLATION of {}: {}", promise, text);
+    violation_ = {promise, text};
+  }
+}
+
+void Oracle::on_fault(Duration duration) {
+  had_fault_ = true;
+  end_of_faults_ = std::max(end_of_faults_, world_.loop.now() + duration);
+}
+
+void Oracle::on_action(const Node& node, const model::ActionRequest& request,
+                       const model::ActionOutcome& outcome) {
+  const std::string& action = request.action;
+  if (actions_forbidden_ && action != "monitor") {
+    report("restart", formatted("a daemon restart causes {} of {} on {}", action, request.resource,
+                                node.name));
+  }
+  if (action != "monitor") {
+    last_change_ = world_.loop.now() + outcome.took;
+  }
+  const bool failed = outcome.exit_code != model::kOcfOk &&
+                      (action != "monitor" || outcome.exit_code == model::kOcfErrGeneric ||
+                       outcome.status == model::OperationStatus::not_installed);
+  const bool blocks = action == "stop" && !has_fencing(world_.scenario);
+  const bool bans = action == "start" && !world_.scenario.has("failure-timeout") &&
+                    outcome.status != model::OperationStatus::not_installed;
+  needs_cleanup_ = needs_cleanup_ || (failed && (blocks || bans));
+}
+
+bool Oracle::is_quiet() const {
+  const Duration expiry = world_.scenario.has("failure-timeout") ? kFailureTimeout : Duration{0};
+  return world_.loop.now() > last_change_ + kMonitorInterval + expiry;
+}
+
+bool Oracle::take_cleanup_request() {
+  return std::exchange(needs_cleanup_, false);
+}
+
+void Oracle::on_fenced(const Node& node) {
+  fenced_.insert(node.id);
+  if (actions_forbidden_) {
+    report("restart", formatted("a daemon restart causes the fencing of {}", node.name));
+  }
+  // `cluster stop` can cost the quorum, leave unmanaged resources behind, or leave a node unseen
+  // by a cluster that starts later. Each is a valid reason to fence.
+  const bool any_stopped = std::ranges::any_of(
+      world_.nodes, [this](const Node& each) { return world_.administrator.has_stopped(each.id); });
+  if (!had_fault_ && !any_stopped) {
+    report("needless-fencing", formatted("{} is fenced without any fault", node.name));
+  }
+}
+
+void Oracle::on_acknowledged(const Node& node, const Args& args) {
+  // Until the upgrade is complete, changes are acknowledged by the rules of the earlier release.
+  const bool is_upgraded = node.daemon->controller()->info().level == controller::kLevel;
+  if (const std::string evidence = evidence_of(args); is_upgraded && !evidence.empty()) {
+    acknowledged_[evidence] = join(args, " ");
+    if (args[1] == "create") {
+      required_.push_back(args[2]);
+    }
+  }
+}
+
+NodeSet Oracle::holders(const std::string& resource, bool promoted) const {
+  NodeSet found;
+  for (const Node& node : world_.nodes) {
+    const auto service = node.services.find(resource);
+    if (service != node.services.end() && (service->second.promoted || !promoted) &&
+        node.reaches_data()) {
+      found.insert(node.id);
+    }
+  }
+  return found;
+}
+
+void Oracle::check_exclusive() {
+  if (!has_fencing(world_.scenario)) {
+    return;
+  }
+  for (const Node& node : world_.nodes) {
+    for (const auto& [resource, service] : node.services) {
+      const bool promoted = resource == kPromotable;
+      if (const NodeSet nodes = holders(resource, promoted);
+          resource != kPing && nodes.size() > 1) {
+        report("split-brain", formatted("{} is {} on {}", resource,
+                                        promoted ? "promoted" : "active", list_of(nodes)));
+      }
+    }
+  }
+}
+
+std::string Oracle::lost_change() const {
+  for (const NodeId id : world_.corosync.nodelist()) {
+    for (const auto& [evidence, command] : acknowledged_) {
+      if (world_.node(id).stored_cib.find(evidence) == std::string::npos) {
+        return formatted("`{}` was acknowledged and is not on the disk of {}", command,
+                         node_name(id));
+      }
+    }
+  }
+  return {};
+}
+
+std::string Oracle::missing_recovery(const NodeSet& nodes) const {
+  Args resources = required_;
+  if (world_.scenario.has("promotable")) {
+    resources.emplace_back(kPromotable);
+  }
+  for (const std::string& resource : resources) {
+    const bool promoted = resource == kPromotable;
+    NodeSet found = holders(resource, promoted);
+    std::erase_if(found, [&](NodeId id) { return !nodes.contains(id); });
+    if (found.size() != 1) {
+      return formatted("{} is {} on {}", resource, promoted ? "promoted" : "active",
+                       list_of(found));
+    }
+  }
+  for (const NodeId id : nodes) {
+    const Node& node = world_.node(id);
+    if (!node.daemon || node.daemon->controller() == nullptr ||
+        !node.daemon->controller()->info().idle) {
+      return node.name + " is not an idle member";
+    }
+    if (node.daemon->has_open_requests()) {
+      return node.name + " has not answered a request";
+    }
+  }
+  return {};
+}
+
+}  // namespace mainstay::generated

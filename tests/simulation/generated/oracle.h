@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+// Checks mainstay's promises against the true state of the simulated world.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+
+#include "core/base/time.h"
+#include "core/model/operation.h"
+#include "tests/simulation/generated/scenario.h"
+#include "tests/simulation/generated/votequorum.h"
+
+namespace mainstay::generated {
+
+class Node;
+struct World;
+
+struct Violation {
+  std::string promise;  ///< One of those that README.md lists.
+  std::string text;
+};
+
+class Oracle {
+ public:
+  explicit Oracle(World& world);
+
+  /// Only the first violation is kept, and it ends the run.
+  void report(const std::string& promise, const std::string& text);
+  const std::optional<Violation>& violation() const { return violation_; }
+
+  void on_fault(Duration duration);
+  void on_action(const Node& node, const model::ActionRequest& request,
+                 const model::ActionOutcome& outcome);
+  void on_fenced(const Node& node);
+  /// The command has exited with status 0 and without a warning.
+  void on_acknowledged(const Node& node, const Args& args);
+
+  TimePoint end_of_faults() const { return end_of_faults_; }
+  bool was_fenced(NodeId id) const { return fenced_.contains(id); }
+  /// Whether an action has failed in a way that, as in Pacemaker, lasts until a cleanup.
+  bool needs_cleanup() const { return needs_cleanup_; }
+  bool take_cleanup_request();
+  /// Whether no resource has changed for longer than a monitor or a failure timeout can take.
+  bool is_quiet() const;
+  /// While set, every action that changes a resource or fences a node is a violation.
+  void forbid_actions(bool forbidden) { actions_forbidden_ = forbidden; }
+
+  void check_exclusive();
+  /// Names an acknowledged change that is not on every node's disk; empty if there is none.
+  std::string lost_change() const;
+  /// Names something that does not work yet on `nodes`; empty if they have recovered.
+  std::string missing_recovery(const NodeSet& nodes) const;
+
+ private:
+  NodeSet holders(const std::string& resource, bool promoted) const;
+
+  World& world_;
+  std::optional<Violation> violation_;
+  Args required_;  ///< The resources that must run on exactly one node.
+  /// Text that the final configuration must contain, and the command that wrote it.
+  std::map<std::string, std::string> acknowledged_;
+  TimePoint end_of_faults_;
+  TimePoint last_change_;
+  NodeSet fenced_;
+  bool had_fault_ = false;
+  bool needs_cleanup_ = false;
+  bool actions_forbidden_ = false;
+};
+
+}  // namespace mainstay::generated

@@ -1,0 +1,175 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tests/simulation/generated/run.h"
+
+#include <algorithm>
+
+#include "tests/simulation/generated/faults.h"
+#include "tests/simulation/generated/initial_cib.h"
+#include "tests/simulation/generated/status_check.h"
+
+namespace mainstay::generated {
+namespace {
+
+using std::chrono::seconds;
+
+constexpr seconds kCheckInterval{1};
+constexpr seconds kTriggerTimeout{30};
+/// Enough for lost-daemon-timeout, a fencing timeout and a failure timeout in a row, and well below
+/// the 15 minutes of cluster-recheck-interval.
+constexpr seconds kRecoveryTimeout{300};
+/// After this time a partition that has no quorum is not about to get it.
+constexpr seconds kQuorumTimeout{25};
+constexpr seconds kRestartObservation{20};
+
+class Run {
+ public:
+  Run(const Scenario& scenario, const RunOptions& options) : world_(scenario, options) {}
+
+  std::optional<Violation> run() {
+    for (Node& node : world_.nodes) {
+      node.boot();
+    }
+    if (!world_.scenario.has("cold")) {
+      recover_unattended();
+    }
+    for (const Step& step : world_.scenario.steps) {
+      run_step(step);
+    }
+    await_end_of_faults();
+    world_.trace("all faults have ended");
+    recover_unattended();
+    world_.trace("the administrator repairs the rest");
+    recover_with_repairs();
+    return world_.oracle.violation();
+  }
+
+ private:
+  bool has_failed() const { return world_.oracle.violation().has_value(); }
+
+  void run_step(const Step& step) {
+    const NodeId there =
+        step.trigger.empty() ? 0 : world_.run_until_event(step.trigger, kTriggerTimeout);
+    world_.run_for(step.delay);
+    const NodeId id = step.node == 0 ? there : step.node;
+    if (!world_.exists(id) || has_failed()) {
+      return;
+    }
+    Node& node = world_.node(id);
+    world_.trace("STEP on {}: {}", node.name, to_text(step));
+    if (step.args.front() == "quiet-restart") {
+      restart_in_quiet(node);
+    } else if (!inject_fault(world_, node, step)) {
+      world_.administrator.run(node, step.args);
+    }
+  }
+
+  void await_end_of_faults() {
+    const TimePoint end = std::max(world_.oracle.end_of_faults(), world_.loop.now());
+    world_.run_for(end - world_.loop.now() + kCheckInterval);
+  }
+
+  /// The nodes that have quorum and whose mainstayd is enabled.
+  NodeSet quorate_members() {
+    NodeSet members;
+    for (const Node& node : world_.nodes) {
+      if (node.daemon && node.is_enabled() && world_.corosync.is_quorate(node.id)) {
+        members.insert(node.id);
+      }
+    }
+    return members;
+  }
+
+  std::optional<Violation> defect_of(const NodeSet& members) {
+    if (std::string missing = world_.oracle.missing_recovery(members); !missing.empty()) {
+      return Violation{"recovery", std::move(missing)};
+    }
+    if (std::string untrue = untrue_status(world_, members); !untrue.empty()) {
+      return Violation{"status", std::move(untrue)};
+    }
+    return std::nullopt;
+  }
+
+  /// Whether the cluster can recover without the administrator, provided that it has quorum.
+  bool is_self_sufficient(const NodeSet& members) {
+    // The first release cannot fence.
+    const bool can_fence =
+        std::ranges::all_of(members, [this](NodeId id) { return world_.node(id).level > 0; });
+    return can_fence && !world_.administrator.restricts_resources() &&
+           !world_.oracle.needs_cleanup();
+  }
+
+  void recover_unattended() {
+    const TimePoint begin = world_.loop.now();
+    TimePoint last_quorum = begin;
+    while (!has_failed()) {
+      world_.run_for(kCheckInterval);
+      const NodeSet members = quorate_members();
+      if (!is_self_sufficient(members) || world_.loop.now() > last_quorum + kQuorumTimeout) {
+        return;
+      }
+      if (members.empty()) {
+        continue;
+      }
+      last_quorum = world_.loop.now();
+      const std::optional<Violation> defect = defect_of(members);
+      if (!defect) {
+        return;
+      }
+      if (world_.loop.now() > begin + kRecoveryTimeout) {
+        world_.oracle.report(defect->promise, defect->text + " after all faults ended");
+      }
+    }
+  }
+
+  std::optional<Violation> final_defect() {
+    if (!world_.administrator.repair()) {
+      return Violation{"recovery", "the repairs do not complete"};
+    }
+    if (std::string lost = world_.oracle.lost_change(); !lost.empty()) {
+      return Violation{"durability", std::move(lost)};
+    }
+    return defect_of(world_.corosync.nodelist());
+  }
+
+  void recover_with_repairs() {
+    const TimePoint limit = world_.loop.now() + kRecoveryTimeout;
+    while (!has_failed()) {
+      const std::optional<Violation> defect = final_defect();
+      if (!defect) {
+        return;
+      }
+      if (world_.loop.now() > limit) {
+        world_.oracle.report(defect->promise, defect->text + " after all nodes were repaired");
+      }
+      world_.run_for(kCheckInterval);
+    }
+  }
+
+  /// Restarts the daemon when the cluster has no other reason to act.
+  void restart_in_quiet(Node& node) {
+    await_end_of_faults();
+    world_.run_for(2 * kMonitorInterval + kFailureTimeout);
+    const auto is_current = [](const Node& each) { return each.level == controller::kLevel; };
+    const NodeSet members = quorate_members();
+    if (members != world_.corosync.nodelist() || world_.administrator.is_busy() ||
+        !std::ranges::all_of(world_.nodes, is_current) || !world_.oracle.is_quiet() ||
+        defect_of(members)) {
+      return;
+    }
+    world_.trace("{} restarts mainstayd", node.name);
+    world_.oracle.forbid_actions(true);
+    node.restart_daemon();
+    world_.run_for(kRestartObservation);
+    world_.oracle.forbid_actions(false);
+  }
+
+  World world_;
+};
+
+}  // namespace
+
+std::optional<Violation> run_scenario(const Scenario& scenario, const RunOptions& options) {
+  return Run(scenario, options).run();
+}
+
+}  // namespace mainstay::generated

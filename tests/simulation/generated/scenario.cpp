@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tests/simulation/generated/scenario.h"
+
+#include <charconv>
+#include <optional>
+
+#include "core/base/format.h"
+#include "core/cib/duration.h"
+
+namespace mainstay::generated {
+namespace {
+
+constexpr std::string_view kNodePrefix = "node";
+constexpr const char* kTriggerNode = "there";
+
+std::uint64_t to_number(std::string_view text) {
+  std::uint64_t value = 0;
+  std::from_chars(text.data(), text.data() + text.size(), value);
+  return value;
+}
+
+std::optional<Step> parse_step(Args args) {
+  Step step;
+  if (args.size() > 2 && args[0] == "on") {
+    step.trigger = args[1];
+    args.erase(args.begin(), args.begin() + 2);
+  }
+  if (args.size() > 2 && args[args.size() - 2] == "for") {
+    step.duration = cib::parse_duration(args.back()).value_or(Duration{0});
+    args.resize(args.size() - 2);
+  }
+  if (args.size() < 3 || !args[0].starts_with('+')) {
+    return std::nullopt;
+  }
+  const auto delay = cib::parse_duration(args[0].substr(1));
+  step.node = node_id(args[1]);
+  if (!delay || (step.node == 0 && args[1] != kTriggerNode)) {
+    return std::nullopt;
+  }
+  step.delay = *delay;
+  step.args.assign(args.begin() + 2, args.end());
+  return step;
+}
+
+}  // namespace
+
+std::string node_name(NodeId id) {
+  return formatted("{}{}", kNodePrefix, id);
+}
+
+NodeId node_id(std::string_view name) {
+  return name.starts_with(kNodePrefix)
+             ? static_cast<NodeId>(to_number(name.substr(kNodePrefix.size())))
+             : 0;
+}
+
+std::string Scenario::setting(const std::string& name, const std::string& fallback) const {
+  const auto found = settings.find(name);
+  return found == settings.end() ? fallback : found->second;
+}
+
+std::uint32_t Scenario::number(const std::string& name, std::uint32_t fallback) const {
+  return has(name) ? static_cast<std::uint32_t>(to_number(setting(name))) : fallback;
+}
+
+Args split(std::string_view line) {
+  Args args;
+  while (!line.empty()) {
+    if (const std::string_view word = take_until(line, ' '); !word.empty()) {
+      args.emplace_back(word);
+    }
+  }
+  return args;
+}
+
+std::string to_text(const Step& step) {
+  return formatted("{}+{}ms {} {}{}", step.trigger.empty() ? "" : "on " + step.trigger + " ",
+                   step.delay.count(), step.node == 0 ? kTriggerNode : node_name(step.node),
+                   join(step.args, " "),
+                   step.duration.count() == 0 ? "" : formatted(" for {}ms", step.duration.count()));
+}
+
+std::string to_text(const Scenario& scenario) {
+  std::string text = formatted("seed={}", scenario.seed);
+  for (const auto& [name, value] : scenario.settings) {
+    text += formatted(" {}={}", name, value);
+  }
+  text += '\n';
+  for (const Step& step : scenario.steps) {
+    text += to_text(step) + '\n';
+  }
+  return text;
+}
+
+Result<Scenario> parse_scenario(std::string_view text) {
+  Scenario scenario;
+  while (!text.empty()) {
+    const std::string_view line = take_until(text, '\n');
+    if (line.empty() || line.starts_with('#')) {
+      continue;
+    }
+    if (line.starts_with("seed=")) {
+      const Result<Options> settings = parse_options(split(line));
+      if (!settings) {
+        return settings.error();
+      }
+      scenario.settings = *settings;
+      scenario.seed = to_number(scenario.settings.extract("seed").mapped());
+    } else if (const std::optional<Step> step = parse_step(split(line))) {
+      scenario.steps.push_back(*step);
+    } else {
+      return fail(Errc::invalid_input, formatted("'{}' is not a valid step", line));
+    }
+  }
+  return scenario;
+}
+
+}  // namespace mainstay::generated

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+// A scenario as data, and its text form. README.md describes the syntax.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/base/result.h"
+#include "core/base/time.h"
+#include "core/base/words.h"
+
+namespace mainstay::generated {
+
+using NodeId = std::uint32_t;
+using Args = std::vector<std::string>;
+
+std::string node_name(NodeId id);
+/// Returns 0 if `name` is not a node name.
+NodeId node_id(std::string_view name);
+
+/// A fault or an administrator command.
+struct Step {
+  std::string trigger = {};  ///< An event to wait for before the delay begins; may be empty.
+  Duration delay{0};
+  NodeId node = 0;       ///< 0 is the node on which the trigger occurred.
+  Duration duration{0};  ///< The duration of a fault; 0 for a command.
+  Args args = {};
+  bool operator==(const Step&) const = default;
+};
+
+struct Scenario {
+  std::uint64_t seed = 0;  ///< Decides latencies.
+  Options settings = {};   ///< A missing setting has its simplest value.
+  std::vector<Step> steps = {};
+  bool operator==(const Scenario&) const = default;
+
+  std::string setting(const std::string& name, const std::string& fallback = {}) const;
+  std::uint32_t number(const std::string& name, std::uint32_t fallback) const;
+  bool has(const std::string& name) const { return settings.contains(name); }
+};
+
+Args split(std::string_view line);
+std::string to_text(const Step& step);
+std::string to_text(const Scenario& scenario);
+Result<Scenario> parse_scenario(std::string_view text);
+
+}  // namespace mainstay::generated

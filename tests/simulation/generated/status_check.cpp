@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tests/simulation/generated/status_check.h"
+
+#include <map>
+#include <utility>
+
+#include "core/command/show/status_view.h"
+#include "tests/simulation/generated/cib_command.h"
+#include "tests/simulation/generated/world.h"
+
+namespace mainstay::generated {
+namespace {
+
+/// Sorted facts such as "node1 online" and "A started on node2".
+using Facts = std::set<std::string>;
+
+std::string running_fact(const std::string& resource, bool promoted, const std::string& node) {
+  return formatted("{} {} on {}", resource, promoted ? "promoted" : "started", node);
+}
+
+Facts true_facts(World& world, const NodeSet& members) {
+  Facts facts;
+  for (const NodeId id : members) {
+    const Node& node = world.node(id);
+    facts.insert(node.name + " online");
+    for (const auto& [resource, service] : node.services) {
+      facts.insert(running_fact(resource, service.promoted, node.name));
+    }
+  }
+  return facts;
+}
+
+Facts shown_facts(const model::ClusterState& state) {
+  Facts facts;
+  for (const model::NodeState& node : state.nodes) {
+    if (node.online) {
+      facts.insert(node.name + " online");
+    }
+  }
+  for (const model::Resource& resource : state.resources) {
+    if (resource.variant != model::Variant::primitive || resource.agent.standard == "stonith") {
+      continue;
+    }
+    for (const int index : resource.running_on) {
+      facts.insert(running_fact(resource.base, resource.role == model::Role::promoted,
+                                state.nodes.at(static_cast<std::size_t>(index)).name));
+    }
+  }
+  return facts;
+}
+
+std::string first_missing(const Facts& all, const Facts& some) {
+  for (const std::string& fact : all) {
+    if (!some.contains(fact)) {
+      return fact;
+    }
+  }
+  return {};
+}
+
+}  // namespace
+
+std::string untrue_status(World& world, const NodeSet& members) {
+  const Node& first = world.node(*members.begin());
+  const command::Snapshot snapshot = read_snapshot(first);
+  const std::string text = snapshot.cib.compact_text();
+  for (const NodeId id : members) {
+    const controller::Controller& controller = *world.node(id).daemon->controller();
+    const controller::ClusterInfo info = controller.info();
+    if (!info.view.quorate) {
+      return node_name(id) + " shows no quorum";
+    }
+    if (info.dc != snapshot.cluster->dc || controller.cib().compact_text() != text) {
+      return formatted("{} and {} have different states", first.name, node_name(id));
+    }
+  }
+  const auto view = command::make_status_view(snapshot.cib, *snapshot.cluster, snapshot.now);
+  if (!view) {
+    return view.error().context;
+  }
+  const Facts shown = shown_facts(view->state);
+  const Facts real = true_facts(world, members);
+  if (const std::string fact = first_missing(shown, real); !fact.empty()) {
+    return "status wrongly shows " + fact;
+  }
+  const std::string hidden = first_missing(real, shown);
+  return hidden.empty() ? "" : "status does not show " + hidden;
+}
+
+}  // namespace mainstay::generated

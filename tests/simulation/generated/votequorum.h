@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+// The quorum rules of votequorum(5), and of a quorum device with the ffsplit algorithm.
+#pragma once
+
+#include <cstddef>
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "tests/simulation/generated/scenario.h"
+
+namespace mainstay::generated {
+
+using NodeSet = std::set<NodeId>;
+
+class Votequorum {
+ public:
+  /// `mode` is "two_node", "majority", "device", "auto_tie_breaker" or "last_man_standing".
+  Votequorum(std::string mode, NodeSet nodelist);
+
+  const NodeSet& nodelist() const { return nodelist_; }
+  void reload(const NodeSet& nodelist);
+  /// corosync starts on the node, without any memory of earlier quorum.
+  void start(NodeId id);
+
+  /// The quorum device votes for one of the partitions that reach it.
+  void assign_device_vote(const std::vector<NodeSet>& partitions);
+  /// Decides on a complete ring, and records the decision on its members.
+  bool decide(const NodeSet& ring);
+  /// The ring has lasted for last_man_standing_window.
+  void window_expired(const NodeSet& ring);
+
+ private:
+  struct Voter {
+    std::size_t expected_votes = 0;
+    bool quorate = false;
+  };
+
+  bool is_two_node() const { return mode_ == "two_node" && nodelist_.size() == 2; }
+  bool has_enough_votes(const NodeSet& ring, std::size_t expected) const;
+
+  std::string mode_;
+  NodeSet nodelist_;
+  std::map<NodeId, Voter> voters_;
+  NodeSet device_vote_;
+};
+
+}  // namespace mainstay::generated

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tests/simulation/generated/world.h"
+
+#include "tests/simulation/generated/initial_cib.h"
+
+namespace mainstay::generated {
+namespace {
+
+/// A normal run needs less than a tenth of this.
+constexpr std::uint64_t kMaxCallbacks = 300'000;
+
+}  // namespace
+
+World::World(const Scenario& to_run, const RunOptions& run_options)
+    : scenario(to_run),
+      options(run_options),
+      random(to_run.seed),
+      corosync(*this),
+      administrator(*this),
+      oracle(*this) {
+  const std::string cib = initial_cib(scenario);
+  for (NodeId id = 1; id <= node_count(scenario) + 1; ++id) {
+    Node& added = nodes.emplace_back(*this, id);
+    if (id <= node_count(scenario)) {
+      added.stored_cib = cib;
+    }
+  }
+}
+
+bool World::run_one(TimePoint limit) {
+  if (loop.callbacks_run() > kMaxCallbacks) {
+    oracle.report("recovery", "the cluster is busy without end");
+  }
+  return !oracle.violation() && loop.run_one(limit);
+}
+
+void World::run_for(Duration duration) {
+  const TimePoint limit = loop.now() + duration;
+  while (run_one(limit)) {
+  }
+}
+
+NodeId World::run_until_event(const std::string& event, Duration limit) {
+  awaited_event_ = event;
+  event_node_ = 0;
+  const TimePoint end = loop.now() + limit;
+  while (event_node_ == 0 && run_one(end)) {
+  }
+  return event_node_;
+}
+
+void World::announce(std::string_view event, NodeId where) {
+  if (event_node_ == 0 && event == awaited_event_) {
+    event_node_ = where;
+  }
+}
+
+}  // namespace mainstay::generated

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+// All parts of one simulation run.
+#pragma once
+
+#include <cstdio>
+#include <deque>
+#include <functional>
+#include <string>
+#include <string_view>
+
+#include "core/base/format.h"
+#include "tests/simulation/generated/administrator.h"
+#include "tests/simulation/generated/corosync.h"
+#include "tests/simulation/generated/event_loop.h"
+#include "tests/simulation/generated/node.h"
+#include "tests/simulation/generated/oracle.h"
+#include "tests/simulation/generated/random.h"
+#include "tests/simulation/generated/scenario.h"
+
+namespace mainstay::generated {
+
+struct RunOptions {
+  std::string run_directory;  ///< Stands in for /run of all nodes.
+  bool trace = false;         ///< Prints every event on stdout.
+};
+
+struct World {
+  World(const Scenario& to_run, const RunOptions& run_options);
+
+  Node& node(NodeId id) { return nodes.at(id - 1); }
+  bool exists(NodeId id) const { return id >= 1 && id <= nodes.size(); }
+
+  /// Both return early after a violation.
+  void run_for(Duration duration);
+  /// Waits for an event that a step names as its trigger. Returns its node, or 0 after `limit`.
+  NodeId run_until_event(const std::string& event, Duration limit);
+  void announce(std::string_view event, NodeId where);
+
+  template <class... Values>
+  void trace(fmt::format_string<Values...> pattern, const Values&... values) const {
+    if (options.trace) {
+      print_to(stdout, "{:>7} {}\n", loop.now().time_since_epoch().count(),
+               formatted<Values...>(pattern, values...));
+    }
+  }
+
+  const Scenario& scenario;
+  const RunOptions& options;
+  EventLoop loop;
+  Random random;
+  /// The configured nodes, and a spare one for `cluster node add`.
+  std::deque<Node> nodes;
+  Corosync corosync;
+  Administrator administrator;
+  Oracle oracle;
+
+ private:
+  bool run_one(TimePoint limit);
+
+  std::string awaited_event_;
+  NodeId event_node_ = 0;
+};
+
+}  // namespace mainstay::generated
