@@ -45,6 +45,14 @@ bool knows_action(const agent::AgentInfo& info, std::string_view name) {
                      [name](const auto& it) { return it.name == name; });
 }
 
+/// Whether another node may run "on" to complete a reboot. A fabric agent marks its "on" as
+/// automatic or as for the target only.
+bool completes_reboots(const agent::AgentInfo& info) {
+  return std::any_of(info.actions.begin(), info.actions.end(), [](const auto& it) {
+    return it.name == "on" && !it.automatic && !it.on_target;
+  });
+}
+
 /// For the cluster, not for the agent.
 bool is_of_cluster(std::string_view name) {
   return name.starts_with("pcmk_") || name.starts_with("CRM_meta_") || name == "action" ||
@@ -271,6 +279,9 @@ Result<std::string> fence_options(const agent::AgentCall& call, const agent::Age
 ShellOutcome run_fence_agent(const agent::AgentCall& call, const agent::AgentInfo& info,
                              const Installation& installation,
                              const std::function<void(int)>& on_group, const agent::LogSink& log) {
+  if (call.meta.contains("fence_completes_reboot") && !completes_reboots(info)) {
+    return {false, agent::ActionResult{}};
+  }
   const std::string path = fence_agent_path(installation, call.type);
   Result<std::string> options = fence_options(call, info);
   if (!options) {

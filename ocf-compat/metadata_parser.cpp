@@ -105,6 +105,8 @@ agent::ActionInfo action(const pugi::xml_node& node) {
     info.depth = depth.as_int();
   }
   info.role = node.attribute("role").value();
+  info.automatic = node.attribute("automatic").as_bool() || node.attribute("required").as_bool();
+  info.on_target = node.attribute("on_target").as_bool();
   return info;
 }
 

@@ -37,6 +37,8 @@ struct ActionInfo {
   std::optional<int> depth = {};
   std::optional<Duration> start_delay = {};
   std::string role = {};
+  bool automatic = false;  ///< of a fence agent's "on": a node must be unfenced when it joins
+  bool on_target = false;  ///< of a fence agent: only the target may run the action
   bool operator==(const ActionInfo&) const = default;
 };
 

@@ -246,21 +246,28 @@ void Controller::State::begin_due_fence_steps() {
 void Controller::State::begin_fence_step(FenceWork::Duty& duty) {
   const fencing::Attempt& attempt = replica_.fencings().at(duty.target).attempts[duty.number];
   duty.call = fence_work_.next_call++;
-  if (attempt.device == fencing::kWatchdog) {  // the delay was all
-    send(FenceStepEnded{.id = duty.id,
-                        .number = duty.number,
-                        .outcome = fencing::Outcome::succeeded,
-                        .reason = {}});
-    return;
-  }
   const Result<fencing::Means> means = fencing::read_means(cib(), duty.target, now_.local());
   if (means) {
     for (const fencing::Device& device : means->devices) {
-      if (device.id == attempt.device) {
+      if (!fencing::uses(attempt, device)) {
+        continue;
+      }
+      if (device.kind == fencing::DeviceKind::agent) {
         model::ActionRequest request =
             fencing::request_for(device, duty.target, attempt.action, attempt.timeout);
         request.call_id = *duty.call;
+        if (attempt.action == "on" && replica_.fencings().at(duty.target).action != "on") {
+          request.meta[fencing::kCompletesRebootMeta] = "true";
+        }
         emit(RunAction{std::move(request)});
+        return;
+      }
+      // A 0.2.0 coordinator may order a watchdog step without the delay.
+      if (attempt.delay >= fencing::delay_of(device, duty.target, attempt.action, 0)) {
+        send(FenceStepEnded{.id = duty.id,
+                            .number = duty.number,
+                            .outcome = fencing::Outcome::succeeded,
+                            .reason = {}});
         return;
       }
     }
@@ -322,7 +329,7 @@ void Controller::State::act(std::uint32_t from, WallTime, const FenceStep& messa
   const auto record =
       std::find_if(replica_.fencings().begin(), replica_.fencings().end(),
                    [&](const auto& entry) { return entry.second.id == message.id; });
-  if (attempt.device == fencing::kWatchdog && record->first == self_.name &&
+  if (attempt.kind == fencing::DeviceKind::watchdog && record->first == self_.name &&
       record->second.session == session_) {
     note(LogLevel::error, "the cluster fences this node by its watchdog: this host is reset");
     emit(ResetHost{});

@@ -2,6 +2,8 @@
 // See fence_wire.h. What agents say travels as bytes: it need not be UTF-8.
 #include "core/controller/fence_wire.h"
 
+#include "core/fencing/device.h"
+
 namespace mainstay::controller {
 namespace {
 
@@ -13,8 +15,14 @@ fencing::Outcome read_outcome(const Json& json) {
   return static_cast<fencing::Outcome>(outcome);
 }
 
+/// 0.2.0 treats the name "watchdog" as the built-in device and reports success without an agent. A
+/// resource with that id therefore travels under this name, which 0.2.0 fails to find.
+constexpr const char* kResourceNamedWatchdog = "resource watchdog";
+
 Json attempt_to_json(const fencing::Attempt& attempt) {
-  return {{"device", attempt.device},
+  const bool ambiguous =
+      attempt.kind == fencing::DeviceKind::agent && attempt.device == fencing::kWatchdog;
+  return {{"device", ambiguous ? kResourceNamedWatchdog : attempt.device},
           {"action", attempt.action},
           {"executor", attempt.executor},
           {"delay", attempt.delay.count()},
@@ -24,13 +32,16 @@ Json attempt_to_json(const fencing::Attempt& attempt) {
 }
 
 fencing::Attempt read_attempt(const Json& json) {
-  return {.device = json.at("device").get<std::string>(),
+  const auto device = json.at("device").get<std::string>();
+  return {.device = device == kResourceNamedWatchdog ? fencing::kWatchdog : device,
           .action = json.at("action").get<std::string>(),
           .executor = json.at("executor").get<std::string>(),
           .delay = Duration{json.at("delay").get<std::int64_t>()},
           .timeout = Duration{json.at("timeout").get<std::int64_t>()},
           .outcome = read_outcome(json.at("outcome")),
-          .reason = read_bytes(json.at("reason"))};
+          .reason = read_bytes(json.at("reason")),
+          .kind = device == fencing::kWatchdog ? fencing::DeviceKind::watchdog
+                                               : fencing::DeviceKind::agent};
 }
 
 }  // namespace

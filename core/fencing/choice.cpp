@@ -38,34 +38,34 @@ class Choice {
   }
 
   /// The last that is known of the device; nobody knows what a lost one did.
-  const Attempt* tried(const std::string& id, const std::string& action) const {
+  const Attempt* tried(const Device& by, const std::string& action) const {
     const Attempt* last = nullptr;
     for (const Attempt& it : fencing_.attempts) {
-      if (it.device == id && it.action == action && it.outcome != Outcome::lost) {
+      if (uses(it, by) && it.action == action && it.outcome != Outcome::lost) {
         last = &it;
       }
     }
     return last;
   }
 
-  const Attempt* tried_from(const std::string& id, const std::string& action,
+  const Attempt* tried_from(const Device& by, const std::string& action,
                             const std::string& place) const {
     const auto found =
         std::find_if(fencing_.attempts.begin(), fencing_.attempts.end(), [&](const Attempt& it) {
-          return it.device == id && it.action == action && it.executor == place;
+          return uses(it, by) && it.action == action && it.executor == place;
         });
     return found == fencing_.attempts.end() ? nullptr : &*found;
   }
 
-  bool has_succeeded(const std::string& id, const std::string& action) const {
-    const Attempt* last = tried(id, action);
+  bool has_succeeded(const Device& by, const std::string& action) const {
+    const Attempt* last = tried(by, action);
     return last != nullptr && last->outcome == Outcome::succeeded;
   }
 
   /// Nothing where that node has had its chance.
   std::optional<Next> attempt(const Device& by, const std::string& action,
                               const std::string& place) const {
-    if (fencing_.attempts.size() >= kMostAttempts || tried_from(by.id, action, place) != nullptr) {
+    if (fencing_.attempts.size() >= kMostAttempts || tried_from(by, action, place) != nullptr) {
       return std::nullopt;
     }
     // The cluster's own delay is waited once, before the first that can do harm.
@@ -78,7 +78,8 @@ class Choice {
                    .executor = place,
                    .delay = delay_of(by, fencing_.target, action, random_) +
                             (is_first && harms ? means_.delay : Duration{0}),
-                   .timeout = timeout_of(by, action, means_.timeout)};
+                   .timeout = timeout_of(by, action, means_.timeout),
+                   .kind = by.kind};
   }
 
   /// From the first node that has not tried it.
@@ -97,7 +98,7 @@ class Choice {
     if (question.empty()) {
       return can_fence(by, fencing_.target);
     }
-    const Attempt* answer = tried_from(by.id, question, place);
+    const Attempt* answer = tried_from(by, question, place);
     return answer == nullptr ? std::nullopt : std::optional(answer->outcome == Outcome::succeeded);
   }
 
@@ -108,7 +109,7 @@ class Choice {
       }
     }
     std::optional<Next> next = by_any_agent();
-    const Device* watchdog = device(kWatchdog);
+    const Device* watchdog = watchdog_in(means_);
     return next || watchdog == nullptr ? next : attempt(*watchdog, fencing_.action);
   }
 
@@ -120,11 +121,11 @@ class Choice {
     }
     for (std::size_t rank = 0; rank < most; ++rank) {
       for (const Device& it : means_.devices) {
-        if (rank >= it.places.size() || it.id == kWatchdog) {
+        if (rank >= it.places.size() || it.kind == DeviceKind::watchdog) {
           continue;
         }
         const std::string& place = it.places[rank];
-        const Attempt* last = tried(it.id, fencing_.action);
+        const Attempt* last = tried(it, fencing_.action);
         const bool silent = last != nullptr && last->outcome == Outcome::timed_out;
         const std::optional<bool> capable = is_capable(it, place);
         if (silent || !capable.value_or(true)) {
@@ -146,7 +147,7 @@ class Choice {
         continue;
       }
       any = true;
-      if (has_succeeded(it.id, "on")) {
+      if (has_succeeded(it, "on")) {
         continue;
       }
       return attempt(it, "on", fencing_.target);
@@ -165,11 +166,11 @@ class Choice {
       const std::string action = in_parts ? "off" : fencing_.action;
       bool fails = level.devices.empty();
       for (auto id = level.devices.begin(); id != level.devices.end() && !fails; ++id) {
-        if (has_succeeded(*id, action)) {
+        const Device* by = device(*id);
+        if (by != nullptr && has_succeeded(*by, action)) {
           continue;
         }
-        const Device* by = device(*id);
-        fails = by == nullptr || !is_for_target(*by) || tried(*id, action) != nullptr;
+        fails = by == nullptr || !is_for_target(*by) || tried(*by, action) != nullptr;
         if (!fails) {
           if (auto next = attempt(*by, action)) {
             return next;
@@ -178,7 +179,7 @@ class Choice {
         }
       }
       if (!fails) {
-        return switch_on(tried(level.devices.back(), action)->executor);
+        return switch_on(tried(*device(level.devices.back()), action)->executor);
       }
     }
     return std::nullopt;
@@ -188,8 +189,8 @@ class Choice {
   /// what counts: whether it comes back does not.
   std::optional<Next> switch_on(const std::string& delegate) const {
     for (const Device& it : means_.devices) {
-      if (fencing_.action != "reboot" || !has_succeeded(it.id, "off") ||
-          tried(it.id, "on") != nullptr || stays_off(it)) {
+      if (fencing_.action != "reboot" || !has_succeeded(it, "off") || tried(it, "on") != nullptr ||
+          stays_off(it)) {
         continue;
       }
       if (auto next = attempt(it, "on")) {
@@ -199,7 +200,11 @@ class Choice {
     return Succeeded{delegate};
   }
 
+  /// A fabric device leaves the target running, so "on" would give it access to the data again.
   static bool stays_off(const Device& device) {
+    if (device.unfences || device.kind == DeviceKind::watchdog) {
+      return true;
+    }
     const auto told = device.parameters.find("pcmk_reboot_action");
     return told != device.parameters.end() && told->second == "off";
   }

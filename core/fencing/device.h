@@ -8,14 +8,16 @@
 #include <vector>
 
 #include "core/base/time.h"
+#include "core/fencing/record.h"
 #include "core/model/agent_name.h"
 #include "core/model/operation.h"
 #include "core/model/values.h"
 
 namespace mainstay::fencing {
 
-/// The device of nodes that feed a watchdog: it needs no agent, only time. Nodes tell by an
-/// attribute after how many seconds they are reset once they have lost quorum.
+/// The name of the built-in watchdog device in topologies and messages. Use DeviceKind to identify
+/// the device, because a resource may have the same id. A node reports in the attribute how many
+/// seconds after losing quorum it is reset.
 inline constexpr const char* kWatchdog = "watchdog";
 inline constexpr const char* kWatchdogAttribute = "#watchdog";
 
@@ -28,8 +30,13 @@ struct Device {
   /// A node may use what it shares with others only once this device has switched it "on", which
   /// the node itself asks for (fence_scsi).
   bool unfences = false;
+  DeviceKind kind = DeviceKind::agent;
   bool operator==(const Device&) const = default;
 };
+
+inline bool uses(const Attempt& attempt, const Device& device) {
+  return attempt.kind == device.kind && attempt.device == device.id;
+}
 
 /// The action by which the device itself says whether it can fence a node: "list" or "status".
 /// Empty: its parameters say it. An agent that cannot list is of use for none.
@@ -51,6 +58,8 @@ Duration timeout_of(const Device& device, std::string_view action, Duration usua
 inline constexpr const char* kTargetMeta = "fence_target";
 inline constexpr const char* kPortMeta = "fence_port";
 inline constexpr const char* kDeviceMeta = "fence_device";
+/// Set on the "on" that completes a reboot. The agent's metadata decides whether it is run.
+inline constexpr const char* kCompletesRebootMeta = "fence_completes_reboot";
 
 /// How many actions of the device one node may run at a time (pcmk_action_limit).
 std::size_t action_limit(const Device& device);

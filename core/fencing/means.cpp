@@ -78,6 +78,25 @@ std::vector<std::string> places_of(const ClusterState& state, int resource,
   return proven;
 }
 
+/// As in Pacemaker, such a resource never fences: it lists the nodes that the built-in watchdog
+/// device may fence.
+bool limits_watchdog(const Resource& resource) {
+  return resource.agent.standard == "stonith" && resource.agent.type == "fence_watchdog" &&
+         !resource.removed;
+}
+
+bool watchdog_covers(const ClusterState& state, const std::string& target) {
+  for (int index = 0; index < static_cast<int>(state.resources.size()); ++index) {
+    const Resource& resource = resource_at(state, index);
+    if (limits_watchdog(resource)) {
+      const Device limit{.parameters = resource.parameters.common};
+      return !is_disabled(state, index) &&
+             (!question_of(limit).empty() || can_fence(limit, target));
+    }
+  }
+  return true;
+}
+
 std::vector<Device> devices_of(const ClusterState& state, const std::string& target,
                                Places places) {
   std::vector<Device> devices;
@@ -85,7 +104,8 @@ std::vector<Device> devices_of(const ClusterState& state, const std::string& tar
   for (int index = 0; index < static_cast<int>(state.resources.size()); ++index) {
     const Resource& resource = resource_at(state, index);
     if (resource.variant != model::Variant::primitive || resource.agent.standard != "stonith" ||
-        resource.removed || is_disabled(state, index) || !known.insert(resource.base).second) {
+        resource.removed || limits_watchdog(resource) || is_disabled(state, index) ||
+        !known.insert(resource.base).second) {
       continue;
     }
     devices.push_back({.id = resource.base,
@@ -104,13 +124,14 @@ std::optional<Device> watchdog_of(const cib::Document& document, const ClusterSt
   const Duration wait = cib::cluster_duration(document, "fencing-watchdog-timeout");
   const auto feeds = cib::transient_attribute(document, target, kWatchdogAttribute);
   const auto reset = cib::parse_duration(feeds.value_or(""));
-  if (!reset || *reset <= Duration{0} || wait < 2 * *reset) {
+  if (!reset || *reset <= Duration{0} || wait < 2 * *reset || !watchdog_covers(state, target)) {
     return std::nullopt;
   }
   Device device{.id = kWatchdog,
                 .parameters = {{"pcmk_host_check", "none"},
                                {"pcmk_action_limit", "-1"},
-                               {"pcmk_delay_base", std::to_string(wait.count()) + "ms"}}};
+                               {"pcmk_delay_base", std::to_string(wait.count()) + "ms"}},
+                .kind = DeviceKind::watchdog};
   for (const model::NodeState& node : state.nodes) {
     if (node.type == model::NodeType::member && node.online && node.name != target) {
       device.places.push_back(node.name);
@@ -245,6 +266,12 @@ std::vector<Level> levels_of(const pugi::xml_node& configuration, const std::str
 }
 
 }  // namespace
+
+const Device* watchdog_in(const Means& means) {
+  const auto found = std::find_if(means.devices.begin(), means.devices.end(),
+                                  [](const Device& it) { return it.kind == DeviceKind::watchdog; });
+  return found == means.devices.end() ? nullptr : &*found;
+}
 
 Result<Means> read_means(const cib::Document& document, const std::string& target, LocalTime now) {
   const Result<ClusterState> state = scheduler::read_cluster_state(document.root(), now);

@@ -31,6 +31,9 @@ struct Means {
   model::Values unfenced_attributes{};
 };
 
+/// The built-in watchdog device, or null if the target's watchdog cannot be relied on.
+const Device* watchdog_in(const Means& means);
+
 /// Where devices may run: on nodes that are online, or on all, to see what a configuration is
 /// worth.
 enum class Places { online, all };

@@ -12,6 +12,10 @@ namespace mainstay::fencing {
 /// `lost`: whoever ran the agent is gone, and nobody knows what the device did.
 enum class Outcome { running, succeeded, failed, timed_out, lost };
 
+/// The built-in watchdog device runs no agent: the target resets itself within the attempt's delay.
+/// A configured resource is always an agent, whatever its id.
+enum class DeviceKind { agent, watchdog };
+
 /// One device that one node has asked for one action.
 struct Attempt {
   std::string device{};
@@ -21,6 +25,7 @@ struct Attempt {
   Duration timeout{0};
   Outcome outcome = Outcome::running;
   std::string reason{};  ///< why it failed, for people
+  DeviceKind kind = DeviceKind::agent;
   bool operator==(const Attempt&) const = default;
 };
 

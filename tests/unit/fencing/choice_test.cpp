@@ -194,5 +194,27 @@ TEST(FencingChoice, TheClustersOwnDelayIsWaitedOnce) {
   EXPECT_EQ(fencing.attempts[1].delay, Duration{0});
 }
 
+TEST(FencingChoice, ARebootByFabricDevicesLeavesThemOff) {
+  Means means{.devices = {device("a", {"node1"}), device("b", {"node1"}), device("pdu", {"node1"})},
+              .levels = {{1, {"a", "b", "pdu"}}}};
+  means.devices[0].unfences = means.devices[1].unfences = true;
+  Fencing fencing = reboot();
+  Next end;
+  EXPECT_THAT(life(fencing, means, good, end),
+              ElementsAre("off a@node1", "off b@node1", "off pdu@node1", "on pdu@node1"));
+  EXPECT_EQ(end, Next(Succeeded{"node1"}));
+}
+
+TEST(FencingChoice, AResourceNamedWatchdogIsNotTheBuiltInDevice) {
+  Means means{.devices = {device(kWatchdog, {"node1"}), device(kWatchdog, {"node1"})}};
+  means.devices[1].kind = DeviceKind::watchdog;
+  Fencing fencing = reboot();
+  Next end;
+  life(fencing, means, bad, end);
+  ASSERT_EQ(fencing.attempts.size(), 2U);
+  EXPECT_EQ(fencing.attempts[0].kind, DeviceKind::agent);
+  EXPECT_EQ(fencing.attempts[1].kind, DeviceKind::watchdog);
+}
+
 }  // namespace
 }  // namespace mainstay::fencing

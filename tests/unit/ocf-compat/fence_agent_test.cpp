@@ -174,4 +174,17 @@ TEST_F(FenceAgent, DescribesItselfWhenItIsTheOneAsked) {
   EXPECT_EQ(list_fence_agents(installation_), std::vector<std::string>{"fence_trial"});
 }
 
+TEST(FenceReboot, AFabricAgentIsNotSwitchedBackOn) {
+  AgentCall call = fence("on", {});
+  call.meta["fence_completes_reboot"] = "true";
+  // The agent is not installed, so an attempt to run it fails.
+  const auto is_run = [&](const AgentInfo& info) {
+    return mainstay::ocf::run_fence_agent(call, info, {}, {}, {}).result.code != OcfExitCode::ok;
+  };
+  EXPECT_TRUE(is_run(power_switch({})));
+  EXPECT_FALSE(is_run({.actions = {{.name = "on", .automatic = true}}}));
+  EXPECT_FALSE(is_run({.actions = {{.name = "on", .on_target = true}}}));
+  EXPECT_FALSE(is_run({.actions = {{.name = "off"}}}));
+}
+
 }  // namespace
