@@ -54,6 +54,41 @@ class ShallowJson final : public nlohmann::json_sax<Json> {
   Json* next_;  ///< where a value goes that is in no array
 };
 
+/// Whether the bytes contain only items that this module writes: none has an indefinite length or a
+/// tag. The library recurses into nested indefinite-length strings without calling ShallowJson, so
+/// they must be refused first. Items follow each other in prefix order, so one flat scan sees all.
+bool has_definite_lengths(std::string_view bytes) {
+  constexpr unsigned kByteString = 2;
+  constexpr unsigned kTextString = 3;
+  constexpr unsigned kTag = 6;
+  constexpr unsigned kOneByteFollows = 24;
+  constexpr unsigned kEightBytesFollow = 27;
+  while (!bytes.empty()) {
+    const unsigned head = static_cast<unsigned char>(bytes.front());
+    const unsigned major = head >> 5U;
+    const unsigned minor = head & 0x1FU;
+    if (major == kTag || minor > kEightBytesFollow) {
+      return false;
+    }
+    const std::size_t width = minor < kOneByteFollows ? 0 : 1U << (minor - kOneByteFollows);
+    if (width >= bytes.size()) {
+      return false;
+    }
+    std::uint64_t length = width == 0 ? minor : 0;
+    for (const char byte : bytes.substr(1, width)) {
+      length = length << 8U | static_cast<unsigned char>(byte);
+    }
+    bytes.remove_prefix(1 + width);
+    if (major == kByteString || major == kTextString) {
+      if (length > bytes.size()) {
+        return false;
+      }
+      bytes.remove_prefix(length);
+    }
+  }
+  return true;
+}
+
 Json nodes_to_json(const std::vector<model::Node>& nodes) {
   Json list = Json::array();
   for (const model::Node& node : nodes) {
@@ -85,7 +120,8 @@ std::vector<model::Node> read_nodes(const Json& json) {
 Json parse_cbor(std::string_view bytes) {
   Json json;
   ShallowJson reader(json);
-  if (!Json::sax_parse(bytes, &reader, Json::input_format_t::cbor)) {
+  if (!has_definite_lengths(bytes) ||
+      !Json::sax_parse(bytes, &reader, Json::input_format_t::cbor)) {
     throw WireError("malformed or too deeply nested CBOR");
   }
   return json;

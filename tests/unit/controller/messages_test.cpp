@@ -132,7 +132,11 @@ TEST(Messages, GarbageIsRefusedAndNeverThrows) {
     bent[at] = static_cast<char>(bent[at] ^ 0x55);
     (void)decode(bent).has_value();
   }
-  EXPECT_FALSE(decode(std::string(100'000, '\x81')));  // arrays within arrays
+  EXPECT_FALSE(decode(std::string(100'000, '\x81')));                   // arrays within arrays
+  for (const char nested : {'\x7F', '\x5F', '\x9F', '\xBF', '\xC6'}) {  // indefinite lengths, tags
+    EXPECT_FALSE(decode(std::string(1'000'000, nested)));
+    EXPECT_FALSE(decode("\xA1" + std::string(1'000'000, nested)));  // as the key of a map
+  }
 }
 
 TEST(Messages, AnotherWireVersionIsRefusedWithAReason) {
