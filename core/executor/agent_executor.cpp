@@ -315,6 +315,12 @@ class AgentExecutor::Engine {
     if (verdict.declined && retry_as_script(job, verdict)) {
       return;
     }
+    if (std::string doubt = started_.doubt(job->request, verdict.status, verdict.exit_code);
+        !doubt.empty()) {
+      verdict.status = model::OperationStatus::done;
+      verdict.exit_code = model::kOcfErrGeneric;
+      verdict.reason = verdict.reason.empty() ? std::move(doubt) : doubt + ": " + verdict.reason;
+    }
     if (job->asked && !job->asked->agent.type.empty() &&
         StartedResources::is_over(job->request, verdict.status, verdict.exit_code)) {
       look_again(job);

@@ -28,13 +28,16 @@ namespace {
 constexpr std::string_view kSuffix = ".json";
 
 /// What an action does to what is known here.
-enum class Effect : std::uint8_t { none, starts, reloads, probes, stops };
+enum class Effect : std::uint8_t { none, starts, changes_role, reloads, probes, stops };
 
 Effect effect_of(const model::ActionRequest& action) {
   if (action.interval != Duration{0}) {
     return Effect::none;
   }
   const std::string_view name = action.action;
+  if (name == "promote" || name == "demote" || name == "migrate_to") {
+    return Effect::changes_role;
+  }
   return name == "start" || name == "migrate_from"    ? Effect::starts
          : name == "reload" || name == "reload-agent" ? Effect::reloads
          : name == "monitor"                          ? Effect::probes
@@ -140,7 +143,8 @@ std::string text_of(const std::string& resource, const Started& entry) {
                      {"parameters", to_json(entry.parameters)},
                      {"meta", to_json(entry.meta)},
                      {"shell", entry.force_shell},
-                     {"refused", entry.refused}};
+                     {"refused", entry.refused},
+                     {"unfinished", entry.unfinished}};
   return to_line(text) + "\n";
 }
 
@@ -186,14 +190,19 @@ void StartedResources::read(const std::string& path) {
       throw std::runtime_error(text.error().context);
     }
     const Json entry = parse_json(*text);
-    entries_[entry.at("resource").get<std::string>()] = {
-        .agent = {.standard = entry.at("class").get<std::string>(),
-                  .provider = entry.at("provider").get<std::string>(),
-                  .type = entry.at("type").get<std::string>()},
-        .parameters = read_values(entry.at("parameters")),
-        .meta = read_values(entry.at("meta")),
-        .force_shell = entry.value("shell", false),
-        .refused = entry.value("refused", false)};
+    const auto resource = entry.at("resource").get<std::string>();
+    const Started& started =
+        entries_[resource] = {.agent = {.standard = entry.at("class").get<std::string>(),
+                                        .provider = entry.at("provider").get<std::string>(),
+                                        .type = entry.at("type").get<std::string>()},
+                              .parameters = read_values(entry.at("parameters")),
+                              .meta = read_values(entry.at("meta")),
+                              .force_shell = entry.value("shell", false),
+                              .refused = entry.value("refused", false),
+                              .unfinished = entry.value("unfinished", "")};
+    if (!started.unfinished.empty()) {
+      interrupted_.insert(resource);
+    }
   } catch (const std::exception& error) {
     log(LogLevel::warning, "it is not known with what a resource was started",
         {{"file", path}, {"reason", error.what()}});
@@ -234,9 +243,41 @@ bool StartedResources::is_over(const model::ActionRequest& fitting, model::Opera
           (status == model::OperationStatus::done && exit_code == model::kOcfNotRunning));
 }
 
+std::string StartedResources::doubt(const model::ActionRequest& action,
+                                    model::OperationStatus status, int exit_code) const {
+  const auto found = entries_.find(action.resource);
+  if (effect_of(action) != Effect::probes || found == entries_.end() || found->second.refused ||
+      status == model::OperationStatus::cancelled || action.agent.standard == "stonith") {
+    return {};
+  }
+  if (interrupted_.contains(action.resource)) {
+    return formatted("its {} had not succeeded when mainstayd exited, so it may be partly active",
+                     found->second.unfinished);
+  }
+  return is_refused(status, exit_code)
+             ? "it was started on this node and may still be active, but its agent cannot check it"
+             : "";
+}
+
 void StartedResources::begins(const model::ActionRequest& action) {
-  if (effect_of(action) == Effect::starts) {
-    keep(action.resource, entry_of(action));
+  const Effect effect = effect_of(action);
+  if (effect == Effect::starts) {
+    Started entry = entry_of(action);
+    entry.unfinished = action.action;
+    keep(action.resource, std::move(entry));
+  } else if (effect == Effect::stops || effect == Effect::changes_role) {
+    set_unfinished(action.resource, action.action);
+  }
+  if (effect == Effect::starts || effect == Effect::stops) {
+    interrupted_.erase(action.resource);
+  }
+}
+
+void StartedResources::set_unfinished(const std::string& resource, const std::string& action) {
+  if (const auto found = entries_.find(resource); found != entries_.end()) {
+    Started entry = found->second;
+    entry.unfinished = action;
+    keep(resource, std::move(entry));
   }
 }
 
@@ -245,7 +286,10 @@ void StartedResources::ended(const model::ActionRequest& action, model::Operatio
   const Effect effect = effect_of(action);
   const bool done = status == model::OperationStatus::done;
   const bool good = done && exit_code == model::kOcfOk;
-  if (effect == Effect::starts) {
+  if ((effect == Effect::starts || effect == Effect::changes_role) && good) {
+    interrupted_.erase(action.resource);
+    set_unfinished(action.resource, "");
+  } else if (effect == Effect::starts) {
     if (is_refused(status, exit_code)) {
       Started entry = entry_of(action);
       entry.refused = true;
@@ -286,6 +330,7 @@ void StartedResources::keep(const std::string& resource, Started entry) {
 }
 
 void StartedResources::forget(const std::string& resource) {
+  interrupted_.erase(resource);
   if (entries_.erase(resource) > 0 && !directory_.empty()) {
     ::unlink(file_of(resource).c_str());
   }

@@ -7,6 +7,7 @@
 #include <optional>
 #include <string>
 #include <unordered_map>
+#include <unordered_set>
 
 #include "core/model/operation.h"
 
@@ -21,6 +22,8 @@ struct Started {
   bool force_shell = false;
   /// The agent would not even try. What the configuration has become is as good, if there is one.
   bool refused = false;
+  /// An action that changes the resource's state has begun and has not succeeded.
+  std::string unfinished = {};
   bool operator==(const Started&) const = default;
 };
 
@@ -45,6 +48,12 @@ class StartedResources {
   static bool is_over(const model::ActionRequest& fitting, model::OperationStatus status,
                       int exit_code);
 
+  /// Why this result of a probe does not prove the resource's state; empty if it does. The caller
+  /// must then report a generic error, so that the cluster stops the resource here first. Call it
+  /// before is_over() and ended().
+  std::string doubt(const model::ActionRequest& action, model::OperationStatus status,
+                    int exit_code) const;
+
   /// Before an action runs: what is half started has to be stopped, too.
   void begins(const model::ActionRequest& action);
   /// After it ran, as `action` says.
@@ -56,10 +65,14 @@ class StartedResources {
  private:
   void read(const std::string& path);
   void keep(const std::string& resource, Started entry);
+  void set_unfinished(const std::string& resource, const std::string& action);
   std::string file_of(const std::string& resource) const;
 
   std::string directory_;
   std::unordered_map<std::string, Started> entries_;
+  /// Resources whose unfinished action was left by an earlier daemon. The cluster has no record of
+  /// that failure, so probes report it until the resource is stopped.
+  std::unordered_set<std::string> interrupted_;
 };
 
 }  // namespace mainstay::executor

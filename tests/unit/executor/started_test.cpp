@@ -179,4 +179,46 @@ TEST_F(Started, KeepsABoundedNumber) {
   EXPECT_FALSE(started.fitted(action("stop", new_, "R" + std::to_string(StartedResources::kMost))));
 }
 
+TEST_F(Started, AnActionThatADaemonLeftUnfinishedHasFailedUntilAStop) {
+  const ActionRequest probe = action("monitor", old_);
+  for (const std::string interrupted : {"start", "stop", "promote", "demote", "migrate_to"}) {
+    {
+      StartedResources dying(folder());
+      perform(dying, action("start", old_));
+      dying.begins(action(interrupted, old_));
+    }
+    StartedResources next(folder());
+    for (const int rc : {0, 7}) {
+      EXPECT_NE(next.doubt(probe, OperationStatus::done, rc).find(interrupted), std::string::npos);
+    }
+    perform(next, probe, 1);
+    EXPECT_NE(StartedResources(folder()).doubt(probe, OperationStatus::done, 7), "");
+    perform(next, action("stop", old_));
+    EXPECT_EQ(next.doubt(probe, OperationStatus::done, 7), "");
+  }
+}
+
+TEST_F(Started, FinishedActionsLeaveNoDoubt) {
+  StartedResources first(folder());
+  perform(first, action("start", old_));
+  perform(first, action("promote", old_));
+  EXPECT_EQ(StartedResources(folder()).doubt(action("monitor", old_), OperationStatus::done, 8),
+            "");
+  perform(first, action("stop", old_), 1);  // the cluster has this failure; a cleanup may clear it
+  EXPECT_EQ(first.doubt(action("monitor", old_), OperationStatus::done, 7), "");
+}
+
+TEST_F(Started, AnUnusableAgentDoesNotProveThatAStartedResourceIsStopped) {
+  const ActionRequest probe = action("monitor", old_);
+  StartedResources started(folder());
+  EXPECT_EQ(started.doubt(probe, OperationStatus::not_installed, 5), "");
+  perform(started, action("start", old_), 5);
+  EXPECT_EQ(started.doubt(probe, OperationStatus::not_installed, 5), "");
+  perform(started, action("start", old_));
+  EXPECT_NE(started.doubt(probe, OperationStatus::not_installed, 5), "");
+  for (const int rc : {2, 5, 6}) {
+    EXPECT_NE(started.doubt(probe, OperationStatus::done, rc), "");
+  }
+}
+
 }  // namespace
