@@ -18,7 +18,7 @@ mainstay_library(scheduler
     act/graph_inputs.cpp act/interleaving.cpp act/internal_orderings.cpp act/migration.cpp
     act/node_actions.cpp act/notifications.cpp act/plan.cpp act/probe_orderings.cpp act/probes.cpp
     act/propagation.cpp act/recurring.cpp act/remote_orderings.cpp act/role_changes.cpp act/summary.cpp
-    act/transition.cpp
+    act/transition.cpp unsupported.cpp
   DEPENDS mainstay_base mainstay_model mainstay_cib PkgConfig::pugixml)
 mainstay_inline_freely(mainstay_scheduler)
 # g++ 12 sees moves of boost::container::small_vector that read too far where there are none.

@@ -11,6 +11,7 @@
 #include "core/scheduler/read/lookup.h"
 #include "core/scheduler/read/tickets.h"
 #include "core/scheduler/rules.h"
+#include "core/scheduler/unsupported.h"
 
 namespace mainstay::scheduler {
 
@@ -56,15 +57,17 @@ model::TransitionGraph schedule(const model::ClusterState& given, PlacementTrace
 }
 
 model::TransitionGraph schedule_possible(const model::ClusterState& given, PlacementTrace* trace) {
-  model::TransitionGraph graph = schedule(given, trace);
+  const std::optional<model::ClusterState> reduced = without_unsupported(given);
+  const model::ClusterState& state = reduced ? *reduced : given;
+  model::TransitionGraph graph = schedule(state, trace);
   if (!stands_still(graph)) {
     return graph;
   }
-  const std::vector<Contradiction> contradictions = find_contradictions(given);
+  const std::vector<Contradiction> contradictions = find_contradictions(state);
   if (contradictions.empty()) {
     return graph;
   }
-  model::ClusterState possible = given;
+  model::ClusterState possible = state;
   for (const Contradiction& each : contradictions) {
     possible.problems.push_back(each.text());
   }

@@ -43,6 +43,9 @@ struct BundleText {
   }
 };
 
+/// Each replica adds a node and four resources, so memory grows with the square of this number.
+constexpr int kMaxReplicas = 256;
+
 int positive(pugi::xml_node xml, const char* name, int fallback) {
   const int value = parse_int(attr(xml, name), fallback);
   return value > 0 ? value : fallback;
@@ -64,7 +67,8 @@ BundleText read_text(pugi::xml_node xml) {
       attr(text.container, text.container.attribute("promoted-max") ? "promoted-max" : "masters"),
       0);
   text.replicas =
-      positive(text.container, "replicas", text.promoted_max > 0 ? text.promoted_max : 1);
+      std::min(positive(text.container, "replicas", text.promoted_max > 0 ? text.promoted_max : 1),
+               kMaxReplicas);
   text.asked_per_host = positive(text.container, "replicas-per-host", 1);
   // A port of the host serves one replica only.
   const bool has_addresses = !text.inner || text.network.attribute("ip-range-start");

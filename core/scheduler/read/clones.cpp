@@ -3,6 +3,7 @@
 // promoted.
 #include <algorithm>
 
+#include "core/base/format.h"
 #include "core/scheduler/read/parts.h"
 #include "core/scheduler/read/told_meta.h"
 
@@ -10,6 +11,8 @@ namespace mainstay::scheduler {
 namespace {
 
 using model::Resource;
+
+constexpr int kMaxInstances = 10'000;
 
 /// The nodes that count for clone-max: those of bundles do from there on unless they are
 /// configured, those of removed connections never.
@@ -31,6 +34,20 @@ bool can_be_unique(Reading& reading, pugi::xml_node cloned) {
   return std::string_view(cloned.name()) == "primitive"
              ? can(cloned)
              : std::all_of(members.begin(), members.end(), can);
+}
+
+/// A plan needs memory for each instance. Small surpluses stay, because Pacemaker lists them as
+/// stopped instances.
+void limit_instances(Reading& reading, Resource& clone) {
+  constexpr int kAlwaysCreated = 256;
+  const std::int64_t fit = std::int64_t{nodes_so_far(reading)} * clone.clone_node_max;
+  const auto limit = static_cast<int>(std::clamp<std::int64_t>(fit, kAlwaysCreated, kMaxInstances));
+  if (clone.clone_max > limit) {
+    reading.state.problems.push_back(
+        formatted("{} has clone-max={}, but only {} instances are created. Lower clone-max",
+                  clone.id, clone.clone_max, limit));
+    clone.clone_max = limit;
+  }
 }
 
 }  // namespace
@@ -61,6 +78,7 @@ void read_clone(Reading& reading, pugi::xml_node cloned, Resource& clone) {
     clone.clone_max = std::min(clone.clone_max, nodes_so_far(reading));
   }
   clone.clone_node_max = clone.unique ? clone.clone_node_max : std::min(clone.clone_node_max, 1);
+  limit_instances(reading, clone);
   clone.meta["globally-unique"] = clone.unique ? "true" : "false";
   clone.explicit_meta["globally-unique"] = clone.meta["globally-unique"];
   if (clone.promotable) {
