@@ -5,6 +5,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 
@@ -94,6 +95,8 @@ void set_transient_attribute(Document& document, const std::string& uname, const
 std::string counted_value(const std::string& value, const std::optional<std::string>& present);
 std::optional<std::string> transient_attribute(const Document& document, const std::string& uname,
                                                const std::string& name);
+std::map<std::string, std::string> transient_attributes(const Document& document,
+                                                        const std::string& uname);
 
 /// Adds one to fail-count-RSC#OP_INTERVAL (to INFINITY when `infinite`) and sets
 /// last-failure-RSC#OP_INTERVAL.

@@ -99,10 +99,13 @@ bool is_in_maintenance(const Document& document, const std::string& node) {
          });
 }
 
+bool is_fencing_enabled(const Document& document) {
+  return is_true(cluster_option(document, "fencing-enabled"));
+}
+
 bool fences_the_unknown(const Document& document) {
   const pugi::xml_node resources = document.root().child("configuration").child("resources");
-  return is_true(cluster_option(document, "fencing-enabled")) &&
-         is_true(cluster_option(document, "startup-fencing")) &&
+  return is_fencing_enabled(document) && is_true(cluster_option(document, "startup-fencing")) &&
          resources.find_node([](const pugi::xml_node& node) {
            return node.attribute("class").value() == std::string_view("stonith");
          });
@@ -111,6 +114,13 @@ bool fences_the_unknown(const Document& document) {
 bool lists_node(const Document& document, const std::string& uname) {
   const pugi::xml_node nodes = document.root().child("configuration").child("nodes");
   return static_cast<bool>(nodes.find_child_by_attribute("node", "uname", uname.c_str()));
+}
+
+std::size_t count_cluster_nodes(const Document& document) {
+  const auto nodes = document.root().child("configuration").child("nodes").children("node");
+  return static_cast<std::size_t>(std::count_if(nodes.begin(), nodes.end(), [](const auto& node) {
+    return node.attribute("type").value() != std::string_view("remote");
+  }));
 }
 
 bool has_resource(const Document& document, const std::string& id) {

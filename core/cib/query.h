@@ -24,11 +24,16 @@ bool is_unconfigured(const Document& document);
 /// Whether the configuration says so: of the node, or of the whole cluster.
 bool is_in_maintenance(const Document& document, const std::string& node);
 
+bool is_fencing_enabled(const Document& document);
+
 /// Whether a node is fenced of which nobody knows what it runs.
 bool fences_the_unknown(const Document& document);
 
 /// Whether configuration/nodes has an entry of that name.
 bool lists_node(const Document& document, const std::string& uname);
+
+/// The entries of configuration/nodes, without remote nodes.
+std::size_t count_cluster_nodes(const Document& document);
 
 /// Whether there is a resource of that id; "VIP:0" is an instance of VIP.
 bool has_resource(const Document& document, const std::string& id);

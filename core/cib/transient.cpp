@@ -116,6 +116,16 @@ pugi::xml_node node_state(Document::Tree& tree, const std::string& uname, const 
   return state;
 }
 
+std::map<std::string, std::string> transient_attributes(const Document& document,
+                                                        const std::string& uname) {
+  std::map<std::string, std::string> values;
+  const pugi::xml_node state = find_node_state(TreeAccess::of(document), uname);
+  for (const pugi::xml_node& pair : attribute_set(state).children("nvpair")) {
+    values.emplace(value_of(pair, "name"), value_of(pair, "value"));
+  }
+  return values;
+}
+
 std::string counted_value(const std::string& value, const std::optional<std::string>& present) {
   constexpr std::string_view kOne = "value++";
   constexpr std::string_view kSome = "value+=";

@@ -63,6 +63,7 @@ Json to_json(const ClusterStatus& status) {
           {"configured", to_json(status.view.configured)},
           {"dc", status.dc},
           {"idle", status.idle},
+          {"stale", status.stale},
           {"in_flight", status.in_flight},
           {"blocked", status.blocked},
           {"notices", status.notices},
@@ -97,6 +98,7 @@ ClusterStatus status_from(const Json& json) {
   status.view.configured = nodes_from(json, "configured");
   status.dc = text(json, "dc");
   status.idle = flag(json, "idle");
+  status.stale = json.contains("stale") && flag(json, "stale");  // 0.2.0 does not send it
   status.in_flight = texts(json, "in_flight");
   status.blocked = texts(json, "blocked");
   status.notices = texts(json, "notices");

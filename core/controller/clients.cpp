@@ -21,53 +21,56 @@ void Clients::forget(std::uint64_t request) {
   std::erase_if(held_, [request](const auto& entry) { return entry.first == request; });
 }
 
-std::vector<Effect> Clients::applied(std::uint64_t request, Applied applied) {
-  std::vector<Effect> effects;
-  const auto found = waiting_.find(request);
-  if (found != waiting_.end()) {
-    found->second = {.stage = Stage::applied, .position = 0, .applied = std::move(applied)};
-    answer_if_lasting(found, effects);
+std::vector<Effect> Clients::done(std::uint64_t request, std::string detail) {
+  if (waiting_.erase(request) == 0) {
+    return {};
   }
-  return effects;
+  return {Reply{.request = request, .error = std::nullopt, .detail = std::move(detail)}};
 }
 
-void Clients::answer_if_lasting(Entry entry, std::vector<Effect>& effects) {
-  Applied& applied = entry->second.applied;
-  std::uint64_t stored = 0;
-  for (const auto& [member, votes] : applied.copies.votes) {
-    const auto disk = stored_elsewhere_.find(member);
-    stored += disk != stored_elsewhere_.end() && disk->second >= applied.version ? votes : 0;
-  }
-  if (applied.on_disk && stored >= applied.copies.needed) {
-    effects.emplace_back(Reply{.request = entry->first,
-                               .error = std::nullopt,
-                               .detail = std::move(applied.detail) + applied.caveat});
-    waiting_.erase(entry);
+void Clients::await_storage(std::uint64_t request, const cib::Version& version,
+                            TimePoint deadline) {
+  if (const auto found = waiting_.find(request); found != waiting_.end()) {
+    found->second = {.stage = Stage::applied, .version = version, .deadline = deadline};
   }
 }
 
-std::vector<Effect> Clients::answer_lasting() {
+std::vector<Effect> Clients::answer_stored(
+    const std::function<Durability(const cib::Version&)>& assess, TimePoint now) {
   std::vector<Effect> effects;
   for (auto entry = waiting_.begin(); entry != waiting_.end();) {
     const auto here = entry++;
-    if (here->second.stage == Stage::applied) {
-      answer_if_lasting(here, effects);
+    const Waiting& waiting = here->second;
+    if (waiting.stage != Stage::applied) {
+      continue;
     }
+    const Durability durability = assess(waiting.version);
+    if (durability.state == Durability::State::pending && now < waiting.deadline) {
+      continue;
+    }
+    Reply reply{.request = here->first, .error = std::nullopt, .detail = waiting.version.text()};
+    if (durability.state == Durability::State::not_stored) {
+      reply.error =
+          fail(Errc::unavailable,
+               "the change is in force but could not be stored on this node: " + durability.reason);
+    } else if (durability.state != Durability::State::durable) {
+      reply.detail += "; " + durability.reason +
+                      ": the change is lost if nodes without it continue as the cluster";
+    }
+    effects.emplace_back(std::move(reply));
+    waiting_.erase(here);
   }
   return effects;
 }
 
-std::vector<Effect> Clients::stored_elsewhere(std::uint32_t member, const cib::Version& version) {
-  stored_elsewhere_[member] = version;
-  return answer_lasting();
-}
-
-std::vector<Effect> Clients::expect(const Copies& copies, const std::string& caveat) {
-  for (auto& [request, waiting] : waiting_) {
-    waiting.applied.copies = copies;
-    waiting.applied.caveat = caveat;
+std::optional<TimePoint> Clients::next_deadline() const {
+  std::optional<TimePoint> next;
+  for (const auto& [request, waiting] : waiting_) {
+    if (waiting.stage == Stage::applied) {
+      next = std::min(next.value_or(waiting.deadline), waiting.deadline);
+    }
   }
-  return answer_lasting();
+  return next;
 }
 
 std::vector<Effect> Clients::refused(std::uint64_t request, const Error& error) {
@@ -75,29 +78,6 @@ std::vector<Effect> Clients::refused(std::uint64_t request, const Error& error) 
     return {};
   }
   return {Reply{.request = request, .error = error, .detail = {}}};
-}
-
-std::vector<Effect> Clients::stored(const cib::Version& version,
-                                    const std::optional<Error>& error) {
-  std::vector<Effect> effects;
-  for (auto entry = waiting_.begin(); entry != waiting_.end();) {
-    const auto here = entry++;
-    Applied& applied = here->second.applied;
-    if (here->second.stage != Stage::applied || applied.on_disk || applied.version > version) {
-      continue;
-    }
-    if (error) {
-      effects.emplace_back(Reply{
-          .request = here->first,
-          .error = within("the change is in force but could not be stored on this node", *error),
-          .detail = std::move(applied.detail)});
-      waiting_.erase(here);
-    } else {
-      applied.on_disk = true;
-      answer_if_lasting(here, effects);
-    }
-  }
-  return effects;
 }
 
 std::vector<Effect> Clients::idle(std::uint64_t position, const std::string& detail) {
@@ -114,14 +94,13 @@ std::vector<Effect> Clients::idle(std::uint64_t position, const std::string& det
 
 std::vector<Effect> Clients::lost(const std::string& why) {
   std::vector<Effect> effects;
-  stored_elsewhere_.clear();
   for (auto entry = waiting_.begin(); entry != waiting_.end();) {
     const auto here = entry++;
     if (here->second.stage == Stage::held) {
       continue;
     }
     const std::string what =
-        here->second.stage == Stage::ordered
+        here->second.stage != Stage::idle
             ? "; whether the change was made is not known, look before asking again"
             : "";
     effects.emplace_back(

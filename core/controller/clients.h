@@ -5,13 +5,16 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "core/base/error.h"
 #include "core/cib/document.h"
+#include "core/controller/durability.h"
 #include "core/controller/effect.h"
 #include "core/controller/event.h"
 
@@ -41,27 +44,16 @@ class Clients {
   }
   void forget(std::uint64_t request);
 
-  /// Who else must have a change on disk before it is answered.
-  struct Copies {
-    std::map<std::uint32_t, std::uint64_t> votes{};  ///< of the other members
-    std::uint64_t needed = 0;                        ///< so many of them
-  };
-  struct Applied {
-    cib::Version version{};
-    bool on_disk = true;
-    Copies copies{};
-    std::string detail{};
-    std::string caveat{};  ///< what the change is worth
-  };
-  /// Came back and was applied.
-  std::vector<Effect> applied(std::uint64_t request, Applied applied);
-  /// Another member has everything up to `version` on disk.
-  std::vector<Effect> stored_elsewhere(std::uint32_t member, const cib::Version& version);
-  /// The view changed: these copies are to be had now, and `caveat` goes with the answers.
-  std::vector<Effect> expect(const Copies& copies, const std::string& caveat);
+  /// Came back and was applied; nothing has to be stored for it.
+  std::vector<Effect> done(std::uint64_t request, std::string detail = {});
+  /// Came back and is part of the configuration `version`: answer_stored() answers it.
+  void await_storage(std::uint64_t request, const cib::Version& version, TimePoint deadline);
+  /// Answers the changes that `assess` has decided, and with a warning those past their deadline.
+  std::vector<Effect> answer_stored(const std::function<Durability(const cib::Version&)>& assess,
+                                    TimePoint now);
+  /// The earliest deadline of the changes that wait for storage.
+  std::optional<TimePoint> next_deadline() const;
   std::vector<Effect> refused(std::uint64_t request, const Error& error);
-  /// Everything up to `version` is on disk, or failed to get there.
-  std::vector<Effect> stored(const cib::Version& version, const std::optional<Error>& error);
   std::vector<Effect> idle(std::uint64_t position, const std::string& detail);
   /// The order is lost: what was sent may or may not have happened.
   std::vector<Effect> lost(const std::string& why);
@@ -71,14 +63,11 @@ class Clients {
   struct Waiting {
     Stage stage = Stage::ordered;
     std::uint64_t position = 0;
-    Applied applied{};
+    cib::Version version{};
+    TimePoint deadline{};
   };
-  using Entry = std::map<std::uint64_t, Waiting>::iterator;
-  void answer_if_lasting(Entry entry, std::vector<Effect>& effects);
-  std::vector<Effect> answer_lasting();
 
   std::map<std::uint64_t, Waiting> waiting_;
-  std::map<std::uint32_t, cib::Version> stored_elsewhere_;
   std::vector<std::pair<std::uint64_t, Event>> held_;
 };
 

@@ -6,17 +6,17 @@
 #include <set>
 #include <utility>
 
-#include "core/cib/accepted.h"
+#include "core/base/format.h"
 #include "core/cib/history.h"
-#include "core/cib/node_names.h"
 #include "core/cib/query.h"
 #include "core/controller/controller_state.h"
 
 namespace mainstay::controller {
 namespace {
 
-constexpr Duration kStoreRetry{10'000};
-constexpr Duration kProbeTimeout{20'000};  ///< Pacemaker's default
+constexpr Duration kShortestSilence{5'000};                    ///< that makes the status stale
+constexpr Duration kLongestDampening = std::chrono::days{30};  ///< fits 32 bits on the wire
+constexpr Duration kProbeTimeout{20'000};                      ///< Pacemaker's default
 constexpr int kMaxTurns = 10'000;  ///< of settle(); only standing alone ever needs more than one
 
 /// Pacemaker's keys end in a UUID of 36 characters; this one names the process.
@@ -70,13 +70,12 @@ std::vector<model::MonitorTimes> Controller::monitor_times() const {
 
 Controller::State::State(model::Node self, Replica stored, std::string instance_id, Planner planner,
                          int level)
-    : self_(std::move(self)),
+    : Context(std::move(self), std::move(stored)),
       instance_(std::move(instance_id)),
-      planner_(std::move(planner)),
-      level_(level),
-      transport_(self_.id),
-      replica_(std::move(stored)),
       transition_uuid_(uuid_of(instance_)),
+      level_(level),
+      fencer_(*this),
+      dc_(*this, fencer_, std::move(planner), transition_uuid_),
       on_disk_(disk_copy()) {}
 
 std::vector<Effect> Controller::State::handle(const Event& event, Now now) {
@@ -101,13 +100,17 @@ void Controller::State::settle() {
     tell_attributes();
     ask_to_leave();
     say_farewell();
-    conduct_fencings();
-    begin_due_fence_steps();
-    if (is_dc()) {
-      lead();
-    } else if (leadership_) {
-      stop_leading();
+    if (is<InCluster>() && synced()) {
+      fencer_.advance();
     }
+    if (is_dc()) {
+      const Facts facts = wanted_facts();
+      dc_.lead(facts, silent_hosts());
+    } else {
+      dc_.resign();
+    }
+    save_restart_record();
+    answer_stored_changes();
     answer_idle();
     const std::vector<std::string> payloads = transport_.take();
     if (payloads.empty()) {
@@ -144,6 +147,8 @@ void Controller::State::on(const Disconnected& event) {
        {{"reason", event.reason}});
   phase_ = Outside{missed};
   behind_ = false;
+  note_delivery();
+  disks_.clear();
   view_ = {};
   transport_.clear();
   replica_.forget_cluster();
@@ -161,11 +166,54 @@ void Controller::State::on(const Resumed&) {
   if (!is<Outside>() && !is<Solo>()) {
     note(LogLevel::warning, "this daemon stood still; it acts again when it knows what was missed");
     behind_ = true;
-    send(Echo{});
+    send_barrier();
+  }
+}
+
+void Controller::State::send_barrier() {
+  barrier_ = ++echoes_;
+  send(Echo{barrier_});
+}
+
+void Controller::State::on(const Restarted& event) {
+  predecessor_ = decode_restart_record(event.record);
+}
+
+void Controller::State::on(const StoreLost&) {
+  store_lost_ = true;
+}
+
+/// While corosync forms no ring, it reports nothing. Only a message that does not return shows it.
+void Controller::State::on(const Tick&) {
+  if (is<InCluster>() && replica_.supports(Feature::heartbeats) && !heartbeat_sent_) {
+    heartbeat_sent_ = now_;
+    send(Echo{++echoes_});
+    arm(heartbeat_overdue, std::max(view_.gathering, kShortestSilence));
+  }
+}
+
+void Controller::State::note_delivery() {
+  if (std::exchange(heartbeat_sent_, std::nullopt)) {
+    emit(CancelTimer{heartbeat_overdue});
+  }
+  if (std::exchange(stale_, false)) {
+    note(LogLevel::notice, "corosync responds again");
+  }
+}
+
+void Controller::State::note_silence() {
+  stale_ = heartbeat_sent_.has_value();
+  if (stale_) {
+    note(
+        LogLevel::error,
+        "corosync delivers no messages; membership, quorum and resource states may be out of date");
   }
 }
 
 void Controller::State::on(const MessageArrived& event) {
+  if (event.from == self_.id) {
+    note_delivery();
+  }
   if (!is<Outside>() && !is<Solo>()) {
     deliver(event.from, event.payload);
   }
@@ -190,15 +238,18 @@ void Controller::State::deliver(std::uint32_t from, const std::string& payload) 
 }
 
 void Controller::State::on(const OperationFinished& event) {
-  if (event.outcome.call_id >= FenceWork::kFirstCall) {
-    end_fence_step(event.outcome);
+  if (event.outcome.call_id >= FencingCoordinator::kFirstCall) {
+    std::optional<FenceStepEnded> ended = fencer_.agent_finished(event.outcome);
+    if (ended && is<InCluster>()) {
+      send(std::move(*ended));
+    }
     return;
   }
   std::vector<Effect> effects;
   std::optional<OperationResult> result = local_.finished(event.outcome, now_.steady, effects);
   emit(std::move(effects));
   if (result && (is<InCluster>() || is<Solo>())) {
-    if (replica_.level() < 2) {
+    if (!replica_.supports(Feature::full_history)) {
       result->kinds.reset();
     }
     send(std::move(*result));
@@ -248,11 +299,12 @@ void Controller::State::tell_attributes() {
     return;
   }
   const auto known = [this](const std::string& name) {
-    return replica_.attribute(self_.name, name);
+    return replica_.latest_attribute(self_.name, name);
   };
-  for (model::AttributeUpdate& update : attributes_.due(now_.steady, known)) {
+  for (model::AttributeUpdate& update :
+       attributes_.due(now_.steady, known, replica_.supports(Feature::shared_dampening))) {
     send(NodeAttribute{self_.name, std::move(update.name), std::move(update.value), 0,
-                       update.is_private});
+                       update.is_private, std::min(update.dampening, kLongestDampening)});
   }
   const auto next = attributes_.next();
   if (next && next != attributes_armed_) {
@@ -269,10 +321,21 @@ void Controller::State::on(const TimerFired& event) {
     case silent_host:
     case fence_delay:
     case fence_deadline:
+    case dampening:
+    case answer_deadline:
       break;  // settle() looks what is due
     case recheck:
-      fence_work_.given_up.clear();
-      replan();
+      fencer_.end_pauses();
+      dc_.replan();
+      break;
+    case fence_retry:
+      dc_.replan();
+      break;
+    case store_watch:
+      watch_disks();
+      break;
+    case heartbeat_overdue:
+      note_silence();
       break;
     case sync_watch:
       sync_overdue();
@@ -290,54 +353,13 @@ void Controller::State::on(const TimerFired& event) {
       leave("the time for an orderly shutdown is over");
       break;
     case deadline:
-      give_up_overdue();
+      dc_.give_up_overdue();
       break;
     case store:
       storing_.reset();
       break;
     default:
       emit(local_.timer_fired(event.timer, now_.steady));
-  }
-}
-
-/// What is stored is acknowledged: while it is open whose state is the cluster's, and whether that
-/// has quorum, it waits.
-void Controller::State::store_configuration() {
-  if (!is<InCluster>() || !synced() || replica_.facts().dc == 0 || storing_ ||
-      disk_copy() == on_disk_) {
-    return;
-  }
-  storing_ = cib().version();
-  storing_copy_ = disk_copy();
-  emit(StoreCib{*storing_, cib::with_accepted(cib().configuration_text(), replica_.accepted()),
-                storing_copy_.digest});
-}
-
-void Controller::State::on(const CibStored& event) {
-  if (!storing_ || event.version < *storing_) {
-    return;
-  }
-  if (!synced()) {
-    storing_.reset();  // again when it is settled
-    return;
-  }
-  emit(clients_.stored(event.version, event.error));
-  tell_stored(event.version);  // in an error, too: that is said here, and others need not wait
-  if (event.error) {
-    not_stored_ = event.error->context;
-    note(LogLevel::error, "the configuration could not be stored; it will be tried again",
-         {{"reason", not_stored_}});
-    arm(store, kStoreRetry);  // storing_ stays set: nothing else is written until then
-    return;
-  }
-  on_disk_ = storing_copy_;
-  storing_.reset();
-  not_stored_.clear();
-}
-
-void Controller::State::tell_stored(const cib::Version& version) {
-  if (replica_.level() >= 2 && view_.members.size() > 1) {
-    send(Stored{version});
   }
 }
 
@@ -513,30 +535,42 @@ ClusterInfo Controller::State::info() const {
   if (const auto* solo = std::get_if<Solo>(&phase_); solo != nullptr && solo->missed) {
     info.blocked.push_back(condition());
   }
-  for (const auto& [id, member] : replica_.members()) {
-    if (replica_.attribute(member.name, "shutdown")) {
-      info.notices.push_back(member.name + " is leaving and waits for " + waits_for(member.name));
-    }
-  }
-  if (!not_stored_.empty()) {
-    info.notices.push_back("the configuration is not on this node's disk, and is tried again: " +
-                           not_stored_);
-  }
+  info.notices = notices();
+  info.stale = stale_;
   info.private_attributes = replica_.private_attributes();
   return info;
 }
 
-void Controller::State::send(Message message, bool lasting) {
-  transport_.send(encode({.session = session_, .sent = now_.wall, .message = std::move(message)}),
-                  lasting);
-}
-
-void Controller::State::emit(std::vector<Effect> effects) {
-  std::move(effects.begin(), effects.end(), std::back_inserter(out_));
-}
-
-void Controller::State::note(LogLevel level, std::string message, LogFields fields) {
-  emit(Note{level, std::move(message), std::move(fields)});
+std::vector<std::string> Controller::State::notices() const {
+  std::vector<std::string> all = disks_.failures(self_.id, replica_);
+  if (stale_) {
+    const auto silence =
+        std::chrono::round<std::chrono::seconds>(now_.steady - heartbeat_sent_->steady);
+    all.insert(all.begin(),
+               formatted("this status is stale: corosync has delivered no message for {} s, so "
+                         "membership, quorum "
+                         "and resource states may have changed. Check the cluster network",
+                         silence.count()));
+  }
+  for (const auto& [id, member] : replica_.members()) {
+    if (replica_.attribute(member.name, "shutdown")) {
+      all.push_back(member.name + " is leaving and waits for " + waits_for(member.name));
+    }
+    if (const auto offset = std::chrono::round<std::chrono::seconds>(clocks_.offset(id));
+        offset.count() != 0) {
+      all.push_back(formatted(
+          "the clock of {} is {} s {} this node's clock. Check time synchronization", member.name,
+          std::chrono::abs(offset).count(), offset.count() > 0 ? "ahead of" : "behind"));
+    }
+  }
+  if (!not_stored_.empty()) {
+    all.push_back("the configuration is not on this node's disk, and is tried again: " +
+                  not_stored_);
+  }
+  if (!lagging_.empty()) {
+    all.push_back("waiting for " + join(lagging_, ", ") + " to write the configuration to disk");
+  }
+  return all;
 }
 
 void Controller::State::tell_condition() {
@@ -562,31 +596,6 @@ std::string Controller::State::condition() const {
     return "Leaving the cluster, waiting for " + waits_for(self_.name);
   }
   return is<InCluster>() ? "In the cluster" : is<Outside>() ? "Waiting for corosync" : "Joining";
-}
-
-/// A member's own word counts; others go by the cluster engine's, else by the configuration's.
-std::string Controller::State::known_name(std::uint32_t id) const {
-  for (const auto* members : {&replica_.members(), &replica_.lost()}) {
-    if (const auto member = members->find(id); member != members->end()) {
-      return member->second.name;
-    }
-  }
-  if (id == self_.id) {
-    return self_.name;
-  }
-  for (const auto* nodes : {&view_.configured, &replica_.facts().configured}) {
-    for (const model::Node& node : *nodes) {
-      if (node.id == id && !node.name.empty()) {
-        return node.name;
-      }
-    }
-  }
-  return cib::name_of_node(cib(), id);
-}
-
-std::string Controller::State::name_of(std::uint32_t id) const {
-  const std::string known = known_name(id);
-  return known.empty() ? "node" + std::to_string(id) : known;
 }
 
 }  // namespace mainstay::controller

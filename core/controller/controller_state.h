@@ -1,62 +1,51 @@
 // SPDX-License-Identifier: Apache-2.0
 // The inside of Controller: one object whose steps are spread over controller.cpp (events),
-// sync_steps.cpp (views and joining), order_steps.cpp (ordered messages), lead_steps.cpp (the DC),
-// fence_steps.cpp (fencing) and leave_steps.cpp (shutdown).
+// sync_steps.cpp (views and joining), order_steps.cpp (ordered messages), quorum_steps.cpp (what
+// this partition may do), store_steps.cpp (disks and acknowledgements), fence_steps.cpp (fencing)
+// and leave_steps.cpp (shutdown).
 #pragma once
 
+#include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <variant>
 #include <vector>
 
 #include "core/controller/clients.h"
+#include "core/controller/context.h"
 #include "core/controller/controller.h"
-#include "core/controller/fence_work.h"
-#include "core/controller/leadership.h"
+#include "core/controller/designated_controller.h"
+#include "core/controller/durability.h"
+#include "core/controller/fencing_coordinator.h"
 #include "core/controller/local_operations.h"
 #include "core/controller/own_attributes.h"
 #include "core/controller/phase.h"
 #include "core/controller/plan.h"
 #include "core/controller/replica.h"
-#include "core/controller/transport.h"
-#include "core/fencing/means.h"
 
 namespace mainstay::controller {
 
-class Controller::State {
+class Controller::State : private Context {
  public:
   State(model::Node self, Replica stored, std::string instance_id, Planner planner, int level);
 
   std::vector<Effect> handle(const Event& event, Now now);
-  const cib::Document& cib() const { return replica_.document(); }
+  using Context::cib;
   ClusterInfo info() const;
   void rest() { replica_.rest(); }
   std::vector<model::MonitorTimes> monitor_times() const { return local_.times(); }
   bool has_done(const std::string& once) const { return replica_.has_done(once); }
 
  private:
-  enum Timer : std::uint64_t {
-    plan_timer = 1,
-    recheck,
-    sync_watch,
-    escalation,
-    deadline,
-    store,
-    attributes,
-    listen,
-    lost_daemon,
-    silent_host,
-    outage,
-    departure,
-    fence_delay,
-    fence_deadline
-  };
-
   // events (controller.cpp)
   void on(const ViewChanged& event);
   void on(const Disconnected& event);
   void on(const Resumed& event);
+  void on(const Restarted& event);
+  void on(const StoreLost& event);
+  void on(const Tick& event);
   void on(const MessageArrived& event);
   void on(const OperationFinished& event);
   void on(const ResourceChanged& event);
@@ -64,7 +53,6 @@ class Controller::State {
   void on(const AgentsChanged& event);
   void on(const AttributeSet& event);
   void on(const TimerFired& event);
-  void on(const CibStored& event);
   void on(const ChangeCib& event);
   void on(const ReplaceCib& event);
   void on(const ChangeAttribute& event);
@@ -77,8 +65,10 @@ class Controller::State {
   void deliver(std::uint32_t from, const std::string& payload);
   void settle();
   bool is_idle() const;
-  void store_configuration();
-  void tell_stored(const cib::Version& version);
+  void send_barrier();
+  void note_delivery();
+  void note_silence();
+  std::vector<std::string> notices() const;
   template <class Request>
   bool accept(const Request& event);
   bool permitted(std::uint64_t request, const Status& allowed);
@@ -96,6 +86,9 @@ class Controller::State {
   void offer_when_met();
   bool all_hosts_are_there() const;
   Offer make_offer() const;
+  void review_authority(const model::View& next, bool after_gap);
+  bool can_raise_level() const;
+  std::optional<RestartRecord> restart_to_offer() const;
   void tell_of_hosts(const model::View& before);
   std::uint64_t view_fingerprint() const;
   void receive_offer(std::uint32_t from, const Offer& offer);
@@ -133,56 +126,36 @@ class Controller::State {
   void act(std::uint32_t from, WallTime sent, const FenceStepEnded& message);
   void act(std::uint32_t from, WallTime sent, const FenceEnded& message);
   void act(std::uint32_t from, WallTime sent, const ForgetPast& message);
+  void act(std::uint32_t from, WallTime sent, const WriteDampened& message);
+  void observe(std::uint32_t from, const Envelope& envelope);
   void answer_change(std::uint32_t from, std::uint64_t request, const Status& done,
-                     const cib::Version& before);
-  Clients::Copies copies_elsewhere() const;
-  std::string caveat() const;
+                     bool is_configuration);
   void run_here(const OrderedAction& action);
   void refuse_here(const OrderedAction& action);
   void note_result(const OperationResult& result);
   void tell_of_attribute(const std::string& node, const std::string& name);
   void drop_orphaned_monitors();
 
-  // the DC (lead_steps.cpp)
+  // what this partition may do (quorum_steps.cpp)
   bool is_dc() const;
-  void lead();
-  void stop_leading();
-  void replan();
-  const model::GraphAction* wanted_action(const std::string& key) const;
-  void finish(const std::string& key, bool success);
-  Facts wanted_facts(bool quorate) const;
-  bool most_are_members() const;
-  bool changes_last() const;
+  NodeIds active_members() const;
+  bool has_all_changes() const;
+  bool is_confirmed() const;
   std::vector<std::string> silent_hosts() const;
   bool waits_for_silent_hosts();
-  bool correct_names();
-  void names_corrected(const Status& done);
-  void plan();
-  /// What may start now; with `late_news` only what tells of the past.
-  void dispatch(bool late_news = false);
-  void watch_lost();
-  Duration patience_with_lost() const;
+  Facts wanted_facts();
+  void take_authority_from(const Facts& facts);
   bool may_restart() const;
-  void watch_deadlines();
-  void give_up_overdue();
-  void report();
-  void note_decisions();
-  void arm_recheck();
+
+  // disks and acknowledgements (store_steps.cpp)
+  void on(const CibStored& event);
+  void store_configuration();
+  void report_disk(Stored report);
+  void answer_stored_changes();
+  void watch_disks();
+  void save_restart_record();
 
   // fencing (fence_steps.cpp)
-  std::string fencing_circumstances() const;
-  Fencings fencings_for_plan();
-  std::vector<std::string> fencings_tried_again() const;
-  void ask_to_fence(const std::string& id, const model::GraphAction& action);
-  bool conducts(const std::string& target) const;
-  void conduct_fencings();
-  void conduct(const fencing::Fencing& fencing);
-  bool is_busy(const fencing::Attempt& next, const fencing::Means& means) const;
-  void mark_as_unfenced(const std::string& node, const model::Values& marks);
-  void await_fence_step(const fencing::Fencing& fencing);
-  void begin_due_fence_steps();
-  void begin_fence_step(FenceWork::Duty& duty);
-  void end_fence_step(const model::ActionOutcome& outcome);
   void react_to_own_fencing();
   void answer_fence_clients(const std::string& target, const std::optional<Error>& error);
   std::optional<Error> cannot_fence(const std::string& target) const;
@@ -203,18 +176,6 @@ class Controller::State {
   void leave(const std::string& why_early);
   void come_back();
 
-  void send(Message message, bool lasting = true);
-  void emit(std::vector<Effect> effects);
-  /// The Effect is made in its place.
-  template <class Kind>
-  void emit(Kind effect) {
-    out_.emplace_back(std::move(effect));
-  }
-  void note(LogLevel level, std::string message, LogFields fields = {});
-  void arm(Timer timer, Duration delay) { emit(ArmTimer{timer, now_.steady + delay}); }
-  /// Empty: nobody has said it yet.
-  std::string known_name(std::uint32_t id) const;
-  std::string name_of(std::uint32_t id) const;
   template <class Kind>
   bool is() const {
     return std::holds_alternative<Kind>(phase_);
@@ -222,33 +183,36 @@ class Controller::State {
   /// Takes part in the cluster's decisions, be it a cluster of one.
   bool synced() const;
 
-  model::Node self_;
   std::string instance_;
-  Planner planner_;
+  std::string transition_uuid_;
   int level_;  ///< the highest that this node understands
-  Now now_{};
-  std::vector<Effect> out_;
 
-  Transport transport_;
-  Replica replica_;
   LocalOperations local_;
   Clients clients_;
-  FenceWork fence_work_;
+  FencingCoordinator fencer_;
+  DesignatedController dc_;
+  std::map<std::string, std::set<std::uint64_t>> fence_clients_;  ///< waiting requests, by target
+  std::uint64_t fence_requests_ = 0;
   OwnAttributes attributes_;
   std::optional<TimePoint> attributes_armed_;
 
   Phase phase_;
-  model::View view_;          ///< the last one; of nobody while outside
-  std::uint64_t ballot_ = 0;  ///< highest seen
-  std::string session_;
+  std::uint64_t ballot_ = 0;                    ///< highest seen
+  std::map<std::uint32_t, int> member_levels_;  ///< as offered in the last round
   bool was_in_cluster_ = false;  ///< this process may have started something, and others know it
   std::optional<Departure> departure_;
   bool behind_ = false;    ///< stood still, and has not heard all that was ordered meanwhile
   std::string condition_;  ///< as last told
 
-  std::optional<Leadership> leadership_;
-  PlanLog plan_log_;
-  std::string transition_uuid_;
+  std::uint64_t echoes_ = 0;           ///< sent so far
+  std::uint64_t barrier_ = 0;          ///< the Echo that ends `behind_`
+  std::optional<Now> heartbeat_sent_;  ///< no own message was delivered since then
+  bool stale_ = false;                 ///< for longer than corosync needs to form a ring
+
+  std::optional<RestartRecord> predecessor_;  ///< until this process has joined
+  std::optional<RestartRecord> saved_record_;
+  bool record_may_differ_ = false;
+  bool store_lost_ = false;  ///< see StoreLost
 
   struct DiskCopy {
     std::string digest;
@@ -260,6 +224,12 @@ class Controller::State {
   std::string not_stored_;  ///< why the last attempt failed
   std::optional<cib::Version> storing_;
   DiskCopy storing_copy_;
+  std::string storing_session_;
+  Disks disks_;
+  std::optional<TimePoint> answer_deadline_;  ///< as armed
+  bool watching_disks_ = false;               ///< Timer::store_watch is armed
+  cib::Version watched_version_;              ///< what members should have stored when it fires
+  std::vector<std::string> lagging_;          ///< members that were late when it last fired
 };
 
 }  // namespace mainstay::controller

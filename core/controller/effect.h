@@ -61,6 +61,12 @@ struct KeepAside {
   std::string why;
 };
 
+/// Keep these bytes until the next reboot, for the next mainstayd's Restarted event. Empty: this
+/// node has left the cluster, and the next mainstayd gets no such event.
+struct SaveRestartRecord {
+  std::string record;
+};
+
 /// The answer to a client's request.
 struct Reply {
   std::uint64_t request = 0;
@@ -96,8 +102,8 @@ struct Note {
   LogFields fields;
 };
 
-using Effect =
-    std::variant<Broadcast, RunAction, CancelAction, EndWatch, ListStarted, ArmTimer, CancelTimer,
-                 StoreCib, KeepAside, Reply, Settled, Left, ResetHost, Condition, Happened, Note>;
+using Effect = std::variant<Broadcast, RunAction, CancelAction, EndWatch, ListStarted, ArmTimer,
+                            CancelTimer, StoreCib, KeepAside, Reply, Settled, Left, ResetHost,
+                            Condition, Happened, Note, SaveRestartRecord>;
 
 }  // namespace mainstay::controller

@@ -32,6 +32,19 @@ struct Disconnected {
 /// This process stood still for seconds: what it hears may be long past.
 struct Resumed {};
 
+/// Given before the first view if another mainstayd ran on this boot and did not leave the cluster.
+/// `record`: its last SaveRestartRecord; empty if its release wrote none.
+struct Restarted {
+  std::string record;
+};
+
+/// Given before the first view if no stored configuration was readable. This node then joins only a
+/// cluster that has a configuration.
+struct StoreLost {};
+
+/// Given every few seconds, so that a corosync that delivers nothing is noticed.
+struct Tick {};
+
 /// An ordered message of a member of the last view, ourselves included.
 struct MessageArrived {
   std::uint32_t from = 0;
@@ -127,9 +140,10 @@ struct ClientGone {
 /// This node is to leave in order: its resources are stopped or moved, then Effect Left is given.
 struct ShutdownRequested {};
 
-using Event = std::variant<ViewChanged, Disconnected, Resumed, MessageArrived, OperationFinished,
-                           ResourceChanged, StartedHere, AgentsChanged, AttributeSet, TimerFired,
-                           CibStored, ChangeCib, ReplaceCib, ChangeAttribute, AwaitIdle, ClientGone,
-                           RequestFencing, ConfirmFencing, ForgetFencings, ShutdownRequested>;
+using Event =
+    std::variant<ViewChanged, Disconnected, Resumed, MessageArrived, OperationFinished,
+                 ResourceChanged, StartedHere, AgentsChanged, AttributeSet, TimerFired, CibStored,
+                 ChangeCib, ReplaceCib, ChangeAttribute, AwaitIdle, ClientGone, RequestFencing,
+                 ConfirmFencing, ForgetFencings, ShutdownRequested, Restarted, StoreLost, Tick>;
 
 }  // namespace mainstay::controller

@@ -136,9 +136,10 @@ void Controller::State::go_solo(std::optional<Missed> missed) {
            .members = {{self_, 1}},
            .configured = {self_}};
   session_ = instance_ + "/alone";
+  note_delivery();
   replica_.stand_alone(self_.id, {.name = self_.name, .session = session_, .leaving = false});
   begin_departure_anew();
-  stop_leading();  // what it waited for does not come back
+  dc_.resign();  // what it waited for does not come back
   arm_escalation();
 }
 
@@ -170,7 +171,7 @@ void Controller::State::come_back() {
   departure_.reset();
   transport_.clear();
   replica_.forget_cluster();
-  stop_leading();
+  dc_.resign();
   for (const Timer timer : {escalation, outage, departure}) {
     emit(CancelTimer{timer});
   }
@@ -191,6 +192,9 @@ void Controller::State::leave(const std::string& why_early) {
   }
   refuse_all("this node is shutting down");
   phase_ = Gone{};
+  if (was_in_cluster_) {
+    emit(SaveRestartRecord{});
+  }
   emit(Left{});
 }
 

@@ -11,11 +11,11 @@ namespace mainstay::controller {
 namespace {
 
 constexpr std::array<const char*, std::variant_size_v<Message>> kTypes = {
-    "offer",       "snapshot",   "edit",   "swap",       "run",
-    "result",      "cancel",     "lost",   "attribute",  "shutdown",
-    "leaving",     "facts",      "report", "give_up",    "stored",
-    "end_round",   "echo",       "fence",  "fence_step", "fence_step_ended",
-    "fence_ended", "forget_past"};
+    "offer",       "snapshot",    "edit",          "swap",       "run",
+    "result",      "cancel",      "lost",          "attribute",  "shutdown",
+    "leaving",     "facts",       "report",        "give_up",    "stored",
+    "end_round",   "echo",        "fence",         "fence_step", "fence_step_ended",
+    "fence_ended", "forget_past", "write_dampened"};
 
 Json version_to_json(const cib::Version& version) {
   return Json::array({version.admin_epoch, version.epoch, version.num_updates});
@@ -64,7 +64,10 @@ struct BodyWriter {
     if (offer.level > 0) {
       body["level"] = offer.level;
     }
-    if (offer.level >= 2) {
+    if (offer.restart) {
+      body["restart"] = bytes_to_json(encode(*offer.restart));
+    }
+    if (supports(offer.level, Feature::store_reports)) {
       body["accepted"] = to_json(offer.accepted);
     }
     return body;
@@ -127,6 +130,9 @@ struct BodyWriter {
                  {"name", bytes_to_json(attribute.name)},
                  {"request", attribute.request},
                  {"private", attribute.is_private}};
+    if (attribute.dampening > Duration{0}) {
+      body["dampening"] = attribute.dampening.count();
+    }
     if (attribute.value) {
       body["value"] = bytes_to_json(*attribute.value);
     }
@@ -138,10 +144,20 @@ struct BodyWriter {
   Json operator()(const PlanReport& report) const { return to_json(report); }
   Json operator()(const GiveUp& given_up) const { return {{"node", given_up.node}}; }
   Json operator()(const Stored& stored) const {
-    return {{"version", version_to_json(stored.version)}};
+    Json body = {{"version", version_to_json(stored.version)}};
+    if (stored.ring) {
+      body["ring"] = *stored.ring;
+    }
+    if (!stored.error.empty()) {
+      body["error"] = bytes_to_json(stored.error);
+    }
+    return body;
+  }
+  Json operator()(const WriteDampened& write) const {
+    return {{"name", bytes_to_json(write.name)}, {"serial", write.serial}};
   }
   Json operator()(const EndRound& end) const { return {{"ballot", end.ballot}}; }
-  Json operator()(const Echo&) const { return Json::object(); }
+  Json operator()(const Echo& echo) const { return {{"number", echo.number}}; }
   Json operator()(const FenceAsked& asked) const { return to_json(asked); }
   Json operator()(const FenceStep& step) const { return to_json(step); }
   Json operator()(const FenceStepEnded& ended) const { return to_json(ended); }
@@ -190,7 +206,17 @@ Offer read_offer(const Json& body) {
       .version = read_version(body.at("version")),
       .state_digest = body.at("digest").get<std::uint64_t>(),
       .level = body.value("level", 0),
-      .accepted = body.contains("accepted") ? read_accepted(body.at("accepted")) : cib::Accepted()};
+      .accepted = body.contains("accepted") ? read_accepted(body.at("accepted")) : cib::Accepted(),
+      .restart = body.contains("restart")
+                     ? std::optional(decode_restart_record(read_bytes(body.at("restart"))))
+                     : std::nullopt};
+}
+
+Stored read_stored(const Json& body) {
+  return {.version = read_version(body.at("version")),
+          .ring = body.contains("ring") ? std::optional(body.at("ring").get<std::uint64_t>())
+                                        : std::nullopt,
+          .error = body.contains("error") ? read_bytes(body.at("error")) : ""};
 }
 
 EditCib read_edit_cib(const Json& body) {
@@ -217,11 +243,32 @@ NodeAttribute read_attribute(const Json& body) {
                           .name = read_bytes(body.at("name")),
                           .value = std::nullopt,
                           .request = body.at("request").get<std::uint64_t>(),
-                          .is_private = body.at("private").get<bool>()};
+                          .is_private = body.at("private").get<bool>(),
+                          .dampening = Duration{body.value("dampening", std::uint32_t{0})}};
   if (const auto value = body.find("value"); value != body.end()) {
     attribute.value = read_bytes(*value);
   }
   return attribute;
+}
+
+Message read_fencing_message(const std::string& type, const Json& body) {
+  if (type == "fence") {
+    return read_fence_asked(body);
+  }
+  if (type == "fence_step") {
+    return read_fence_step(body);
+  }
+  if (type == "fence_step_ended") {
+    return read_fence_step_ended(body);
+  }
+  if (type == "fence_ended") {
+    return read_fence_ended(body);
+  }
+  if (type == "forget_past") {
+    return ForgetPast{body.at("request").get<std::uint64_t>(),
+                      body.at("target").get<std::string>()};
+  }
+  throw WireError("unknown type of message '" + type + "'");
 }
 
 Message read_message(const std::string& type, const Json& body) {
@@ -272,31 +319,18 @@ Message read_message(const std::string& type, const Json& body) {
     return GiveUp{body.at("node").get<std::uint32_t>()};
   }
   if (type == "stored") {
-    return Stored{read_version(body.at("version"))};
+    return read_stored(body);
   }
   if (type == "end_round") {
     return EndRound{body.at("ballot").get<std::uint64_t>()};
   }
   if (type == "echo") {
-    return Echo{};
+    return Echo{body.value("number", std::uint64_t{0})};
   }
-  if (type == "fence") {
-    return read_fence_asked(body);
+  if (type == "write_dampened") {
+    return WriteDampened{read_bytes(body.at("name")), body.at("serial").get<std::uint64_t>()};
   }
-  if (type == "fence_step") {
-    return read_fence_step(body);
-  }
-  if (type == "fence_step_ended") {
-    return read_fence_step_ended(body);
-  }
-  if (type == "fence_ended") {
-    return read_fence_ended(body);
-  }
-  if (type == "forget_past") {
-    return ForgetPast{body.at("request").get<std::uint64_t>(),
-                      body.at("target").get<std::string>()};
-  }
-  throw WireError("unknown type of message '" + type + "'");
+  return read_fencing_message(type, body);
 }
 
 }  // namespace

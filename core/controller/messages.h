@@ -13,6 +13,8 @@
 #include "core/base/time.h"
 #include "core/cib/accepted.h"
 #include "core/cib/document.h"
+#include "core/controller/features.h"
+#include "core/controller/restart_record.h"
 #include "core/fencing/record.h"
 #include "core/model/agent_name.h"
 #include "core/model/operation.h"
@@ -24,18 +26,6 @@ namespace mainstay::controller {
 /// The frame of every message; another one is refused with a reason, so it stays as it is.
 inline constexpr int kWireVersion = 5;
 
-/// What a member understands. The first release is level 0 and says nothing of levels. A cluster
-/// speaks the lowest level of its members (Replica::level()): a new message, a new field that
-/// matters, and whatever all copies compute in a new way begin at the level that brings them. Raise
-/// it with the first of them after a release.
-/// 1: a mainstayd that is gone while its host is there is waited for; joiners of one name each get
-///    one of their own; a round can end without those who are silent.
-/// 2: operations are recorded as Pacemaker records them, a failure that is forgotten leaves the
-///    history, and an action says which of its parameters are its own; members say what they
-///    have on disk, and take no Facts of other hosts than those of their view; lost nodes are
-///    fenced; a change that is repeated is done once.
-inline constexpr int kLevel = 2;
-
 /// What a member knows, sent when a view brings somebody new. `ballot` orders rounds: a higher one
 /// replaces a lower one, equal ones belong together. `view` names the view it was made in.
 struct Offer {
@@ -44,11 +34,13 @@ struct Offer {
   std::string name;
   std::string session;  ///< the session of this member if it joins with somebody else's state
   std::vector<std::uint32_t> standing;  ///< empty: not part of a running cluster
-  bool quorate = false;                 ///< its cluster had quorum before this view
+  bool quorate = false;  ///< its partition was confirmed (InCluster) before this view
   cib::Version version;
   std::uint64_t state_digest = 0;  ///< equal digests: equal replicas
   int level = 0;                   ///< the highest that it understands
   cib::Accepted accepted = {};     ///< from level 2 on
+  /// Set in the first join of a mainstayd that replaces another one on the same boot.
+  std::optional<RestartRecord> restart = {};
 };
 
 /// The round ends here, without those who have not offered yet. From level 1 on.
@@ -127,6 +119,15 @@ struct NodeAttribute {
   std::optional<std::string> value;
   std::uint64_t request = 0;  ///< of the sender's client that wants it; 0: the node's own agents do
   bool is_private = false;
+  /// Feature::shared_dampening: the value is held until no node has changed the attribute for this
+  /// long.
+  Duration dampening{0};
+};
+/// The DC's order to write the held values of an attribute. It is void if a node has changed the
+/// attribute since: `serial` counts the changes.
+struct WriteDampened {
+  std::string name;
+  std::uint64_t serial = 0;
 };
 
 /// The sender wants to leave in order: its resources are to be stopped first.
@@ -140,11 +141,15 @@ struct GiveUp {
 /// The sender has the configuration up to that version on disk. From level 2 on.
 struct Stored {
   cib::Version version;
+  std::optional<std::uint64_t> ring = {};  ///< of the cib::Accepted note; 0.2.0 omits it
+  std::string error = {};  ///< Feature::store_failures: the write failed for this reason
 };
 
 /// Back at its sender it says: all that was ordered before is known here. Nobody else needs to
 /// understand it.
-struct Echo {};
+struct Echo {
+  std::uint64_t number = 0;  ///< grows with each Echo of the sender
+};
 
 /// A node is to be fenced, or unfenced ("on"). What is under way for that node goes on, and does
 /// more where more is wanted now. This and the next four: from level 2 on.
@@ -185,7 +190,7 @@ struct Facts {
   bool quorate = false;
   std::vector<model::Node> hosts;
   std::vector<model::Node> configured;
-  /// Its number, where a change made now is on the disks of most nodes. From level 2 on.
+  /// The ring's number, if this partition is confirmed (InCluster). From level 2 on.
   std::optional<std::uint64_t> ring = {};
   bool operator==(const Facts&) const = default;
 };
@@ -201,7 +206,7 @@ struct PlanReport {
 using Message = std::variant<Offer, Snapshot, EditCib, SwapCib, RunActions, OperationResult,
                              OperationCancelled, OperationLost, NodeAttribute, ShutdownNode,
                              Leaving, Facts, PlanReport, GiveUp, Stored, EndRound, Echo, FenceAsked,
-                             FenceStep, FenceStepEnded, FenceEnded, ForgetPast>;
+                             FenceStep, FenceStepEnded, FenceEnded, ForgetPast, WriteDampened>;
 
 /// `session` is the sender's; messages of another session than the replica knows are void.
 struct Envelope {

@@ -9,6 +9,38 @@
 #include "core/controller/controller_state.h"
 
 namespace mainstay::controller {
+namespace {
+
+/// After this time a change that is not known to be durable is answered with a warning.
+constexpr Duration kAnswerTimeout{30'000};
+
+/// An edit that changes nothing still depends on the earlier change that it repeats.
+bool concerns_configuration(const cib::Change& change) {
+  return std::any_of(change.begin(), change.end(), [](const cib::Edit& edit) {
+    return edit.path.starts_with("/cib/configuration");
+  });
+}
+
+/// Frequent messages that leave the RestartRecord as it is, or that a PlanReport follows.
+bool is_routine(const Message& message) {
+  const auto* result = std::get_if<OperationResult>(&message);
+  return result != nullptr
+             ? is_expected(*result, cib::expected_rc(result->action.key))
+             : std::holds_alternative<RunActions>(message) ||
+                   std::holds_alternative<Echo>(message) || std::holds_alternative<Stored>(message);
+}
+
+}  // namespace
+
+/// What any valid message shows beside its content.
+void Controller::State::observe(std::uint32_t from, const Envelope& envelope) {
+  record_may_differ_ = record_may_differ_ || !is_routine(envelope.message);
+  const bool has_senders_time = std::holds_alternative<Echo>(envelope.message) ||
+                                std::holds_alternative<Facts>(envelope.message);
+  if (has_senders_time && from != self_.id && !behind_ && replica_.supports(Feature::heartbeats)) {
+    clocks_.observe(from, envelope.sent - now_.wall);
+  }
+}
 
 void Controller::State::receive(std::uint32_t from, Envelope envelope) {
   const bool joining = std::holds_alternative<Offer>(envelope.message) ||
@@ -29,6 +61,7 @@ void Controller::State::receive(std::uint32_t from, Envelope envelope) {
         member->second.session != envelope.session) {
       return;  // said before its sender took over our state, or in another part of the cluster
     }
+    observe(from, envelope);
   }
   std::visit([&](const auto& message) { act(from, envelope.sent, message); }, envelope.message);
 }
@@ -42,13 +75,11 @@ void Controller::State::act(std::uint32_t, WallTime, const Snapshot& message) {
 }
 
 void Controller::State::answer_change(std::uint32_t from, std::uint64_t request, const Status& done,
-                                      const cib::Version& before) {
+                                      bool is_configuration) {
   if (done) {
-    replan();
+    dc_.replan();
     drop_orphaned_monitors();
   }
-  const cib::Version after = cib().version();
-  const bool config = after.epoch != before.epoch || after.admin_epoch != before.admin_epoch;
   if (request == 0 || from != self_.id) {
     return;
   }
@@ -56,73 +87,39 @@ void Controller::State::answer_change(std::uint32_t from, std::uint64_t request,
     emit(clients_.refused(request, done.error()));
     return;
   }
-  emit(clients_.applied(request, {.version = after,
-                                  .on_disk = !config || replica_.config_digest() == on_disk_.digest,
-                                  .copies = config ? copies_elsewhere() : Clients::Copies{},
-                                  .detail = after.text(),
-                                  .caveat = config ? caveat() : ""}));
-}
-
-/// With this node a majority of all votes, so that whoever can go on later knows the change; where
-/// members are fewer, all of them.
-Clients::Copies Controller::State::copies_elsewhere() const {
-  Clients::Copies copies;
-  if (replica_.level() < 2 || !view_.quorate) {
-    return copies;
-  }
-  std::uint64_t there = 0;
-  for (const auto& [id, member] : replica_.members()) {
-    if (id != self_.id) {
-      copies.votes[id] = view_.votes_of(id);
-      there += copies.votes[id];
-    }
-  }
-  const std::uint64_t majority = view_.all_votes() / 2 + 1;
-  const std::uint64_t here = view_.votes_of(self_.id);
-  copies.needed = std::min(there, majority - std::min(here, majority));
-  return copies;
-}
-
-/// What an accepted change is worth where not every later cluster must know it.
-std::string Controller::State::caveat() const {
-  if (!view_.quorate) {
-    return "; this partition has no quorum: the change is lost if another partition has it";
-  }
-  return changes_last()
-             ? ""
-             : "; the mainstayd of too many nodes is away: the change is lost if they go on "
-               "without "
-               "this one";
-}
-
-void Controller::State::act(std::uint32_t from, WallTime, const Stored& message) {
-  if (from != self_.id) {
-    emit(clients_.stored_elsewhere(from, message.version));
+  if (is_configuration) {
+    clients_.await_storage(request, cib().version(), now_.steady + kAnswerTimeout);
+  } else {
+    emit(clients_.done(request, cib().version().text()));
   }
 }
 
 void Controller::State::act(std::uint32_t from, WallTime sent, const EditCib& message) {
-  const cib::Version before = cib().version();
+  const std::string before = replica_.config_digest();
   const Status done = replica_.apply(message, sent);
-  if (leadership_ && leadership_->correcting_names && from == self_.id && message.request == 0 &&
-      message.change == leadership_->tried_names) {
-    names_corrected(done);
+  if (from == self_.id && message.request == 0) {
+    dc_.own_edit_applied(message.change, done);
   }
-  answer_change(from, message.request, done, before);
+  answer_change(from, message.request, done,
+                replica_.config_digest() != before || concerns_configuration(message.change) ||
+                    !message.once.empty());
 }
 
 void Controller::State::act(std::uint32_t from, WallTime sent, const SwapCib& message) {
-  const cib::Version before = cib().version();
-  const Status done = replica_.apply(message, sent);
-  answer_change(from, message.request, done, before);
+  answer_change(from, message.request, replica_.apply(message, sent), true);
 }
 
 void Controller::State::act(std::uint32_t, WallTime sent, const RunActions& message) {
   replica_.apply(message, sent);
   for (const OrderedAction& action : message.actions) {
     const bool waits = replica_.in_flight().contains(action.key);
-    if (leadership_ && leadership_->undelivered.erase(action.key) > 0 && !waits) {
-      finish(action.key, true);  // done by the recording itself
+    if (dc_.delivered(action.key) && !waits) {
+      // Any other action was dropped because its node is not a member, and has not happened.
+      const bool done = only_changes_status(action);
+      dc_.finish(action.key, done);
+      if (!done) {
+        dc_.replan();
+      }
     }
     if (waits && action.node == self_.name) {
       behind_ ? refuse_here(action) : run_here(action);
@@ -227,22 +224,22 @@ void Controller::State::act(std::uint32_t, WallTime sent, const OperationResult&
   }
   note_result(message);
   const std::string& key = message.action.key;
-  const model::GraphAction* wanted = wanted_action(key);
+  const model::GraphAction* wanted = dc_.wanted_action(key);
   // What a notification answers has no meaning: it is told to those that have died, too.
   const bool success =
       wanted != nullptr && (action.task == "notify" || is_expected(message, wanted->expected_rc));
-  finish(key, success);
+  dc_.finish(key, success);
   if (!success) {
-    replan();
+    dc_.replan();
   }
 }
 
 void Controller::State::act(std::uint32_t, WallTime, const OperationCancelled& message) {
   replica_.apply(message);
-  const bool wanted = wanted_action(message.key) != nullptr;
-  finish(message.key, true);
+  const bool wanted = dc_.wanted_action(message.key) != nullptr;
+  dc_.finish(message.key, true);
   if (!wanted) {
-    replan();
+    dc_.replan();
   }
 }
 
@@ -253,20 +250,23 @@ void Controller::State::act(std::uint32_t, WallTime sent, const OperationLost& m
          {{"action", describe(lost->second)}});
   }
   replica_.apply(message, sent);
-  finish(message.key, false);
-  replan();
+  dc_.finish(message.key, false);
+  dc_.replan();
 }
 
 void Controller::State::act(std::uint32_t from, WallTime, const NodeAttribute& message) {
   const std::uint64_t before = replica_.position();
   const bool changed = replica_.apply(message);
+  if (!changed && message.dampening > Duration{0}) {
+    return;
+  }
   const auto value = replica_.attribute(message.node, message.name);
   if (changed) {
     note(LogLevel::info, "an attribute changed",
          {{"node", message.node}, {"name", message.name}, {"value", value.value_or("(deleted)")}});
     tell_of_attribute(message.node, message.name);
     if (replica_.position() != before) {
-      replan();
+      dc_.replan();
     }
   }
   const bool counted = value != message.value;
@@ -274,7 +274,13 @@ void Controller::State::act(std::uint32_t from, WallTime, const NodeAttribute& m
     attributes_.adopt(message.name, value, replica_.is_private(message.name));
   }
   if (message.request != 0 && from == self_.id) {
-    emit(clients_.applied(message.request, {}));
+    emit(clients_.done(message.request));
+  }
+}
+
+void Controller::State::act(std::uint32_t from, WallTime sent, const WriteDampened& message) {
+  for (const NodeAttribute& update : replica_.take_dampened(message)) {
+    act(from, sent, update);
   }
 }
 
@@ -282,12 +288,12 @@ void Controller::State::act(std::uint32_t from, WallTime sent, const ShutdownNod
   note(LogLevel::notice, "a node wants to leave", {{"node", name_of(from)}});
   replica_.apply_shutdown(from, sent);
   tell_of_attribute(name_of(from), "shutdown");
-  replan();
+  dc_.replan();
 }
 
 void Controller::State::act(std::uint32_t from, WallTime, const Leaving&) {
   replica_.apply_leaving(from);
-  replan();
+  dc_.replan();
   if (from == self_.id) {
     leave("");
   }
@@ -299,26 +305,18 @@ void Controller::State::act(std::uint32_t, WallTime sent, const Facts& message) 
                  [](const auto& one, const auto& other) { return one.id == other.id; });
   auto* cluster = std::get_if<InCluster>(&phase_);
   const bool admits = cluster != nullptr && cluster->admission && !cluster->admission->overdue;
-  if ((!of_this_view || admits) && replica_.level() >= 2) {
+  if ((!of_this_view || admits) && replica_.supports(Feature::view_bound_facts)) {
     return;  // said before somebody came or went, of which the DC tells next
   }
-  if (cluster != nullptr && !admits && message.quorate) {
-    if (const std::vector<std::string> silent = silent_hosts(); !silent.empty()) {
-      note(LogLevel::error,
-           "the cluster goes on although the mainstayd of some hosts is silent; changes that only "
-           "they know are lost",
-           {{"hosts", join(silent, " ")}});
-    }
-    cluster->knows_all = true;
-    cluster->strangers.clear();
-    cluster->silent_since.reset();
+  if (cluster != nullptr && !admits) {
+    take_authority_from(message);
   }
   const Status done = replica_.apply(message, sent);
   if (!done) {
     note(LogLevel::warning, "a node could not be listed in the CIB",
          {{"reason", done.error().context}});
   }
-  replan();
+  dc_.replan();
 }
 
 void Controller::State::act(std::uint32_t, WallTime, const PlanReport& message) {
@@ -327,15 +325,15 @@ void Controller::State::act(std::uint32_t, WallTime, const PlanReport& message) 
 
 void Controller::State::act(std::uint32_t, WallTime, const GiveUp& message) {
   replica_.apply(message);
-  replan();
+  dc_.replan();
 }
 
 void Controller::State::act(std::uint32_t, WallTime, const EndRound& message) {
   end_round(message);
 }
 
-void Controller::State::act(std::uint32_t from, WallTime, const Echo&) {
-  if (from == self_.id) {
+void Controller::State::act(std::uint32_t from, WallTime, const Echo& message) {
+  if (from == self_.id && message.number >= barrier_) {
     behind_ = false;
   }
 }

@@ -2,6 +2,7 @@
 #include "core/controller/own_attributes.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace mainstay::controller {
 
@@ -11,10 +12,10 @@ bool OwnAttributes::set(const model::AttributeUpdate& update, TimePoint now) {
     if (all_.size() >= kMost) {
       return false;
     }
-    all_[update.name] = {update.value, now + update.dampening, update.is_private};
+    all_[update.name] = {update.value, now + update.dampening, update.is_private, update.dampening};
   } else if (found->second.value != update.value) {
     const bool is_private = found->second.is_private || update.is_private;
-    found->second = {update.value, now + update.dampening, is_private};
+    found->second = {update.value, now + update.dampening, is_private, update.dampening};
   }
   return true;
 }
@@ -28,14 +29,20 @@ void OwnAttributes::adopt(const std::string& name, const std::optional<std::stri
   }
 }
 
-std::vector<model::AttributeUpdate> OwnAttributes::due(TimePoint now, const Known& known) {
+std::vector<model::AttributeUpdate> OwnAttributes::due(TimePoint now, const Known& known,
+                                                       bool cluster_dampens) {
   std::vector<model::AttributeUpdate> told;
   for (auto one = all_.begin(); one != all_.end();) {
     auto& [name, wanted] = *one;
-    if (wanted.due && *wanted.due <= now) {
+    const bool delegates = cluster_dampens && !wanted.is_private;
+    if (wanted.due && (delegates || *wanted.due <= now)) {
       wanted.due.reset();
+      const Duration dampening = std::exchange(wanted.dampening, Duration{0});
       if (known(name) != wanted.value) {
-        told.push_back({.name = name, .value = wanted.value, .is_private = wanted.is_private});
+        told.push_back({.name = name,
+                        .value = wanted.value,
+                        .dampening = delegates ? dampening : Duration{0},
+                        .is_private = wanted.is_private});
       }
     }
     // Nobody has to be told again of one that is not there.

@@ -30,7 +30,9 @@ class OwnAttributes {
   /// Somebody else has changed it for this node: that value is this node's from now on.
   void adopt(const std::string& name, const std::optional<std::string>& value, bool is_private);
   /// What is to be told now: waited for long enough, and not what was told or is known.
-  std::vector<model::AttributeUpdate> due(TimePoint now, const Known& known);
+  /// With `cluster_dampens`, a value for the CIB is due immediately and carries its dampening.
+  std::vector<model::AttributeUpdate> due(TimePoint now, const Known& known,
+                                          bool cluster_dampens = false);
   /// When to ask again.
   std::optional<TimePoint> next() const;
   /// The cluster knows nothing of what it was told.
@@ -41,6 +43,7 @@ class OwnAttributes {
     std::optional<std::string> value;
     std::optional<TimePoint> due;  ///< none: told
     bool is_private = false;
+    Duration dampening{0};  ///< until the value is sent
   };
 
   std::map<std::string, Wanted> all_;

@@ -59,6 +59,11 @@ struct InCluster {
   /// No accepted change of the configuration was unknown here when the last view began. So it stays
   /// while there is quorum; without it, another part of the cluster may take changes.
   bool knows_all = false;
+  /// The DC's last Facts ruled out a second partition that acknowledges changes (durability.h).
+  /// Only a confirmed partition takes precedence over a newer configuration in a round.
+  bool confirmed = false;
+  /// The cluster acts although silent hosts may have newer changes.
+  bool stopped_waiting = false;
   /// Members that were silent when this cluster began anew. What they run is known to nobody.
   std::vector<std::uint32_t> strangers = {};
   std::optional<TimePoint> silent_since = {};  ///< hosts that may know more, as the DC has seen it

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The scheduler as the controller's planner.
+#include <new>
+
 #include <pugixml.hpp>
 
 #include "core/controller/plan.h"
@@ -10,11 +12,17 @@ namespace mainstay::controller {
 
 Planner real_planner() {
   return [](const cib::Document& document, LocalTime now) -> Result<model::TransitionGraph> {
-    const auto state = scheduler::read_cluster_state(document.root(), now);
-    if (!state) {
-      return state.error();
+    // Every next DC would run out of memory too, so the daemon must stay up for the correction.
+    try {
+      const auto state = scheduler::read_cluster_state(document.root(), now);
+      if (!state) {
+        return state.error();
+      }
+      return scheduler::schedule_possible(*state);
+    } catch (const std::bad_alloc&) {
+      return fail(Errc::limit_exceeded,
+                  "the scheduler ran out of memory. Undo the last change of the configuration");
     }
-    return scheduler::schedule_possible(*state);
   };
 }
 

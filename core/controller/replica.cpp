@@ -10,6 +10,7 @@
 #include "core/base/xml_escape.h"
 #include "core/cib/history.h"
 #include "core/cib/node_names.h"
+#include "core/cib/offline_nodes.h"
 #include "core/cib/query.h"
 #include "core/model/operation_codes.h"
 
@@ -34,7 +35,7 @@ cib::OperationRecord record_of(const OrderedAction& action, int level) {
   record.transition_key = action.key;
   record.parameters = action.parameters;
   record.timeout = action.timeout;
-  record.complete = level >= 2;
+  record.complete = supports(level, Feature::full_history);
   if (record.complete) {
     record.meta = action.meta;
   }
@@ -63,6 +64,10 @@ bool is_expected(const OperationResult& result, int expected_rc) {
 
 bool forgets_history(const OrderedAction& action) {
   return action.task == "lrm_delete" || action.task == "delete";
+}
+
+bool only_changes_status(const OrderedAction& action) {
+  return action.task == "clear_failcount" || forgets_history(action);
 }
 
 Replica::Replica(cib::Document document, const cib::Accepted& accepted)
@@ -111,6 +116,9 @@ void Replica::forget_cluster() {
   report_ = {};
   fencings_.clear();
   past_fencings_.clear();
+  restarted_.clear();
+  configured_.clear();
+  dampened_.clear();
 }
 
 void Replica::stand_alone(std::uint32_t id, const Member& self) {
@@ -128,11 +136,13 @@ void Replica::take_as_member(std::uint32_t id, const Member& member) {
                                      .crmd_online = true,
                                      .join = "member",
                                      .expected = "member"});
+  note_down_nodes();
 }
 
 /// What a member ran may go on without it: it did not say farewell, or was not to stop anything.
 bool Replica::stays_behind(const Member& member) const {
-  return level_ >= 1 && (!member.leaving || cib::is_in_maintenance(document_, member.name));
+  return supports(Feature::lost_daemon_grace) &&
+         (!member.leaving || cib::is_in_maintenance(document_, member.name));
 }
 
 void Replica::take_as_gone(std::uint32_t id, const Member& member) {
@@ -146,6 +156,25 @@ void Replica::take_as_gone(std::uint32_t id, const Member& member) {
     update.expected = "down";
   }
   cib::update_node_state(document_, update);
+  note_down_nodes();
+}
+
+/// For a node that this cluster has never seen and that is known to run nothing.
+void Replica::take_as_down(const model::Node& node) {
+  if (node.name.empty() || !known_.insert(node.id).second) {
+    return;
+  }
+  cib::update_node_state(document_, {.id = std::to_string(node.id),
+                                     .uname = node.name,
+                                     .in_ccm = false,
+                                     .crmd_online = false,
+                                     .join = "down",
+                                     .expected = "down"});
+  note_down_nodes();
+}
+
+void Replica::note_down_nodes() {
+  down_ = cib::cleanly_down_nodes(document_);
 }
 
 void Replica::depart(const std::vector<std::uint32_t>& gone) {
@@ -156,7 +185,10 @@ void Replica::depart(const std::vector<std::uint32_t>& gone) {
     }
     const Member member = std::move(found->second);
     members_.erase(found);
-    private_.erase(member.name);
+    restarted_.erase(id);
+    if (!stays_behind(member) || !supports(Feature::seamless_restart)) {
+      forget_attributes(member.name);
+    }
     lose_executor(member.name);
     std::erase(standing_, id);
     std::erase_if(in_flight_, [&](const auto& entry) { return entry.second.node == member.name; });
@@ -187,6 +219,9 @@ void Replica::judge_lost(const std::vector<model::Node>& hosts) {
       ++entry;
     } else {
       set(member, "maintenance", std::nullopt);
+      if (supports(Feature::seamless_restart)) {
+        forget_attributes(member.name);
+      }
       take_as_gone(id, member);
       entry = lost_.erase(entry);
     }
@@ -196,7 +231,7 @@ void Replica::judge_lost(const std::vector<model::Node>& hosts) {
 /// A host that was there before this cluster began and whose mainstayd is silent may run anything.
 /// Where fencing settles that in the end, it is waited for like a member that is lost.
 void Replica::suspect_strangers(const std::vector<model::Node>& hosts) {
-  if (level_ < 2 || !cib::fences_the_unknown(document_)) {
+  if (!supports(Feature::fencing) || !cib::fences_the_unknown(document_)) {
     return;
   }
   for (const model::Node& host : hosts) {
@@ -219,32 +254,73 @@ void Replica::apply(const GiveUp& given_up) {
   ++position_;
 }
 
-void Replica::admit(const std::map<std::uint32_t, Member>& joiners,
-                    const std::vector<std::uint32_t>& standing, int level,
-                    const cib::Accepted& accepted) {
-  if (level < 1) {
+/// Removes what members of a lower level cannot keep equal.
+void Replica::change_level(int level) {
+  const auto loses = [&](Feature feature) {
+    return supports(feature) && !controller::supports(level, feature);
+  };
+  if (!controller::supports(level, Feature::lost_daemon_grace)) {
     judge_lost({});
   }
-  if (level < 2 && level_ >= 2) {
+  if (loses(Feature::full_history)) {
     cib::simplify_history(document_);
     for (auto& [key, action] : in_flight_) {
       action.own_parameters.reset();
     }
+  }
+  if (loses(Feature::fencing)) {
     fencings_.clear();
     past_fencings_.clear();
   }
+  if (loses(Feature::shared_dampening)) {
+    dampened_.clear();  // each node sends its own values again after the round
+    dampened_changes_ = 0;
+  }
+  if (loses(Feature::seamless_restart)) {
+    restarted_.clear();
+  }
+  if (loses(Feature::clean_new_nodes)) {
+    configured_.clear();
+  }
   level_ = level;
+}
+
+void Replica::admit(std::uint32_t id, const Member& member, const RestartRecord* restart) {
+  const std::string& name = member.name;
+  std::map<std::string, std::string> attributes;
+  if (restart != nullptr) {
+    attributes = attributes_after(id, name, *restart);
+    restarted_.insert(id);
+  } else {
+    forget_attributes(name);
+    restarted_.erase(id);
+  }
+  std::erase_if(in_flight_, [&](const auto& entry) { return entry.second.node == name; });
+  lose_executor(name);
+  cib::forget_node_history(document_, name);
+  take_as_member(id, member);
+  for (const auto& [attribute, value] : attributes) {
+    cib::set_transient_attribute(document_, name, attribute, value);
+  }
+  members_[id] = member;
+  lost_.erase(id);
+  known_.insert(id);
+}
+
+void Replica::admit(const std::map<std::uint32_t, Member>& joiners,
+                    const std::vector<std::uint32_t>& standing, int level,
+                    const cib::Accepted& accepted,
+                    const std::map<std::uint32_t, RestartRecord>& restarts) {
+  change_level(level);
   accepted_ = accepted;
   for (const auto& [id, member] : joiners) {
-    const std::string& name = member.name;
-    std::erase_if(in_flight_, [&](const auto& entry) { return entry.second.node == name; });
-    private_.erase(name);
-    lose_executor(name);
-    cib::forget_node_history(document_, name);
-    take_as_member(id, member);
-    members_[id] = member;
-    lost_.erase(id);
-    known_.insert(id);
+    const auto restart = restarts.find(id);
+    admit(id, member, restart == restarts.end() ? nullptr : &restart->second);
+  }
+  for (const auto& [id, restart] : restarts) {
+    for (const std::uint32_t other : restart.down) {
+      take_as_down({other, cib::name_of_node(document_, other)});
+    }
   }
   standing_ = standing;
   facts_ = {};
@@ -255,7 +331,8 @@ void Replica::admit(const std::map<std::uint32_t, Member>& joiners,
 void Replica::miss(const std::vector<std::uint32_t>& silent) {
   for (const std::uint32_t id : silent) {
     const std::string name = cib::name_of_node(document_, id);
-    if (level_ >= 2 && known_.contains(id) && !name.empty() && !members_.contains(id)) {
+    if (supports(Feature::fencing) && known_.contains(id) && !name.empty() &&
+        !members_.contains(id)) {
       lost_[id] = {.name = name, .session = {}, .leaving = false};
       take_as_member(id, lost_[id]);
       ++position_;
@@ -268,11 +345,22 @@ bool Replica::has_done(const std::string& once) const {
 }
 
 Status Replica::apply(const EditCib& edit, WallTime sent) {
-  const bool has_key = level_ >= 2 && !edit.once.empty();
+  const bool has_key = supports(Feature::idempotent_changes) && !edit.once.empty();
   if (has_key && has_done(edit.once)) {
     return Done{};
   }
+  // A node that is not a member cannot be probed: its history is the only evidence of what it runs.
+  std::vector<cib::SavedHistory> evidence;
+  if (supports(Feature::protected_history) && cib::is_fencing_enabled(document_)) {
+    std::set<std::string> online;
+    for (const auto& [id, member] : members_) {
+      online.insert(member.name);
+    }
+    evidence = cib::active_histories(document_, online);
+  }
   Status done = document_.apply(edit.change, edit.origin, sent);
+  cib::restore_histories(document_, evidence);
+  note_down_nodes();
   if (done && has_key) {
     done_.erase(done_.begin(), done_.begin() + (done_.size() == kDoneChanges ? 1 : 0));
     done_.push_back(fingerprint(edit.once));
@@ -303,7 +391,7 @@ void Replica::apply(const RunActions& run, WallTime sent) {
   for (const OrderedAction& action : run.actions) {
     if (action.task == "clear_failcount") {
       cib::clear_failures(document_, action.node, action.resource, "", std::nullopt);
-      if (level_ >= 2) {
+      if (supports(Feature::full_history)) {
         cib::forget_failure(document_, action.node, action.resource);
       }
       continue;
@@ -319,7 +407,7 @@ void Replica::apply(const RunActions& run, WallTime sent) {
       continue;
     }
     OrderedAction& kept = in_flight_[action.key] = action;
-    if (level_ < 2) {
+    if (!supports(Feature::full_history)) {
       kept.own_parameters.reset();
     }
     if (action.resource.empty() || action.task == "cancel" || !leaves_pending_entry(action)) {
@@ -407,43 +495,6 @@ void Replica::apply(const OperationLost& lost, WallTime sent) {
   apply(result, sent);
 }
 
-std::optional<std::string> Replica::attribute(const std::string& node,
-                                              const std::string& name) const {
-  if (const auto own = private_.find(node); own != private_.end()) {
-    if (const auto found = own->second.find(name); found != own->second.end()) {
-      return found->second;
-    }
-  }
-  return cib::transient_attribute(document_, node, name);
-}
-
-bool Replica::is_private(const std::string& attribute) const {
-  return std::any_of(private_.begin(), private_.end(),
-                     [&](const auto& of_node) { return of_node.second.contains(attribute); });
-}
-
-bool Replica::apply(const NodeAttribute& update) {
-  const auto present = attribute(update.node, update.name);
-  std::optional<std::string> wanted = update.value;
-  if (wanted) {
-    wanted = cib::counted_value(*wanted, present);
-  }
-  if (wanted == present) {
-    return false;
-  }
-  if (is_private(update.name) || (update.is_private && !present)) {
-    if (wanted) {
-      private_[update.node][update.name] = *wanted;
-    } else {
-      private_[update.node].erase(update.name);
-    }
-    return true;
-  }
-  cib::set_transient_attribute(document_, update.node, update.name, wanted);
-  ++position_;
-  return true;
-}
-
 void Replica::apply_shutdown(std::uint32_t from, WallTime sent) {
   cib::set_transient_attribute(document_, members_.at(from).name, "shutdown", seconds_text(sent));
   ++position_;
@@ -487,7 +538,7 @@ void Replica::update_presence(const model::Node& node, bool present, WallTime se
   update.id = std::to_string(node.id);
   update.uname = node.name;
   update.in_ccm = present;
-  if (level_ >= 2) {
+  if (supports(Feature::full_history)) {
     update.seen = sent;
   }
   if (!members_.contains(node.id) && !lost_.contains(node.id)) {
@@ -506,7 +557,13 @@ Status Replica::apply(const Facts& facts, WallTime sent) {
   judge_lost(facts.hosts);
   Status done = Done{};
   for (const model::Node& node : facts.configured) {
+    // A node that enters the nodelist of a running cluster has never run anything in it.
+    const bool is_added = !configured_.empty() && !configured_.contains(node.id) &&
+                          !cib::lists_node(document_, node.name);
     Status listed = list_node(node, sent);
+    if (is_added) {
+      take_as_down(node);
+    }
     if (!listed) {
       done = std::move(listed);
     }
@@ -517,6 +574,12 @@ Status Replica::apply(const Facts& facts, WallTime sent) {
     // A host that was never seen has no state: the scheduler treats it as unseen.
     if (known_.contains(node.id)) {
       update_presence(node, present, sent);
+    }
+  }
+  if (supports(Feature::clean_new_nodes)) {
+    configured_.clear();
+    for (const model::Node& node : facts.configured) {
+      configured_.insert(node.id);
     }
   }
   ++position_;

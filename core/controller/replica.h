@@ -35,8 +35,17 @@ struct PastConfiguration {
   bool operator==(const PastConfiguration&) const = default;
 };
 
+/// The values of one attribute that wait for its dampening to end.
+struct DampenedAttribute {
+  Duration delay{0};
+  std::uint64_t serial = 0;                                  ///< of the last change
+  std::map<std::string, std::optional<std::string>> values;  ///< by node; none: to be deleted
+};
+
 /// Whether all that an ordered action does is to forget what is recorded of its resource.
 bool forgets_history(const OrderedAction& action);
+/// Whether applying an ordered action to the replica completes it, so that no node runs it.
+bool only_changes_status(const OrderedAction& action);
 
 class Replica {
  public:
@@ -51,6 +60,10 @@ class Replica {
   /// Members that are gone while their host is in the ring: what they ran is left alone until they
   /// are back or given up.
   const std::map<std::uint32_t, Member>& lost() const { return lost_; }
+  /// Nodes that were fenced or left cleanly, and have not joined since.
+  const std::set<std::uint32_t>& down() const { return down_; }
+  /// Whether the member replaced another mainstayd on the same boot when it joined.
+  bool has_restarted(std::uint32_t member) const { return restarted_.contains(member); }
   /// Ordered and not ended, by key. Recurring operations are here until their first result.
   const std::map<std::string, OrderedAction>& in_flight() const { return in_flight_; }
   /// Under way, by target.
@@ -61,12 +74,17 @@ class Replica {
   const std::vector<fencing::PastFencing>& past_fencings() const { return past_fencings_; }
   /// A node's attribute of lifetime "reboot", private or in the CIB.
   std::optional<std::string> attribute(const std::string& node, const std::string& name) const;
+  /// The same, or the value that is held back by dampening.
+  std::optional<std::string> latest_attribute(const std::string& node,
+                                              const std::string& name) const;
+  const std::map<std::string, DampenedAttribute>& dampened() const { return dampened_; }
   bool is_private(const std::string& attribute) const;
   const model::PrivateAttributes& private_attributes() const { return private_; }
   const Facts& facts() const { return facts_; }
   const PlanReport& report() const { return report_; }
   /// What every member understands; new forms and new results begin with it (see kLevel).
   int level() const { return level_; }
+  bool supports(Feature feature) const { return controller::supports(level_, feature); }
   /// Grows with everything that a plan may depend on.
   std::uint64_t position() const { return position_; }
   /// From level 2 on.
@@ -87,9 +105,10 @@ class Replica {
   /// Members that are gone from the view.
   void depart(const std::vector<std::uint32_t>& gone);
   /// Members that start anew: nothing that was known about what runs there holds. From here on all
-  /// understand `level`.
+  /// understand `level`. A joiner in `restarts` keeps its transient attributes.
   void admit(const std::map<std::uint32_t, Member>& joiners,
-             const std::vector<std::uint32_t>& standing, int level, const cib::Accepted& accepted);
+             const std::vector<std::uint32_t>& standing, int level, const cib::Accepted& accepted,
+             const std::map<std::uint32_t, RestartRecord>& restarts = {});
 
   /// Members of the view that say nothing. Who was in the cluster before may still run what it ran
   /// then: it counts as lost. From level 2 on.
@@ -103,8 +122,10 @@ class Replica {
   void apply(const OperationResult& result, WallTime sent);
   void apply(const OperationCancelled& cancelled);
   void apply(const OperationLost& lost, WallTime sent);
-  /// False: it had that value already.
+  /// False: it had that value already, or the value is held back by dampening.
   bool apply(const NodeAttribute& update);
+  /// Removes and returns the held values, which the caller applies. Empty if the order is void.
+  std::vector<NodeAttribute> take_dampened(const WriteDampened& write);
   void apply(const FenceAsked& asked);
   /// False, here and below: its sender did not know what has happened meanwhile, and it is void.
   bool apply(const FenceStep& step);
@@ -130,6 +151,13 @@ class Replica {
   void note_accepted();
   void record_failure(const OperationResult& result, WallTime sent);
   bool stays_behind(const Member& member) const;
+  void change_level(int level);
+  void admit(std::uint32_t id, const Member& member, const RestartRecord* restart);
+  std::map<std::string, std::string> attributes_after(std::uint32_t id, const std::string& name,
+                                                      const RestartRecord& restart) const;
+  void forget_attributes(const std::string& node);
+  void take_as_down(const model::Node& node);
+  void note_down_nodes();
   void take_as_member(std::uint32_t id, const Member& member);
   void take_as_gone(std::uint32_t id, const Member& member);
   void judge_lost(const std::vector<model::Node>& hosts);
@@ -158,6 +186,11 @@ class Replica {
   std::map<std::string, fencing::Fencing> fencings_;
   std::vector<fencing::PastFencing> past_fencings_;
   std::vector<std::uint64_t> done_;  ///< fingerprints of keys, the oldest first
+  std::set<std::uint32_t> restarted_;
+  std::set<std::uint32_t> configured_;  ///< in the last Facts, whatever the view has become
+  std::map<std::string, DampenedAttribute> dampened_;
+  std::uint64_t dampened_changes_ = 0;
+  std::set<std::uint32_t> down_;  ///< derived from the CIB, so that reading it wakes no CIB
 };
 
 /// Whether this outcome is what `expected_rc` asked for (degraded counts as running).

@@ -26,6 +26,31 @@ std::map<std::uint32_t, Member> read_members(const Json& json) {
   return members;
 }
 
+Json dampened_to_json(const std::map<std::string, DampenedAttribute>& dampened) {
+  Json json = Json::array();
+  for (const auto& [name, held] : dampened) {
+    Json values = Json::object();
+    for (const auto& [node, value] : held.values) {
+      values[node] = value ? bytes_to_json(*value) : Json();
+    }
+    json.push_back({bytes_to_json(name), held.delay.count(), held.serial, std::move(values)});
+  }
+  return json;
+}
+
+std::map<std::string, DampenedAttribute> read_dampened(const Json& json) {
+  std::map<std::string, DampenedAttribute> dampened;
+  for (const Json& entry : json) {
+    DampenedAttribute& held = dampened[read_bytes(entry.at(0))];
+    held.delay = Duration{entry.at(1).get<std::uint32_t>()};
+    held.serial = entry.at(2).get<std::uint64_t>();
+    for (const auto& [node, value] : entry.at(3).items()) {
+      held.values[node] = value.is_null() ? std::nullopt : std::optional(read_bytes(value));
+    }
+  }
+  return dampened;
+}
+
 }  // namespace
 
 std::string Replica::encode() const {
@@ -53,11 +78,12 @@ std::string Replica::encode() const {
                {"known", known_},
                {"position", position_},
                {"past", past}};
-  if (level_ > 0) {  // the first release compares digests of the form above
+  if (supports(
+          Feature::lost_daemon_grace)) {  // the first release compares digests of the form above
     json["level"] = level_;
     json["lost"] = members_to_json(lost_);
   }
-  if (level_ >= 2) {
+  if (supports(Feature::fencing)) {
     json["accepted"] = to_json(accepted_);
     Json fencings = Json::array();
     for (const auto& [target, fencing] : fencings_) {
@@ -70,6 +96,12 @@ std::string Replica::encode() const {
     json["fencings"] = std::move(fencings);
     json["past_fencings"] = std::move(past_fencings);
     json["done"] = done_;
+  }
+  if (supports(Feature::seamless_restart)) {
+    json["restarted"] = restarted_;
+    json["configured"] = configured_;
+    json["dampened"] = dampened_to_json(dampened_);
+    json["dampened_changes"] = dampened_changes_;
   }
   return to_cbor(json);
 }
@@ -99,10 +131,10 @@ Result<Replica> Replica::decode(const std::string& bytes) {
     replica.known_ = json.at("known").get<std::set<std::uint32_t>>();
     replica.position_ = json.at("position").get<std::uint64_t>();
     replica.level_ = json.value("level", 0);
-    if (replica.level_ >= 1) {
+    if (replica.supports(Feature::lost_daemon_grace)) {
       replica.lost_ = read_members(json.at("lost"));
     }
-    if (replica.level_ >= 2) {
+    if (replica.supports(Feature::fencing)) {
       replica.accepted_ = read_accepted(json.at("accepted"));
       replica.done_ = json.value("done", std::vector<std::uint64_t>());
       for (const Json& entry : json.at("fencings")) {
@@ -114,6 +146,13 @@ Result<Replica> Replica::decode(const std::string& bytes) {
         replica.past_fencings_.push_back(read_past_fencing(entry));
       }
     }
+    if (replica.supports(Feature::seamless_restart)) {
+      replica.restarted_ = json.at("restarted").get<std::set<std::uint32_t>>();
+      replica.configured_ = json.at("configured").get<std::set<std::uint32_t>>();
+      replica.dampened_ = read_dampened(json.at("dampened"));
+      replica.dampened_changes_ = json.at("dampened_changes").get<std::uint64_t>();
+    }
+    replica.note_down_nodes();
     replica.past_.clear();
     for (const Json& entry : json.at("past")) {
       replica.past_.push_back({entry.at(0).get<std::uint64_t>(), entry.at(1).get<std::uint64_t>(),

@@ -143,7 +143,7 @@ void Replica::take_as_fenced(const std::string& target, const std::string& sessi
   }
   std::erase_if(lost_, [&](const auto& entry) { return entry.second.name == target; });
   std::erase_if(in_flight_, [&](const auto& entry) { return entry.second.node == target; });
-  private_.erase(target);
+  forget_attributes(target);
   cib::forget_node_history(document_, target);
   cib::NodeStateUpdate update{.uname = target,
                               .in_ccm = std::nullopt,
@@ -156,6 +156,7 @@ void Replica::take_as_fenced(const std::string& target, const std::string& sessi
     update.in_ccm = false;
   }
   cib::update_node_state(document_, update);
+  note_down_nodes();
 }
 
 }  // namespace mainstay::controller

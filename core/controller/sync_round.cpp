@@ -70,7 +70,8 @@ SyncResult SyncRound::decide() const {
     if (component.offer == nullptr) {
       component.offer = &offer;
     }
-    if (result.level >= 2) {
+    result.levels[id] = offer.level;
+    if (supports(result.level, Feature::store_reports)) {
       component.accepted = std::max(component.accepted, offer.accepted);
     }
     all +=
@@ -101,10 +102,13 @@ SyncResult SyncRound::decide() const {
       result.standing.push_back(id);
       const Offer& offer = offers_.at(id);
       std::string name = offer.name;
-      while (!names.insert(name).second && result.level >= 1) {
+      while (!names.insert(name).second && supports(result.level, Feature::distinct_names)) {
         name = model::distinct_name(name, id);
       }
       result.joiners[id] = {.name = name, .session = offer.session, .leaving = false};
+      if (offer.restart && supports(result.level, Feature::seamless_restart)) {
+        result.restarts[id] = *offer.restart;
+      }
     }
   }
   if (components.size() > 1) {

@@ -24,6 +24,8 @@ struct SyncResult {
   bool anew = false;                    ///< there was no cluster whose state it could be
   cib::Accepted accepted;               ///< see Replica
   int level = 0;                        ///< what every member understands
+  std::map<std::uint32_t, int> levels;  ///< what each member understands
+  std::map<std::uint32_t, RestartRecord> restarts;  ///< of joiners (Feature::seamless_restart)
 };
 
 class SyncRound {

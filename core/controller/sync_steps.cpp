@@ -55,9 +55,10 @@ void Controller::State::on(const ViewChanged& event) {
   auto* cluster = std::get_if<InCluster>(&phase_);
   // This host may have stood still while others went on. Then corosync may say that they stayed.
   const bool after_gap = event.view.ring_seq > view_.ring_seq + kNextRing;
-  if (cluster != nullptr && (!view_.quorate || after_gap)) {
-    cluster->knows_all = false;
+  if (cluster != nullptr) {
+    review_authority(event.view, after_gap);
   }
+  note_delivery();
   const model::View before = std::exchange(view_, event.view);
   if (cluster != nullptr) {
     tell_of_hosts(before);
@@ -74,16 +75,15 @@ void Controller::State::on(const ViewChanged& event) {
        {{"members", names(view_.members)},
         {"hosts", names(view_.hosts)},
         {"quorum", view_.quorate ? "yes" : "no"}});
-  replan();
+  dc_.replan();
   if (same_members && !after_gap) {
-    emit(clients_.expect(copies_elsewhere(), caveat()));
     return;
   }
   transport_.restart();
   // Whose mainstayd is back, if only to hang, is waited for anew.
   for (const std::uint32_t id : ids_of(view_.members)) {
     if (!contains(remaining, id)) {
-      plan_log_.lost_since.erase(id);
+      dc_.daemon_returned(id);
     }
   }
   if (cluster != nullptr) {
@@ -91,6 +91,7 @@ void Controller::State::on(const ViewChanged& event) {
     for (const auto& [id, member] : replica_.members()) {
       if (!contains(remaining, id)) {
         gone.push_back(id);
+        disks_.forget(id);
       }
     }
     replica_.depart(gone);
@@ -98,11 +99,26 @@ void Controller::State::on(const ViewChanged& event) {
   const bool somebody_new = std::any_of(
       view_.members.begin(), view_.members.end(),
       [this](const model::Member& member) { return !replica_.members().contains(member.id); });
-  if (cluster == nullptr || cluster->admission || somebody_new || after_gap) {
+  if (cluster == nullptr || cluster->admission || somebody_new || after_gap || can_raise_level()) {
     begin_round(ballot_ + 1);
-  } else {
-    emit(clients_.expect(copies_elsewhere(), caveat()));
   }
+}
+
+/// The level changes only in a round, so one is due when the last member of an older release left.
+bool Controller::State::can_raise_level() const {
+  return std::all_of(view_.members.begin(), view_.members.end(), [this](const model::Node& member) {
+    const auto level = member_levels_.find(member.id);
+    return level != member_levels_.end() && level->second > replica_.level();
+  });
+}
+
+std::optional<RestartRecord> Controller::State::restart_to_offer() const {
+  if (!predecessor_ || !supports(level_, Feature::seamless_restart)) {
+    return std::nullopt;
+  }
+  return predecessor_->ring == view_.ring_seq
+             ? *predecessor_
+             : RestartRecord{.attributes = predecessor_->attributes};
 }
 
 /// Every member tells, as each sees for itself who is there.
@@ -134,11 +150,12 @@ Offer Controller::State::make_offer() const {
           .name = self_.name,
           .session = instance_ + "/" + std::to_string(ballot_),
           .standing = cluster != nullptr ? replica_.standing() : std::vector<std::uint32_t>{},
-          .quorate = cluster != nullptr && cluster->knows_all && !behind_,
+          .quorate = cluster != nullptr && cluster->knows_all && cluster->confirmed && !behind_,
           .version = replica_.document().version(),
           .state_digest = replica_.digest(),
           .level = level_,
-          .accepted = replica_.accepted()};
+          .accepted = replica_.accepted(),
+          .restart = restart_to_offer()};
 }
 
 /// The round under way, if any.
@@ -234,6 +251,13 @@ void Controller::State::end_round(const EndRound& end) {
 
 void Controller::State::conclude_round(const std::vector<std::uint32_t>& silent) {
   const SyncResult result = round()->decide();
+  if (store_lost_ && contains(result.winners, self_.id)) {
+    return;  // an empty configuration would stop every resource; sync_overdue() tries again
+  }
+  member_levels_ = result.levels;
+  for (const auto& [id, joiner] : result.joiners) {
+    disks_.forget(id);
+  }
   if (result.level < level_) {
     note(LogLevel::notice,
          "an older version runs on some nodes; what it does not know begins when all are upgraded",
@@ -248,12 +272,14 @@ void Controller::State::conclude_round(const std::vector<std::uint32_t>& silent)
   if (joiner != result.joiners.end()) {
     begin_anew(joiner->second);
   }
-  replica_.admit(result.joiners, result.standing, result.level, result.accepted);
+  replica_.admit(result.joiners, result.standing, result.level, result.accepted, result.restarts);
   replica_.miss(silent);
   if (result.sender == self_.id) {
     send(Snapshot{result.round, replica_.encode()}, false);
   }
-  enter_cluster(result.quorate, strangers);
+  const std::optional<RestartRecord> restart = restart_to_offer();
+  const bool was_sole_survivor = restart && restart->confirmed && view_.hosts.size() == 1;
+  enter_cluster(result.quorate || was_sole_survivor, strangers);
 }
 
 /// A new history: what ran before is found by probes.
@@ -266,7 +292,7 @@ void Controller::State::begin_anew(const Member& self) {
   }
   session_ = self.session;
   if (behind_) {
-    send(Echo{});  // what was said before is void
+    send_barrier();  // what was said before is void
   }
   begin_departure_anew();
   emit(local_.abandon());
@@ -281,6 +307,7 @@ void Controller::State::lose_round(const SyncResult& result,
                      .strangers = strangers};
   emit(clients_.lost("this node takes over the state of another part of the cluster"));
   transport_.drop_queued();
+  disks_.clear();
   replica_.forget_cluster();
   begin_anew(result.joiners.at(self_.id));
   arm(sync_watch, kSyncPatience);
@@ -311,9 +338,14 @@ void Controller::State::keep_aside_if_diverged(const Replica& cluster, bool was_
   const cib::Version ours = cib().version();
   const cib::Version theirs = cluster.document().version();
   const std::optional<bool> known = cluster.had_configuration(ours, replica_.config_digest());
-  // Older than all that the cluster remembers, and from disk: a node that was away for long.
+  // Older than all that the cluster remembers, and unchanged since this node was last in a quorate
+  // cluster: the node was only away for long.
+  const cib::Version& accepted = replica_.accepted().version;
+  const bool unchanged =
+      !was_apart || (ours.admin_epoch == accepted.admin_epoch && ours.epoch == accepted.epoch &&
+                     replica_.accepted() < cluster.accepted());
   const bool was_away =
-      !known && !was_apart &&
+      !known && unchanged &&
       std::pair(ours.admin_epoch, ours.epoch) < std::pair(theirs.admin_epoch, theirs.epoch);
   if (cib::is_unconfigured(cib()) || known.value_or(was_away)) {
     return;
@@ -327,22 +359,31 @@ void Controller::State::keep_aside_if_diverged(const Replica& cluster, bool was_
 }
 
 void Controller::State::enter_cluster(bool knows_all, std::vector<std::uint32_t> strangers) {
-  phase_ = InCluster{.knows_all = knows_all, .strangers = std::move(strangers)};
+  phase_ =
+      InCluster{.knows_all = knows_all, .confirmed = knows_all, .strangers = std::move(strangers)};
   was_in_cluster_ = true;
-  fence_work_.undelivered.clear();  // some of it may be void
-  replan();
+  predecessor_.reset();
+  store_lost_ = false;
+  fencer_.forget_undelivered();
+  dc_.replan();
   attributes_.forget_told();
   emit(ListStarted{});
   emit(CancelTimer{sync_watch});
-  emit(clients_.expect(copies_elsewhere(), caveat()));
-  if (replica_.config_digest() == on_disk_.digest) {
-    tell_stored(cib().version());
+  if (replica_.config_digest() == on_disk_.digest && !storing_) {
+    report_disk({.version = cib().version(), .ring = on_disk_.accepted.ring});
   }
   note(LogLevel::notice, "this node has the cluster's state",
        {{"version", cib().version().text()}, {"dc", name_of(replica_.standing().front())}});
 }
 
 void Controller::State::sync_overdue() {
+  if (store_lost_ && round() != nullptr && round()->complete()) {
+    emit(
+        clients_.refuse_held("this node's stored configuration is damaged, and no other member has "
+                             "one yet; nothing was changed"));
+    begin_round(ballot_ + 1);
+    return;
+  }
   if (round() != nullptr) {
     go_on_without_silent();
   }
@@ -381,7 +422,7 @@ void Controller::State::go_on_without_silent() {
        "joining takes too long: no word from some members; their mainstayd may hang",
        {{"silent", names}});
   if (may_close_round()) {
-    if (round()->level() >= 1) {
+    if (supports(round()->level(), Feature::closable_rounds)) {
       send(EndRound{ballot_});
     } else {
       std::get<InCluster>(phase_).admission->overdue = true;

@@ -252,16 +252,32 @@ std::optional<std::size_t> Transition::next_ready(const Room& room) const {
   return best ? std::optional(best->second) : std::nullopt;
 }
 
-std::optional<std::size_t> Transition::next_news(const Room& room) const {
+std::optional<std::size_t> Transition::next_of(Only only, const Room& room) const {
+  const auto fits = [&](const auto& entry) {
+    const model::GraphAction& action = graph_.actions[entry.second];
+    return only == Only::late_news
+               ? is_news(action, "post")
+               : action.task == "monitor" || action.kind == model::ActionKind::fence;
+  };
   for (const auto& [node, waiting] : ready_) {
-    const auto news = std::find_if(waiting.begin(), waiting.end(), [this](const auto& entry) {
-      return is_news(graph_.actions[entry.second], "post");
-    });
-    if (news != waiting.end() && room.on(node)) {
-      return news->second;
+    const auto found =
+        room.on(node) ? std::find_if(waiting.begin(), waiting.end(), fits) : waiting.end();
+    if (found != waiting.end()) {
+      return found->second;
     }
   }
   return std::nullopt;
+}
+
+bool Transition::is_probing(const std::string& node) const {
+  const auto probes_node = [&](const auto& entry) {
+    const model::GraphAction& action = graph_.actions[entry.second];
+    return action.task == "monitor" && action.interval == Duration{0} && action.node == node;
+  };
+  const auto waiting = ready_.find(node);
+  return std::any_of(keys_.begin(), keys_.end(), probes_node) ||
+         (waiting != ready_.end() &&
+          std::any_of(waiting->second.begin(), waiting->second.end(), probes_node));
 }
 
 void Transition::begin(std::size_t index, const std::string& key) {

@@ -57,13 +57,17 @@ class Transition {
     const model::GraphAction* action = nullptr;
     std::string key;
   };
+  enum class Only {
+    everything,
+    late_news,  ///< notifications of what has happened, which are sent although a new plan is due
+    harmless,   ///< probes, monitors and fencing: nothing that starts or stops a resource
+  };
   /// Hands out actions that may start now, the most urgent first, as long as `room` has place for
   /// them; what is given counts as in flight under the key that `name` gives.
-  /// Only `late_news`: notifications of what has happened, which are told though a new plan is due.
   template <class Name>
-  std::vector<Dispatch> take_ready(Room room, Name name, bool late_news = false) {
+  std::vector<Dispatch> take_ready(Room room, Name name, Only only = Only::everything) {
     std::vector<Dispatch> taken;
-    while (const auto index = late_news ? next_news(room) : next_ready(room)) {
+    while (const auto index = only == Only::everything ? next_ready(room) : next_of(only, room)) {
       const model::GraphAction& action = graph_.actions[*index];
       room.take(action.node);
       taken.push_back({&action, name(action)});
@@ -80,6 +84,8 @@ class Transition {
   /// In flight before and asked for by nobody in this graph.
   const std::set<std::string>& unwanted() const { return unwanted_; }
   bool has_ready() const { return !ready_.empty(); }
+  /// Whether a probe on that node is in flight or ready to start.
+  bool is_probing(const std::string& node) const;
   /// Nothing is in flight and nothing can start any more.
   bool ended() const;
   /// Whether an action was ever handed out or adopted.
@@ -105,7 +111,7 @@ class Transition {
   bool can_ever_start(const model::GraphAction& action) const;
   std::string why_not_fenced(const model::GraphAction& action) const;
   std::optional<std::size_t> next_ready(const Room& room) const;
-  std::optional<std::size_t> next_news(const Room& room) const;
+  std::optional<std::size_t> next_of(Only only, const Room& room) const;
   void begin(std::size_t index, const std::string& key);
   std::vector<std::string> dependents_of(std::size_t index) const;
   std::string why_blocked(std::size_t index) const;

@@ -14,6 +14,8 @@
 #include "core/base/log.h"
 #include "core/base/log_outlet.h"
 #include "core/base/memory.h"
+#include "core/base/read_file.h"
+#include "core/base/write_file.h"
 #include "core/cib/node_names.h"
 #include "core/cib/query.h"
 #include "core/daemon/versions.h"
@@ -24,6 +26,12 @@ namespace mainstay::daemon {
 namespace {
 
 constexpr std::size_t kMaxNotices = 20;
+constexpr std::size_t kMaxRestartRecord = 16UL << 20U;
+constexpr const char* kNoCorosyncConf =
+    "this node manages no resources: its stored configuration belongs to a cluster, but "
+    "/etc/corosync/corosync.conf is missing or is the packaged example. Restore that file from "
+    "another node. To run this node alone instead, set membership = \"standalone\" in "
+    "/etc/mainstay/mainstay.conf and restart mainstayd";
 
 /// Identifies this run of the daemon among all runs on all hosts.
 std::string new_instance_id(const std::string& node, Now now) {
@@ -36,6 +44,9 @@ std::string new_instance_id(const std::string& node, Now now) {
 Daemon::Daemon(const Parts& parts, Store store, bool corosync)
     : parts_(parts),
       corosync_(corosync),
+      store_lost_(store.lost),
+      awaits_corosync_conf_(!corosync && parts.options.membership == MembershipKind::automatic &&
+                            store::belongs_to_cluster(store.loaded)),
       notices_(std::move(store.loaded.notices)),
       stored_(std::move(store.loaded.document)),
       accepted_(store.loaded.accepted),
@@ -78,6 +89,12 @@ Status Daemon::start() {
   parts_.executor.on_attribute(
       [this](const model::AttributeUpdate& update) { handle(controller::AttributeSet{update}); });
   parts_.executor.on_agents([this] { handle(controller::AgentsChanged{}); });
+  if (awaits_corosync_conf_) {
+    notice(kNoCorosyncConf);
+    manager_.tell("READY=1\nSTATUS=Waiting for corosync.conf");
+    beat();
+    return Done{};
+  }
   if (auto joined = parts_.membership.join(*this); !joined) {
     return within("join the cluster", joined.error());
   }
@@ -90,20 +107,31 @@ Status Daemon::start() {
   return Done{};
 }
 
+void Daemon::create_controller(const model::View& view) {
+  model::Node self = parts_.membership.self();
+  if (self.name.empty()) {
+    self.name = membership::own_name(self.id, parts_.options.node_name,
+                                     cib::name_of_node(stored_, self.id), view.configured);
+  }
+  controller_.emplace(self, std::move(stored_), new_instance_id(self.name, executor::read_clocks()),
+                      controller::Planner(), controller::kLevel, accepted_);
+  if (store_lost_) {
+    perform(controller::StoreLost{});
+  }
+  // Earlier releases write no record, but their started resources show that they ran on this boot.
+  Result<std::string> record = read_file(restart_record_path(), kMaxRestartRecord);
+  if (record ? !record->empty() : !parts_.executor.started().empty()) {
+    perform(controller::Restarted{record.value_or("")});
+  }
+}
+
 void Daemon::on_view(const model::View& view) {
   if (corosync_) {
     engine_.found();
   }
   const bool first = !controller_;
   if (first) {
-    model::Node self = parts_.membership.self();
-    if (self.name.empty()) {
-      self.name = membership::own_name(self.id, parts_.options.node_name,
-                                       cib::name_of_node(stored_, self.id), view.configured);
-    }
-    controller_.emplace(self, std::move(stored_),
-                        new_instance_id(self.name, executor::read_clocks()), controller::Planner(),
-                        controller::kLevel, accepted_);
+    create_controller(view);
   }
   watchdog_.set_quorum(view.quorate);
   handle(controller::ViewChanged{view});
@@ -193,10 +221,22 @@ struct Daemon::Performer {
   void operator()(controller::KeepAside& effect) const {
     self.writer_.keep_aside(std::move(effect.text), [daemon = &self, why = std::move(effect.why)](
                                                         const Result<std::string>& path) {
-      daemon->notice(why + (path ? ". It is kept in " + *path + ": `mainstay cib push --force " +
-                                       *path + "` puts it in place of the cluster's"
-                                 : ". It could not be kept: " + path.error().context));
+      daemon->notice(
+          why +
+          (path ? ". It is kept in " + *path +
+                      ". Compare it with `mainstay cib`: `mainstay cib push --force " + *path +
+                      "` would replace the cluster's configuration, including all newer changes"
+                : ". It could not be kept: " + path.error().context));
     });
+  }
+  /// The run directory is in memory, so this does not wait for a disk.
+  void operator()(const controller::SaveRestartRecord& effect) const {
+    const std::string path = self.restart_record_path();
+    if (const Status written = write_file(path, effect.record, 0600); !written) {
+      ::unlink(path.c_str());  // an outdated record would be believed
+      log(LogLevel::warning, "transient attributes may not survive a restart of mainstayd",
+          {{"reason", written.error().context}});
+    }
   }
   void operator()(controller::Reply& effect) const {
     self.answer(effect.request,
@@ -252,8 +292,11 @@ void Daemon::perform(const controller::Event& event) {
 /// What can happen before the first view: clients and signals.
 void Daemon::refuse(const controller::Event& event) {
   const auto turn_away = [this](std::uint64_t id) {
-    answer(id, {.error = fail(Errc::unavailable,
-                              "this node waits for its cluster engine; is corosync running?")});
+    answer(id,
+           {.error = fail(Errc::unavailable,
+                          awaits_corosync_conf_
+                              ? kNoCorosyncConf
+                              : "this node waits for its cluster engine; is corosync running?")});
   };
   if (const auto* change = std::get_if<controller::ChangeCib>(&event)) {
     turn_away(change->request);
@@ -379,11 +422,11 @@ control::ClusterStatus Daemon::status() {
     if (info.self.name.empty()) {
       info.self.name = parts_.options.node_name;
     }
-    info.connected = !engine_.is_refused();  // joining
+    info.connected = !engine_.is_refused() && !awaits_corosync_conf_;  // joining
   }
   control::ClusterStatus status;
   static_cast<model::ClusterStatus&>(status) = static_cast<const model::ClusterStatus&>(info);
-  status.membership = corosync_ ? "corosync" : "standalone";
+  status.membership = corosync_ || awaits_corosync_conf_ ? "corosync" : "standalone";
   status.notices = notices_;
   status.notices.insert(status.notices.end(), info.notices.begin(), info.notices.end());
   if (std::string versions = differing_versions(info); !versions.empty()) {

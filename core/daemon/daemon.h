@@ -47,6 +47,7 @@ class Daemon final : public membership::Listener {
   struct Store {
     UniqueFd lock;
     store::Loaded loaded;
+    bool lost = false;  ///< no stored configuration was readable, so `loaded` is empty
   };
 
   /// `corosync`: what the membership is.
@@ -68,6 +69,9 @@ class Daemon final : public membership::Listener {
 
   void handle(const controller::Event& event);
   void perform(const controller::Event& event);
+  void create_controller(const model::View& view);
+  void await_corosync_conf();
+  std::string restart_record_path() const { return parts_.options.run_dir + "/restart-record"; }
   void refuse(const controller::Event& event);
   void on_request(std::uint64_t id, control::Request&& request, const Peer& peer);
   void answer(std::uint64_t id, const control::Reply& reply);
@@ -90,6 +94,9 @@ class Daemon final : public membership::Listener {
 
   Parts parts_;
   bool corosync_;
+  bool store_lost_;
+  /// corosync.conf is missing, and the store is a cluster's: running alone would be a split brain.
+  bool awaits_corosync_conf_;
   std::vector<std::string> notices_;
   std::map<std::string, std::string> agent_notes_;  // resource -> how it is run, if not natively
   std::optional<cib::Version> notes_fit_;  // the configuration that has all their resources

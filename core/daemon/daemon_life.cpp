@@ -10,6 +10,7 @@
 #include "core/base/log.h"
 #include "core/base/log_outlet.h"
 #include "core/daemon/daemon.h"
+#include "core/membership/corosync_conf.h"
 
 namespace mainstay::daemon {
 namespace {
@@ -106,10 +107,25 @@ void Daemon::beat() {
   }
   heartbeat_.expires_after(pause);
   heartbeat_.async_wait(while_alive_([this](const boost::system::error_code& error) {
-    if (!error) {
-      beat();
+    if (error) {
+      return;
     }
+    if (awaits_corosync_conf_) {
+      await_corosync_conf();
+    } else if (corosync_) {
+      handle(controller::Tick{});  // before the next beat is set, so that a pause is noticed
+    }
+    beat();
   }));
+}
+
+/// The membership is chosen at the start, so the service manager must start the daemon again.
+void Daemon::await_corosync_conf() {
+  if (uses_corosync(parts_.options.membership, membership::kCorosyncConfPath)) {
+    log(LogLevel::notice, "corosync.conf is back; mainstayd exits to be restarted with it");
+    exit_code_ = 1;
+    leave();
+  }
 }
 
 /// True once after a pause (SIGSTOP, a host that was suspended), before anything else is done.

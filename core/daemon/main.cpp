@@ -56,7 +56,8 @@ Status make_directory(const std::string& path, mode_t mode) {
   if (error) {
     return Error{error, "create " + path + ": " + error.message()};
   }
-  if (::chmod(path.c_str(), mode) != 0) {
+  // A read-only store is treated like a full one: the daemon runs and reports each failed write.
+  if (::chmod(path.c_str(), mode) != 0 && errno != EROFS) {
     return fail_errno("chmod " + path);
   }
   return Done{};
@@ -91,12 +92,26 @@ Result<int> serve(boost::asio::io_context& io, const Options& options,
   return daemon.exit_code();
 }
 
-Result<Daemon::Store> open_store(const std::string& directory) {
+/// A cluster node gets the configuration from the other nodes.
+Daemon::Store without_configuration(const std::string& directory, UniqueFd lock, const Error& why) {
+  const Result<std::string> copy = store::copy_damaged(directory);
+  std::string notice =
+      "the stored configuration was damaged, so this node takes it from the cluster. " +
+      (copy ? "The damaged files are in " + *copy
+            : "The damaged files could not be saved: " + copy.error().context);
+  log(LogLevel::error, notice, {{"reason", why.context}});
+  return {std::move(lock), {.document = {}, .accepted = {}, .notices = {std::move(notice)}}, true};
+}
+
+Result<Daemon::Store> open_store(const std::string& directory, bool corosync) {
   auto lock = store::lock_directory(directory);
   if (!lock) {
     return lock.error();
   }
   auto loaded = store::load_newest(directory);
+  if (!loaded && corosync && loaded.error().code == Errc::corrupt) {
+    return without_configuration(directory, std::move(*lock), loaded.error());
+  }
   if (!loaded) {
     return within("load the CIB", loaded.error());
   }
@@ -123,13 +138,13 @@ Result<int> run(const Options& options) {
   if (!lock) {
     return lock.error();
   }
-  auto store = open_store(options.cib_dir());
+  const bool corosync = uses_corosync(options.membership, membership::kCorosyncConfPath);
+  auto store = open_store(options.cib_dir(), corosync);
   if (!store) {
     return store.error();
   }
 
   boost::asio::io_context io;
-  const bool corosync = uses_corosync(options.membership, membership::kCorosyncConfPath);
   std::unique_ptr<membership::Membership> membership;
   if (corosync) {
     membership = std::make_unique<membership::CorosyncMembership>(

@@ -104,7 +104,8 @@ std::optional<model::View> Agreement::take_view() {
                    .members = {},
                    .configured = configured_,
                    .votes = votes_,
-                   .gathering = gathering_};
+                   .gathering = gathering_,
+                   .quorum = quorum_options_};
   for (const std::uint32_t id : hosts_) {
     view.hosts.push_back(named(id));
   }

@@ -45,6 +45,7 @@ class Agreement {
                    std::map<std::uint32_t, std::uint32_t> votes = {});
   /// See View::gathering.
   void gathering_is(Duration time) { gathering_ = time; }
+  void set_quorum_options(const model::QuorumOptions& options) { quorum_options_ = options; }
   void quorum_is(const RingId& ring, bool quorate);
   void ring_is(const RingId& ring, std::vector<std::uint32_t> hosts);
   /// `ring_follows`: hosts came or went, so that a ring_is() belongs to this change.
@@ -85,6 +86,7 @@ class Agreement {
   std::vector<model::Node> configured_;
   std::map<std::uint32_t, std::uint32_t> votes_;
   Duration gathering_{0};
+  model::QuorumOptions quorum_options_;
   std::map<std::uint32_t, std::string> names_;  // outlives removal from the nodelist
   std::optional<model::View> last_;
 };

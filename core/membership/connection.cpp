@@ -34,6 +34,7 @@ Status Connection::begin(TimePoint now) {
 void Connection::configure(Link::Configuration configuration) {
   patience_ = configuration.patience;
   agreement_.gathering_is(configuration.patience);
+  agreement_.set_quorum_options(configuration.quorum);
   for (const model::Node& node : configuration.nodes) {
     if (node.id == self_.id) {
       self_.name = node.name;

@@ -103,6 +103,9 @@ void write(Writer& out, const ViewFrame& frame) {
   const model::View& view = frame.view;
   out.number(frame.self.id).text(frame.self.name);
   out.number(view.ring_seq).number(view.quorate).number(view.gathering.count());
+  out.number(view.quorum.two_node)
+      .number(view.quorum.wait_for_all)
+      .number(view.quorum.device_votes);
   out.nodes(view.hosts).nodes(view.members).nodes(view.configured);
   for (const model::Member& member : view.members) {
     out.number(member.life);
@@ -126,6 +129,9 @@ ViewFrame read_view(Reader& in) {
   frame.view.ring_seq = in.number<std::uint64_t>();
   frame.view.quorate = in.number<bool>();
   frame.view.gathering = Duration{in.number<Duration::rep>()};
+  frame.view.quorum.two_node = in.number<bool>();
+  frame.view.quorum.wait_for_all = in.number<bool>();
+  frame.view.quorum.device_votes = in.number<std::uint32_t>();
   frame.view.hosts = in.nodes<model::Node>();
   frame.view.members = in.nodes<model::Member>();
   frame.view.configured = in.nodes<model::Node>();

@@ -18,7 +18,7 @@
 namespace mainstay::membership {
 
 /// Changes with every change of a frame: a daemon that has outlived an upgrade must notice.
-inline constexpr int kProtocol = 1;
+inline constexpr int kProtocol = 2;
 /// Largest frame: a payload and what goes before it.
 inline constexpr std::size_t kMaxFrame = 1UL << 20U;
 

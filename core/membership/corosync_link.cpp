@@ -44,6 +44,22 @@ bool by_ring(const cpg_address* list, std::size_t count) {
   });
 }
 
+/// `node_votes`: of all configured nodes. The defaults are those of votequorum(5).
+model::QuorumOptions read_quorum_options(cmap_handle_t cmap, std::uint32_t node_votes) {
+  const auto flag = [cmap](const char* key, bool otherwise) {
+    std::uint8_t value = 0;
+    return cmap_get_uint8(cmap, key, &value) == CS_OK ? value != 0 : otherwise;
+  };
+  model::QuorumOptions options;
+  options.two_node = flag("quorum.two_node", false);
+  const bool has_device = !cmap_text(cmap, "quorum.device.model").empty();
+  options.wait_for_all = flag("quorum.wait_for_all", options.two_node && !has_device);
+  if (has_device && cmap_get_uint32(cmap, "quorum.device.votes", &options.device_votes) != CS_OK) {
+    options.device_votes = std::max(node_votes, 1U) - 1;
+  }
+  return options;
+}
+
 }  // namespace
 
 // What the C libraries call. They only store: whoever acts on an event does so after the library's
@@ -265,11 +281,14 @@ Result<Link::Configuration> CorosyncLink::configuration() {
     return nodes.error();
   }
   Configuration configuration{.nodes = identities(*nodes), .votes = {}, .patience = patience()};
+  std::uint32_t node_votes = 0;
   for (const ListedNode& node : *nodes) {
+    node_votes += node.votes;
     if (node.votes != 1) {
       configuration.votes[node.id] = node.votes;
     }
   }
+  configuration.quorum = read_quorum_options(cmap_, node_votes);
   return configuration;
 }
 

@@ -42,6 +42,8 @@ void add_mainstay(Exposition& to, const control::ClusterStatus& cluster,
   to.add({{"version", cluster.daemon_version}}, 1);
   to.tell("mainstay_synced", "Whether this host takes part in the cluster's decisions",
           cluster.synced ? 1 : 0);
+  to.tell("mainstay_status_stale", "Whether corosync has stopped delivering messages to this node",
+          cluster.stale ? 1 : 0);
   to.tell("mainstay_notices", "What an operator should know, as `mainstay status` tells it",
           static_cast<double>(cluster.notices.size()));
   to.tell("mainstay_blocked_decisions", "What the cluster wants to do and cannot",

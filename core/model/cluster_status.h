@@ -21,6 +21,8 @@ struct ClusterStatus {
   /// Decisions of the last plan that cannot be carried out, full sentences.
   std::vector<std::string> blocked;
   PrivateAttributes private_attributes;
+  /// corosync has stopped delivering messages, so everything here may be out of date.
+  bool stale = false;
 };
 
 }  // namespace mainstay::model

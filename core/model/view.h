@@ -28,6 +28,14 @@ struct Member : Node {
   bool same_process(const Member& other) const { return id == other.id && life == other.life; }
 };
 
+/// The votequorum(5) options that decide which other partitions can have quorum later.
+struct QuorumOptions {
+  bool two_node = false;
+  bool wait_for_all = false;       ///< two_node implies it unless it is turned off
+  std::uint32_t device_votes = 0;  ///< 0 without a quorum device
+  bool operator==(const QuorumOptions&) const = default;
+};
+
 /// One agreed state of the cluster, handed on only when CPG and quorum name the same ring.
 struct View {
   std::uint64_t ring_seq = 0;  ///< grows with every ring; 0 in standalone
@@ -40,6 +48,7 @@ struct View {
   std::map<std::uint32_t, std::uint32_t> votes = {};
   /// How long the cluster engine may need to bring hosts into one ring that can reach each other.
   Duration gathering{0};
+  QuorumOptions quorum = {};
   bool operator==(const View&) const = default;
 
   std::uint64_t votes_of(std::uint32_t host) const {

@@ -19,6 +19,7 @@
 #include "core/base/write_file.h"
 #include "core/cib/accepted.h"
 #include "core/cib/digest.h"
+#include "core/cib/query.h"
 
 namespace mainstay::store {
 namespace {
@@ -195,6 +196,32 @@ Result<Loaded> load_newest(const std::string& directory) {
               "no good generation of the CIB in " + directory + " (" + complaints +
                   "); restore one from another node or a backup, or move the files away "
                   "to start with an empty configuration");
+}
+
+bool belongs_to_cluster(const Loaded& loaded) {
+  const bool accepted_here = loaded.accepted.version.epoch == loaded.document.version().epoch;
+  return loaded.accepted.ring > 0 ||
+         (!accepted_here && cib::count_cluster_nodes(loaded.document) > 1);
+}
+
+Result<std::string> copy_damaged(const std::string& directory) {
+  const fs::path target = fs::path(directory) / "damaged";
+  std::error_code error;
+  fs::create_directory(target, directory, error);
+  for (fs::directory_iterator file(directory, error), end; !error && file != end;
+       file.increment(error)) {
+    if (file->path().extension() == ".xml") {
+      fs::copy_file(file->path(), target / file->path().filename(),
+                    fs::copy_options::overwrite_existing, error);
+      if (error) {
+        break;
+      }
+    }
+  }
+  if (error) {
+    return Error{error, "copy to " + target.string() + ": " + error.message()};
+  }
+  return target.string();
 }
 
 Result<std::string> keep_aside(const std::string& directory, std::string_view text) {

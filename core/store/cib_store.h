@@ -35,9 +35,17 @@ struct Loaded {
       notices;  ///< what an operator must know: damaged files, an older one used
 };
 
+/// Whether the configuration was last used by a cluster of several nodes. A standalone node notes
+/// each of its configurations as accepted in ring 0; 0.1.0 wrote no such note.
+bool belongs_to_cluster(const Loaded& loaded);
+
 /// The newest generation whose digest and structure are good. No file at all: a new, empty CIB.
 /// Files, but none good: an error that names each with what is wrong with it.
 Result<Loaded> load_newest(const std::string& directory);
+
+/// Copies the files of a store that load_newest() refused into its subdirectory "damaged", where
+/// new generations do not replace them. Returns that path. Blocks: not for the reactor.
+Result<std::string> copy_damaged(const std::string& directory);
 
 struct Generation {
   std::uint64_t number = 0;

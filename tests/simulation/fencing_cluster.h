@@ -85,13 +85,15 @@ class FencingTest : public ::testing::Test {
   }
   /// Without booting it.
   void install(const Configuration& with) {
-    cluster_.emplace(Options{.nodes = static_cast<std::uint32_t>(with.nodes),
-                             .seed = 11,
-                             .two_node = with.nodes == 2,
-                             .planner = {},
-                             .cib = cib(with),
-                             .clones = kDevices,
-                             .watchdog = with.watchdog});
+    cluster_.emplace(
+        Options{.nodes = static_cast<std::uint32_t>(with.nodes),
+                .seed = 11,
+                .two_node = with.nodes == 2,
+                .planner = {},
+                .cib = cib(with),
+                .clones = kDevices,
+                .watchdog = with.watchdog,
+                .quorum = {.two_node = with.nodes == 2, .wait_for_all = with.nodes == 2}});
   }
   void TearDown() override { EXPECT_TRUE(cluster().violations().empty()) << cluster().trace(); }
 

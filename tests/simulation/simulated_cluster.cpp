@@ -25,7 +25,7 @@ constexpr Duration kPauseIsOver{60'000};
 /// In the answer to a change that may not last.
 constexpr std::string_view kNotForCertain = "the change is lost if";
 /// In the log of a cluster that no longer waits for those who may know newer changes.
-constexpr std::string_view kGoesOn = "changes that only they know are lost";
+constexpr std::string_view kGoesOn = "the cluster continues without hosts";
 
 /// Another host counts lives otherwise.
 bool same_view(const model::View& one, const model::View& other) {
@@ -89,7 +89,9 @@ void SimulatedCluster::give(std::uint32_t id, const controller::Event& event) {
     host.missed.push_back(event);
     return;
   }
-  for (const controller::Effect& effect : host.controller->handle(event, now_)) {
+  Now local = now_;
+  local.wall += host.clock_ahead;
+  for (const controller::Effect& effect : host.controller->handle(event, local)) {
     if (std::holds_alternative<controller::ResetHost>(effect)) {
       at(Duration{0}, [this, id] { switch_power(node_name(id), "reboot"); });
     }
@@ -120,6 +122,12 @@ void SimulatedCluster::boot(std::uint32_t id) {
   host.controller.emplace(model::Node{id, name}, std::move(stored),
                           node_name(id) + "#" + std::to_string(host.incarnation), options_.planner,
                           host.level, cib::accepted_in(host.disk));
+  if (host.store_lost && host.disk.empty()) {
+    host.controller->handle(controller::StoreLost{}, now_);
+  }
+  if (!host.restart_record.empty()) {
+    host.controller->handle(controller::Restarted{host.restart_record}, now_);
+  }
   host.engine = true;
   host.no_daemon = false;
   host.had_quorum = false;
@@ -169,6 +177,7 @@ void SimulatedCluster::crash(std::uint32_t id) {
   tell("crash " + node_name(id));
   end_controller(host);
   host.no_daemon = false;
+  host.restart_record.clear();
   host.active.clear();
   host.promoted.clear();
   for (auto& [other, state] : hosts_) {
@@ -328,6 +337,7 @@ void SimulatedCluster::regroup() {
       view.configured.push_back({id, name_in_views(id)});
     }
     view.gathering = options_.gathering;
+    view.quorum = options_.quorum;
     for (const std::uint32_t id : ids) {
       hosts_[id].grouped_since = now_.steady;
       push(id, {.from = 0, .payload = {}, .view = view});
@@ -376,7 +386,7 @@ void SimulatedCluster::pump(std::uint32_t id) {
 void SimulatedCluster::order_next(std::uint32_t id) {
   Host& host = hosts_[id];
   host.outbox_scheduled = false;
-  if (host.outbox.empty() || !host.engine) {
+  if (host.outbox.empty() || !host.engine || order_stalled_) {
     return;
   }
   const std::string payload = std::move(host.outbox.front());
@@ -408,6 +418,44 @@ void SimulatedCluster::drop_waiting(std::uint32_t id, std::uint64_t call_id) {
       }
     }
   }
+}
+
+void SimulatedCluster::write_disk(std::uint32_t id, const controller::StoreCib& store) {
+  on_host(Duration{2} + jitter(20), id, [this, id, store](Host& host) {
+    if (host.disk_state == Disk::stalled) {
+      write_disk(id, store);
+    } else if (host.disk_state == Disk::full) {
+      give(id, controller::CibStored{store.version, fail(Errc::unavailable, "the disk is full")});
+    } else {
+      host.disk = store.text;
+      give(id, controller::CibStored{store.version, std::nullopt});
+    }
+  });
+}
+
+void SimulatedCluster::damage_store(std::uint32_t id) {
+  hosts_.at(id).disk.clear();
+  hosts_.at(id).store_lost = true;
+}
+
+void SimulatedCluster::stall_order(bool stalled) {
+  order_stalled_ = stalled;
+  for (const auto& [id, host] : hosts_) {
+    if (!host.outbox_scheduled) {
+      order_next(id);
+    }
+  }
+}
+
+void SimulatedCluster::tick() {
+  for (const auto& [id, host] : hosts_) {
+    give(id, controller::Tick{});
+  }
+}
+
+void SimulatedCluster::add_host() {
+  hosts_[++options_.nodes].disk.clear();
+  regroup();
 }
 
 void SimulatedCluster::let_go(std::uint32_t id) {
@@ -473,10 +521,9 @@ void SimulatedCluster::perform(std::uint32_t id, const controller::Effect& effec
   } else if (const auto* disarm = std::get_if<controller::CancelTimer>(&effect)) {
     host.timers.erase(disarm->timer);
   } else if (const auto* store = std::get_if<controller::StoreCib>(&effect)) {
-    on_host(Duration{2} + jitter(20), id, [this, id, saved = *store](Host& later) {
-      later.disk = saved.text;
-      give(id, controller::CibStored{saved.version, std::nullopt});
-    });
+    write_disk(id, *store);
+  } else if (const auto* save = std::get_if<controller::SaveRestartRecord>(&effect)) {
+    host.restart_record = save->record;
   } else if (const auto* answer = std::get_if<controller::Reply>(&effect)) {
     if (!replies_.emplace(answer->request, *answer).second) {
       violate("request " + std::to_string(answer->request) + " was answered twice");

@@ -29,7 +29,8 @@ struct Options {
   Duration gathering{0};              ///< what views say of it
   /// After that time a host is reset that has lost quorum, or whose daemon stands still.
   Duration watchdog{0};
-  std::string host_name = {};  ///< of all hosts, which corosync.conf then gives no names
+  std::string host_name = {};        ///< of all hosts, which corosync.conf then gives no names
+  model::QuorumOptions quorum = {};  ///< what views report; `two_node` above decides on quorum
 };
 
 /// How the simulated agents behave; per resource, "" for all others.
@@ -80,6 +81,17 @@ class SimulatedCluster {
   /// The daemon of a host stands still: its host stays in the ring, what is for it waits.
   void freeze(std::uint32_t id);
   void thaw(std::uint32_t id);
+  enum class Disk { healthy, full, stalled };
+  void set_disk(std::uint32_t id, Disk disk) { hosts_.at(id).disk_state = disk; }
+  /// The next daemon of that host finds no readable configuration.
+  void damage_store(std::uint32_t id);
+  void skew_clock(std::uint32_t id, Duration ahead) { hosts_.at(id).clock_ahead = ahead; }
+  /// While it lasts, corosync delivers no messages and reports nothing.
+  void stall_order(bool stalled);
+  /// Every daemon gets a Tick.
+  void tick();
+  /// One more host enters the nodelist, with an empty disk. It is not booted.
+  void add_host();
   void set_behaviour(const std::string& resource, Behaviour behaviour);
   /// A resource dies or appears behind everybody's back.
   void break_resource(const std::string& resource);
@@ -162,6 +174,10 @@ class SimulatedCluster {
     std::optional<TimePoint> without_quorum_since;
     cib::Version checked;  ///< it changes with all that the rules are about
     std::string disk;
+    Disk disk_state = Disk::healthy;
+    bool store_lost = false;
+    std::string restart_record;
+    Duration clock_ahead{0};
     std::set<std::string> active;
     std::set<std::string> promoted;
     std::deque<Item> inbox;
@@ -208,6 +224,7 @@ class SimulatedCluster {
   }
   void perform(std::uint32_t id, const controller::Effect& effect);
   void drop_waiting(std::uint32_t id, std::uint64_t call_id);
+  void write_disk(std::uint32_t id, const controller::StoreCib& store);
   void let_go(std::uint32_t id);
   void arm_timer(std::uint32_t id, const controller::ArmTimer& arm);
   void end_controller(Host& host);
@@ -233,6 +250,7 @@ class SimulatedCluster {
   Now now_{};
   std::uint64_t sequence_ = 0;
   std::uint64_t ring_ = 0;
+  bool order_stalled_ = false;
   std::uint64_t next_request_ = 1;
   std::priority_queue<Scheduled, std::vector<Scheduled>, std::greater<>> queue_;
   std::map<std::uint32_t, Host> hosts_;

@@ -159,6 +159,7 @@ std::string status_json(const StatusView& view) {
                  {"quorate", view.cluster.view.quorate},
                  {"ring_seq", view.cluster.view.ring_seq},
                  {"idle", view.cluster.idle},
+                 {"stale", view.cluster.stale},
                  {"cib_version", view.version},
                  {"last_updated", local_time(view.now)},
                  {"last_change", view.last_change.text()},

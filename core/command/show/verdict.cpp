@@ -180,6 +180,9 @@ ClusterVerdict cluster_verdict(const StatusView& view) {
                       view.cluster.connected ? "is joining the cluster"
                                              : "has no connection to the other hosts")};
   }
+  if (view.cluster.stale) {
+    return {State::unknown, "corosync delivers no messages, so the status may be out of date."};
+  }
   Services services;
   for (const int index : view.state.top_level) {
     add_services(view.state, index, services);

@@ -708,17 +708,16 @@ TEST_F(OldCopyTest, DecidesNothingUntilThoseWhoMayKnowMoreAreThere) {
   EXPECT_TRUE(cluster().controller(3).info().view.quorate);
 }
 
-TEST_F(OldCopyTest, GoesOnAfterTheStatedTimeAndSaysWhatThatCosts) {
+TEST_F(OldCopyTest, GoesOnAfterTheStatedTimeAndTakesTheNewerConfigurationLater) {
   cluster().run_for(Duration{15'000});
   settle();
   EXPECT_TRUE(cluster().controller(3).info().view.quorate);
-  EXPECT_NE(cluster().trace().find("changes that only they know are lost hosts=node2"),
-            std::string::npos)
+  EXPECT_NE(cluster().trace().find("it takes effect when they join hosts=node2"), std::string::npos)
       << cluster().trace();
   cluster().boot(2);
   settle();
-  EXPECT_EQ(changes(2), 0U);
-  EXPECT_EQ(cluster().kept_aside(), 1U);
+  EXPECT_EQ(changes(3), 1U);
+  EXPECT_EQ(cluster().kept_aside(), 0U);
 }
 
 /// A runs on node1, whose daemon dies or is restarted while corosync and A go on.

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+// See offline_nodes.h.
+#include "core/cib/offline_nodes.h"
+
+#include <algorithm>
+#include <sstream>
+#include <string_view>
+
+#include <pugixml.hpp>
+
+#include "core/cib/status.h"
+#include "core/cib/tree.h"
+#include "core/model/operation_codes.h"
+
+namespace mainstay::cib {
+namespace {
+
+auto lrm_resources_of(const pugi::xml_node& state) {
+  return state.child("lrm").child("lrm_resources").children("lrm_resource");
+}
+
+bool may_be_active(const pugi::xml_node& history) {
+  const std::string id = std::string(value_of(history, "id")) + "_last_0";
+  const pugi::xml_node last = child_with(history, "lrm_rsc_op", "id", id);
+  const std::string_view operation = value_of(last, "operation");
+  const int rc = last.attribute("rc-code").as_int();
+  const bool stopped = operation == "stop" && rc == model::kOcfOk &&
+                       last.attribute("op-status").as_int() == model::kOpDone;
+  const bool not_found =
+      operation == "monitor" && (rc == model::kOcfNotRunning || rc == model::kOcfErrInstalled);
+  return last && !stopped && !not_found;
+}
+
+}  // namespace
+
+std::set<std::uint32_t> cleanly_down_nodes(const Document& document) {
+  std::set<std::uint32_t> ids;
+  for (const pugi::xml_node& state : document.root().child("status").children("node_state")) {
+    if (value_of(state, "expected") == std::string_view("down")) {
+      ids.insert(state.attribute("id").as_uint());
+    }
+  }
+  return ids;
+}
+
+bool may_run_resources(const Document& document, const std::string& node) {
+  const auto histories =
+      lrm_resources_of(child_with(document.root().child("status"), "node_state", "uname", node));
+  return std::any_of(histories.begin(), histories.end(), may_be_active);
+}
+
+std::vector<SavedHistory> active_histories(const Document& document,
+                                           const std::set<std::string>& online) {
+  std::vector<SavedHistory> saved;
+  for (const pugi::xml_node& state : document.root().child("status").children("node_state")) {
+    const std::string node(value_of(state, "uname"));
+    if (online.contains(node)) {
+      continue;
+    }
+    for (const pugi::xml_node& history : lrm_resources_of(state)) {
+      if (may_be_active(history)) {
+        std::ostringstream xml;
+        history.print(xml, "", pugi::format_raw);
+        saved.push_back({node, std::string(value_of(history, "id")), xml.str()});
+      }
+    }
+  }
+  return saved;
+}
+
+void restore_histories(Document& document, const std::vector<SavedHistory>& histories) {
+  Document::Tree& tree = TreeAccess::of(document);
+  for (const SavedHistory& saved : histories) {
+    const pugi::xml_node state = find_node_state(tree, saved.node);
+    if (!state) {
+      continue;
+    }
+    const pugi::xml_node lrm = child_or_new(state, "lrm");
+    set_attribute(lrm, "id", std::string(value_of(state, "id")));
+    pugi::xml_node resources = child_or_new(lrm, "lrm_resources");
+    const pugi::xml_node present = child_with(resources, "lrm_resource", "id", saved.resource);
+    pugi::xml_document copy;
+    if (!may_be_active(present) && copy.load_string(saved.xml.c_str())) {
+      resources.remove_child(present);
+      resources.append_copy(copy.first_child());
+      tree.histories.clear();
+    }
+  }
+}
+
+}  // namespace mainstay::cib

@@ -1,0 +1,409 @@
+// SPDX-License-Identifier: Apache-2.0
+// See designated_controller.h.
+#include "core/controller/designated_controller.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/cib/node_names.h"
+#include "core/cib/query.h"
+#include "core/controller/local_operations.h"
+
+namespace mainstay::controller {
+namespace {
+
+constexpr Duration kAnswerGrace{60'000};  ///< Pacemaker's cluster-delay
+constexpr std::size_t kNodeLimit = 64;    ///< actions in flight per node
+constexpr std::size_t kBatchLimit = 512;  ///< actions in flight in all
+
+std::size_t limit_of(const cib::Document& cib, const std::string& option, std::size_t fallback) {
+  const std::string text = cib::cluster_option(cib, option);
+  std::size_t value = 0;
+  for (const char c : text) {
+    if (c < '0' || c > '9' || value > fallback) {
+      return fallback;
+    }
+    value = value * 10 + static_cast<std::size_t>(c - '0');
+  }
+  return value == 0 ? fallback : std::min(value, fallback);
+}
+
+}  // namespace
+
+Duration lost_daemon_timeout(const cib::Document& document) {
+  return cib::cluster_duration(document, "lost-daemon-timeout");
+}
+
+void DesignatedController::resign() {
+  if (!term_) {
+    return;
+  }
+  term_.reset();
+  for (const Timer timer :
+       {plan_timer, recheck, deadline, lost_daemon, silent_host, fence_retry, dampening}) {
+    node_.emit(CancelTimer{timer});
+  }
+}
+
+/// What happened is for the DC's next plan; nobody else has one.
+void DesignatedController::replan() {
+  if (term_) {
+    term_->outdated = true;
+  }
+}
+
+/// The action of the DC's plan that an operation in flight stands for.
+const model::GraphAction* DesignatedController::wanted_action(const std::string& key) const {
+  return term_ && term_->transition ? term_->transition->action_of(key) : nullptr;
+}
+
+void DesignatedController::finish(const std::string& key, bool success) {
+  if (term_ && term_->transition) {
+    term_->transition->finish(key, success);
+  }
+}
+
+bool DesignatedController::delivered(const std::string& key) {
+  return term_ && term_->undelivered.erase(key) > 0;
+}
+
+/// A configuration from elsewhere may call our nodes otherwise, and what is planned for those names
+/// reaches nobody. True: its list is being corrected, by a change that members of all versions make
+/// alike.
+bool DesignatedController::correct_names() {
+  Term& own = *term_;
+  if (own.correcting_names) {
+    return true;
+  }
+  cib::Change change = cib::correct_nodes(node_.cib(), node_.replica().facts().configured);
+  if (change.empty() || change == own.tried_names) {
+    return false;
+  }
+  node_.note(
+      LogLevel::warning,
+      "the configuration lists nodes otherwise than the cluster knows them; it is corrected");
+  own.tried_names = change;
+  own.correcting_names = true;
+  node_.send(EditCib{
+      .request = 0, .change = std::move(change), .origin = {"mainstayd", "", node_.self().name}});
+  return true;
+}
+
+void DesignatedController::own_edit_applied(const cib::Change& change, const Status& done) {
+  if (!term_ || !term_->correcting_names || change != term_->tried_names) {
+    return;
+  }
+  if (!done) {
+    node_.note(LogLevel::error, "the configuration's list of nodes could not be corrected",
+               {{"reason", done.error().context}});
+  }
+  term_->correcting_names = false;
+}
+
+void DesignatedController::lead(const Facts& facts, const std::vector<std::string>& silent_hosts) {
+  if (!term_) {
+    term_.emplace();
+  }
+  Term& own = *term_;
+  if (!(node_.replica().facts() == facts)) {
+    if (!own.sent_facts || !(*own.sent_facts == facts)) {
+      own.sent_facts = facts;
+      node_.send(facts);
+    }
+    return;
+  }
+  own.sent_facts.reset();
+  watch_lost();
+  watch_deadlines();
+  watch_dampening();
+  if (!own.undelivered.empty()) {
+    return;  // their place in the order is not known yet
+  }
+  if (own.transition && own.transition->ended() && own.transition->moved() &&
+      node_.replica().in_flight().empty()) {
+    own.outdated = true;  // look once more at what came out
+  }
+  if (own.outdated) {
+    dispatch(Transition::Only::late_news);  // the new plan will not know of it
+    if (!own.undelivered.empty()) {
+      return;
+    }
+    const TimePoint next = log_.pace.next(node_.now().steady);
+    if (next > node_.now().steady) {
+      node_.emit(ArmTimer{plan_timer, next});
+      return;
+    }
+    if (correct_names()) {
+      return;
+    }
+    plan();
+  }
+  dispatch(awaits_probes() ? Transition::Only::harmless : Transition::Only::everything);
+  report(silent_hosts);
+}
+
+/// Until a restarted member is probed, the plan treats its resources as stopped and may move others
+/// for that reason.
+bool DesignatedController::awaits_probes() {
+  bool awaits = false;
+  for (const auto& [id, member] : node_.replica().members()) {
+    if (!term_->transition || !node_.replica().has_restarted(id) ||
+        term_->probed[id] == member.session) {
+      continue;
+    }
+    if (term_->transition->is_probing(member.name)) {
+      awaits = true;
+    } else {
+      term_->probed[id] = member.session;
+    }
+  }
+  return awaits;
+}
+
+void DesignatedController::watch_dampening() {
+  std::map<std::string, DampeningTimer>& timers = term_->dampening;
+  std::erase_if(timers, [this](const auto& entry) {
+    return !node_.replica().dampened().contains(entry.first);
+  });
+  std::optional<TimePoint> next;
+  for (const auto& [name, held] : node_.replica().dampened()) {
+    DampeningTimer& timer = timers[name];
+    if (timer.serial != held.serial) {
+      timer = {.serial = held.serial, .due = node_.now().steady + held.delay};
+    }
+    if (timer.due && *timer.due <= node_.now().steady) {
+      timer.due.reset();
+      node_.send(WriteDampened{name, held.serial});
+    } else if (timer.due) {
+      next = std::min(next.value_or(*timer.due), *timer.due);
+    }
+  }
+  if (next) {
+    node_.emit(ArmTimer{dampening, *next});
+  }
+}
+
+void DesignatedController::plan() {
+  term_->outdated = false;
+  term_->transition.reset();  // the next one takes its memory
+  log_.pace.planned(node_.now().steady);
+  const bool exhausted = log_.pace.exhausted();
+  if (exhausted && !log_.hurry) {
+    node_.note(
+        LogLevel::warning,
+        "plans follow each other without end; they are made more slowly now. Something fails or "
+        "changes as soon as it is done");
+  }
+  log_.hurry = exhausted;
+  std::set<std::string> lost;
+  for (const auto& [id, member] : node_.replica().lost()) {
+    lost.insert(member.name);
+  }
+  std::optional<cib::Document> awaiting;
+  if (node_.view().quorate && !node_.replica().facts().quorate) {
+    awaiting.emplace(node_.replica().document()).set_attribute("quorum-awaited", "1");
+  }
+  Result<Transition> made =
+      make_plan(planner_, awaiting ? *awaiting : node_.replica().document(),
+                node_.replica().in_flight(), lost, fencer_.state_for_plan(), node_.now().local());
+  if (!made) {
+    if (log_.error != made.error().context) {
+      log_.error = made.error().context;
+      node_.note(LogLevel::error, "no plan can be made", {{"reason", log_.error}});
+    }
+    return;
+  }
+  log_.error.clear();
+  term_->transition = std::move(*made);
+  ++log_.plans;
+  note_decisions();
+  arm_recheck();
+}
+
+void DesignatedController::arm_recheck() {
+  const Duration interval = cib::cluster_duration(node_.cib(), "cluster-recheck-interval");
+  const bool polled = interval > Duration{0};  // as in Pacemaker, zero switches the polling off
+  const std::optional<WallTime> due = term_->transition->graph().recheck_at;
+  if (due) {
+    const auto until =
+        std::max(Duration{1}, std::chrono::duration_cast<Duration>(*due - node_.now().wall));
+    node_.arm(recheck, polled ? std::min(until, interval) : until);
+  } else if (polled) {
+    node_.arm(recheck, interval);
+  } else {
+    node_.emit(CancelTimer{recheck});
+  }
+}
+
+void DesignatedController::note_decisions() {
+  const model::TransitionGraph& graph = term_->transition->graph();
+  std::set<model::Decision> decisions;
+  for (const model::Decision& decision : graph.decisions) {
+    decisions.insert(decision);
+    if (!log_.decisions.contains(decision)) {
+      node_.note(LogLevel::notice, "planned",
+                 {{"action", verb_text(decision.verb)},
+                  {"resource", decision.subject},
+                  {"details", details_text(decision)},
+                  {"reason", model::summary_text(decision.reason)},
+                  {"blocked", decision.blocked ? "yes" : "no"}});
+    }
+  }
+  log_.decisions = std::move(decisions);
+  for (const std::string& warning : graph.warnings) {
+    const std::vector<std::string>& known = log_.warnings;
+    if (std::find(known.begin(), known.end(), warning) == known.end()) {
+      node_.note(LogLevel::warning, warning);
+    }
+  }
+  log_.warnings = graph.warnings;
+}
+
+void DesignatedController::dispatch(Transition::Only only) {
+  std::optional<Transition>& transition = term_->transition;
+  if (!transition || !transition->has_ready()) {
+    return;
+  }
+  const Room room(limit_of(node_.cib(), "batch-limit", kBatchLimit),
+                  limit_of(node_.cib(), "node-action-limit", kNodeLimit),
+                  node_.replica().in_flight());
+  const auto name = [this](const model::GraphAction& action) {
+    return std::to_string(action.id) + ":" + std::to_string(log_.plans) + ":" +
+           std::to_string(action.expected_rc) + ":" + uuid_;
+  };
+  RunActions run;
+  for (const Transition::Dispatch& next : transition->take_ready(room, name, only)) {
+    const model::GraphAction& action = *next.action;
+    term_->undelivered.insert(next.key);
+    if (action.kind == model::ActionKind::fence) {
+      fencer_.request(next.key, action);
+      continue;
+    }
+    run.actions.push_back({.key = next.key,
+                           .node = action.node,
+                           .resource = action.resource,
+                           .task = action.task,
+                           .agent = action.agent,
+                           .interval = action.interval,
+                           .timeout = action.timeout,
+                           .on_fail = action.on_fail,
+                           .parameters = action.parameters,
+                           .own_parameters = node_.replica().supports(Feature::full_history)
+                                                 ? std::optional(action.own_parameters)
+                                                 : std::nullopt,
+                           .meta = action.meta});
+  }
+  if (!run.actions.empty()) {
+    node_.send(std::move(run));
+  }
+}
+
+void DesignatedController::report(const std::vector<std::string>& silent_hosts) {
+  Term& own = *term_;
+  PlanReport report;
+  if (own.transition) {
+    report.blocked = own.transition->blocked();
+  } else if (!log_.error.empty()) {
+    report.blocked = {"no plan can be made: " + log_.error};
+  }
+  for (std::string& sentence : fencer_.retries_in_progress()) {
+    report.blocked.push_back(std::move(sentence));
+  }
+  for (const auto& [id, member] : node_.replica().lost()) {
+    report.blocked.push_back(
+        member.name + "'s mainstayd is gone and its host is there: what it ran is left alone " +
+        (cib::is_in_maintenance(node_.cib(), member.name)
+             ? "until it is back or its maintenance ends"
+             : "until it is back, or for " +
+                   std::to_string(lost_daemon_timeout(node_.cib()).count() / 1000) +
+                   " s (lost-daemon-timeout)"));
+  }
+  for (const std::string& host : silent_hosts) {
+    report.blocked.push_back(
+        host +
+        "'s mainstayd is silent, and may run what nobody knows of or know newer changes: until it "
+        "has joined, or for " +
+        std::to_string(lost_daemon_timeout(node_.cib()).count() / 1000) +
+        " s (lost-daemon-timeout), what runs goes on and nothing else starts");
+  }
+  report.idle = !own.outdated && own.undelivered.empty() && node_.replica().in_flight().empty() &&
+                node_.replica().fencings().empty() && (!own.transition || own.transition->ended());
+  report.position = report.idle ? node_.replica().position() : 0;
+  if (!own.sent_report || !(*own.sent_report == report)) {
+    own.sent_report = report;
+    node_.send(report);
+  }
+}
+
+/// What a node in maintenance runs stays its own until somebody says otherwise.
+void DesignatedController::watch_lost() {
+  std::map<std::uint32_t, TimePoint>& since = log_.lost_since;
+  std::erase_if(
+      since, [this](const auto& entry) { return !node_.replica().lost().contains(entry.first); });
+  std::erase_if(term_->given_up,
+                [this](std::uint32_t id) { return !node_.replica().lost().contains(id); });
+  std::optional<TimePoint> next;
+  for (const auto& [id, member] : node_.replica().lost()) {
+    const TimePoint due =
+        since.emplace(id, node_.now().steady).first->second + lost_daemon_timeout(node_.cib());
+    if (cib::is_in_maintenance(node_.cib(), member.name) || term_->given_up.contains(id)) {
+      continue;
+    }
+    if (due <= node_.now().steady) {
+      term_->given_up.insert(id);
+      node_.note(LogLevel::error,
+                 "a node's mainstayd did not come back; what it ran counts as lost",
+                 {{"node", member.name}});
+      node_.send(GiveUp{id});
+    } else {
+      next = std::min(next.value_or(due), due);
+    }
+  }
+  if (next) {
+    node_.emit(ArmTimer{lost_daemon, *next});
+  }
+}
+
+void DesignatedController::watch_deadlines() {
+  std::map<std::string, TimePoint>& deadlines = term_->deadlines;
+  bool changed = false;
+  // Both are in the order of their keys, and this follows every message: one walk, no search.
+  auto known = deadlines.begin();
+  for (const auto& [key, action] : node_.replica().in_flight()) {
+    int order = 1;
+    while (known != deadlines.end() && (order = known->first.compare(key)) < 0) {
+      known = deadlines.erase(known);
+    }
+    if (order == 0) {
+      ++known;
+      continue;
+    }
+    deadlines.emplace_hint(
+        known, key, node_.now().steady + start_delay(action) + action.timeout + kAnswerGrace);
+    changed = true;
+  }
+  deadlines.erase(known, deadlines.end());
+  if (changed) {
+    const auto first =
+        std::min_element(deadlines.begin(), deadlines.end(),
+                         [](const auto& a, const auto& b) { return a.second < b.second; });
+    node_.emit(ArmTimer{deadline, first->second});
+  }
+}
+
+void DesignatedController::give_up_overdue() {
+  if (!term_) {
+    return;
+  }
+  for (auto& [key, due] : term_->deadlines) {
+    if (due <= node_.now().steady) {
+      due = node_.now().steady + kAnswerGrace;
+      node_.send(OperationLost{key});
+    }
+  }
+  if (!term_->deadlines.empty()) {
+    node_.arm(deadline, kAnswerGrace);
+  }
+}
+
+}  // namespace mainstay::controller

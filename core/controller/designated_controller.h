@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+// The work of the DC: it publishes the facts of its view, plans, dispatches actions, gives up on
+// lost daemons and unanswered actions, and reports progress. Every node has one of these objects;
+// it is idle except on the DC.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "core/base/time.h"
+#include "core/controller/context.h"
+#include "core/controller/fencing_coordinator.h"
+#include "core/controller/pace.h"
+#include "core/controller/plan.h"
+#include "core/controller/transition.h"
+
+namespace mainstay::controller {
+
+/// How long the cluster waits for a mainstayd whose host is a corosync member.
+Duration lost_daemon_timeout(const cib::Document& cib);
+
+class DesignatedController {
+ public:
+  /// `node` and `fencer` outlive it. `uuid` ends the transition keys of this process.
+  DesignatedController(Context& node, FencingCoordinator& fencer, Planner planner, std::string uuid)
+      : node_(node), fencer_(fencer), planner_(std::move(planner)), uuid_(std::move(uuid)) {}
+
+  /// Does all that is due. Nothing is planned until the replica has these `facts`. `silent_hosts`:
+  /// the names of those that the cluster waits for.
+  void lead(const Facts& facts, const std::vector<std::string>& silent_hosts);
+  /// This node is not the DC, or not any more.
+  void resign();
+
+  /// The current plan is out of date.
+  void replan();
+  /// The action of the current plan that an operation in flight stands for; null if there is none.
+  const model::GraphAction* wanted_action(const std::string& key) const;
+  void finish(const std::string& key, bool success);
+  /// A dispatched action has its place in the order. False: this DC did not wait for it.
+  bool delivered(const std::string& key);
+  /// An edit that this node sent for no client was applied or refused.
+  void own_edit_applied(const cib::Change& change, const Status& done);
+  /// A new mainstayd runs on that host, so the lost-daemon timeout begins again.
+  void daemon_returned(std::uint32_t id) { log_.lost_since.erase(id); }
+  /// For Timer::deadline.
+  void give_up_overdue();
+
+ private:
+  struct DampeningTimer {
+    std::uint64_t serial = 0;
+    std::optional<TimePoint> due;  ///< none: the write is ordered
+  };
+  /// Exists only while this node is the DC.
+  struct Term {
+    bool outdated = true;  ///< something happened that the plan does not include
+    std::optional<Transition> transition;
+    std::set<std::string> undelivered;  ///< keys of actions that are sent and not yet delivered
+    std::map<std::string, TimePoint> deadlines;
+    std::optional<Facts> sent_facts;
+    std::optional<PlanReport> sent_report;
+    cib::Change tried_names;                      ///< the last correction of the list of nodes
+    bool correcting_names = false;                ///< it is sent and not yet delivered
+    std::set<std::uint32_t> given_up;             ///< GiveUp is sent and not yet delivered
+    std::map<std::uint32_t, std::string> probed;  ///< sessions of restarted members, once probed
+    std::map<std::string, DampeningTimer> dampening;
+  };
+  /// Outlives a term, so that no number is reused, nothing is logged twice and no timeout restarts.
+  struct PlanLog {
+    Pace pace;
+    std::uint64_t plans = 0;
+    std::set<model::Decision> decisions;
+    std::vector<std::string> warnings;
+    std::string error;
+    bool hurry = false;
+    std::map<std::uint32_t, TimePoint> lost_since;  ///< hosts whose mainstayd is gone
+  };
+
+  bool correct_names();
+  void plan();
+  bool awaits_probes();
+  void dispatch(Transition::Only only);
+  void watch_lost();
+  void watch_deadlines();
+  void watch_dampening();
+  void report(const std::vector<std::string>& silent_hosts);
+  void note_decisions();
+  void arm_recheck();
+
+  Context& node_;
+  FencingCoordinator& fencer_;
+  Planner planner_;
+  std::string uuid_;
+  std::optional<Term> term_;
+  PlanLog log_;
+};
+
+}  // namespace mainstay::controller

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+// What members of different releases understand. A cluster uses the lowest protocol level of its
+// members (Replica::level()). A new message, a new field that matters, and any change to what all
+// replicas compute are a Feature. The first one after a release raises kLevel.
+#pragma once
+
+namespace mainstay::controller {
+
+/// The highest protocol level of this release. 0.1.0 has level 0, and 0.2.0 has level 2.
+inline constexpr int kLevel = 3;
+
+enum class Feature {
+  lost_daemon_grace,  ///< a lost mainstayd is waited for while its host is a corosync member
+  distinct_names,     ///< joiners with the same name get different names
+  closable_rounds,    ///< a join round can end without silent members
+
+  full_history,        ///< operations and cleared failures are recorded as Pacemaker records them
+  store_reports,       ///< members report what is on their disks, and note what was accepted
+  view_bound_facts,    ///< Facts about another view are ignored
+  fencing,             ///< lost and unknown nodes are fenced
+  idempotent_changes,  ///< a change that is repeated with the same key is applied once
+
+  store_failures,     ///< members report failed writes
+  seamless_restart,   ///< a node keeps its transient attributes when its mainstayd restarts
+  shared_dampening,   ///< the dampened values of all nodes are written together
+  protected_history,  ///< a client cannot erase what is active on an offline node
+  clean_new_nodes,    ///< a node that is added to a running cluster is cleanly down
+  heartbeats,         ///< members send an Echo regularly, and use the DC's clock for timestamps
+};
+
+constexpr int level_of(Feature feature) {
+  switch (feature) {
+    case Feature::lost_daemon_grace:
+    case Feature::distinct_names:
+    case Feature::closable_rounds:
+      return 1;
+    case Feature::full_history:
+    case Feature::store_reports:
+    case Feature::view_bound_facts:
+    case Feature::fencing:
+    case Feature::idempotent_changes:
+      return 2;
+    case Feature::store_failures:
+    case Feature::seamless_restart:
+    case Feature::shared_dampening:
+    case Feature::protected_history:
+    case Feature::clean_new_nodes:
+    case Feature::heartbeats:
+      return 3;
+  }
+  return kLevel;
+}
+
+constexpr bool supports(int level, Feature feature) {
+  return level >= level_of(feature);
+}
+
+}  // namespace mainstay::controller

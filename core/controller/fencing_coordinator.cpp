@@ -1,0 +1,336 @@
+// SPDX-License-Identifier: Apache-2.0
+// See fencing_coordinator.h.
+#include "core/controller/fencing_coordinator.h"
+
+#include <algorithm>
+#include <charconv>
+#include <utility>
+
+#include "core/base/format.h"
+#include "core/base/unix_time.h"
+#include "core/cib/query.h"
+#include "core/fencing/choice.h"
+
+namespace mainstay::controller {
+namespace {
+
+constexpr std::size_t kMaxAttempts = 10;  ///< Pacemaker's default
+constexpr std::size_t kMaxReason = 1'000;
+constexpr const char* kCluster = "mainstayd";  ///< wants a fencing that no operator asked for
+constexpr Duration kStepGrace{20'000};         ///< an executor ends its agent in time, and says so
+constexpr Duration kFirstPause{4'000};
+constexpr Duration kLongestPause{60'000};
+
+std::size_t attempts_allowed(const cib::Document& cib) {
+  const std::string text = cib::cluster_option(cib, "fencing-max-attempts");
+  std::size_t value = 0;
+  std::from_chars(text.data(), text.data() + text.size(), value);
+  return value == 0 ? kMaxAttempts : value;
+}
+
+/// The last failures of that target in a row.
+std::size_t failures_of(const std::vector<fencing::PastFencing>& past, const std::string& target) {
+  const auto success = std::find_if(past.rbegin(), past.rend(), [&](const auto& entry) {
+    return entry.target == target && entry.succeeded;
+  });
+  return static_cast<std::size_t>(std::count_if(
+      past.rbegin(), success, [&](const auto& entry) { return entry.target == target; }));
+}
+
+std::string last_reason(const std::vector<fencing::PastFencing>& past, const std::string& target) {
+  const auto last = std::find_if(past.rbegin(), past.rend(),
+                                 [&](const auto& entry) { return entry.target == target; });
+  return last == past.rend() ? "" : last->reason;
+}
+
+}  // namespace
+
+/// With what changes, a fencing that was given up on may succeed.
+std::string FencingCoordinator::circumstances() const {
+  std::string all = node_.replica().config_digest();
+  for (const auto& [id, member] : node_.replica().members()) {
+    all += "/" + member.session;
+  }
+  return all;
+}
+
+Fencings FencingCoordinator::state_for_plan() {
+  Fencings fencings{
+      .possible = node_.replica().supports(Feature::fencing), .running = {}, .failed = {}};
+  for (const auto& [target, fencing] : node_.replica().fencings()) {
+    fencings.running[target] = {fencing.id, fencing.action};
+  }
+  const std::string now = circumstances();
+  std::erase_if(pauses_, [&](const auto& entry) {
+    const Pause& pause = entry.second;
+    return pause.circumstances != now || (pause.until && *pause.until <= node_.now().steady);
+  });
+  std::optional<TimePoint> next;
+  for (const auto& [target, pause] : pauses_) {
+    fencings.failed[target] = last_reason(node_.replica().past_fencings(), target);
+    if (pause.until) {
+      next = std::min(next.value_or(*pause.until), *pause.until);
+    }
+  }
+  if (next) {
+    node_.emit(ArmTimer{fence_retry, *next});
+  }
+  return fencings;
+}
+
+/// A device's network may be down for a while, so the attempts never end: they only get rarer.
+void FencingCoordinator::failed(const std::string& target, bool tried) {
+  const std::size_t failures = failures_of(node_.replica().past_fencings(), target);
+  const std::size_t allowed = attempts_allowed(node_.cib());
+  if (!tried) {
+    pauses_[target] = {circumstances(), std::nullopt};
+  } else if (failures >= allowed) {
+    const int doubled = 1 << std::min<std::size_t>(failures - allowed, 4);
+    pauses_[target] = {circumstances(),
+                       node_.now().steady + std::min(kFirstPause * doubled, kLongestPause)};
+  }
+}
+
+/// For the report: an operator need not wait for the last attempt.
+std::vector<std::string> FencingCoordinator::retries_in_progress() const {
+  std::vector<std::string> sentences;
+  for (const auto& [target, fencing] : node_.replica().fencings()) {
+    if (fencing.action != "on" && failures_of(node_.replica().past_fencings(), target) > 0) {
+      sentences.push_back(
+          target + " must be fenced, which is tried again, and " +
+          failed_fencing_text(target, last_reason(node_.replica().past_fencings(), target)));
+    }
+  }
+  return sentences;
+}
+
+void FencingCoordinator::request(const std::string& id, const model::GraphAction& action) {
+  const auto how = action.meta.find("stonith_action");
+  node_.send(FenceAsked{.id = id,
+                        .target = action.node,
+                        .action = how == action.meta.end() ? "reboot" : how->second,
+                        .client = kCluster,
+                        .origin = node_.self().name});
+}
+
+/// A node that is alone finds that there is nobody to fence it.
+bool FencingCoordinator::coordinates(const std::string& target) const {
+  const std::vector<std::uint32_t>& standing = node_.replica().standing();
+  const auto first = std::find_if(standing.begin(), standing.end(),
+                                  [&](std::uint32_t id) { return node_.name_of(id) != target; });
+  return !standing.empty() &&
+         (first == standing.end() ? standing.front() : *first) == node_.self().id;
+}
+
+void FencingCoordinator::advance() {
+  if (node_.replica().fencings().empty()) {
+    deadlines_.clear();
+  }
+  for (const auto& [target, fencing] : node_.replica().fencings()) {
+    if (coordinates(target) && !undelivered_.contains(fencing.id)) {
+      coordinate(fencing);
+    }
+  }
+  begin_due_steps();
+}
+
+void FencingCoordinator::coordinate(const fencing::Fencing& fencing) {
+  const auto end = [&](bool succeeded, const std::string& delegate, const std::string& reason) {
+    undelivered_[fencing.id] = std::nullopt;
+    node_.send(FenceEnded{.id = fencing.id,
+                          .result = {.target = fencing.target,
+                                     .action = fencing.action,
+                                     .client = fencing.client,
+                                     .origin = fencing.origin,
+                                     .delegate = delegate,
+                                     .succeeded = succeeded,
+                                     .reason = reason.substr(0, kMaxReason),
+                                     .ended = {}}});
+  };
+  if (node_.replica().is_back(fencing)) {
+    end(false, "", fencing.target + " is back: it has joined the cluster anew");
+    return;
+  }
+  if (!fencing.attempts.empty() && fencing.attempts.back().outcome == fencing::Outcome::running) {
+    await_step(fencing);
+    return;
+  }
+  Result<fencing::Means> means =
+      fencing::read_means(node_.cib(), fencing.target, node_.now().local());
+  if (!means) {
+    end(false, "", means.error().context);
+    return;
+  }
+  if (fencing.client != kCluster) {
+    means->delay = Duration{0};  // an operator has decided who is to survive
+  }
+  const std::uint64_t random =
+      fingerprint(fencing.id + "/" + std::to_string(fencing.attempts.size()));
+  const fencing::Next next = fencing::next(fencing, *means, random >> 8U);
+  if (const auto* attempt = std::get_if<fencing::Attempt>(&next)) {
+    if (is_busy(*attempt, *means)) {
+      return;  // until one of the device's actions has ended
+    }
+    undelivered_[fencing.id] = *attempt;
+    node_.send(FenceStep{.id = fencing.id, .number = fencing.attempts.size(), .attempt = *attempt});
+  } else if (const auto* done = std::get_if<fencing::Succeeded>(&next)) {
+    if (fencing.action == "on") {
+      mark_as_unfenced(fencing.target, means->unfenced_attributes);
+    }
+    end(true, done->delegate, "");
+  } else if (const auto* failed = std::get_if<fencing::Failed>(&next)) {
+    end(false, "", failed->reason);
+  }
+}
+
+/// Many devices let in one client at a time.
+bool FencingCoordinator::is_busy(const fencing::Attempt& next, const fencing::Means& means) const {
+  std::size_t running = 0;
+  const auto count = [&](const fencing::Attempt& it) {
+    running += it.outcome == fencing::Outcome::running && it.device == next.device &&
+                       it.executor == next.executor
+                   ? 1
+                   : 0;
+  };
+  for (const auto& [target, fencing] : node_.replica().fencings()) {
+    std::for_each(fencing.attempts.begin(), fencing.attempts.end(), count);
+  }
+  for (const auto& [id, sent] : undelivered_) {
+    if (sent) {
+      count(*sent);
+    }
+  }
+  const auto device = std::find_if(means.devices.begin(), means.devices.end(),
+                                   [&](const fencing::Device& it) { return it.id == next.device; });
+  return device != means.devices.end() && running >= fencing::action_limit(*device);
+}
+
+/// By these attributes the scheduler knows that it need not be done again.
+void FencingCoordinator::mark_as_unfenced(const std::string& node, const model::Values& marks) {
+  for (const auto& [name, value] : marks) {
+    node_.send(NodeAttribute{.node = node, .name = name, .value = value});
+  }
+  const auto seconds = to_unix_seconds(node_.now().wall);
+  node_.send(
+      NodeAttribute{.node = node, .name = "#node-unfenced", .value = std::to_string(seconds)});
+}
+
+/// A node may be in the ring and never answer.
+void FencingCoordinator::await_step(const fencing::Fencing& fencing) {
+  const std::size_t number = fencing.attempts.size() - 1;
+  const fencing::Attempt& attempt = fencing.attempts.back();
+  TimePoint& due = deadlines_
+                       .emplace(formatted("{}/{}", fencing.id, number),
+                                node_.now().steady + attempt.delay + attempt.timeout + kStepGrace)
+                       .first->second;
+  if (due <= node_.now().steady) {
+    due = node_.now().steady + kStepGrace;
+    node_.send(FenceStepEnded{.id = fencing.id,
+                              .number = number,
+                              .outcome = fencing::Outcome::lost,
+                              .reason = attempt.executor + " did not answer"});
+  }
+  node_.emit(ArmTimer{fence_deadline, due});
+}
+
+void FencingCoordinator::accept_step(const FenceStep& step, const std::string& target) {
+  const fencing::Attempt& attempt = step.attempt;
+  node_.note(LogLevel::notice, "this node fences another",
+             {{"node", target},
+              {"device", attempt.device},
+              {"action", attempt.action},
+              {"delay_ms", std::to_string(attempt.delay.count())}});
+  steps_.push_back({.id = step.id,
+                    .number = step.number,
+                    .target = target,
+                    .due = node_.now().steady + attempt.delay});
+}
+
+/// A delay may have ended while it was not known whose state is the cluster's: then it waits.
+void FencingCoordinator::begin_due_steps() {
+  std::erase_if(steps_, [this](const PendingStep& step) {
+    const auto record = node_.replica().fencings().find(step.target);
+    const bool wanted = record != node_.replica().fencings().end() &&
+                        record->second.id == step.id &&
+                        step.number < record->second.attempts.size() &&
+                        record->second.attempts[step.number].outcome == fencing::Outcome::running &&
+                        !node_.replica().is_back(record->second);
+    if (!wanted && step.call) {  // the target may be back, or somebody works on it
+      node_.emit(CancelAction{*step.call});
+    }
+    return !wanted;
+  });
+  std::optional<TimePoint> next;
+  for (PendingStep& step : steps_) {
+    if (!step.call && step.due <= node_.now().steady) {
+      begin_step(step);
+    } else if (!step.call) {
+      next = std::min(next.value_or(step.due), step.due);
+    }
+  }
+  if (next) {
+    node_.emit(ArmTimer{fence_delay, *next});
+  }
+}
+
+/// The device's parameters are read here, where it runs: they are not in any message of a fencing.
+void FencingCoordinator::begin_step(PendingStep& step) {
+  const fencing::Attempt& attempt =
+      node_.replica().fencings().at(step.target).attempts[step.number];
+  step.call = next_call_++;
+  const Result<fencing::Means> means =
+      fencing::read_means(node_.cib(), step.target, node_.now().local());
+  if (means) {
+    for (const fencing::Device& device : means->devices) {
+      if (!fencing::uses(attempt, device)) {
+        continue;
+      }
+      if (device.kind == fencing::DeviceKind::agent) {
+        model::ActionRequest request =
+            fencing::request_for(device, step.target, attempt.action, attempt.timeout);
+        request.call_id = *step.call;
+        if (attempt.action == "on" && node_.replica().fencings().at(step.target).action != "on") {
+          request.meta[fencing::kCompletesRebootMeta] = "true";
+        }
+        node_.emit(RunAction{std::move(request)});
+        return;
+      }
+      // A 0.2.0 coordinator may order a watchdog step without the delay.
+      if (attempt.delay >= fencing::delay_of(device, step.target, attempt.action, 0)) {
+        node_.send(FenceStepEnded{.id = step.id,
+                                  .number = step.number,
+                                  .outcome = fencing::Outcome::succeeded,
+                                  .reason = {}});
+        return;
+      }
+    }
+  }
+  node_.send(FenceStepEnded{.id = step.id,
+                            .number = step.number,
+                            .outcome = fencing::Outcome::failed,
+                            .reason = "the device is not configured any more"});
+}
+
+std::optional<FenceStepEnded> FencingCoordinator::agent_finished(
+    const model::ActionOutcome& outcome) {
+  const auto step = std::find_if(steps_.begin(), steps_.end(),
+                                 [&](const PendingStep& it) { return it.call == outcome.call_id; });
+  if (step == steps_.end()) {
+    return std::nullopt;
+  }
+  FenceStepEnded ended{.id = step->id,
+                       .number = step->number,
+                       .outcome = fencing::Outcome::failed,
+                       .reason = outcome.exit_reason.substr(0, kMaxReason)};
+  if (outcome.status == model::OperationStatus::timed_out) {
+    ended.outcome = fencing::Outcome::timed_out;
+    ended.reason =
+        ended.reason.empty() ? "no answer in time" : "no answer in time: " + ended.reason;
+  } else if (outcome.status == model::OperationStatus::done && outcome.exit_code == 0) {
+    ended.outcome = fencing::Outcome::succeeded;
+  }
+  steps_.erase(step);
+  return ended;
+}
+
+}  // namespace mainstay::controller

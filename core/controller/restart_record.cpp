@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+// See restart_record.h.
+#include "core/controller/restart_record.h"
+
+#include "core/controller/wire.h"
+
+namespace mainstay::controller {
+
+std::string encode(const RestartRecord& record) {
+  Json attributes = Json::array();
+  for (const auto& [name, value] : record.attributes) {
+    attributes.push_back(Json::array({bytes_to_json(name), bytes_to_json(value)}));
+  }
+  return to_cbor({{"attributes", std::move(attributes)},
+                  {"ring", record.ring},
+                  {"down", record.down},
+                  {"confirmed", record.confirmed}});
+}
+
+RestartRecord decode_restart_record(const std::string& bytes) {
+  try {
+    const Json json = parse_cbor(bytes);
+    RestartRecord record{.ring = json.at("ring").get<std::uint64_t>(),
+                         .down = json.at("down").get<std::set<std::uint32_t>>(),
+                         .confirmed = json.at("confirmed").get<bool>()};
+    for (const Json& entry : json.at("attributes")) {
+      record.attributes[read_bytes(entry.at(0))] = read_bytes(entry.at(1));
+    }
+    return record;
+  } catch (const std::exception&) {
+    return {};
+  }
+}
+
+}  // namespace mainstay::controller

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+// What a mainstayd leaves for its successor on the same boot. The status section is not stored, so
+// a restart would otherwise lose this when no other member keeps it.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+
+namespace mainstay::controller {
+
+struct RestartRecord {
+  std::map<std::string, std::string> attributes{};  ///< this node's transient attributes
+  /// The remaining fields are valid only while corosync still has this ring: no node outside it
+  /// can have had contact with this one since.
+  std::uint64_t ring = 0;
+  std::set<std::uint32_t> down{};  ///< nodes outside the ring that are known to run nothing
+  bool confirmed = false;          ///< see InCluster::confirmed
+  bool operator==(const RestartRecord&) const = default;
+};
+
+/// A CBOR map. Later releases may add keys.
+std::string encode(const RestartRecord& record);
+/// Unreadable bytes give an empty record, which claims nothing.
+RestartRecord decode_restart_record(const std::string& bytes);
+
+}  // namespace mainstay::controller

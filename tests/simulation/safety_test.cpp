@@ -1,0 +1,362 @@
+// SPDX-License-Identifier: Apache-2.0
+// One scenario for each known violation of the safety rules in ARCHITECTURE.md, with fencing on.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "core/cib/history.h"
+#include "tests/simulation/fencing_cluster.h"
+
+namespace mainstay::simulation {
+namespace {
+
+using ::testing::Contains;
+using ::testing::HasSubstr;
+using ::testing::IsEmpty;
+using ::testing::Not;
+using Disk = SimulatedCluster::Disk;
+
+constexpr const char* kWarning = "the change is lost if";
+
+std::string primitive(const std::string& id, const std::string& meta = {}) {
+  return formatted(
+      "<primitive id='{0}' class='ocf' provider='heartbeat' type='Dummy'><meta_attributes "
+      "id='{0}-meta'>{1}"
+      "</meta_attributes><operations><op id='{0}-m' name='monitor' "
+      "interval='3s'/></operations></primitive>",
+      id, meta);
+}
+
+std::string prefers(const std::string& resource, const std::string& node) {
+  return formatted("<rsc_location id='{0}-on' rsc='{0}' node='{1}' score='100'/>", resource, node);
+}
+
+constexpr const char* kNeedsPing =
+    "<rsc_location id='ping' rsc='B'><rule id='ping-r' score='-INFINITY'>"
+    "<expression id='ping-e' attribute='pingd' operation='not_defined'/></rule></rsc_location>";
+
+class Safety : public FencingTest {
+ protected:
+  controller::Reply await(std::uint64_t request) {
+    until([&] { return cluster().reply(request) != nullptr; });
+    return cluster().reply(request) != nullptr ? *cluster().reply(request) : controller::Reply{};
+  }
+  std::uint64_t begin_change(std::uint32_t id, const std::string& name) {
+    return cluster().change(id, {{.path = "/cib/configuration/crm_config/cluster_property_set",
+                                  .xml = value(name, "1")}});
+  }
+  /// The answer's version and warning.
+  std::string change(std::uint32_t id, const std::string& name) {
+    const controller::Reply reply = await(begin_change(id, name));
+    EXPECT_FALSE(reply.error) << reply.error->context;
+    return reply.detail;
+  }
+  bool has(std::uint32_t id, const std::string& name) {
+    return cluster().controller(id).cib().configuration_text().find(name) != std::string::npos;
+  }
+  std::vector<std::string> notices(std::uint32_t id) {
+    return cluster().controller(id).info().notices;
+  }
+  void pass(Duration time) { cluster().run_for(time); }
+  void settle() {
+    pass(Duration{1'000});
+    until([this] { return cluster().settled(); });
+  }
+  /// node1 fences node2, which stays off.
+  void lose_node2() {
+    cluster().crash(2);
+    until([this] { return !history(1).empty(); });
+    settle();
+  }
+  static Configuration staying_off(int nodes) {
+    return {.nodes = nodes, .options = value("stonith-action", "off")};
+  }
+};
+
+TEST_F(Safety, AFencedNodeDoesNotOverruleTheSurvivor) {
+  make({.options = value("stonith-action", "off"), .delay = "30s", .others = "2s"});
+  cluster().partition({{1}, {2}});
+  pass(Duration{100});
+  EXPECT_THAT(change(2, "doomed-1"), HasSubstr(kWarning));
+  EXPECT_THAT(change(2, "doomed-2"), HasSubstr(kWarning));
+  until([this] { return !cluster().is_up(2); });
+  settle();
+  EXPECT_THAT(change(1, "survivor"), Not(HasSubstr(kWarning)));
+  for (int ring = 0; ring < 10; ++ring) {
+    cluster().partition({{1}, {2}});
+  }
+  cluster().heal();
+  cluster().boot(2);
+  settle();
+  EXPECT_TRUE(has(2, "survivor"));
+  EXPECT_FALSE(has(1, "doomed"));
+  EXPECT_EQ(history(2).size(), 1U);
+}
+
+TEST_F(Safety, AFailedWriteIsNotACopy) {
+  make({.nodes = 3});
+  cluster().set_disk(2, Disk::full);
+  EXPECT_THAT(change(1, "on-two-disks"), Not(HasSubstr(kWarning)));
+  cluster().set_disk(3, Disk::full);
+  EXPECT_THAT(change(1, "on-one-disk"),
+              AllOf(HasSubstr("node2, node3 could not"), HasSubstr(kWarning)));
+  EXPECT_THAT(notices(1), Contains(HasSubstr("node3 cannot write")));
+  cluster().set_disk(2, Disk::healthy);
+  cluster().set_disk(3, Disk::healthy);
+  pass(Duration{11'000});
+  EXPECT_THAT(notices(1), IsEmpty());
+}
+
+TEST_F(Safety, AStalledDiskIsNamedAndEndsTheWait) {
+  make({});
+  cluster().set_disk(2, Disk::stalled);
+  const std::uint64_t request = begin_change(1, "stalled");
+  pass(Duration{11'000});
+  EXPECT_EQ(cluster().reply(request), nullptr);
+  EXPECT_THAT(notices(1), Contains(HasSubstr("waiting for node2")));
+  EXPECT_THAT(await(request).detail, AllOf(HasSubstr("node2"), HasSubstr(kWarning)));
+  cluster().set_disk(2, Disk::healthy);
+  pass(Duration{1'000});
+  EXPECT_THAT(notices(1), IsEmpty());
+}
+
+TEST_F(Safety, AnAcknowledgedChangeReturnsWithTheNodeThatWasSilent) {
+  make({.nodes = 3, .options = value("stonith-enabled", "false")});
+  cluster().crash(3);
+  settle();
+  EXPECT_THAT(change(1, "acknowledged"), Not(HasSubstr(kWarning)));
+  cluster().kill_daemon(2);
+  cluster().crash(1);
+  cluster().boot(3);
+  pass(Duration{90'000});
+  EXPECT_THAT(change(3, "meanwhile"), HasSubstr(kWarning));
+  cluster().boot(2);
+  settle();
+  EXPECT_TRUE(has(3, "acknowledged"));
+}
+
+TEST_F(Safety, ANodeThatWasOnlyBehindKeepsNothingAside) {
+  make({.nodes = 3, .options = value("startup-fencing", "false")});
+  cluster().shut_down(3);
+  until([this] { return !cluster().is_up(3); });
+  for (int index = 0; index < 3; ++index) {
+    change(1, "change" + std::to_string(index));
+  }
+  cluster().crash(1);
+  cluster().crash(2);
+  cluster().partition({{1, 2}, {3}});
+  cluster().boot_all();
+  pass(Duration{1'000});
+  cluster().heal();
+  settle();
+  EXPECT_TRUE(has(3, "change2"));
+  EXPECT_EQ(cluster().kept_aside(), 0U);
+}
+
+TEST_F(Safety, ANodeWithADamagedStoreWaitsForAConfiguration) {
+  make({});
+  cluster().kill_daemon(1);
+  cluster().kill_daemon(2);
+  cluster().damage_store(1);
+  cluster().boot(1);
+  pass(Duration{90'000});
+  EXPECT_EQ(cluster().runs("A", "stop"), 0U);
+  EXPECT_TRUE(await(begin_change(1, "early")).error);
+  cluster().boot(2);
+  settle();
+  EXPECT_TRUE(has(1, "ipmi2"));
+  EXPECT_EQ(cluster().runs("A", "stop"), 0U);
+}
+
+TEST_F(Safety, TheHistoryOfAnOfflineNodeIsNotErased) {
+  make({.nodes = 3});
+  await(cluster().change(2, {{.path = "/cib/configuration/nodes/node[@uname='node1']",
+                              .xml = "<instance_attributes id='n1'>" +
+                                     value("maintenance", "true") + "</instance_attributes>"}}));
+  cluster().stop_daemon(1);
+  settle();
+  cluster().partition({{1}, {2, 3}});
+  settle();
+  await(cluster().change(
+      2, {{.kind = cib::Edit::Kind::remove_all, .path = "/cib/status//lrm_resource[@id='A']"}}));
+  settle();
+  EXPECT_EQ(active(), Ids{1});
+}
+
+TEST_F(Safety, ANewNodeIsNotFenced) {
+  make({.nodes = 3, .resources = device("ipmi4", {{"pcmk_host_list", "node4"}})});
+  cluster().add_host();
+  settle();
+  EXPECT_THAT(history(1), IsEmpty());
+  EXPECT_EQ(first_blocked(1), "");
+  cluster().boot(4);
+  settle();
+  cluster().crash(4);
+  until([this] { return fenced(4) == 1; });
+}
+
+TEST_F(Safety, TheLevelRisesWhenTheLastOldNodeIsLost) {
+  install(staying_off(2));
+  cluster().install(2, 0);
+  cluster().boot_all();
+  settle();
+  EXPECT_EQ(cluster().controller(1).info().level, 0);
+  lose_node2();
+  EXPECT_EQ(cluster().controller(1).info().level, controller::kLevel);
+  EXPECT_TRUE(history(1).at(0).succeeded);
+}
+
+TEST_F(Safety, FencingIsRetriedUntilTheDeviceAnswers) {
+  make({.delay = ""});
+  break_device(1, {.fail_percent = 100});
+  cluster().crash(1);
+  pass(Duration{600'000});
+  EXPECT_LT(history(2).size(), 30U);
+  break_device(1, {});
+  EXPECT_TRUE(cluster().run_until([this] { return active() == Ids{2}; }, Duration{62'000}));
+}
+
+TEST_F(Safety, AFenceWatchdogResourceFencesNoNodeWithoutAWatchdog) {
+  make({.options = value("stonith-watchdog-timeout", "60s"),
+        .resources = "<primitive id='watchdog' class='stonith' type='fence_watchdog'>"
+                     "<instance_attributes id='w'>" +
+                     value("pcmk_host_list", "node1 node2") +
+                     "</instance_attributes></primitive>"});
+  break_device(1, {.fail_percent = 100});
+  break_device(2, {.fail_percent = 100});
+  cluster().partition({{1}, {2}});
+  pass(Duration{120'000});
+  EXPECT_EQ(active(), Ids{1});
+  EXPECT_TRUE(cluster().is_up(1));
+}
+
+TEST_F(Safety, ADeviceNamedWatchdogRunsItsAgent) {
+  make({.resources = device("watchdog", {{"pcmk_host_list", "node2"}})});
+  break_device(2, {.fail_percent = 100});
+  lose_node2();
+  EXPECT_EQ(cluster().runs("watchdog for node2", "reboot"), 1U);
+}
+
+TEST_F(Safety, RemoteNodesAndBundlesAreNeitherStartedNorFenced) {
+  make(
+      {.resources =
+           "<primitive id='far1' class='ocf' provider='pacemaker' type='remote'/>"
+           "<bundle id='box'><podman image='i' replicas='2'/><network ip-range-start='10.0.0.1'/>" +
+           primitive("inner") + "</bundle>" + primitive("vm", value("remote-node", "guest1")) +
+           primitive("B") + device("xen", {{"pcmk_host_list", "far1"}}),
+       .constraints = "<rsc_order id='o' first='box' then='B'/>"});
+  pass(Duration{60'000});
+  for (const char* resource : {"far1", "guest1", "box-0", "box-podman-0", "box-ip-10.0.0.1"}) {
+    EXPECT_EQ(cluster().runs(resource, "monitor") + cluster().runs(resource, "start"), 0U)
+        << resource;
+  }
+  EXPECT_THAT(cluster().active_on("B"), IsEmpty());
+  EXPECT_EQ(cluster().runs("vm", "start"), 1U);
+  EXPECT_THAT(history(1), IsEmpty());
+}
+
+TEST_F(Safety, AHugeCloneMaxCreatesFewInstances) {
+  make({.resources = "<clone id='xen-clone'><meta_attributes id='c'>" +
+                     value("clone-max", "1000000000") + "</meta_attributes>" + primitive("xen") +
+                     "</clone>"});
+  EXPECT_EQ(cluster().active_on("xen"), (Ids{1, 2}));
+}
+
+TEST_F(Safety, RestartingDaemonsKeepsTransientAttributes) {
+  make(
+      {.nodes = 3, .resources = primitive("B"), .constraints = kNeedsPing + prefers("B", "node3")});
+  cluster().set_attribute(2, {"pingd", "1"});
+  await(cluster().change_attribute(1, "node3", {"pingd", "1"}));
+  await(cluster().change_attribute(1, "node3", {"standby", "on"}));
+  settle();
+  ASSERT_EQ(cluster().active_on("B"), Ids{2});
+  const std::size_t starts = cluster().runs("B", "start");
+  const std::size_t stops = cluster().runs("B", "stop");
+  for (const Ids& together : {Ids{2}, Ids{3}, Ids{1}, Ids{1, 2, 3}}) {
+    for (const std::uint32_t id : together) {
+      cluster().kill_daemon(id, Duration{500} * id);
+    }
+    pass(Duration{2'000});
+    settle();
+    EXPECT_EQ(cluster().runs("B", "start"), starts);
+    EXPECT_EQ(cluster().runs("B", "stop"), stops);
+  }
+  cluster().crash(3);
+  until([this] { return cluster().is_up(3) && cluster().settled(); });
+  EXPECT_EQ(cib::transient_attribute(cluster().controller(1).cib(), "node3", "standby"),
+            std::nullopt);
+}
+
+TEST_F(Safety, DampenedValuesOfAllNodesAreWrittenTogether) {
+  make({.resources = primitive("B"),
+        .constraints = prefers("B", "node1") +
+                       "<rsc_location id='ping' rsc='B'><rule id='ping-r' score-attribute='pingd'>"
+                       "<expression id='ping-e' attribute='pingd' "
+                       "operation='defined'/></rule></rsc_location>"});
+  cluster().set_attribute(1, {"pingd", "2000"});
+  cluster().set_attribute(2, {"pingd", "2000"});
+  settle();
+  const std::size_t stops = cluster().runs("B", "stop");
+  cluster().set_attribute(1, {"pingd", "1000", Duration{10'000}});
+  pass(Duration{5'000});
+  cluster().set_attribute(2, {"pingd", "1000", Duration{10'000}});
+  pass(Duration{11'000});
+  EXPECT_EQ(cib::transient_attribute(cluster().controller(2).cib(), "node1", "pingd"), "1000");
+  EXPECT_EQ(cluster().runs("B", "stop"), stops);
+}
+
+TEST_F(Safety, AFailureOnANodeWhoseClockIsBehindIsRecovered) {
+  install({.resources = primitive("B", value("failure-timeout", "60s")),
+           .constraints = prefers("B", "node2")});
+  cluster().skew_clock(2, Duration{-120'000});
+  cluster().boot_all();
+  settle();
+  cluster().tick();
+  cluster().break_resource("B");
+  pass(Duration{5'000});
+  EXPECT_EQ(cluster().active_on("B"), Ids{2});
+  EXPECT_THAT(notices(1), Contains(HasSubstr("the clock of node2 is 120 s behind")));
+}
+
+TEST_F(Safety, StatusIsMarkedStaleWhileCorosyncDeliversNothing) {
+  make({.nodes = 3});
+  cluster().tick();
+  pass(Duration{10'000});
+  EXPECT_FALSE(cluster().controller(1).info().stale);
+  cluster().stall_order(true);
+  cluster().tick();
+  pass(Duration{10'000});
+  EXPECT_TRUE(cluster().controller(1).info().stale);
+  EXPECT_THAT(notices(1), Contains(HasSubstr("delivered no message")));
+  cluster().stall_order(false);
+  pass(Duration{100});
+  EXPECT_FALSE(cluster().controller(1).info().stale);
+}
+
+TEST(Dispatch, AnActionForANodeThatIsNotAMemberIsNotDone) {
+  SimulatedCluster alone({.nodes = 1,
+                          .planner =
+                              [](const cib::Document&, LocalTime) {
+                                model::TransitionGraph graph;
+                                graph.actions.resize(2);
+                                for (model::GraphAction& action : graph.actions) {
+                                  action.kind = model::ActionKind::resource;
+                                  action.resource = "A";
+                                  action.runnable = true;
+                                }
+                                graph.actions[0].id = 0;
+                                graph.actions[0].task = "stop";
+                                graph.actions[0].node = "elsewhere";
+                                graph.actions[1].id = 1;
+                                graph.actions[1].task = "start";
+                                graph.actions[1].node = "node1";
+                                graph.actions[1].inputs = {0};
+                                return Result<model::TransitionGraph>(graph);
+                              },
+                          .cib = {}});
+  alone.boot_all();
+  alone.run_for(Duration{2'000});
+  EXPECT_EQ(alone.runs("A", "start"), 0U);
+}
+
+}  // namespace
+}  // namespace mainstay::simulation
