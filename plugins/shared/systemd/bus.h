@@ -28,6 +28,12 @@ struct LoadedFiles {
   bool outdated = false;              ///< the files have changed since (NeedDaemonReload)
 };
 
+/// The processes in a unit's control group.
+struct UnitProcesses {
+  std::size_t count = 0;
+  bool survive_stop = false;  ///< KillMode=process or none: a stop leaves children by design
+};
+
 class Bus {
  public:
   virtual ~Bus() = default;
@@ -54,6 +60,7 @@ class Bus {
   virtual Result<std::vector<std::string>> unit_files(Deadline deadline) = 0;
   /// MainPID of a service; 0 where there is none.
   virtual Result<int> main_process(const std::string& unit, Deadline deadline) = 0;
+  virtual Result<UnitProcesses> processes(const std::string& unit, Deadline deadline) = 0;
   /// What the unit's processes said in the journal since it was last started, on one line, without
   /// what may be secret. Waits that long for it to be written. "": nothing.
   virtual std::string last_words(const std::string& unit, std::chrono::milliseconds patience,

@@ -243,6 +243,26 @@ class SdbusBus : public Bus {
     });
   }
 
+  Result<UnitProcesses> processes(const std::string& unit, Deadline deadline) override {
+    const auto listed = attempt("list the processes of " + unit, [&] {
+      std::vector<sdbus::Struct<std::string, std::uint32_t, std::string>> all;
+      limit(deadline);
+      manager_->callMethod("GetUnitProcesses")
+          .onInterface(kManager)
+          .withArguments(unit)
+          .storeResultsTo(all);
+      UnitProcesses found{.count = all.size()};
+      if (!all.empty() && unit.ends_with(".service")) {
+        const sdbus::Variant mode =
+            proxy_of(load(unit, deadline))->getProperty("KillMode").onInterface(kServiceInterface);
+        found.survive_stop = is_any_of(mode.get<std::string>(), {"process", "none"});
+      }
+      return found;
+    });
+    // systemd unloads a unit only when its control group is empty.
+    return !listed && listed.error().code == Errc::not_found ? UnitProcesses{} : listed;
+  }
+
   std::string last_words(const std::string& unit, milliseconds patience,
                          Deadline deadline) override {
     const auto begun = attempt("look at " + unit, [&] {

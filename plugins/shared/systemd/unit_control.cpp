@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <cerrno>
 
+#include "core/base/format.h"
 #include "core/base/read_file.h"
 #include "core/base/unique_fd.h"
 
@@ -73,6 +74,56 @@ void forget_failure(const ActionContext& context, Bus& bus, const std::string& u
   if (auto reset = bus.reset_failed(unit, deadline); !reset) {
     context.log(agent::LogSeverity::warning, reset.error().context);
   }
+}
+
+/// The number of processes that keep a unit active although systemd calls it stopped. With
+/// SendSIGKILL=no, systemd gives up at TimeoutStopSec and leaves them running.
+Result<std::size_t> lingering_processes(Bus& bus, const std::string& unit, const UnitState& state,
+                                        Deadline deadline) {
+  const auto found = bus.processes(unit, deadline);
+  if (!found) {
+    return found.error();
+  }
+  return found->survive_stop && state.result != "timeout" ? 0 : found->count;
+}
+
+/// Errors: those of the bus; Errc::timed_out if processes remain at the deadline.
+Status await_last_process(Bus& bus, const std::string& unit, const UnitState& state,
+                          Deadline deadline) {
+  constexpr milliseconds kPollInterval{100};
+  for (;;) {
+    const auto count = lingering_processes(bus, unit, state, deadline);
+    if (!count || *count == 0) {
+      return count ? Status(Done{}) : count.error();
+    }
+    if (Clock::now() + 2 * kPollInterval >= deadline) {
+      return fail(Errc::timed_out,
+                  formatted("cannot stop {}: {} of its processes still run. Raise the timeout of "
+                            "the stop operation",
+                            unit, *count));
+    }
+    // systemd sends no signal when the control group of a stopped unit becomes empty.
+    ::poll(nullptr, 0, static_cast<int>(kPollInterval.count()));
+  }
+}
+
+/// The monitor's result for a unit that systemd calls stopped.
+Result<ActionResult> stopped_result(const ActionContext& context, Bus& bus, const std::string& unit,
+                                    const UnitState& state, Deadline deadline) {
+  if (!context.is_probe()) {
+    const std::string words = own_words(bus, unit, state, milliseconds(0), deadline);
+    return ActionResult::not_running(words.empty() ? describe_stopped(unit, state) : words);
+  }
+  // No stop follows a probe that reports "not running".
+  const auto count = state.active_state == "failed"
+                         ? lingering_processes(bus, unit, state, deadline)
+                         : Result<std::size_t>(0);
+  if (!count) {
+    return count.error();
+  }
+  return *count == 0 ? ActionResult::not_running(describe_stopped(unit, state))
+                     : ActionResult::failed(formatted("{}, but {} of its processes still run",
+                                                      describe_stopped(unit, state), *count));
 }
 
 /// Removes the file; false if there is none.
@@ -254,6 +305,12 @@ ActionResult UnitControl::stop(const ActionContext& context, const std::string& 
     if (!after) {
       return after.error();
     }
+    const Status empty = activity(*after) == Activity::stopped
+                             ? await_last_process(bus, unit, *after, deadline)
+                             : Done{};
+    if (!empty) {
+      return empty.error();
+    }
     if (must_reload) {
       if (after->active_state == "failed") {
         forget_failure(context, bus, unit, deadline);  // or systemd keeps what it has read
@@ -280,11 +337,8 @@ ActionResult UnitControl::monitor(const ActionContext& context, const std::strin
     switch (activity(*state)) {
       case Activity::running:
         return ActionResult::ok();
-      case Activity::stopped: {
-        const std::string words =
-            context.is_probe() ? "" : own_words(bus, unit, *state, milliseconds(0), deadline);
-        return ActionResult::not_running(words.empty() ? describe_stopped(unit, *state) : words);
-      }
+      case Activity::stopped:
+        return stopped_result(context, bus, unit, *state, deadline);
       case Activity::changing:
         break;
     }

@@ -34,6 +34,7 @@ struct FakeSystemd {
   std::string state_after_start = "active";
   std::string state_after_stop = "inactive";
   std::string last_words;
+  UnitProcesses processes;   ///< one exits whenever they are counted
   std::deque<Error> errors;  ///< answers to the next calls, one each
   std::vector<std::string> asked;
 };
@@ -69,6 +70,11 @@ class FakeBus : public Bus {
     return answer("list", std::vector<std::string>{});
   }
   Result<int> main_process(const std::string&, Deadline) override { return answer("pid", 1); }
+  Result<UnitProcesses> processes(const std::string&, Deadline) override {
+    const UnitProcesses found = systemd_.processes;
+    systemd_.processes.count -= found.count > 0 ? 1 : 0;
+    return found;
+  }
   std::string last_words(const std::string&, std::chrono::milliseconds, Deadline) override {
     return systemd_.last_words;
   }
@@ -159,6 +165,29 @@ TEST_F(UnitControlTest, AStopOfAUnitThatWasDroppedReloadsNothing) {
   systemd_.asked.clear();
   run("stop");
   EXPECT_EQ(systemd_.asked, (std::vector<std::string>{"going down", "stop", "settled", "files"}));
+}
+
+TEST_F(UnitControlTest, StopWaitsUntilTheControlGroupIsEmpty) {
+  systemd_.state_after_stop = "failed";
+  systemd_.processes.count = 2;
+  EXPECT_EQ(run("stop").code, OcfExitCode::success);
+  EXPECT_EQ(systemd_.processes.count, 0U);
+}
+
+TEST_F(UnitControlTest, IsNotStoppedWhileItsProcessesRun) {
+  systemd_.state_after_stop = "failed";
+  systemd_.processes.count = 100;
+  const ActionResult stop = run("stop", std::chrono::milliseconds(100));
+  EXPECT_EQ(stop.code, OcfExitCode::err_generic);
+  EXPECT_TRUE(stop.reason.starts_with("cannot stop a.service: 100 of its processes still run"));
+  EXPECT_EQ(run("probe").code, OcfExitCode::err_generic);
+}
+
+TEST_F(UnitControlTest, LeavesChildrenThatTheKillModeSpares) {
+  systemd_.processes = {.count = 100, .survive_stop = true};
+  EXPECT_EQ(run("stop").code, OcfExitCode::success);
+  systemd_.state.result = "timeout";  // The main process may be among them.
+  EXPECT_EQ(run("stop", std::chrono::milliseconds(100)).code, OcfExitCode::err_generic);
 }
 
 TEST_F(UnitControlTest, StartOfAnOwnedUnitReloadsNothing) {
