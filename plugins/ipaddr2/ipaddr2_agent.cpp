@@ -15,6 +15,7 @@
 #include "netlink/announce.h"
 #include "netlink/holder_query.h"
 #include "netlink/kernel_netlink.h"
+#include "plugins/shared/network/outage.h"
 
 namespace mainstay::ipaddr2 {
 namespace {
@@ -195,11 +196,13 @@ std::variant<Ipaddr2Agent::Target, ActionResult> Ipaddr2Agent::prepare(
     return failed("choose an interface", around.error());
   }
   if (judges_configuration(context)) {
-    if (!settings.nic.empty() && !around->nic) {
-      return ActionResult::misconfigured("Invalid interface name [" + settings.nic + "]");
-    }
     if (auto complaint = network::check_address(settings)) {
       return *complaint;
+    }
+    if (!settings.nic.empty() && !around->nic) {
+      // Other nodes may have the interface, so this must not ban the resource from all of them.
+      return ActionResult{OcfExitCode::err_args, "Invalid interface name [" + settings.nic +
+                                                     "]: this node has no such interface"};
     }
     // Only a new address needs a broadcast address, and only that needs the others' addresses.
     if (const Status found = find_sources(*target.netlink, *around); !found) {
@@ -383,7 +386,14 @@ ActionResult Ipaddr2Agent::add(const ActionContext& context, Target& target) {
 }
 
 ActionResult Ipaddr2Agent::start(const ActionContext& context) {
-  auto prepared = prepare(context);
+  std::variant<Target, ActionResult> prepared = ActionResult::ok();
+  network::await_network(context, [&] {
+    prepared = prepare(context);
+    const auto* const result = std::get_if<ActionResult>(&prepared);
+    // These two codes mean that the route or the interface is missing.
+    return result == nullptr ||
+           (result->code != OcfExitCode::err_generic && result->code != OcfExitCode::err_args);
+  });
   if (auto* result = std::get_if<ActionResult>(&prepared)) {
     return *result;
   }

@@ -7,6 +7,7 @@
 #include "netlink/kernel_netlink.h"
 #include "plugins/route/settings.h"
 #include "plugins/shared/network/kernel_watch.h"
+#include "plugins/shared/network/outage.h"
 
 namespace mainstay::route {
 namespace {
@@ -80,23 +81,13 @@ bool fits(const Route& wanted, const Route& there) {
 class RouteAgent final : public agent::ResourceAgent {
  public:
   ActionResult start(const ActionContext& context) override {
-    auto prepared = prepare(context);
-    if (auto* result = std::get_if<ActionResult>(&prepared)) {
-      return *result;
-    }
-    auto& target = std::get<Target>(prepared);
-    if (auto complaint = judge(context, target)) {
-      return *complaint;
-    }
-    const auto there = is_there(target);
-    if (!there) {
-      return ActionResult::failed(there.error().context);
-    }
-    if (*there) {
-      return ActionResult::ok();
-    }
-    const auto added = target.netlink->add_route(target.settings.route);
-    return added ? ActionResult::ok() : ActionResult::failed(added.error().context);
+    ActionResult result;
+    network::await_network(context, [&] {
+      result = add(context);
+      // These two codes mean that the device, the source address or the gateway is unavailable.
+      return result.code != OcfExitCode::err_generic && result.code != OcfExitCode::err_installed;
+    });
+    return result;
   }
 
   ActionResult stop(const ActionContext& context) override {
@@ -207,6 +198,26 @@ class RouteAgent final : public agent::ResourceAgent {
       target.settings.route.link = index.value_or(0);
     }
     return target;
+  }
+
+  static ActionResult add(const ActionContext& context) {
+    auto prepared = prepare(context);
+    if (auto* result = std::get_if<ActionResult>(&prepared)) {
+      return *result;
+    }
+    auto& target = std::get<Target>(prepared);
+    if (auto complaint = judge(context, target)) {
+      return *complaint;
+    }
+    const auto there = is_there(target);
+    if (!there) {
+      return ActionResult::failed(there.error().context);
+    }
+    if (*there) {
+      return ActionResult::ok();
+    }
+    const auto added = target.netlink->add_route(target.settings.route);
+    return added ? ActionResult::ok() : ActionResult::failed(added.error().context);
   }
 
   static Result<std::optional<Route>> find(const Target& target) {

@@ -26,6 +26,10 @@ const Agent kIpaddr2{
 const std::string kIp = "192.168.56.10";
 const std::string kIp6 = "fd00::10";
 
+/// The script's exit code 6 bans the address from all nodes, although others may have the
+/// interface.
+const std::map<std::string, int> kFaultOfThisNode = {{"start", 2}, {"validate-all", 2}};
+
 Parameters with(Parameters more, const std::string& ip = kIp) {
   more.try_emplace("ip", ip);
   return more;
@@ -73,8 +77,12 @@ const std::vector<Case> kCases = {
     {"NoRoute", with({{"cidr_netmask", "24"}}, "172.31.0.5")},
     {"NicWithoutRoute", with({{"nic", "eth1"}}, "172.31.0.5")},
     {"NicAndMaskWithoutRoute", with({{"nic", "eth1"}, {"cidr_netmask", "24"}}, "172.31.0.5")},
-    {"UnknownNic", with({{"cidr_netmask", "24"}, {"nic", "gone0"}})},
-    {"UnknownNicWithLabel", with({{"nic", "gone0:web"}})},
+    {.name = "UnknownNic",
+     .parameters = with({{"cidr_netmask", "24"}, {"nic", "gone0"}}),
+     .ours = kFaultOfThisNode},
+    {.name = "UnknownNicWithLabel",
+     .parameters = with({{"nic", "gone0:web"}}),
+     .ours = kFaultOfThisNode},
     {"BadAddress", {{"ip", "192.168.56.300"}}},
     {"HostName", {{"ip", "localhost"}}},
     {"ZeroAddress", with({{"cidr_netmask", "24"}, {"nic", "eth0"}}, "0.0.0.0")},

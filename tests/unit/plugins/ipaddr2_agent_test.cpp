@@ -87,6 +87,7 @@ class Ipaddr2 : public ::testing::Test {
     ActionCall call{.action = action, .parameters = std::move(parameters), .meta = std::move(meta)};
     call.attributes = &attributes_;
     call.logged = &logged_;
+    call.timeout = timeout_;
     call.recurring = action == "monitor";
     if (action == "probe") {
       call.action = "monitor";
@@ -117,7 +118,10 @@ class Ipaddr2 : public ::testing::Test {
   int asked_ = 0;
   std::map<std::string, std::string> attributes_;
   std::vector<std::string> logged_;
+  std::chrono::milliseconds timeout_{20'000};
+  std::function<void()> on_open_ = [] {};
   Kernel fake_{[this]() -> Result<std::shared_ptr<Netlink>> {
+                 on_open_();
                  return std::shared_ptr<Netlink>(std::make_shared<FakeNetlink>(kernel_));
                },
                [this](const Link& link, const IpAddress& address) -> Status {
@@ -189,12 +193,34 @@ TEST_F(Ipaddr2, WithoutAnInterfaceEachActionHasItsOwnAnswer) {
   EXPECT_CODE(run("probe", lost), not_running);
   EXPECT_CODE(run("monitor", lost), err_generic);
   EXPECT_CODE(run("stop", lost), success);
+  timeout_ = std::chrono::milliseconds(100);
   EXPECT_CODE(run("start", lost), err_generic);
+}
+
+TEST_F(Ipaddr2, StartsWhenTheNetworkReturns) {
+  const auto routes = std::exchange(kernel_.routes, {});
+  int attempts = 0;
+  on_open_ = [&] {
+    if (++attempts == 3) {
+      kernel_.routes = routes;
+    }
+  };
+  EXPECT_CODE(run("start", {{"ip", "192.168.56.10"}}), success);
+  EXPECT_NE(added(), nullptr);
+}
+
+TEST_F(Ipaddr2, ReportsAMissingInterfaceAsAFaultOfThisNode) {
+  timeout_ = std::chrono::milliseconds(100);
+  for (const char* action : {"start", "validate-all"}) {
+    const auto result = run(action, {{"ip", "192.168.56.10"}, {"nic", "gone0"}});
+    EXPECT_EQ(result.code, OcfExitCode::err_args);
+    EXPECT_EQ(result.reason, "Invalid interface name [gone0]: this node has no such interface");
+  }
 }
 
 TEST_F(Ipaddr2, JudgesConfigurationOnlyOnStartAndValidateAll) {
   for (const auto& bad : std::vector<std::map<std::string, std::string>>{
-           {{"ip", "192.168.56.10"}, {"nic", "gone0"}, {"cidr_netmask", "24"}},
+           {{"ip", "192.168.56.300"}, {"nic", "gone0"}, {"cidr_netmask", "24"}},
            {{"ip", "192.168.56.300"}, {"nic", "eth0"}, {"cidr_netmask", "24"}},
            {{"ip", "192.168.56.10"}, {"nic", "eth0"}, {"cidr_netmask", "33"}},
            {{"ip", "fe80::1"}},
