@@ -335,6 +335,11 @@ bool keep_readable(pugi::xml_node node, const Rights& rights, Right around) {
   return keep;
 }
 
+bool may_write_anything(const std::vector<Permission>& permissions) {
+  return std::ranges::any_of(permissions,
+                             [](const Permission& each) { return each.right == Right::write; });
+}
+
 Error denial(const User& user, const std::string& what) {
   return fail(Errc::permission_denied,
               formatted("the cluster's ACLs do not let {} change {}", user.name, what));
@@ -350,10 +355,7 @@ Status judge(const Document& document, const User& user, Make make) {
   Document after = document;
   if (Status done = make(after); !done) {
     // Who may change nothing need not hear what there is.
-    return std::any_of(permissions.begin(), permissions.end(),
-                       [](const Permission& each) { return each.right == Right::write; })
-               ? std::move(done)
-               : Status(denial(user, "anything"));
+    return may_write_anything(permissions) ? std::move(done) : Status(denial(user, "anything"));
   }
   const Rights old_rights(permissions, document.root());
   const Rights new_rights(permissions, after.root());
@@ -403,8 +405,12 @@ std::string readable_text(const Document& document, const User& user) {
   }
   Document readable = document;
   pugi::xml_node root = readable.mutable_root();
-  const Rights rights(permissions_of(document, user), root);
+  const std::vector<Permission> permissions = permissions_of(document, user);
+  const Rights rights(permissions, root);
   keep_readable(root, rights, Right::none);
+  if (may_write_anything(permissions)) {
+    readable.set_version(document.version());  // A writer's edits are conditional on it.
+  }
   return readable.compact_text();
 }
 

@@ -75,7 +75,8 @@ std::string place_of(const std::string& path) {
   }
   std::string place;
   for (const PathStep& step : *steps) {
-    if (!step.attribute.empty() || &step == &steps->back()) {
+    const bool is_condition = step.attribute == "crmd";  // It does not identify an element.
+    if ((!step.attribute.empty() && !is_condition) || &step == &steps->back()) {
       const std::string named =
           step.attribute.empty() ? step.name : formatted("{} '{}'", step.name, step.value);
       place = place.empty() ? named : formatted("{} of {}", named, place);
@@ -113,14 +114,19 @@ std::string text_of(const Edit& edit) {
 
 std::string change_text(const Change& change) {
   std::vector<std::string> texts;
+  std::size_t omitted = 0;
   for (const Edit& edit : change) {
-    if (texts.size() == kMostShown) {
-      texts.push_back(formatted("… and {} more", change.size() - kMostShown));
-      break;
+    if (is_unchanged_since(edit)) {
+      continue;
     }
-    if (!is_unchanged_since(edit)) {
+    if (texts.size() < kMostShown) {
       texts.push_back(text_of(edit));
+    } else {
+      ++omitted;
     }
+  }
+  if (omitted > 0) {
+    texts.push_back(formatted("… and {} more", omitted));
   }
   return join(texts, "; ");
 }

@@ -9,14 +9,14 @@ Words unsupported(const model::ClusterState& state) {
     if (resource.variant == model::Variant::bundle && !resource.removed) {
       sentences.push_back("'" + resource.id +
                           "' is a bundle, which is kept in the configuration and does not run: "
-                          "nothing speaks for mainstay inside of containers yet");
+                          "this version does not run bundles");
     }
   }
   for (const model::NodeState& node : state.nodes) {
     if (node.type == model::NodeType::remote && !node.of_removed && !node.of_bundle) {
       sentences.push_back("'" + node.name +
-                          "' is a remote or guest node, which mainstay cannot reach yet: nothing "
-                          "runs there");
+                          "' is a remote or guest node, which is kept in the configuration: this "
+                          "version does not run remote or guest nodes, so nothing runs there");
     }
   }
   return sentences;

@@ -21,7 +21,7 @@ mainstay_program(mainstay DESTINATION ${CMAKE_INSTALL_BINDIR} SOURCES
   crm/tool.cpp daemon_client.cpp import_commands.cpp invocation.cpp main.cpp plan_commands.cpp process.cpp program.cpp quorum_device.cpp relocation.cpp
   resource_commands.cpp secret_commands.cpp secrets.cpp status_commands.cpp stonith_commands.cpp temporary_directory.cpp test_host.cpp planned.cpp from_afar.cpp
   gates.cpp hidden_input.cpp host_commands.cpp journals.cpp late_libm.cpp sbd_commands.cpp uidgid_commands.cpp
-  booth_commands.cpp checkpoint_commands.cpp qdevice_commands.cpp recovery_commands.cpp
+  booth_commands.cpp checkpoint_commands.cpp qdevice_commands.cpp recovery_commands.cpp confirmation.cpp
   DEPENDS mainstay_command mainstay_ctl mainstay_simulate mainstay_membership mainstay_store mainstay_ocf_compat mainstay_executor mainstay_conformance mainstay_remote
           nlohmann_json::nlohmann_json)
 mainstay_carries_libraries(mainstay)

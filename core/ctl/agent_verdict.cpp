@@ -10,6 +10,7 @@
 #include <pugixml.hpp>
 
 #include "core/command/cib_index.h"
+#include "core/command/instance_limits.h"
 #include "core/command/show/fencing_faults.h"
 #include "core/ctl/test_host.h"
 #include "core/fencing/device.h"
@@ -130,24 +131,21 @@ Result<conformance::Answer> act_here(const Invocation& invocation, const cib::Do
                      fail(Errc::not_found, "unable to find a resource with its own agent: " + id));
 }
 
-Result<CibChange> judged_by_agent(const Invocation& invocation, const cib::Document& cib,
-                                  CibChange change, const std::string& id) {
+Result<Words> judged_by_agent(const Invocation& invocation, const cib::Document& cib,
+                              const cib::Change& edits, const std::string& id) {
   cib::Document after = cib;
-  if (!after.apply(change.edits, {}, wall_now())) {
-    return change;  // whoever applies it says why it cannot be
+  if (!after.apply(edits, {}, wall_now()) || !command::check_instance_limits(cib, after)) {
+    return Words{};  // whoever applies it says why it cannot be
   }
   const bool fresh = !command::find_resource(cib, id);
   const bool scripts = invocation.has("agent-validation");
   const auto complaint = complaint_of(invocation, after, id, fresh, scripts);
   const std::string said = "Validation result from agent";
   if (!complaint) {
-    if (invocation.has("agent-validation")) {
-      change.warnings.push_back(said + ": " + complaint.error().context);
-    }
-    return change;
+    return scripts ? Words{said + ": " + complaint.error().context} : Words{};
   }
   if (!*complaint) {
-    return change;
+    return Words{};
   }
   const std::string words = ":\n  " + (*complaint)->text;
   const bool counts =
@@ -158,8 +156,7 @@ Result<CibChange> judged_by_agent(const Invocation& invocation, const cib::Docum
       return fail(Errc::invalid_input, said + " (use --force to override)" + words);
     }
   }
-  change.warnings.push_back(said + words);
-  return change;
+  return Words{said + words};
 }
 
 }  // namespace mainstay::ctl

@@ -11,12 +11,12 @@
 
 namespace mainstay::ctl {
 
-/// The change with the agent's complaints as warnings, or as the error. Refused is what the agent
+/// The agent's complaints about the change as warnings, or as the error. Refused is what the agent
 /// calls a wrong configuration: it would be banned from all nodes. With --agent-validation every
 /// complaint counts, and scripts are asked, too, many of which complain of what is only not there
 /// yet. --force makes warnings of them all; so does an error that was there before the change.
-Result<CibChange> judged_by_agent(const Invocation& invocation, const cib::Document& cib,
-                                  CibChange change, const std::string& id);
+Result<Words> judged_by_agent(const Invocation& invocation, const cib::Document& cib,
+                              const cib::Change& edits, const std::string& id);
 
 /// What the agents of fencing devices say against their parameters, a line for each. Those that
 /// have worked with them are not asked: it takes a tenth of a second each.

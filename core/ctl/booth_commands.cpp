@@ -198,17 +198,10 @@ Status add_member(const Invocation& invocation, cib::Document& cib, CibChange& c
   return cib.apply(one->edits, {}, wall_now());
 }
 
-int create_site(const Invocation& invocation, const Booth& booth) {
-  if (invocation.words.size() != 2 || invocation.words[0] != "ip") {
-    return bad_words("booth create wants: ip ADDRESS");
-  }
-  auto snapshot = invocation.cib().load();
-  if (!snapshot) {
-    return complain(snapshot.error());
-  }
-  if (!command::find_booth_site(snapshot->cib, booth.path()).service.empty()) {
-    return complain(fail(Errc::already_exists, "booth instance '" + booth.name +
-                                                   "' is already created as a cluster resource"));
+Result<CibChange> new_site(const Invocation& invocation, const Booth& booth, cib::Document cib) {
+  if (!command::find_booth_site(cib, booth.path()).service.empty()) {
+    return fail(Errc::already_exists,
+                "booth instance '" + booth.name + "' is already created as a cluster resource");
   }
   const std::string id = "booth-" + booth.name;
   CibChange change;
@@ -217,11 +210,20 @@ int create_site(const Invocation& invocation, const Booth& booth) {
         Words{id + "-service", "ocf:pacemaker:booth-site", "config=" + booth.path()}}) {
     command::CreateArguments member = *command::parse_create(words);
     member.group = id + "-group";
-    if (const Status added = add_member(invocation, snapshot->cib, change, member); !added) {
-      return complain(added.error());
+    if (const Status added = add_member(invocation, cib, change, member); !added) {
+      return added.error();
     }
   }
-  return carry_out(invocation, change);
+  return change;
+}
+
+int create_site(const Invocation& invocation, const Booth& booth) {
+  if (invocation.words.size() != 2 || invocation.words[0] != "ip") {
+    return bad_words("booth create wants: ip ADDRESS");
+  }
+  const auto snapshot = invocation.cib().load();
+  const auto build = [&](const Snapshot& at) { return new_site(invocation, booth, at.cib); };
+  return snapshot ? carry_out(invocation, *snapshot, build) : complain(snapshot.error());
 }
 
 /// What `resource delete` or `restart` does, to its daemon and perhaps to its address.

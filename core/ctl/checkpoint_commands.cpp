@@ -116,7 +116,7 @@ int restore_checkpoint(const Invocation& invocation) {
     return complain(now.error());
   }
   past->set_version(now->cib.version());
-  const Status replaced = invocation.cib().replace(past->text());
+  const Status replaced = invocation.cib().overwrite(*past);
   return replaced ? await_outcome(invocation) : complain(replaced.error());
 }
 

@@ -7,12 +7,17 @@
 
 #include <algorithm>
 #include <array>
+#include <random>
+#include <thread>
 #include <utility>
 
+#include "core/base/format.h"
 #include "core/base/write_file.h"
 #include "core/cib/patch.h"
 #include "core/command/cib_index.h"
 #include "core/command/edit/attributes.h"
+#include "core/command/edit/replacement.h"
+#include "core/command/instance_limits.h"
 #include "core/ctl/cib_file.h"
 #include "core/ctl/daemon_client.h"
 #include "core/ctl/invocation.h"
@@ -22,6 +27,13 @@ namespace {
 
 cib::Origin origin() {
   return {CibAccess::kClient, user_name(), host_name()};
+}
+
+/// The pause is random so that writers that collided do not collide again.
+void pause_before_retry(int attempt) {
+  std::random_device random;
+  std::uniform_int_distribution<Duration::rep> delay(0, command::max_retry_delay(attempt).count());
+  std::this_thread::sleep_for(Duration(delay(random)));
 }
 
 }  // namespace
@@ -58,18 +70,6 @@ Result<Snapshot> CibAccess::load_now() const {
   return Snapshot{std::move(*parsed), reply->status, host_name(), local_now()};
 }
 
-Status CibAccess::change_file(const cib::Change& change) const {
-  auto snapshot = load();
-  if (!snapshot) {
-    return snapshot.error();
-  }
-  auto applied = snapshot->cib.apply(change, origin(), wall_now());
-  if (!applied) {
-    return applied;
-  }
-  return write(snapshot->cib.text());
-}
-
 Status CibAccess::write(const std::string& xml) const {
   if (file_.ends_with(".bz2")) {
     return fail(Errc::unsupported, file_ + " is compressed: decompress it to change it");
@@ -99,11 +99,61 @@ Status CibAccess::tell(const control::Request& request) const {
   return Done{};
 }
 
-Status CibAccess::apply(const cib::Change& change, const std::string& once) const {
-  if (change.empty() && (once.empty() || is_file())) {
-    return Done{};
+Status CibAccess::retry_if_overtaken(const Snapshot& read,
+                                     const std::function<Status(const Snapshot&)>& attempt) const {
+  std::optional<Snapshot> reread;
+  for (int number = 1; number <= command::kMaxChangeAttempts; ++number) {
+    const Snapshot& used = reread ? *reread : read;
+    Status done = attempt(used);
+    if (done || is_file() || !command::may_be_overtaken(done.error())) {
+      return done;
+    }
+    pause_before_retry(number);
+    auto current = load();
+    if (!current || !command::is_overtaken(used.cib, current->cib)) {
+      return current ? done : current.error();
+    }
+    reread = std::move(*current);
   }
-  return is_file() ? change_file(change) : tell(control::ChangeCib{change, origin(), once});
+  return fail(Errc::conflict,
+              formatted("cannot change the configuration: other changes came first {} times, so "
+                        "nothing was changed. Run the command again",
+                        command::kMaxChangeAttempts));
+}
+
+Status CibAccess::apply(const Snapshot& read, const cib::Change& edits,
+                        const std::string& once) const {
+  if (edits.empty()) {
+    return record_done(once);
+  }
+  if (Status within_limits = command::check_instance_limits(read.cib, edits); !within_limits) {
+    return within_limits;
+  }
+  if (!is_file()) {
+    return tell(control::ChangeCib{command::conditional_on(read.cib, edits), origin(), once});
+  }
+  cib::Document changed = read.cib;
+  const Status applied = changed.apply(edits, origin(), wall_now());
+  return applied ? write(changed.text()) : applied;
+}
+
+Result<command::CibChange> CibAccess::change(const Snapshot& read, const ChangeBuilder& build,
+                                             const std::string& once) const {
+  Result<command::CibChange> built = command::CibChange{};
+  const Status done = retry_if_overtaken(read, [&](const Snapshot& at) {
+    built = build(at);
+    return built ? apply(at, built->edits, once) : Done{};  // The builder's error is final.
+  });
+  return done ? built : done.error();
+}
+
+Result<command::CibChange> CibAccess::change(const ChangeBuilder& build) const {
+  const auto read = load();
+  return read ? change(*read, build) : read.error();
+}
+
+Status CibAccess::record_done(const std::string& once) const {
+  return once.empty() || is_file() ? Done{} : tell(control::ChangeCib{{}, origin(), once});
 }
 
 Result<bool> CibAccess::has_done(const std::string& once) const {
@@ -113,7 +163,39 @@ Result<bool> CibAccess::has_done(const std::string& once) const {
 }
 
 Status CibAccess::replace(const std::string& xml) const {
-  return is_file() ? write(xml) : tell(control::ReplaceCib{xml, origin()});
+  const auto replacement = command::parse_replacement(xml, "the given CIB");
+  if (!replacement) {
+    return replacement.error();
+  }
+  const auto read = load();
+  if (!is_file()) {
+    return read ? replace_with(*read, *replacement) : read.error();
+  }
+  // The file may be new or damaged.
+  const Status within_limits =
+      command::check_instance_limits(read ? read->cib : cib::Document(), *replacement);
+  return within_limits ? write(xml) : within_limits;
+}
+
+/// The daemon refuses a replacement that is older than its configuration.
+Status CibAccess::replace_with(const Snapshot& read, const cib::Document& replacement) const {
+  const Status within_limits = command::check_instance_limits(read.cib, replacement);
+  return within_limits ? tell(control::ReplaceCib{replacement.configuration_text(), origin()})
+                       : within_limits;
+}
+
+Status CibAccess::overwrite(cib::Document replacement) const {
+  if (is_file()) {
+    return replace(replacement.text());
+  }
+  const auto read = load();
+  if (!read) {
+    return read.error();
+  }
+  return retry_if_overtaken(*read, [&](const Snapshot& at) {
+    replacement.set_version(std::max(replacement.version(), at.cib.version()));
+    return replace_with(at, replacement);
+  });
 }
 
 /// Attributes that last as long as their node's membership are no part of the configuration.
@@ -143,28 +225,53 @@ Status CibAccess::set_transient_attributes(const cib::Document& before,
   return Done{};
 }
 
-/// What somebody else changes in between is kept: the patch is made to fit once more.
-Status CibAccess::patch(const std::string& diff) const {
-  constexpr int kMostAttempts = 10;
-  for (int attempt = 1;; ++attempt) {
-    auto snapshot = load();
-    const auto result = snapshot ? cib::patched(snapshot->cib, diff) : snapshot.error();
-    if (!result) {
-      return result.error();
-    }
-    if (is_file()) {
-      const Status replaced = snapshot->cib.replace_configuration(*result, origin(), wall_now());
-      return replaced ? write(snapshot->cib.text()) : replaced;
-    }
-    const std::string wanted = result->configuration_text();
-    Status done = wanted == snapshot->cib.configuration_text() ? Status(Done{}) : replace(wanted);
-    if (done) {
-      return set_transient_attributes(snapshot->cib, *result);
-    }
-    if (done.error().code != make_error_code(Errc::conflict) || attempt == kMostAttempts) {
-      return done;
-    }
+/// The replacement carries the version that was read. With the patch's target version it would
+/// also pass over one change that came in between.
+Status CibAccess::apply_patch(const Snapshot& read, cib::Document result) const {
+  if (is_file()) {
+    cib::Document changed = read.cib;
+    const Status replaced = changed.replace_configuration(result, origin(), wall_now());
+    return replaced ? replace(changed.text()) : replaced;
   }
+  result.set_version(read.cib.version());
+  return result.configuration_text() == read.cib.configuration_text() ? Done{}
+                                                                      : replace_with(read, result);
+}
+
+/// Raises admin_epoch and epoch to those of `target`, unless the CIB has reached them.
+Status CibAccess::raise_version(const cib::Version& target) const {
+  const auto raised = change([&target](const Snapshot& at) {
+    command::CibChange raise;
+    if (at.cib.version() < cib::Version{target.admin_epoch, target.epoch, 0}) {
+      raise.edits.push_back({.kind = cib::Edit::Kind::set_attributes,
+                             .path = "/cib",
+                             .attributes = {{"admin_epoch", std::to_string(target.admin_epoch)},
+                                            {"epoch", std::to_string(target.epoch)}}});
+    }
+    return raise;
+  });
+  return raised ? Status(Done{}) : raised.error();
+}
+
+Status CibAccess::patch(const std::string& diff) const {
+  const auto read = load();
+  if (!read) {
+    return read.error();
+  }
+  cib::Document before;
+  Result<cib::Document> after = cib::Document();
+  Status done = retry_if_overtaken(*read, [&](const Snapshot& at) {
+    before = at.cib;
+    after = cib::patched(at.cib, diff);
+    return after ? apply_patch(at, *after) : after.error();
+  });
+  if (!done || is_file()) {
+    return done;
+  }
+  if (command::is_overtaken(before, *after)) {
+    done = raise_version(after->version());
+  }
+  return done ? set_transient_attributes(before, *after) : done;
 }
 
 Status CibAccess::set_attribute(const std::string& node,

@@ -2,16 +2,19 @@
 // Where commands read and change the CIB: the running cluster, or the file given with -f.
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <string>
 
 #include "core/cib/document.h"
+#include "core/command/conditional_change.h"
 #include "core/command/snapshot.h"
 #include "core/control/protocol.h"
 #include "core/ctl/clock.h"
 
 namespace mainstay::ctl {
 
+using command::ChangeBuilder;
 using command::Snapshot;
 
 class CibAccess {
@@ -31,11 +34,25 @@ class CibAccess {
   Result<Snapshot> load() const;
   /// What there is at this moment.
   Result<Snapshot> load_now() const;
+  /// The only way to send edits. Applies the change that `build` makes from `read`, on the
+  /// condition that the configuration is still the one that was read. If another change came first,
+  /// reads again and rebuilds, after a short random pause. Returns the change that was applied.
   /// `once`: as control::ChangeCib's; a file knows no such keys.
-  Status apply(const cib::Change& change, const std::string& once = {}) const;
+  /// Errors: those of `build`, of check_instance_limits() and of the daemon; Errc::conflict after
+  /// kMaxChangeAttempts lost races.
+  Result<command::CibChange> change(const Snapshot& read, const ChangeBuilder& build,
+                                    const std::string& once = {}) const;
+  /// The same, starting from the current CIB.
+  Result<command::CibChange> change(const ChangeBuilder& build) const;
+  /// Records the key of a command that is complete and has no edits to carry it.
+  Status record_done(const std::string& once) const;
   /// Whether a change with that key was applied.
   Result<bool> has_done(const std::string& once) const;
+  /// Replaces the configuration. Errors: those of parse_replacement() and check_instance_limits();
+  /// Errc::conflict if the cluster's configuration is newer than the version in `xml`.
   Status replace(const std::string& xml) const;
+  /// The same, however old `replacement` is.
+  Status overwrite(cib::Document replacement) const;
   /// Of the configuration and of attributes of nodes, by a patch in Pacemaker's form
   /// (core/cib/patch.h).
   Status patch(const std::string& diff) const;
@@ -58,7 +75,12 @@ class CibAccess {
                              int interrupt = -1) const;
   Status tell(const control::Request& request) const;
   Status set_transient_attributes(const cib::Document& before, const cib::Document& after) const;
-  Status change_file(const cib::Change& change) const;
+  Status retry_if_overtaken(const Snapshot& read,
+                            const std::function<Status(const Snapshot&)>& attempt) const;
+  Status apply(const Snapshot& read, const cib::Change& edits, const std::string& once) const;
+  Status replace_with(const Snapshot& read, const cib::Document& replacement) const;
+  Status apply_patch(const Snapshot& read, cib::Document result) const;
+  Status raise_version(const cib::Version& target) const;
   Status write(const std::string& xml) const;
 
   std::string socket_;

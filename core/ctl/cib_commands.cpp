@@ -11,6 +11,7 @@
 #include "core/cib/print.h"
 #include "core/cib/value_kind.h"
 #include "core/command/cib_index.h"
+#include "core/command/edit/replacement.h"
 #include "core/command/show/verify.h"
 #include "core/ctl/agent_verdict.h"
 #include "core/ctl/bodies.h"
@@ -68,13 +69,13 @@ Result<cib::Document> read_saved(const std::string& file, const std::string& sco
              begins(scope) != std::string::npos) {
     *text = "<cib><configuration>" + text->substr(begins(scope)) + "</configuration></cib>";
   }
-  return cib::Document::parse(std::move(*text), file);
+  return command::parse_replacement(*text, file, scope);
 }
 
 /// What others have changed since `original` was saved stays.
-Status push_difference(const CibAccess& access, cib::Document changed,
-                       const std::string& original) {
-  const auto before = read_saved(original, "");
+Status push_difference(const CibAccess& access, cib::Document changed, const std::string& original,
+                       const std::string& scope) {
+  const auto before = read_saved(original, scope);
   if (!before) {
     return before.error();
   }
@@ -90,17 +91,16 @@ Status push_difference(const CibAccess& access, cib::Document changed,
 }
 
 Status push_section(const CibAccess& access, const cib::Document& saved, const std::string& scope) {
-  const pugi::xml_node section = command::section(saved, scope.c_str());
-  const auto present = section
-                           ? access.load()
-                           : fail(Errc::not_found, "scope '" + scope + "' not present in new CIB");
-  if (!present) {
-    return present.error();
-  }
-  const bool is_there = command::section(present->cib, scope.c_str());
-  return access.apply({{.kind = is_there ? cib::Edit::Kind::replace : cib::Edit::Kind::create,
-                        .path = "/cib/configuration" + (is_there ? "/" + scope : ""),
-                        .xml = command::xml_text(section)}});
+  const std::string xml = command::xml_text(command::section(saved, scope.c_str()));
+  const auto pushed = access.change([&](const Snapshot& at) {
+    const bool is_there = command::section(at.cib, scope.c_str());
+    CibChange change;
+    change.edits = {{.kind = is_there ? cib::Edit::Kind::replace : cib::Edit::Kind::create,
+                     .path = "/cib/configuration" + (is_there ? "/" + scope : ""),
+                     .xml = xml}};
+    return change;
+  });
+  return pushed ? Status(Done{}) : pushed.error();
 }
 
 Status push_whole(const Invocation& invocation, cib::Document saved, const std::string& file,
@@ -116,24 +116,40 @@ Status push_whole(const Invocation& invocation, cib::Document saved, const std::
       return fail(Errc::conflict, join(clashes, "; "));
     }
     renamed = cib::other_names(saved, hosts);
-    if (is_older(saved.version(),
-                 present->cib.version())) {  // a backup, or one that was kept aside
-      if (!any_version) {
-        return fail(
-            Errc::conflict,
-            formatted("{} has version {}, the cluster's configuration has {}: it was changed "
-                      "meanwhile. Repeat your change on a fresh copy, or put the file back as it "
-                      "is: mainstay cluster cib-push {} --config",
-                      file, saved.version().text(), present->cib.version().text(), file));
-      }
-      saved.set_version(present->cib.version());
+    if (!any_version && is_older(saved.version(), present->cib.version())) {
+      return fail(
+          Errc::conflict,
+          formatted("{} has version {}, the cluster's configuration has {}: it was changed "
+                    "meanwhile. Repeat your change on a fresh copy, or put the file back as it "
+                    "is: mainstay cluster cib-push {} --config",
+                    file, saved.version().text(), present->cib.version().text(), file));
     }
   }
-  Status replaced = invocation.cib().replace(saved.text());
+  Status replaced = any_version ? invocation.cib().overwrite(std::move(saved))
+                                : invocation.cib().replace(saved.text());
   for (const std::string& sentence : replaced ? renamed : Words{}) {
     tell("Warning: " + sentence);
   }
   return replaced;
+}
+
+int push_file(const Invocation& invocation, const FileAndScope& asked) {
+  auto saved = read_saved(asked.files[0], asked.scope);
+  if (!saved) {
+    return complain(saved.error());
+  }
+  const bool is_whole = asked.scope.empty() || asked.scope == "configuration";
+  const Status pushed =
+      !asked.original.empty()
+          ? push_difference(invocation.cib(), std::move(*saved), asked.original, asked.scope)
+      : is_whole ? push_whole(invocation, std::move(*saved), asked.files[0],
+                              invocation.force || !asked.scope.empty())
+                 : push_section(invocation.cib(), *saved, asked.scope);
+  if (!pushed) {
+    return complain(pushed.error());
+  }
+  tell("CIB updated");
+  return await_outcome(invocation);
 }
 
 int push(const Invocation& invocation) {
@@ -141,21 +157,7 @@ int push(const Invocation& invocation) {
   if (!asked || asked->files.size() != 1) {
     return asked ? bad_words("push wants one file") : complain(asked.error());
   }
-  auto saved = read_saved(asked->files[0], asked->scope);
-  if (!saved) {
-    return complain(saved.error());
-  }
-  const bool is_whole = asked->scope.empty() || asked->scope == "configuration";
-  const Status pushed = !asked->original.empty()
-                            ? push_difference(invocation.cib(), std::move(*saved), asked->original)
-                        : is_whole ? push_whole(invocation, std::move(*saved), asked->files[0],
-                                                invocation.force || !asked->scope.empty())
-                                   : push_section(invocation.cib(), *saved, asked->scope);
-  if (!pushed) {
-    return complain(pushed.error());
-  }
-  tell("CIB updated");
-  return await_outcome(invocation);
+  return push_file(invocation, *asked);
 }
 
 int save(const Invocation& invocation) {
@@ -205,7 +207,16 @@ int edit(const Invocation& invocation) {
     tell(*edited == 0 ? "CIB not updated, no changes detected" : "Error: the editor has failed");
     return *edited == 0 ? kDone : kFailed;
   }
-  const int pushed = push(file);
+  // A section has no version that would reveal the changes that others made during the editing, so
+  // only the differences are pushed.
+  FileAndScope asked = *read_scope(file);
+  if (!asked.scope.empty()) {
+    asked.original = folder.path() + "/original.xml";
+    if (const Status written = write_file(asked.original, *before, 0600); !written) {
+      return complain(written.error());
+    }
+  }
+  const int pushed = push_file(file, asked);
   if (pushed != kDone && write_file(kKept, *after, 0600)) {
     tell(formatted("What you have written is kept: mend {}, then: mainstay cluster cib-push {}",
                    kKept, kKept));

@@ -6,6 +6,7 @@
 #include "core/command/hosts/cluster.h"
 #include "core/ctl/bodies.h"
 #include "core/ctl/cluster_hosts.h"
+#include "core/ctl/confirmation.h"
 
 namespace mainstay::ctl {
 namespace {
@@ -46,12 +47,16 @@ bool is_here_alone(const Words& nodes) {
   return nodes.size() == 1 && is_this_host(nodes[0]);
 }
 
-/// `make` says what is to be done on them.
-int on_hosts(const Invocation& invocation, command::Procedure (*make)(const Words&)) {
+/// `make` says what is to be done on them, unless `may_proceed` declines.
+int on_hosts(const Invocation& invocation, command::Procedure (*make)(const Words&),
+             bool (*may_proceed)(const Invocation&, const Words&) = nullptr) {
   const auto nodes = hosts_of(invocation);
   const auto way = way_of(invocation);
   if (!nodes || !way) {
     return complain(nodes ? way.error() : nodes.error());
+  }
+  if (may_proceed != nullptr && !may_proceed(invocation, *nodes)) {
+    return kFailed;
   }
   return carry_out(make(*nodes), *way);
 }
@@ -71,7 +76,7 @@ int start(const Invocation& invocation) {
 }
 
 int stop(const Invocation& invocation) {
-  return on_hosts(invocation, command::stop_cluster);
+  return on_hosts(invocation, command::stop_cluster, confirm_quorum_loss);
 }
 
 int enable(const Invocation& invocation) {
@@ -82,8 +87,13 @@ int disable(const Invocation& invocation) {
   return on_hosts(invocation, command::disable_cluster);
 }
 
+bool confirm_destruction(const Invocation& invocation, const Words& nodes) {
+  return confirm(invocation, "this stops the cluster on " + quoted_list(nodes) +
+                                 " and permanently removes its configuration there");
+}
+
 int destroy(const Invocation& invocation) {
-  return on_hosts(invocation, command::destroy_cluster);
+  return on_hosts(invocation, command::destroy_cluster, confirm_destruction);
 }
 
 int kill_daemons(const Invocation& /*invocation*/) {

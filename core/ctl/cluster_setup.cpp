@@ -8,11 +8,13 @@
 
 #include "core/base/read_file.h"
 #include "core/base/write_file.h"
+#include "core/command/edit/nodes.h"
 #include "core/command/hosts/cluster.h"
 #include "core/command/hosts/quorum_device.h"
 #include "core/command/hosts/sbd.h"
 #include "core/ctl/bodies.h"
 #include "core/ctl/cluster_hosts.h"
+#include "core/ctl/confirmation.h"
 #include "core/ctl/gates.h"
 #include "core/membership/conf_device.h"
 #include "core/membership/conf_nodes.h"
@@ -329,6 +331,35 @@ Result<command::Procedure> take_sbd_steps(const std::string& host, Words& words)
   return command::join_sbd(host, do_here(command::sbd_settings()).output, of_sbd);
 }
 
+/// The first node reloads corosync.conf for all and edits the CIB. On a stopped node both steps
+/// do nothing, so the nodes that run the cluster come first.
+Words running_first(Words nodes) {
+  Words stopped;
+  for (const auto& outcome : do_everywhere(nodes, command::HostOrder{"check-stopped"})) {
+    if (!outcome.error) {
+      stopped.push_back(outcome.host);
+    }
+  }
+  std::stable_partition(nodes.begin(), nodes.end(), [&stopped](const std::string& node) {
+    return std::ranges::find(stopped, node) == stopped.end();
+  });
+  return nodes;
+}
+
+/// Only a running cluster knows where resources are active.
+Status check_removal(const Invocation& invocation, const Words& nodes) {
+  const auto snapshot = CibAccess(invocation.socket, "").load_now();
+  if (!snapshot || invocation.force) {
+    return Done{};
+  }
+  for (const std::string& node : nodes) {
+    if (Status safe = command::check_node_removal(snapshot->cib, node, snapshot->now); !safe) {
+      return safe;
+    }
+  }
+  return Done{};
+}
+
 int add_node(const Invocation& invocation) {
   auto changed = corosync_sections_here();
   const auto conf = configured_cluster();
@@ -362,7 +393,7 @@ int add_node(const Invocation& invocation) {
     return complain(has_device.error());
   }
   then.before_start = *sbd;
-  const Words others = those_reached(invocation, names_of(*conf));
+  const Words others = running_first(those_reached(invocation, names_of(*conf)));
   Words all = names_of(*conf);
   all.push_back(name);
   const auto known = known_hosts_file(all);
@@ -400,7 +431,13 @@ int remove_nodes(const Invocation& invocation) {
   if (!rest) {
     return complain(rest.error());
   }
-  const Words others = those_reached(invocation, names_of(*rest));
+  if (const Status safe = check_removal(invocation, nodes); !safe) {
+    return complain(safe.error());
+  }
+  if (!confirm_quorum_loss(invocation, nodes)) {
+    return kFailed;
+  }
+  const Words others = running_first(those_reached(invocation, names_of(*rest)));
   const bool may_be_away = invocation.force || invocation.has("skip-offline");
   const int code =
       carry_out(command::remove_nodes(nodes, others, corosync_conf_file(*changed), may_be_away));

@@ -7,6 +7,7 @@
 
 #include "core/base/read_file.h"
 #include "core/base/write_file.h"
+#include "core/command/edit/replacement.h"
 #include "core/command/hosts/backup.h"
 #include "core/command/show/events.h"
 #include "core/ctl/archive.h"
@@ -106,7 +107,7 @@ Result<Restored> read_backup(const std::string& path, bool here_only) {
   if (cib_file == files->end()) {
     return fail(Errc::invalid_input, path + ": no backup of a cluster; it has no cib.xml");
   }
-  const auto cib = cib::Document::parse(cib_file->second, path + ": cib.xml");
+  const auto cib = command::parse_replacement(cib_file->second, path + ": cib.xml");
   if (!cib) {
     return cib.error();
   }

@@ -57,15 +57,17 @@ int end_maintenance(const Invocation& invocation, const std::string& before) {
     return complain(idle.error());
   }
   const auto now = invocation.cib().load();
-  const auto change = now ? command::set_properties(now->cib, {{kMaintenance, before}}, false)
-                          : Result<CibChange>(now.error());
+  const auto build = [&before](const Snapshot& at) {
+    return command::set_properties(at.cib, {{kMaintenance, before}}, false);
+  };
+  const auto change = now ? build(*now) : now.error();
   const auto disturbed =
       change ? command::others_disturbed(now->cib, change->edits, {}, now->now) : change.error();
   if (!disturbed) {
     return complain(disturbed.error());
   }
   if (disturbed->empty()) {
-    return carry_out(invocation, change);
+    return carry_out(invocation, *now, build);
   }
   tell("The cluster stays in maintenance mode, since this would happen without it:");
   print(command::plan_of_change(now->cib, change->edits, now->now).value_or(""));

@@ -46,29 +46,22 @@ std::optional<Duration> patience(const Invocation& invocation) {
                               std::chrono::seconds(1), std::chrono::hours(24));
 }
 
-int carry_out(const Invocation& invocation, const Result<CibChange>& change) {
-  if (!change) {
-    return complain(change.error());
-  }
-  if (const auto end = look_before(invocation, *change)) {
+int carry_out(const Invocation& invocation, const Snapshot& read, const ChangeBuilder& build) {
+  const auto [end, change] = apply_as_agreed(invocation, read, build);
+  if (end) {
     return *end;
   }
-  for (const std::string& warning : change->warnings) {
+  for (const std::string& warning : change.warnings) {
     tell("Warning: " + warning);
   }
-  const CibAccess cib = invocation.cib();
-  const auto applied = apply_as_agreed(invocation, change->edits);
-  if (!applied) {
-    complain(applied.error());
-    return code_of_failure(invocation, applied.error());
-  }
-  for (const std::string& message : change->messages) {
+  for (const std::string& message : change.messages) {
     tell(message);
   }
+  const CibAccess cib = invocation.cib();
   if (const auto now = is_from_afar() ? cib.load_now() : Result<Snapshot>(Error{}); now) {
     tell("Version: " + command::configuration_version(now->cib));
   }
-  return await_outcome(invocation, change->expected);
+  return await_outcome(invocation, change.expected);
 }
 
 int await_outcome(const Invocation& invocation, const std::vector<command::Expectation>& expected) {

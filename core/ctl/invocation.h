@@ -41,8 +41,9 @@ void tell(const std::string& line);  ///< one line on stderr
 /// Runs a program that says itself what it did and what went wrong; kDone or kFailed.
 int run_program(const Words& words);
 
-/// Warns, applies, says. Waits for the cluster if --wait was given.
-int carry_out(const Invocation& invocation, const Result<CibChange>& change);
+/// Applies the change that `build` makes (see CibAccess::change), then prints its warnings and
+/// messages. Waits for the cluster if --wait was given. Returns the exit code.
+int carry_out(const Invocation& invocation, const Snapshot& read, const ChangeBuilder& build);
 
 /// With --wait: waits until the cluster has nothing left to do, and tells what became of the
 /// resources; kFailed where that is not what was expected.

@@ -3,9 +3,9 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
+#include <utility>
 
-#include "core/cib/unchanged_since.h"
+#include "core/command/instance_limits.h"
 #include "core/command/show/change_plan.h"
 
 namespace mainstay::ctl {
@@ -61,20 +61,25 @@ std::optional<int> look_for_repetition(const Invocation& invocation) {
   return done ? std::nullopt : std::optional(complain(done.error()));
 }
 
-Status apply_as_agreed(const Invocation& invocation, cib::Change edits) {
-  const std::string seen = invocation.value_of(kIfVersion);
-  if (const std::size_t dot = seen.find('.'); dot != std::string::npos && !edits.empty()) {
-    cib::Version version;
-    std::from_chars(seen.data(), seen.data() + dot, version.admin_epoch);
-    std::from_chars(seen.data() + dot + 1, seen.data() + seen.size(), version.epoch);
-    edits.insert(edits.begin(), cib::unchanged_since(version));
+AgreedChange apply_as_agreed(const Invocation& invocation, const Snapshot& read,
+                             const ChangeBuilder& build) {
+  std::optional<int> end;
+  const auto checked = [&](const Snapshot& at) -> Result<CibChange> {
+    auto change = build(at);
+    end = change ? look_before(invocation, at, *change) : std::nullopt;
+    return end ? fail(Errc::conflict, "the change is not to be made") : std::move(change);
+  };
+  auto applied = invocation.cib().change(read, checked, invocation.value_of(kOnce));
+  if (!applied) {
+    return {.exit_code = end ? *end : complain(applied.error())};
   }
-  return invocation.cib().apply(edits, invocation.value_of(kOnce));
+  return {.exit_code = std::nullopt, .change = std::move(*applied)};
 }
 
-int code_of_failure(const Invocation& invocation, const Error& error) {
-  return invocation.has(kIfVersion) && error.code == make_error_code(Errc::conflict) ? kOtherVersion
-                                                                                     : kFailed;
+void record_once(const Invocation& invocation) {
+  if (const Status done = invocation.cib().record_done(invocation.value_of(kOnce)); !done) {
+    tell("Warning: cannot record the key of --once: " + done.error().context);
+  }
 }
 
 Invocation without_conditions(Invocation invocation) {
@@ -84,24 +89,20 @@ Invocation without_conditions(Invocation invocation) {
   return invocation;
 }
 
-std::optional<int> look_before(const Invocation& invocation, const CibChange& change) {
+std::optional<int> look_before(const Invocation& invocation, const Snapshot& at,
+                               const CibChange& change) {
   const std::string version = invocation.value_of(kIfVersion);
   const std::string digest = invocation.value_of(kIfPlan);
-  if (!is_only_planned(invocation) && version.empty() && digest.empty()) {
-    return std::nullopt;
-  }
-  const auto now = invocation.cib().load();
-  if (!now) {
-    return complain(now.error());
-  }
-  if (!version.empty() && version != command::configuration_version(now->cib)) {
-    complain(fail(Errc::conflict, command::what_changed(now->cib)));
+  if (!version.empty() && version != command::configuration_version(at.cib)) {
+    complain(fail(Errc::conflict, command::what_changed(at.cib)));
     return kOtherVersion;
   }
   if (!is_only_planned(invocation) && digest.empty()) {
     return std::nullopt;
   }
-  const auto plan = command::plan_change(now->cib, change, now->now);
+  const Status within_limits = command::check_instance_limits(at.cib, change.edits);
+  const auto plan =
+      within_limits ? command::plan_change(at.cib, change, at.now) : within_limits.error();
   if (!plan) {
     return complain(plan.error());
   }

@@ -20,19 +20,26 @@ void add_conditions(Grammar grammar, Invocation& invocation);
 bool can_be_planned(std::string_view path);
 bool is_only_planned(const Invocation& invocation);
 
-/// The exit code, all being told, if the change is not to be made. carry_out() asks; so does who
-/// changes something before.
-std::optional<int> look_before(const Invocation& invocation, const CibChange& change);
+/// The exit code, all being told, if `change`, built from `at`, is not to be made.
+/// apply_as_agreed() checks this; so does a command that changes something else first.
+std::optional<int> look_before(const Invocation& invocation, const Snapshot& at,
+                               const CibChange& change);
 
 /// The exit code, all being told, if the key of --once has been used.
 std::optional<int> look_for_repetition(const Invocation& invocation);
 
-/// Applies the edits with the demands of --if-version and --once: what has happened since they were
-/// looked at is found by all copies alike.
-Status apply_as_agreed(const Invocation& invocation, cib::Change edits);
+struct AgreedChange {
+  std::optional<int> exit_code;  ///< set if nothing was applied; the reason has been printed
+  CibChange change = {};         ///< the change that was applied
+};
 
-/// The exit code of a change that was refused.
-int code_of_failure(const Invocation& invocation, const Error& error);
+/// CibAccess::change() under --plan, --if-version, --if-plan and --once. The conditions are checked
+/// again whenever the change is rebuilt.
+AgreedChange apply_as_agreed(const Invocation& invocation, const Snapshot& read,
+                             const ChangeBuilder& build);
+
+/// Records the key of --once for a command that has succeeded without a change that carried it.
+void record_once(const Invocation& invocation);
 
 /// Once they are met; the key of --once stays.
 Invocation without_conditions(Invocation invocation);

@@ -208,7 +208,10 @@ int run(const Choice& choice) {
     print(*text);
     return kDone;
   }
-  return carry_out(invocation, std::get<CibChange>(*answer));
+  MAINSTAY_CHECK(choice.command->needs_cib);  // A change is conditional on the CIB that was read.
+  return carry_out(
+      invocation, *snapshot,
+      command::builder_for(*choice.command, invocation, *snapshot, std::get<CibChange>(*answer)));
 }
 
 }  // namespace

@@ -57,14 +57,6 @@ Result<Words> active_nodes(const CibAccess& access, const std::string& resource,
                   : snapshot.error();
 }
 
-/// Applies what `make` makes of the configuration as it is now.
-template <class Make>
-Status change_now(const CibAccess& access, const Make& make) {
-  const auto snapshot = access.load();
-  const Result<CibChange> change = snapshot ? make(snapshot->cib) : snapshot.error();
-  return change ? access.apply(change->edits) : change.error();
-}
-
 /// Waits until nothing is left to do; then it is where it was to go. `failure` begins the error.
 Result<Words> await_arrival(const CibAccess& access, const Move& move, Duration limit,
                             int interrupt, const std::string& failure) {
@@ -101,25 +93,25 @@ int move_resource(const Invocation& invocation) {
         fail(Errc::unsupported, "Specified option '-f' is not supported in this command"));
   }
   const auto snapshot = access.load();
-  const auto move = snapshot ? wanted_move(invocation, *snapshot) : snapshot.error();
-  const auto constraint = move ? command::constraint_for(snapshot->cib, *move) : move.error();
-  if (!constraint) {
-    return complain(constraint.error());
-  }
-  if (const auto end = look_before(invocation, *constraint)) {
-    return *end;
+  if (!snapshot) {
+    return complain(snapshot.error());
   }
   const HeldSignals signals;
   const Duration limit = patience(invocation).value_or(kRelocationPatience);
-  if (const Status applied = apply_as_agreed(invocation, constraint->edits); !applied) {
-    return complain(applied.error());
+  Result<Move> move = Error{};
+  const AgreedChange constrained = apply_as_agreed(invocation, *snapshot, [&](const Snapshot& at) {
+    move = wanted_move(invocation, at);
+    return move ? command::constraint_for(at.cib, *move) : move.error();
+  });
+  if (constrained.exit_code) {
+    return *constrained.exit_code;
   }
   const std::string name = "resource '" + move->resource + "'";
   tell("Location constraint to move " + name + " has been created");
   const auto arrived = await_arrival(access, *move, limit, signals.fd(), "Unable to move " + name);
   // Whatever happened: everything else is worth less.
-  const Status removed = change_now(
-      access, [&](const cib::Document& cib) { return command::without_constraint(cib, *move); });
+  const auto removed =
+      access.change([&](const Snapshot& at) { return command::without_constraint(at.cib, *move); });
   if (!removed) {
     return complain(within("the constraint that moves '" + move->resource +
                                "' is still there, remove it with: mainstay resource clear " +
@@ -185,7 +177,7 @@ int relocate(const Invocation& invocation) {
     result = std::max(result, move_resource(move));
   }
   if (result == kDone) {
-    static_cast<void>(apply_as_agreed(invocation, {}));  // for --once
+    record_once(invocation);
   }
   return result;
 }
@@ -259,19 +251,21 @@ int restart_resource(const Invocation& invocation) {
                : bad_words("resource restart wants a resource id and, at choice, a node");
   }
   const auto snapshot = access.load();
-  const auto pause = snapshot ? pause_for(*snapshot, invocation.words) : snapshot.error();
-  const auto stop = pause ? pause->begin(snapshot->cib) : pause.error();
-  if (!stop) {
-    return complain(stop.error());
+  if (!snapshot) {
+    return complain(snapshot.error());
   }
   const HeldSignals signals;
   const Duration limit = patience(invocation).value_or(kRelocationPatience);
-  if (const Status applied = apply_as_agreed(invocation, stop->edits); !applied) {
-    return complain(applied.error());
+  Result<Pause> pause = Error{};
+  const AgreedChange paused = apply_as_agreed(invocation, *snapshot, [&](const Snapshot& at) {
+    pause = pause_for(at, invocation.words);
+    return pause ? pause->begin(at.cib) : pause.error();
+  });
+  if (paused.exit_code) {
+    return *paused.exit_code;
   }
   const Status stopped = await_change(access, *pause, false, limit, signals.fd());
-  const Status freed =
-      change_now(access, [&](const cib::Document& cib) { return pause->end(cib); });
+  const auto freed = access.change([&](const Snapshot& at) { return pause->end(at.cib); });
   if (!freed) {
     return complain(
         within(formatted("'{}' is still kept from running; then: {}", pause->id, pause->way_back()),
@@ -286,28 +280,54 @@ int restart_resource(const Invocation& invocation) {
   return kDone;
 }
 
-Status stop_first(const Invocation& invocation, const cib::Document& cib, const std::string& id) {
+/// Disables the resource and waits until it has stopped. Returns the exit code. The conditions of
+/// the command line are about the deletion, and the disabling is the change that they guard.
+int stop_first(const Invocation& invocation, const Snapshot& read, const std::string& id) {
   const CibAccess access = invocation.cib();
-  const auto active =
-      access.is_file() || invocation.force ? Result<Words>(Words{}) : active_nodes(access, id);
-  if (!active || active->empty()) {
-    return active ? Status(Done{}) : active.error();
+  std::optional<int> end;
+  const auto disabled = access.change(read, [&](const Snapshot& at) -> Result<CibChange> {
+    const auto deletion = command::delete_resource(at.cib, id);
+    end = deletion ? look_before(invocation, at, *deletion) : complain(deletion.error());
+    return end ? fail(Errc::conflict, "the deletion is not to be made")
+               : command::disable_resources(at.cib, {id});
+  });
+  if (!disabled) {
+    return end ? *end : complain(disabled.error());
   }
   tell("Attempting to stop: " + id + "...");
-  const auto disable = command::disable_resources(cib, {id});
-  if (Status applied = disable ? access.apply(disable->edits) : disable.error(); !applied) {
-    return applied;
-  }
   const auto settled = access.await_idle(patience(invocation).value_or(kRelocationPatience));
   const auto left = active_nodes(access, id);
   return settled && left && left->empty()
-             ? Status(Done{})
-             : fail(Errc::conflict, "Unable to stop: " + id +
-                                        " before deleting (re-run with --force to force deletion)");
+             ? kDone
+             : complain(fail(Errc::conflict,
+                             "Unable to stop: " + id +
+                                 " before deleting (re-run with --force to force deletion)"));
+}
+
+int delete_one(Invocation invocation, const std::string& id) {
+  const CibAccess access = invocation.cib();
+  auto snapshot = access.load();
+  if (!snapshot) {
+    return complain(snapshot.error());
+  }
+  const bool must_stop = !access.is_file() && !invocation.force && !is_only_planned(invocation) &&
+                         command::find_resource(snapshot->cib, id);
+  const auto active = must_stop ? command::active_nodes(snapshot->cib, snapshot->now, id) : Words{};
+  if (!active) {
+    return complain(active.error());
+  }
+  if (!active->empty()) {
+    if (const int code = stop_first(invocation, *snapshot, id); code != kDone) {
+      return code;
+    }
+    invocation = without_conditions(invocation);  // what follows is our own doing
+    snapshot = access.load();
+  }
+  const auto build = [&id](const Snapshot& at) { return command::delete_resource(at.cib, id); };
+  return snapshot ? carry_out(invocation, *snapshot, build) : complain(snapshot.error());
 }
 
 int delete_resource(const Invocation& invocation) {
-  const CibAccess access = invocation.cib();
   if (invocation.words.empty()) {
     tell("Error: must specify a resource to delete; see --help");
     return kBadUsage;
@@ -315,28 +335,13 @@ int delete_resource(const Invocation& invocation) {
   if (is_only_planned(invocation) && invocation.words.size() > 1) {
     return complain(fail(Errc::unsupported, "deletions are planned one by one"));
   }
-  Invocation asked = invocation;
   for (const std::string& id : invocation.words) {
-    auto snapshot = access.load();
-    if (!snapshot) {
-      return complain(snapshot.error());
-    }
-    auto change = command::delete_resource(snapshot->cib, id);
-    if (!change) {
-      return complain(change.error());
-    }
-    if (const auto end = look_before(asked, *change)) {
-      return *end;
-    }
-    asked = without_conditions(asked);  // what follows is our own doing
-    if (const Status stopped = stop_first(invocation, snapshot->cib, id); !stopped) {
-      return complain(stopped.error());
-    }
-    Invocation removal = asked;
+    Invocation removal =
+        &id == &invocation.words.front() ? invocation : without_conditions(invocation);
     if (&id != &invocation.words.back()) {
       removal.switches.erase("once");  // the key stands for all of them
     }
-    const int code = carry_out(removal, change);
+    const int code = delete_one(removal, id);
     if (code != kDone) {
       return code;
     }

@@ -38,6 +38,28 @@ Result<std::optional<agent::AgentInfo>> described(const Invocation& invocation,
   return std::optional<agent::AgentInfo>();
 }
 
+/// carry_out() for a change of the resource `id`, which its agent validates. The agent runs once:
+/// a slow validation on every rebuild would lose every race against other writers.
+int carry_out_validated(const Invocation& invocation, const Snapshot& read, const std::string& id,
+                        const std::optional<agent::AgentInfo>& info, const ChangeBuilder& build) {
+  std::optional<Result<Words>> validation;
+  return carry_out(invocation, read, [&](const Snapshot& at) -> Result<CibChange> {
+    auto change = build(at);
+    if (!change || !info || !agent::has_action(*info, "validate-all")) {
+      return change;
+    }
+    if (!validation) {
+      validation = judged_by_agent(invocation, at.cib, change->edits, id);
+    }
+    const Result<Words>& warnings = *validation;
+    if (!warnings) {
+      return warnings.error();
+    }
+    change->warnings.insert(change->warnings.end(), warnings->begin(), warnings->end());
+    return change;
+  });
+}
+
 int create(const Invocation& invocation) {
   auto arguments = command::parse_create(invocation.words);
   if (!arguments) {
@@ -64,11 +86,9 @@ int create(const Invocation& invocation) {
   if (!info) {
     return complain(info.error());
   }
-  auto change = command::create_resource(snapshot->cib, *arguments, *name, *info);
-  if (change && *info && agent::has_action(**info, "validate-all")) {
-    change = judged_by_agent(invocation, snapshot->cib, std::move(*change), arguments->id);
-  }
-  return carry_out(invocation, change);
+  return carry_out_validated(invocation, *snapshot, arguments->id, *info, [&](const Snapshot& at) {
+    return command::create_resource(at.cib, *arguments, *name, *info);
+  });
 }
 
 int add_remote_node(const Invocation& invocation) {
@@ -110,7 +130,9 @@ int update(const Invocation& invocation) {
     }
     Options meta = arguments->meta;  // a clone has no parameters
     meta.merge(arguments->parameters);
-    return carry_out(invocation, command::set_meta(snapshot->cib, {arguments->id}, meta));
+    return carry_out(invocation, *snapshot, [&](const Snapshot& at) {
+      return command::set_meta(at.cib, {arguments->id}, meta);
+    });
   }
   if (primitive && !arguments->parameters.empty()) {
     auto found = described(
@@ -121,11 +143,9 @@ int update(const Invocation& invocation) {
     }
     info = *found;
   }
-  auto change = command::update_resource(snapshot->cib, *arguments, info);
-  if (change && info && agent::has_action(*info, "validate-all")) {
-    change = judged_by_agent(invocation, snapshot->cib, std::move(*change), arguments->id);
-  }
-  return carry_out(invocation, change);
+  return carry_out_validated(invocation, *snapshot, arguments->id, info, [&](const Snapshot& at) {
+    return command::update_resource(at.cib, *arguments, info);
+  });
 }
 
 /// Nothing, or what is wrong with instances of it that could be promoted.
@@ -154,19 +174,22 @@ int make_clone(const Invocation& invocation, const Words& words, bool promotable
   if (!snapshot) {
     return complain(snapshot.error());
   }
-  auto change = command::clone_resource(snapshot->cib, *arguments);
   const auto said = arguments->meta.find("promotable");
   const bool promotes = promotable || (said != arguments->meta.end() &&
                                        cib::parse_boolean(said->second).value_or(false));
   const std::string complaint =
-      change && promotes ? promotion_complaint(invocation, snapshot->cib, arguments->resource) : "";
-  if (!complaint.empty() && !invocation.force) {
-    return complain(fail(Errc::invalid_input, complaint + ", use --force to override"));
-  }
-  if (!complaint.empty()) {
+      promotes ? promotion_complaint(invocation, snapshot->cib, arguments->resource) : "";
+  return carry_out(invocation, *snapshot, [&](const Snapshot& at) -> Result<CibChange> {
+    auto change = command::clone_resource(at.cib, *arguments);
+    if (!change || complaint.empty()) {
+      return change;
+    }
+    if (!invocation.force) {
+      return fail(Errc::invalid_input, complaint + ", use --force to override");
+    }
     change->warnings.push_back(complaint);
-  }
-  return carry_out(invocation, change);
+    return change;
+  });
 }
 
 int clone(const Invocation& invocation) {

@@ -83,7 +83,7 @@ int fence_node(const Invocation& invocation) {
     return complain(within("unable to fence '" + node + "'", done.error()));
   }
   tell("Node: " + node + " fenced");
-  static_cast<void>(apply_as_agreed(invocation, {}));  // for --once; the node is off all the same
+  record_once(invocation);
   return kDone;
 }
 

@@ -6,18 +6,24 @@
 #include <string>
 #include <string_view>
 
+#include "core/membership/quorum_forecast.h"
 #include "core/membership/quorum_table.h"
 
 int main(int argc, char** argv) {
-  const std::string_view what = argc == 2 ? argv[1] : "";
-  if (what != "status" && what != "members") {
-    std::fputs("usage: mainstay-quorum status|members\n", stderr);
+  const std::string_view what = argc >= 2 ? argv[1] : "";
+  if (what != "without" && (argc != 2 || (what != "status" && what != "members"))) {
+    std::fputs("usage: mainstay-quorum status|members|without NODE...\n", stderr);
     return 2;
   }
   const auto facts = mainstay::membership::read_quorum_facts();
   if (!facts) {
     std::fprintf(stderr, "%s\n", facts.error().context.c_str());
     return 1;
+  }
+  if (what == "without") {
+    return mainstay::membership::loses_quorum(*facts, {argv + 2, argv + argc})
+               ? mainstay::membership::kExitLosesQuorum
+               : 0;
   }
   const std::string text =
       what == "status" ? mainstay::membership::render_quorum_status(*facts, std::time(nullptr))

@@ -41,6 +41,8 @@ constexpr auto kAddSwitches = std::to_array<Switch>({
     kNoWatchdogValidation,
     kSkipOffline,
 });
+constexpr Switch kYes = {"--yes", "Do not ask for confirmation on a terminal", Switch::Kind::flag};
+constexpr std::array kRemoveSwitches = {kSkipOffline, kYes};
 constexpr std::array kChangeConfSwitches = {kOtherConf, kSkipOffline};
 constexpr std::array kShowConfSwitches = {kOutputFormat, kOtherConf};
 constexpr std::array kOfOtherConf = {kOtherConf};
@@ -62,12 +64,13 @@ Result<Answer> clear_node(const Snapshot& at, const Asked& asked) {
   }
   const std::string& name = asked.words[0];
   const auto is_it = [&name](const model::Node& node) { return node.name == name; };
-  return at.cluster && std::ranges::any_of(at.cluster->view.configured, is_it)
-             ? fail(Errc::conflict,
-                    "node '" + name +
-                        "' seems to be still in the cluster; this command is for "
-                        "nodes that have been removed: mainstay cluster node remove")
-             : Result<Answer>(forget_node(at.cib, name));
+  if (at.cluster && std::ranges::any_of(at.cluster->view.configured, is_it)) {
+    return fail(Errc::conflict, "node '" + name +
+                                    "' seems to be still in the cluster; this command is for "
+                                    "nodes that have been removed: mainstay cluster node remove");
+  }
+  const Status safe = asked.force ? Done{} : check_node_removal(at.cib, name, at.now);
+  return safe ? Result<Answer>(forget_node(at.cib, name)) : safe.error();
 }
 
 constexpr auto kClusterNodeCommands = std::to_array<Command>({
@@ -77,7 +80,7 @@ constexpr auto kClusterNodeCommands = std::to_array<Command>({
      .switches = kAddSwitches,
      .can_wait = true},
     {"remove,delete", "Stop the cluster on nodes and take them out of it", "NODE [NODE]…", nullptr,
-     kOfReached},
+     kRemoveSwitches},
     {"clear", "Forget a node that is no longer of the cluster", "NODE", clear_node},
     {"add-remote", "Configure a remote node; nothing runs there yet",
      "NODE [ADDRESS] [NAME=VALUE]… [op OPERATION NAME=VALUE…]… [meta NAME=VALUE…]", nullptr,
@@ -91,6 +94,7 @@ constexpr auto kClusterNodeCommands = std::to_array<Command>({
 });
 constexpr auto kAllHosts =
     std::to_array<Switch>({{"--all", "All nodes of the cluster", Switch::Kind::flag}, kVia});
+constexpr auto kStopSwitches = std::to_array<Switch>({kAllHosts[0], kVia, kYes});
 constexpr auto kAuthSwitches = std::to_array<Switch>({
     {"-u", "User of those hosts: hacluster, unless it is root"},
     {"-p", "The password; without it you are asked for it"},
@@ -150,10 +154,11 @@ constexpr auto kClusterCommands = std::to_array<Command>({
      .can_wait = true},
     {"start", "Start the cluster on nodes (this one unless named)", "[NODE]…", nullptr, kAllHosts,
      true},
-    {"stop", "Stop the cluster on nodes (this one unless named)", "[NODE]…", nullptr, kAllHosts},
+    {"stop", "Stop the cluster on nodes (this one unless named)", "[NODE]…", nullptr,
+     kStopSwitches},
     {"enable", "Start the cluster at boot", "[NODE]…", nullptr, kAllHosts},
     {"disable", "Do not start the cluster at boot", "[NODE]…", nullptr, kAllHosts},
-    {"destroy", "Stop the cluster and remove its files", "[NODE]…", nullptr, kAllHosts},
+    {"destroy", "Stop the cluster and remove its files", "[NODE]…", nullptr, kStopSwitches},
     {.names = "node", .text = "Add and remove nodes", .commands = kClusterNodeCommands},
     {"status", "Show the cluster's summary"},
     {"kill", "End the cluster's daemons on this host at once; what runs stays up"},

@@ -10,6 +10,7 @@
 
 #include "core/cib/duration.h"
 #include "core/cib/history.h"
+#include "core/command/active_history.h"
 #include "core/command/cib_index.h"
 #include "core/command/command.h"
 #include "core/model/operation_codes.h"
@@ -78,29 +79,51 @@ class NodeCleaner {
         path_(std::string("/cib/status/node_state[@id='") + node_state.attribute("id").value() +
               "']") {}
 
-  void clean(const Names& wanted, bool everything) {
+  /// Returns the resources that were left out because they may be active on this offline node.
+  Words clean(const Names& wanted, bool everything) {
+    Words kept;
+    for (const pugi::xml_node history :
+         state_.child("lrm").child("lrm_resources").children("lrm_resource")) {
+      const std::string id = history.attribute("id").value();
+      if (!(everything || wanted.contains(without_instance(id))) || !quotable(id)) {
+        continue;
+      }
+      if (is_offline(state_) && may_be_active(history)) {
+        kept.push_back(without_instance(id));
+      } else {
+        clean_history(history);
+      }
+    }
+    clean_fail_counts(wanted, everything, kept);
+    return kept;
+  }
+
+ private:
+  void clean_fail_counts(const Names& wanted, bool everything, const Words& kept) {
     for (const pugi::xml_node set :
          state_.child("transient_attributes").children("instance_attributes")) {
       for (const pugi::xml_node pair : set.children("nvpair")) {
         const std::string name = pair.attribute("name").value();
         const std::string resource = resource_of_attribute(name);
         if (!resource.empty() && (everything || wanted.contains(without_instance(resource))) &&
+            std::ranges::find(kept, without_instance(resource)) == kept.end() &&
             which_.are_of(name.substr(name.find('#') + 1)) &&
             quotable(pair.attribute("id").value())) {
           remove_all(change_, path_ + "//nvpair[@id='" + pair.attribute("id").value() + "']");
         }
       }
     }
-    for (const pugi::xml_node history :
-         state_.child("lrm").child("lrm_resources").children("lrm_resource")) {
-      const std::string id = history.attribute("id").value();
-      if ((everything || wanted.contains(without_instance(id))) && quotable(id)) {
-        clean_history(history);
-      }
-    }
   }
 
- private:
+  /// For an online node the path matches only while the node is online, so the history survives if
+  /// the node leaves between the reading and the change.
+  std::string history_path() const {
+    const std::string id = state_.child("lrm").attribute("id").value();
+    const bool is_guarded = std::string_view(state_.attribute("crmd").value()) == "online" &&
+                            id == state_.attribute("id").value();
+    return is_guarded ? "/cib/status/node_state[@crmd='online']/lrm[@id='" + id + "']" : path_;
+  }
+
   bool is_meant(const pugi::xml_node& op) const {
     return which_.are_of(op.attribute("operation").value(),
                          Duration(op.attribute("interval").as_llong()));
@@ -108,7 +131,7 @@ class NodeCleaner {
 
   void clean_history(const pugi::xml_node& history) {
     const std::string path =
-        path_ + "//lrm_resource[@id='" + history.attribute("id").value() + "']";
+        history_path() + "//lrm_resource[@id='" + history.attribute("id").value() + "']";
     const auto operations = history.children("lrm_rsc_op");
     const bool ends_in_failure =
         std::any_of(operations.begin(), operations.end(), [this](const pugi::xml_node& op) {
@@ -191,14 +214,23 @@ Result<CibChange> forget_history(const cib::Document& cib, const Failures& which
     if (!node.empty() && node != uname) {
       continue;
     }
-    NodeCleaner(change.edits, state, which, what).clean(wanted, resource.empty());
+    const Words kept =
+        NodeCleaner(change.edits, state, which, what).clean(wanted, resource.empty());
+    if (!kept.empty()) {
+      change.warnings.push_back(formatted("{}, so that history is kept. {}",
+                                          offline_active_text(uname, kept),
+                                          offline_active_remedy(uname)));
+    }
     for (const std::string& id : wanted) {
-      change.messages.push_back(formatted("Cleaned up {} on {}", id, uname));
+      if (std::ranges::find(kept, id) == kept.end()) {
+        change.messages.push_back(formatted("Cleaned up {} on {}", id, uname));
+      }
     }
   }
   if (resource.empty()) {
-    change.messages.emplace_back(node.empty() ? "Cleaned up all resources on all nodes"
-                                              : "Cleaned up all resources on " + node);
+    change.messages.push_back(formatted("Cleaned up all {}resources on {}",
+                                        change.warnings.empty() ? "" : "other ",
+                                        node.empty() ? "all nodes" : node));
   }
   return change;
 }

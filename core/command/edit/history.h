@@ -29,7 +29,8 @@ enum class Forget {
 };
 
 /// Of a part of a group or clone the whole is looked at again, unless `strict`. Messages: "Cleaned
-/// up Web on node1".
+/// up Web on node1". The history of a resource that may be active on an offline node is kept, and a
+/// warning names it.
 Result<CibChange> forget_history(const cib::Document& cib, const Failures& which, Forget what,
                                  bool strict = false);
 

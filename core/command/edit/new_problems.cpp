@@ -5,6 +5,7 @@
 
 #include <pugixml.hpp>
 
+#include "core/command/instance_limits.h"
 #include "core/command/shared_addresses.h"
 #include "core/command/unsupported.h"
 #include "core/scheduler/act/contradictions.h"
@@ -30,7 +31,7 @@ Words found_in(const cib::Document& cib, Finder* find) {
 
 Words new_sentences(const cib::Document& cib, const cib::Change& change, Finder* find) {
   cib::Document changed = cib;
-  if (!changed.apply(change, {}, WallTime{})) {
+  if (!changed.apply(change, {}, WallTime{}) || !check_instance_limits(cib, changed)) {
     return {};  // whoever applies it says why
   }
   Words fresh = found_in(changed, find);

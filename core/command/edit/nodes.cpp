@@ -5,10 +5,13 @@
 
 #include <pugixml.hpp>
 
+#include "core/base/format.h"
 #include "core/cib/value_kind.h"
+#include "core/command/active_history.h"
 #include "core/command/cib_index.h"
 #include "core/command/command.h"
 #include "core/command/edit/resources.h"
+#include "core/scheduler/read/reader.h"
 
 namespace mainstay::command {
 namespace {
@@ -39,6 +42,22 @@ Result<CibChange> and_forget(Result<CibChange> change, const cib::Document& cib,
   return change;
 }
 
+Words unmanaged_on(const cib::Document& cib, const std::string& name, LocalTime now) {
+  Words ids;
+  const auto state = scheduler::read_cluster_state(cib.root(), now);
+  const int node = state ? state->find_node(name) : -1;
+  if (node < 0) {
+    return ids;
+  }
+  for (const int index : state->nodes[static_cast<std::size_t>(node)].running) {
+    const model::Resource& resource = state->resources[static_cast<std::size_t>(index)];
+    if (!resource.managed) {
+      ids.push_back(resource.id);
+    }
+  }
+  return ids;
+}
+
 }  // namespace
 
 CibChange forget_node(const cib::Document& cib, const std::string& name) {
@@ -47,10 +66,30 @@ CibChange forget_node(const cib::Document& cib, const std::string& name) {
   if (node == nullptr) {
     return change;
   }
+  if (const Words active = active_while_offline(cib, name); !active.empty()) {
+    change.warnings.push_back(offline_active_text(name, active) +
+                              ". The cluster may now start a second instance");
+  }
   remove_element(change.edits, node);
   change.edits.push_back({.kind = cib::Edit::Kind::remove_all,
                           .path = "/cib/status/node_state[@id='" + id_of(node) + "']"});
   return change;
+}
+
+Status check_node_removal(const cib::Document& cib, const std::string& name, LocalTime now) {
+  if (const Words active = active_while_offline(cib, name); !active.empty()) {
+    return fail(Errc::conflict,
+                formatted("cannot remove the node: {}. {}. Use --force to override",
+                          offline_active_text(name, active), offline_active_remedy(name)));
+  }
+  if (const Words unmanaged = unmanaged_on(cib, name, now); !unmanaged.empty()) {
+    return fail(Errc::conflict,
+                formatted("cannot remove the node: the cluster would not stop {} on {}, because of "
+                          "maintenance mode or is-managed=false. End that first, or use --force to "
+                          "override",
+                          quoted_list(unmanaged), name));
+  }
+  return Done{};
 }
 
 Result<Words> remote_node_as_resource(const cib::Document& cib, const Words& words) {

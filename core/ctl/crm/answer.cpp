@@ -161,16 +161,19 @@ int code_of(const Error& error) {
   return is_usage ? kUsage : kError;
 }
 
-int Run::carry_out(const Result<CibChange>& change) {
-  if (!change) {
-    return complain(change.error());
-  }
-  const Status done = cib().apply(change->edits);
+int Run::carry_out(const Snapshot& read, const ChangeBuilder& build) {
+  bool is_built = false;
+  const auto done = cib().change(read, [&](const Snapshot& at) {
+    auto change = build(at);
+    is_built = change.has_value();
+    return change;
+  });
   if (done) {
     return kOk;
   }
   const int code = code_of(done.error());
-  return complain(code == kUsage ? kConfig : code, done.error().context);  // no such configuration
+  // Valid arguments that the CIB refuses are a fault of the configuration.
+  return complain(is_built && code == kUsage ? kConfig : code, done.error().context);
 }
 
 int Run::serve(const Words& command, const command::Asked& asked) {
@@ -184,17 +187,20 @@ int Run::serve(const Words& command, const command::Asked& asked) {
     print(*text);
     return kOk;
   }
-  const auto& change = std::get<CibChange>(*answer);
-  for (const std::string& warning : change.warnings) {
+  const ChangeBuilder build = command::builder_for(command::command_at(command), asked, *snapshot,
+                                                   std::get<CibChange>(*answer));
+  Result<CibChange> change = CibChange{};
+  const int code = carry_out(*snapshot, [&](const Snapshot& at) { return change = build(at); });
+  if (code != kOk) {
+    return code;
+  }
+  for (const std::string& warning : change->warnings) {
     print(formatted("WARNING: {}\n", warning));
   }
-  const int code = carry_out(change);
-  for (const std::string& message : change.messages) {
-    if (code == kOk) {
-      print(message + "\n");
-    }
+  for (const std::string& message : change->messages) {
+    print(message + "\n");
   }
-  return code;
+  return kOk;
 }
 
 int Run::set_transient(const std::string& node, const model::AttributeUpdate& update) {

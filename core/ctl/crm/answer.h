@@ -96,7 +96,7 @@ struct Run {
   /// The same for what is not there, in Pacemaker's words.
   int nothing_there();
   /// Without a word: warnings of a change are for operators.
-  int carry_out(const Result<CibChange>& change);
+  int carry_out(const Snapshot& read, const ChangeBuilder& build);
   /// Does what mainstay's own command does, {"resource", "ban"}, and tells what that tells.
   int serve(const Words& command, const command::Asked& asked);
   int set_transient(const std::string& node, const model::AttributeUpdate& update);

@@ -13,6 +13,7 @@
 #include "core/cib/print.h"
 #include "core/command/cib_index.h"
 #include "core/command/crm/cib_changes.h"
+#include "core/command/edit/replacement.h"
 #include "core/ctl/cib_file.h"
 #include "core/ctl/crm/answer.h"
 #include "core/ctl/crm/tool.h"
@@ -235,6 +236,33 @@ bool is_taken(const cib::Document& cib, const std::string& xml) {
   return !id.empty() && command::find_by_id(cib, id);
 }
 
+/// A whole CIB that is given with the scope of one section stands for that section alone.
+std::string section_text(const std::string& xml, const std::string& scope) {
+  pugi::xml_document given;
+  given.load_string(xml.c_str());
+  return command::xml_text(given.child("cib").child("configuration").child(scope.c_str()));
+}
+
+/// The exit code, or nothing if `task` is now the replacement of one element.
+std::optional<int> replace_configuration(Run& run, command::crm::CibTask& task) {
+  const bool is_whole = is_whole_cib(task.xml);
+  const bool is_section = !task.scope.empty() && task.scope != "configuration";
+  if (is_whole && !is_section && is_older(run, task.xml)) {
+    return refused(kOld, "Update was older than existing configuration");
+  }
+  if (const Status complete = command::require_sections(task.xml, "the given XML", task.scope);
+      !complete) {
+    return run.complain(kError, complete.error().context);
+  }
+  if (is_whole && !is_section) {
+    return answer_to(run, run.cib().replace(task.xml));
+  }
+  if (is_whole) {
+    task.xml = section_text(task.xml, task.scope);
+  }
+  return std::nullopt;
+}
+
 int change(Run& run, CibadminOptions& asked) {
   if (asked.patch) {
     return answer_to(run, run.cib().patch(asked.task.xml));
@@ -246,11 +274,10 @@ int change(Run& run, CibadminOptions& asked) {
              "the cluster, the --force flag is required in order to proceed.\n");
     return kUnsafe;
   }
-  if (asked.task.kind == command::crm::CibTask::Kind::replace && is_whole_cib(asked.task.xml)) {
-    if (is_older(run, asked.task.xml)) {
-      return refused(kOld, "Update was older than existing configuration");
+  if (asked.task.kind == command::crm::CibTask::Kind::replace) {
+    if (const auto end = replace_configuration(run, asked.task)) {
+      return *end;
     }
-    return answer_to(run, run.cib().replace(asked.task.xml));
   }
   const auto snapshot = run.cib().load();
   if (!snapshot) {
@@ -260,7 +287,9 @@ int change(Run& run, CibadminOptions& asked) {
       is_taken(snapshot->cib, asked.task.xml)) {
     return refused(kExists, "File exists");
   }
-  return run.carry_out(command::crm::change_for(snapshot->cib, asked.task));
+  return run.carry_out(*snapshot, [&asked](const Snapshot& at) {
+    return command::crm::change_for(at.cib, asked.task);
+  });
 }
 
 }  // namespace

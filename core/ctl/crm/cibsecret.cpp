@@ -37,9 +37,10 @@ Result<std::string> configured(const Run& run, const Secret& secret) {
 
 int configure(Run& run, const Secret& secret, const std::string& value) {
   const auto snapshot = run.cib().load();
-  return snapshot ? run.carry_out(command::set_attributes(snapshot->cib, place_of(secret),
-                                                          {{secret.parameter, value}}))
-                  : run.complain(snapshot.error());
+  const auto build = [&](const Snapshot& at) {
+    return command::set_attributes(at.cib, place_of(secret), {{secret.parameter, value}});
+  };
+  return snapshot ? run.carry_out(*snapshot, build) : run.complain(snapshot.error());
 }
 
 int write(const Secret& secret, const std::string& value) {

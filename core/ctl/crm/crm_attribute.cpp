@@ -162,7 +162,8 @@ int change(Run& run, const AttributeOptions& asked, const Snapshot& snapshot,
   for (const std::string& name : names) {
     values[name] = asked.remove ? "" : *asked.value;
   }
-  const int code = run.carry_out(command::set_attributes(snapshot.cib, place, values));
+  const int code = run.carry_out(
+      snapshot, [&](const Snapshot& at) { return command::set_attributes(at.cib, place, values); });
   const bool is_of_node = !place.owner.empty();
   for (const auto& each : *found) {
     if (code == kOk && asked.remove) {

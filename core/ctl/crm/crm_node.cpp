@@ -90,16 +90,19 @@ int remove(Run& run, const std::string& name) {
                     [&](const model::Node& node) { return node.name == name; })) {
       return run.complain(fail(Errc::conflict, "Node " + name + " is still active"));
     }
-    const CibChange change = command::forget_node(snapshot->cib, name);
-    if (change.edits.empty()) {
+    const auto change = run.cluster().change(
+        *snapshot, [&name](const Snapshot& at) { return command::forget_node(at.cib, name); });
+    if (!change) {
+      return run.complain(change.error());
+    }
+    if (change->edits.empty()) {
       return kOk;
     }
-    Status done = run.cluster().apply(change.edits);
-    if (const auto idle = run.cluster().await_idle(kRemovalPatience); done && !idle) {
-      done = idle.error();
+    for (const std::string& warning : change->warnings) {
+      run.print("WARNING: " + warning + "\n");
     }
-    if (!done) {
-      return run.complain(done.error());
+    if (const auto idle = run.cluster().await_idle(kRemovalPatience); !idle) {
+      return run.complain(idle.error());
     }
   }
   return run.complain(fail(Errc::conflict, "Node " + name +

@@ -7,6 +7,7 @@
 #include "core/base/format.h"
 #include "core/base/write_file.h"
 #include "core/cib/patch.h"
+#include "core/command/edit/replacement.h"
 #include "core/ctl/cib_file.h"
 #include "core/ctl/crm/answer.h"
 #include "core/ctl/crm/tool.h"
@@ -54,19 +55,17 @@ int reset_shadow(Run& run, const ShadowRequest& asked) {
 }
 
 int commit_shadow(Run& run, const ShadowRequest& asked) {
-  auto shadow = read_cib_file(shadow_file(asked.name));
-  const auto live = run.cluster().load();
-  if (!shadow || !live) {
-    return run.complain(shadow ? live.error() : shadow.error());
+  const std::string file = shadow_file(asked.name);
+  const auto text = read_cib_text(file);
+  const auto shadow = text ? command::parse_replacement(*text, file) : text.error();
+  if (!shadow) {
+    return run.complain(shadow.error());
   }
   if (!asked.force) {
     return run.complain(fail(Errc::invalid_input,
                              "The cluster's configuration will be replaced: --force is needed"));
   }
-  if (shadow->version() < live->cib.version()) {
-    shadow->set_version(live->cib.version());
-  }
-  const Status done = run.cluster().replace(shadow->configuration_text());
+  const Status done = run.cluster().overwrite(*shadow);
   return done ? kOk : run.complain(done.error());
 }
 

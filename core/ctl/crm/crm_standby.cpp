@@ -66,18 +66,19 @@ int show_standby(Run& run, const StandbyOptions& asked, const cib::Document& cib
               cib::transient_attribute(cib, asked.node, kStandby).value_or("off"));
 }
 
-int set_standby(Run& run, const StandbyOptions& asked, const cib::Document& cib) {
+int set_standby(Run& run, const StandbyOptions& asked, const Snapshot& read) {
   const auto value = asked.remove ? std::nullopt : asked.value;
   const bool both = asked.remove && asked.lifetime.empty();
-  const auto stored = command::stored_attributes(cib, for_good(asked.node), kStandby);
+  const auto stored = command::stored_attributes(read.cib, for_good(asked.node), kStandby);
   if ((both && !run.cib().is_file()) || asked.lifetime == "reboot") {
     const int done = run.set_transient(asked.node, {.name = kStandby, .value = value});
     if (done != kOk || !both) {
       return done;
     }
   }
-  const int code = run.carry_out(
-      command::set_attributes(cib, for_good(asked.node), {{kStandby, value.value_or("")}}));
+  const int code = run.carry_out(read, [&](const Snapshot& at) {
+    return command::set_attributes(at.cib, for_good(asked.node), {{kStandby, value.value_or("")}});
+  });
   if (code == kOk && asked.remove && !stored.empty()) {
     run.print(formatted("Deleted nodes attribute: id={} name={}\n", stored.front().id, kStandby));
   }
@@ -138,7 +139,7 @@ int crm_standby(int argc, char** argv) {
   if (!snapshot) {
     return run.complain(snapshot.error());
   }
-  return asked.value || asked.remove ? set_standby(run, asked, snapshot->cib)
+  return asked.value || asked.remove ? set_standby(run, asked, *snapshot)
                                      : show_standby(run, asked, snapshot->cib);
 }
 
@@ -169,9 +170,10 @@ int crm_failcount(int argc, char** argv) {
                                                 .value = std::nullopt})
                : code;
   }
-  return asked.query ? show_failures(run, asked)
-                     : run.carry_out(command::forget_history(
-                           snapshot->cib, {asked.resource, asked.node}, command::Forget::failures));
+  const auto forget = [&asked](const Snapshot& at) {
+    return command::forget_history(at.cib, {asked.resource, asked.node}, command::Forget::failures);
+  };
+  return asked.query ? show_failures(run, asked) : run.carry_out(*snapshot, forget);
 }
 
 }  // namespace mainstay::ctl::crm

@@ -153,8 +153,10 @@ int change(Run& run, const TicketOptions& asked) {
   if (grants && !was_granted) {
     values["last-granted"] = std::to_string(to_unix_seconds(snapshot->now.utc));
   }
-  const int code = run.carry_out(asked.forget ? command::forget_ticket(asked.ticket)
-                                              : command::change_ticket(asked.ticket, values));
+  const int code = run.carry_out(*snapshot, [&](const Snapshot& /*at*/) {
+    return asked.forget ? command::forget_ticket(asked.ticket)
+                        : command::change_ticket(asked.ticket, values);
+  });
   if (code == kOk && asked.forget) {
     run.print("Cleaned up " + asked.ticket + "\n");
   }

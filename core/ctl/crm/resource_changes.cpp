@@ -93,10 +93,14 @@ int set_parameter(Run& run, const ResourceRequest& asked) {
     return run.complain(snapshot.error());
   }
   const command::AttributePlace place = place_to_change(run, asked, snapshot->cib);
-  const auto change = command::set_attributes(snapshot->cib, place, {{asked.subject, asked.value}});
-  cib::Document changed = snapshot->cib;
-  const bool is_told = change && changed.apply(change->edits, {}, snapshot->now.utc);
-  const int code = run.carry_out(change);
+  cib::Document changed;
+  bool is_told = false;
+  const int code = run.carry_out(*snapshot, [&](const Snapshot& at) {
+    auto change = command::set_attributes(at.cib, place, {{asked.subject, asked.value}});
+    changed = at.cib;
+    is_told = change && changed.apply(change->edits, {}, at.now.utc);
+    return change;
+  });
   const auto stored = command::stored_attributes(changed, place, asked.subject);
   if (code == kOk && is_told && !stored.empty()) {
     const bool is_new = command::attributes_at(snapshot->cib, place, asked.subject).empty();
@@ -115,8 +119,9 @@ int delete_parameter(Run& run, const ResourceRequest& asked) {
   command::AttributePlace place = place_of(asked);
   place.set_id = asked.set_id;
   const auto stored = command::stored_attributes(snapshot->cib, place, asked.subject);
-  const int code =
-      run.carry_out(command::set_attributes(snapshot->cib, place, {{asked.subject, ""}}));
+  const int code = run.carry_out(*snapshot, [&](const Snapshot& at) {
+    return command::set_attributes(at.cib, place, {{asked.subject, ""}});
+  });
   if (code == kOk && !stored.empty()) {
     run.print(formatted("Deleted '{}' option: id={} name={}\n", place.owner, stored.front().id,
                         asked.subject));
@@ -133,12 +138,14 @@ int delete_resource(Run& run, const ResourceRequest& asked) {
   if (!snapshot) {
     return run.complain(snapshot.error());
   }
-  const pugi::xml_node resource = command::find_resource(snapshot->cib, asked.resource);
-  CibChange change;
-  if (resource && asked.element == resource.name()) {
-    command::remove_element(change.edits, resource);
-  }
-  return run.carry_out(change);
+  return run.carry_out(*snapshot, [&asked](const Snapshot& at) {
+    const pugi::xml_node resource = command::find_resource(at.cib, asked.resource);
+    CibChange change;
+    if (resource && asked.element == resource.name()) {
+      command::remove_element(change.edits, resource);
+    }
+    return change;
+  });
 }
 
 /// As mainstay's own command is called that moves resources by constraints.

@@ -212,5 +212,13 @@ TEST(Access, ToForgetFailuresNeedsNoPermission) {
   EXPECT_FALSE(remove("s"));
 }
 
+TEST(Access, ShowsTheVersionToEveryUserWhoMayWrite) {
+  const Document cib = cluster(permission("write", "reference='Web'"));
+  const auto seen = Document::parse(readable_text(cib, kAlice), "seen");
+  ASSERT_TRUE(seen);
+  EXPECT_NE(seen->attribute("epoch"), "");
+  EXPECT_EQ(seen->version(), cib.version());
+}
+
 }  // namespace
 }  // namespace mainstay::cib

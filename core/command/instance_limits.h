@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+// The limit on the number of instances that a clone or bundle may request.
+#pragma once
+
+#include "core/cib/document.h"
+
+namespace mainstay::command {
+
+/// The scheduler needs a few kilobytes for each instance, in the daemon of every node.
+inline constexpr int kMaxInstanceCount = 1024;
+
+/// Checks clone-max, clone-node-max, promoted-max, replicas and similar counts in `after`. Counts
+/// that `before` already has are accepted, so that such a configuration stays editable.
+/// Errors: Errc::limit_exceeded, naming the option, its value and the limit.
+Status check_instance_limits(const cib::Document& before, const cib::Document& after);
+
+/// The same for the result of `edits`. Edits that cannot be applied pass: applying them fails.
+Status check_instance_limits(const cib::Document& before, const cib::Change& edits);
+
+}  // namespace mainstay::command

@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: Apache-2.0
+// Changes that must not lose anything: concurrent writers and incomplete replacements.
+#include <fstream>
+
+#include "tests/component/daemon/operator.h"
+
+namespace mainstay {
+namespace {
+
+using testing::HasSubstr;
+using testing::Not;
+
+constexpr int kWriters = 24;
+
+class SafeChanges : public test::Operator {
+ protected:
+  /// Runs the shell commands `script` with `mainstay` and Pacemaker's tools in the PATH.
+  test::Answer shell(const std::string& script) const {
+    std::ofstream(path("script")) << "PATH=" MAINSTAY_PROGRAM_DIRECTORY ":" MAINSTAY_TOOLS_DIRECTORY
+                                     ":$PATH; cd "
+                                  << path("") << "\n"
+                                  << script << "\n";
+    return call("sh " + path("script"));
+  }
+
+  /// Runs `line` for all values of $k at the same time.
+  void concurrently(const std::string& line) const {
+    const test::Answer answer = shell("for k in $(seq " + std::to_string(kWriters) + "); do { " +
+                                      line + " || echo FAILED $k; } & done; wait");
+    EXPECT_THAT(answer.text, Not(HasSubstr("FAILED"))) << line;
+  }
+
+  int count(const std::string& text) const {
+    const std::string cib = type("cluster cib --config");
+    int found = 0;
+    for (auto at = cib.find(text); at != std::string::npos; at = cib.find(text, at + 1)) {
+      ++found;
+    }
+    return found;
+  }
+};
+
+TEST_F(SafeChanges, KeepEveryConcurrentWrite) {
+  concurrently("mainstay resource create N$k ocf:heartbeat:Dummy --disabled --group G");
+  EXPECT_EQ(count("<primitive "), kWriters);
+  type("tag create T G");
+  concurrently("mainstay tag update T add N$k");
+  EXPECT_EQ(count("<obj_ref "), kWriters + 1);
+  concurrently("mainstay node attribute node1 a$k=1");
+  EXPECT_EQ(count("name=\"a"), kWriters);
+}
+
+TEST_F(SafeChanges, KeepEveryConcurrentWriteOfPacemakersTools) {
+  concurrently("crm_attribute -N node1 -n a$k -v 1");
+  EXPECT_EQ(count("name=\"a"), kWriters);
+  ASSERT_EQ(shell("crm_attribute -n counter -v 0").code, 0);
+  concurrently(R"(cibadmin -M -X '<nvpair id="cib-bootstrap-options-counter" value="value++"/>')");
+  EXPECT_EQ(count("value=\"" + std::to_string(kWriters) + "\""), 1);
+}
+
+TEST_F(SafeChanges, KeepTheMeaningOfConditions) {
+  const test::Answer race = shell(R"sh(
+    v=0.$(cibadmin -Q | sed -n '1s/.* epoch="\([0-9]*\)".*/\1/p')
+    for k in $(seq 8); do
+      { mainstay --if-version $v node attribute node1 a$k=1 2>/dev/null; echo $?; } &
+    done | sort | tr -d '\n')sh");
+  EXPECT_EQ(race.text, "03333333");
+  EXPECT_EQ(count("name=\"a"), 1);
+  concurrently("mainstay --once key node attribute node1 once$k=1");
+  EXPECT_EQ(count("name=\"once"), 1);
+}
+
+TEST_F(SafeChanges, KeepWhatOthersChangeWhileASectionIsEdited) {
+  type("resource create A ocf:heartbeat:Dummy --disabled");
+  std::ofstream(path("editor")) << "mainstay resource create B ocf:heartbeat:Dummy --disabled\n"
+                                   "sed -i s/Stopped/stopped/ \"$1\"\n";
+  const test::Answer edited = shell("EDITOR='sh editor' mainstay cluster edit scope=resources");
+  EXPECT_EQ(edited.code, 0) << edited.text;
+  EXPECT_EQ(count("<primitive "), 2);
+  EXPECT_EQ(count("\"stopped\""), 1);
+}
+
+TEST_F(SafeChanges, RefuseAReplacementThatLacksItsSection) {
+  type("resource create A ocf:heartbeat:Dummy --disabled");
+  type("cluster cib " + path("whole.xml"));
+  const std::string before = type("cluster cib --config");
+  std::ofstream(path("empty.xml")) << "<cib epoch='99'><status/></cib>";
+  for (const char* line :
+       {"mainstay cluster cib-push empty.xml", "mainstay cluster cib-push empty.xml --config",
+        "mainstay cluster cib-push empty.xml scope=resources",
+        "mainstay cluster cib-push empty.xml diff-against=whole.xml",
+        "mainstay cib push --force empty.xml", "cibadmin -R -x empty.xml",
+        "cibadmin -R -o resources -x empty.xml", "cibadmin -R -X '<configuration/>'"}) {
+    const test::Answer answer = shell(line);
+    EXPECT_EQ(answer.code, 1) << line;
+    EXPECT_THAT(answer.text, HasSubstr("not present in new CIB")) << line;
+    ASSERT_EQ(type("cluster cib --config"), before) << line;
+  }
+}
+
+TEST_F(SafeChanges, ReplaceOnlyTheScopeOfAWholeCib) {
+  type("cluster cib " + path("whole.xml"));
+  type("resource create A ocf:heartbeat:Dummy --disabled");
+  type("node attribute node1 a=1");
+  EXPECT_EQ(shell("cibadmin -R -o resources -x whole.xml").code, 0);
+  EXPECT_EQ(count("<primitive "), 0);
+  EXPECT_EQ(count("name=\"a"), 1);
+}
+
+TEST_F(SafeChanges, RefuseTooManyInstancesOnEveryPath) {
+  type("resource create C ocf:heartbeat:Dummy --disabled clone clone-max=77");
+  refuse("resource meta C-clone clone-max=1025", 1, "the limit is 1024");
+  ASSERT_EQ(
+      shell(R"(cibadmin -Q >old.xml; sed 's/value="77"/value="1025"/' old.xml >new.xml)").code, 0);
+  for (const char* line :
+       {"mainstay cluster cib-push new.xml", "mainstay cluster cib-push new.xml scope=resources",
+        "mainstay cluster cib-push new.xml diff-against=old.xml", "cibadmin -R -x new.xml",
+        "crm_resource -r C-clone -m -p clone-max -v 1025"}) {
+    EXPECT_THAT(shell(line).text, HasSubstr("the limit is 1024")) << line;
+  }
+  EXPECT_EQ(count("1025"), 0);
+}
+
+TEST_F(SafeChanges, AcceptAnInterfaceThatOnlyOtherNodesHave) {
+  EXPECT_THAT(type("resource create X ocf:heartbeat:IPaddr2 --disabled ip=10.9.9.9 cidr_netmask=24 "
+                   "nic=absent0"),
+              HasSubstr("Warning: Validation result from agent:\n  Invalid interface name"));
+  refuse("resource update X ip=10.9.9.999", 1, "not valid");
+}
+
+/// No command reaches a host: the node's name is known to no API server, and ssh is ruled out.
+TEST_F(SafeChanges, AskOnATerminalBeforeTheClusterIsDestroyed) {
+  const std::string destroy = "mainstay cluster destroy absent-node --via gate";
+  const auto on_terminal = [&](const std::string& reply, const std::string& option) {
+    return shell("echo " + reply + " | script -qec '" + destroy + option + "' /dev/null").text;
+  };
+  EXPECT_THAT(on_terminal("n", ""), AllOf(HasSubstr("[y/N]"), Not(HasSubstr("Destroying"))));
+  EXPECT_THAT(on_terminal("y", ""), HasSubstr("Destroying"));
+  EXPECT_THAT(on_terminal("n", " --yes"), AllOf(Not(HasSubstr("[y/N]")), HasSubstr("Destroying")));
+  EXPECT_THAT(shell(destroy + " </dev/null").text,
+              AllOf(HasSubstr("Warning: this stops the cluster"), HasSubstr("Destroying")));
+}
+
+}  // namespace
+}  // namespace mainstay
