@@ -1,9 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
 # Programs for libFuzzer; the option MAINSTAY_FUZZ instruments the whole tree and needs clang.
 if(NOT MAINSTAY_FUZZ)
+  add_test(NAME night_fuzzers COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run)
+  set_tests_properties(night_fuzzers PROPERTIES LABELS night TIMEOUT 7200)
   return()
 endif()
-foreach(name cib command control executor gate remote scheduler)
+foreach(name cib command control controller executor gate remote scheduler)
   add_executable(fuzz_${name} ${name}_fuzz.cpp)
   target_link_libraries(fuzz_${name} PRIVATE mainstay_${name})
   target_link_options(fuzz_${name} PRIVATE -fsanitize=fuzzer)

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+// The decoders of messages between nodes. An accepted message must survive a round trip.
+#include <cstdint>
+#include <string>
+
+#include "core/base/check.h"
+#include "core/controller/messages.h"
+#include "core/controller/replica.h"
+
+// NOLINTNEXTLINE(readability-identifier-naming): libFuzzer requires this name.
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+  namespace controller = mainstay::controller;
+  const std::string input(data, data + size);
+  if (const auto envelope = controller::decode(input)) {
+    const std::string bytes = controller::encode(*envelope);
+    const auto again = controller::decode(bytes);
+    MAINSTAY_CHECK(again.has_value() && controller::encode(*again) == bytes);
+  }
+  if (const auto replica = controller::Replica::decode(input)) {
+    MAINSTAY_CHECK(controller::Replica::decode(replica->encode()).has_value());
+  }
+  return 0;
+}
