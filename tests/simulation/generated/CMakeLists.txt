@@ -8,3 +8,12 @@ set_target_properties(simulation_generated PROPERTIES RUNTIME_OUTPUT_DIRECTORY $
 mainstay_compile_together(simulation_generated)
 target_compile_options(simulation_generated PRIVATE -fPIC) # as the libraries, whose precompiled headers it shares
 target_precompile_headers(simulation_generated REUSE_FROM mainstay_headers)
+
+option(MAINSTAY_CONTROLLER_COVERAGE "Count the branches of core/controller, for coverage.py" OFF)
+if(MAINSTAY_CONTROLLER_COVERAGE)
+  target_compile_options(mainstay_controller PRIVATE --coverage -O0)
+  set_target_properties(mainstay_controller PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
+  target_link_options(simulation_generated PRIVATE --coverage)
+endif()
+add_test(NAME night_controller_coverage COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/coverage.py)
+set_tests_properties(night_controller_coverage PROPERTIES LABELS night TIMEOUT 7200)

@@ -95,7 +95,8 @@ void Administrator::send_request(Node& node, const Args& args,
     daemon.request(controller::ForgetFencings{}, handler);
   } else if (const NodeId target = node_id(args.at(2)); args[1] == "fence") {
     world_.oracle.on_fault(Duration{0});
-    daemon.request(controller::RequestFencing{0, args[2], "reboot", "mainstay"}, handler);
+    const char* action = args.back() == "--off" ? "off" : "reboot";
+    daemon.request(controller::RequestFencing{0, args[2], action, "mainstay"}, handler);
   } else if (world_.exists(target) && world_.node(target).switched_off.contains(kBrokenHardware)) {
     // Confirming a node that may run voids every promise, so only dead hardware is confirmed.
     daemon.request(controller::ConfirmFencing{0, args[2], "mainstay"}, handler);

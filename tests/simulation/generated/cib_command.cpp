@@ -42,7 +42,7 @@ Result<command::CibChange> build_by_catalog(const command::Snapshot& snapshot, c
                 : answer.error();
 }
 
-/// The first three commands have their handlers in core/ctl, which needs agents or sockets.
+/// The commands that are named here have their handlers in core/ctl, which needs agents or sockets.
 Result<command::CibChange> build_change(const command::Snapshot& snapshot, const Args& args) {
   if (args[0] == "crm_node") {
     return command::forget_node(snapshot.cib, args.back());
@@ -50,6 +50,9 @@ Result<command::CibChange> build_change(const command::Snapshot& snapshot, const
   if (args[0] == "resource" && args[1] == "create") {
     return command::create_resource(snapshot.cib, *command::parse_create(without_first(args, 2)),
                                     {"ocf", "test", "Service"}, std::nullopt);
+  }
+  if (args[0] == "resource" && args[1] == "delete") {
+    return command::delete_resource(snapshot.cib, args[2]);
   }
   if (args[0] == "resource" && args[1] == "update") {
     command::CreateArguments arguments;
@@ -97,6 +100,10 @@ struct CibCommand {
       return;
     }
     const command::Snapshot snapshot = read_snapshot(node);
+    if (args[0] == "cib") {
+      push(snapshot);
+      return;
+    }
     const Result<command::CibChange> change = build_change(snapshot, args);
     if (!change) {
       finish(change.error().context);
@@ -108,6 +115,20 @@ struct CibCommand {
     }
     node.daemon->after(world.random.milliseconds(5, 120), [*this, edits = change->edits] {
       send(edits, [*this](const controller::Reply& reply) { on_reply(reply); });
+    });
+  }
+
+  /// `cib push NAME=VALUE` saves the CIB, adds that attribute to node1 in an editor, and pushes it.
+  void push(command::Snapshot file) const {
+    const cib::Version version = file.cib.version();
+    const auto change = build_change(file, {"node", "attribute", "node1", args.back()});
+    if (!change || !file.cib.apply(change->edits, {}, file.now.utc)) {
+      return;
+    }
+    file.cib.set_version(version);
+    node.daemon->after(world.random.milliseconds(5, 2'000), [*this, xml = file.cib.text()] {
+      node.daemon->request(controller::ReplaceCib{0, xml, {"mainstay", "root", node.name}},
+                           [*this](const controller::Reply& reply) { on_reply(reply); });
     });
   }
 

@@ -73,6 +73,15 @@ void Corosync::partition(const NodeSet& side, Duration duration) {
   });
 }
 
+void Corosync::lose_quorum_device(Duration duration) {
+  ++device_outages_;
+  update_quorum();
+  world_.loop.after(duration, [this] {
+    --device_outages_;
+    update_quorum();
+  });
+}
+
 bool Corosync::is_responsive(NodeId id) const {
   return is_running(id) && !world_.node(id).suffers(Fault::corosync_hang);
 }
@@ -156,7 +165,7 @@ void Corosync::form_ring(const NodeSet& nodes) {
 void Corosync::update_quorum() {
   std::map<std::shared_ptr<Ring>, NodeSet> responsive;
   for (const auto& [id, instance] : instances_) {
-    if (is_responsive(id)) {
+    if (is_responsive(id) && device_outages_ == 0) {
       responsive[instance.ring].insert(id);
     }
   }

@@ -37,6 +37,7 @@ class Corosync {
   void kill(NodeId id);
   /// Cuts `side` off from all other nodes. Partitions may overlap.
   void partition(const NodeSet& side, Duration duration);
+  void lose_quorum_device(Duration duration);
   /// Call when a hang begins or ends.
   void connectivity_changed();
 
@@ -85,6 +86,7 @@ class Corosync {
   std::multiset<NodeSet> partitions_;
   std::vector<std::shared_ptr<Ring>> unpublished_;
   std::uint64_t lives_ = 0;
+  int device_outages_ = 0;
 };
 
 }  // namespace mainstay::generated

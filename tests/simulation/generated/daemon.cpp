@@ -72,10 +72,16 @@ struct Daemon::Performer {
       self.world_.trace("{}: {} {}", self.node_.name, effect.message, render_fields(effect.fields));
     }
   }
+  /// Compacting costs much time and must change nothing, so few scenarios do it.
+  void operator()(controller::Settled& /*effect*/) const {
+    if (self.world_.scenario.has("compact")) {
+      self.controller_->rest();
+    }
+  }
   /// These effects change nothing in the simulated world.
   void operator()(controller::EndWatch& /*effect*/) const {}
   void operator()(controller::KeepAside& /*effect*/) const {}
-  void operator()(controller::Settled& /*effect*/) const {}
+
   void operator()(controller::Condition& /*effect*/) const {}
   void operator()(controller::Happened& /*effect*/) const {}
 };
@@ -204,7 +210,8 @@ void Daemon::hang() {
   hangs_since_ = since;
   world_.loop.at(node_.end_of(Fault::daemon_hang), while_alive_([this] { resume(); }));
   world_.loop.at(since + kWatchdogSec, while_alive_([this, since] {
-                   if (hangs_since_ == since) {
+                   // systemd cannot kill a process that waits in the kernel.
+                   if (hangs_since_ == since && !world_.scenario.has("unkillable")) {
                      node_.crash_daemon();
                    }
                  }));

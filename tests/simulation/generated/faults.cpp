@@ -81,6 +81,10 @@ void hang_corosync(World& world, Node& node, const Step& step) {
   world.loop.after(step.duration, [&world] { world.corosync.connectivity_changed(); });
 }
 
+void lose_quorum_device(World& world, Node& /*node*/, const Step& step) {
+  world.corosync.lose_quorum_device(step.duration);
+}
+
 void remove_agent(World& world, Node& node, const Step& step) {
   mark<Fault::agent_missing>(world, node, step);
   world.loop.after(step.duration, [&node] {
@@ -92,7 +96,13 @@ void remove_agent(World& world, Node& node, const Step& step) {
 
 void kill_service(World& world, Node& /*node*/, const Step& step) {
   for (Node& each : world.nodes) {
-    each.services.erase(subject_of(step));
+    Daemon* daemon = each.daemon.get();
+    if (each.services.erase(subject_of(step)) > 0 && daemon != nullptr &&
+        world.scenario.has("watched")) {
+      daemon->after(Duration{1}, [daemon, resource = subject_of(step)] {
+        daemon->handle(controller::ResourceChanged{resource});
+      });
+    }
   }
 }
 
@@ -123,6 +133,7 @@ bool inject_fault(World& world, Node& node, const Step& step) {
       {"device-error", mark_all<Fault::device_error>},
       {"device-hang", mark_all<Fault::device_hang>},
       {"clock-skew", skew_clock},
+      {"quorum-device-loss", lose_quorum_device},
   };
   const auto injector = injectors.find(step.args.front());
   if (injector == injectors.end()) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/simulation/generated/generator.h"
 
+#include <algorithm>
 #include <array>
 #include <span>
 #include <string_view>
@@ -40,12 +41,15 @@ constexpr auto kFaults = std::to_array<StepKind>({
     {2, "device-error DEVICE"},
     {2, "device-hang DEVICE"},
     {3, "clock-skew SKEW"},
+    {2, "quorum-device-loss"},
 });
 
 constexpr auto kCommands = std::to_array<StepKind>({
     {8, "node attribute node1 MARK"},
     {8, "resource meta RESOURCE MARK"},
     {2, "resource update RESOURCE MARK"},
+    {2, "cib push MARK"},
+    {2, "resource delete D"},
     {3, "resource create NEW ocf:test:Service op monitor interval=10s"},
     {2, "tag update T add RESOURCE"},
     {2, "resource group add G A"},
@@ -74,7 +78,8 @@ constexpr auto kCommands = std::to_array<StepKind>({
     {4, "restart"},
     {3, "quiet-restart"},
     {2, "stonith fence NODE"},
-    {1, "stonith confirm NODE"},
+    {1, "stonith fence NODE --off"},
+    {2, "stonith confirm BROKEN"},
     {1, "stonith history cleanup"},
     {1, "wait"},
 });
@@ -113,6 +118,8 @@ class Generator {
     }
     maybe(30, "no-quorum-policy", {"freeze", "demote", "suicide", "ignore"});
     maybe(10, "cold");
+    maybe(20, "unkillable");
+    maybe(10, "compact");
     if (random_.percent(10)) {
       scenario_.settings["old-level"] = std::to_string(random_.one_of({0, 2, 2}));
       scenario_.settings["old-from"] = std::to_string(any_node());
@@ -134,6 +141,10 @@ class Generator {
 
   void choose_resources() {
     maybe(25, "group");
+    maybe(15, "deletable");
+    maybe(30, "watched");
+    maybe(5, "start-delay", {"3s"});
+    maybe(5, "monitor-tolerance", {"2"});
     maybe(25, "promotable", {"true", "true", "notify"});
     maybe(30, "colocation");
     maybe(20, "rule");
@@ -166,6 +177,10 @@ class Generator {
     if (word == "DEVICE") {
       return fabric_devices(scenario_).empty() ? random_.one_of({"ipmi", "ipmi", "ipmi", "pdu-b"})
                                                : random_.one_of({"san-a", "san-b"});
+    }
+    if (word == "BROKEN") {
+      const auto broken = std::ranges::find(scenario_.steps, Args{"breakdown"}, &Step::args);
+      return node_name(broken == scenario_.steps.end() ? any_node() : broken->node);
     }
     if (word == "SKEW") {
       return random_.one_of({"-3600", "-120", "120", "3600"});

@@ -78,11 +78,17 @@ std::string topology(const Scenario& scenario) {
 }
 
 std::string services(const Scenario& scenario) {
-  const std::string on_fail =
-      scenario.has("on-fail") ? formatted("on-fail='{}'", scenario.setting("on-fail")) : "";
-  std::string xml = primitive("A", monitor("A", kMonitorInterval, on_fail.c_str()),
-                              {{"priority", scenario.has("priority-fencing-delay") ? "10" : ""},
+  std::string options;
+  for (const char* name : {"on-fail", "start-delay"}) {
+    options += scenario.has(name) ? formatted("{}='{}' ", name, scenario.setting(name)) : "";
+  }
+  std::string xml = primitive("A", monitor("A", kMonitorInterval, options.c_str()),
+                              {{"monitor-tolerance", scenario.setting("monitor-tolerance")},
+                               {"priority", scenario.has("priority-fencing-delay") ? "10" : ""},
                                {"allow-migrate", scenario.setting("allow-migrate")}});
+  if (scenario.has("deletable")) {
+    xml += primitive("D", monitor("D", kMonitorInterval));
+  }
   if (scenario.has("group")) {
     xml += formatted("<group id='G'>{}{}</group>", primitive("B", monitor("B", kMonitorInterval)),
                      primitive("C", monitor("C", kMonitorInterval)));
