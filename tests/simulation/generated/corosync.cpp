@@ -191,6 +191,7 @@ void Corosync::publish_view(const Ring& ring) {
   view.ring_seq = ring.seq;
   view.quorate = ring.quorate;
   view.gathering = kFailureDetection;
+  view.quorum = quorum_.options();
   for (const NodeId id : nodelist()) {
     view.configured.push_back({id, node_name(id)});
   }

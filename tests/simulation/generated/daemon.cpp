@@ -14,6 +14,7 @@ namespace {
 constexpr Duration kWatchdogSec{30'000};  ///< From mainstayd.service.
 constexpr Duration kNoticedHang{7'000};   ///< The daemon's heartbeat interval and its tolerance.
 constexpr Duration kFeedInterval{1'000};
+constexpr Duration kTickInterval{5'000};
 
 }  // namespace
 
@@ -72,6 +73,11 @@ struct Daemon::Performer {
       self.world_.trace("{}: {} {}", self.node_.name, effect.message, render_fields(effect.fields));
     }
   }
+  void operator()(controller::SaveRestartRecord& effect) const {
+    if (controller::supports(self.level_, controller::Feature::seamless_restart)) {
+      self.node_.restart_record = std::move(effect.record);
+    }
+  }
   /// Compacting costs much time and must change nothing, so few scenarios do it.
   void operator()(controller::Settled& /*effect*/) const {
     if (self.world_.scenario.has("compact")) {
@@ -86,8 +92,10 @@ struct Daemon::Performer {
   void operator()(controller::Happened& /*effect*/) const {}
 };
 
-Daemon::Daemon(World& world, Node& node) : world_(world), node_(node), executor_(world, node) {
+Daemon::Daemon(World& world, Node& node)
+    : world_(world), node_(node), level_(node.level), executor_(world, node) {
   connect();
+  tick();
   if (has_watchdog(world_.scenario)) {
     node_.feed_watchdog();
     feed_watchdog();
@@ -142,13 +150,28 @@ void Daemon::corosync_died() {
   life_ = 0;
 }
 
+void Daemon::tick() {
+  after(kTickInterval, [this] {
+    handle(controller::Tick{});
+    tick();
+  });
+}
+
+void Daemon::create_controller() {
+  const std::string& text = node_.stored_cib;
+  controller_.emplace(model::Node{node_.id, node_.name},
+                      text.empty() ? cib::Document() : *cib::Document::parse(text, node_.name),
+                      formatted("{}-{}", node_.name, life_), controller::Planner(), level_,
+                      cib::accepted_in(text));
+  const std::optional<std::string>& record = node_.restart_record;
+  if (record ? !record->empty() : !executor_.started().resources.empty()) {
+    handle(controller::Restarted{record.value_or("")});
+  }
+}
+
 void Daemon::on_view(const model::View& view) {
   if (!controller_) {
-    const std::string& text = node_.stored_cib;
-    controller_.emplace(model::Node{node_.id, node_.name},
-                        text.empty() ? cib::Document() : *cib::Document::parse(text, node_.name),
-                        formatted("{}-{}", node_.name, life_), controller::Planner(), node_.level,
-                        cib::accepted_in(text));
+    create_controller();
   }
   quorate_ = view.quorate;
   node_.had_quorum = node_.had_quorum || quorate_;

@@ -54,6 +54,8 @@ class Daemon {
   struct Performer;
 
   void resume();
+  void tick();
+  void create_controller();
   void on_view(const model::View& view);
   void run(const model::ActionRequest& request);
   void write_next();
@@ -62,6 +64,7 @@ class Daemon {
 
   World& world_;
   Node& node_;
+  const int level_;  ///< An upgrade takes effect in the next process.
   Executor executor_;
   std::optional<controller::Controller> controller_;
 

@@ -69,6 +69,12 @@ void Executor::activate(Job& job) {
 void Executor::finish(const std::string& resource, model::ActionOutcome outcome) {
   std::deque<Job>& queue = queues_.at(resource);
   Job& job = queue.front();
+  if (std::string doubt = started_.doubt(job.request, outcome.status, outcome.exit_code);
+      !doubt.empty()) {
+    outcome.status = model::OperationStatus::done;
+    outcome.exit_code = model::kOcfErrGeneric;
+    outcome.exit_reason = std::move(doubt);
+  }
   if (job.asked && !job.asked->agent.type.empty() &&
       executor::StartedResources::is_over(job.request, outcome.status, outcome.exit_code)) {
     started_.forget(resource);

@@ -103,6 +103,7 @@ void Node::boot() {
   ++boots_;
   up_ = true;
   had_quorum = false;
+  restart_record.reset();
   wanted_ = false;
   std::erase_if(faults_, [](const auto& entry) {
     const Fault fault = entry.first.first;

@@ -80,8 +80,9 @@ class Node {
   std::set<std::string> switched_off;  ///< The fence devices that have cut this node off.
   std::string stored_cib;
   Duration clock_skew{0};
-  int level;                ///< The protocol level of the installed release.
-  bool had_quorum = false;  ///< The watchdog's record in /run.
+  int level;                                  ///< The protocol level of the installed release.
+  bool had_quorum = false;                    ///< The watchdog's record in /run.
+  std::optional<std::string> restart_record;  ///< The controller's record in /run.
 
  private:
   bool has_power() const;

@@ -10,6 +10,12 @@ namespace mainstay::generated {
 Votequorum::Votequorum(std::string mode, NodeSet nodelist)
     : mode_(std::move(mode)), nodelist_(std::move(nodelist)) {}
 
+model::QuorumOptions Votequorum::options() const {
+  return {.two_node = is_two_node(),
+          .wait_for_all = is_two_node() || mode_ == "last_man_standing",
+          .device_votes = mode_ == "device" ? 1U : 0U};
+}
+
 void Votequorum::reload(const NodeSet& nodelist) {
   nodelist_ = nodelist;
   for (auto& [id, voter] : voters_) {
@@ -51,7 +57,7 @@ bool Votequorum::decide(const NodeSet& ring) {
       expected = std::max(expected, voter.expected_votes);
     }
   }
-  const bool waits_for_all = (is_two_node() || mode_ == "last_man_standing") && !was_quorate;
+  const bool waits_for_all = options().wait_for_all && !was_quorate;
   const bool quorate = waits_for_all ? ring.size() == expected : has_enough_votes(ring, expected);
   for (const NodeId id : ring) {
     voters_.at(id) = {.expected_votes = expected, .quorate = quorate};

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "core/model/view.h"
 #include "tests/simulation/generated/scenario.h"
 
 namespace mainstay::generated {
@@ -20,6 +21,7 @@ class Votequorum {
   Votequorum(std::string mode, NodeSet nodelist);
 
   const NodeSet& nodelist() const { return nodelist_; }
+  model::QuorumOptions options() const;
   void reload(const NodeSet& nodelist);
   /// corosync starts on the node, without any memory of earlier quorum.
   void start(NodeId id);
