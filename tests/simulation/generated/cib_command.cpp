@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/command/catalog/commands.h"
+#include "core/command/conditional_change.h"
 #include "core/command/edit/create_resource.h"
 #include "core/command/edit/nodes.h"
 #include "core/command/edit/resources.h"
@@ -113,9 +114,19 @@ struct CibCommand {
       on_success();
       return;
     }
-    node.daemon->after(world.random.milliseconds(5, 120), [*this, edits = change->edits] {
-      send(edits, [*this](const controller::Reply& reply) { on_reply(reply); });
-    });
+    const auto handler = [*this, read = snapshot.cib](const controller::Reply& reply) {
+      if (reply.error && command::may_be_overtaken(*reply.error) &&
+          command::is_overtaken(read, node.daemon->controller()->cib())) {
+        node.daemon->after(command::max_retry_delay(1), [*this] { load(); });
+      } else {
+        on_reply(reply);
+      }
+    };
+    node.daemon->after(
+        world.random.milliseconds(5, 120),
+        [*this, handler, edits = command::conditional_on(snapshot.cib, change->edits)] {
+          send(edits, handler);
+        });
   }
 
   /// `cib push NAME=VALUE` saves the CIB, adds that attribute to node1 in an editor, and pushes it.
