@@ -12,11 +12,10 @@ namespace mainstay::controller {
 
 struct RestartRecord {
   std::map<std::string, std::string> attributes{};  ///< this node's transient attributes
-  /// The remaining fields are valid only while corosync still has this ring: no node outside it
+  /// `down` is valid only while corosync still has this ring: no node outside it
   /// can have had contact with this one since.
   std::uint64_t ring = 0;
   std::set<std::uint32_t> down{};  ///< nodes outside the ring that are known to run nothing
-  bool confirmed = false;          ///< see InCluster::confirmed
   bool operator==(const RestartRecord&) const = default;
 };
 

@@ -110,13 +110,11 @@ void Controller::State::watch_disks() {
 }
 
 void Controller::State::save_restart_record() {
-  const auto* cluster = std::get_if<InCluster>(&phase_);
-  if (cluster == nullptr || !synced() || !std::exchange(record_may_differ_, false)) {
+  if (!is<InCluster>() || !synced() || !std::exchange(record_may_differ_, false)) {
     return;
   }
   RestartRecord record{.attributes = cib::transient_attributes(cib(), self_.name),
-                       .ring = view_.ring_seq,
-                       .confirmed = cluster->confirmed && cluster->knows_all};
+                       .ring = view_.ring_seq};
   for (const std::uint32_t id : replica_.down()) {
     const bool in_ring = std::any_of(view_.hosts.begin(), view_.hosts.end(),
                                      [id](const model::Node& host) { return host.id == id; });

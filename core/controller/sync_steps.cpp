@@ -277,8 +277,8 @@ void Controller::State::conclude_round(const std::vector<std::uint32_t>& silent)
   if (result.sender == self_.id) {
     send(Snapshot{result.round, replica_.encode()}, false);
   }
-  const std::optional<RestartRecord> restart = restart_to_offer();
-  const bool was_sole_survivor = restart && restart->confirmed && view_.hosts.size() == 1;
+  // The disk shows that the previous daemon was confirmed in this same ring.
+  const bool was_sole_survivor = view_.hosts.size() == 1 && result.accepted.ring == view_.ring_seq;
   enter_cluster(result.quorate || was_sole_survivor, strangers);
 }
 
