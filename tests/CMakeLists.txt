@@ -7,6 +7,7 @@ target_precompile_headers(mainstay_test_headers PRIVATE <gmock/gmock.h> <gtest/g
 
 add_subdirectory(unit)
 add_subdirectory(simulation)
+add_subdirectory(model)
 add_subdirectory(bad_plugins)
 add_subdirectory(plugins)
 add_subdirectory(component)

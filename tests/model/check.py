@@ -1,0 +1,78 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""Checks cluster.pml exhaustively with Spin: the current rules hold, and each weakened rule is refuted.
+
+Usage: check.py [--night]. Exit 0 only if every case ends as expected, 77 without Spin.
+"""
+
+import os
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+
+MODEL = os.path.join(os.path.dirname(os.path.abspath(__file__)), "cluster.pml")
+TWO_NODE, DEVICE, THREE = "N=2 TWO_NODE", "N=2 QUORUM_DEVICE", "N=3"
+HOLDS, REFUTED = "holds", "refuted"
+
+SMALL = (
+    (HOLDS, f"{TWO_NODE} FAULTS=1 CHANGES=2"),
+    (HOLDS, f"{DEVICE} FAULTS=2 CHANGES=1"),
+    (HOLDS, f"{THREE} FAULTS=1 CHANGES=1"),
+    (HOLDS, f"{THREE} FAULTS=2 CHANGES=0"),
+    # A fenced node returns and overrules the survivor.
+    (REFUTED, f"{TWO_NODE} FAULTS=1 CHANGES=2 OLD_CONFIRMATION ONLY_FINAL_LOSS"),
+    # Failed writes count as copies.
+    (REFUTED, f"{DEVICE} FAULTS=2 CHANGES=1 OLD_FAILED_WRITES ONLY_FINAL_LOSS"),
+)
+NIGHT = (
+    *((HOLDS, f"{cluster} FAULTS=5 CHANGES=0") for cluster in (TWO_NODE, DEVICE)),
+    (HOLDS, f"{THREE} FAULTS=4 CHANGES=0"),
+    (HOLDS, f"{TWO_NODE} FAULTS=4 CHANGES=1"),
+    (HOLDS, f"{TWO_NODE} FAULTS=2 CHANGES=2"),
+    (HOLDS, f"{DEVICE} FAULTS=3 CHANGES=1"),
+    (HOLDS, f"{DEVICE} FAULTS=2 CHANGES=2"),
+    (HOLDS, f"{THREE} FAULTS=2 CHANGES=1"),
+    (HOLDS, f"{THREE} FAULTS=1 CHANGES=2"),
+    (REFUTED, f"{TWO_NODE} FAULTS=1 CHANGES=1 OLD_CONFIRMATION OLD_ACKNOWLEDGEMENT"),
+    (REFUTED, f"{THREE} FAULTS=3 CHANGES=1 OLD_FAILED_WRITES ONLY_FINAL_LOSS"),
+    (REFUTED, f"{DEVICE} FAULTS=2 CHANGES=1 OLD_ACKNOWLEDGEMENT"),
+    (REFUTED, f"{TWO_NODE} FAULTS=2 CHANGES=1 OLD_SILENT_HOSTS"),
+    (REFUTED, f"{TWO_NODE} FAULTS=1 CHANGES=0 NO_FENCING"),
+)
+
+
+def verify(parameters, optimization):
+    """Returns HOLDS or REFUTED and the number of states. Raises if the search was incomplete."""
+    with tempfile.TemporaryDirectory() as directory:
+        def run(*command):
+            return subprocess.run(command, cwd=directory, check=True, stdout=subprocess.PIPE, text=True).stdout
+
+        shutil.copy(MODEL, directory)
+        run("spin", *(f"-D{name}" for name in parameters.split()), "-a", "cluster.pml")
+        run("gcc", optimization, "-w", "-DSAFETY", "-DNOREDUCE", "-DMEMLIM=8000", "-o", "pan", "pan.c")
+        output = run("./pan", "-b", "-m1000")
+    states = re.search(r"(\S+) states, stored", output).group(1)
+    if "assertion violated" in output:
+        return REFUTED, states
+    if "errors: 0" not in output or "Search not completed" in output:
+        raise RuntimeError(output)
+    return HOLDS, states
+
+
+def main():
+    if shutil.which("spin") is None:
+        print("skipped: no spin; run packaging/install-deps test")
+        return 77
+    night = "--night" in sys.argv[1:]
+    failures = 0
+    for expected, parameters in NIGHT if night else SMALL:
+        result, states = verify(parameters, "-O2" if night else "-O0")
+        failures += result != expected
+        print(f"{'ok' if result == expected else 'FAILED'}: {parameters}: {result}, {states} states", flush=True)
+    return 1 if failures else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
