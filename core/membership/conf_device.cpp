@@ -87,11 +87,9 @@ Result<QuorumDevice> device_words(const Words& words, const std::string& model) 
                                            "algorithm=ffsplit|lms [heuristics NAME=VALUE…]"
                                          : "'" + device.model + "' is not a model, use 'net'");
   }
-  const auto algorithm = device.of_model.find("algorithm");
-  if (algorithm != device.of_model.end() && algorithm->second != "ffsplit" &&
-      algorithm->second != "lms") {
-    return fail(Errc::invalid_input,
-                "'" + algorithm->second + "' is not a valid algorithm value, use 'ffsplit', 'lms'");
+  if (const auto algorithm = device.of_model.find("algorithm");
+      algorithm != device.of_model.end() && algorithm->second.empty()) {
+    return fail(Errc::invalid_input, "'' is not a valid algorithm value, use 'ffsplit', 'lms'");
   }
   return device;
 }

@@ -7,6 +7,7 @@
 #include "core/base/format.h"
 #include "core/membership/conf_nodes.h"
 #include "core/membership/corosync_conf_line.h"
+#include "core/membership/option_values.h"
 
 namespace mainstay::membership {
 namespace {
@@ -42,6 +43,12 @@ constexpr auto kGroups =
                                 {"totem", "totem", "", kTotem},
                                 {"quorum", "quorum", "", kQuorum}});
 
+/// corosync refuses to start with this combination.
+bool encrypts_without_hash(const ConfSection& totem) {
+  const std::string cipher = totem.value_of("crypto_cipher");
+  return !cipher.empty() && cipher != "none" && totem.value_of("crypto_hash") == "none";
+}
+
 }  // namespace
 
 Status check_option(const std::string& name, const std::string& value, const std::string& what,
@@ -54,7 +61,7 @@ Status check_option(const std::string& name, const std::string& value, const std
   const std::string written = name + ": " + value;
   const auto read = read_conf_line(written);
   return read && read->name == name && read->value == value
-             ? Status(Done{})
+             ? check_option_value(what, name, value)
              : fail(Errc::invalid_input,
                     formatted("corosync would not read '{}' as it is meant", written));
 }
@@ -113,6 +120,10 @@ Status put_options(ConfSection& conf, const std::string& keyword, const Words& w
   }
   for (const auto& [name, value] : *options) {
     conf.section(group->section).set(formatted("{}{}", group->prefix, name), value);
+  }
+  if (keyword == "crypto" && encrypts_without_hash(conf.section("totem"))) {
+    return fail(Errc::invalid_input,
+                "if crypto option 'cipher' is enabled, crypto option 'hash' must be enabled too");
   }
   if (keyword == "quorum") {
     settle_two_node(conf);

@@ -113,5 +113,27 @@ TEST(CorosyncOptions, AreWrittenUnderTheNamesOfCorosync) {
   EXPECT_FALSE(put_options(changed, "quorum", {"two_node=1"}));
 }
 
+TEST(CorosyncOptions, HaveOnlyValuesThatCorosyncCanRead) {
+  for (const auto& [keyword, option] :
+       std::vector<std::pair<std::string, std::string>>{{"quorum", "wait_for_all=yes"},
+                                                        {"quorum", "last_man_standing_window=10s"},
+                                                        {"totem", "token=-1"},
+                                                        {"totem", "token=5"},
+                                                        {"totem", "token=4294967296"},
+                                                        {"transport", "ip_version=4"},
+                                                        {"crypto", "cipher=rot13"},
+                                                        {"compression", "model=zip"}}) {
+    ConfSection changed = conf();
+    EXPECT_FALSE(put_options(changed, keyword, {option})) << option;
+    EXPECT_EQ(changed.text(), kConf);
+  }
+  ConfSection changed = conf();
+  EXPECT_EQ(put_options(changed, "quorum", {"wait_for_all=yes"}).error().context,
+            "'yes' is not a valid wait_for_all value, use '0', '1'");
+  EXPECT_TRUE(put_options(changed, "quorum", {"wait_for_all=1"}));
+  EXPECT_FALSE(add_device(changed, {"model", "net", "host=a", "algorithm=lms", "port=70000"}));
+  EXPECT_FALSE(put_options(changed, "crypto", {"cipher=aes256", "hash=none"}));
+}
+
 }  // namespace
 }  // namespace mainstay::membership
