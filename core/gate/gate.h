@@ -34,7 +34,9 @@ class Gate {
   /// To be called every 15 s.
   void beat();
   /// Nobody is logged in, or about to be.
-  bool is_idle() const { return logins_.empty() && checks_ == 0; }
+  bool is_idle() const {
+    return logins_.empty() && checks_ == 0 && !pace_.has_recent_failures(settings_.clock());
+  }
 
  private:
   void log_in(const remote::HttpRequest& request, const Exchange& exchange);

@@ -15,6 +15,13 @@ Duration LoginPace::delay(const std::string& address, TimePoint now) const {
   return std::max(found->second.last + pause - now, Duration::zero());
 }
 
+bool LoginPace::has_recent_failures(TimePoint now) const {
+  constexpr int kMaxCounted = 12;
+  return std::ranges::any_of(entries_, [now](const auto& each) {
+    return now < each.second.last + kLongest * std::min(each.second.failures, kMaxCounted);
+  });
+}
+
 void LoginPace::tried(const std::string& address, TimePoint now) {
   if (entries_.size() >= kMostAddresses && !entries_.contains(address)) {
     entries_.erase(std::min_element(entries_.begin(), entries_.end(), [](auto& a, auto& b) {

@@ -22,6 +22,9 @@ class LoginPace {
   /// Counts as failed until succeeded(): many at once are no way around it.
   void tried(const std::string& address, TimePoint now);
   void succeeded(const std::string& address) { entries_.erase(address); }
+  /// Whether failures are recent enough that the process must keep running. Each failure counts for
+  /// kLongest, up to an hour, so waiting for an exit gives no more attempts than the delay does.
+  bool has_recent_failures(TimePoint now) const;
 
  private:
   struct Entry {

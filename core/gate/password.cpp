@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <climits>
 #include <cstdlib>
 #include <cstring>
 #include <span>
@@ -92,12 +93,15 @@ class Pam {
 
 bool may_use_cluster(const passwd& user) {
   const group* const allowed = ::getgrnam(kGroup);  // NOLINT(concurrency-mt-unsafe): one thread
-  int count = 256;
-  std::vector<gid_t> groups(static_cast<std::size_t>(count));
+  if (user.pw_uid == 0 || allowed == nullptr) {
+    return user.pw_uid == 0;
+  }
+  const gid_t wanted = allowed->gr_gid;
+  int count = NGROUPS_MAX;
+  std::vector<gid_t> groups(NGROUPS_MAX);
   ::getgrouplist(user.pw_name, user.pw_gid, groups.data(), &count);
-  groups.resize(static_cast<std::size_t>(std::clamp(count, 0, 256)));
-  return user.pw_uid == 0 || (allowed != nullptr && std::find(groups.begin(), groups.end(),
-                                                              allowed->gr_gid) != groups.end());
+  groups.resize(static_cast<std::size_t>(std::clamp(count, 0, NGROUPS_MAX)));
+  return std::find(groups.begin(), groups.end(), wanted) != groups.end();
 }
 
 /// mainstayd logs it with what he does later. Only a kernel with audit has it.
@@ -115,14 +119,21 @@ Result<std::string> check_password(const Login& login, const std::string& direct
   return Pam(login, directory).check();
 }
 
+Status check_membership(const std::string& name) {
+  const passwd* const user = ::getpwnam(name.c_str());  // NOLINT(concurrency-mt-unsafe): one thread
+  return user != nullptr && may_use_cluster(*user)
+             ? Status(Done{})
+             : fail(Errc::permission_denied,
+                    "only root and members of group haclient may use the cluster");
+}
+
 Status become(const std::string& name) {
+  if (Status allowed = check_membership(name); !allowed) {
+    return allowed;
+  }
   const passwd* const user = ::getpwnam(name.c_str());  // NOLINT(concurrency-mt-unsafe): one thread
   if (user == nullptr) {
     return fail(Errc::permission_denied, "this host does not know the user " + name);
-  }
-  if (!may_use_cluster(*user)) {
-    return fail(Errc::permission_denied,
-                "only root and members of group haclient may use the cluster");
   }
   if (::geteuid() == 0) {
     remember_login(user->pw_uid);

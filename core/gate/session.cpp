@@ -15,6 +15,8 @@
 namespace mainstay::gate {
 namespace {
 
+constexpr const char* kLoginRefused = "user or password is wrong, or this account may not log in";
+
 AuditEntry read_order(const Json& outcome) {
   const bool well = control::number(outcome, "exit_status") == 0;
   return {.user = {},
@@ -90,7 +92,12 @@ void Session::log_in(const Login& login) {
              .result = may ? "done" : "denied",
              .reason = may ? "" : may.error().context});
   if (!may) {
-    answer(0, user ? refusal(may.error()) : refusal(401, may.error().context));
+    // Different responses would reveal whether the password of an account is right.
+    const bool is_invitation = is_host && !login.code.empty();
+    const bool is_denial = may.error().code == Errc::permission_denied;
+    answer(0, user && !is_denial
+                  ? refusal(may.error())
+                  : refusal(401, is_invitation ? may.error().context : kLoginRefused));
     return;  // the gate hangs up
   }
   if (!is_host) {
@@ -127,6 +134,17 @@ void Session::on_request(const ApiRequest& request) {
   auto call = call_for(request);
   if (!call) {
     answer(request.id, refusal(call.error()));
+    return;
+  }
+  // The process keeps the groups that the user had at login.
+  if (const Status allowed = call->change.empty() ? Done{} : check_membership(login_.user);
+      !allowed) {
+    log_audit({.user = login_.user,
+               .from = login_.from,
+               .did = call->change,
+               .result = "denied",
+               .reason = allowed.error().context});
+    answer(request.id, refusal(allowed.error()));
     return;
   }
   const std::string repetition = call->change.empty() ? "" : request.repetition;

@@ -25,7 +25,7 @@ export function login(again, done) {
   };
   return [
     h('h1', {}, 'Log in'),
-    h('p', { class: 'quiet' }, `With an account of ${location.hostname}: root, hacluster or another one in the group haclient.`),
+    h('p', { class: 'quiet' }, `With an account of ${location.hostname}: hacluster or another member of the group haclient.`),
     h('form', { class: 'login', onsubmit: send },
       h('div', { class: 'field' }, h('label', { for: 'user' }, 'User'),
         h('input', { id: 'user', name: 'user', value: 'hacluster', required: true, autocomplete: 'username', autocapitalize: 'off', spellcheck: 'false' })),

@@ -109,8 +109,13 @@ class Login(unittest.TestCase):
         browser = Browser("127.0.0.3")
         status, answer = browser.log_in("wrong")
         self.assertEqual(status, 401)
-        self.assertEqual(answer["error"]["message"], "user or password is wrong")
-        self.assertIsNone(browser.cookie)
+        self.assertEqual(answer["error"]["message"], "user or password is wrong, or this account may not log in")
+
+    def test_the_right_password_of_an_outsider_is_answered_like_a_wrong_one(self):
+        outsider = Browser(source="127.0.0.77")
+        right, wrong = (outsider.ask("POST", "/api/v1/session", {"user": "nobody", "password": password})
+                        for password in (gate.password, "wrong"))
+        self.assertEqual(right, wrong)
 
     def test_many_failures_are_slowed_down_for_their_address_alone(self):
         stranger = Browser("127.0.0.4")

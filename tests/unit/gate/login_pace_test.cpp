@@ -53,5 +53,16 @@ TEST(LoginPace, ForgetsTheQuietestAddressWhenThereAreTooMany) {
   EXPECT_EQ(pace.delay("quiet", kStart), Duration::zero());
 }
 
+TEST(LoginPace, KeepsTheProcessAliveLongerThanItsDelay) {
+  LoginPace pace;
+  const TimePoint start{};
+  EXPECT_FALSE(pace.has_recent_failures(start));
+  for (int i = 0; i < 20; ++i) {
+    pace.tried("10.0.0.1", start);
+  }
+  EXPECT_TRUE(pace.has_recent_failures(start + LoginPace::kLongest));
+  EXPECT_FALSE(pace.has_recent_failures(start + std::chrono::hours(1)));
+}
+
 }  // namespace
 }  // namespace mainstay::gate
