@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/read_file.h"
+#include "core/base/secrets.h"
 
 namespace mainstay::agenthost {
 namespace {
@@ -15,8 +16,18 @@ constexpr std::size_t kLongestSecret = 4'096;
 /// A device that fences runs under another name than its resource's, which its meta attributes say.
 std::string owner_of(const executor::RunFrame& frame) {
   const auto device = frame.meta.find("fence_device");
-  return device == frame.meta.end() ? frame.resource.substr(0, frame.resource.find(':'))
-                                    : device->second;
+  return device == frame.meta.end() || frame.standard != "stonith"
+             ? frame.resource.substr(0, frame.resource.find(':'))
+             : device->second;
+}
+
+/// Both names are text of the configuration, and root reads the file.
+Result<std::string> read_secret_file(const std::string& directory, const std::string& owner,
+                                     const std::string& name) {
+  if (!is_secret_file_name(owner) || !is_secret_file_name(name)) {
+    return fail(Errc::invalid_input, "'" + owner + "/" + name + "' is not a valid secret name");
+  }
+  return read_file(directory + "/" + owner + "/" + name, kLongestSecret);
 }
 
 }  // namespace
@@ -27,8 +38,7 @@ executor::EndedFrame SecretsRunner::run(executor::RunFrame&& frame,
     if (value != kElsewhere) {
       continue;
     }
-    const std::string path = directory_ + "/" + owner_of(frame) + "/" + name;
-    Result<std::string> secret = read_file(path, kLongestSecret);
+    Result<std::string> secret = read_secret_file(directory_, owner_of(frame), name);
     if (secret) {
       secret->erase(secret->find_last_not_of(" \t\r\n") + 1);
       value = std::move(*secret);

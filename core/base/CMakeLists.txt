@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 find_package(CLI11 REQUIRED)
-mainstay_library(base SOURCES audit.cpp child_process.cpp command_line.cpp error.cpp format.cpp json.cpp log.cpp log_line.cpp log_outlet.cpp memory.cpp nearest_word.cpp own_program.cpp read_file.cpp secrets.cpp time.cpp words.cpp write_file.cpp xml_escape.cpp)
+mainstay_library(base SOURCES audit.cpp child_process.cpp command_line.cpp error.cpp format.cpp json.cpp log.cpp log_line.cpp log_outlet.cpp memory.cpp nearest_word.cpp own_program.cpp printable.cpp read_file.cpp secrets.cpp time.cpp words.cpp write_file.cpp xml_escape.cpp)
 target_link_libraries(mainstay_base PUBLIC nlohmann_json::nlohmann_json)
 # Of fmt the declarations only: format.cpp compiles the library.
 target_include_directories(mainstay_base SYSTEM PUBLIC $<TARGET_PROPERTY:fmt::fmt-header-only,INTERFACE_INCLUDE_DIRECTORIES>)

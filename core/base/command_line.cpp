@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <sstream>
 #include <string_view>
 
 #include <CLI/CLI.hpp>
@@ -32,6 +33,23 @@ std::string describe(const CLI::App& group, const std::vector<std::string>& word
   return "unknown command '" + words.front() + "'" +
          (meant.empty() ? "" : "; did you mean '" + meant + "'?");
 }
+
+/// The library's parser of configuration files, behind a filter of their content.
+class FilteredConfig : public CLI::ConfigTOML {
+ public:
+  explicit FilteredConfig(std::function<std::string(const std::string&)> filter)
+      : filter_(std::move(filter)) {}
+
+  std::vector<CLI::ConfigItem> from_config(std::istream& input) const override {
+    std::ostringstream content;
+    content << input.rdbuf();
+    std::istringstream filtered(filter_(content.str()));
+    return CLI::ConfigTOML::from_config(filtered);
+  }
+
+ private:
+  std::function<std::string(const std::string&)> filter_;
+};
 
 }  // namespace
 
@@ -173,8 +191,14 @@ void CommandLine::set_version(const std::string& version) const {
   app_->set_version_flag("--version", version);
 }
 
-void CommandLine::set_configuration(const char* option, const char* file, const char* text) const {
-  app_->set_config(option, file, text);
+void CommandLine::set_configuration(
+    const char* option, const char* file, const char* text,
+    std::function<std::string(const std::string& path, const std::string& content)> filter) const {
+  const CLI::Option* const path = app_->set_config(option, file, text);
+  app_->config_formatter(std::make_shared<FilteredConfig>(
+      [path, filter = std::move(filter)](const std::string& content) {
+        return filter(path->as<std::string>(), content);
+      }));
 }
 
 void CommandLine::require_command() const {

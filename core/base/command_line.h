@@ -114,7 +114,10 @@ class CommandLine {
   Grammar grammar() const { return Grammar(*app_); }
   void set_version(const std::string& version) const;
   /// A file of lines "option = value", which the command line overrules.
-  void set_configuration(const char* option, const char* file, const char* text) const;
+  /// `filter` receives the file's path and content, and returns the content that is to be parsed.
+  void set_configuration(
+      const char* option, const char* file, const char* text,
+      std::function<std::string(const std::string& path, const std::string& content)> filter) const;
   /// One of its commands must be given.
   void require_command() const;
   /// `arguments` without the program's name. Nothing: all values are written.

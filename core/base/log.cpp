@@ -5,11 +5,12 @@
 
 #include <algorithm>
 #include <atomic>
-#include <cctype>
+#include <cstdlib>
 #include <memory>
 #include <mutex>
 
 #include "core/base/log_outlet.h"
+#include "core/base/printable.h"
 
 namespace mainstay {
 namespace {
@@ -32,14 +33,8 @@ void append_value(std::string& out, const std::string& value) {
   for (const char c : value) {
     if (c == '"' || c == '\\') {
       out += '\\';
-      out += c;
-    } else if (c == '\n') {
-      out += "\\n";
-    } else if (std::iscntrl(static_cast<unsigned char>(c)) != 0) {
-      out += '?';
-    } else {
-      out += c;
     }
+    out += c;
   }
   out += '"';
 }
@@ -56,7 +51,7 @@ std::string render_fields(const LogFields& fields) {
     out += '=';
     append_value(out, value);
   }
-  return out;
+  return printable(out);
 }
 
 void set_log_level(LogLevel level) noexcept {
@@ -72,7 +67,7 @@ void log(LogLevel level, std::string_view message, const LogFields& fields) noex
   }
   try {
     std::string line = "<" + std::to_string(static_cast<int>(level)) + ">";
-    line += message;
+    line += printable(message);
     if (!fields.empty()) {
       line += ' ';
       line += render_fields(fields);
@@ -90,7 +85,10 @@ void log(LogLevel level, std::string_view message, const LogFields& fields) noex
 }
 
 void log_without_waiting() {
-  g_outlet = std::make_unique<LogOutlet>(STDERR_FILENO);
+  const bool is_journal =
+      std::getenv("JOURNAL_STREAM") != nullptr;  // NOLINT(concurrency-mt-unsafe)
+  g_outlet =
+      std::make_unique<LogOutlet>(STDERR_FILENO, is_journal ? "/run/systemd/journal/stdout" : "");
 }
 
 void flush_log() noexcept {

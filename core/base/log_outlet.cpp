@@ -4,11 +4,16 @@
 #include <fcntl.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
+#include <sys/un.h>
 #include <unistd.h>
+
+#include <cerrno>
+#include <utility>
 
 namespace mainstay {
 
-LogOutlet::LogOutlet(int fd) : fd_(fd) {
+LogOutlet::LogOutlet(int fd, std::string journal_socket)
+    : fd_(fd), journal_socket_(std::move(journal_socket)) {
   struct stat status {};
   if (::fstat(fd, &status) != 0) {
     return;
@@ -22,10 +27,33 @@ LogOutlet::LogOutlet(int fd) : fd_(fd) {
   }
 }
 
+/// systemd keeps the streams across a restart of journald, but not across a stop and a start.
+bool LogOutlet::reconnect() const {
+  sockaddr_un address{};
+  address.sun_family = AF_UNIX;
+  journal_socket_.copy(static_cast<char*>(address.sun_path), sizeof address.sun_path - 1);
+  // The fields are: identifier, unit, priority, level prefix, and three kinds of forwarding.
+  const std::string header = std::string(program_invocation_short_name) + "\n\n6\n1\n0\n0\n0\n";
+  const UniqueFd stream(::socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
+  // NOLINTNEXTLINE(cppcoreguidelines-pro-type-reinterpret-cast): the socket API's own idiom.
+  const auto* const where = reinterpret_cast<const sockaddr*>(&address);
+  // Child processes inherit the descriptor and expect it to block.
+  return stream && ::connect(stream.get(), where, sizeof address) == 0 &&
+         ::send(stream.get(), header.data(), header.size(), MSG_NOSIGNAL) ==
+             static_cast<ssize_t>(header.size()) &&
+         ::fcntl(stream.get(), F_SETFL, 0) == 0 && ::dup2(stream.get(), fd_) == fd_;
+}
+
 std::size_t LogOutlet::write_some(std::string_view text) const {
-  const ssize_t written = is_socket_
-                              ? ::send(fd_, text.data(), text.size(), MSG_DONTWAIT | MSG_NOSIGNAL)
-                              : ::write(fd_, text.data(), text.size());
+  const auto put = [&] {
+    return is_socket_ ? ::send(fd_, text.data(), text.size(), MSG_DONTWAIT | MSG_NOSIGNAL)
+                      : ::write(fd_, text.data(), text.size());
+  };
+  ssize_t written = put();
+  const bool is_closed = written < 0 && is_socket_ && (errno == EPIPE || errno == ECONNRESET);
+  if (is_closed && !journal_socket_.empty() && reconnect()) {
+    written = put();
+  }
   return written > 0 ? static_cast<std::size_t>(written) : 0;
 }
 

@@ -18,7 +18,9 @@ class LogOutlet {
   static constexpr std::size_t kMaxKept = 256UL * 1024;
 
   /// `fd` stays the caller's, as it is: others who write there may want to wait.
-  explicit LogOutlet(int fd);
+  /// If `fd` is a stream to journald, `journal_socket` is the path of journald's stream socket.
+  /// When journald has closed the stream, a new connection then takes the place of `fd`.
+  explicit LogOutlet(int fd, std::string journal_socket = {});
 
   /// `line` ends with a newline.
   void write(std::string_view line);
@@ -28,8 +30,10 @@ class LogOutlet {
 
  private:
   std::size_t write_some(std::string_view text) const;
+  bool reconnect() const;
 
   int fd_;
+  std::string journal_socket_;
   bool is_socket_ = false;
   UniqueFd own_;  ///< another opening of the same pipe or terminal, which does not block
   std::string kept_;

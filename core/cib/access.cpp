@@ -12,9 +12,9 @@
 #include <pugixml.hpp>
 
 #include "core/base/format.h"
-#include "core/base/secrets.h"
 #include "core/cib/history.h"
 #include "core/cib/query.h"
+#include "core/cib/redaction.h"
 #include "core/cib/value_kind.h"
 
 namespace mainstay::cib {
@@ -300,9 +300,8 @@ class Comparison {
 
 /// Who may not change a parameter does not need to know a password.
 void hide_secret(pugi::xml_node node) {
-  if (std::string_view(node.name()) == "nvpair" && names_secret(value(node, "name")) &&
-      std::string_view(node.parent().name()) == "instance_attributes") {
-    node.attribute("value") = kHiddenSecret;
+  if (is_one_of(node.parent().name(), {"instance_attributes", "alert"})) {
+    redact(node);
   }
 }
 

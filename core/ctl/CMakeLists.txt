@@ -6,7 +6,7 @@ mainstay_may_be_carried(mainstay_bzip2 libbz2.a)
 
 # What its tests can reach of the program.
 mainstay_library(ctl
-  SOURCES cib_file.cpp corosync_view.cpp unit_state.cpp
+  SOURCES cib_file.cpp corosync_view.cpp this_host.cpp unit_state.cpp
   DEPENDS mainstay_command mainstay_base mainstay_cib mainstay_membership)
 target_link_libraries(mainstay_ctl PRIVATE mainstay_bzip2 nlohmann_json::nlohmann_json)
 

@@ -1,15 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/ctl/cluster_hosts.h"
 
-#include <ifaddrs.h>
-#include <netdb.h>
-#include <netinet/in.h>
-
 #include <algorithm>
-#include <array>
 #include <filesystem>
 #include <iterator>
-#include <memory>
 #include <optional>
 
 #include "core/base/read_file.h"
@@ -18,6 +12,7 @@
 #include "core/ctl/cib_access.h"
 #include "core/ctl/gates.h"
 #include "core/ctl/process.h"
+#include "core/ctl/this_host.h"
 #include "core/membership/packaged_conf.h"
 #include "core/remote/known_hosts.h"
 
@@ -91,35 +86,22 @@ command::HostOutcome end_here(Result<Running> running) {
   return {ended.exit_status, std::move(ended.output), std::move(ended.complaints)};
 }
 
-/// Whether an interface of this host has the address, written as numbers in the usual way.
-bool is_own_address(const std::string& node) {
-  ifaddrs* first = nullptr;
-  if (::getifaddrs(&first) != 0) {
-    return false;
-  }
-  const std::unique_ptr<ifaddrs, decltype(&::freeifaddrs)> owned(first, &::freeifaddrs);
-  for (const ifaddrs* entry = first; entry != nullptr; entry = entry->ifa_next) {
-    const int family = entry->ifa_addr != nullptr ? entry->ifa_addr->sa_family : AF_UNSPEC;
-    const socklen_t size = family == AF_INET    ? sizeof(sockaddr_in)
-                           : family == AF_INET6 ? sizeof(sockaddr_in6)
-                                                : 0;
-    std::array<char, NI_MAXHOST> text{};
-    if (size > 0 &&
-        ::getnameinfo(entry->ifa_addr, size, text.data(), text.size(), nullptr, 0,
-                      NI_NUMERICHOST) == 0 &&
-        node == text.data()) {
-      return true;
+/// corosync.conf knows the address of a node whose name does not resolve.
+bool leads_here(const std::string& name) {
+  if (const auto conf = configured_cluster()) {
+    for (const membership::ConfNode& node : conf->nodes) {
+      if (node.name == name && !node.address.empty()) {
+        return resolves_here(node.address);
+      }
     }
   }
-  return false;
+  return resolves_here(name);
 }
 
 }  // namespace
 
 bool is_this_host(const std::string& node) {
-  const std::string host = host_name();
-  return is_own_address(node) || node == host || node == host.substr(0, host.find('.')) ||
-         node.substr(0, node.find('.')) == host;
+  return is_own_address(node) || names_host(node, host_name(), leads_here);
 }
 
 Result<std::string> corosync_conf_here() {

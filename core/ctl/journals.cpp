@@ -15,6 +15,7 @@
 
 #include "core/base/read_file.h"
 #include "core/base/unique_fd.h"
+#include "core/command/show/journal.h"
 #include "core/ctl/cluster_hosts.h"
 #include "core/ctl/from_afar.h"
 #include "core/ctl/process.h"
@@ -63,6 +64,11 @@ std::optional<std::string> ask_journal_service(const std::string& order) {
     }
     answer.append(piece.data(), static_cast<std::size_t>(got));
   }
+  if (answer.size() >= kMaxJournals) {
+    tell(
+        "Warning: the journals are too large together, so some nodes are left out. Choose a "
+        "shorter period with --since and --until");
+  }
   return answer.empty() ? std::nullopt : std::optional(answer);
 }
 
@@ -105,6 +111,10 @@ std::map<std::string, std::string> journals_of_cluster(const command::HostOrder&
   for (RemoteOutcome& outcome : outcomes_of(order)) {
     if (outcome.error) {
       tell("Warning: " + outcome.error->context);
+    }
+    if (const std::string cut = command::note_truncation(outcome.host, outcome.output);
+        !cut.empty()) {
+      tell("Warning: " + cut);
     }
     if (!outcome.error || !outcome.output.empty()) {
       journals[outcome.host] = std::move(outcome.output);

@@ -17,10 +17,10 @@ namespace {
 using command::Procedure;
 using membership::ConfSection;
 
-/// What the script prints there.
+/// The certificate or key that the script prints there.
 Result<std::string> answer_of(const std::string& host, const command::Script& script) {
   const auto outcome = do_everywhere({host}, script).front();
-  return outcome.error ? Result<std::string>(*outcome.error) : outcome.output;
+  return outcome.error ? *outcome.error : command::base64_output(host, outcome.output);
 }
 
 /// All hosts have certificates for the server, and it one for the cluster.

@@ -8,7 +8,9 @@
 
 #include <algorithm>
 #include <array>
+#include <chrono>
 #include <utility>
+#include <variant>
 #include <vector>
 
 #include <boost/asio/buffer.hpp>
@@ -47,13 +49,14 @@ bool may_connect(int fd) {
   if (wanted == 0) {
     return false;
   }
-  std::vector<gid_t> groups(256);
-  auto size = static_cast<socklen_t>(groups.size() * sizeof(gid_t));
-  if (::getsockopt(fd, SOL_SOCKET, SO_PEERGROUPS, groups.data(), &size) != 0) {
-    return peer.gid == wanted;
-  }
-  groups.resize(size / sizeof(gid_t));
+  const std::vector<gid_t> groups = groups_of_peer(fd);
   return peer.gid == wanted || std::find(groups.begin(), groups.end(), wanted) != groups.end();
+}
+
+/// Whether the reply can take as long as an action of the cluster, or longer.
+bool is_long_wait(const control::Request& request) {
+  return std::holds_alternative<control::AwaitIdle>(request) ||
+         std::holds_alternative<control::AwaitChange>(request);
 }
 
 }  // namespace
@@ -73,12 +76,16 @@ class ControlSocket::Session : public std::enable_shared_from_this<Session> {
       read_header();
       return;
     }
-    names_.run(
-        {.arguments = {"timeout", "10", "id", std::to_string(peer.uid)}, .search_path = true}, {},
-        [this, uid = peer.uid](const Result<std::string>& identity) {
-          peer_.user = user_of(uid, identity.value_or(""));
-          read_header();
-        });
+    names_.run({.arguments = identity_command(peer.uid), .search_path = true}, {},
+               [this, uid = peer.uid](const Result<std::string>& identity) {
+                 auto user = user_of(uid, identity);
+                 if (!user) {
+                   write({.error = user.error()}, true);
+                   return;
+                 }
+                 peer_.user = std::move(*user);
+                 read_header();
+               });
   }
 
   void read_header() {
@@ -159,7 +166,16 @@ class ControlSocket::Session : public std::enable_shared_from_this<Session> {
       write({.error = request.error()}, false);
       return;
     }
+    if (is_long_wait(*request) && owner_->long_waits_.size() >= kMaxWaitingClients) {
+      write({.error = fail(Errc::limit_exceeded,
+                           "cannot wait for the cluster: too many clients are waiting. Try again")},
+            false);
+      return;
+    }
     const std::uint64_t id = owner_->next_id_++;
+    if (is_long_wait(*request)) {
+      owner_->long_waits_.insert(id);
+    }
     owner_->requests_[id] = id_;
     watch_for_hangup();
     owner_->handlers_.on_request(id, std::move(*request), peer_);
@@ -190,7 +206,7 @@ class ControlSocket::Session : public std::enable_shared_from_this<Session> {
 };
 
 ControlSocket::ControlSocket(boost::asio::io_context& io, Handlers handlers)
-    : io_(io), handlers_(std::move(handlers)), acceptor_(io) {}
+    : io_(io), handlers_(std::move(handlers)), acceptor_(io), accept_retry_(io) {}
 
 ControlSocket::~ControlSocket() {
   close();
@@ -225,13 +241,24 @@ Status ControlSocket::listen(const std::string& path) {
   return Done{};
 }
 
+/// Without a free descriptor the client stays in the queue, and every accept fails immediately.
+void ControlSocket::accept_later() {
+  if (!acceptor_.is_open()) {
+    return;
+  }
+  accept_retry_.expires_after(std::chrono::milliseconds(100));
+  accept_retry_.async_wait(while_alive_([this](const boost::system::error_code& /*error*/) {
+    if (acceptor_.is_open()) {
+      accept_next();
+    }
+  }));
+}
+
 void ControlSocket::accept_next() {
   acceptor_.async_accept(
       while_alive_([this](const boost::system::error_code& error, stream_protocol::socket socket) {
         if (error) {
-          if (acceptor_.is_open()) {
-            accept_next();
-          }
+          accept_later();
           return;
         }
         const std::uint64_t id = next_id_++;
@@ -259,6 +286,7 @@ void ControlSocket::answer(std::uint64_t id, const control::Reply& reply) {
   }
   const auto session = sessions_.find(request->second);
   requests_.erase(request);
+  long_waits_.erase(id);
   if (session != sessions_.end()) {
     session->second->write(reply, false);
   }
@@ -270,6 +298,7 @@ void ControlSocket::drop(std::uint64_t session) {
     if (it->second == session) {
       const std::uint64_t id = it->first;
       it = requests_.erase(it);
+      long_waits_.erase(id);
       handlers_.on_client_gone(id);
     } else {
       ++it;

@@ -7,10 +7,12 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/local/stream_protocol.hpp>
+#include <boost/asio/steady_timer.hpp>
 
 #include "core/base/result.h"
 #include "core/base/while_alive.h"
@@ -23,7 +25,10 @@ namespace mainstay::daemon {
 /// Limits: kMaxClients connections, one request at a time on each, frames up to control::kMaxFrame.
 class ControlSocket {
  public:
-  static constexpr std::size_t kMaxClients = 64;
+  static constexpr std::size_t kMaxClients = 192;
+  /// Of those, the clients that wait for the cluster. The rest is reserved for `status` and for the
+  /// agents, whose actions the waiting clients wait for.
+  static constexpr std::size_t kMaxWaitingClients = 64;
 
   struct Handlers {
     /// Each request is answered by exactly one call of answer() with this id, or the client goes
@@ -47,15 +52,18 @@ class ControlSocket {
  private:
   class Session;
   void accept_next();
+  void accept_later();
   void drop(std::uint64_t session);
 
   boost::asio::io_context& io_;
   Handlers handlers_;
   boost::asio::local::stream_protocol::acceptor acceptor_;
+  boost::asio::steady_timer accept_retry_;
   std::string path_;
   std::uint64_t next_id_ = 1;
   std::map<std::uint64_t, std::shared_ptr<Session>> sessions_;
   std::map<std::uint64_t, std::uint64_t> requests_;  // request id -> session id
+  std::set<std::uint64_t> long_waits_;               // request ids
   WhileAlive while_alive_;
 };
 

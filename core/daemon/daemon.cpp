@@ -74,6 +74,10 @@ Daemon::Daemon(const Parts& parts, Store store, bool corosync)
       heartbeat_(parts_.io) {}
 
 Status Daemon::start() {
+  for (const std::string& warning : parts_.options.warnings) {
+    log(LogLevel::warning, "the configuration file has a fault", {{"reason", warning}});
+    notice(warning);
+  }
   if (auto listening = socket_.listen(parts_.options.socket_path()); !listening) {
     return listening;
   }

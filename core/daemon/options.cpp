@@ -3,10 +3,15 @@
 
 #include <sys/utsname.h>
 
+#include <algorithm>
 #include <map>
+#include <string_view>
 #include <utility>
+#include <vector>
 
 #include "core/base/command_line.h"
+#include "core/base/format.h"
+#include "core/daemon/config_check.h"
 #include "core/daemon/install_paths.h"
 
 namespace mainstay::daemon {
@@ -22,11 +27,22 @@ std::string host_name() {
   return static_cast<const char*>(names.nodename);
 }
 
-}  // namespace
+std::vector<std::string> setting_names() {
+  return {"membership",  "node-name", "state-dir",        "run-dir",  "agent-dir",
+          "libexec-dir", "watchdog",  "watchdog-timeout", "log-level"};
+}
 
-ParsedOptions parse_options(std::span<char*> arguments) {
-  ParsedOptions parsed;
-  Options& options = parsed.options;
+/// The result of one pass over the command line and the configuration file.
+struct Reading {
+  Options options;
+  std::optional<CommandLine::Stop> stop;
+  ConfigCheck check;
+  bool is_normalized = false;  ///< the file had a byte order mark or CR line ends
+};
+
+Reading read_options(std::span<char*> arguments, bool normalize) {
+  Reading reading;
+  Options& options = reading.options;
   options.arguments = arguments;
   options.state_dir = kStateDir;
   options.run_dir = kRunDir;
@@ -44,7 +60,14 @@ ParsedOptions parse_options(std::span<char*> arguments) {
 
   const CommandLine command_line("mainstayd", "mainstay's cluster resource manager daemon");
   command_line.set_version(std::string("mainstayd ") + kVersion);
-  command_line.set_configuration("--config", kConfigFile, "Configuration file (option = value)");
+  command_line.set_configuration("--config", kConfigFile, "Configuration file (option = value)",
+                                 [&](const std::string& path, const std::string& content) {
+                                   std::string text =
+                                       normalize ? normalize_config(content) : content;
+                                   reading.is_normalized = text != content;
+                                   reading.check = check_config(path, text, setting_names());
+                                   return text;
+                                 });
   const Grammar grammar = command_line.grammar();
   grammar.add_choice("--membership", options.membership, kinds, "auto, corosync or standalone")
       .last_counts();
@@ -65,14 +88,53 @@ ParsedOptions parse_options(std::span<char*> arguments) {
   grammar
       .add_choice("--log-level", options.log_level, levels, "error, warning, notice, info or debug")
       .last_counts();
-  if (const auto stop = command_line.read({arguments.begin() + 1, arguments.end()})) {
-    parsed.run = false;
-    parsed.exit_code = stop->explain();
-  }
+  reading.stop = command_line.read({arguments.begin() + 1, arguments.end()});
+  options.warnings = reading.check.warnings;
   if (options.node_name.empty()) {
     options.node_name = host_name();
   }
-  return parsed;
+  return reading;
+}
+
+/// The library's error, or a better one if it is about a value in the configuration file.
+std::string explain_fault(const Reading& reading, const std::string& fault) {
+  const std::map<std::string, std::string> valid{
+      {"membership", "auto, corosync or standalone"},
+      {"log-level", "error, warning, notice, info or debug"},
+      {"watchdog-timeout", "a number of seconds"}};
+  for (const auto& [name, values] : valid) {
+    const std::string option = "--" + name;
+    const auto location = reading.check.locations.find(name);
+    const bool is_typed = std::ranges::any_of(reading.options.arguments, [&](const char* argument) {
+      return std::string_view(argument).starts_with(option);
+    });
+    if (location != reading.check.locations.end() && !is_typed &&
+        fault.find(option) != std::string::npos) {
+      return formatted("{} is not a valid {}. Use {}", location->second, name, values);
+    }
+  }
+  return fault;
+}
+
+}  // namespace
+
+ParsedOptions parse_options(std::span<char*> arguments) {
+  Reading reading = read_options(arguments, true);
+  if (!reading.stop) {
+    return {.options = std::move(reading.options)};
+  }
+  CommandLine::Stop stop = *reading.stop;
+  stop.fault = explain_fault(reading, stop.fault);
+  // Earlier releases did not see the lines behind a byte order mark or a CR, and started.
+  if (reading.is_normalized && !stop.served) {
+    if (Reading as_released = read_options(arguments, false); !as_released.stop) {
+      as_released.options.warnings = {stop.fault +
+                                      ". Until then, other settings in that file may "
+                                      "be ignored too"};
+      return {.options = std::move(as_released.options)};
+    }
+  }
+  return {.options = std::move(reading.options), .run = false, .exit_code = stop.explain()};
 }
 
 std::optional<Options> read_again(const Options& options) {

@@ -6,6 +6,7 @@
 #include <optional>
 #include <span>
 #include <string>
+#include <vector>
 
 #include "core/base/log.h"
 
@@ -27,7 +28,8 @@ struct Options {
   std::string watchdog;     ///< the device that resets this host unless it is fed; empty: none
   std::uint32_t watchdog_timeout = 10;  ///< in seconds
   LogLevel log_level = LogLevel::info;
-  std::span<char*> arguments;  ///< main()'s, of which all this was read
+  std::vector<std::string> warnings;  ///< about lines of mainstay.conf that have no effect
+  std::span<char*> arguments;         ///< main()'s, of which all this was read
 
   std::string socket_path() const { return run_dir + "/mainstayd.sock"; }
   std::string cib_dir() const { return state_dir + "/cib"; }

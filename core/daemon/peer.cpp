@@ -1,45 +1,59 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/daemon/peer.h"
 
+#include <sys/socket.h>
+
+#include <cerrno>
 #include <string_view>
 
 #include "core/base/format.h"
 #include "core/base/read_file.h"
+#include "core/base/words.h"
 
 namespace mainstay::daemon {
 namespace {
 
 constexpr std::string_view kNoLogin = "4294967295";
 
-/// The names in "1000(alice),105(haclient)".
-std::vector<std::string> names_in(std::string_view list) {
-  std::vector<std::string> names;
-  while (true) {
-    const std::size_t begin = list.find('(');
-    const std::size_t end = list.find(')', begin);
-    if (begin == std::string_view::npos || end == std::string_view::npos) {
-      return names;
-    }
-    names.emplace_back(list.substr(begin + 1, end - begin - 1));
-    list.remove_prefix(end + 1);
-  }
-}
-
-std::string_view field(std::string_view identity, std::string_view name) {
-  const std::size_t at = identity.find(name);
-  return at == std::string_view::npos ? std::string_view() : identity.substr(at + name.size());
-}
+constexpr std::string_view kEndOfIdentity = "end";
 
 }  // namespace
 
-cib::User user_of(uid_t uid, const std::string& identity) {
-  const std::string_view text = identity;
-  const std::vector<std::string> names = names_in(text.substr(0, text.find(" gid=")));
-  cib::User user{.name = names.empty() ? std::to_string(uid) : names.front(),
-                 .groups = names_in(field(text, " groups=")),
-                 .privileged = false};
-  user.privileged = user.name == "hacluster";
-  return user;
+/// The output is the user's name and its groups' names, each followed by a zero byte, and an end
+/// marker. `id` exits with 1 for a group without a name, and prints its number.
+std::vector<std::string> identity_command(uid_t uid) {
+  const std::string script =
+      formatted("id -zun {0} && {{ id -zGn {0} 2>/dev/null; [ $? -le 1 ]; }} && printf {1}", uid,
+                kEndOfIdentity);
+  return {"timeout", "10", "sh", "-c", script};
+}
+
+Result<cib::User> user_of(uid_t uid, const Result<std::string>& identity) {
+  std::vector<std::string> names;
+  std::string_view rest = identity ? std::string_view(*identity) : std::string_view();
+  while (rest.find('\0') != std::string_view::npos) {
+    names.emplace_back(take_until(rest, '\0'));
+  }
+  if (names.size() < 2 || rest != kEndOfIdentity) {
+    return fail(Errc::permission_denied,
+                formatted("cannot look up user {0} and its groups: {1}. Check the user database "
+                          "with: id {0}",
+                          uid, identity ? "the list is incomplete" : identity.error().context));
+  }
+  return cib::User{.name = names.front(),
+                   .groups = {names.begin() + 1, names.end()},
+                   .privileged = names.front() == "hacluster"};
+}
+
+std::vector<gid_t> groups_of_peer(int socket) {
+  socklen_t size = 0;
+  if (::getsockopt(socket, SOL_SOCKET, SO_PEERGROUPS, nullptr, &size) == 0 || errno != ERANGE) {
+    return {};
+  }
+  std::vector<gid_t> groups(size / sizeof(gid_t));  // The kernel's limit is NGROUPS_MAX.
+  return ::getsockopt(socket, SOL_SOCKET, SO_PEERGROUPS, groups.data(), &size) == 0
+             ? groups
+             : std::vector<gid_t>();
 }
 
 std::string login_of(pid_t process) {

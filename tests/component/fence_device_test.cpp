@@ -66,5 +66,20 @@ TEST_F(FenceDevice, ThatIsNotInstalledCanBeStopped) {
   EXPECT_EQ(perform(request("stonith:fence_none", "N", "stop")).exit_code, 0);
 }
 
+TEST_F(FenceDevice, ReadsNoSecretOutsideItsOwnDirectory) {
+  const fencing::Device by_owner{.id = "D/../D",
+                                 .agent = {"stonith", "", "fence_scribe"},
+                                 .parameters = {{"password", "lrm://"}}};
+  fencing::Device by_name = by_owner;
+  by_name.id = "D";
+  by_name.parameters = {{"../D/password", "lrm://"}};
+  int call_id = 1'000;
+  for (const fencing::Device& device : {by_owner, by_name}) {
+    model::ActionRequest off = fencing::request_for(device, "node2", "off", Duration{20'000});
+    off.call_id = ++call_id;
+    EXPECT_THAT(perform(off).exit_reason, testing::HasSubstr("is not a valid secret name"));
+  }
+}
+
 }  // namespace
 }  // namespace mainstay

@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/command/hosts/backup.h"
 
-#include <string_view>
-
 #include <pugixml.hpp>
 
-#include "core/base/secrets.h"
 #include "core/base/shell_quote.h"
 #include "core/cib/print.h"
+#include "core/cib/redaction.h"
 #include "core/command/hosts/cluster.h"
 
 namespace mainstay::command {
@@ -63,9 +61,7 @@ std::string without_secrets(const cib::Document& cib) {
   pugi::xml_document copy;
   copy.append_copy(cib.root());
   copy.find_node([](pugi::xml_node node) {
-    if (std::string_view(node.name()) == "nvpair" && names_secret(node.attribute("name").value())) {
-      node.attribute("value") = kHiddenSecret;
-    }
+    cib::redact(node);
     return false;
   });
   std::string text;

@@ -2,6 +2,7 @@
 #include "core/command/hosts/quorum_device.h"
 
 #include "core/base/format.h"
+#include "core/base/shell_quote.h"
 
 namespace mainstay::command {
 namespace {
@@ -51,13 +52,28 @@ Script serve_quorum() {
          "base64 -w0 /etc/corosync/qnetd/nssdb/qnetd-cacert.crt";
 }
 
+Result<std::string> base64_output(const std::string& host, std::string output) {
+  output.erase(output.find_last_not_of('\n') + 1);
+  const bool is_base64 =
+      !output.empty() && output.size() % 4 == 0 &&
+      output.find_first_not_of(
+          "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/=") == std::string::npos;
+  if (!is_base64) {
+    return fail(Errc::invalid_input,
+                formatted("cannot read the certificate from {}: the output is not base64. Make "
+                          "sure that root's shell startup files print nothing there",
+                          host));
+  }
+  return output;
+}
+
 Script sign_certificate(const std::string& cluster, const std::string& request) {
   return formatted(
       "file=$(mktemp) && printf %s {} | base64 -d >\"$file\" && "
       "corosync-qnetd-certutil -s -c \"$file\" -n {} >/dev/null && "
       "base64 -w0 /etc/corosync/qnetd/nssdb/cluster-{}.crt; status=$?; rm -f \"$file\"; "
       "exit $status",
-      request, cluster, cluster);
+      shell_quote(request), shell_quote(cluster), shell_quote(cluster));
 }
 
 std::vector<HostFile> device_files(const std::string& server, const std::string& key) {
@@ -77,7 +93,7 @@ Script request_certificate(const std::string& cluster) {
   return begin_database() + formatted(
                                 " && corosync-qdevice-net-certutil -r -n {} >/dev/null && "
                                 "base64 -w0 nssdb/qdevice-net-node.crq",
-                                cluster);
+                                shell_quote(cluster));
 }
 
 Script take_certificate(const std::string& cluster, const std::string& certificate) {
@@ -85,7 +101,7 @@ Script take_certificate(const std::string& cluster, const std::string& certifica
       "cd /etc/corosync/qdevice/net && printf %s {} | base64 -d >nssdb/cluster-{}.crt && "
       "corosync-qdevice-net-certutil -M -c nssdb/cluster-{}.crt >/dev/null && "
       "base64 -w0 nssdb/qdevice-net-node.p12",
-      certificate, cluster, cluster);
+      shell_quote(certificate), shell_quote(cluster), shell_quote(cluster));
 }
 
 Script use_device_files() {

@@ -3,6 +3,7 @@
 // Scripts print what the next one is given, as base64. The names of clusters need no quotes.
 #pragma once
 
+#include "core/base/result.h"
 #include "core/command/hosts/procedure.h"
 
 namespace mainstay::command {
@@ -30,5 +31,9 @@ Script use_device_files();
 Procedure start_device(const Words& hosts);
 Procedure restart_device(const Words& hosts);
 Procedure stop_device(const Words& hosts);
+
+/// The certificate or key in the output of one of these scripts on `host`.
+/// Errors: Errc::invalid_input if the output is anything but one line of base64.
+Result<std::string> base64_output(const std::string& host, std::string output);
 
 }  // namespace mainstay::command

@@ -8,6 +8,7 @@
 
 #include "core/base/format.h"
 #include "core/base/json.h"
+#include "core/base/printable.h"
 #include "core/command/show/journal.h"
 #include "core/command/words.h"
 
@@ -68,8 +69,8 @@ std::vector<Deed> deeds_in(const std::map<std::string, std::string>& journals) {
 }  // namespace
 
 std::string audit_script(const std::string& since, const std::string& until) {
-  return journal_script("-u mainstayd -u 'mainstay-session@*'", since, until) +
-         " | sed -n '/]: audit /p'";
+  return journal_script("-u mainstayd -u 'mainstay-session@*'", since, until,
+                        "sed -n '/]: audit /p'");
 }
 
 std::string audit_sentence(const AuditEntry& entry) {
@@ -86,8 +87,8 @@ std::string audit_sentence(const AuditEntry& entry) {
 std::string audit_text(const std::map<std::string, std::string>& journals) {
   std::string text;
   for (const Deed& deed : deeds_in(journals)) {
-    text +=
-        formatted("{}  {:<12}  {}\n", local_time(deed.at), deed.host, audit_sentence(deed.entry));
+    text += formatted("{}  {:<12}  {}\n", local_time(deed.at), deed.host,
+                      printable(audit_sentence(deed.entry)));
   }
   return text;
 }

@@ -9,6 +9,7 @@
 #include "core/base/format.h"
 #include "core/base/json.h"
 #include "core/base/log_line.h"
+#include "core/base/printable.h"
 #include "core/command/show/audit.h"
 #include "core/command/show/journal.h"
 
@@ -126,7 +127,8 @@ std::string journal_moment(const std::string& said, LocalTime now) {
 std::string events_text(const std::map<std::string, std::string>& journals, const Words& about) {
   std::string text;
   for (const Event& event : events_about(journals, about)) {
-    text += formatted("{}  {:<12}  {}\n", local_time(event.at), join(event.hosts, " "), event.text);
+    text += formatted("{}  {:<12}  {}\n", local_time(event.at), join(event.hosts, " "),
+                      printable(event.text));
   }
   return text;
 }

@@ -7,18 +7,41 @@
 #include <string_view>
 #include <utility>
 
+#include "core/base/format.h"
+#include "core/base/printable.h"
 #include "core/base/shell_quote.h"
 #include "core/base/unix_time.h"
 
 namespace mainstay::command {
 
 std::string journal_script(const std::string& units, const std::string& since,
-                           const std::string& until) {
-  std::string script = "journalctl " + units + " --priority=notice --output=short-unix --no-pager";
+                           const std::string& until, const std::string& filter) {
+  // Without --all, a message that an older release logged with invalid UTF-8 is "blob data".
+  std::string script =
+      "journalctl " + units + " --all --priority=notice --output=short-unix --no-pager";
   for (const auto& [option, moment] : {std::pair("--since", since), std::pair("--until", until)}) {
     script += moment.empty() ? "" : std::string(" ") + option + " " + shell_quote(moment);
   }
-  return script;
+  // sh has no pipefail, so descriptor 3 carries journalctl's exit status past the pipe.
+  return formatted(
+      "{{ code=$({{ {{ {}; echo $? >&3; }} | {} | tail -c {} >&4; }} 3>&1); }} 4>&1; exit $code",
+      script, filter, kMaxJournalBytes);
+}
+
+std::string note_truncation(const std::string& host, std::string& journal) {
+  if (journal.size() < kMaxJournalBytes) {
+    return {};
+  }
+  // A node of a release before 0.3.0 does not apply the limit, and its transport cuts the end.
+  const bool is_newest_kept = journal.size() == kMaxJournalBytes;
+  if (is_newest_kept) {
+    journal.erase(0, journal.find('\n') + 1);
+  }
+  return formatted(
+      "the journal of {} has more than {} MiB in this period, so {}. Choose a shorter period with "
+      "--since and --until",
+      host, kMaxJournalBytes >> 20U,
+      is_newest_kept ? "its oldest entries are left out" : "its newest entries may be missing");
 }
 
 /// "1766584800.123456 node1 mainstayd[123]: planned action=…"; other lines are journalctl's own.
@@ -36,7 +59,7 @@ std::vector<JournalLine> read_journal(const std::string& journal) {
       continue;
     }
     read.push_back({.at = from_unix_seconds(seconds) + Duration(micros / 1000),
-                    .told = parse_log_line(std::string_view(line).substr(message + 3))});
+                    .told = parse_log_line(printable(std::string_view(line).substr(message + 3)))});
   }
   return read;
 }

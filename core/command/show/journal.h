@@ -10,9 +10,17 @@
 
 namespace mainstay::command {
 
-/// `units`: "-u mainstayd". The period as journalctl takes it; empty: all.
+/// A node returns at most this much of its journal: the newest part.
+inline constexpr std::size_t kMaxJournalBytes = 15UL << 20U;
+
+/// `units`: "-u mainstayd". The period as journalctl takes it; empty: all. `filter` is a shell
+/// command that selects lines before the limit applies. The script exits as journalctl did.
 std::string journal_script(const std::string& units, const std::string& since,
-                           const std::string& until);
+                           const std::string& until, const std::string& filter = "cat");
+
+/// If `journal`, the script's output from `host`, has reached the limit: removes its partial first
+/// line and returns a warning that says which entries are missing. Otherwise returns "".
+std::string note_truncation(const std::string& host, std::string& journal);
 
 struct JournalLine {
   WallTime at;

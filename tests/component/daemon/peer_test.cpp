@@ -1,31 +1,76 @@
 // SPDX-License-Identifier: Apache-2.0
-// Names of users, as `id` prints them.
+// The user and groups of a client, from the kernel and the user database.
 #include "core/daemon/peer.h"
 
 #include <gmock/gmock.h>
+#include <grp.h>
 #include <gtest/gtest.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include <array>
+#include <cstdlib>
+#include <numeric>
+
+#include "core/daemon/short_program.h"
 
 namespace mainstay::daemon {
 namespace {
 
+using namespace std::string_literals;
+using testing::Contains;
 using testing::ElementsAre;
-using testing::IsEmpty;
 
-TEST(Peer, HasTheNamesThatTheSystemTells) {
-  const cib::User alice =
-      user_of(1000, "uid=1000(alice) gid=1000(users) groups=1000(users),105(haclient),7(a b)\n");
-  EXPECT_EQ(alice.name, "alice");
-  EXPECT_THAT(alice.groups, ElementsAre("users", "haclient", "a b"));
-  EXPECT_FALSE(alice.privileged);
-  EXPECT_TRUE(user_of(102, "uid=102(hacluster) gid=105(haclient) groups=105(haclient)").privileged);
+Result<cib::User> look_up_in_german(uid_t uid) {
+  std::vector<std::string> command = identity_command(uid);
+  command.insert(command.begin(), {"env", "LANG=C.UTF-8", "LANGUAGE=de"});
+  boost::asio::io_context io;
+  ShortProgram program(io);
+  Result<cib::User> user = Error{};
+  program.run({.arguments = command, .search_path = true}, {},
+              [&](const Result<std::string>& output) { user = user_of(uid, output); });
+  io.run();
+  return user;
 }
 
-TEST(Peer, GoesByItsNumberWhereNobodyKnowsIt) {
-  const cib::User unknown = user_of(4711, "");
-  EXPECT_EQ(unknown.name, "4711");
-  EXPECT_THAT(unknown.groups, IsEmpty());
-  EXPECT_FALSE(unknown.privileged);
-  EXPECT_EQ(user_of(4711, "uid=4711 gid=105(haclient) groups=105(haclient)").name, "4711");
+TEST(Peer, HasTheNamesOfTheUserDatabase) {
+  const auto alice = user_of(1000, "alice\0users\0haclient\0a (b) c\0end"s);
+  ASSERT_TRUE(alice);
+  EXPECT_EQ(alice->name, "alice");
+  EXPECT_THAT(alice->groups, ElementsAre("users", "haclient", "a (b) c"));
+  EXPECT_FALSE(alice->privileged);
+  EXPECT_TRUE(user_of(102, "hacluster\0haclient\0end"s)->privileged);
+}
+
+TEST(Peer, HasItsGroupsInEveryLanguage) {
+  const auto root = look_up_in_german(0);
+  ASSERT_TRUE(root) << root.error().context;
+  EXPECT_EQ(root->name, "root");
+  EXPECT_THAT(root->groups, Contains("root"));
+}
+
+TEST(Peer, IsRefusedUnlessTheLookupIsComplete) {
+  EXPECT_FALSE(look_up_in_german(47'110'815));
+  EXPECT_FALSE(user_of(1000, fail(Errc::timed_out, "exit status 124")));
+  EXPECT_FALSE(user_of(1000, "alice\0users\0hacl"s));
+  EXPECT_FALSE(user_of(1000, "alice\0end"s));
+}
+
+[[noreturn]] void exit_with_success_if_groups_arrive(std::size_t count) {
+  std::vector<gid_t> groups(count);
+  std::iota(groups.begin(), groups.end(), 1000);
+  std::array<int, 2> ends{};
+  const bool arrive = ::setgroups(groups.size(), groups.data()) == 0 &&
+                      ::socketpair(AF_UNIX, SOCK_STREAM, 0, ends.data()) == 0 &&
+                      groups_of_peer(ends[0]) == groups;
+  std::_Exit(arrive ? 0 : 1);
+}
+
+TEST(Peer, MayBeInAnyNumberOfGroups) {
+  if (::geteuid() != 0) {
+    GTEST_SKIP() << "only root can set its groups";
+  }
+  EXPECT_EXIT(exit_with_success_if_groups_arrive(300), testing::ExitedWithCode(0), "");
 }
 
 }  // namespace

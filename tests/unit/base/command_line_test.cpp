@@ -18,7 +18,8 @@ class ACommandLine : public testing::Test {
         .last_counts();
     grammar.add_option("--place", place, "").last_counts();
     grammar.add_option("--fd", fd, "");
-    line.set_configuration("--config", "/nonexistent", "");
+    line.set_configuration("--config", "/nonexistent", "",
+                           [](const std::string&, const std::string& content) { return content; });
   }
 
   CommandLine line{"program", "does nothing"};

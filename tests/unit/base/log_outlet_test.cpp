@@ -4,6 +4,7 @@
 #include <fcntl.h>
 #include <gtest/gtest.h>
 #include <sys/socket.h>
+#include <sys/un.h>
 #include <unistd.h>
 
 #include <array>
@@ -78,6 +79,28 @@ TEST(LogOutlet, OutlivesAJournalThatIsGone) {
   LogOutlet outlet(ours.get());
   outlet.write("<6>nobody hears this\n");  // SIGPIPE would end the test
   outlet.flush();
+}
+
+TEST(LogOutlet, ReconnectsToAJournalThatWasStoppedAndStarted) {
+  std::array<int, 2> ends{};
+  ASSERT_EQ(::socketpair(AF_UNIX, SOCK_STREAM, 0, ends.data()), 0);
+  const UniqueFd stream(ends[0]);
+  ::close(ends[1]);
+  const std::string path = testing::TempDir() + "journal-" + std::to_string(::getpid());
+  LogOutlet outlet(stream.get(), path);
+  outlet.write("<5>while it was stopped\n");
+
+  sockaddr_un address{};
+  address.sun_family = AF_UNIX;
+  path.copy(address.sun_path, sizeof address.sun_path - 1);
+  const UniqueFd journal(::socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK, 0));
+  ASSERT_EQ(::bind(journal.get(), reinterpret_cast<const sockaddr*>(&address), sizeof address), 0);
+  ASSERT_EQ(::listen(journal.get(), 1), 0);
+  outlet.write("<5>afterwards\n");
+  const UniqueFd accepted(::accept(journal.get(), nullptr, nullptr));
+  ::unlink(path.c_str());
+  EXPECT_EQ(read_now(accepted.get()),
+            "unit_base\n\n6\n1\n0\n0\n0\n<5>while it was stopped\n<5>afterwards\n");
 }
 
 }  // namespace

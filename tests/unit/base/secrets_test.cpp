@@ -17,8 +17,9 @@ std::string hidden(std::string argument) {
 }
 
 TEST(Secrets, AreKnownByTheirParametersNames) {
-  for (const char* name : {"password", "passwd", "snmp_priv_passwd", "Secret_Key", "community",
-                           "apikey", "api_key", "private_key"}) {
+  for (const char* name :
+       {"password", "passwd", "snmp_priv_passwd", "Secret_Key", "community", "apikey", "api_key",
+        "private_key", "webhook_header", "test_pass", "access-key"}) {
     EXPECT_TRUE(names_secret(name)) << name;
   }
   for (const char* name : {"ip", "key", "login", "pcmk_host_list", "bypass"}) {
@@ -39,6 +40,18 @@ TEST(Secrets, AreInNoCore) {
   leave_no_core();
   EXPECT_EQ(::prctl(PR_GET_DUMPABLE), 0);
   ::prctl(PR_SET_DUMPABLE, 1);
+}
+
+TEST(Secrets, AreFoundInsideOfValues) {
+  EXPECT_TRUE(holds_secret("primary_conninfo_opt", "keepalives=1 password=x"));
+  EXPECT_TRUE(holds_secret("url", "https://alice:x@example.org/"));
+  EXPECT_FALSE(holds_secret("url", "qemu+ssh://alice@example.org:22/system"));
+  EXPECT_FALSE(holds_secret("options", "rw,vers=4"));
+}
+
+TEST(Secrets, LeaveOnlyTheServerOfARecipient) {
+  EXPECT_EQ(without_url_secrets("https://a:b@chat:8/hooks/T0?k=1"), "https://chat:8/******");
+  EXPECT_EQ(without_url_secrets("ops@example.org"), "ops@example.org");
 }
 
 }  // namespace

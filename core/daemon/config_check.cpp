@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/daemon/config_check.h"
+
+#include <algorithm>
+
+#include "core/base/format.h"
+#include "core/base/nearest_word.h"
+#include "core/base/printable.h"
+#include "core/base/words.h"
+
+namespace mainstay::daemon {
+namespace {
+
+constexpr std::size_t kMaxQuoted = 80;
+
+std::string_view strip(std::string_view text, std::string_view characters = " \t") {
+  text.remove_prefix(std::min(text.find_first_not_of(characters), text.size()));
+  return text.substr(0, text.find_last_not_of(characters) + 1);
+}
+
+std::string excerpt(std::string_view text) {
+  return printable(text.substr(0, kMaxQuoted));
+}
+
+/// Checks one line after the other.
+class ConfigChecker {
+ public:
+  explicit ConfigChecker(const std::vector<std::string>& known) : known_(known) {}
+
+  /// The fault of a line that is neither empty nor a comment; empty if it has none.
+  std::string fault_of(std::string_view line, const std::string& location) {
+    if (line.starts_with('[') && line.ends_with(']')) {
+      section_ = strip(line, "[]") == "default" ? "" : excerpt(line);
+      return {};
+    }
+    const bool has_value = line.find('=') != std::string_view::npos;
+    const std::string name(strip(strip(take_until(line, '=')), "\"'"));
+    const std::string_view value = strip(line.substr(0, line.find('#')));
+    if (std::ranges::find(known_, name) == known_.end()) {
+      return unknown_name(name, has_value);
+    }
+    if (!section_.empty()) {
+      return formatted("'{}' is ignored because it follows {}. Remove that line", name, section_);
+    }
+    const std::string shown = formatted("{}: '{}'", location, excerpt(strip(value, "\"'")));
+    if (!locations_.emplace(name, shown).second) {
+      return formatted("'{}' is set more than once. Remove all but one line", name);
+    }
+    if (!has_value) {
+      return formatted("'{0}' has no value. Write: {0} = VALUE", name);
+    }
+    const bool is_quoted = value.starts_with('"') || value.starts_with('\'');
+    return !is_quoted && value.find_first_of(" ,") != std::string_view::npos
+               ? formatted("only the last word of '{}' is used. Put the value in quotes", name)
+               : "";
+  }
+
+  const std::map<std::string, std::string>& locations() const { return locations_; }
+
+ private:
+  std::string unknown_name(const std::string& name, bool has_value) const {
+    const std::string nearest =
+        nearest_word(name.substr(0, std::min(name.find_first_of(": \t"), kMaxQuoted)), known_);
+    if (!has_value) {
+      return formatted("'{}' is ignored because it is not a setting. Write: {} = VALUE",
+                       excerpt(name), nearest.empty() ? "NAME" : nearest);
+    }
+    return formatted("the unknown setting '{}' is ignored. {}", excerpt(name),
+                     nearest.empty() ? "For the known names, see: mainstayd --help"
+                                     : "Did you mean '" + nearest + "'?");
+  }
+
+  const std::vector<std::string>& known_;
+  std::string section_;
+  std::map<std::string, std::string> locations_;
+};
+
+}  // namespace
+
+std::string normalize_config(std::string_view content) {
+  if (constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
+      content.starts_with(kByteOrderMark)) {
+    content.remove_prefix(kByteOrderMark.size());
+  }
+  std::string normalized;
+  char previous = '\0';
+  for (const char each : content) {
+    if (each != '\n' || previous != '\r') {
+      normalized += each == '\r' ? '\n' : each;
+    }
+    previous = each;
+  }
+  return normalized;
+}
+
+ConfigCheck check_config(const std::string& path, std::string_view content,
+                         const std::vector<std::string>& known) {
+  ConfigChecker checker(known);
+  ConfigCheck check;
+  std::size_t faults = 0;
+  for (int number = 1; !content.empty(); ++number) {
+    const std::string_view line = strip(take_until(content, '\n'));
+    if (line.empty() || line.starts_with('#') || line.starts_with(';')) {
+      continue;
+    }
+    const std::string location = formatted("{}:{}", path, number);
+    const std::string fault = checker.fault_of(line, location);
+    if (!fault.empty() && ++faults <= ConfigCheck::kMaxWarnings) {
+      check.warnings.push_back(formatted("{}: {}", location, fault));
+    }
+  }
+  if (faults > ConfigCheck::kMaxWarnings) {
+    check.warnings.push_back(
+        formatted("{}: {} more lines have faults", path, faults - ConfigCheck::kMaxWarnings));
+  }
+  check.locations = checker.locations();
+  return check;
+}
+
+}  // namespace mainstay::daemon
