@@ -10,6 +10,7 @@ namespace mainstay {
 LocalTime in_local_zone(WallTime when) {
   const std::time_t seconds = to_unix_seconds(when);
   std::tm shown{};
+  tzset();  // localtime_r alone keeps the zone of the first call, and rules would use an old one.
   localtime_r(&seconds, &shown);
   return {when, std::chrono::seconds(shown.tm_gmtoff)};
 }
