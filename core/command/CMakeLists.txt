@@ -25,7 +25,7 @@ mainstay_library(command
           show/advice.cpp show/audit.cpp show/change_plan.cpp show/constraint_text.cpp show/decision_text.cpp show/events.cpp show/explain.cpp show/fencing_faults.cpp show/fencing_text.cpp show/import_text.cpp show/journal.cpp show/properties.cpp show/reason_text.cpp show/relations.cpp show/config_json.cpp show/constraint_commands.cpp show/resource_commands.cpp show/resource_text.cpp show/rule_state.cpp show/section_commands.cpp show/section_text.cpp
           show/status_json.cpp show/status_view.cpp show/typed_words.cpp show/verdict.cpp show/verify.cpp show/what_if.cpp hosts/verbs.cpp
           catalog/older_words.cpp catalog/resource_status.cpp catalog/sites.cpp edit/tickets.cpp hosts/booth.cpp hosts/recovery_sites.cpp show/moves.cpp show/places.cpp
-          conditional_change.cpp instance_limits.cpp edit/replacement.cpp active_history.cpp
+          conditional_change.cpp instance_limits.cpp edit/replacement.cpp active_history.cpp edit/unit_triggers.cpp show/fencing_forecast.cpp
   DEPENDS mainstay_base mainstay_model mainstay_cib mainstay_agent mainstay_control mainstay_fencing mainstay_scheduler
           mainstay_report PkgConfig::pugixml)
 target_link_libraries(mainstay_command PRIVATE nlohmann_json::nlohmann_json)

@@ -14,20 +14,22 @@
 namespace mainstay::command {
 namespace {
 
-bool is_excessive_count(std::string_view name, const char* value) {
-  // strtod() also reads "INFINITY" and numbers that overflow an integer.
+bool is_count(std::string_view name) {
   return cib::is_one_of(
-             name, {"clone-max", "clone-min", "clone-node-max", "promoted-max", "promoted-node-max",
-                    "master-max", "master-node-max", "replicas", "replicas-per-host", "masters"}) &&
-         std::strtod(value, nullptr) > kMaxInstanceCount;
+      name, {"clone-max", "clone-min", "clone-node-max", "promoted-max", "promoted-node-max",
+             "master-max", "master-node-max", "replicas", "replicas-per-host", "masters"});
 }
 
-/// Adds "NAME=VALUE of 'ID'" for each count at or below `element` that is over the limit.
+/// Adds "NAME=VALUE of 'ID': the limit is N" for each count at or below `element` that is over the
+/// limit.
 void collect_excessive_counts(const pugi::xml_node& element, std::set<std::string>& found) {
   const auto check = [&found](const char* name, const char* value, const pugi::xml_node& owner) {
-    if (is_excessive_count(name, value)) {
-      found.insert(
-          formatted("{}={} of '{}'", name, value, owner.attribute("id").as_string(owner.name())));
+    const int limit =
+        owner.name() == std::string_view("bundle") ? kMaxReplicaCount : kMaxInstanceCount;
+    // strtod() also reads "INFINITY" and numbers that overflow an integer.
+    if (is_count(name) && std::strtod(value, nullptr) > limit) {
+      found.insert(formatted("{}={} of '{}': the limit is {}", name, value,
+                             owner.attribute("id").as_string(owner.name()), limit));
     }
   };
   const std::string_view tag = element.name();
@@ -62,9 +64,7 @@ Status check_instance_limits(const cib::Document& before, const cib::Document& a
   const std::set<std::string> known = excessive_counts(before);
   for (const std::string& count : excessive_counts(after)) {
     if (!known.contains(count)) {
-      return fail(Errc::limit_exceeded,
-                  formatted("cannot set {}: the limit is {} instances. Use a smaller value", count,
-                            kMaxInstanceCount));
+      return fail(Errc::limit_exceeded, formatted("cannot set {}. Use a smaller value", count));
     }
   }
   return Done{};

@@ -8,6 +8,8 @@ namespace mainstay::command {
 
 /// The scheduler needs a few kilobytes for each instance, in the daemon of every node.
 inline constexpr int kMaxInstanceCount = 1024;
+/// Each replica of a bundle is a node and several resources.
+inline constexpr int kMaxReplicaCount = 256;
 
 /// Checks clone-max, clone-node-max, promoted-max, replicas and similar counts in `after`. Counts
 /// that `before` already has are accepted, so that such a configuration stays editable.

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // `mainstay resource create` and `update`, which ask the agent; `status` and `latency`.
 
+#include <iterator>
+#include <sstream>
 #include <string_view>
 #include <utility>
 
@@ -13,6 +15,7 @@
 #include "core/command/edit/clones.h"
 #include "core/command/edit/nodes.h"
 #include "core/command/edit/resources.h"
+#include "core/command/edit/unit_triggers.h"
 #include "core/command/show/resource_text.h"
 #include "core/ctl/agent_verdict.h"
 #include "core/ctl/bodies.h"
@@ -60,6 +63,17 @@ int carry_out_validated(const Invocation& invocation, const Snapshot& read, cons
   });
 }
 
+/// The units that trigger a systemd resource on this node. Empty if systemd does not answer.
+Words triggers_of(const Invocation& invocation, const model::AgentName& name) {
+  if (invocation.cib().is_file() || !cib::is_one_of(name.standard, {"systemd", "service"})) {
+    return {};
+  }
+  const auto shown = run_captured(
+      {"timeout", "5", "systemctl", "show", "--property=TriggeredBy", "--value", "--", name.type});
+  std::istringstream units(shown && shown->exit_status == 0 ? shown->output : "");
+  return {std::istream_iterator<std::string>(units), std::istream_iterator<std::string>()};
+}
+
 int create(const Invocation& invocation) {
   auto arguments = command::parse_create(invocation.words);
   if (!arguments) {
@@ -86,8 +100,14 @@ int create(const Invocation& invocation) {
   if (!info) {
     return complain(info.error());
   }
+  const Words triggers = triggers_of(invocation, *name);
   return carry_out_validated(invocation, *snapshot, arguments->id, *info, [&](const Snapshot& at) {
-    return command::create_resource(at.cib, *arguments, *name, *info);
+    auto change = command::create_resource(at.cib, *arguments, *name, *info);
+    if (change) {
+      const Words warnings = command::unmanaged_triggers(at.cib, name->type, triggers);
+      change->warnings.insert(change->warnings.end(), warnings.begin(), warnings.end());
+    }
+    return change;
   });
 }
 

@@ -120,7 +120,7 @@ std::vector<Device> devices_of(const ClusterState& state, const std::string& tar
 /// None where the target has no watchdog, or one that is too slow for the time that the cluster
 /// waits.
 std::optional<Device> watchdog_of(const cib::Document& document, const ClusterState& state,
-                                  const std::string& target) {
+                                  const std::string& target, Places places) {
   const Duration wait = cib::cluster_duration(document, "fencing-watchdog-timeout");
   const auto feeds = cib::transient_attribute(document, target, kWatchdogAttribute);
   const auto reset = cib::parse_duration(feeds.value_or(""));
@@ -133,7 +133,8 @@ std::optional<Device> watchdog_of(const cib::Document& document, const ClusterSt
                                {"pcmk_delay_base", std::to_string(wait.count()) + "ms"}},
                 .kind = DeviceKind::watchdog};
   for (const model::NodeState& node : state.nodes) {
-    if (node.type == model::NodeType::member && node.online && node.name != target) {
+    if (node.type == model::NodeType::member && (node.online || places == Places::all) &&
+        node.name != target) {
       device.places.push_back(node.name);
     }
   }
@@ -281,7 +282,7 @@ Result<Means> read_means(const cib::Document& document, const std::string& targe
 Means means_of(const cib::Document& document, const ClusterState& state, const std::string& target,
                Places places) {
   std::vector<Device> devices = devices_of(state, target, places);
-  if (auto watchdog = watchdog_of(document, state, target)) {
+  if (auto watchdog = watchdog_of(document, state, target, places)) {
     devices.push_back(std::move(*watchdog));
   }
   return Means{.devices = std::move(devices),

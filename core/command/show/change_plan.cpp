@@ -1,16 +1,34 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/command/show/change_plan.h"
 
+#include <algorithm>
+
 #include <pugixml.hpp>
 
 #include "core/base/json.h"
 #include "core/cib/digest.h"
 #include "core/command/show/decision_text.h"
+#include "core/command/show/fencing_faults.h"
+#include "core/command/show/fencing_forecast.h"
 #include "core/command/show/what_if.h"
 #include "core/scheduler/read/reader.h"
 #include "core/scheduler/schedule.h"
 
 namespace mainstay::command {
+namespace {
+
+/// The faults of fencing, including its absence.
+Words fencing_risks(const cib::Document& cib, const model::ClusterState& state) {
+  if (!state.options.fencing_enabled) {
+    return {
+        "fencing is disabled: after a node is lost, a resource can be active on multiple nodes"};
+  }
+  return state.options.lacks_fencing()
+             ? Words{"fencing is enabled and no fence device is configured: no resource starts"}
+             : fencing_faults(cib, state);
+}
+
+}  // namespace
 
 Result<ChangePlan> plan_change(const cib::Document& cib, const CibChange& change, LocalTime now) {
   cib::Document changed = cib;
@@ -23,7 +41,16 @@ Result<ChangePlan> plan_change(const cib::Document& cib, const CibChange& change
     return before ? after.error() : before.error();
   }
   scheduler::PlacementTrace trace;
-  const model::TransitionGraph graph = scheduler::schedule_possible(*after, &trace);
+  model::TransitionGraph graph = scheduler::schedule_possible(*after, &trace);
+  Words all_warnings = apply_fencing_forecast(graph, changed.root(), *after);
+  Words warnings = change.warnings;
+  const Words known_risks = fencing_risks(cib, *before);
+  for (const std::string& risk : fencing_risks(changed, *after)) {
+    if (std::ranges::find(known_risks, risk) == known_risks.end()) {
+      warnings.push_back(risk);
+    }
+  }
+  all_warnings.insert(all_warnings.end(), warnings.begin(), warnings.end());
   const DecisionText words(*before, *after, trace);
   Words sentences;
   std::string decisions;
@@ -45,9 +72,9 @@ Result<ChangePlan> plan_change(const cib::Document& cib, const CibChange& change
                            {"plan", plan.digest},
                            {"sentences", sentences},
                            {"actions", actions},
-                           {"warnings", change.warnings}});
+                           {"warnings", all_warnings}});
   plan.text = plan_text(*before, changed.root(), now).value_or("");
-  for (const std::string& warning : change.warnings) {
+  for (const std::string& warning : warnings) {  // plan_text() has those of the forecast.
     plan.text += "Warning: " + warning + "\n";
   }
   return plan;

@@ -4,6 +4,8 @@
 #include <algorithm>
 
 #include "core/base/format.h"
+#include "core/cib/duration.h"
+#include "core/command/show/fencing_forecast.h"
 #include "core/fencing/choice.h"
 #include "core/fencing/means.h"
 #include "core/model/operation_codes.h"
@@ -25,14 +27,6 @@ Words members_of(const model::ClusterState& state) {
   return names;
 }
 
-/// Why nothing would fence the node if it were lost now and all others were there; else empty.
-std::string why_never_fenced(const Means& means, const std::string& node) {
-  const fencing::Fencing trial{.id = {}, .target = node, .action = "off"};
-  const fencing::Next first = fencing::next(trial, means, 0);
-  const auto* failed = std::get_if<fencing::Failed>(&first);
-  return failed == nullptr ? "" : failed->reason;
-}
-
 /// Of the device that is tried first, even if it is asked before whom it can fence.
 std::string delay_of(const Means& means, const std::string& node) {
   const fencing::Fencing trial{.id = {}, .target = node, .action = "off"};
@@ -43,9 +37,12 @@ std::string delay_of(const Means& means, const std::string& node) {
   }
   for (const Device& device : means.devices) {
     if (device.id == attempt->device) {
-      return device.parameters.contains("pcmk_delay_max")
-                 ? "random of " + node
-                 : std::to_string(fencing::delay_of(device, node, trial.action, 0).count());
+      const auto own = device.parameters.find("delay");  // The agent waits for this itself.
+      const Duration delay = fencing::delay_of(device, node, trial.action, 0) +
+                             cib::parse_duration(own == device.parameters.end() ? "0" : own->second)
+                                 .value_or(Duration{0});
+      return device.parameters.contains("pcmk_delay_max") ? "random of " + node
+                                                          : std::to_string(delay.count());
     }
   }
   return "none";
@@ -54,7 +51,10 @@ std::string delay_of(const Means& means, const std::string& node) {
 /// Two that lose sight of each other begin at the same moment.
 bool may_both_die(const std::vector<Means>& means, const Words& nodes,
                   const model::ClusterState& state) {
-  return nodes.size() == 2 && state.options.priority_fencing_delay == Duration{0} &&
+  const bool has_priorities = std::ranges::any_of(
+      state.resources, [](const model::Resource& resource) { return resource.priority != 0; });
+  const bool is_delayed = state.options.priority_fencing_delay > Duration{0} && has_priorities;
+  return nodes.size() == 2 && state.options.have_fencing_device && !is_delayed &&
          delay_of(means[0], nodes[0]) == delay_of(means[1], nodes[1]);
 }
 
@@ -92,23 +92,36 @@ Words untried_devices(const model::ClusterState& state) {
   return untried;
 }
 
-Words fencing_faults(const cib::Document& cib, const model::ClusterState& state) {
-  if (!state.options.fencing_enabled || !state.options.have_fencing_device) {
+Words unfenceable_nodes(const cib::Document& cib, const model::ClusterState& state) {
+  if (!state.options.fencing_enabled || state.options.lacks_fencing()) {
     return {};
   }
   Words faults;
+  for (const std::string& node : members_of(state)) {
+    const auto [impossible, doubtful] = forecast_fencing(cib, state, node, fencing::Places::all);
+    if (!impossible.empty() || !doubtful.empty()) {
+      faults.push_back(
+          formatted("{}{}. If it is lost, what it ran starts nowhere", impossible, doubtful));
+    }
+  }
+  return faults;
+}
+
+Words fencing_faults(const cib::Document& cib, const model::ClusterState& state) {
+  if (!state.options.fencing_enabled || state.options.lacks_fencing()) {
+    return {};
+  }
+  Words faults = unfenceable_nodes(cib, state);
   const Words nodes = members_of(state);
   std::vector<Means> means;
   for (const std::string& node : nodes) {
     means.push_back(fencing::means_of(cib, state, node, fencing::Places::all));
-    if (const std::string why = why_never_fenced(means.back(), node); !why.empty()) {
-      faults.push_back(why + ". If it is lost, what it ran starts nowhere");
-    }
   }
   if (faults.empty() && may_both_die(means, nodes, state)) {
     faults.push_back(formatted(
         "{0} and {1} switch each other off when they lose sight of each other: give the device of "
-        "the one that is to survive a pcmk_delay_base, or set priority-fencing-delay",
+        "the one that is to survive a pcmk_delay_base, or set priority-fencing-delay and give a "
+        "resource a priority",
         nodes[0], nodes[1]));
   }
   const std::vector<Device> devices = means.empty() ? std::vector<Device>() : means[0].devices;

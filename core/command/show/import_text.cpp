@@ -9,6 +9,7 @@
 #include "core/base/format.h"
 #include "core/command/cib_index.h"
 #include "core/command/option_check.h"
+#include "core/command/show/fencing_faults.h"
 #include "core/command/show/verify.h"
 #include "core/command/unsupported.h"
 #include "core/scheduler/read/reader.h"
@@ -66,6 +67,9 @@ Result<ImportFindings> judge_import(const cib::Document& cib,
   for (const auto& [agent, why] : unknown_agents) {
     findings.obstacles.push_back(why);
   }
+  // Without a watchdog, Pacemaker could not fence such a node either.
+  add_new(state->options.have_watchdog ? findings.obstacles : findings.differences,
+          unfenceable_nodes(cib, *state));
   for (const std::string& line : verify_cib(cib, "cib", now).lines) {
     if (line.find("\terror: ") != std::string::npos) {
       add_new(findings.differences, {line.substr(line.find("\terror: ") + 8)});

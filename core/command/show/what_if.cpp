@@ -9,6 +9,7 @@
 #include "core/base/json.h"
 #include "core/command/cib_index.h"
 #include "core/command/show/decision_text.h"
+#include "core/command/show/fencing_forecast.h"
 #include "core/command/show/reason_text.h"
 #include "core/report/score_text.h"
 #include "core/scheduler/read/reader.h"
@@ -190,11 +191,15 @@ Result<std::string> plan_text(const model::ClusterState& before, pugi::xml_node 
     return state.error();
   }
   scheduler::PlacementTrace trace;
-  const model::TransitionGraph graph = scheduler::schedule_possible(*state, &trace);
+  model::TransitionGraph graph = scheduler::schedule_possible(*state, &trace);
+  const Words warnings = apply_fencing_forecast(graph, cib, *state);
   const DecisionText words(before, *state, trace);
   std::string text;
   for (const model::Decision& decision : graph.decisions) {
     text += words.sentence(decision) + "\n";
+  }
+  for (const std::string& warning : warnings) {
+    text += "Warning: " + warning + "\n";
   }
   if (!text.empty()) {
     return text;
@@ -210,7 +215,9 @@ Result<std::string> plan_json(const model::ClusterState& before, pugi::xml_node 
     return state.error();
   }
   scheduler::PlacementTrace trace;
-  const model::TransitionGraph graph = scheduler::schedule_possible(*state, &trace);
+  model::TransitionGraph graph = scheduler::schedule_possible(*state, &trace);
+  const Words warnings = apply_fencing_forecast(graph, cib, *state);
+  graph.warnings.insert(graph.warnings.end(), warnings.begin(), warnings.end());
   return graph_json(before, *state, graph, trace, false);
 }
 

@@ -80,7 +80,7 @@ TEST(InstanceLimits, RefuseOnlyNewCountsOverTheLimit) {
     EXPECT_THAT(refused.error().context, HasSubstr(name + "=1025 of 'C-clone': the limit is 1024"));
   }
   EXPECT_FALSE(check("resource defaults update clone-max=1000000"));
-  EXPECT_FALSE(check("resource bundle create B container podman image=i replicas=1000000"));
+  EXPECT_FALSE(check("resource bundle create B container podman image=i replicas=257"));
   must_apply(cib, typed_change(cib, "resource meta C-clone clone-max=5000"));
   EXPECT_TRUE(check("resource disable C-clone"));
 }
