@@ -49,6 +49,19 @@ bool may_run_resources(const Document& document, const std::string& node) {
   return std::any_of(histories.begin(), histories.end(), may_be_active);
 }
 
+void forget_other_nodes(Document& document, const std::string& node) {
+  Document::Tree& tree = TreeAccess::of(document);
+  const pugi::xml_node own = find_node_state(tree, node);
+  pugi::xml_node status = own.parent();
+  while (own.previous_sibling("node_state")) {
+    status.remove_child(own.previous_sibling("node_state"));
+  }
+  while (own.next_sibling("node_state")) {
+    status.remove_child(own.next_sibling("node_state"));
+  }
+  tree.histories.clear();
+}
+
 std::vector<SavedHistory> active_histories(const Document& document,
                                            const std::set<std::string>& online) {
   std::vector<SavedHistory> saved;

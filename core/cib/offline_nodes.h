@@ -17,6 +17,9 @@ std::set<std::uint32_t> cleanly_down_nodes(const Document& document);
 /// Whether the node's history has a resource that was not seen to stop.
 bool may_run_resources(const Document& document, const std::string& node);
 
+/// Removes the state of all other nodes. Only for a copy that is used for one plan.
+void forget_other_nodes(Document& document, const std::string& node);
+
 /// A copy of one lrm_resource element.
 struct SavedHistory {
   std::string node;

@@ -60,6 +60,10 @@ ClusterInfo Controller::info() const {
   return state_->info();
 }
 
+bool Controller::is_in_contact(TimePoint now) const {
+  return state_->is_in_contact(now);
+}
+
 bool Controller::has_done(const std::string& once) const {
   return state_->has_done(once);
 }
@@ -105,7 +109,7 @@ void Controller::State::settle() {
     }
     if (is_dc()) {
       const Facts facts = wanted_facts();
-      dc_.lead(facts, silent_hosts());
+      dc_.lead(facts, silent_hosts(), is<Solo>());
     } else {
       dc_.resign();
     }
@@ -185,11 +189,21 @@ void Controller::State::on(const StoreLost&) {
 
 /// While corosync forms no ring, it reports nothing. Only a message that does not return shows it.
 void Controller::State::on(const Tick&) {
-  if (is<InCluster>() && replica_.supports(Feature::heartbeats) && !heartbeat_sent_) {
+  // A watchdog depends on heartbeats in every phase, and 0.2.0 accepts them.
+  const bool feeds_watchdog = attributes_.value(fencing::kWatchdogAttribute).has_value();
+  const bool is_wanted =
+      is<InCluster>() ? replica_.supports(feeds_watchdog ? Feature::fencing : Feature::heartbeats)
+                      : feeds_watchdog && (is<Joining>() || is<Receiving>());
+  if (is_wanted && !heartbeat_sent_) {
     heartbeat_sent_ = now_;
     send(Echo{++echoes_});
     arm(heartbeat_overdue, std::max(view_.gathering, kShortestSilence));
   }
+}
+
+/// A node that is alone takes no part in the cluster, whatever corosync reports.
+bool Controller::State::is_in_contact(TimePoint now) const {
+  return !is<Solo>() && (!heartbeat_sent_ || now - heartbeat_sent_->steady <= view_.gathering);
 }
 
 void Controller::State::note_delivery() {
@@ -265,6 +279,7 @@ void Controller::State::on(const StartedHere& event) {
   if (!is<InCluster>()) {
     return;
   }
+  report_return(!event.resources.empty());
   for (const std::string& resource : event.resources) {
     if (cib::has_resource(cib(), resource)) {
       continue;
@@ -290,6 +305,9 @@ void Controller::State::on(const AgentsChanged&) {
 void Controller::State::on(const AttributeSet& event) {
   if (!attributes_.set(event.update, now_.steady)) {
     note(LogLevel::warning, "this node has too many attributes", {{"name", event.update.name}});
+  }
+  if (event.update.name == fencing::kWatchdogAttribute) {
+    record_watchdog();
   }
 }
 

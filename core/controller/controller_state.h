@@ -36,6 +36,7 @@ class Controller::State : private Context {
   ClusterInfo info() const;
   void rest() { replica_.rest(); }
   std::vector<model::MonitorTimes> monitor_times() const { return local_.times(); }
+  bool is_in_contact(TimePoint now) const;
   bool has_done(const std::string& once) const { return replica_.has_done(once); }
 
  private:
@@ -127,6 +128,7 @@ class Controller::State : private Context {
   void act(std::uint32_t from, WallTime sent, const FenceEnded& message);
   void act(std::uint32_t from, WallTime sent, const ForgetPast& message);
   void act(std::uint32_t from, WallTime sent, const WriteDampened& message);
+  void act(std::uint32_t from, WallTime sent, const Returned& message);
   void observe(std::uint32_t from, const Envelope& envelope);
   void answer_change(std::uint32_t from, std::uint64_t request, const Status& done,
                      bool is_configuration);
@@ -157,6 +159,8 @@ class Controller::State : private Context {
 
   // fencing (fence_steps.cpp)
   void react_to_own_fencing();
+  void report_return(bool runs_resources);
+  void record_watchdog();
   void answer_fence_clients(const std::string& target, const std::optional<Error>& error);
   std::optional<Error> cannot_fence(const std::string& target) const;
   void request_fencing(const RequestFencing& event);

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/cib/node_names.h"
+#include "core/cib/offline_nodes.h"
 #include "core/cib/query.h"
 #include "core/controller/local_operations.h"
 
@@ -100,7 +101,8 @@ void DesignatedController::own_edit_applied(const cib::Change& change, const Sta
   term_->correcting_names = false;
 }
 
-void DesignatedController::lead(const Facts& facts, const std::vector<std::string>& silent_hosts) {
+void DesignatedController::lead(const Facts& facts, const std::vector<std::string>& silent_hosts,
+                                bool alone) {
   if (!term_) {
     term_.emplace();
   }
@@ -136,7 +138,7 @@ void DesignatedController::lead(const Facts& facts, const std::vector<std::strin
     if (correct_names()) {
       return;
     }
-    plan();
+    plan(alone);
   }
   dispatch(awaits_probes() ? Transition::Only::harmless : Transition::Only::everything);
   report(silent_hosts);
@@ -183,7 +185,19 @@ void DesignatedController::watch_dampening() {
   }
 }
 
-void DesignatedController::plan() {
+/// A copy of the CIB with what the scheduler cannot read from it; none if the CIB will do.
+std::optional<cib::Document> DesignatedController::document_for_plan(bool alone) const {
+  std::optional<cib::Document> copy;
+  if (alone) {
+    copy.emplace(node_.cib()).set_attribute("leaving-alone", "1");
+    cib::forget_other_nodes(*copy, node_.self().name);
+  } else if (node_.view().quorate && !node_.replica().facts().quorate) {
+    copy.emplace(node_.cib()).set_attribute("quorum-awaited", "1");
+  }
+  return copy;
+}
+
+void DesignatedController::plan(bool alone) {
   term_->outdated = false;
   term_->transition.reset();  // the next one takes its memory
   log_.pace.planned(node_.now().steady);
@@ -199,12 +213,9 @@ void DesignatedController::plan() {
   for (const auto& [id, member] : node_.replica().lost()) {
     lost.insert(member.name);
   }
-  std::optional<cib::Document> awaiting;
-  if (node_.view().quorate && !node_.replica().facts().quorate) {
-    awaiting.emplace(node_.replica().document()).set_attribute("quorum-awaited", "1");
-  }
+  const std::optional<cib::Document> adjusted = document_for_plan(alone);
   Result<Transition> made =
-      make_plan(planner_, awaiting ? *awaiting : node_.replica().document(),
+      make_plan(planner_, adjusted ? *adjusted : node_.replica().document(),
                 node_.replica().in_flight(), lost, fencer_.state_for_plan(), node_.now().local());
   if (!made) {
     if (log_.error != made.error().context) {

@@ -30,8 +30,9 @@ class DesignatedController {
       : node_(node), fencer_(fencer), planner_(std::move(planner)), uuid_(std::move(uuid)) {}
 
   /// Does all that is due. Nothing is planned until the replica has these `facts`. `silent_hosts`:
-  /// the names of those that the cluster waits for.
-  void lead(const Facts& facts, const std::vector<std::string>& silent_hosts);
+  /// the names of those that the cluster waits for. `alone`: this node has left its cluster, and
+  /// only stops its own resources.
+  void lead(const Facts& facts, const std::vector<std::string>& silent_hosts, bool alone);
   /// This node is not the DC, or not any more.
   void resign();
 
@@ -80,7 +81,8 @@ class DesignatedController {
   };
 
   bool correct_names();
-  void plan();
+  std::optional<cib::Document> document_for_plan(bool alone) const;
+  void plan(bool alone);
   bool awaits_probes();
   void dispatch(Transition::Only only);
   void watch_lost();

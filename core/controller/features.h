@@ -25,6 +25,7 @@ enum class Feature {
   shared_dampening,   ///< the dampened values of all nodes are written together
   protected_history,  ///< a client cannot erase what is active on an offline node
   clean_new_nodes,    ///< a node that is added to a running cluster is cleanly down
+  safe_unfencing,     ///< a fenced node is unfenced only after it has shown that it runs nothing
   heartbeats,         ///< members send an Echo regularly, and use the DC's clock for timestamps
 };
 
@@ -45,6 +46,7 @@ constexpr int level_of(Feature feature) {
     case Feature::shared_dampening:
     case Feature::protected_history:
     case Feature::clean_new_nodes:
+    case Feature::safe_unfencing:
     case Feature::heartbeats:
       return 3;
   }

@@ -6,6 +6,8 @@
 #include "core/base/format.h"
 #include "core/cib/query.h"
 #include "core/controller/controller_state.h"
+#include "core/fencing/means.h"
+#include "core/fencing/watchdog_record.h"
 
 namespace mainstay::controller {
 
@@ -116,12 +118,45 @@ void Controller::State::act(std::uint32_t from, WallTime, const ForgetPast& mess
   }
 }
 
-/// The device said that this node is off, and the others start what runs here.
+/// Probes follow unfencing, so only this node can tell in time that its resources still run.
+void Controller::State::report_return(bool runs_resources) {
+  if (!replica_.fenced().contains(self_.name)) {
+    return;
+  }
+  bool survived = false;
+  if (runs_resources) {
+    const Result<fencing::Means> means = fencing::read_means(cib(), self_.name, now_.local());
+    survived = means && !means->unfenced_attributes.empty();
+  }
+  send(Returned{survived});
+}
+
+void Controller::State::act(std::uint32_t from, WallTime, const Returned& message) {
+  if (from == self_.id && message.survived && replica_.fenced().contains(self_.name)) {
+    react_to_own_fencing();
+  } else if (replica_.apply_return(from, message)) {
+    dc_.replan();
+  }
+}
+
+/// Only a partition with quorum may change the configuration by itself.
+void Controller::State::record_watchdog() {
+  if (!is<InCluster>() || !replica_.facts().quorate || !replica_.supports(Feature::heartbeats)) {
+    return;
+  }
+  cib::Change change =
+      fencing::record_watchdog(cib(), self_.name, attributes_.value(fencing::kWatchdogAttribute));
+  if (!change.empty()) {
+    send(EditCib{0, std::move(change), {"mainstayd", "root", self_.name}});
+  }
+}
+
+/// The cluster has fenced this node, and the others start what runs here.
 void Controller::State::react_to_own_fencing() {
   const bool panics = cib::cluster_option(cib(), "fence-reaction") == "panic";
   note(LogLevel::error,
-       "the cluster has fenced this node, and it still runs: the device does not switch off this "
-       "host; check the device's configuration",
+       "the cluster has fenced this node, and it still runs. Reboot it. If the device should have "
+       "powered it off, check the device's configuration",
        {{"reaction", panics ? "this host is reset" : "what runs here is stopped"}});
   if (panics) {
     emit(ResetHost{});

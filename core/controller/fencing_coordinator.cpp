@@ -9,6 +9,7 @@
 #include "core/base/format.h"
 #include "core/base/unix_time.h"
 #include "core/cib/query.h"
+#include "core/controller/durability.h"
 #include "core/fencing/choice.h"
 
 namespace mainstay::controller {
@@ -54,9 +55,30 @@ std::string FencingCoordinator::circumstances() const {
   return all;
 }
 
+/// A partition that may have been fenced without knowing it must not restore its own access.
+std::map<std::string, std::string> FencingCoordinator::reasons_against_unfencing() const {
+  const Replica& replica = node_.replica();
+  const model::View& view = node_.view();
+  const NodeIds members(replica.standing().begin(), replica.standing().end());
+  const bool is_only_partition = others_are_down(view, members, replica.down()) ||
+                                 (view.quorate && (!view.quorum.two_node || members.size() > 1));
+  std::map<std::string, std::string> reasons;
+  for (const auto& [id, member] : replica.members()) {
+    if (!is_only_partition) {
+      reasons[member.name] =
+          "another partition may have fenced it; the missing nodes must join or be fenced first";
+    } else if (replica.fenced().contains(member.name)) {
+      reasons[member.name] = "it may still run resources";
+    }
+  }
+  return reasons;
+}
+
 Fencings FencingCoordinator::state_for_plan() {
-  Fencings fencings{
-      .possible = node_.replica().supports(Feature::fencing), .running = {}, .failed = {}};
+  Fencings fencings{.possible = node_.replica().supports(Feature::fencing),
+                    .running = {},
+                    .failed = {},
+                    .not_unfenced = reasons_against_unfencing()};
   for (const auto& [target, fencing] : node_.replica().fencings()) {
     fencings.running[target] = {fencing.id, fencing.action};
   }

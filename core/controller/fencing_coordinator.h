@@ -49,6 +49,8 @@ class FencingCoordinator {
   void end_pauses() { pauses_.clear(); }
 
  private:
+  std::map<std::string, std::string> reasons_against_unfencing() const;
+
   /// A step that this node must run.
   struct PendingStep {
     std::string id{};

@@ -220,6 +220,15 @@ std::optional<OperationResult> LocalOperations::finished(const model::ActionOutc
   return result_of(entry.action.unpacked(), outcome);
 }
 
+void LocalOperations::report_again(const std::string& resource) {
+  for (auto timer = timers_.lower_bound(Key{resource, "", Duration{0}});
+       timer != timers_.end() && timer->first.resource == resource; ++timer) {
+    Recurring& entry = recurring_.at(timer->second);
+    entry.reported = entry.reported && entry.status == model::OperationStatus::done &&
+                     entry.rc == cib::expected_rc(entry.action.unpacked().key);
+  }
+}
+
 bool LocalOperations::tolerated(const model::ActionOutcome& outcome, Recurring& entry,
                                 std::vector<Effect>& effects) {
   if (outcome.status != model::OperationStatus::timed_out ||

@@ -55,6 +55,9 @@ class LocalOperations {
   /// it, beside its usual times.
   std::vector<Effect> changed(const std::string& resource, TimePoint now);
 
+  /// The cluster has forgotten the resource's failures. A monitor that still fails reports it.
+  void report_again(const std::string& resource);
+
   /// Ends one recurring operation; false if there is none.
   bool cancel(const std::string& resource, const std::string& operation, Duration interval,
               std::vector<Effect>& effects);

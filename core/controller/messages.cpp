@@ -11,11 +11,11 @@ namespace mainstay::controller {
 namespace {
 
 constexpr std::array<const char*, std::variant_size_v<Message>> kTypes = {
-    "offer",       "snapshot",    "edit",          "swap",       "run",
-    "result",      "cancel",      "lost",          "attribute",  "shutdown",
-    "leaving",     "facts",       "report",        "give_up",    "stored",
-    "end_round",   "echo",        "fence",         "fence_step", "fence_step_ended",
-    "fence_ended", "forget_past", "write_dampened"};
+    "offer",       "snapshot",    "edit",           "swap",       "run",
+    "result",      "cancel",      "lost",           "attribute",  "shutdown",
+    "leaving",     "facts",       "report",         "give_up",    "stored",
+    "end_round",   "echo",        "fence",          "fence_step", "fence_step_ended",
+    "fence_ended", "forget_past", "write_dampened", "returned"};
 
 Json version_to_json(const cib::Version& version) {
   return Json::array({version.admin_epoch, version.epoch, version.num_updates});
@@ -156,6 +156,7 @@ struct BodyWriter {
   Json operator()(const WriteDampened& write) const {
     return {{"name", bytes_to_json(write.name)}, {"serial", write.serial}};
   }
+  Json operator()(const Returned& returned) const { return {{"survived", returned.survived}}; }
   Json operator()(const EndRound& end) const { return {{"ballot", end.ballot}}; }
   Json operator()(const Echo& echo) const { return {{"number", echo.number}}; }
   Json operator()(const FenceAsked& asked) const { return to_json(asked); }
@@ -329,6 +330,9 @@ Message read_message(const std::string& type, const Json& body) {
   }
   if (type == "write_dampened") {
     return WriteDampened{read_bytes(body.at("name")), body.at("serial").get<std::uint64_t>()};
+  }
+  if (type == "returned") {
+    return Returned{body.at("survived").get<bool>()};
   }
   return read_fencing_message(type, body);
 }

@@ -130,6 +130,12 @@ struct WriteDampened {
   std::uint64_t serial = 0;
 };
 
+/// The first message of a node that joins after it was fenced. From level 3 on.
+struct Returned {
+  /// Fabric fencing has left its resources running, so it must not regain access to storage.
+  bool survived = false;
+};
+
 /// The sender wants to leave in order: its resources are to be stopped first.
 struct ShutdownNode {};
 /// The sender's last word: it has nothing left to do.
@@ -203,10 +209,11 @@ struct PlanReport {
   bool operator==(const PlanReport&) const = default;
 };
 
-using Message = std::variant<Offer, Snapshot, EditCib, SwapCib, RunActions, OperationResult,
-                             OperationCancelled, OperationLost, NodeAttribute, ShutdownNode,
-                             Leaving, Facts, PlanReport, GiveUp, Stored, EndRound, Echo, FenceAsked,
-                             FenceStep, FenceStepEnded, FenceEnded, ForgetPast, WriteDampened>;
+using Message =
+    std::variant<Offer, Snapshot, EditCib, SwapCib, RunActions, OperationResult, OperationCancelled,
+                 OperationLost, NodeAttribute, ShutdownNode, Leaving, Facts, PlanReport, GiveUp,
+                 Stored, EndRound, Echo, FenceAsked, FenceStep, FenceStepEnded, FenceEnded,
+                 ForgetPast, WriteDampened, Returned>;
 
 /// `session` is the sender's; messages of another session than the replica knows are void.
 struct Envelope {

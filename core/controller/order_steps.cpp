@@ -121,6 +121,9 @@ void Controller::State::act(std::uint32_t, WallTime sent, const RunActions& mess
         dc_.replan();
       }
     }
+    if (action.task == "clear_failcount" && action.node == self_.name) {
+      local_.report_again(action.resource);
+    }
     if (waits && action.node == self_.name) {
       behind_ ? refuse_here(action) : run_here(action);
     }
@@ -316,6 +319,7 @@ void Controller::State::act(std::uint32_t, WallTime sent, const Facts& message) 
     note(LogLevel::warning, "a node could not be listed in the CIB",
          {{"reason", done.error().context}});
   }
+  record_watchdog();
   dc_.replan();
 }
 

@@ -33,6 +33,11 @@ class OwnAttributes {
   /// With `cluster_dampens`, a value for the CIB is due immediately and carries its dampening.
   std::vector<model::AttributeUpdate> due(TimePoint now, const Known& known,
                                           bool cluster_dampens = false);
+  /// The value that was set last; none if it is not set.
+  std::optional<std::string> value(const std::string& name) const {
+    const auto found = all_.find(name);
+    return found == all_.end() ? std::nullopt : found->second.value;
+  }
   /// When to ask again.
   std::optional<TimePoint> next() const;
   /// The cluster knows nothing of what it was told.

@@ -116,6 +116,7 @@ void Replica::forget_cluster() {
   report_ = {};
   fencings_.clear();
   past_fencings_.clear();
+  fenced_.clear();
   restarted_.clear();
   configured_.clear();
   dampened_.clear();
@@ -141,7 +142,8 @@ void Replica::take_as_member(std::uint32_t id, const Member& member) {
 
 /// What a member ran may go on without it: it did not say farewell, or was not to stop anything.
 bool Replica::stays_behind(const Member& member) const {
-  return supports(Feature::lost_daemon_grace) &&
+  const bool is_fenced = member.leaving && fenced_.contains(member.name);
+  return supports(Feature::lost_daemon_grace) && !is_fenced &&
          (!member.leaving || cib::is_in_maintenance(document_, member.name));
 }
 
@@ -279,6 +281,9 @@ void Replica::change_level(int level) {
   if (loses(Feature::seamless_restart)) {
     restarted_.clear();
   }
+  if (loses(Feature::safe_unfencing)) {
+    fenced_.clear();
+  }
   if (loses(Feature::clean_new_nodes)) {
     configured_.clear();
   }
@@ -321,6 +326,9 @@ void Replica::admit(const std::map<std::uint32_t, Member>& joiners,
     for (const std::uint32_t other : restart.down) {
       take_as_down({other, cib::name_of_node(document_, other)});
     }
+    if (standing_.empty()) {  // otherwise the running cluster has newer knowledge
+      fenced_.insert(restart.fenced.begin(), restart.fenced.end());
+    }
   }
   standing_ = standing;
   facts_ = {};
@@ -332,7 +340,7 @@ void Replica::miss(const std::vector<std::uint32_t>& silent) {
   for (const std::uint32_t id : silent) {
     const std::string name = cib::name_of_node(document_, id);
     if (supports(Feature::fencing) && known_.contains(id) && !name.empty() &&
-        !members_.contains(id)) {
+        !fenced_.contains(name) && !members_.contains(id)) {
       lost_[id] = {.name = name, .session = {}, .leaving = false};
       take_as_member(id, lost_[id]);
       ++position_;
@@ -537,7 +545,9 @@ void Replica::update_presence(const model::Node& node, bool present, WallTime se
   cib::NodeStateUpdate update;
   update.id = std::to_string(node.id);
   update.uname = node.name;
-  update.in_ccm = present;
+  // The scheduler would wait for the probes of a fenced host that stays in the ring.
+  const bool has_joined = std::ranges::find(standing_, node.id) != standing_.end();
+  update.in_ccm = present && (has_joined || !fenced_.contains(node.name));
   if (supports(Feature::full_history)) {
     update.seen = sent;
   }

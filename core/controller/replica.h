@@ -62,6 +62,8 @@ class Replica {
   const std::map<std::uint32_t, Member>& lost() const { return lost_; }
   /// Nodes that were fenced or left cleanly, and have not joined since.
   const std::set<std::uint32_t>& down() const { return down_; }
+  /// The names of nodes that were fenced and have not shown since that they run nothing.
+  const std::set<std::string>& fenced() const { return fenced_; }
   /// Whether the member replaced another mainstayd on the same boot when it joined.
   bool has_restarted(std::uint32_t member) const { return restarted_.contains(member); }
   /// Ordered and not ended, by key. Recurring operations are here until their first result.
@@ -133,6 +135,8 @@ class Replica {
   /// A success is where the node counts as switched off, and not before.
   bool apply(const FenceEnded& ended, WallTime sent);
   void apply(const ForgetPast& forget);
+  /// False: the member is not in fenced().
+  bool apply_return(std::uint32_t from, const Returned& returned);
   void apply_shutdown(std::uint32_t from, WallTime sent);
   void apply_leaving(std::uint32_t from);
   void apply(const GiveUp& given_up);
@@ -186,6 +190,7 @@ class Replica {
   std::map<std::string, fencing::Fencing> fencings_;
   std::vector<fencing::PastFencing> past_fencings_;
   std::vector<std::uint64_t> done_;  ///< fingerprints of keys, the oldest first
+  std::set<std::string> fenced_;
   std::set<std::uint32_t> restarted_;
   std::set<std::uint32_t> configured_;  ///< in the last Facts, whatever the view has become
   std::map<std::string, DampenedAttribute> dampened_;

@@ -90,10 +90,6 @@ std::map<std::string, std::string> Replica::attributes_after(std::uint32_t id,
   const auto lost = lost_.find(id);
   const bool is_tracked =
       members_.contains(id) || (lost != lost_.end() && !lost->second.session.empty());
-  const bool was_fenced =
-      std::any_of(past_fencings_.begin(), past_fencings_.end(), [&](const auto& past) {
-        return past.target == name && past.succeeded && past.action != "on";
-      });
   std::map<std::string, std::string> attributes;
   if (is_tracked) {
     attributes = cib::transient_attributes(document_, name);
@@ -101,7 +97,7 @@ std::map<std::string, std::string> Replica::attributes_after(std::uint32_t id,
     if (const auto own = restart.attributes.find("maintenance"); own != restart.attributes.end()) {
       attributes.insert(*own);
     }
-  } else if (!was_fenced) {
+  } else if (!fenced_.contains(name)) {
     attributes = restart.attributes;
   }
   attributes.erase("shutdown");  // a request of the previous daemon

@@ -98,6 +98,7 @@ std::string Replica::encode() const {
     json["done"] = done_;
   }
   if (supports(Feature::seamless_restart)) {
+    json["fenced"] = fenced_;
     json["restarted"] = restarted_;
     json["configured"] = configured_;
     json["dampened"] = dampened_to_json(dampened_);
@@ -147,6 +148,7 @@ Result<Replica> Replica::decode(const std::string& bytes) {
       }
     }
     if (replica.supports(Feature::seamless_restart)) {
+      replica.fenced_ = json.at("fenced").get<std::set<std::string>>();
       replica.restarted_ = json.at("restarted").get<std::set<std::uint32_t>>();
       replica.configured_ = json.at("configured").get<std::set<std::uint32_t>>();
       replica.dampened_ = read_dampened(json.at("dampened"));

@@ -129,6 +129,18 @@ void Replica::apply(const ForgetPast& forget) {
   ++position_;
 }
 
+bool Replica::apply_return(std::uint32_t from, const Returned& returned) {
+  const Member member = members_.at(from);
+  if (fenced_.erase(member.name) == 0) {
+    return false;
+  }
+  if (returned.survived) {
+    take_as_fenced(member.name, member.session);
+  }
+  ++position_;
+  return true;
+}
+
 /// `session`: the life that was ended. One that has begun since is another.
 void Replica::take_as_fenced(const std::string& target, const std::string& session) {
   if (const auto* found = find_member(target)) {
@@ -152,7 +164,10 @@ void Replica::take_as_fenced(const std::string& target, const std::string& sessi
                               .expected = "down"};
   const bool is_there = std::any_of(facts_.hosts.begin(), facts_.hosts.end(),
                                     [&](const model::Node& host) { return host.name == target; });
-  if (!is_there) {
+  if (supports(Feature::safe_unfencing)) {
+    fenced_.insert(target);
+  }
+  if (!is_there || fenced_.contains(target)) {
     update.in_ccm = false;
   }
   cib::update_node_state(document_, update);

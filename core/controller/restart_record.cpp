@@ -11,14 +11,17 @@ std::string encode(const RestartRecord& record) {
   for (const auto& [name, value] : record.attributes) {
     attributes.push_back(Json::array({bytes_to_json(name), bytes_to_json(value)}));
   }
-  return to_cbor(
-      {{"attributes", std::move(attributes)}, {"ring", record.ring}, {"down", record.down}});
+  return to_cbor({{"attributes", std::move(attributes)},
+                  {"ring", record.ring},
+                  {"down", record.down},
+                  {"fenced", record.fenced}});
 }
 
 RestartRecord decode_restart_record(const std::string& bytes) {
   try {
     const Json json = parse_cbor(bytes);
-    RestartRecord record{.ring = json.at("ring").get<std::uint64_t>(),
+    RestartRecord record{.fenced = json.at("fenced").get<std::set<std::string>>(),
+                         .ring = json.at("ring").get<std::uint64_t>(),
                          .down = json.at("down").get<std::set<std::uint32_t>>()};
     for (const Json& entry : json.at("attributes")) {
       record.attributes[read_bytes(entry.at(0))] = read_bytes(entry.at(1));

@@ -12,6 +12,7 @@ namespace mainstay::controller {
 
 struct RestartRecord {
   std::map<std::string, std::string> attributes{};  ///< this node's transient attributes
+  std::set<std::string> fenced{};                   ///< see Replica::fenced()
   /// `down` is valid only while corosync still has this ring: no node outside it
   /// can have had contact with this one since.
   std::uint64_t ring = 0;

@@ -118,7 +118,8 @@ std::optional<RestartRecord> Controller::State::restart_to_offer() const {
   }
   return predecessor_->ring == view_.ring_seq
              ? *predecessor_
-             : RestartRecord{.attributes = predecessor_->attributes};
+             : RestartRecord{.attributes = predecessor_->attributes,
+                             .fenced = predecessor_->fenced};
 }
 
 /// Every member tells, as each sees for itself who is there.
@@ -408,7 +409,7 @@ bool Controller::State::may_close_round() const {
   }
   const std::vector<std::uint32_t> silent = cluster->admission->round.silent();
   return std::none_of(silent.begin(), silent.end(),
-                      [this](std::uint32_t id) { return replica_.members().contains(id); });
+                      [this](std::uint32_t id) { return contains(replica_.standing(), id); });
 }
 
 /// A newcomer that hangs must not stop those who work; one of ours that hangs is waited for.

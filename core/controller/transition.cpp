@@ -45,6 +45,11 @@ std::string without_number(const std::string& resource) {
   return resource.substr(0, resource.find(':'));
 }
 
+bool is_probe(const model::GraphAction& action) {
+  return action.kind == model::ActionKind::resource && action.task == "monitor" &&
+         action.interval == Duration{0};
+}
+
 bool unfences(const model::GraphAction& action) {
   const auto how = action.meta.find("stonith_action");
   return how != action.meta.end() && how->second == "on";
@@ -93,6 +98,7 @@ Transition::Transition(model::TransitionGraph graph, const InFlight& in_flight,
       lost_(std::move(lost)),
       fencings_(std::move(fencings)) {
   link();
+  link_probes();
   adopt(in_flight);
   if (!keys_.empty()) {
     pass_old_news();
@@ -119,9 +125,40 @@ void Transition::link() {
   for (std::size_t index = 0; index < steps_.size(); ++index) {
     for (const int input : graph_.actions[index].inputs) {
       if (const auto found = index_of.find(input); found != index_of.end()) {
-        ++steps_[index].missing;
-        steps_[found->second].dependents.push_back(index);
+        order(found->second, index);
       }
+    }
+  }
+}
+
+void Transition::order(std::size_t first, std::size_t then) {
+  ++steps_[then].missing;
+  steps_[first].dependents.push_back(then);
+}
+
+/// Unknown is not stopped. Pacemaker's graph orders only starts after probes, but a resource is
+/// not promoted either, and a node does not leave, before the probes have shown what runs.
+void Transition::link_probes() {
+  std::unordered_multimap<std::string, std::size_t> promotions;
+  std::unordered_map<std::string_view, std::size_t> shutdowns;
+  for (std::size_t index = 0; index < steps_.size(); ++index) {
+    const model::GraphAction& action = graph_.actions[index];
+    if (action.kind == model::ActionKind::resource && action.task == "promote") {
+      promotions.emplace(without_number(action.resource), index);
+    } else if (action.task == "do_shutdown") {
+      shutdowns[action.node] = index;
+    }
+  }
+  for (std::size_t index = 0; index < steps_.size(); ++index) {
+    const model::GraphAction& probe = graph_.actions[index];
+    if ((promotions.empty() && shutdowns.empty()) || !is_probe(probe)) {
+      continue;
+    }
+    const auto [begin, end] = promotions.equal_range(without_number(probe.resource));
+    std::for_each(begin, end, [&](const auto& promotion) { order(index, promotion.second); });
+    if (const auto shutdown = shutdowns.find(probe.node);
+        shutdown != shutdowns.end() && probe.inputs.empty()) {
+      order(index, shutdown->second);
     }
   }
 }
@@ -204,6 +241,10 @@ std::string Transition::why_not_fenced(const model::GraphAction& action) const {
   if (unfences(action) && running != fencings_.running.end() && running->second.action != "on") {
     return "it is being fenced";
   }
+  if (const auto why = fencings_.not_unfenced.find(action.node);
+      unfences(action) && why != fencings_.not_unfenced.end()) {
+    return why->second;
+  }
   const auto failed = fencings_.failed.find(action.node);
   if (failed == fencings_.failed.end()) {
     return {};
@@ -272,7 +313,7 @@ std::optional<std::size_t> Transition::next_of(Only only, const Room& room) cons
 bool Transition::is_probing(const std::string& node) const {
   const auto probes_node = [&](const auto& entry) {
     const model::GraphAction& action = graph_.actions[entry.second];
-    return action.task == "monitor" && action.interval == Duration{0} && action.node == node;
+    return is_probe(action) && action.node == node;
   };
   const auto waiting = ready_.find(node);
   return std::any_of(keys_.begin(), keys_.end(), probes_node) ||

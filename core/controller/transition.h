@@ -42,6 +42,7 @@ struct Fencings {
   bool possible = false;                      ///< every member knows how
   std::map<std::string, Running> running;     ///< by target
   std::map<std::string, std::string> failed;  ///< why, by target: not tried again for now
+  std::map<std::string, std::string> not_unfenced = {};  ///< why a node must stay cut off
 };
 
 class Transition {
@@ -104,6 +105,8 @@ class Transition {
   using Ready = std::set<std::pair<int, std::size_t>>;
 
   void link();
+  void link_probes();
+  void order(std::size_t first, std::size_t then);
   void adopt(const InFlight& in_flight);
   void pass_old_news();
   std::vector<std::size_t> complete(std::size_t index);

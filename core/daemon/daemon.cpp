@@ -66,7 +66,10 @@ Daemon::Daemon(const Parts& parts, Store store, bool corosync)
                      onlookers_.erase(id);
                      handle(controller::ClientGone{id});
                    }}),
-      watchdog_(parts_.io, parts_.options.run_dir + "/had-quorum"),
+      watchdog_(parts_.io, parts_.options.run_dir + "/had-quorum",
+                [this] {
+                  return controller_ && controller_->is_in_contact(executor::read_clocks().steady);
+                }),
       engine_(parts_.io, manager_.is_systemd()),
       list_jobs_(parts_.io),
       alert_agents_(parts_.io, parts_.options.libexec_dir + "/mainstay-alert"),

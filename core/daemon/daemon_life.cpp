@@ -100,7 +100,8 @@ void Daemon::reload() {
 /// The loop turns: the service manager hears it, and the log is offered what it did not take.
 void Daemon::beat() {
   flush_log();
-  std::chrono::microseconds pause = kSlowestBeat;
+  const bool has_watchdog = watchdog_.timeout() > std::chrono::seconds(0);
+  std::chrono::microseconds pause = has_watchdog ? Watchdog::kFeedInterval : kSlowestBeat;
   if (const auto patience = manager_.patience()) {
     manager_.tell("WATCHDOG=1");
     pause = std::min(pause, *patience / kBeats);

@@ -17,8 +17,6 @@
 namespace mainstay::daemon {
 namespace {
 
-constexpr std::chrono::seconds kMeal{1};
-
 /// sysrq ends the machine even where it is asked from a container, whose own end reboot(2) is.
 bool is_whole_machine() {
   constexpr std::string_view kFirstNamespace =
@@ -31,8 +29,12 @@ bool is_whole_machine() {
 
 }  // namespace
 
-Watchdog::Watchdog(boost::asio::io_context& io, std::string record)
-    : record_(std::move(record)), had_quorum_(::access(record_.c_str(), F_OK) == 0), next_(io) {}
+Watchdog::Watchdog(boost::asio::io_context& io, std::string record,
+                   std::function<bool()> is_in_contact)
+    : record_(std::move(record)),
+      is_in_contact_(std::move(is_in_contact)),
+      had_quorum_(::access(record_.c_str(), F_OK) == 0),
+      next_(io) {}
 
 Status Watchdog::open(const std::string& device, std::chrono::seconds timeout) {
   UniqueFd opened(::open(device.c_str(), O_WRONLY | O_CLOEXEC));
@@ -62,10 +64,11 @@ void Watchdog::set_quorum(bool quorate) {
 }
 
 void Watchdog::feed() {
-  if (!starves_ && (quorate_ || !had_quorum_) && ::ioctl(device_.get(), WDIOC_KEEPALIVE, 0) != 0) {
+  const bool may_live = !had_quorum_ || (quorate_ && is_in_contact_());
+  if (!starves_ && may_live && ::ioctl(device_.get(), WDIOC_KEEPALIVE, 0) != 0) {
     log(LogLevel::error, "the watchdog cannot be fed", {{"reason", fail_errno("feed it").context}});
   }
-  next_.expires_after(kMeal);
+  next_.expires_after(kFeedInterval);
   next_.async_wait(while_alive_([this](const boost::system::error_code& error) {
     if (!error) {
       feed();

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <chrono>
+#include <functional>
 #include <string>
 
 #include <boost/asio/io_context.hpp>
@@ -15,12 +16,15 @@
 namespace mainstay::daemon {
 
 /// A device of the kernel that resets this host unless the daemon's loop feeds it. It is fed while
-/// there is quorum, and before there was any: other hosts count on the reset of one that lost it.
+/// quorum is proven, and before there was any: other hosts count on the reset of one that lost it.
 class Watchdog {
  public:
+  static constexpr std::chrono::seconds kFeedInterval{1};
+
   /// `record`: a file that says, as long as this host is up, that it once had quorum. A daemon that
-  /// follows one that died must not begin anew.
-  Watchdog(boost::asio::io_context& io, std::string record);
+  /// follows one that died must not begin anew. `is_in_contact`: whether the last report of quorum
+  /// still holds.
+  Watchdog(boost::asio::io_context& io, std::string record, std::function<bool()> is_in_contact);
 
   /// From here on the host is reset `timeout` after the last meal.
   Status open(const std::string& device, std::chrono::seconds timeout);
@@ -36,6 +40,7 @@ class Watchdog {
   void feed();
 
   std::string record_;
+  std::function<bool()> is_in_contact_;
   UniqueFd device_;
   std::chrono::seconds timeout_{0};
   bool quorate_ = false;

@@ -16,6 +16,7 @@
 #include "core/cib/duration.h"
 #include "core/cib/history.h"
 #include "core/cib/query.h"
+#include "core/fencing/watchdog_record.h"
 #include "core/model/score.h"
 #include "core/scheduler/read/digests.h"
 #include "core/scheduler/read/reader.h"
@@ -122,7 +123,13 @@ std::vector<Device> devices_of(const ClusterState& state, const std::string& tar
 std::optional<Device> watchdog_of(const cib::Document& document, const ClusterState& state,
                                   const std::string& target, Places places) {
   const Duration wait = cib::cluster_duration(document, "fencing-watchdog-timeout");
-  const auto feeds = cib::transient_attribute(document, target, kWatchdogAttribute);
+  auto feeds = cib::transient_attribute(document, target, kWatchdogAttribute);
+  // A node that this cluster has not seen has no transient attributes.
+  const int index = state.find_node(target);
+  if (!feeds && state.options.have_quorum && index >= 0 &&
+      !state.nodes[static_cast<std::size_t>(index)].online) {
+    feeds = recorded_watchdog(document, target);
+  }
   const auto reset = cib::parse_duration(feeds.value_or(""));
   if (!reset || *reset <= Duration{0} || wait < 2 * *reset || !watchdog_covers(state, target)) {
     return std::nullopt;

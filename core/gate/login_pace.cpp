@@ -17,7 +17,7 @@ Duration LoginPace::delay(const std::string& address, TimePoint now) const {
 
 bool LoginPace::has_recent_failures(TimePoint now) const {
   constexpr int kMaxCounted = 12;
-  return std::ranges::any_of(entries_, [now](const auto& each) {
+  return std::ranges::any_of(entries_, [&](const auto& each) {
     return now < each.second.last + kLongest * std::min(each.second.failures, kMaxCounted);
   });
 }

@@ -127,6 +127,7 @@ struct NodeState {
   bool expected_up = false;
   bool is_dc = false;
   bool history_known = false;
+  bool records_as_run = false;  ///< its history has the parameters that each action really had
   bool rsc_discovery = true;
   bool remote_requires_reset = false;
   bool remote_maintenance = false;

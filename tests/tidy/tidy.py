@@ -72,7 +72,8 @@ BANNED = [
       "core/membership/corosync_main.cpp", "core/remote/connections.cpp", "plugins/", "ocf-compat/",
       "tests/component/", "tests/bench/", "tests/lab/", "tests/unit/plugins/")),
     ("sleeping instead of waiting for an event", r"\b(sleep|usleep|nanosleep|sleep_for|sleep_until)\s*\(",
-     ("tests/component/", "tests/lab/")),
+     # No event exists for a random retry delay, or for a route that returns with its link.
+     ("core/ctl/cib_access.cpp", "plugins/shared/network/outage.cpp", "tests/component/", "tests/lab/")),
     ("rand() instead of a seeded generator", r"\b(s?rand|drand48)\s*\(", ()),
     ("coroutines", r"\bco_(await|yield|return)\b", ()),
     ("threads", r"\bstd::(thread|jthread|async)\b|\bpthread_create\b", ("core/agenthost/", "core/remote/connections.cpp", "plugins/", "tests/")),

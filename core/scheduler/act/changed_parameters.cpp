@@ -152,8 +152,11 @@ class ChangedParameters {
     if (is_named_by_host(plan_.resource(index_), node_) != placed) {
       return;
     }
-    const bool shows_parameters = entry.task == task::kMonitor || entry.task == task::kStart ||
-                                  entry.task == task::kPromote || entry.task == task::kMigrateFrom;
+    // A restart that is planned anew after its demotion has only that entry to go by.
+    const bool is_interrupted = entry.task == task::kDemote && plan_.node(node_).records_as_run;
+    const bool shows_parameters = is_interrupted || entry.task == task::kMonitor ||
+                                  entry.task == task::kStart || entry.task == task::kPromote ||
+                                  entry.task == task::kMigrateFrom;
     if ((recurs || shows_parameters) && changed(entry) &&
         plan_.node(node_).failures_of(index_) != 0) {
       plan_.explain(plan_.want(index_, task::kClearFailcount, node_, false), {Why::action_changed},
@@ -209,7 +212,7 @@ class ChangedParameters {
   void restart(const HistoryEntry& entry) {
     const bool starting = entry.interval == Duration(0) &&
                           (entry.task == task::kMonitor || entry.task == task::kPromote ||
-                           entry.task == task::kMigrateFrom);
+                           entry.task == task::kDemote || entry.task == task::kMigrateFrom);
     const std::string_view name = starting ? task::kStart : entry.task;
     const int made = plan_.want(index_, name, -1, false, entry.interval);
     plan_.explain(made, {Why::definition_changed}, true);

@@ -201,6 +201,7 @@ void read_node_states(Reading& reading) {
     const auto shutdown = node.attributes.find("shutdown");
     node.shutdown = shutdown != node.attributes.end() && shutdown->second != "0";
     node.expected_up = !node.shutdown && signs.expected == "member";
+    node.records_as_run = attr_is(state, "crm-debug-origin", cib::kDebugOrigin);
     if (fencing) {
       judge_with_fencing(reading, index, signs);
     } else {

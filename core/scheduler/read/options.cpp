@@ -80,7 +80,9 @@ void read_options(Reading& reading) {
   model::ClusterOptions& options = reading.state.options;
   options.have_watchdog = read_bool(values, "have-watchdog", false);  // nobody's but the cluster's
   const Properties set(std::move(values));
-  options.fencing_enabled = set.flag("fencing-enabled");
+  // The controller sets this on a node that stops its resources outside its cluster.
+  const bool leaves_alone = is_true(attr(reading.cib, "leaving-alone"));
+  options.fencing_enabled = set.flag("fencing-enabled") && !leaves_alone;
   options.symmetric = set.flag("symmetric-cluster");
   options.maintenance_mode = set.flag("maintenance-mode");
   options.start_failure_is_fatal = set.flag("start-failure-is-fatal");
@@ -100,6 +102,9 @@ void read_options(Reading& reading) {
   if (is_true(attr(reading.cib, "quorum-awaited")) &&
       options.quorum_policy != model::QuorumPolicy::ignore) {
     options.quorum_policy = model::QuorumPolicy::freeze;
+  }
+  if (leaves_alone) {
+    options.quorum_policy = model::QuorumPolicy::stop;
   }
   options.fencing_timeout = set.time("fencing-timeout");
   const std::string action = set.text("fencing-action");

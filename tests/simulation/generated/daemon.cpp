@@ -151,7 +151,7 @@ void Daemon::corosync_died() {
 }
 
 void Daemon::tick() {
-  after(kTickInterval, [this] {
+  after(has_watchdog(world_.scenario) ? kFeedInterval : kTickInterval, [this] {
     handle(controller::Tick{});
     tick();
   });
@@ -222,7 +222,7 @@ void Daemon::write_next() {
 }
 
 void Daemon::feed_watchdog() {
-  if (quorate_ || !node_.had_quorum) {
+  if (!node_.had_quorum || (quorate_ && controller_->is_in_contact(world_.loop.now()))) {
     node_.feed_watchdog();
   }
   after(kFeedInterval, [this] { feed_watchdog(); });

@@ -152,7 +152,7 @@ class Generator {
     maybe(40, "stickiness", {"100"});
     maybe(40, "failure-timeout");
     maybe(10, "allow-migrate");
-    maybe(10, "on-fail", {"fence"});
+    maybe(has_fencing(scenario_) ? 10 : 0, "on-fail", {"fence"});
     maybe(50, "action-time", {"1000", "8000"});
     if (random_.percent(50)) {
       scenario_.settings["prefer"] = node_name(any_node());

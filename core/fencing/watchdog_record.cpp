@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+// See watchdog_record.h.
+#include "core/fencing/watchdog_record.h"
+
+#include <cstdlib>
+
+#include <pugixml.hpp>
+
+#include "core/base/format.h"
+
+namespace mainstay::fencing {
+namespace {
+
+pugi::xml_node entry_of(const cib::Document& document, const std::string& node) {
+  return document.root()
+      .child("configuration")
+      .child("nodes")
+      .find_child_by_attribute("node", "uname", node.c_str());
+}
+
+std::string set_id(const pugi::xml_node& entry) {
+  return formatted("nodes-{}-watchdog", entry.attribute("id").as_uint());
+}
+
+}  // namespace
+
+std::optional<std::string> recorded_watchdog(const cib::Document& document,
+                                             const std::string& node) {
+  const pugi::xml_node entry = entry_of(document, node);
+  const pugi::xml_node pair =
+      entry.find_child_by_attribute("instance_attributes", "id", set_id(entry).c_str())
+          .child("nvpair");
+  return pair ? std::optional<std::string>(pair.attribute("value").value()) : std::nullopt;
+}
+
+cib::Change record_watchdog(const cib::Document& document, const std::string& node,
+                            const std::optional<std::string>& timeout) {
+  const pugi::xml_node entry = entry_of(document, node);
+  if (!entry || recorded_watchdog(document, node) == timeout) {
+    return {};
+  }
+  const std::string path =
+      formatted("/cib/configuration/nodes/node[@id='{}']", entry.attribute("id").as_uint());
+  cib::Change change = {
+      {.kind = cib::Edit::Kind::remove_all,
+       .path = formatted("{}/instance_attributes[@id='{}']", path, set_id(entry))}};
+  if (timeout) {
+    change.push_back(
+        {.path = path,
+         .xml = formatted("<instance_attributes id='{0}'><nvpair id='{0}-timeout' "
+                          "name='mainstay-watchdog-timeout' value='{1}'/></instance_attributes>",
+                          set_id(entry), std::strtoul(timeout->c_str(), nullptr, 10))});
+  }
+  return change;
+}
+
+}  // namespace mainstay::fencing
