@@ -104,6 +104,9 @@ void Controller::State::settle() {
     tell_attributes();
     ask_to_leave();
     say_farewell();
+    if (is<Gone>()) {
+      return;
+    }
     if (is<InCluster>() && synced()) {
       fencer_.advance();
     }

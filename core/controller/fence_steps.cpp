@@ -163,6 +163,7 @@ void Controller::State::react_to_own_fencing() {
   }
   begin_departure();
   go_solo();
+  std::get<Solo>(phase_).fenced = true;
 }
 
 // Clients

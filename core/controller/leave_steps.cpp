@@ -96,6 +96,11 @@ void Controller::State::begin_departure_anew() {
 }
 
 void Controller::State::say_farewell() {
+  // While a fenced daemon stays in corosync's process group, nobody can start a cluster there.
+  if (const auto* solo = std::get_if<Solo>(&phase_); solo != nullptr && solo->fenced && is_idle()) {
+    leave("this node is fenced, and waited for " + waits_for(self_.name));
+    return;
+  }
   if (!departure_ || departure_->stage != Departure::Stage::released || !synced()) {
     return;
   }

@@ -74,6 +74,7 @@ struct InCluster {
 /// is gone; or, where only the engine is missing, outside with nothing running.
 struct Solo {
   std::optional<Missed> missed = {};
+  bool fenced = false;                   ///< the others no longer depend on what stops here
   bool late = false;                     ///< the others have begun
   std::optional<model::View> view = {};  ///< the engine is back
 };

@@ -14,11 +14,20 @@ namespace {
 /// A sentence that names thousands is read by nobody and told to everybody.
 constexpr std::size_t kNamedDependents = 20;
 
+/// Empty unless the action is the first half of a live migration.
+template <class Action>
+std::string migration_target(const Action& action) {
+  const auto target =
+      action.task == "migrate_to" ? action.meta.find("migrate_target") : action.meta.end();
+  return target == action.meta.end() ? "" : target->second;
+}
+
 bool same_work(const model::GraphAction& wanted, const OrderedAction& running) {
   return wanted.kind != model::ActionKind::pseudo && wanted.task == running.task &&
          wanted.resource == running.resource && wanted.node == running.node &&
          wanted.interval == running.interval && wanted.agent == running.agent &&
-         wanted.parameters == running.parameters;
+         wanted.parameters == running.parameters &&
+         migration_target(wanted) == migration_target(running);
 }
 
 std::string describe(const std::string& task, const std::string& resource, const std::string& node,
@@ -193,6 +202,7 @@ void Transition::adopt(const InFlight& in_flight) {
       unwanted_.insert(key);
       if (!running.resource.empty()) {
         held_.insert(running.resource);
+        busy_nodes_.insert({running.node, migration_target(running)});
       }
     }
   }
@@ -277,7 +287,8 @@ void Transition::release(std::vector<std::size_t> free) {
     if (action.kind == model::ActionKind::pseudo) {
       const std::vector<std::size_t> next = complete(index);
       free.insert(free.end(), next.begin(), next.end());
-    } else if (!held_.contains(action.resource)) {
+    } else if (action.task == "do_shutdown" ? !busy_nodes_.contains(action.node)
+                                            : !held_.contains(action.resource)) {
       ready_[action.node].emplace(-action.priority, index);
     }
   }

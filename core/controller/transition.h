@@ -126,6 +126,8 @@ class Transition {
   std::set<std::string> lost_;
   Fencings fencings_;
   std::set<std::string> held_;  ///< resources with unwanted operations in flight
+  std::set<std::string>
+      busy_nodes_;  ///< on which those may start a resource: they do not leave yet
   std::set<std::string> unwanted_;
   std::vector<std::string> blocked_;
   bool moved_ = false;

@@ -8,6 +8,7 @@
 
 #include "tests/simulation/generated/cib_command.h"
 #include "tests/simulation/generated/cluster_command.h"
+#include "tests/simulation/generated/initial_cib.h"
 #include "tests/simulation/generated/world.h"
 
 namespace mainstay::generated {
@@ -118,18 +119,22 @@ void Administrator::on_stopped(const Node& node) {
 bool Administrator::repair_node(Node& node) {
   if (!node.is_up()) {
     // A node that is merely booting has nothing switched off.
-    if (!node.switched_off.empty()) {
-      node.switched_off.clear();
+    const Args paths = fabric_devices(world_.scenario);
+    if (std::erase_if(node.switched_off, [&](const std::string& device) {
+          return std::ranges::find(paths, device) == paths.end();
+        }) > 0) {
       node.update_power();
     }
   } else if (!world_.corosync.is_listed(node.id)) {
     return true;
+  } else if (node.cut_off_since_boot || (node.deserves_fencing && node.is_alone())) {
+    node.reset();  // Fabric fencing leaves the reboot to the administrator.
   } else if (!node.daemon && !node.is_enabled()) {
     const bool is_new = node.stored_cib.empty();
     if (has_stopped(node.id) || is_new) {
       node.start_cluster();
     } else if (world_.oracle.was_fenced(node.id)) {
-      node.reset();  // Fabric fencing leaves the reboot to the administrator.
+      node.reset();  // It has left because the cluster fenced it.
     }
   } else if (node.level != controller::kLevel) {
     execute(node, {"upgrade"}, {});

@@ -222,6 +222,8 @@ void Daemon::write_next() {
 }
 
 void Daemon::feed_watchdog() {
+  node_.has_settled_with_quorum =
+      node_.has_settled_with_quorum || (quorate_ && controller_->info().idle);
   if (!node_.had_quorum || (quorate_ && controller_->is_in_contact(world_.loop.now()))) {
     node_.feed_watchdog();
   }

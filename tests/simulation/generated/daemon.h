@@ -25,6 +25,7 @@ class Daemon {
 
   /// Null before the first view.
   const controller::Controller* controller() const { return controller_ ? &*controller_ : nullptr; }
+  int level() const { return level_; }
   bool is_restarting() const { return restarting_; }
   bool has_open_requests() const { return !requests_.empty(); }
 

@@ -24,6 +24,8 @@ void switch_device(World& world, Node& target, const model::ActionRequest& reque
     target.update_power();
     world.oracle.check_exclusive();
   }
+  target.cut_off_since_boot = is_fabric && !target.switched_off.empty() &&
+                              (request.action != "on" || target.cut_off_since_boot);
 }
 
 }  // namespace

@@ -131,11 +131,19 @@ class Generator {
     if (node_count(scenario_) > 2) {
       maybe(30, "fencing", {"watchdog", "watchdog", "power-watchdog", "watchdog-device"});
     }
+    // Fabric and watchdog fencing are safe only when all nodes run this release.
+    if (scenario_.has("old-level") &&
+        (has_watchdog(scenario_) || !fabric_devices(scenario_).empty())) {
+      scenario_.settings.erase("fencing");
+    }
     maybe(40, "fence-delay", {"node1:5s", "node2:5s", "node1:20s;node2:2s"});
     maybe(10, "random-fence-delay", {"8s"});
     maybe(10, "priority-fencing-delay", {"10s"});
     maybe(10, "dynamic-list");
-    maybe(10, "stonith-action", {"off"});
+    // A node that ignores quorum and fences two others in turn would let the first one return.
+    const bool ignores_quorum =
+        scenario_.setting("no-quorum-policy") == "ignore" && node_count(scenario_) > 2;
+    maybe(ignores_quorum ? 100 : 10, "stonith-action", {"off"});
     maybe(10, "fence-reaction", {"panic"});
   }
 
@@ -151,7 +159,7 @@ class Generator {
     maybe(50, "dampen", {"5000"});
     maybe(40, "stickiness", {"100"});
     maybe(40, "failure-timeout");
-    maybe(10, "allow-migrate");
+    maybe(scenario_.setting("old-level") == "0" ? 0 : 10, "allow-migrate");
     maybe(has_fencing(scenario_) ? 10 : 0, "on-fail", {"fence"});
     maybe(50, "action-time", {"1000", "8000"});
     if (random_.percent(50)) {

@@ -53,6 +53,14 @@ bool Node::reaches_data() const {
          });
 }
 
+bool Node::is_alone() const {
+  if (!daemon || daemon->controller() == nullptr) {
+    return false;
+  }
+  const controller::ClusterInfo info = daemon->controller()->info();
+  return !info.connected && !info.view.hosts.empty();
+}
+
 Now Node::clock() const {
   const TimePoint now = world_.loop.now();
   return {.steady = now, .wall = WallTime{kEpoch + now.time_since_epoch() + clock_skew}};
@@ -102,7 +110,7 @@ void Node::boot() {
   world_.trace("{} boots", name);
   ++boots_;
   up_ = true;
-  had_quorum = false;
+  had_quorum = cut_off_since_boot = deserves_fencing = false;
   restart_record.reset();
   wanted_ = false;
   std::erase_if(faults_, [](const auto& entry) {

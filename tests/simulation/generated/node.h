@@ -53,6 +53,8 @@ class Node {
 
   bool is_up() const { return up_; }
   bool reaches_data() const;
+  /// Whether its mainstayd has left the cluster and is stopping the node's resources by itself.
+  bool is_alone() const;
   Now clock() const;
   std::string run_directory() const;
 
@@ -78,6 +80,10 @@ class Node {
   std::unique_ptr<Daemon> daemon;
   std::map<std::string, Service> services;
   std::set<std::string> switched_off;  ///< The fence devices that have cut this node off.
+  bool cut_off_since_boot = false;     ///< A fabric device has done so, and none has undone it.
+  bool deserves_fencing =
+      false;  ///< A stop, or a monitor with on-fail=fence, failed since the boot.
+  bool has_settled_with_quorum = false;  ///< The cluster has had the time to learn of its watchdog.
   std::string stored_cib;
   Duration clock_skew{0};
   int level;                                  ///< The protocol level of the installed release.

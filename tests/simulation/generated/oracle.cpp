@@ -59,7 +59,8 @@ void Oracle::on_action(const Node& node, const model::ActionRequest& request,
   const bool failed = outcome.exit_code != model::kOcfOk &&
                       (action != "monitor" || outcome.exit_code == model::kOcfErrGeneric ||
                        outcome.status == model::OperationStatus::not_installed);
-  const bool blocks = action == "stop" && !has_fencing(world_.scenario);
+  const bool blocks = action == "stop" && (!has_fencing(world_.scenario) ||
+                                           world_.scenario.setting("old-level") == "0");
   const bool bans = action == "start" && !world_.scenario.has("failure-timeout") &&
                     outcome.status != model::OperationStatus::not_installed;
   needs_cleanup_ = needs_cleanup_ || (failed && (blocks || bans));
@@ -83,7 +84,8 @@ void Oracle::on_fenced(const Node& node) {
   // by a cluster that starts later. Each is a valid reason to fence.
   const bool any_stopped = std::ranges::any_of(
       world_.nodes, [this](const Node& each) { return world_.administrator.has_stopped(each.id); });
-  if (!had_fault_ && !any_stopped) {
+  // 0.2.0 fences a node that is added.
+  if (!had_fault_ && !any_stopped && !world_.scenario.has("old-level")) {
     report("needless-fencing", formatted("{} is fenced without any fault", node.name));
   }
 }

@@ -110,6 +110,11 @@ AgentRun run_agent(World& world, Node& node, const model::ActionRequest& request
 AgentRun run_resource_agent(World& world, Node& node, const model::ActionRequest& request) {
   const bool changes = request.action != "monitor" && request.action != "notify";
   AgentRun run = run_agent(world, node, request, changes);
+  const bool fences =
+      request.action == "stop" ||
+      (request.interval > Duration{0} && request.resource == "A" && world.scenario.has("on-fail"));
+  node.deserves_fencing =
+      node.deserves_fencing || (fences && run.outcome.exit_code != model::kOcfOk);
   world.oracle.on_action(node, request, run.outcome);
   world.announce(request.action, node.id);
   return run;

@@ -72,7 +72,8 @@ class Run {
   NodeSet quorate_members() {
     NodeSet members;
     for (const Node& node : world_.nodes) {
-      if (node.daemon && node.is_enabled() && world_.corosync.is_quorate(node.id)) {
+      if (node.daemon && node.is_enabled() && world_.corosync.is_quorate(node.id) &&
+          !(node.is_alone() && (node.cut_off_since_boot || node.deserves_fencing))) {
         members.insert(node.id);
       }
     }
@@ -91,11 +92,19 @@ class Run {
 
   /// Whether the cluster can recover without the administrator, provided that it has quorum.
   bool is_self_sufficient(const NodeSet& members) {
-    // The first release cannot fence.
-    const bool can_fence =
-        std::ranges::all_of(members, [this](NodeId id) { return world_.node(id).level > 0; });
-    return can_fence && !world_.administrator.restricts_resources() &&
-           !world_.oracle.needs_cleanup();
+    // The first release cannot fence, and neither can a node without a path to the storage.
+    const bool can_fence = std::ranges::all_of(members, [this](NodeId id) {
+      return world_.node(id).daemon->level() > 0 && !world_.node(id).cut_off_since_boot;
+    });
+    const bool is_watchdog_unknown =
+        has_watchdog(world_.scenario) &&
+        std::ranges::any_of(world_.corosync.nodelist(), [&](NodeId id) {
+          return !members.contains(id) && !world_.node(id).has_settled_with_quorum;
+        });
+    // No node fences itself.
+    const bool needs_peer = members.size() == 1 && world_.node(*members.begin()).deserves_fencing;
+    return can_fence && !is_watchdog_unknown && !needs_peer &&
+           !world_.administrator.restricts_resources() && !world_.oracle.needs_cleanup();
   }
 
   void recover_unattended() {
@@ -153,7 +162,7 @@ class Run {
     const NodeSet members = quorate_members();
     if (members != world_.corosync.nodelist() || world_.administrator.is_busy() ||
         !std::ranges::all_of(world_.nodes, is_current) || !world_.oracle.is_quiet() ||
-        defect_of(members)) {
+        world_.oracle.needs_cleanup() || defect_of(members)) {
       return;
     }
     world_.trace("{} restarts mainstayd", node.name);

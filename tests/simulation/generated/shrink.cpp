@@ -36,7 +36,9 @@ void add_fewer_settings(const Scenario& scenario, Candidates& candidates) {
     candidates.emplace_back(scenario).settings["nodes"] = std::to_string(nodes);
   }
   for (const auto& [name, value] : scenario.settings) {
-    if (name != "nodes") {
+    // Without `off`, ignoring quorum is unsafe by itself.
+    if (name != "nodes" &&
+        !(name == "stonith-action" && scenario.setting("no-quorum-policy") == "ignore")) {
       candidates.emplace_back(scenario).settings.erase(name);
     }
   }
