@@ -47,7 +47,7 @@ mainstay_tests_of(core/conformance TESTS unit_conformance component_agent_confor
 mainstay_tests_of(core/command TESTS unit_command component_daemon component_crm_mon component_crm_tools NEED mainstay)
 mainstay_tests_of(core/control TESTS unit_control)
 mainstay_tests_of(core/controller TESTS unit_controller simulation_faults simulation_recovery simulation_fencing
-                  simulation_corosync)
+                  simulation_corosync simulation_generated simulation_found simulation_planted_patches)
 mainstay_tests_of(core/ctl TESTS unit_ctl unit_command component_daemon component_crm_mon component_crm_tools NEED mainstay)
 mainstay_tests_of(core/daemon TESTS component_daemon)
 mainstay_tests_of(core/executor TESTS unit_executor component_agents)

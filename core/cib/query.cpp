@@ -139,6 +139,10 @@ bool has_recurring_history(const Document& document, const std::string& node,
   return static_cast<bool>(history.find_child_by_attribute("lrm_rsc_op", "id", key.c_str()));
 }
 
+bool has_history(const Document& document, const std::string& node, const std::string& resource) {
+  return static_cast<bool>(history_of(document, node, resource).child("lrm_rsc_op"));
+}
+
 bool has_failed(const Document& document, const std::string& node, const std::string& resource) {
   const std::string key = resource + "_last_failure_0";
   const pugi::xml_node history = history_of(document, node, resource);

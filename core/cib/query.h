@@ -43,6 +43,9 @@ bool has_recurring_history(const Document& document, const std::string& node,
                            const std::string& resource, const std::string& operation,
                            Duration interval);
 
+/// Whether the status section knows anything of that resource on that node.
+bool has_history(const Document& document, const std::string& node, const std::string& resource);
+
 /// Whether the history of that resource on that node has a failure, however old.
 bool has_failed(const Document& document, const std::string& node, const std::string& resource);
 

@@ -277,14 +277,14 @@ void Controller::State::on(const ResourceChanged& event) {
   emit(local_.changed(event.resource, now_.steady));
 }
 
-/// What is gone from the CIB nobody else looks for: its history was forgotten when we joined.
+/// No plan probes a deleted resource whose history was erased, by a join or by a refresh.
 void Controller::State::on(const StartedHere& event) {
   if (!is<InCluster>()) {
     return;
   }
   report_return(!event.resources.empty());
   for (const std::string& resource : event.resources) {
-    if (cib::has_resource(cib(), resource)) {
+    if (cib::has_resource(cib(), resource) || cib::has_history(cib(), self_.name, resource)) {
       continue;
     }
     OrderedAction probe;

@@ -136,7 +136,7 @@ class Controller::State : private Context {
   void refuse_here(const OrderedAction& action);
   void note_result(const OperationResult& result);
   void tell_of_attribute(const std::string& node, const std::string& name);
-  void drop_orphaned_monitors();
+  void align_monitors_with_history();
 
   // what this partition may do (quorum_steps.cpp)
   bool is_dc() const;

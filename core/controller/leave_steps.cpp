@@ -96,9 +96,11 @@ void Controller::State::begin_departure_anew() {
 }
 
 void Controller::State::say_farewell() {
-  // While a fenced daemon stays in corosync's process group, nobody can start a cluster there.
-  if (const auto* solo = std::get_if<Solo>(&phase_); solo != nullptr && solo->fenced && is_idle()) {
-    leave("this node is fenced, and waited for " + waits_for(self_.name));
+  // A daemon that stays alone in corosync's process group holds up every join. If it is stuck, it
+  // exits when it is fenced, and otherwise joins again, so that the cluster deals with the failure.
+  const auto* solo = std::get_if<Solo>(&phase_);
+  if (solo != nullptr && (solo->fenced || (solo->missed && solo->view)) && is_idle()) {
+    leave("this node cannot proceed: it waits for " + waits_for(self_.name));
     return;
   }
   if (!departure_ || departure_->stage != Departure::Stage::released || !synced()) {
@@ -167,10 +169,10 @@ void Controller::State::judge_outage() {
   }
 }
 
-/// Everything is stopped, and only the cluster engine was missing.
+/// Only the cluster engine was missing.
 void Controller::State::come_back() {
   const std::optional<model::View> view = std::get<Solo>(phase_).view;
-  note(LogLevel::notice, "everything is stopped here; this node joins when corosync is back");
+  note(LogLevel::notice, "this node has stopped what it could; it joins when corosync is back");
   phase_ = Outside{};
   view_ = {};
   departure_.reset();

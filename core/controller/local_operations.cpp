@@ -217,15 +217,17 @@ std::optional<OperationResult> LocalOperations::finished(const model::ActionOutc
   entry.reported = true;
   entry.rc = outcome.exit_code;
   entry.status = outcome.status;
-  return result_of(entry.action.unpacked(), outcome);
+  OperationResult result = result_of(entry.action.unpacked(), outcome);
+  entry.failed = result.status != model::OperationStatus::done ||
+                 result.rc != cib::expected_rc(result.action.key);
+  return result;
 }
 
-void LocalOperations::report_again(const std::string& resource) {
-  for (auto timer = timers_.lower_bound(Key{resource, "", Duration{0}});
-       timer != timers_.end() && timer->first.resource == resource; ++timer) {
-    Recurring& entry = recurring_.at(timer->second);
-    entry.reported = entry.reported && entry.status == model::OperationStatus::done &&
-                     entry.rc == cib::expected_rc(entry.action.unpacked().key);
+void LocalOperations::report_again(const std::function<bool(const std::string&)>& is_forgotten) {
+  for (auto& [timer, entry] : recurring_) {
+    if (entry.failed && is_forgotten(std::string(entry.action.resource()))) {
+      entry.reported = entry.failed = false;
+    }
   }
 }
 

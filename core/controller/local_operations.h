@@ -55,8 +55,8 @@ class LocalOperations {
   /// it, beside its usual times.
   std::vector<Effect> changed(const std::string& resource, TimePoint now);
 
-  /// The cluster has forgotten the resource's failures. A monitor that still fails reports it.
-  void report_again(const std::string& resource);
+  /// A monitor whose failure the cluster has forgotten reports its next result, changed or not.
+  void report_again(const std::function<bool(const std::string& resource)>& is_forgotten);
 
   /// Ends one recurring operation; false if there is none.
   bool cancel(const std::string& resource, const std::string& operation, Duration interval,
@@ -93,6 +93,7 @@ class LocalOperations {
     int rc = 0;
     model::OperationStatus status = model::OperationStatus::done;
     bool reported = false;
+    bool failed = false;  ///< in its last report
     bool hinted = false;  ///< a hint came while it ran
   };
   struct Running {

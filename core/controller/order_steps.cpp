@@ -14,11 +14,9 @@ namespace {
 /// After this time a change that is not known to be durable is answered with a warning.
 constexpr Duration kAnswerTimeout{30'000};
 
-/// An edit that changes nothing still depends on the earlier change that it repeats.
-bool concerns_configuration(const cib::Change& change) {
-  return std::any_of(change.begin(), change.end(), [](const cib::Edit& edit) {
-    return edit.path.starts_with("/cib/configuration");
-  });
+bool touches(const cib::Change& change, std::string_view section) {
+  return std::any_of(change.begin(), change.end(),
+                     [section](const cib::Edit& edit) { return edit.path.starts_with(section); });
 }
 
 /// Frequent messages that leave the RestartRecord as it is, or that a PlanReport follows.
@@ -78,7 +76,7 @@ void Controller::State::answer_change(std::uint32_t from, std::uint64_t request,
                                       bool is_configuration) {
   if (done) {
     dc_.replan();
-    drop_orphaned_monitors();
+    align_monitors_with_history();
   }
   if (request == 0 || from != self_.id) {
     return;
@@ -100,9 +98,13 @@ void Controller::State::act(std::uint32_t from, WallTime sent, const EditCib& me
   if (from == self_.id && message.request == 0) {
     dc_.own_edit_applied(message.change, done);
   }
+  if (done && touches(message.change, "/cib/status")) {
+    emit(ListStarted{});
+  }
+  // An edit that changes nothing still depends on the earlier change that it repeats.
   answer_change(from, message.request, done,
-                replica_.config_digest() != before || concerns_configuration(message.change) ||
-                    !message.once.empty());
+                replica_.config_digest() != before ||
+                    touches(message.change, "/cib/configuration") || !message.once.empty());
 }
 
 void Controller::State::act(std::uint32_t from, WallTime sent, const SwapCib& message) {
@@ -121,15 +123,12 @@ void Controller::State::act(std::uint32_t, WallTime sent, const RunActions& mess
         dc_.replan();
       }
     }
-    if (action.task == "clear_failcount" && action.node == self_.name) {
-      local_.report_again(action.resource);
-    }
     if (waits && action.node == self_.name) {
       behind_ ? refuse_here(action) : run_here(action);
     }
   }
-  if (std::any_of(message.actions.begin(), message.actions.end(), forgets_history)) {
-    drop_orphaned_monitors();
+  if (std::any_of(message.actions.begin(), message.actions.end(), only_changes_status)) {
+    align_monitors_with_history();
   }
 }
 
@@ -342,7 +341,7 @@ void Controller::State::act(std::uint32_t from, WallTime, const Echo& message) {
   }
 }
 
-void Controller::State::drop_orphaned_monitors() {
+void Controller::State::align_monitors_with_history() {
   if (local_.recurring() == 0) {
     return;
   }
@@ -351,6 +350,9 @@ void Controller::State::drop_orphaned_monitors() {
            cib::has_recurring_history(cib(), self_.name, action.resource, action.task,
                                       action.interval);
   }));
+  local_.report_again([this](const std::string& resource) {
+    return !cib::has_failed(cib(), self_.name, resource);
+  });
 }
 
 }  // namespace mainstay::controller

@@ -238,7 +238,8 @@ void Replica::suspect_strangers(const std::vector<model::Node>& hosts) {
   }
   for (const model::Node& host : hosts) {
     const std::string name = cib::name_of_node(document_, host.id);
-    if (!name.empty() && !members_.contains(host.id) && !known_.contains(host.id)) {
+    if (!name.empty() && !members_.contains(host.id) && !known_.contains(host.id) &&
+        !fenced_.contains(name)) {
       lost_[host.id] = {.name = name, .session = {}, .leaving = false};
       take_as_member(host.id, lost_[host.id]);
     }

@@ -93,6 +93,11 @@ void Controller::State::answer_stored_changes() {
 
 /// Names the members that have not stored a configuration some seconds after this node began to.
 void Controller::State::watch_disks() {
+  if (!is<InCluster>()) {
+    watching_disks_ = false;
+    lagging_.clear();
+    return;
+  }
   std::vector<std::string> lagging = disks_.lagging(watched_version_, self_.id, replica_);
   if (!lagging.empty() && lagging != lagging_) {
     note(LogLevel::warning, "waiting for nodes to write the configuration to disk",

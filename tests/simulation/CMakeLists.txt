@@ -27,4 +27,9 @@ foreach(name faults fencing recovery corosync)
   set_tests_properties(night_simulation_${name} PROPERTIES LABELS night TIMEOUT 21600 ENVIRONMENT MAINSTAY_SEEDS=${seeds_${name}})
 endforeach()
 
+add_test(NAME simulation_planted_patches COMMAND ${MAINSTAY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/planted_bugs.py --check)
+set_tests_properties(simulation_planted_patches PROPERTIES LABELS simulation)
+add_test(NAME night_planted_bugs COMMAND ${MAINSTAY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/planted_bugs.py)
+set_tests_properties(night_planted_bugs PROPERTIES LABELS night TIMEOUT 21600)
+
 add_subdirectory(generated)

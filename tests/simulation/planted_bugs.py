@@ -11,10 +11,13 @@ import pathlib
 import shutil
 import subprocess
 import sys
+import tempfile
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 SOURCE = os.path.dirname(os.path.dirname(HERE))
 SEEDS = 1000  # for a bug that the fixed ones do not provoke
+GENERATED = "simulation_generated"
+SCENARIOS = 30_000  # the generator stops at the first violation
 
 
 def run(*command, **options):
@@ -38,11 +41,25 @@ def copy_sources(copy):
          "--files-from=-", SOURCE + "/", copy, input=listed)
 
 
+def plant(patches, copy):
+    for patch in patches:
+        must("patch", "-p1", "--batch", "--no-backup-if-mismatch", "-i", str(patch), cwd=copy)
+
+
+def check_patches(patches):
+    with tempfile.TemporaryDirectory() as copy:
+        shutil.copytree(os.path.join(SOURCE, "core"), os.path.join(copy, "core"))
+        plant(patches, copy)
+
+
 def complaint(build, simulation, name=None, seeds=None):
     """What it says first of that bug, or of none; None if all is well. `seeds`: so many fresh ones."""
     environment = dict(os.environ, **({f"bug_{name}": "1"} if name else {}),
                        **({"MAINSTAY_SEEDS": str(seeds)} if seeds else {}))
-    done = run(os.path.join(build, "tests", simulation), "--gtest_fail_fast", env=environment)
+    options = ["--gtest_fail_fast"]
+    if simulation == GENERATED:
+        options = [f"--count={SCENARIOS if name else SEEDS}", "--no-shrink"]
+    done = run(os.path.join(build, "tests", simulation), *options, env=environment)
     if done.returncode == 0:
         return None
     lines = done.stdout.splitlines()
@@ -57,16 +74,19 @@ def main():
     parser.add_argument("folder", nargs="?", default=SOURCE + "/build/planted",
                         help="where to build (default: build/planted)")
     parser.add_argument("names", nargs="*", metavar="name", help="a bug of planted/ (default: all)")
+    parser.add_argument("--check", action="store_true", help="only check that the patches apply")
     asked = parser.parse_args()
+    if asked.check:
+        check_patches(patches)
+        return
     folder, names = os.path.abspath(asked.folder), asked.names or list(simulations)
     # Laid out as a clone: with ccache, what the bugs do not touch comes from other builds.
-    copy, build = folder, os.path.join(folder, "build", "dev")
+    copy, build = folder, os.path.join(folder, "build", "release")
     copy_sources(copy)
-    for patch in patches:
-        must("patch", "-p1", "--no-backup-if-mismatch", "-i", str(patch), cwd=copy)
+    plant(patches, copy)
     os.environ.update(CCACHE_BASEDIR=copy, CCACHE_NOHASHDIR="1", CCACHE_SLOPPINESS="pch_defines,time_macros")
     launcher = ["-DCMAKE_CXX_COMPILER_LAUNCHER=ccache"] if shutil.which("ccache") else []
-    must("cmake", "--preset", "dev", *launcher, cwd=copy)
+    must("cmake", "--preset", "release", *launcher, cwd=copy)
     wanted = sorted({simulations[name] for name in names})
     must("cmake", "--build", build, "--target", *wanted)
     for simulation in wanted:
@@ -75,7 +95,9 @@ def main():
     missed = []
     for name in names:
         simulation = simulations[name]
-        found = complaint(build, simulation, name) or complaint(build, simulation, name, SEEDS)
+        found = complaint(build, simulation, name)
+        if not found and simulation != GENERATED:
+            found = complaint(build, simulation, name, SEEDS)
         print(f"{name}: {'found: ' + found if found else 'NOT FOUND'}", flush=True)
         if not found:
             missed.append(name)

@@ -9,6 +9,13 @@ mainstay_compile_together(simulation_generated)
 target_compile_options(simulation_generated PRIVATE -fPIC) # as the libraries, whose precompiled headers it shares
 target_precompile_headers(simulation_generated REUSE_FROM mainstay_headers)
 
+file(GLOB found CONFIGURE_DEPENDS found/*.txt)
+add_test(NAME simulation_found COMMAND simulation_generated --no-shrink ${found})
+add_test(NAME simulation_generated COMMAND simulation_generated --count=100)
+set_tests_properties(simulation_found simulation_generated PROPERTIES LABELS simulation COST 30 TIMEOUT 900)
+add_test(NAME night_simulation_generated COMMAND simulation_generated --count=100000 --max-failures=10)
+set_tests_properties(night_simulation_generated PROPERTIES LABELS night TIMEOUT 21600)
+
 option(MAINSTAY_CONTROLLER_COVERAGE "Count the branches of core/controller, for coverage.py" OFF)
 if(MAINSTAY_CONTROLLER_COVERAGE)
   target_compile_options(mainstay_controller PRIVATE --coverage -O0)

@@ -141,8 +141,7 @@ class Generator {
     maybe(10, "priority-fencing-delay", {"10s"});
     maybe(10, "dynamic-list");
     // A node that ignores quorum and fences two others in turn would let the first one return.
-    const bool ignores_quorum =
-        scenario_.setting("no-quorum-policy") == "ignore" && node_count(scenario_) > 2;
+    const bool ignores_quorum = scenario_.setting("no-quorum-policy") == "ignore";
     maybe(ignores_quorum ? 100 : 10, "stonith-action", {"off"});
     maybe(10, "fence-reaction", {"panic"});
   }
@@ -160,7 +159,8 @@ class Generator {
     maybe(40, "stickiness", {"100"});
     maybe(40, "failure-timeout");
     maybe(scenario_.setting("old-level") == "0" ? 0 : 10, "allow-migrate");
-    maybe(has_fencing(scenario_) ? 10 : 0, "on-fail", {"fence"});
+    maybe(has_fencing(scenario_) && scenario_.setting("old-level") != "0" ? 10 : 0, "on-fail",
+          {"fence"});
     maybe(50, "action-time", {"1000", "8000"});
     if (random_.percent(50)) {
       scenario_.settings["prefer"] = node_name(any_node());

@@ -84,8 +84,10 @@ void Oracle::on_fenced(const Node& node) {
   // by a cluster that starts later. Each is a valid reason to fence.
   const bool any_stopped = std::ranges::any_of(
       world_.nodes, [this](const Node& each) { return world_.administrator.has_stopped(each.id); });
-  // 0.2.0 fences a node that is added.
-  if (!had_fault_ && !any_stopped && !world_.scenario.has("old-level")) {
+  // An added node is unseen, too, unless a running cluster of this release sees it being added.
+  const bool may_be_unseen = node.id > node_count(world_.scenario) &&
+                             (world_.scenario.has("old-level") || world_.scenario.has("cold"));
+  if (!had_fault_ && !any_stopped && !may_be_unseen) {
     report("needless-fencing", formatted("{} is fenced without any fault", node.name));
   }
 }
@@ -114,7 +116,8 @@ NodeSet Oracle::holders(const std::string& resource, bool promoted) const {
 }
 
 void Oracle::check_exclusive() {
-  if (!has_fencing(world_.scenario)) {
+  // The first release has no fencing.
+  if (!has_fencing(world_.scenario) || world_.scenario.setting("old-level") == "0") {
     return;
   }
   for (const Node& node : world_.nodes) {

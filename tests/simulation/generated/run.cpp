@@ -96,10 +96,13 @@ class Run {
     const bool can_fence = std::ranges::all_of(members, [this](NodeId id) {
       return world_.node(id).daemon->level() > 0 && !world_.node(id).cut_off_since_boot;
     });
+    // Nothing proves a reset of a node that never had quorum, or that runs without mainstayd.
     const bool is_watchdog_unknown =
         has_watchdog(world_.scenario) &&
         std::ranges::any_of(world_.corosync.nodelist(), [&](NodeId id) {
-          return !members.contains(id) && !world_.node(id).has_settled_with_quorum;
+          return !members.contains(id) &&
+                 (!world_.node(id).has_settled_with_quorum ||
+                  (!world_.node(id).is_enabled() && world_.corosync.is_running(id)));
         });
     // No node fences itself.
     const bool needs_peer = members.size() == 1 && world_.node(*members.begin()).deserves_fencing;
