@@ -197,7 +197,7 @@ def tell(lab, admin, pictures, everything):
     admin.chapter("Two hosts")
     admin.type("node1", "mainstay cluster setup testcluster node1 node2 --start")
     admin.type_until("node1", "mainstay status", expect=r"\* Online: \[ node1 node2 \]")
-    admin.type("node1", "mainstay property set stonith-enabled=false")
+    admin.configure_fencing(["node1", "node2"])
     for name in lab.hosts:
         admin.type(name, f"echo 'hacluster:{PASSWORD}' | chpasswd && systemctl start mainstay-gate.socket")
     page = Page(lab, admin, source, pictures)

@@ -1,12 +1,17 @@
 # SPDX-License-Identifier: Apache-2.0
 # Each boots hosts of its own and needs the packages in out/ (packaging/build deb rpm); 77 means skipped. They run side by
 # side, but for the story, which measures how fast mainstay is. ctest begins with what has the highest cost.
-foreach(script story first_cluster standalone corosync_service gate nodes everyday fencing monitoring upgrade units rpm_package pacemaker agent_environment)
+foreach(script story first_cluster standalone corosync_service gate nodes everyday fencing monitoring units rpm_package pacemaker agent_environment)
   add_test(NAME lab_${script} COMMAND ${MAINSTAY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/${script}.py)
   set_tests_properties(lab_${script} PROPERTIES LABELS lab TIMEOUT 600 SKIP_RETURN_CODE 77)
 endforeach()
 set_tests_properties(lab_story PROPERTIES RUN_SERIAL ON COST 1000)
-set_tests_properties(lab_upgrade PROPERTIES TIMEOUT 1800)
+# These skip unless the released packages are beside the tree.
+set(released ${CMAKE_SOURCE_DIR}/../shared/released)
+add_test(NAME lab_upgrade COMMAND ${MAINSTAY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/upgrade.py ${released}/0.2.0)
+set_tests_properties(lab_upgrade PROPERTIES LABELS lab COST 200 TIMEOUT 1800 SKIP_RETURN_CODE 77)
+add_test(NAME night_upgrade_from_first COMMAND ${MAINSTAY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/upgrade.py ${released})
+set_tests_properties(night_upgrade_from_first PROPERTIES LABELS "night;hosts" TIMEOUT 1800 SKIP_RETURN_CODE 77)
 set_tests_properties(lab_units PROPERTIES ENVIRONMENT MAINSTAY_BUILD=${CMAKE_BINARY_DIR})
 # Apache's stories take minutes, in which hosts mostly wait: a host for each quarter.
 foreach(part RANGE 3)
@@ -60,10 +65,17 @@ foreach(script fencing_parity sbd)
   set_tests_properties(night_${script} PROPERTIES LABELS "night;hosts" TIMEOUT 3600 SKIP_RETURN_CODE 77)
 endforeach()
 
-# Random bad days with a BMC for each host.
-add_test(NAME night_fencing_days COMMAND ${MAINSTAY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/bad_days.py --fencing --days 50)
-set_tests_properties(night_fencing_days PROPERTIES LABELS "night;hosts" TIMEOUT 7200 SKIP_RETURN_CODE 77 RUN_SERIAL ON)
+# Random faults, commands and concurrent writers; the same generated sequences under Pacemaker and under mainstay.
+foreach(nodes 2 3)
+  add_test(NAME night_bad_days_${nodes} COMMAND ${MAINSTAY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/bad_days.py --nodes ${nodes} --days 25)
+  add_test(NAME night_generated_parity_${nodes}
+    COMMAND ${MAINSTAY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/generated_parity.py --nodes ${nodes} --runs 15)
+  set_tests_properties(night_bad_days_${nodes} night_generated_parity_${nodes}
+    PROPERTIES LABELS "night;hosts" TIMEOUT 7200 SKIP_RETURN_CODE 77 RUN_SERIAL ON)
+endforeach()
+add_test(NAME night_bad_days_without_fencing COMMAND ${MAINSTAY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/bad_days.py --no-fencing --days 25)
+set_tests_properties(night_bad_days_without_fencing PROPERTIES LABELS "night;hosts" TIMEOUT 7200 SKIP_RETURN_CODE 77 RUN_SERIAL ON)
 
-# Fifty random bad days: ./test --night.
-add_test(NAME night_bad_days COMMAND ${MAINSTAY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/bad_days.py)
-set_tests_properties(night_bad_days PROPERTIES LABELS "night;hosts" TIMEOUT 7200 SKIP_RETURN_CODE 77 RUN_SERIAL ON)
+# One cluster for each fault that once broke a safety rule.
+add_test(NAME night_safety COMMAND ${MAINSTAY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/safety.py)
+set_tests_properties(night_safety PROPERTIES LABELS "night;hosts" TIMEOUT 3600 SKIP_RETURN_CODE 77)

@@ -89,9 +89,10 @@ def live(admin, tools, until_idle):
         admin.type("node1", until_idle, timeout=150)
         return collect(admin.lab)
 
+    resources = RESOURCES.replace("</resources>", admin.lab.bmcs.devices_xml(list(admin.lab.hosts)) + "</resources>")
     return {
-        "probe": do(option("stonith-enabled", "false"), option("stop-all-resources", "true"),
-                    f"cibadmin --replace --scope resources --xml-text '{RESOURCES}'",
+        "probe": do(option("stop-all-resources", "true"),
+                    f"cibadmin --replace --scope resources --xml-text '{resources}'",
                     f"cibadmin --replace --scope constraints --xml-text '{CONSTRAINTS}'"),
         "start": do(option("stop-all-resources", "false")),
         "off node1": do("crm_standby -N node1 -v on"),

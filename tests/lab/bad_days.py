@@ -1,15 +1,17 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""Random bad days of a three-node cluster: daemons die or hang, cables are pulled, hosts lose power, disks are full.
+"""Random bad days of a cluster: daemons die or hang, cables are pulled, hosts lose power, disks are full.
 
-A client asks for the page all the time, and the service network tells whether the address is ever on two hosts. After
-each day everything must be back by itself, and every accepted change of the configuration must be there. With --fencing
-each host has a BMC, and nothing excuses an address on two hosts; nor that a host wants the lock on a shared file system that
-another one holds.
+Meanwhile an administrator types commands, and a writer on each node changes the configuration. A client asks for the page all
+the time, and the service network tells whether the address is ever on two hosts. After each day the administrator reverts the
+commands. Everything else must recover by itself, and every acknowledged change must be in the CIB and on the disk of every node.
+Nothing excuses an address on two hosts, or a host that wants the lock on a shared file system that another one holds.
+With --no-fencing the address may be on two hosts where only fencing could prevent it.
 
 Exit 0 only if every day held, 77 if this machine cannot boot hosts.
 """
 
+import argparse
 import random
 import shutil
 import statistics
@@ -22,19 +24,19 @@ from functools import partial
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from lab.bmc import Bmcs  # noqa: E402
+from lab.commands import COMMANDS  # noqa: E402
 from lab.errors import LabError  # noqa: E402
 from lab.faults import KINDS, STORE, Kind  # noqa: E402
 from lab.process import call, poll  # noqa: E402
-from lab.running import ROOT, run_lab, script_options  # noqa: E402
+from lab.running import ROOT, chosen_debs, run_lab, script_options  # noqa: E402
+from lab.writers import MAY_BE_LOST, Writers  # noqa: E402
 
 VIP = "192.168.56.10"
 HERE = os.path.dirname(os.path.abspath(__file__))
 AGENTS, SHARED = "/usr/lib/ocf/resource.d/lab", "/srv/shared"
-NODES = ["node1", "node2", "node3"]
 TOKEN_S = 5.0  # longer than a boot takes: a host can be back before it is missed
-BACK_S = 90
-LOOK_S = 0.2
+BACK_S = 150  # lost-daemon-timeout, a fencing and a boot
+LOOK_S = 0.5
 # After a fault that only fencing could have kept harmless, the cluster must have one owner again within this time.
 SORTED_OUT_S = 15
 ROLES = ("the host with the address", "the DC", "another host")
@@ -56,7 +58,8 @@ class Fault:
 
 
 def plan_day(seed, day, fencing):
-    """One to three faults within a few seconds, with fencing one more by which a host is lost; the same for the same seed and day."""
+    """One to three faults within a few seconds, with fencing one more by which a host is lost, and two commands.
+    The same for the same seed and day."""
     dice = random.Random(f"{seed}/{day}")
     faults = []
     if fencing:
@@ -65,7 +68,8 @@ def plan_day(seed, day, fencing):
     for _ in range(dice.choice((1, 1, 2, 2, 3))):
         lasts = dice.choice((dice.uniform(0, 2), dice.uniform(0, TOKEN_S), dice.uniform(TOKEN_S, 3 * TOKEN_S)))
         faults.append(Fault(dice.choice(KINDS), dice.choice(ROLES), dice.choice((0, dice.uniform(0, 4))), lasts))
-    return sorted(faults, key=lambda fault: fault.begins), dice.choice(ROLES), dice.uniform(0, 4)
+    commands = [(dice.uniform(0, 2 * TOKEN_S), dice.choice(ROLES), dice.choice(COMMANDS)) for _ in range(2 if fencing else 0)]
+    return sorted(faults, key=lambda fault: fault.begins), commands
 
 
 @dataclass
@@ -77,34 +81,36 @@ class Report:
     away: float = 0.0  # the longest time without a page
     back: float = 0.0  # from the end of the last fault until all was as before
     doubles: list = field(default_factory=list)  # the address on two hosts, and only fencing could have prevented it
-    accepted: bool = False  # a change of the configuration, made meanwhile
+    commands: list = field(default_factory=list)  # (seconds after the day's begin, host, Command)
+    accepted: int = 0  # changes of the configuration, made meanwhile
     fenced: bool = False  # a host was switched
     wrong: str = ""
 
 
 class Cluster:
-    """Three hosts with a web server behind an address."""
+    """Hosts with a web server behind an address."""
 
     def __init__(self, lab, admin, fencing):
         self.lab, self.admin = lab, admin
-        self.accepted = []
-        self.bmcs = Bmcs(lab) if fencing else None
+        self.nodes = list(lab.hosts)
+        self.writers = Writers(lab, "Web")
+        self.bmcs = lab.bmcs if fencing else None
         self.shared = f"{lab.folder}/shared"
 
     def set_up(self):
         for host in self.lab.hosts.values():
             # A small disk of its own, which outlives the host's power.
-            call("mount", "-t", "tmpfs", "-o", "size=4m,mode=0750", "mainstay-lab-store", host.root + STORE)
+            call("mount", "-t", "tmpfs", "-o", "size=16m,mode=0750", "mainstay-lab-store", host.root + STORE)
             if self.bmcs:
                 self._share_with(host)
         self.lab.boot_all()
         first = self.lab.hosts["node1"]
-        first.run(f"mainstay cluster setup testcluster {' '.join(NODES)}")
+        first.run(f"mainstay cluster setup testcluster {' '.join(self.nodes)}")
         for host in self.lab.hosts.values():
             host.run(f"sed -i 's/^totem {{$/&\\n    token: {TOKEN_S * 1000:.0f}/' /etc/corosync/corosync.conf; "
                      "systemctl enable corosync mainstayd")
         first.run("mainstay cluster start --all")
-        self._wait("the cluster to start", lambda: all(self._lacks(name) is None for name in NODES))
+        self._wait("the cluster to start", lambda: all(self._lacks(name) is None for name in self.nodes))
         for command in (*self._fencing(),
                         f"mainstay resource create VIP ocf:heartbeat:IPaddr2 ip={VIP} cidr_netmask=24 "
                         "op monitor interval=2s meta resource-stickiness=100",
@@ -112,6 +118,7 @@ class Cluster:
                         "mainstay constraint colocation add Web with VIP INFINITY",
                         "mainstay constraint order VIP then Web"):
             first.run(command)
+        self.writers.prepare(first)
         self.lab.client.start(VIP)
         self.lab.owners.start(VIP)
         self.wait_back(time.monotonic())
@@ -126,9 +133,7 @@ class Cluster:
     def _fencing(self):
         if not self.bmcs:
             return ["mainstay property set stonith-enabled=false"]
-        return [command for name in NODES for command in (
-            f"mainstay stonith create ipmi-{name} fence_ipmilan {self.bmcs.parameters(name)} pcmk_host_list={name}",
-            f"mainstay constraint location ipmi-{name} avoids {name}")] + [
+        return [*self.bmcs.device_commands(self.nodes),
                 "mainstay resource create Lock ocf:lab:Locker op monitor interval=2s meta resource-stickiness=100"]
 
     def _wait(self, what, condition):
@@ -139,7 +144,7 @@ class Cluster:
         if self.lab.hosts[name].pid is None:
             return f"{name} is off"
         answer = self.lab.hosts[name].run("mainstay status", check=False)
-        for line in (f"Online: [ {' '.join(NODES)} ]", "partition with quorum", *lines):
+        for line in (f"Online: [ {' '.join(self.nodes)} ]", "partition with quorum", *lines):
             if line not in answer.out:
                 return f"{name} does not say \"{line}\":\n{answer.out}"
         return None
@@ -152,30 +157,42 @@ class Cluster:
         if not answers or answers[-1][1] != owners[0] or answers[-1][0] < time.monotonic() - 1:
             return "the page is not served"
         lock = ["(ocf:lab:Locker):\t Started node"] if self.bmcs else []
-        for name in NODES:
+        for name in self.nodes:
             lacking = self._lacks(name, f"(ocf:heartbeat:IPaddr2):\t Started {owners[0]}\n",
                                   f"(systemd:apache2):\t Started {owners[0]}\n", *lock)
             if lacking:
                 return lacking
-        stored = {name: self.lab.hosts[name].run("mainstay cib").out for name in NODES}
+        return None
+
+    def _lost_changes(self):
+        stored = {name: self.lab.hosts[name].run("mainstay cib").out for name in self.nodes}
         if len(set(stored.values())) != 1:
             return "the hosts have different configurations"
-        lost = [change for change in self.accepted if change not in stored[NODES[0]]]
-        return f"accepted, but not in the configuration: {' '.join(lost)}" if lost else None
+        for name, host in self.lab.hosts.items():
+            lost = self.writers.lost(host) or self.writers.lost_on_disk(host)
+            if lost:
+                return f"acknowledged, but missing on {name}: {'; '.join(lost)}"
+        return None
 
     def wait_back(self, since):
         """Waits until all is as it was; returns when that was."""
+        self._wait_until_none(partial(self._what_is_missing, since))
+        return time.monotonic()
+
+    def _wait_until_none(self, find_defect):
         last = [None]
 
         def is_back():
-            last[0] = self._what_is_missing(since)
+            try:
+                last[0] = find_defect()
+            except LabError as error:  # A node was fenced between two commands.
+                last[0] = str(error)
             return last[0] is None
 
         try:
             self._wait("everything to be back", is_back)
         except LabError as error:
             raise LabError(f"not back after {BACK_S} s: {last[0]}") from error
-        return time.monotonic()
 
     def host_of(self, role):
         active = self.lab.owners.wait_single()
@@ -183,7 +200,7 @@ class Cluster:
             return active
         status = self.lab.hosts[active].run("mainstay status").out
         dc = status.split("Current DC: ")[1].split()[0]
-        return dc if role == ROLES[1] else next(name for name in reversed(NODES) if name not in (active, dc))
+        return dc if role == ROLES[1] else min(self.nodes, key=lambda name: (name == active, name == dc))
 
     def _placed(self, planned):
         """The faults with their hosts, without those that could not happen there beside an earlier one."""
@@ -197,23 +214,27 @@ class Cluster:
 
     def live_through(self, seed, day):
         """One day; what is wrong after it is in the report."""
-        planned, editor_role, edit_at = plan_day(seed, day, self.bmcs is not None)
-        editor = self.host_of(editor_role)
+        planned, commands = plan_day(seed, day, self.bmcs is not None)
         faults = self._placed(planned)
-        report = Report(day, faults)
+        report = Report(day, faults, commands=[(moment, self.host_of(role), command) for moment, role, command in commands])
         begin = time.monotonic()
         switched = len(self.bmcs.switched) if self.bmcs else 0
-        dark = [fault.host for fault in faults if fault.kind.alone]
-        editor = next((name for name in [editor, *NODES] if name not in dark), None)
-        change = f"day{day}"
-        editing = self._run_plan(begin, faults, (edit_at, editor, change))
+        acknowledged = len(self.writers.acknowledged)
+        self.writers.start()
+        typing = self._run_plan(begin, faults, report.commands)
         over = time.monotonic()
         try:
-            if editing is not None:
-                report.accepted = self._take_answer(change, editing)
-            report.back = self.wait_back(over) - over
+            try:
+                self._revert(report.commands, typing)
+                report.back = self.wait_back(over) - over
+            finally:
+                self.writers.stop()
+            self._wait_until_none(self._lost_changes)
         except LabError as error:
             report.wrong = str(error)
+        report.accepted = len(self.writers.acknowledged) - acknowledged
+        if self.writers.unanswered:
+            report.wrong = report.wrong or f"no answer: {'; '.join(self.writers.unanswered)}"
         report.away = self._longest_time_away(begin)
         report.fenced = bool(self.bmcs and self.bmcs.switched[switched:])
         self._judge_doubles(begin, report)
@@ -222,10 +243,9 @@ class Cluster:
                 self.lab.hosts["node1"].run(f"mainstay resource cleanup {resource}", check=False)
         return report
 
-    def _run_plan(self, begin, faults, edit):
-        """Faults begin and end, and the configuration is changed, each at its moment; returns the running change."""
-        edit_at, editor, change = edit
-        editing = []
+    def _run_plan(self, begin, faults, commands):
+        """Faults begin and end, and commands are typed, each at its moment; returns the commands' processes."""
+        typing = []
 
         def strike(fault):
             fault.began = time.monotonic()
@@ -239,12 +259,11 @@ class Cluster:
                 self._at_host(fault.mend)
             fault.ended = time.monotonic()
 
-        def start_edit():
-            editing.append(subprocess.Popen(
-                self.lab.hosts[editor].argv(f"mainstay node attribute {editor} {change}=made"),
-                stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True))
+        def type_command(host, command):
+            typing.append(subprocess.Popen(self.lab.hosts[host].argv("mainstay " + command.line.format(node=host)),
+                                           stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL))
 
-        moments = [(edit_at, 0, start_edit, ())] if editor else []
+        moments = [(moment, 0, self._at_host, (type_command, host, command)) for moment, host, command in commands]
         for number, fault in enumerate(faults, 1):
             moments.append((fault.begins, number, strike, (fault,)))
             if fault.kind.lasts:
@@ -252,7 +271,7 @@ class Cluster:
         for moment, _, act, arguments in sorted(moments, key=lambda entry: entry[:2]):
             time.sleep(max(0.0, begin + moment - time.monotonic()))
             act(*arguments)
-        return editing[0] if editing else None
+        return typing
 
     def _at_host(self, act, *arguments):
         """Where hosts are fenced, one may be off by now, and boots by itself."""
@@ -263,16 +282,22 @@ class Cluster:
                 raise
             return None
 
-    def _take_answer(self, change, editing):
-        try:
-            out, _ = editing.communicate(timeout=BACK_S)
-        except subprocess.TimeoutExpired as expired:
-            editing.kill()
-            raise LabError(f"a change of the configuration had no answer within {BACK_S} s") from expired
-        accepted = editing.returncode == 0 and "the change is lost if" not in out
-        if accepted:
-            self.accepted.append(f'"{change}"')
-        return accepted
+    def _revert(self, commands, typing):
+        """A stopped node is started first: the other commands may need its vote."""
+        for process in typing:
+            try:
+                process.wait(BACK_S)
+            except subprocess.TimeoutExpired as expired:
+                process.kill()
+                raise LabError(f"`{process.args[-1]}` did not end within {BACK_S} s") from expired
+        for _, host, command in sorted(commands, key=lambda entry: entry[2].undo != "cluster start"):
+            if command.undo:
+                line = "mainstay " + command.undo.format(node=host)
+                self._wait(f"`{line}` to succeed on {host}", partial(self._succeeds, host, line))
+
+    def _succeeds(self, host, line):
+        answer = self._at_host(partial(self.lab.hosts[host].run, line, check=False, timeout=BACK_S))
+        return answer is not None and answer.code == 0 and MAY_BE_LOST not in answer.out
 
     def _longest_time_away(self, begin):
         stamps = [stamp for stamp, _ in self.lab.client.answers(begin)] + [time.monotonic()]
@@ -298,6 +323,8 @@ class Cluster:
             lines.append((fault.began, str(fault)))
             if fault.kind.lasts:
                 lines.append((fault.ended, f"{fault.kind.name} on {fault.host}: mended"))
+        for moment, host, command in report.commands:
+            lines.append((begin + moment, f"{host}: {command.line.format(node=host)}"))
         for entry in self.lab.owners.since(begin):
             lines.append((max(begin, entry.begin), f"the address is on {' and '.join(entry.hosts) or 'no host'}"))
         answers = self.lab.client.answers(begin)
@@ -318,7 +345,7 @@ def needs_fencing(double, faults):
     return None
 
 
-def table(reports, seed, fencing):
+def table(reports, options):
     accepted = sum(report.accepted for report in reports if not report.wrong)
     rows = [("fault", "days", "page away: median", "worst")]
     for kind in KINDS:
@@ -343,7 +370,8 @@ def table(reports, seed, fencing):
     lines += excused
     failed = [report.day for report in reports if report.wrong]
     lines.append(f"{len(reports) - len(failed)} of {len(reports)} days held")
-    lines += [f"  again: tests/lab/bad_days.py --seed {seed} --day {day}{' --fencing' if fencing else ''}" for day in failed]
+    lines += [f"  again: tests/lab/bad_days.py --seed {options.seed} --nodes {options.nodes} --day {day}"
+              + ("" if options.fencing else " --no-fencing") for day in failed]
     return "\n".join(lines)
 
 
@@ -352,8 +380,8 @@ def main():
         parser.add_argument("--days", type=int, default=50)
         parser.add_argument("--seed", type=int, default=random.SystemRandom().randrange(1_000_000))
         parser.add_argument("--day", type=int, help="only this one")
-        parser.add_argument("--fencing", action="store_true", help="each host has a BMC, by which the others switch it off")
-        parser.add_argument("--package", help="the mainstay_*.deb to try; without it, what was built last")
+        parser.add_argument("--nodes", type=int, default=3)
+        parser.add_argument("--fencing", action=argparse.BooleanOptionalAction, default=True)
 
     options = script_options(__doc__.split("\n", maxsplit=1)[0], add)
     left = [options.day] if options.day else list(range(1, options.days + 1))
@@ -362,19 +390,11 @@ def main():
 
     def live(lab, admin):
         cluster = Cluster(lab, admin, options.fencing)
-        try:
-            live_on(cluster, admin)
-        finally:
-            if cluster.bmcs:
-                print(f"switched off: {sum(what == 'off' for _, what in cluster.bmcs.switched)} times", flush=True)
-                cluster.bmcs.stop()
-
-    def live_on(cluster, admin):
         cluster.set_up()
         while left:
             report = cluster.live_through(options.seed, left.pop(0))
             reports.append(report)
-            what = "; ".join(map(str, report.faults))
+            what = "; ".join([*map(str, report.faults), *(command.line.format(node=host) for _, host, command in report.commands)])
             print(f"day {report.day}: {what}: page away {report.away:.2f} s, all back after {report.back:.1f} s"
                   + "".join(f"; {double}" for double in report.doubles), flush=True)
             if report.wrong:
@@ -385,10 +405,10 @@ def main():
 
     while left:
         # After a day that failed, a new cluster.
-        code = run_lab(NODES, live, [options.package] if options.package else None, options.keep)
+        code = run_lab([f"node{number + 1}" for number in range(options.nodes)], live, chosen_debs(options), options.keep)
         if code != 0:
             return code
-    print("\n" + table(reports, options.seed, options.fencing))
+    print("\n" + table(reports, options))
     return 1 if any(report.wrong for report in reports) else 0
 
 

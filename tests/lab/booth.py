@@ -36,7 +36,7 @@ def set_up(admin):
     admin.type("west", "mainstay booth config east2", expect='ticket = "shop"')
     admin.type("arbiter", "mainstay booth start && mainstay booth enable && systemctl is-enabled booth@booth")
     for host, address in SITES.items():
-        admin.type(host, "mainstay property set stonith-enabled=false")
+        admin.configure_fencing(["east1", "east2"] if host == "east1" else [host])
         admin.type(host, f"mainstay booth create ip {address} --wait", expect="'booth-booth-service' is running")
         admin.type(host, "mainstay resource create Shop ocf:heartbeat:Dummy --disabled")
         admin.type(host, "mainstay constraint ticket add shop Shop && mainstay resource enable Shop")

@@ -98,7 +98,8 @@ def set_up(pcs):
 
 
 def use_pcs(pcs):
-    pcs.type("pcs property set stonith-enabled=false")
+    for line in pcs.admin.lab.bmcs.device_commands(["node1", "node2"], "pcs"):
+        pcs.type(line)
     pcs.type("pcs property set no-quorum-policy=stop cluster-recheck-interval=5min")
     pcs.type("pcs property config", "cluster-recheck-interval: 5min")
     pcs.type("pcs property unset cluster-recheck-interval")

@@ -48,7 +48,10 @@ def tell(lab, admin):
         admin.type(node, "systemctl start mainstayd")
         admin.type_until(node, "systemctl is-active corosync", expect="^active$")
     admin.type_until("node1", "mainstay status", expect=ONLINE)
-    admin.type("node1", "mainstay property set stonith-enabled=false")
+    admin.configure_fencing(["node1", "node2"])
+    for node in lab.hosts:
+        # A node that returns within this delay is not fenced.
+        admin.type("node1", f"mainstay stonith update ipmi-{node} pcmk_delay_base=40s")
     admin.type("node1", f"mainstay resource create VIP ocf:heartbeat:IPaddr2 ip={VIP} cidr_netmask=24 "
                         "op monitor interval=1s")
     admin.type("node1", "mainstay constraint location VIP prefers node1=100")
@@ -67,7 +70,7 @@ def tell(lab, admin):
     admin.chapter("Gone for longer than others wait: what ran there is stopped before they start it")
     admin.type("node1", "systemctl mask --runtime corosync")
     admin.type("node1", "systemctl kill --kill-whom=main --signal=SIGKILL corosync")
-    admin.type_until("node2", "mainstay status", expect=vip_on("node2"))
+    admin.type_until("node2", "mainstay status", expect="node1: UNCLEAN")
     admin.type("node1", "ip -brief -4 addr show eth1", reject=r"192\.168\.56\.10/")
     admin.type("node1", "journalctl -u mainstayd --no-hostname", expect="corosync does not come back")
     admin.type("node1", "systemctl status mainstayd", expect="Status: .Waiting for corosync")
@@ -109,6 +112,7 @@ def tell(lab, admin):
         admin.type("node2", f"journalctl -u mainstayd --no-hostname --since=@{begin:.6f}",
                    expect="a node wants to leave node=node1")
         admin.type("node2", "ip -brief -4 addr show eth1", expect=r"192\.168\.56\.10/")
+    admin.claim(not lab.bmcs.switched, "no node was fenced")
 
 
 if __name__ == "__main__":

@@ -23,7 +23,7 @@ def set_up(admin):
                expect="has been successfully set up")
     admin.type("node1", "mainstay cluster start --all --wait=50", expect="node2: Started")
     admin.type("node1", "mainstay cluster config", expect="token: 2000")
-    admin.type("node1", "mainstay property set stonith-enabled=false")
+    admin.configure_fencing(["node1", "node2"])
 
 
 def change_links(admin):
@@ -48,7 +48,7 @@ def use_device(lab, admin):
     lab.hosts["node2"].power_off()
     admin.type_until("node1", VOTES, code=None, expect=(r"Total votes:\s+2", r"Quorate:\s+Yes"))
     admin.type_until("node1", "mainstay status", expect=(r"OFFLINE: \[ node2 \]", "partition with quorum"))
-    lab.hosts["node2"].boot()
+    lab.bmcs.boot("node2")
     admin.type("node1", "ssh node2 mainstay cluster start", expect="Starting Cluster")
     admin.type_until("node1", VOTES, code=None, expect=r"Total votes:\s+3")
     admin.chapter("It goes")

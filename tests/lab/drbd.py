@@ -82,7 +82,8 @@ class Story:
         self.admin.type("node1", "mainstay cluster setup storage node1 node2")
         self.admin.type("node1", "mainstay cluster start --all")
         self.admin.type_until("node1", "mainstay status", expect=r"Online: \[ node1 node2 \]", timeout=120)
-        self.admin.type("node1", "mainstay property set stonith-enabled=false no-quorum-policy=ignore")
+        self.admin.configure_fencing(NODES)
+        self.admin.type("node1", "mainstay property set no-quorum-policy=ignore stonith-action=off")
         self.admin.type("node1", "mainstay resource create Data ocf:linbit:drbd drbd_resource=r0 promotable notify=true --disabled")
 
 

@@ -18,7 +18,7 @@ def set_up(admin):
     admin.chapter("A cluster, in the words of ten years ago")
     admin.type("node1", "mainstay cluster setup --start --name old node1 node2 --token 4000 --wait=60", expect="node2: Started")
     admin.type("node2", "mainstay cluster config", expect=("token: 4000", "Cluster UUID: [0-9a-f]{32}"))
-    admin.type("node1", "mainstay property set stonith-enabled=false")
+    admin.configure_fencing(["node1", "node2"])
     admin.type_until("node1", "mainstay status nodes both",
                      expect=r"Corosync Nodes:\n Online: node1 node2\n Offline:\n.*\n Online: node1 node2")
     admin.type("node1", "mainstay resource defaults resource-stickiness=100")

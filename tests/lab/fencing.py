@@ -12,7 +12,7 @@ import time
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from lab.bmc import PASSWORD, Bmcs  # noqa: E402
+from lab.bmc import PASSWORD  # noqa: E402
 from lab.faults import suspend  # noqa: E402
 from lab.figures import Figures  # noqa: E402
 from lab.process import poll  # noqa: E402
@@ -32,7 +32,7 @@ class Story:
     def __init__(self, lab, admin):
         self.lab, self.admin, self.client = lab, admin, lab.client
         self.online = rf"\* Online: \[ {' '.join(lab.hosts)} \]"
-        self.bmcs = Bmcs(lab)
+        self.bmcs = lab.bmcs
         self.figures = Figures()
 
     def steps(self, everything):
@@ -42,12 +42,9 @@ class Story:
         yield self.secrets
 
     def tell(self, everything):
-        try:
-            for step in self.steps(everything):
-                step()
-            print(self.figures.table(), flush=True)
-        finally:
-            self.bmcs.stop()
+        for step in self.steps(everything):
+            step()
+        print(self.figures.table(), flush=True)
 
     def set_up(self):
         self.admin.chapter(f"{len(self.lab.hosts)} hosts with a BMC each, and a cluster that uses them")

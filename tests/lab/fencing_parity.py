@@ -17,7 +17,6 @@ from dataclasses import dataclass, field
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from lab.bmc import Bmcs  # noqa: E402
 from lab.running import ROOT, run_script  # noqa: E402
 
 HERE = os.path.dirname(os.path.abspath(__file__))
@@ -296,29 +295,25 @@ def compare(found):
 
 
 def tell(lab, admin):
-    bmcs = Bmcs(lab)
-    try:
-        for host in lab.hosts.values():
-            shutil.copy(f"{HERE}/fence_recorder", f"{host.root}/usr/sbin/fence_recorder")
-        lab.boot_all()
-        for node in lab.hosts:
-            admin.type(node, r"sed 's,^dummy_stop() {,&\n  test ! -e /run/stubborn || exit 1,' "
-                             f"/usr/lib/ocf/resource.d/heartbeat/Dummy >{STUBBORN} && chmod +x {STUBBORN}")
-        admin.type("node1", "mainstay cluster setup field node1 node2")
-        lab.client.start(VIP)
-        lab.owners.start(VIP)
-        found = {}
-        for manager in MANAGERS:
-            trial = Trial(lab, admin, bmcs, manager)
-            admin.chapter(f"{manager.name} begins")
-            trial.start()
-            found[manager.name] = {}
-            for name, situation in SITUATIONS.items():
-                admin.chapter(f"{manager.name}: {name}")
-                found[manager.name][name] = trial.see(situation)
-            trial.stop()
-    finally:
-        bmcs.stop()
+    for host in lab.hosts.values():
+        shutil.copy(f"{HERE}/fence_recorder", f"{host.root}/usr/sbin/fence_recorder")
+    lab.boot_all()
+    for node in lab.hosts:
+        admin.type(node, r"sed 's,^dummy_stop() {,&\n  test ! -e /run/stubborn || exit 1,' "
+                         f"/usr/lib/ocf/resource.d/heartbeat/Dummy >{STUBBORN} && chmod +x {STUBBORN}")
+    admin.type("node1", "mainstay cluster setup field node1 node2")
+    lab.client.start(VIP)
+    lab.owners.start(VIP)
+    found = {}
+    for manager in MANAGERS:
+        trial = Trial(lab, admin, lab.bmcs, manager)
+        admin.chapter(f"{manager.name} begins")
+        trial.start()
+        found[manager.name] = {}
+        for name, situation in SITUATIONS.items():
+            admin.chapter(f"{manager.name}: {name}")
+            found[manager.name][name] = trial.see(situation)
+        trial.stop()
     admin.chapter("The same and what is not")
     table, complaints = compare(found)
     print(table, flush=True)

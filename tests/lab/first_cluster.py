@@ -13,7 +13,6 @@ import sys
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from lab.bmc import Bmcs  # noqa: E402
 from lab.footprint import Footprint  # noqa: E402
 from lab.running import ROOT, built_package, run_script  # noqa: E402
 
@@ -45,12 +44,12 @@ def install(lab, admin, node):
     admin.claim(lab.hosts[node].run("systemctl is-active mainstayd", check=False).code != 0, "nothing was started")
 
 
-def make_the_cluster(lab, admin, bmcs):
+def make_the_cluster(lab, admin):
     lines = typed_lines("A first cluster")
     for line in lines:
         device = re.search(r"pcmk_host_list=(\w+)", line)
         if device:
-            line, replaced = re.subn(r"ip=\S+ username=\S+ password=\S+ lanplus=1", bmcs.parameters(device.group(1)), line)
+            line, replaced = re.subn(r"ip=\S+ username=\S+ password=\S+ lanplus=1", lab.bmcs.parameters(device.group(1)), line)
             admin.claim(replaced == 1, "with this BMC's address and password")
         admin.type("node1", line)
         if line == "mainstay node standby node1":
@@ -87,7 +86,6 @@ def administrate(lab, admin):
 
 
 def tell(lab, admin):
-    bmcs = Bmcs(lab)
     lab.boot_all()
     before = {}
     for name, host in lab.hosts.items():
@@ -100,7 +98,7 @@ def tell(lab, admin):
         install(lab, admin, node)
 
     admin.chapter("A first cluster, as README says")
-    make_the_cluster(lab, admin, bmcs)
+    make_the_cluster(lab, admin)
 
     admin.chapter("The time after, as docs/administration.md says")
     administrate(lab, admin)
@@ -126,7 +124,6 @@ def tell(lab, admin):
     nothing_runs(admin)
     left = [" ".join(entry) for entry in before["node2"].differences()]
     admin.claim(not left, f"node2 has the same files as before {', '.join(left)}")
-    bmcs.stop()
 
 
 def nothing_runs(admin):

@@ -95,7 +95,7 @@ def tell(lab, admin):
 
     admin.chapter("An address")
     admin.type("node1", "crm_verify -L -V", code=78, expect="STONITH")
-    admin.type("node1", "pcs property set stonith-enabled=false")
+    admin.configure_fencing(["node1", "node2"], "pcs")
     admin.type("node1", "crm_verify -L -V")
     admin.type("node1", f"pcs resource create VIP ocf:heartbeat:IPaddr2 ip={VIP} cidr_netmask=24 op monitor interval=10s")
     admin.type_until("node1", "pcs status", expect=runs_on("node1"))

@@ -25,8 +25,8 @@ def tell(lab, admin):
     admin.chapter("Two hosts")
     admin.type("node1", "mainstay cluster setup testcluster node1 node2 --start")
     admin.type_until("node1", "mainstay status", expect=r"\* Online: \[ node1 node2 \]")
-    admin.type("node1", "mainstay property set stonith-enabled=false")
-    admin.type("node1", f"mainstay resource create VIP ocf:heartbeat:IPaddr2 ip={VIP} cidr_netmask=24 --wait")
+    admin.configure_fencing(["node1", "node2"])
+    admin.type("node1", f"mainstay resource create VIP ocf:heartbeat:IPaddr2 ip={VIP} cidr_netmask=24 meta resource-stickiness=1 --wait")
     lab.owners.start(VIP)
     lab.owners.wait_single()
 
@@ -45,6 +45,7 @@ def tell(lab, admin):
     admin.type("node1", "mainstay resource create Typo systemd:apche2", code=1, expect="no such unit.*--force")
 
     admin.chapter("A third comes")
+    admin.type("node1", *lab.bmcs.device_commands(["node3"]))
     admin.type("node1", "mainstay cluster node add node3 --start",
                expect=("node3: successful distribution of the file 'corosync authkey'", "node1: Succeeded",
                        "node3: Starting Cluster"))
@@ -83,6 +84,7 @@ def tell(lab, admin):
     admin.type("node2", "mainstay events VIP", expect=r"VIP: Start \(node2\)", reject="membership")
     admin.type("node1", "mainstay cluster report /root/report")
     admin.type("node1", "tar tf /root/report.tar.bz2", expect=("node1/journal.txt", "node2/status.txt", "cib.xml", "checkpoints/"))
+    admin.claim(not lab.bmcs.switched, "no node was fenced")
     admin.claim(not lab.owners.doubles(0), "the address was never on two hosts")
 
 

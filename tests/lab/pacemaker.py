@@ -13,6 +13,7 @@ import sys
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
+from lab.process import call  # noqa: E402
 from lab.running import run_script  # noqa: E402
 
 VIP = "192.168.56.10"
@@ -40,8 +41,8 @@ def tell(lab, admin):
     admin.type("node1", "crm_resource --show-metadata ocf:mainstay:IPaddr2", expect='<parameter name="ip"')
 
     admin.chapter("mainstay's agents in it")
-    admin.type("node1", "crm_attribute -t crm_config -n stonith-enabled -v false")
-    admin.type("node1", f"cibadmin --replace --scope resources --xml-text '{RESOURCES}'")
+    resources = RESOURCES.replace("</resources>", lab.bmcs.devices_xml(list(lab.hosts)) + "</resources>")
+    admin.type("node1", f"cibadmin --replace --scope resources --xml-text '{resources}'")
     admin.type_until("node1", "crm_mon -1", expect=(r"VIP\s+\(ocf:+mainstay:IPaddr2\):\s+Started node[12]",
                                                     r"Started: \[ node1 node2 \]"))
     home = "node1" if "VIP" in lab.hosts["node1"].run("crm_resource --locate -r VIP | grep node1", check=False).out else "node2"
@@ -66,9 +67,9 @@ def tell(lab, admin):
     admin.chapter("ping tells Pacemaker what it has counted")
     for node in lab.hosts:
         admin.type_until(node, f"attrd_updater -n pingd -Q -N {node}", expect='value="200"')
-    lab.hosts["node1"].pull_cables()
+    call("ip", "netns", "exec", lab.network.namespace("node1"), "sysctl", "net.ipv4.icmp_echo_ignore_all=1")
     admin.type_until("node2", "attrd_updater -n pingd -Q -N node2", expect='value="100"')
-    lab.hosts["node1"].plug_cables()
+    call("ip", "netns", "exec", lab.network.namespace("node1"), "sysctl", "net.ipv4.icmp_echo_ignore_all=0")
     take_over(lab, admin)
 
 
@@ -79,7 +80,7 @@ def take_over(lab, admin):
     for host in lab.hosts.values():
         host.run(f"setsid -f ip monitor address >{changes} 2>&1")
     home = "node1" if f" {VIP}/" in lab.hosts["node1"].run("ip addr show eth1").out else "node2"
-    admin.type("node1", "mainstay import", expect=("hosts: node1 node2; resources: 2", "Nothing was changed"), reject="In the way")
+    admin.type("node1", "mainstay import", expect=("hosts: node1 node2; resources: 4", "Nothing was changed"), reject="In the way")
     admin.type("node1", "mainstay import --take-over", expect="node2: mainstay has taken over", reject="stays in maintenance")
     admin.type_until("node1", "mainstay status", expect=(rf"VIP\s.*Started {home}$", r"Started: \[ node1 node2 \]"))
 

@@ -74,8 +74,7 @@ class Story:
         self.admin.type_until(new, "mainstay status", expect=rf"Promoted: \[ {new} \]", timeout=120)
         self.await_writes()
         self.nothing_lost()
-        self.lab.hosts[old].start_boot()
-        self.lab.hosts[old].wait_booted()
+        self.lab.bmcs.boot(old)
         self.admin.type(old, "mainstay cluster start")
         self.admin.type_until(old, "mainstay status", expect=r"Online: \[ node1 node2 \]")
         self.return_of(old)
@@ -125,6 +124,7 @@ def tell(lab, admin):
     admin.type("node1", "mainstay cluster setup field node1 node2")
     admin.type("node1", "mainstay cluster start --all")
     admin.type_until("node1", "mainstay status", expect=r"Online: \[ node1 node2 \]", timeout=120)
+    admin.configure_fencing(NODES)
     Story(lab, admin, DATABASE).tell()
 
 

@@ -46,7 +46,6 @@ POSTGRESQL = Database(
     cluster=(
         "mainstay cluster cib pgsql_cfg",
         "mainstay -f pgsql_cfg property set no-quorum-policy=ignore",
-        "mainstay -f pgsql_cfg property set stonith-enabled=false",
         "mainstay -f pgsql_cfg resource defaults resource-stickiness=INFINITY",
         "mainstay -f pgsql_cfg resource defaults migration-threshold=1",
         "mainstay -f pgsql_cfg resource create vip-master IPaddr2 ip=192.168.56.10 nic=eth1 cidr_netmask=24 "
@@ -105,7 +104,6 @@ MARIADB = Database(
                 ("node2", "systemctl start mariadb && mariadb -e \"SET sql_log_bin = 0; CREATE DATABASE shop; "
                           "SET GLOBAL gtid_slave_pos = '0-1-1'\" && systemctl stop mariadb")),
     cluster=(
-        "mainstay property set stonith-enabled=false",
         "mainstay resource create db ocf:heartbeat:mariadb node_list='node1 node2' replication_user=copy replication_passwd=secret "
         "op monitor interval=4s timeout=30s op monitor interval=3s timeout=30s role=Promoted promotable notify=true",
         *with_address("db", "db-clone", "192.168.56.20")),
@@ -127,7 +125,6 @@ REDIS = Database(
              "s/^appendfsync .*/appendfsync always/' /etc/redis/redis.conf",),
     first_copy=(),
     cluster=(
-        "mainstay property set stonith-enabled=false",
         "mainstay resource create cache ocf:heartbeat:redis op monitor interval=4s op monitor interval=3s role=Promoted "
         "promotable notify=true",
         *with_address("cache", "cache-clone", "192.168.56.30")),

@@ -57,7 +57,7 @@ def tell(lab, admin):
     admin.type("node1", "getent group haclient && getent passwd hacluster")
     admin.type("node1", "systemctl start mainstayd")
     admin.type_until("node1", "mainstay status", expect=r"\* Online: \[ node1 \]")
-    admin.type("node1", "mainstay property set stonith-enabled=false")
+    admin.configure_fencing(["node1"])
     admin.type("node1", "mainstay resource create VIP ocf:heartbeat:IPaddr2 ip=192.168.56.10 cidr_netmask=24")
     admin.type_until("node1", "ip -brief -4 addr show eth1", expect=r"192\.168\.56\.10/24")
     admin.type("node1", f"{RPM} -V --nodeps {' '.join(PACKAGES)}", reject=".")

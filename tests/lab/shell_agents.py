@@ -160,7 +160,7 @@ def live_all(lab, admin):
     admin.type("node1", "mainstay cluster setup field node1 node2")
     admin.type("node1", "mainstay cluster start --all")
     admin.type_until("node1", "mainstay status", expect=r"Online: \[ node1 node2 \]", timeout=120)
-    admin.type("node1", "mainstay property set stonith-enabled=false")
+    admin.configure_fencing(["node1", "node2"])
     rows, wrong = [], []
     for agent in chosen:
         admin.chapter(agent.type)

@@ -95,7 +95,7 @@ def tell(lab, admin):
     lab.boot_all()
     admin.type("alone", "systemctl enable --now mainstayd", code=0)
     admin.type_until("alone", "mainstay status", expect=(r"\* Online: \[ alone \]", r"\* Current DC: alone .*with quorum"))
-    admin.type("alone", "mainstay property set stonith-enabled=false")
+    admin.configure_fencing(["alone"])
     admin.type("alone", "mainstay resource create VIP ocf:heartbeat:IPaddr2 ip=192.168.56.10 cidr_netmask=24 "
                         "op monitor interval=1s")
     admin.type_until("alone", "mainstay status", expect=VIP_STARTED)
@@ -108,7 +108,7 @@ def tell(lab, admin):
 
     admin.chapter("The packaged command loads libm when it needs it")
     admin.type("alone", "ldd /usr/bin/mainstay", expect=r"libc\.so", reject=r"libm\.so")
-    admin.type("alone", "/usr/libexec/mainstay/crm/cibadmin --query --xpath '//primitive[position() mod 2 = 0]'",
+    admin.type("alone", "/usr/libexec/mainstay/crm/cibadmin --query --xpath '//primitive[position() mod 3 = 0]'",
                expect='id="Web"', reject='id="VIP"')
 
     admin.chapter("Monitors")

@@ -13,8 +13,8 @@ import time
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from lab.bmc import PASSWORD, Bmcs  # noqa: E402
-from lab.errors import CannotRun, LabError  # noqa: E402
+from lab.bmc import PASSWORD  # noqa: E402
+from lab.errors import LabError  # noqa: E402
 from lab.events import journal_since, wait_for_answer  # noqa: E402
 from lab.figures import Figures, cpu_milliseconds, resident_megabytes  # noqa: E402
 from lab.narrator import complaints  # noqa: E402
@@ -37,22 +37,13 @@ class Story:
         self.lab, self.admin = lab, narrator
         self.figures = Figures()
         self.client = lab.client
-        try:
-            self.bmcs = Bmcs(lab)
-        except CannotRun as reason:
-            self.bmcs = None
-            self.admin.say(f"there is no chapter about fencing: {reason}")
+        self.bmcs = lab.bmcs
 
     def tell(self):
-        steps = [self.boot, self.set_up_and_start, self.create_resources, self.planned_move, self.stop_a_node,
-                 self.kill_apache, self.remove_the_address, self.power_failure, self.shell_agents]
-        try:
-            for step in steps + ([self.fencing] if self.bmcs else []) + [self.costs]:
-                step()
-            print(self.figures.table(), flush=True)
-        finally:
-            if self.bmcs:
-                self.bmcs.stop()
+        for step in (self.boot, self.set_up_and_start, self.create_resources, self.planned_move, self.stop_a_node, self.kill_apache,
+                     self.remove_the_address, self.power_failure, self.shell_agents, self.fencing, self.costs):
+            step()
+        print(self.figures.table(), flush=True)
 
     def boot(self):
         self.admin.chapter("1. Two hosts boot: systemd, D-Bus, corosync, apache2, mainstayd; a client in a third namespace")
@@ -84,7 +75,10 @@ class Story:
             r"error: Either configure some or disable STONITH with the stonith-enabled option",
             r"error: NOTE: Clusters with shared data need STONITH to ensure data integrity",
             r"Errors found during check: config not valid"))
-        self.admin.type("node1", "mainstay property set stonith-enabled=false")
+        self.admin.say("each host has a simulated BMC; the delay lets node1 win a fence race")
+        for command in self.bmcs.device_commands(["node1", "node2"]):
+            self.silent("node1", command)
+        self.admin.type_until("node1", "mainstay status", expect=(started("ipmi-node1", "node2"), started("ipmi-node2", "node1")))
         self.silent("node1", "mainstay verify")
         self.silent("node2", "mainstay verify")
 
@@ -168,17 +162,18 @@ class Story:
         self.admin.say("node2 loses power: SIGKILL of its first process, its cables pulled")
         when = self.lab.hosts["node2"].power_off()
         detected, _ = journal_since(self.lab.hosts["node1"], when, r"Members\[1\]", unit="corosync")
+        fenced, _ = journal_since(self.lab.hosts["node1"], when, "a node is fenced", unit="mainstayd")
         self.client.wait_answer(begin, "node1")
         gap = self.client.longest_gap(begin)
         self.admin.say(f"the longest time without a page: {gap:.2f} s, of which corosync took {detected - when:.2f} s")
-        self.figures.add("power failure of the active node", gap, None, peer="6.7 - 7.8 s")
+        self.figures.add("power failure of the active node", gap, None, peer="13.3 s")
         self.figures.add("  corosync's own detection", detected - when, None, peer="6.6 s")
-        self.figures.add("  above corosync's detection", gap - (detected - when), 0.5)
-        self.admin.type_until("node1", "mainstay status", expect=(
-            r"\* Online: \[ node1 \]", r"\* OFFLINE: \[ node2 \]", started("VIP", "node1"), started("Web", "node1")))
+        self.figures.add("  fence_ipmilan", fenced - detected, None)
+        self.figures.add("  above detection and fencing", gap - (fenced - when), 0.5)
         again = time.monotonic()
-        self.admin.say("node2 boots again")
-        self.lab.hosts["node2"].boot()
+        self.admin.type("node1", "mainstay stonith history", expect="reboot of node2 by node1 for mainstayd@node1 successful")
+        self.admin.say("the BMC has switched node2 on again")
+        self.bmcs.boot("node2")
         self.admin.type_until("node2", "mainstay status",
                               expect=ONLINE + (started("VIP", "node1"), started("Web", "node1")))
         gap = self.client.longest_gap(again)
@@ -217,30 +212,20 @@ class Story:
         self.admin.type_until("node2", "ip -brief -4 addr show eth1", reject=r"192\.168\.56\.11")
 
     def fencing(self):
-        self.admin.chapter("10. Fencing: each host gets a simulated BMC, then a cable is pulled")
-        for node, delay in (("node1", "0s"), ("node2", "5s")):
-            self.silent("node1", f"mainstay stonith create ipmi-{node} fence_ipmilan {self.bmcs.parameters(node)} "
-                                 f"pcmk_host_list={node} pcmk_delay_base={delay}")
-            self.silent("node1", f"mainstay constraint location ipmi-{node} avoids {node}")
-        self.silent("node1", "mainstay property set stonith-enabled=true")
-        self.admin.type_until("node1", "mainstay status", expect=(
-            started("VIP", "node1"), started("ipmi-node1", "node2"), started("ipmi-node2", "node1")))
-        self.silent("node1", "mainstay verify")
-        self.admin.say("node1 has the address and the page, and its cable to node2 is pulled: both hosts are alive, and each "
-                       "believes the other dead")
+        self.admin.chapter("10. Split brain: the cable between the nodes is pulled")
+        self.gap_of("node1", "mainstay resource move VIP node2", to="node2")
+        self.admin.say("node2 serves the page, and its cable to node1 is pulled: both hosts are alive, and each tries to fence the other")
         begin, before = time.monotonic(), len(self.bmcs.switched)
-        self.lab.network.set_cables("node1", "down", ("eth0",))
+        self.lab.network.set_cables("node2", "down", ("eth0",))
         gone = self.client.wait_outage(begin)
-        self.client.wait_answer(gone, "node2")
+        self.client.wait_answer(gone, "node1")
         gap = self.client.longest_gap(begin)
-        self.admin.claim(self.bmcs.switched[before:][:1] == [("node1", "off")],
-                         "node2 had node1 switched off, and only then served the page itself")
+        self.admin.claim(self.bmcs.switched[before:][:1] == [("node2", "off")], "node1 fenced node2 before it served the page")
         self.admin.say(f"the longest time without a page: {gap:.2f} s")
-        self.figures.add("pulled cable: without a page", gap, None)
-        self.admin.type("node2", "mainstay stonith history", expect="reboot of node1 by node2 for mainstayd@node2 successful")
-        self.admin.say("node1 boots again, with its cable, and is a member like before")
-        self.admin.type_until("node2", "mainstay status", expect=ONLINE, timeout=90)
-        self.admin.type("node2", f"journalctl --no-hostname | grep -c {PASSWORD}", code=1, expect="^0$")
+        self.figures.add("pulled cable: without a page", gap, None, peer="7.1 s")
+        self.admin.say("node2 boots again, with its cable, and rejoins")
+        self.admin.type_until("node1", "mainstay status", expect=ONLINE, timeout=90)
+        self.admin.type("node1", f"journalctl --no-hostname | grep -c {PASSWORD}", code=1, expect="^0$")
 
     def costs(self):
         self.admin.chapter("What it costs")

@@ -16,11 +16,12 @@ from lab.running import ROOT, run_script  # noqa: E402
 
 VIP = "192.168.56.10"
 PACKAGES = f"{ROOT}/out/lab/packages"
-TUTORIAL = (
+CLUSTER = (
     "pcs host auth node1 node2 -u hacluster -p secret",
     "pcs cluster setup mycluster node1 node2",
     "pcs cluster start --all --wait=120",
-    "pcs property set stonith-enabled=false",
+)
+SERVICES = (
     f"pcs resource create ClusterIP ocf:heartbeat:IPaddr2 ip={VIP} cidr_netmask=24 op monitor interval=30s",
     "pcs resource defaults update resource-stickiness=100",
     'pcs resource create WebSite ocf:heartbeat:apache configfile=/etc/apache2/apache2.conf statusurl="http://localhost/server-status"'
@@ -38,7 +39,7 @@ def tell(lab, admin):
     for host in lab.hosts.values():
         packages.install(host, ("pcs",), PACKAGES)
         host.run("rm /usr/sbin/policy-rc.d; echo hacluster:secret | chpasswd; systemctl start pcsd")
-    for line in TUTORIAL:
+    for line in (*CLUSTER, *lab.bmcs.device_commands(["node1", "node2"], "pcs"), *SERVICES):
         admin.type("node1", line, timeout=180)
     admin.type_until("node1", "pcs status", expect=(r"ClusterIP\s.*Started node1", r"WebSite\s.*Started node1"), timeout=120)
     begin = time.monotonic()
@@ -48,7 +49,7 @@ def tell(lab, admin):
     admin.chapter("mainstay takes it over")
     begin = time.monotonic()
     admin.type("node1", "cibadmin --query >before.xml")
-    admin.type("node1", "mainstay import", expect=("hosts: node1 node2; resources: 2", "Nothing was changed"), reject="In the way")
+    admin.type("node1", "mainstay import", expect=("hosts: node1 node2; resources: 4", "Nothing was changed"), reject="In the way")
     admin.type("node1", "mainstay import --take-over", expect="node2: mainstay has taken over", reject="stays in maintenance", timeout=300)
     admin.type_until("node1", "mainstay status", expect=(r"ClusterIP\s.*Started node1$", r"WebSite\s.*Started node1$"))
 

@@ -44,7 +44,7 @@ def confine(admin):
     admin.type("alone", f"systemd-run --unit=delegated -p Type=notify -p Delegate=yes -p KillMode=process "
                f"{TESTS}/built/bin/mainstayd --membership=standalone --run-dir=/run/mainstay --state-dir=/var/lib/mainstay "
                f"--agent-dir={TESTS}/built/lib/mainstay/agents --libexec-dir={TESTS}/built/bin", timeout=60)
-    admin.type("alone", f"{mainstay} property set stonith-enabled=false")
+    admin.configure_fencing(["alone"], mainstay)
     admin.type("alone", f"{mainstay} resource create D ocf:heartbeat:Dummy op monitor interval=2s --wait=20", timeout=60)
     admin.type("alone", f"cat {daemon}/host-1/cgroup.procs", expect=r"^\d+$")
     admin.type("alone", f"grep CapBnd /proc/$(cat {daemon}/host-1/cgroup.procs)/status", expect=r"CapBnd:\s+0+$")
@@ -64,7 +64,6 @@ def work_beside_the_cluster(admin):
     admin.type("alone", "echo 'Redirect / https://localhost/' > /etc/apache2/conf-enabled/https.conf")
     admin.type("alone", "systemctl start mainstayd")
     admin.type_until("alone", "mainstay status", expect=r"Online: \[ alone \]")
-    admin.type("alone", "mainstay property set stonith-enabled=false")
     admin.type("alone", "mainstay resource create Web ocf:heartbeat:apache op monitor interval=1s --wait=30", timeout=60)
     admin.type("alone", "systemctl show -p NRestarts -p ActiveEnterTimestampMonotonic apache2")
     admin.type("alone", "for round in 1 2 3; do systemctl restart apache2; done")

@@ -2,16 +2,18 @@
 # SPDX-License-Identifier: Apache-2.0
 """A running cluster of an earlier release is upgraded host by host, on two and on three hosts.
 
-Once the usual way, where a host's services move away while its daemon is restarted; once in maintenance-mode, where
-they stay. A client asks for the page every 5 ms: no request is lost but those of the planned move, and none while the
+From 0.1.0, once the usual way, where a host's services move away while its daemon is restarted, and once in maintenance-mode,
+where they stay. From later releases the package restarts the daemon and nothing moves. Fencing is on as soon as all nodes
+support it. A client asks for the page every 5 ms: no request is lost but those of the planned move, and none while the
 new release's daemon is killed again and again. The service network tells whether the address is ever on two hosts.
 
-FOLDER (or MAINSTAY_OLD_PACKAGES) has the earlier release's packages; without one the script skips.
+FOLDER has the earlier release's packages; if it has none, the script skips.
 Exit 0 only if every step held, 77 if it skips or this machine cannot boot hosts.
 """
 
 import glob
 import os
+import re
 import shutil
 import sys
 import time
@@ -22,7 +24,8 @@ from lab.events import wait_for_answer  # noqa: E402
 from lab.running import built_package, run_lab, script_options  # noqa: E402
 
 VIP = "192.168.56.10"
-KILLS = 5  # of the daemon, on a cluster that was upgraded in maintenance-mode
+FIRST_RELEASE = "0.1.0"
+KILLS = 5  # of the daemon, on a cluster whose services stayed
 AGENT = "/usr/lib/x86_64-linux-gnu/mainstay/agents/hello.so"
 
 
@@ -42,10 +45,12 @@ def started(resource, node):
 
 
 class Upgrade:
-    """`moving`: the services leave a host whose daemon is restarted; otherwise the cluster is in maintenance."""
+    """`release`: the earlier one. `moving`: the services leave a host whose daemon is restarted."""
 
-    def __init__(self, lab, admin, new, moving):
-        self.lab, self.admin, self.new, self.moving = lab, admin, new, moving
+    def __init__(self, lab, admin, new, release, moving):
+        self.lab, self.admin, self.new, self.release, self.moving = lab, admin, new, release, moving
+        self.from_first = release == FIRST_RELEASE
+        self.in_maintenance = self.from_first and not moving
         self.nodes = list(lab.hosts)
         self.online = rf"\* Online: \[ {' '.join(self.nodes)} \]"
         self.changes = []
@@ -55,7 +60,7 @@ class Upgrade:
     def tell(self):
         self.start_the_old_cluster()
         begin = time.monotonic()
-        if not self.moving:
+        if self.in_maintenance:
             self.admin.type(self.nodes[0], "mainstay property set maintenance-mode=true")
         active = self.last = self.lab.owners.wait_single()
         for node in [name for name in self.nodes if name != active] + [active]:
@@ -63,14 +68,17 @@ class Upgrade:
             self.upgrade(node)
             if self.moving and node == active:
                 self.moved = (restarted, time.monotonic())
-        if not self.moving:
+        if self.in_maintenance:
             self.admin.type(self.nodes[0], "mainstay property set maintenance-mode=false")
+        if self.from_first:
+            self.admin.configure_fencing(self.nodes)
+            self.admin.type(active, "mainstay property set stonith-enabled=true")
         self.check_the_way(begin, active)
         self.check_the_new_cluster()
 
     def start_the_old_cluster(self):
-        way = "services move away from each host" if self.moving else "in maintenance-mode"
-        self.admin.chapter(f"{len(self.nodes)} hosts, {way}: the earlier release runs a web server")
+        way = "services move away from each host" if self.moving else "services stay"
+        self.admin.chapter(f"{len(self.nodes)} hosts, {way}: {self.release} runs a web server")
         self.lab.boot_all()
         first = self.nodes[0]
         if not self.moving:
@@ -83,7 +91,10 @@ class Upgrade:
         self.admin.type(first, "mainstay cluster start --all")
         for node in self.nodes:
             self.admin.type_until(node, "mainstay status", expect=(self.online, "with quorum"))
-        self.admin.type(first, "mainstay property set stonith-enabled=false")
+        if self.from_first:
+            self.admin.type(first, "mainstay property set stonith-enabled=false")
+        else:
+            self.admin.configure_fencing(self.nodes)
         self.admin.type(first, f"mainstay resource create VIP ocf:heartbeat:IPaddr2 ip={VIP} cidr_netmask=24 "
                                "op monitor interval=2s meta resource-stickiness=100")
         self.admin.type(first, "mainstay resource create Web systemd:apache2 op monitor interval=2s")
@@ -110,7 +121,18 @@ class Upgrade:
         shutil.copy(self.new, f"{host.root}/root/")
         before = host.run("systemctl show mainstayd -p MainPID --value").out
         self.admin.type(node, f"dpkg -i /root/{os.path.basename(self.new)}")
-        self.admin.claim(host.run("systemctl show mainstayd -p MainPID --value").out == before,
+        if self.from_first:
+            self.restart_first_release(node, before)
+        wait_for_answer(host, "systemctl show mainstayd -p MainPID --value", lambda answer: answer.out not in ("0\n", before))
+        for name in self.nodes:
+            self.admin.type_until(name, "mainstay status", expect=(self.online, "with quorum"))
+        if node != self.last:
+            self.admin.type(node, "mainstay status", expect=rf"versions differ: .*{self.last} has {re.escape(self.release)}\b")
+        self.change(node)
+        self.settled(node)
+
+    def restart_first_release(self, node, pid):
+        self.admin.claim(self.lab.hosts[node].run("systemctl show mainstayd -p MainPID --value").out == pid,
                          "the daemon of the earlier release runs on beside the new package")
         self.change(node)
         self.admin.say("and runs the new package's programs:")
@@ -118,12 +140,6 @@ class Upgrade:
         self.admin.type(node, f"mainstay resource create {resource} ocf:heartbeat:Dummy --wait")
         self.admin.type(node, "mainstay status", expect=resource, reject="Failed Resource Actions")
         self.admin.type(node, "systemctl restart mainstayd")
-        for name in self.nodes:
-            self.admin.type_until(name, "mainstay status", expect=(self.online, "with quorum"))
-        if node != self.last:
-            self.admin.type(node, "mainstay status", expect=rf"versions differ: .*{self.last} has 0\.1\.0\b")
-        self.change(node)
-        self.settled(node)
 
     def change(self, node):
         """An accepted change of the configuration, to be found at the end."""
@@ -159,6 +175,7 @@ class Upgrade:
         active = self.settled(self.nodes[0])
         self.configuration_is_whole()
         self.admin.type(active, "mainstay status", reject="versions differ")
+        self.admin.claim(not self.lab.bmcs.switched, "no node was fenced")
         self.admin.say("it speaks the new level: what a killed daemon ran is left alone until it is back")
         begin = time.monotonic()
         for _ in range(1 if self.moving else KILLS):
@@ -166,6 +183,7 @@ class Upgrade:
         self.admin.claim({name for _, name in self.lab.client.answers(begin)} == {active}, "the page came from there all the time")
         self.admin.claim(not self.lab.owners.doubles(begin), "and from there only")
         self.nothing_was_lost(begin)
+        self.restart_with_attributes(active)
 
         self.admin.say("the stored configuration is whole: all hosts start from their disks")
         self.admin.type(active, "mainstay cluster stop --all")
@@ -175,13 +193,27 @@ class Upgrade:
             self.admin.type_until(active, "mainstay status", expect=r"Own\s+\(ocf:local:hello\):\s+Started", reject="Failed Resource")
         self.configuration_is_whole()
 
+    def restart_with_attributes(self, active):
+        self.admin.say("a restart of each daemon causes no action, also with a rule on an attribute and a promotable clone")
+        self.admin.type(active, "mainstay resource create Db ocf:pacemaker:Stateful promotable --wait")
+        self.admin.type(active, f"/usr/libexec/mainstay/crm/attrd_updater -n uplink -U 1 -N {active}")
+        self.admin.type(active, "mainstay constraint location Db-clone rule role=Promoted score=100 defined uplink")
+        self.admin.type(active, "mainstay constraint location VIP rule id=uplink score=-INFINITY not_defined uplink")
+        self.admin.type_until(active, "mainstay status", expect=rf"Promoted: \[ {active} \]")
+        self.admin.type(active, "mainstay resource enable Db --wait")
+        since = time.time()
+        for node in self.nodes:
+            self.admin.type(node, "systemctl restart mainstayd && mainstay resource enable Db --wait")
+        for node in self.nodes:
+            self.admin.type(node, f"journalctl -u mainstayd --since=@{since:.6f}", expect="has the cluster's state", reject="planned action=")
+        self.admin.type(active, "mainstay constraint rule remove uplink")
+
     def kill_daemon(self, node):
         host = self.lab.hosts[node]
         old = host.run("systemctl show mainstayd -p MainPID --value").out
         self.admin.type(node, "systemctl kill --kill-whom=main --signal=SIGKILL mainstayd")
         wait_for_answer(host, "systemctl show mainstayd -p MainPID --value", lambda a: int(a.out) not in (0, int(old)))
         self.admin.claim(self.settled(node) == node, "a new daemon is there, and the address where it was")
-        host.run("systemctl reset-failed mainstayd")  # systemd gives up on a daemon that dies too often in a short time
 
     def configuration_is_whole(self):
         for node in self.nodes:
@@ -195,16 +227,16 @@ class Upgrade:
 
 def main():
     options = script_options(__doc__.split("\n", maxsplit=1)[0], lambda parser: parser.add_argument(
-        "folder", nargs="?", default=os.environ.get("MAINSTAY_OLD_PACKAGES", ""),
-        help="has the earlier release's mainstay_*.deb and libmainstay-dev_*.deb"))
-    old = glob.glob(f"{options.folder}/*mainstay*.deb") if options.folder else []
+        "folder", help="has the earlier release's mainstay_*.deb and libmainstay-dev_*.deb"))
+    old = glob.glob(f"{options.folder}/mainstay_*.deb") + glob.glob(f"{options.folder}/libmainstay-dev_*.deb")
     if not old:
-        print("skipped: no packages of an earlier release; name their folder, or set MAINSTAY_OLD_PACKAGES")
+        print(f"skipped: no packages of an earlier release in {options.folder}")
         return 77
-    for moving in (False, True):
+    release = os.path.basename(old[0]).split("_")[1]
+    for moving in (False, True) if release == FIRST_RELEASE else (False,):
         for hosts in (["node1", "node2"], ["node1", "node2", "node3"]):
             code = run_lab(hosts, lambda lab, admin, moving=moving: Upgrade(
-                lab, admin, built_package("mainstay_*.deb"), moving).tell(), old, options.keep)
+                lab, admin, options.package or built_package("mainstay_*.deb"), release, moving).tell(), old, options.keep)
             if code != 0:
                 return code
     return 0

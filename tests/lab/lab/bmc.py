@@ -1,24 +1,24 @@
 # SPDX-License-Identifier: Apache-2.0
 """A BMC for each host: OpenIPMI's ipmi_sim on a network of its own, whose power switch really switches the host.
 
-    bmcs = Bmcs(lab)            # before the hosts boot
-    lab.boot_all()
-    bmcs.parameters("node1")    # what fence_ipmilan needs
-    bmcs.stop()
+Every lab has them, as `lab.bmcs`:
+
+    lab.bmcs.parameters("node1")                 # what fence_ipmilan needs
+    lab.bmcs.device_commands(["node1", "node2"])  # the commands that configure fencing
 """
 
 import os
-import shutil
 import socket
 import subprocess
 import threading
 
-from .errors import CannotRun, LabError
+from .errors import LabError
 from .process import call
 
 INTERFACE, BRIDGE, PREFIX = "eth2", "management", "10.20.30"
 FIRST = 100  # PREFIX.101 is the BMC of the host with number 1
 USER, PASSWORD = "fencer", "cHaSsIs7"
+RACE_DELAY = "5s"
 
 LAN = """name "{name}"
 set_working_mc 0x20
@@ -48,8 +48,6 @@ class Bmcs:
     """Lives from the first boot to stop(); the test may switch a host itself, too."""
 
     def __init__(self, lab):
-        if shutil.which("ipmi_sim") is None or shutil.which("fence_ipmilan") is None:
-            raise CannotRun("no ipmi_sim and fence_ipmilan: packaging/install-deps lab")
         self._lab = lab
         self._folder = f"{lab.folder}/bmc"
         self._running = {}
@@ -73,6 +71,28 @@ class Bmcs:
     def parameters(self, host):
         """Without cipher=3 each call takes ten seconds: this ipmi_sim does not tell which suites it has."""
         return f"ip={self.address(host)} username={USER} password={PASSWORD} lanplus=1 cipher=3"
+
+    def device_commands(self, nodes, program="mainstay"):
+        """One device for each node. The first of two nodes wins a fence race. pcs accepts the same commands."""
+        commands = []
+        for node in nodes:
+            delay = f" pcmk_delay_base={RACE_DELAY}" if len(nodes) == 2 and node == nodes[0] else ""
+            commands.append(f"{program} stonith create ipmi-{node} fence_ipmilan {self.parameters(node)} pcmk_host_list={node}{delay}")
+            if len(nodes) > 1:
+                commands.append(f"{program} constraint location ipmi-{node} avoids {node}")
+        return commands
+
+    def devices_xml(self, nodes, agent="fence_ipmilan"):
+        """The same devices as <primitive> elements, for Pacemaker's own commands."""
+        elements = []
+        for node in nodes:
+            values = dict(pair.split("=") for pair in self.parameters(node).split()) | {"pcmk_host_list": node}
+            if len(nodes) == 2 and node == nodes[0]:
+                values["pcmk_delay_base"] = RACE_DELAY
+            pairs = "".join(f'<nvpair id="ipmi-{node}-{name}" name="{name}" value="{value}"/>' for name, value in values.items())
+            elements.append(f'<primitive id="ipmi-{node}" class="stonith" type="{agent}">'
+                            f'<instance_attributes id="ipmi-{node}-parameters">{pairs}</instance_attributes></primitive>')
+        return "".join(elements)
 
     def start(self, host):
         folder = f"{self._folder}/{host}"
@@ -100,6 +120,12 @@ class Bmcs:
     def switch_on(self, host):
         """As somebody who presses the button; nothing happens if it is on or boots already."""
         self._switch(self._lab.hosts[host], "set", "power", ["1"])
+
+    def boot(self, host):
+        """Returns when the host has booted, whether or not fencing has already switched it on."""
+        self.switch_on(host)
+        if host in self._boots:
+            self._boots[host].join()
 
     def is_on(self, host):
         """As the BMC tells it: also while the host boots."""

@@ -16,6 +16,7 @@ import subprocess
 import tempfile
 
 from . import files
+from .bmc import Bmcs
 from .client import Client
 from .errors import CannotRun, LabError
 from .host import Host
@@ -24,7 +25,7 @@ from .owners import Owners
 from .process import call, poll
 
 LABS = os.environ.get("MAINSTAY_LAB_DIR", "/var/lib/mainstay-lab")
-PROGRAMS = ("systemd-nspawn", "nsenter", "ip", "mount", "ssh-keygen", "corosync", "apache2", "sshd", "curl")
+PROGRAMS = ("systemd-nspawn", "nsenter", "ip", "mount", "ssh-keygen", "corosync", "apache2", "sshd", "curl", "ipmi_sim", "fence_ipmilan")
 
 
 def cannot_run_reason():
@@ -87,6 +88,7 @@ class Lab:
         self.hosts = {name: Host(self, name, number) for name, number in self.numbers.items()}
         self.client = Client(self)
         self.owners = Owners(self)
+        self.bmcs = None
         self._kept = False
 
     def __enter__(self):
@@ -114,6 +116,7 @@ class Lab:
         self._kept = True
         self.client.stop()
         self.owners.stop()
+        self.bmcs.stop()
         log_in = {name: f"nsenter -t {host.pid} -a --wdns=/root bash --rcfile /root/.bashrc"
                   for name, host in self.hosts.items() if host.pid}
         return log_in, f"tests/lab/clean-up {self.name}"
@@ -126,6 +129,7 @@ class Lab:
 
     def _set_up(self):
         self.network.up()
+        self.bmcs = Bmcs(self)
         keys = f"{self.folder}/keys"
         files.make_keys(keys, self.hosts)
         for host in self.hosts.values():
@@ -139,6 +143,8 @@ class Lab:
         try:
             self.client.stop()
             self.owners.stop()
+            if self.bmcs:
+                self.bmcs.stop()
             for host in self.hosts.values():
                 host.destroy()
             remove(self.name)

@@ -51,6 +51,11 @@ class Narrator:
         self._show(host, answer)
         return answer
 
+    def configure_fencing(self, nodes, program="mainstay"):
+        """Gives each of the nodes its BMC as a fence device."""
+        for command in self.lab.bmcs.device_commands(nodes, program):
+            self.type(nodes[0], command)
+
     def claim(self, true, what):
         """A check that is no command's answer."""
         if not true:

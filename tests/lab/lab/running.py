@@ -36,6 +36,7 @@ def script_options(description, add=None):
     """The command line that all scripts have; add(parser) brings more."""
     parser = argparse.ArgumentParser(description=description)
     parser.add_argument("--keep", action="store_true", help="leave the hosts up and say how to log in")
+    parser.add_argument("--package", help="the mainstay_*.deb to test; by default the one that was built last")
     if add is not None:
         add(parser)
     return parser.parse_args()
@@ -43,7 +44,13 @@ def script_options(description, add=None):
 
 def run_script(description, hosts, tell, install_deb=True):
     """Makes a lab of `hosts`, calls tell(lab, narrator) and returns the exit code of the script."""
-    return run_lab(hosts, tell, None if install_deb else [], script_options(description).keep)
+    options = script_options(description)
+    return run_lab(hosts, tell, chosen_debs(options) if install_deb else [], options.keep)
+
+
+def chosen_debs(options):
+    """The `debs` of run_lab() for --package."""
+    return [options.package] if options.package else None
 
 
 def run_lab(hosts, tell, debs=None, keep=False):

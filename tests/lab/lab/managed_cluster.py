@@ -1,0 +1,110 @@
+# SPDX-License-Identifier: Apache-2.0
+"""A cluster under Pacemaker or under mainstay, driven by Pacemaker's commands and observed through its agents."""
+
+import glob
+import os
+import re
+import shutil
+from dataclasses import dataclass
+
+from .errors import LabError
+from .process import poll
+
+SCRIPTS = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
+FENCE_LOG, FAILURE_LOG, WITNESS = "/var/log/fenced", "/var/log/witness", "/run/witness"
+TIMEOUT_S = 150
+POLL_S = 0.5
+
+
+@dataclass(frozen=True)
+class Manager:
+    name: str
+    unit: str
+    tools: str  # the directory of its crm_* commands
+
+
+PACEMAKER = Manager("Pacemaker", "pacemaker", "/usr/sbin")
+MAINSTAY = Manager("mainstay", "mainstayd", "/usr/libexec/mainstay/crm")
+
+
+def read_lines(path):
+    try:
+        with open(path, encoding="utf-8") as file:
+            return file.read().splitlines()
+    except (FileNotFoundError, ProcessLookupError):
+        return []
+
+
+class ManagedCluster:
+    """The cluster does not start at boot, so a fenced node stays away until start() is called for it."""
+
+    def __init__(self, lab, manager):
+        self.lab, self.manager = lab, manager
+        self.members = []
+
+    def set_up(self):
+        for host in self.lab.hosts.values():
+            os.makedirs(f"{host.root}/usr/lib/ocf/resource.d/lab")
+            shutil.copy(f"{SCRIPTS}/witness", f"{host.root}/usr/lib/ocf/resource.d/lab/Witness")
+            shutil.copy(f"{SCRIPTS}/fence_recorder", f"{host.root}/usr/sbin/fence_recorder")
+        self.lab.boot_all()
+        self.lab.hosts["node1"].run(f"mainstay cluster setup parity {' '.join(self.lab.hosts)}")
+        self.start(*self.lab.hosts)
+
+    def run(self, command, node=None, check=True):
+        host = self.lab.hosts[node or self.members[0]]
+        return host.run(f"PATH={self.manager.tools}:$PATH; {command}", check=check, timeout=TIMEOUT_S)
+
+    def wait(self, what, condition):
+        poll(f"{self.manager.name}: {what}", condition, TIMEOUT_S, POLL_S)
+
+    def start(self, *nodes):
+        for node in nodes:
+            self.lab.bmcs.boot(node)
+            self.run(f"systemctl start corosync {self.manager.unit}", node)
+        self.members = sorted({*self.members, *nodes})
+        for node in nodes:
+            self.wait(f"{node} to join", lambda node=node: self._sees_all_members(node))
+
+    def stop(self, node):
+        self.run(f"systemctl stop {self.manager.unit} && systemctl stop corosync", node)
+        self.members.remove(node)
+
+    def await_fencing(self, node):
+        """Until the others have fenced the node, and it has booted again."""
+        self.members.remove(node)
+        self.wait(f"{node} to be fenced", lambda: self._sees_all_members(self.members[0]))
+        self.lab.bmcs.boot(node)
+
+    def settle(self):
+        self.run(f"crm_resource --wait --timeout={TIMEOUT_S - 10}s")
+
+    def places(self):
+        """What really runs: "A started on node1", from the agents' files."""
+        found = []
+        for name, host in self.lab.hosts.items():
+            for path in glob.glob(f"/proc/{host.pid}/root{WITNESS}/state-*"):
+                found += [f"{path.rpartition('state-')[2]} {line.strip()} on {name}" for line in read_lines(path)]
+        return sorted(found)
+
+    def fence_actions(self):
+        """Such as "reboot node1", in the order in which devices were asked."""
+        lines = sorted(line.split() for host in self.lab.hosts.values() for line in read_lines(host.root + FENCE_LOG))
+        return [" ".join(words[-2:]) for words in lines]
+
+    def failures(self, node):
+        """How many actions of the Witness agent have failed there."""
+        return len(read_lines(self.lab.hosts[node].root + FAILURE_LOG))
+
+    def forget_fence_actions(self):
+        for host in self.lab.hosts.values():
+            host.run(f"rm -f {FENCE_LOG}")
+
+    def _sees_all_members(self, node):
+        try:
+            text = self.run("crm_mon -1 --output-as=xml", node).out
+        except LabError:
+            return False
+        nodes = re.findall(r'<node name="(\w+)" id="\d+" online="(\w+)"[^>]*pending="(\w+)" unclean="(\w+)"', text)
+        expected = [(name, str(name in self.members).lower(), "false", "false") for name in self.lab.hosts]
+        return sorted(nodes) == expected and 'current_dc present="true"' in text

@@ -1,0 +1,224 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""Situations that test the safety rules of ARCHITECTURE.md on booted hosts, each on a new cluster with fencing.
+
+Exit 0 only if every case held, 77 if this machine cannot boot hosts.
+"""
+
+import os
+import sys
+import time
+
+sys.dont_write_bytecode = True
+sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
+from lab.events import journal_since  # noqa: E402
+from lab.faults import STORE  # noqa: E402
+from lab.process import call  # noqa: E402
+from lab.running import chosen_debs, run_lab, script_options  # noqa: E402
+from lab.writers import MAY_BE_LOST  # noqa: E402
+
+VIP = "192.168.56.10"
+CRM = "/usr/libexec/mainstay/crm"
+CASES = {}
+
+
+def case(hosts, members=None):
+    """Registers a case with that many hosts, of which the first `members` form the cluster."""
+    def register(function):
+        CASES[function.__name__] = (function, hosts, members or hosts)
+        return function
+
+    return register
+
+
+def online(*nodes):
+    return rf"\* Online: \[ {' '.join(nodes)} \]"
+
+
+def vip_on(node):
+    return rf"\* VIP\s.*Started {node}"
+
+
+def set_up(lab, admin, nodes):
+    for host in lab.hosts.values():
+        call("mount", "-t", "tmpfs", "-o", "size=4m,mode=0750", "mainstay-lab-store", host.root + STORE)
+    lab.boot_all()
+    admin.type("node1", f"mainstay cluster setup safe {' '.join(nodes)} --start --enable --wait=90")
+    admin.configure_fencing(nodes)
+    admin.type("node1", f"mainstay resource create VIP ocf:heartbeat:IPaddr2 ip={VIP} cidr_netmask=24 op monitor interval=2s")
+    admin.type("node1", "mainstay constraint location VIP prefers node1=50")
+    admin.type_until("node1", "mainstay status", expect=(online(*nodes), vip_on("node1")))
+    wait_idle(admin, "node1")
+    lab.owners.start(VIP)
+    lab.owners.wait_single()
+
+
+def wait_idle(admin, node):
+    admin.type(node, f"{CRM}/crm_resource --wait")
+
+
+def nobody_was_fenced(lab, admin):
+    admin.claim(not lab.bmcs.switched, f"no node was fenced {lab.bmcs.switched or ''}")
+
+
+@case(hosts=3)
+def missing_corosync_conf(lab, admin):
+    admin.type("node3", "mainstay cluster stop && mv /etc/corosync/corosync.conf /root/ && systemctl start --no-block mainstayd")
+    admin.type_until("node3", "mainstay status", code=None, expect="corosync.conf", reject="with quorum", timeout=20)
+    admin.type("node3", "mv /root/corosync.conf /etc/corosync/ && systemctl daemon-reload")
+    admin.type_until("node3", "mainstay status", expect=online(*lab.hosts))
+    nobody_was_fenced(lab, admin)
+
+
+@case(hosts=2)
+def fenced_node_returns(lab, admin):
+    admin.type("node1", "mainstay stonith update ipmi-node1 pcmk_delay_base=30s && mainstay stonith update ipmi-node2 pcmk_delay_base=4s")
+    admin.type("node1", "mainstay property set stonith-action=off --wait")
+    lab.network.set_cables("node2", "down", ("eth0",))
+    admin.type_until("node2", "mainstay status", expect="node1: UNCLEAN")
+    admin.type("node2", "for name in a b c; do timeout 1 mainstay node attribute node2 $name=1; done", code=None)
+    admin.type_until("node1", "mainstay stonith history", expect="of node2 .* successful")
+    admin.type("node1", "mainstay resource create Survivor ocf:heartbeat:Dummy --wait", reject=MAY_BE_LOST)
+    lab.network.set_cables("node1", "down", ("eth0",))
+    lab.bmcs.boot("node2")
+    admin.type_until("node2", "mainstay status", expect="partition WITHOUT quorum")
+    lab.network.set_cables("node1", "up", ("eth0",))
+    admin.type_until("node2", "mainstay status", expect=online("node1", "node2"))
+    admin.type("node2", "mainstay status", expect="Survivor")
+
+
+@case(hosts=3)
+def failed_writes(lab, admin):
+    for node in ("node2", "node3"):
+        admin.type(node, f"cat /dev/zero >{STORE}/filler", code=1)
+    admin.type("node1", "mainstay resource create Acked ocf:heartbeat:Dummy", expect=MAY_BE_LOST)
+    admin.type("node1", "mainstay status", expect=("node2.*No space left", "node3.*No space left"))
+    admin.type("node2", f"rm {STORE}/filler")
+    admin.type_until("node2", f"grep -c Acked {STORE}/cib/cib.xml")
+
+
+@case(hosts=2)
+def concurrent_commands(lab, admin):
+    admin.type("node1", "for k in $(seq 20); do mainstay resource create N$k ocf:heartbeat:Dummy --disabled; done")
+    admin.type("node1", "mainstay tag create T VIP")
+    admin.type("node1", "for k in $(seq 20); do ssh node$((k % 2 + 1)) mainstay tag update T add N$k & done; wait", reject="Error")
+    admin.type("node2", "mainstay cib | grep -c '<obj_ref'", expect="^21$")
+
+
+@case(hosts=3)
+def refresh_of_offline_node(lab, admin):
+    admin.type("node1", "mainstay node maintenance node1 --wait && mainstay cluster stop")
+    admin.type("node2", "mainstay resource refresh VIP")
+    wait_idle(admin, "node2")
+    admin.type("node2", "mainstay status", expect=vip_on("node1"))
+
+
+@case(hosts=4, members=3)
+def added_node(lab, admin):
+    admin.type("node1", *lab.bmcs.device_commands(["node4"]))
+    admin.type("node1", "mainstay cluster node add node4")
+    admin.type_until("node1", "mainstay status", expect="node4")
+    wait_idle(admin, "node1")
+    nobody_was_fenced(lab, admin)
+    admin.type("node1", "mainstay cluster start node4")
+    admin.type_until("node4", "mainstay status", expect=online(*lab.hosts))
+
+
+@case(hosts=2)
+def remote_node(lab, admin):
+    admin.type("node1", "mainstay resource create far ocf:pacemaker:remote server=192.168.56.99 --force")
+    wait_idle(admin, "node1")
+    admin.type("node1", "mainstay status", expect="far", reject=("UNCLEAN", "must be fenced", "Failed Resource Actions"))
+
+
+@case(hosts=2)
+def stalled_corosync(lab, admin):
+    admin.type("node1", "mainstay property set maintenance-mode=true && mainstay cluster stop node2")
+    admin.type("node1", "kill -STOP $(pidof corosync)")
+    admin.type_until("node1", "mainstay status", code=None, expect="this status is stale", timeout=30)
+    admin.type("node1", "kill -CONT $(pidof corosync)")
+    admin.type_until("node1", "mainstay status", expect=online("node1"), reject="stale")
+
+
+@case(hosts=3)
+def damaged_store(lab, admin):
+    since = time.time()
+    admin.type("node3", f"kill -STOP $(pidof mainstayd); truncate -s 0 {STORE}/cib/*; kill -KILL $(pidof mainstayd)")
+    journal_since(lab.hosts["node3"], since, "has the cluster's state", unit="mainstayd", timeout=30)
+    admin.type_until("node3", f"grep -c VIP {STORE}/cib/cib.xml")
+    since = time.time()
+    admin.type("node3", f"mount --bind -o ro {STORE}/cib {STORE}/cib && kill -KILL $(pidof mainstayd)")
+    journal_since(lab.hosts["node3"], since, "has the cluster's state", unit="mainstayd", timeout=30)
+    admin.type("node1", "mainstay node attribute node1 later=1")
+    admin.type_until("node1", "mainstay status", expect="node3.*Read-only file system")
+    admin.type("node3", f"umount {STORE}/cib")
+    admin.type_until("node3", f"grep -c later {STORE}/cib/cib.xml")
+    nobody_was_fenced(lab, admin)
+
+
+@case(hosts=2)
+def restart_with_attributes(lab, admin):
+    admin.type("node1", "mainstay resource create ping ocf:pacemaker:ping dampen=5s host_list=192.168.56.200 attempts=1 clone")
+    for node in lab.hosts:
+        admin.type_until(node, "mainstay cib | grep -c 'name=.pingd.'", expect="^2$")
+    admin.type("node1", "mainstay constraint location VIP rule score=-INFINITY not_defined pingd")
+    begin = time.monotonic()
+    admin.type("node1", "systemctl restart mainstayd")
+    wait_idle(admin, "node1")
+    admin.type("node1", "mainstay status", expect=vip_on("node1"))
+    admin.claim({entry.hosts for entry in lab.owners.since(begin)} == {("node1",)}, "the address was on node1 all the time")
+
+
+@case(hosts=2)
+def brief_network_outage(lab, admin):
+    admin.type("node1", "ip addr flush dev eth1; ip link set eth1 down; sleep 1; ip link set eth1 up; ip addr add 192.168.56.1/24 dev eth1")
+    wait_idle(admin, "node1")
+    admin.type("node1", "mainstay status --full", expect=vip_on("node1"), reject="INFINITY|1000000")
+
+
+@case(hosts=2)
+def unit_with_slow_stop(lab, admin):
+    unit = r"[Service]\nExecStart=/bin/sh -c \"trap 'sleep 6; exit' TERM; while :; do sleep 1; done\"\nSendSIGKILL=no\nTimeoutStopSec=1\n"
+    for node in lab.hosts:
+        admin.type(node, f'printf "{unit}KillMode=process\\n" >/etc/systemd/system/db.service && systemctl daemon-reload')
+    admin.type("node1", "mainstay resource create DB systemd:db op stop timeout=100s && mainstay constraint location DB prefers node1=50")
+    admin.type_until("node1", "mainstay status", expect=r"DB\s.*Started node1")
+    wait_idle(admin, "node1")
+    admin.type("node1", "mainstay node standby node1 --wait")
+    admin.type("node1", "pgrep -f '^/bin/sh -c trap'", code=1)
+
+
+@case(hosts=2)
+def device_outage(lab, admin):
+    admin.type("node1", "mainstay property set stonith-max-attempts=1 && mainstay stonith update ipmi-node2 pcmk_reboot_timeout=8s --wait")
+    lab.bmcs.end("node2")
+    lab.hosts["node2"].power_off()
+    admin.type_until("node1", "mainstay stonith history", expect="of node2 .*failed")
+    lab.bmcs.start("node2")
+    admin.type_until("node1", "mainstay stonith history", expect="of node2 .* successful", timeout=60)
+
+
+def main():
+    options = script_options(__doc__.split("\n", maxsplit=1)[0],
+                             lambda parser: parser.add_argument("cases", nargs="*", help=f"of: {' '.join(CASES)}"))
+    codes = {}
+    for name in options.cases or CASES:
+        function, hosts, members = CASES[name]
+        nodes = [f"node{number + 1}" for number in range(hosts)]
+
+        def tell(lab, admin):
+            admin.chapter(name)
+            set_up(lab, admin, nodes[:members])
+            function(lab, admin)
+            admin.claim(not lab.owners.doubles(0), "the address was never on two hosts")
+
+        codes[name] = run_lab(nodes, tell, chosen_debs(options), options.keep)
+        if codes[name] not in (0, 1):
+            return codes[name]
+    for name, code in codes.items():
+        print(f"{name}: {'FAILED' if code else 'held'}")
+    return max(codes.values())
+
+
+if __name__ == "__main__":
+    sys.exit(main())
