@@ -116,7 +116,6 @@ void Replica::forget_cluster() {
   report_ = {};
   fencings_.clear();
   past_fencings_.clear();
-  fenced_.clear();
   restarted_.clear();
   configured_.clear();
   dampened_.clear();

@@ -155,7 +155,7 @@ bool Administrator::repair() {
   } else if (all_joined && !undo_.empty()) {
     insist(Args(*undo_.begin()));
   }
-  return all_joined && undo_.empty() && !is_busy();
+  return all_joined && undo_.empty() && !is_busy() && !world_.oracle.needs_cleanup();
 }
 
 }  // namespace mainstay::generated

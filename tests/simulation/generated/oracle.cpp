@@ -63,7 +63,10 @@ void Oracle::on_action(const Node& node, const model::ActionRequest& request,
                                            world_.scenario.setting("old-level") == "0");
   const bool bans = action == "start" && !world_.scenario.has("failure-timeout") &&
                     outcome.status != model::OperationStatus::not_installed;
-  needs_cleanup_ = needs_cleanup_ || (failed && (blocks || bans));
+  if (failed && (blocks || bans)) {
+    needs_cleanup_ = true;
+    last_failure_ = std::max(last_failure_, world_.loop.now() + outcome.took);
+  }
 }
 
 bool Oracle::is_quiet() const {
@@ -72,7 +75,8 @@ bool Oracle::is_quiet() const {
 }
 
 bool Oracle::take_cleanup_request() {
-  return std::exchange(needs_cleanup_, false);
+  return world_.loop.now() > last_failure_ + std::chrono::seconds(1) &&
+         std::exchange(needs_cleanup_, false);
 }
 
 void Oracle::on_fenced(const Node& node) {

@@ -62,6 +62,7 @@ class Oracle {
   std::map<std::string, std::string> acknowledged_;
   TimePoint end_of_faults_;
   TimePoint last_change_;
+  TimePoint last_failure_;  ///< The end of the last action that requires a cleanup.
   NodeSet fenced_;
   bool had_fault_ = false;
   bool needs_cleanup_ = false;

@@ -106,7 +106,10 @@ class Run {
         });
     // No node fences itself.
     const bool needs_peer = members.size() == 1 && world_.node(*members.begin()).deserves_fencing;
-    return can_fence && !is_watchdog_unknown && !needs_peer &&
+    // An added node may never have received the configuration.
+    const bool has_configuration =
+        members.empty() || *members.begin() <= node_count(world_.scenario);
+    return can_fence && has_configuration && !is_watchdog_unknown && !needs_peer &&
            !world_.administrator.restricts_resources() && !world_.oracle.needs_cleanup();
   }
 

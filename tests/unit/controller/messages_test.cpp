@@ -57,6 +57,7 @@ TEST(Messages, EveryFieldOfAResultComesBack) {
 TEST(Messages, TheEndOfARoundComesBack) {
   EXPECT_EQ(round_trip(EndRound{7}).ballot, 7U);
   round_trip(Echo{});
+  round_trip(Returned{true});
 }
 
 TEST(Messages, OffersEditsFactsAndReportsComeBack) {

@@ -211,5 +211,31 @@ TEST(Transition, OfManyThatWaitForACauseTheFirstAreNamed) {
   EXPECT_THAT(transition.blocked().front(), HasSubstr("start B21 on node1 and 10 more"));
 }
 
+Transition transition_of(std::vector<GraphAction> actions, const InFlight& in_flight = {}) {
+  return {{.actions = std::move(actions), .decisions = {}, .warnings = {}, .recheck_at = {}},
+          in_flight};
+}
+
+TEST(Transition, PromotesAndShutsDownOnlyAfterTheProbes) {
+  Transition transition =
+      transition_of({graph_action(1, "monitor", "DB:1"), graph_action(2, "promote", "DB:0"),
+                     graph_action(3, "promote", "Other"), graph_action(4, "do_shutdown", "")});
+  EXPECT_THAT(take(transition), ElementsAre("probe DB:1 on node1", "promote Other on node1"));
+  transition.finish("1", true);
+  EXPECT_THAT(take(transition), ElementsAre("promote DB:0 on node1", "do_shutdown on node1"));
+}
+
+TEST(Transition, KeepsTheTargetOfARunningMigration) {
+  OrderedAction migration = running("migrate_to", "VM");
+  migration.meta["migrate_target"] = "node2";
+  GraphAction elsewhere = graph_action(1, "migrate_to", "VM");
+  elsewhere.meta["migrate_target"] = "node3";
+  GraphAction shutdown = graph_action(2, "do_shutdown", "");
+  shutdown.node = "node2";
+  Transition transition = transition_of({elsewhere, shutdown}, {{migration.key, migration}});
+  EXPECT_THAT(transition.unwanted(), ElementsAre(migration.key));
+  EXPECT_THAT(take(transition), IsEmpty());
+}
+
 }  // namespace
 }  // namespace mainstay::controller

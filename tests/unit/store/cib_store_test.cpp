@@ -204,5 +204,30 @@ TEST_F(CibStore, IsLockedAsLongAsAWriterLives) {
   wait_for_child(*writer);
 }
 
+TEST_F(CibStore, KeepsACopyOfDamagedFiles) {
+  write(1);
+  overwrite("cib.xml", "<cib");
+  ASSERT_FALSE(load_newest(directory_));
+  EXPECT_EQ(copy_damaged(directory_).value_or(""), path("damaged"));
+  write(2);
+  EXPECT_EQ(content("damaged/cib.xml"), "<cib");
+}
+
+TEST(Store, BelongsToAClusterUnlessAStandaloneNodeAcceptedIt) {
+  auto document = cib::Document::parse(
+      "<cib epoch='7' admin_epoch='0' num_updates='0'><configuration><crm_config/><nodes>"
+      "<node id='1' uname='a'/><node id='2' uname='b'/></nodes><resources/><constraints/>"
+      "</configuration><status/></cib>",
+      "test");
+  ASSERT_TRUE(document);
+  const auto belongs = [&](const cib::Accepted& accepted) {
+    return belongs_to_cluster({.document = *document, .accepted = accepted, .notices = {}});
+  };
+  EXPECT_TRUE(belongs({.ring = 12, .version = {0, 7, 0}}));
+  EXPECT_TRUE(belongs({})) << "a store of 0.1.0";
+  EXPECT_FALSE(belongs({.ring = 0, .version = {0, 7, 0}}));
+  EXPECT_FALSE(belongs_to_cluster({}));
+}
+
 }  // namespace
 }  // namespace mainstay::store
