@@ -8,6 +8,7 @@
 
 #include <pugixml.hpp>
 
+#include "core/cib/history.h"
 #include "core/cib/status.h"
 #include "core/cib/tree.h"
 #include "core/model/operation_codes.h"
@@ -47,6 +48,23 @@ bool may_run_resources(const Document& document, const std::string& node) {
   const auto histories =
       lrm_resources_of(child_with(document.root().child("status"), "node_state", "uname", node));
   return std::any_of(histories.begin(), histories.end(), may_be_active);
+}
+
+void forget_migration_targets(Document& document, const std::string& source) {
+  Document::Tree& tree = TreeAccess::of(document);
+  for (const pugi::xml_node& history : lrm_resources_of(find_node_state(tree, source))) {
+    const std::string resource(value_of(history, "id"));
+    const pugi::xml_node last = child_with(history, "lrm_rsc_op", "id", resource + "_last_0");
+    const std::string target(value_of(last, "migrate_target"));
+    if (target.empty() || target == source) {
+      continue;
+    }
+    const pugi::xml_node resources =
+        find_node_state(tree, target).child("lrm").child("lrm_resources");
+    if (!may_be_active(child_with(resources, "lrm_resource", "id", resource))) {
+      forget_resource(document, target, resource);
+    }
+  }
 }
 
 void forget_other_nodes(Document& document, const std::string& node) {

@@ -140,7 +140,11 @@ void DesignatedController::lead(const Facts& facts, const std::vector<std::strin
     }
     plan(alone);
   }
-  dispatch(awaits_probes() ? Transition::Only::harmless : Transition::Only::everything);
+  const bool is_provisional = awaits_probes();
+  if (own.transition && !is_provisional && !std::exchange(own.logged, true)) {
+    note_decisions();
+  }
+  dispatch(is_provisional ? Transition::Only::harmless : Transition::Only::everything);
   report(silent_hosts);
 }
 
@@ -227,7 +231,7 @@ void DesignatedController::plan(bool alone) {
   log_.error.clear();
   term_->transition = std::move(*made);
   ++log_.plans;
-  note_decisions();
+  term_->logged = false;
   arm_recheck();
 }
 

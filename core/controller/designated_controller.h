@@ -59,6 +59,7 @@ class DesignatedController {
   struct Term {
     bool outdated = true;  ///< something happened that the plan does not include
     std::optional<Transition> transition;
+    bool logged = false;                ///< its decisions
     std::set<std::string> undelivered;  ///< keys of actions that are sent and not yet delivered
     std::map<std::string, TimePoint> deadlines;
     std::optional<Facts> sent_facts;

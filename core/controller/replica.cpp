@@ -290,6 +290,13 @@ void Replica::change_level(int level) {
   level_ = level;
 }
 
+void Replica::forget_history(const std::string& node) {
+  if (supports(Feature::protected_history)) {
+    cib::forget_migration_targets(document_, node);
+  }
+  cib::forget_node_history(document_, node);
+}
+
 void Replica::admit(std::uint32_t id, const Member& member, const RestartRecord* restart) {
   const std::string& name = member.name;
   std::map<std::string, std::string> attributes;
@@ -302,7 +309,7 @@ void Replica::admit(std::uint32_t id, const Member& member, const RestartRecord*
   }
   std::erase_if(in_flight_, [&](const auto& entry) { return entry.second.node == name; });
   lose_executor(name);
-  cib::forget_node_history(document_, name);
+  forget_history(name);
   take_as_member(id, member);
   for (const auto& [attribute, value] : attributes) {
     cib::set_transient_attribute(document_, name, attribute, value);

@@ -156,7 +156,7 @@ void Replica::take_as_fenced(const std::string& target, const std::string& sessi
   std::erase_if(lost_, [&](const auto& entry) { return entry.second.name == target; });
   std::erase_if(in_flight_, [&](const auto& entry) { return entry.second.node == target; });
   forget_attributes(target);
-  cib::forget_node_history(document_, target);
+  forget_history(target);
   cib::NodeStateUpdate update{.uname = target,
                               .in_ccm = std::nullopt,
                               .crmd_online = false,

@@ -60,6 +60,7 @@ def tell(lab, admin):
     admin.type("node3", "mainstay cluster node remove node3", code=1, expect="cannot remove itself")
     admin.type("node1", "mainstay cluster node remove node3",
                expect=("node3: Successfully destroyed cluster", "Corosync configuration reloaded"))
+    admin.type("node1", "mainstay stonith delete ipmi-node3")
     admin.type_until("node2", "mainstay status", expect=(r"\* Online: \[ node1 node2 \]", vip_on("node[12]")), reject="node3")
     admin.type("node2", CONF, expect="two_node: 1", reject="node3")
     admin.type("node2", "corosync-quorumtool -s", expect="Expected votes: +2")

@@ -73,7 +73,8 @@ def missing_corosync_conf(lab, admin):
 @case(hosts=2)
 def fenced_node_returns(lab, admin):
     admin.type("node1", "mainstay stonith update ipmi-node1 pcmk_delay_base=30s && mainstay stonith update ipmi-node2 pcmk_delay_base=4s")
-    admin.type("node1", "mainstay property set stonith-action=off --wait")
+    admin.type("node1", "mainstay property set stonith-action=off")
+    wait_idle(admin, "node1")
     lab.network.set_cables("node2", "down", ("eth0",))
     admin.type_until("node2", "mainstay status", expect="node1: UNCLEAN")
     admin.type("node2", "for name in a b c; do timeout 1 mainstay node attribute node2 $name=1; done", code=None)
@@ -151,7 +152,7 @@ def damaged_store(lab, admin):
     journal_since(lab.hosts["node3"], since, "has the cluster's state", unit="mainstayd", timeout=30)
     admin.type("node1", "mainstay node attribute node1 later=1")
     admin.type_until("node1", "mainstay status", expect="node3.*Read-only file system")
-    admin.type("node3", f"umount {STORE}/cib")
+    admin.type("node3", f"mount -o remount,bind,rw {STORE}/cib")
     admin.type_until("node3", f"grep -c later {STORE}/cib/cib.xml")
     nobody_was_fenced(lab, admin)
 
@@ -173,7 +174,7 @@ def restart_with_attributes(lab, admin):
 def brief_network_outage(lab, admin):
     admin.type("node1", "ip addr flush dev eth1; ip link set eth1 down; sleep 1; ip link set eth1 up; ip addr add 192.168.56.1/24 dev eth1")
     wait_idle(admin, "node1")
-    admin.type("node1", "mainstay status --full", expect=vip_on("node1"), reject="INFINITY|1000000")
+    admin.type("node1", "mainstay status --full", expect=vip_on("node1"), reject="start on node1 returned")
 
 
 @case(hosts=2)

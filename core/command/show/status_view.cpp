@@ -190,6 +190,12 @@ Result<StatusView> make_status_view(const cib::Document& cib, const control::Clu
   if (view.is_joining()) {
     forget_state(view.state);
   }
+  for (model::NodeState& node : view.state.nodes) {
+    // A running cluster never connects to a remote node, and does not fence it.
+    if (node.type == model::NodeType::remote && !cluster.dc.empty() && cluster.connected) {
+      node.online = node.unclean = false;
+    }
+  }
   view.cluster_name = property(cib, "cluster-name");
   view.version = cib.version().text();
   view.last_change = {.at = cib.attribute("cib-last-written"),

@@ -158,7 +158,7 @@ class Generator {
     maybe(50, "dampen", {"5000"});
     maybe(40, "stickiness", {"100"});
     maybe(40, "failure-timeout");
-    maybe(scenario_.setting("old-level") == "0" ? 0 : 10, "allow-migrate");
+    maybe(scenario_.has("old-level") ? 0 : 20, "allow-migrate");
     maybe(has_fencing(scenario_) && scenario_.setting("old-level") != "0" ? 10 : 0, "on-fail",
           {"fence"});
     maybe(50, "action-time", {"1000", "8000"});
