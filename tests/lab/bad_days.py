@@ -217,10 +217,11 @@ class Cluster:
         planned, commands = plan_day(seed, day, self.bmcs is not None)
         faults = self._placed(planned)
         report = Report(day, faults, commands=[(moment, self.host_of(role), command) for moment, role, command in commands])
-        begin = time.monotonic()
         switched = len(self.bmcs.switched) if self.bmcs else 0
         acknowledged = len(self.writers.acknowledged)
         self.writers.start()
+        self._wait("the writers to be at work", lambda: len(self.writers.acknowledged) > acknowledged + len(self.nodes))
+        begin = time.monotonic()
         typing = self._run_plan(begin, faults, report.commands)
         over = time.monotonic()
         try:

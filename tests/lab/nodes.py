@@ -74,18 +74,19 @@ def tell(lab, admin):
     admin.type("node1", "mainstay quorum update wait_for_all=0", expect="Succeeded")
     admin.type("node2", "mainstay quorum config", expect="wait_for_all: 0")
     admin.type("node1", "mainstay config restore /root/before.tar.bz2", expect="Sending 'cib.xml' to 'node1', 'node2'")
+    admin.claim(not lab.bmcs.switched, "no node was fenced")
 
-    admin.chapter("Only one of them starts")
+    admin.chapter("Only one of them starts, and fences the other")
     admin.type("node2", "mainstay cluster start")
     admin.type_until("node2", "mainstay status", expect=r"Missing: node1\. .*mainstay quorum unblock --force")
     admin.type("node2", "mainstay quorum unblock --force")
     admin.type_until("node2", "mainstay status", expect=vip_on("node2"))
+    lab.bmcs.boot("node1")
     admin.type("node1", "mainstay cluster start")
     admin.type_until("node1", "mainstay status", expect=(r"\* Online: \[ node1 node2 \]", vip_on("node2")))
     admin.type("node2", "mainstay events VIP", expect=r"VIP: Start \(node2\)", reject="membership")
     admin.type("node1", "mainstay cluster report /root/report")
     admin.type("node1", "tar tf /root/report.tar.bz2", expect=("node1/journal.txt", "node2/status.txt", "cib.xml", "checkpoints/"))
-    admin.claim(not lab.bmcs.switched, "no node was fenced")
     admin.claim(not lab.owners.doubles(0), "the address was never on two hosts")
 
 

@@ -19,6 +19,7 @@ from lab.writers import MAY_BE_LOST  # noqa: E402
 
 VIP = "192.168.56.10"
 CRM = "/usr/libexec/mainstay/crm"
+AGENTS = "/usr/lib/ocf/resource.d/heartbeat"
 CASES = {}
 
 
@@ -197,6 +198,91 @@ def device_outage(lab, admin):
     admin.type_until("node1", "mainstay stonith history", expect="of node2 .*failed")
     lab.bmcs.start("node2")
     admin.type_until("node1", "mainstay stonith history", expect="of node2 .* successful", timeout=60)
+
+
+def remove_power_fencing(admin):
+    admin.type("node1", "mainstay stonith delete ipmi-node1 && mainstay stonith delete ipmi-node2")
+
+
+@case(hosts=2)
+def device_named_watchdog(lab, admin):
+    admin.type("node1", "mainstay stonith create watchdog fence_watchdog pcmk_host_list='node1 node2' --force")
+    admin.type("node1", "mainstay property set stonith-watchdog-timeout=60s")
+    remove_power_fencing(admin)
+    lab.network.set_cables("node1", "down", ("eth0",))
+    admin.type_until("node2", "mainstay stonith history", expect="of node1 .*(failed|successful)")
+    admin.type("node2", "mainstay stonith history", reject="successful")
+
+
+@case(hosts=2)
+def fabric_fencing(lab, admin):
+    for device in ("a", "b"):
+        admin.type("node1", f"mainstay stonith create san-{device} fence_dummy status_file=/run/san-{device} "
+                            "pcmk_host_list='node1 node2' meta provides=unfencing")
+    admin.type("node1", "mainstay stonith level add 1 node2 san-a san-b")
+    remove_power_fencing(admin)
+    admin.type("node1", "mainstay resource create Data ocf:heartbeat:Dummy meta resource-stickiness=1000")
+    admin.type("node1", "mainstay constraint location Data prefers node2=2000")
+    admin.type_until("node1", "mainstay status", expect=r"Data\s.*Started node2")
+    wait_idle(admin, "node1")
+    admin.type("node2", "kill -STOP $(pidof corosync)")
+    admin.type_until("node1", "mainstay status", expect=r"Data\s.*Started node1")
+    admin.type("node1", "cat /run/san-a /run/san-b", expect="^offoff$")
+    admin.say("the fenced node rejoins with its resource running: it stops that and leaves, without being unfenced")
+    since = time.time()
+    admin.type("node2", "kill -CONT $(pidof corosync)")
+    admin.type_until("node2", "systemctl is-active mainstayd", code=3, expect="^inactive$")
+    admin.type("node2", "ls /run/resource-agents", reject="Data")
+    admin.type("node2", f"journalctl -u mainstayd --since=@{since:.6f}", expect="has fenced this node", reject="action=on")
+    admin.type("node1", "mainstay resource create Later ocf:heartbeat:Dummy --wait=30")
+    admin.type("node2", "systemctl start mainstayd")
+    admin.type_until("node1", "mainstay status", expect=r"Data\s.*Started node2")
+
+
+def install_script(admin, node, name, edit):
+    """A copy of the Dummy script, changed by a sed expression."""
+    admin.type(node, f"sed '{edit}' {AGENTS}/Dummy >{AGENTS}/{name} && chmod +x {AGENTS}/{name}")
+
+
+@case(hosts=2)
+def interrupted_start(lab, admin):
+    install_script(admin, "node2", "slow", "")
+    install_script(admin, "node1", "slow", r"s,^dummy_start() {,&\n  touch /run/half; sleep 15,;s,^dummy_stop() {,&\n  rm -f /run/half,")
+    admin.type("node1", "mainstay resource create Slow ocf:heartbeat:slow --disabled && mainstay constraint location Slow prefers node1=50")
+    admin.type("node1", "mainstay resource enable Slow")
+    admin.type_until("node1", "ls /run/half")
+    admin.type("node1", "mainstay constraint location Slow avoids node1 && kill -KILL $(pidof mainstayd)")
+    admin.type_until("node2", "ls /run/resource-agents", expect="Slow")
+    admin.type("node1", "ls /run/half", code=2)
+
+
+@case(hosts=2)
+def unusable_agent(lab, admin):
+    for node in lab.hosts:
+        install_script(admin, node, "gone", "")
+    admin.type("node1", "mainstay resource create Kept ocf:heartbeat:gone && mainstay constraint location Kept prefers node2=50")
+    admin.type_until("node1", "mainstay status", expect=r"Kept\s.*Started node2")
+    wait_idle(admin, "node1")
+    admin.type("node2", f"rm {AGENTS}/gone && systemctl restart mainstayd")
+    admin.type_until("node1", "ls /run/resource-agents", expect="Kept")
+    admin.claim(lab.bmcs.switched[:1] == [("node2", "off")], "node2 was fenced before its resource started elsewhere")
+
+
+@case(hosts=2)
+def refused_input(lab, admin):
+    admin.type("node1", "mainstay resource create C ocf:heartbeat:Dummy clone --disabled && echo '<cib/>' >empty.xml")
+    before = admin.type("node1", "mainstay config").out
+    for line in ("cluster cib-push empty.xml --config", "resource meta C-clone clone-max=1000000"):
+        admin.type("node1", f"mainstay {line}", code=1)
+    admin.claim(admin.type("node1", "mainstay config").out == before, "nothing has changed")
+    admin.type("node1", "mainstay cluster stop --all")
+    admin.type("node1", "mainstay quorum update wait_for_all=yes", code=1)
+
+
+@case(hosts=2)
+def unknown_setting(lab, admin):
+    admin.type("node2", "echo 'watchdg = \"/dev/watchdog\"' >>/etc/mainstay/mainstay.conf && systemctl restart mainstayd")
+    admin.type_until("node2", "mainstay status", expect=(online(*lab.hosts), r"mainstay\.conf.*watchdg"), timeout=20)
 
 
 def main():

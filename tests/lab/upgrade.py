@@ -203,9 +203,11 @@ class Upgrade:
         self.admin.type(active, "mainstay resource enable Db --wait")
         since = time.time()
         for node in self.nodes:
-            self.admin.type(node, "systemctl restart mainstayd && mainstay resource enable Db --wait")
+            self.admin.type(node, "systemctl restart mainstayd")
+            self.admin.type_until(node, "mainstay resource enable Db --wait")
         for node in self.nodes:
-            self.admin.type(node, f"journalctl -u mainstayd --since=@{since:.6f}", expect="has the cluster's state", reject="planned action=")
+            self.admin.type(node, f"journalctl -u mainstayd --since=@{since:.6f}",
+                            expect="has the cluster's state", reject="planned action=")
         self.admin.type(active, "mainstay constraint rule remove uplink")
 
     def kill_daemon(self, node):

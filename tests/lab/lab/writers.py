@@ -9,7 +9,7 @@ from .errors import LabError
 from .faults import STORE
 
 ANSWER_TIMEOUT_S = 120
-PAUSE_S = 0.5
+PAUSE_S = 0.2
 MAY_BE_LOST = "the change is lost if"
 TAG = "written"
 
