@@ -14,7 +14,8 @@ std::string encode(const RestartRecord& record) {
   return to_cbor({{"attributes", std::move(attributes)},
                   {"ring", record.ring},
                   {"down", record.down},
-                  {"fenced", record.fenced}});
+                  {"fenced", record.fenced},
+                  {"tickets", bytes_to_json(record.tickets)}});
 }
 
 RestartRecord decode_restart_record(const std::string& bytes) {
@@ -22,7 +23,8 @@ RestartRecord decode_restart_record(const std::string& bytes) {
     const Json json = parse_cbor(bytes);
     RestartRecord record{.fenced = json.at("fenced").get<std::set<std::string>>(),
                          .ring = json.at("ring").get<std::uint64_t>(),
-                         .down = json.at("down").get<std::set<std::uint32_t>>()};
+                         .down = json.at("down").get<std::set<std::uint32_t>>(),
+                         .tickets = read_bytes(json.at("tickets"))};
     for (const Json& entry : json.at("attributes")) {
       record.attributes[read_bytes(entry.at(0))] = read_bytes(entry.at(1));
     }

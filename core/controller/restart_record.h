@@ -13,10 +13,11 @@ namespace mainstay::controller {
 struct RestartRecord {
   std::map<std::string, std::string> attributes{};  ///< this node's transient attributes
   std::set<std::string> fenced{};                   ///< see Replica::fenced()
-  /// `down` is valid only while corosync still has this ring: no node outside it
+  /// The fields below are valid only while corosync still has this ring: no node outside it
   /// can have had contact with this one since.
   std::uint64_t ring = 0;
   std::set<std::uint32_t> down{};  ///< nodes outside the ring that are known to run nothing
+  std::string tickets{};           ///< see cib::tickets_text(); only if the ring has no other node
   bool operator==(const RestartRecord&) const = default;
 };
 

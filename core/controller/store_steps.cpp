@@ -8,6 +8,7 @@
 #include "core/cib/accepted.h"
 #include "core/cib/history.h"
 #include "core/cib/offline_nodes.h"
+#include "core/cib/tickets.h"
 #include "core/controller/controller_state.h"
 
 namespace mainstay::controller {
@@ -127,6 +128,9 @@ void Controller::State::save_restart_record() {
     if (!in_ring && !cib::may_run_resources(cib(), name_of(id))) {
       record.down.insert(id);
     }
+  }
+  if (view_.hosts.size() == 1) {
+    record.tickets = cib::tickets_text(cib());
   }
   if (record != saved_record_) {
     emit(SaveRestartRecord{encode(record)});

@@ -8,6 +8,7 @@
 
 #include "core/base/format.h"
 #include "core/cib/query.h"
+#include "core/cib/tickets.h"
 #include "core/controller/controller_state.h"
 
 namespace mainstay::controller {
@@ -277,6 +278,11 @@ void Controller::State::conclude_round(const std::vector<std::uint32_t>& silent)
   replica_.miss(silent);
   if (result.sender == self_.id) {
     send(Snapshot{result.round, replica_.encode()}, false);
+  }
+  const std::optional<RestartRecord> restart = restart_to_offer();
+  if (restart && !restart->tickets.empty()) {  // ordered before the first plan
+    send(EditCib{
+        0, cib::restore_tickets(restart->tickets, now_.wall), {"mainstayd", "root", self_.name}});
   }
   // The disk shows that the previous daemon was confirmed in this same ring.
   const bool was_sole_survivor = view_.hosts.size() == 1 && result.accepted.ring == view_.ring_seq;

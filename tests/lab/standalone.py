@@ -118,6 +118,7 @@ def tell(lab, admin):
     admin.type("alone", "mainstay resource cleanup Web", code=0)
 
     admin.chapter("The daemon killed, hanging, restarted: resources go on, and are found again")
+    admin.type("alone", "/usr/libexec/mainstay/crm/crm_ticket --ticket site --grant --force && mainstay constraint ticket add site VIP")
     steady = Steady(admin)
     for what in ("systemctl kill --kill-whom=main --signal=SIGKILL mainstayd",
                  "systemctl kill --kill-whom=main --signal=SIGSTOP mainstayd",
@@ -127,6 +128,7 @@ def tell(lab, admin):
         wait_for_answer(host, "systemctl show mainstayd -p MainPID --value",
                         lambda answer, old=before: int(answer.out) not in (0, old), 30)
         steady.check()
+    admin.type("alone", "mainstay constraint ticket remove site VIP")
 
     admin.chapter("What does not end the daemon")
     before = main_pid(host)

@@ -179,7 +179,8 @@ TEST(FenceReboot, AFabricAgentIsNotSwitchedBackOn) {
   call.meta["fence_completes_reboot"] = "true";
   // The agent is not installed, so an attempt to run it fails.
   const auto is_run = [&](const AgentInfo& info) {
-    return mainstay::ocf::run_fence_agent(call, info, {}, {}, {}).result.code != OcfExitCode::ok;
+    return mainstay::ocf::run_fence_agent(call, info, {}, {}, {}).result.code !=
+           OcfExitCode::success;
   };
   EXPECT_TRUE(is_run(power_switch({})));
   EXPECT_FALSE(is_run({.actions = {{.name = "on", .automatic = true}}}));
