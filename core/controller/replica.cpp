@@ -552,9 +552,7 @@ void Replica::update_presence(const model::Node& node, bool present, WallTime se
   cib::NodeStateUpdate update;
   update.id = std::to_string(node.id);
   update.uname = node.name;
-  // The scheduler would wait for the probes of a fenced host that stays in the ring.
-  const bool has_joined = std::ranges::find(standing_, node.id) != standing_.end();
-  update.in_ccm = present && (has_joined || !fenced_.contains(node.name));
+  update.in_ccm = present && !is_written_off(node.name);
   if (supports(Feature::full_history)) {
     update.seen = sent;
   }

@@ -172,6 +172,7 @@ class Replica {
   void list_nodes(WallTime sent);
   fencing::Fencing* find_fencing(const std::string& id);
   const std::pair<const std::uint32_t, Member>* find_member(const std::string& name) const;
+  bool is_written_off(const std::string& node) const;
   void lose_executor(const std::string& name);
   void take_as_fenced(const std::string& target, const std::string& session);
 

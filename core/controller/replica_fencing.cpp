@@ -12,6 +12,7 @@ namespace {
 
 constexpr std::size_t kMostPast = 500;  ///< Pacemaker's; then the older half goes
 constexpr const char* kFencedSession = "fenced";
+constexpr const char* kCutOffSession = "cut off";  ///< fenced in a cluster with fabric devices
 
 }  // namespace
 
@@ -129,6 +130,13 @@ void Replica::apply(const ForgetPast& forget) {
   ++position_;
 }
 
+/// The scheduler would wait for the probes of a fenced host that stays in the ring. That is right
+/// only while its daemon stops resources that a faulty power device has left running.
+bool Replica::is_written_off(const std::string& node) const {
+  const auto* member = find_member(node);
+  return fenced_.contains(node) && (member == nullptr || member->second.session == kCutOffSession);
+}
+
 bool Replica::apply_return(std::uint32_t from, const Returned& returned) {
   const Member member = members_.at(from);
   if (fenced_.erase(member.name) == 0) {
@@ -136,6 +144,8 @@ bool Replica::apply_return(std::uint32_t from, const Returned& returned) {
   }
   if (returned.survived) {
     take_as_fenced(member.name, member.session);
+    members_.at(from).session = kCutOffSession;
+    cib::update_node_state(document_, {.uname = member.name, .in_ccm = false});
   }
   ++position_;
   return true;
@@ -150,7 +160,9 @@ void Replica::take_as_fenced(const std::string& target, const std::string& sessi
       return;
     }
     member.leaving = true;
-    member.session = kFencedSession;  // what it still says is void
+    const bool is_cut_off =
+        supports(Feature::safe_unfencing) && attribute(target, "#node-unfenced");
+    member.session = is_cut_off ? kCutOffSession : kFencedSession;  // its messages are void
     std::erase(standing_, id);
   }
   std::erase_if(lost_, [&](const auto& entry) { return entry.second.name == target; });
@@ -167,7 +179,7 @@ void Replica::take_as_fenced(const std::string& target, const std::string& sessi
   if (supports(Feature::safe_unfencing)) {
     fenced_.insert(target);
   }
-  if (!is_there || fenced_.contains(target)) {
+  if (!is_there || is_written_off(target)) {
     update.in_ccm = false;
   }
   cib::update_node_state(document_, update);

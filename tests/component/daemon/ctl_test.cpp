@@ -246,7 +246,7 @@ TEST_F(Operator, CleansAFailureUp) {
 
 TEST_F(Operator, SeesTheNewestEventsOfAJournalThatIsTooLong) {
   std::ofstream(path("journalctl"))
-      << "#!/bin/sh\nyes \"-- $(printf %0999d 0)\" | head -n 17000\n"
+      << "#!/bin/sh\nyes -- \"-- $(printf %0999d 0)\" | head -n 17000\n"
          "echo '1766584800.000000 node1 mainstayd[1]: the newest entry'\nexit $JOURNAL_STATUS\n";
   std::filesystem::permissions(path("journalctl"), std::filesystem::perms::owner_all);
   const std::string events =

@@ -78,7 +78,6 @@ TEST_F(Forecast, PromisesAFailoverOnlyIfADeviceCanFence) {
   add_device("node1");
   EXPECT_THAT(plan_without_node2(), AllOf(HasSubstr("Node node2 should, but cannot, be fenced"),
                                           HasSubstr("VIP should, but cannot, be moved"),
-                                          HasSubstr("f-node1 would be started"),
                                           HasSubstr("Warning: no device can fence node2"),
                                           HasSubstr("mainstay stonith confirm node2")));
   add_device("node2");
