@@ -10,6 +10,7 @@
 #include "core/cib/history.h"
 #include "core/cib/query.h"
 #include "core/controller/controller_state.h"
+#include "core/model/operation_codes.h"
 
 namespace mainstay::controller {
 namespace {
@@ -265,6 +266,9 @@ void Controller::State::on(const OperationFinished& event) {
   std::vector<Effect> effects;
   std::optional<OperationResult> result = local_.finished(event.outcome, now_.steady, effects);
   emit(std::move(effects));
+  if (result && result->action.task == "stop" && is_expected(*result, model::kOcfOk)) {
+    arriving_.erase(result->action.resource);
+  }
   if (result && (is<InCluster>() || is<Solo>())) {
     if (!replica_.supports(Feature::full_history)) {
       result->kinds.reset();
@@ -282,7 +286,7 @@ void Controller::State::on(const StartedHere& event) {
   if (!is<InCluster>()) {
     return;
   }
-  report_return(!event.resources.empty());
+  report_return(!event.resources.empty() || !arriving_.empty());
   for (const std::string& resource : event.resources) {
     if (cib::has_resource(cib(), resource) || cib::has_history(cib(), self_.name, resource)) {
       continue;

@@ -197,6 +197,8 @@ class Controller::State : private Context {
   DesignatedController dc_;
   std::map<std::string, std::set<std::uint64_t>> fence_clients_;  ///< waiting requests, by target
   std::uint64_t fence_requests_ = 0;
+  /// Resources that a live migration may have brought here; the executor has no record of them.
+  std::set<std::string> arriving_;
   OwnAttributes attributes_;
   std::optional<TimePoint> attributes_armed_;
 

@@ -104,7 +104,7 @@ void DesignatedController::own_edit_applied(const cib::Change& change, const Sta
 void DesignatedController::lead(const Facts& facts, const std::vector<std::string>& silent_hosts,
                                 bool alone) {
   if (!term_) {
-    term_.emplace();
+    term_ = Term{};
   }
   Term& own = *term_;
   if (!(node_.replica().facts() == facts)) {

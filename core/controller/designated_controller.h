@@ -21,7 +21,7 @@
 namespace mainstay::controller {
 
 /// How long the cluster waits for a mainstayd whose host is a corosync member.
-Duration lost_daemon_timeout(const cib::Document& cib);
+Duration lost_daemon_timeout(const cib::Document& document);
 
 class DesignatedController {
  public:

@@ -123,6 +123,9 @@ void Controller::State::act(std::uint32_t, WallTime sent, const RunActions& mess
         dc_.replan();
       }
     }
+    if (waits && migration_target(action) == self_.name) {
+      arriving_.insert(action.resource);
+    }
     if (waits && action.node == self_.name) {
       behind_ ? refuse_here(action) : run_here(action);
     }

@@ -14,14 +14,6 @@ namespace {
 /// A sentence that names thousands is read by nobody and told to everybody.
 constexpr std::size_t kNamedDependents = 20;
 
-/// Empty unless the action is the first half of a live migration.
-template <class Action>
-std::string migration_target(const Action& action) {
-  const auto target =
-      action.task == "migrate_to" ? action.meta.find("migrate_target") : action.meta.end();
-  return target == action.meta.end() ? "" : target->second;
-}
-
 bool same_work(const model::GraphAction& wanted, const OrderedAction& running) {
   return wanted.kind != model::ActionKind::pseudo && wanted.task == running.task &&
          wanted.resource == running.resource && wanted.node == running.node &&

@@ -124,6 +124,11 @@ void Oracle::check_exclusive() {
   if (!has_fencing(world_.scenario) || world_.scenario.setting("old-level") == "0") {
     return;
   }
+  // A partition cannot learn which nodes a partition without quorum has cut off.
+  if (world_.scenario.setting("no-quorum-policy") == "ignore" &&
+      world_.corosync.nodelist().size() > 2 && !fabric_devices(world_.scenario).empty()) {
+    return;
+  }
   for (const Node& node : world_.nodes) {
     for (const auto& [resource, service] : node.services) {
       const bool promoted = resource == kPromotable;

@@ -93,8 +93,10 @@ class Run {
   /// Whether the cluster can recover without the administrator, provided that it has quorum.
   bool is_self_sufficient(const NodeSet& members) {
     // The first release cannot fence, and neither can a node without a path to the storage.
-    const bool can_fence = std::ranges::all_of(members, [this](NodeId id) {
-      return world_.node(id).daemon->level() > 0 && !world_.node(id).cut_off_since_boot;
+    const bool can_fence = std::ranges::all_of(members, [&](NodeId id) {
+      const Node& node = world_.node(id);
+      return node.daemon->level() > 0 && !node.cut_off_since_boot &&
+             (members.size() > 1 || node.reaches_data());
     });
     // Nothing proves a reset of a node that never had quorum, or that runs without mainstayd.
     const bool is_watchdog_unknown =
