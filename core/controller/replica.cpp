@@ -192,7 +192,12 @@ void Replica::depart(const std::vector<std::uint32_t>& gone) {
     }
     lose_executor(member.name);
     std::erase(standing_, id);
-    std::erase_if(in_flight_, [&](const auto& entry) { return entry.second.node == member.name; });
+    const auto interrupted = std::erase_if(
+        in_flight_, [&](const auto& entry) { return entry.second.node == member.name; });
+    if (interrupted > 0 && !member.leaving && supports(Feature::protected_history)) {
+      // The scheduler would take the loss for the requested shutdown, and not fence the node.
+      cib::set_transient_attribute(document_, member.name, "shutdown", std::nullopt);
+    }
     if (stays_behind(member)) {
       lost_[id] = member;  // the next Facts tell whether its host is there
     } else {

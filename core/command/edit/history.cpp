@@ -162,6 +162,20 @@ class NodeCleaner {
   std::string path_;
 };
 
+void report_cleanup(CibChange& change, const std::string& uname, const Names& wanted,
+                    const Words& kept) {
+  if (!kept.empty()) {
+    change.warnings.push_back(formatted("{}, so that history is kept. {}",
+                                        offline_active_text(uname, kept),
+                                        offline_active_remedy(uname)));
+  }
+  for (const std::string& id : wanted) {
+    if (std::ranges::find(kept, id) == kept.end()) {
+      change.messages.push_back(formatted("Cleaned up {} on {}", id, uname));
+    }
+  }
+}
+
 }  // namespace
 
 bool Failures::are_of(std::string_view its_operation, Duration its_interval) const {
@@ -223,16 +237,7 @@ Result<CibChange> forget_history(const cib::Document& cib, const Failures& which
     }
     const Words kept =
         NodeCleaner(change.edits, state, which, what).clean(wanted, resource.empty());
-    if (!kept.empty()) {
-      change.warnings.push_back(formatted("{}, so that history is kept. {}",
-                                          offline_active_text(uname, kept),
-                                          offline_active_remedy(uname)));
-    }
-    for (const std::string& id : wanted) {
-      if (std::ranges::find(kept, id) == kept.end()) {
-        change.messages.push_back(formatted("Cleaned up {} on {}", id, uname));
-      }
-    }
+    report_cleanup(change, uname, wanted, kept);
   }
   if (resource.empty()) {
     change.messages.push_back(formatted("Cleaned up all {}resources on {}",

@@ -91,7 +91,7 @@ Result<std::size_t> lingering_processes(Bus& bus, const std::string& unit, const
 Status await_last_process(Bus& bus, const std::string& unit, const UnitState& state,
                           Deadline deadline) {
   constexpr milliseconds kPollInterval{100};
-  for (;;) {
+  while (activity(state) == Activity::stopped) {
     const auto count = lingering_processes(bus, unit, state, deadline);
     if (!count || *count == 0) {
       return count ? Status(Done{}) : count.error();
@@ -105,6 +105,7 @@ Status await_last_process(Bus& bus, const std::string& unit, const UnitState& st
     // systemd sends no signal when the control group of a stopped unit becomes empty.
     ::poll(nullptr, 0, static_cast<int>(kPollInterval.count()));
   }
+  return Done{};
 }
 
 /// The monitor's result for a unit that systemd calls stopped.
@@ -305,10 +306,7 @@ ActionResult UnitControl::stop(const ActionContext& context, const std::string& 
     if (!after) {
       return after.error();
     }
-    const Status empty = activity(*after) == Activity::stopped
-                             ? await_last_process(bus, unit, *after, deadline)
-                             : Done{};
-    if (!empty) {
+    if (const Status empty = await_last_process(bus, unit, *after, deadline); !empty) {
       return empty.error();
     }
     if (must_reload) {
