@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/time.h"
 #include "core/cib/document.h"
 
 namespace mainstay::cib {
@@ -20,7 +21,8 @@ bool may_run_resources(const Document& document, const std::string& node);
 /// Call it before the history of `source` is erased. That history may be the only evidence of a
 /// live migration, so the target's record of an inactive resource is removed and must be probed
 /// again.
-void forget_migration_targets(Document& document, const std::string& source);
+/// Records that are dated before `since` stay.
+void forget_migration_targets(Document& document, const std::string& source, WallTime since = {});
 
 /// Removes the state of all other nodes. Only for a copy that is used for one plan.
 void forget_other_nodes(Document& document, const std::string& node);

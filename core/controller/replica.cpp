@@ -464,6 +464,10 @@ void Replica::apply(const OperationResult& result, WallTime sent) {
     record.kinds = result.kinds;
   }
   cib::record_operation(document_, record);
+  if (result.action.task == "migrate_to" && supports(Feature::protected_history)) {
+    // The scheduler orders the histories of two nodes by time, and the DC's clock may step back.
+    cib::forget_migration_targets(document_, result.action.node, sent + std::chrono::seconds(1));
+  }
   if (!is_expected(result, cib::expected_rc(result.action.key))) {
     record_failure(result, sent);
   }

@@ -63,7 +63,10 @@ void Oracle::on_action(const Node& node, const model::ActionRequest& request,
                                            world_.scenario.setting("old-level") == "0");
   const bool bans = action == "start" && !world_.scenario.has("failure-timeout") &&
                     outcome.status != model::OperationStatus::not_installed;
-  if (failed && (blocks || bans)) {
+  // This failure reaches the cluster only after the agent is back, so nothing else clears it.
+  const bool is_late =
+      outcome.status == model::OperationStatus::not_installed && node.suffers(Fault::corosync_hang);
+  if (failed && (blocks || bans || is_late)) {
     needs_cleanup_ = true;
     last_failure_ = std::max(last_failure_, world_.loop.now() + outcome.took);
   }
@@ -154,7 +157,11 @@ std::string Oracle::lost_change() const {
 }
 
 std::string Oracle::missing_recovery(const NodeSet& nodes) const {
-  Args resources = required_;
+  // Stopped nodes may have the only copies of a new resource; the final check requires it.
+  const bool are_all = nodes == world_.corosync.nodelist();
+  const bool any_stopped = std::ranges::any_of(
+      world_.nodes, [this](const Node& each) { return world_.administrator.has_stopped(each.id); });
+  Args resources = !are_all && any_stopped ? single_resources(world_.scenario) : required_;
   if (world_.scenario.has("promotable")) {
     resources.emplace_back(kPromotable);
   }

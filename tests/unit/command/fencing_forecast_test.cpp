@@ -4,6 +4,7 @@
 
 #include <pugixml.hpp>
 
+#include "core/base/format.h"
 #include "core/command/edit/unit_triggers.h"
 #include "core/command/show/change_plan.h"
 #include "core/command/show/import_text.h"
@@ -30,10 +31,11 @@ class Forecast : public testing::Test {
     cib_.set_attribute("have-quorum", "1");
     must_apply(cib_, create(cib_, "VIP ocf:heartbeat:Dummy", false));
     for (const std::string id : {"1", "2"}) {
-      add("/cib/status", "<node_state id='" + id + "' uname='node" + id +
-                             "' in_ccm='true' crmd='online' join='member' expected='member'><lrm "
-                             "id='" +
-                             id + "'><lrm_resources/></lrm></node_state>");
+      add("/cib/status",
+          formatted(
+              "<node_state id='{0}' uname='node{0}' in_ccm='true' crmd='online' join='member' "
+              "expected='member'><lrm id='{0}'><lrm_resources/></lrm></node_state>",
+              id));
     }
     record_start("2", "VIP", "class='ocf' provider='heartbeat' type='Dummy'", "0");
   }
@@ -104,11 +106,10 @@ TEST_F(Forecast, NeedsEveryDeviceOfALevel) {
 
 TEST_F(Forecast, ReliesOnAWatchdogOnlyIfTheClusterWaitsForIt) {
   for (const std::string id : {"1", "2"}) {
-    add("/cib/status/node_state[@id='" + id + "']",
-        "<transient_attributes id='" + id + "'><instance_attributes id='s" + id +
-            "'><nvpair id='w" + id +
-            "' name='#watchdog' value='5'/></instance_attributes>"
-            "</transient_attributes>");
+    add(formatted("/cib/status/node_state[@id='{}']", id),
+        formatted("<transient_attributes id='{0}'><instance_attributes id='s{0}'><nvpair id='w{0}' "
+                  "name='#watchdog' value='5'/></instance_attributes></transient_attributes>",
+                  id));
   }
   must_apply(cib_, change("property set stonith-watchdog-timeout=9s"));
   EXPECT_THAT(verified(), Contains(HasSubstr("no device can fence node1. Watchdog fencing")));
