@@ -19,6 +19,13 @@ bool touches(const cib::Change& change, std::string_view section) {
                      [section](const cib::Edit& edit) { return edit.path.starts_with(section); });
 }
 
+bool removes(const cib::Change& change) {
+  using Kind = cib::Edit::Kind;
+  return std::any_of(change.begin(), change.end(), [](const cib::Edit& edit) {
+    return edit.kind == Kind::remove || edit.kind == Kind::remove_all || edit.kind == Kind::replace;
+  });
+}
+
 /// Frequent messages that leave the RestartRecord as it is, or that a PlanReport follows.
 bool is_routine(const Message& message) {
   const auto* result = std::get_if<OperationResult>(&message);
@@ -94,11 +101,12 @@ void Controller::State::answer_change(std::uint32_t from, std::uint64_t request,
 
 void Controller::State::act(std::uint32_t from, WallTime sent, const EditCib& message) {
   const std::string before = replica_.config_digest();
+  const bool was_busy = !is_idle();  // a deleted resource may not have been probed here yet
   const Status done = replica_.apply(message, sent);
   if (from == self_.id && message.request == 0) {
     dc_.own_edit_applied(message.change, done);
   }
-  if (done && touches(message.change, "/cib/status")) {
+  if (done && (touches(message.change, "/cib/status") || (was_busy && removes(message.change)))) {
     emit(ListStarted{});
   }
   // An edit that changes nothing still depends on the earlier change that it repeats.
@@ -108,6 +116,9 @@ void Controller::State::act(std::uint32_t from, WallTime sent, const EditCib& me
 }
 
 void Controller::State::act(std::uint32_t from, WallTime sent, const SwapCib& message) {
+  if (!is_idle()) {
+    emit(ListStarted{});  // as for an edit that deletes a resource
+  }
   answer_change(from, message.request, replica_.apply(message, sent), true);
 }
 

@@ -73,7 +73,7 @@ TEST_F(FenceDevice, ReadsNoSecretOutsideItsOwnDirectory) {
   fencing::Device by_name = by_owner;
   by_name.id = "D";
   by_name.parameters = {{"../D/password", "lrm://"}};
-  int call_id = 1'000;
+  std::uint64_t call_id = 1'000;
   for (const fencing::Device& device : {by_owner, by_name}) {
     model::ActionRequest off = fencing::request_for(device, "node2", "off", Duration{20'000});
     off.call_id = ++call_id;
