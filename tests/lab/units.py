@@ -46,8 +46,9 @@ def confine(admin):
                f"--agent-dir={TESTS}/built/lib/mainstay/agents --libexec-dir={TESTS}/built/bin", timeout=60)
     admin.configure_fencing(["alone"], mainstay)
     admin.type("alone", f"{mainstay} resource create D ocf:heartbeat:Dummy op monitor interval=2s --wait=20", timeout=60)
-    admin.type("alone", f"cat {daemon}/host-1/cgroup.procs", expect=r"^\d+$")
-    admin.type("alone", f"grep CapBnd /proc/$(cat {daemon}/host-1/cgroup.procs)/status", expect=r"CapBnd:\s+0+$")
+    dummy_host = "/proc/$(pgrep -f '[a]gent-host.*dummy.so')"
+    admin.type("alone", f"cat {dummy_host}/cgroup", expect=r"/delegated\.service/host-\d+$")
+    admin.type("alone", f"grep CapBnd {dummy_host}/status", expect=r"CapBnd:\s+0+$")
     admin.type("alone", f"{mainstay} resource create U systemd:apache2 op monitor interval=2s --wait=20", timeout=60)
     admin.type("alone", "systemctl is-active apache2", expect="^active$")
     admin.type("alone", "grep CapBnd /proc/$(pgrep -f '[a]gent-host.*systemd.so')/status", expect=r"CapBnd:\s+0+$")
