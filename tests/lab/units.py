@@ -80,7 +80,8 @@ def work_beside_the_cluster(admin):
     admin.type("alone", "systemctl kill --kill-whom=main --signal=SIGKILL mainstayd")
     admin.type_until("alone", "systemctl is-active mainstayd", expect="^active$", timeout=8)
     admin.type("alone", "systemctl is-active slow", code=None, expect="^activating$")
-    admin.type("alone", "echo open > /run/gate")
+    admin.say("the interrupted start has failed, so the unit is stopped and started again")
+    admin.type("alone", "mv /run/gate /run/old-gate && touch /run/gate && echo open 1<>/run/old-gate")
     admin.type_until("alone", "mainstay status", expect=(started, r"Slow\s.*Started alone"))
 
     admin.chapter("The service says itself why it does not start")
