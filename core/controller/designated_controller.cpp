@@ -350,7 +350,7 @@ void DesignatedController::report(const std::vector<std::string>& silent_hosts) 
   }
 }
 
-/// What a node in maintenance runs stays its own until somebody says otherwise.
+/// A lost daemon does not time out while its node is in maintenance mode.
 void DesignatedController::watch_lost() {
   std::map<std::uint32_t, TimePoint>& since = log_.lost_since;
   std::erase_if(

@@ -277,7 +277,7 @@ void FencingCoordinator::begin_due_steps() {
                         step.number < record->second.attempts.size() &&
                         record->second.attempts[step.number].outcome == fencing::Outcome::running &&
                         !node_.replica().is_back(record->second);
-    if (!wanted && step.call) {  // the target may be back, or somebody works on it
+    if (!wanted && step.call) {  // the target has rejoined, or another node took over
       node_.emit(CancelAction{*step.call});
     }
     return !wanted;

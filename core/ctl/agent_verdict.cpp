@@ -135,7 +135,7 @@ Result<Words> judged_by_agent(const Invocation& invocation, const cib::Document&
                               const cib::Change& edits, const std::string& id) {
   cib::Document after = cib;
   if (!after.apply(edits, {}, wall_now()) || !command::check_instance_limits(cib, after)) {
-    return Words{};  // whoever applies it says why it cannot be
+    return Words{};  // Applying the change reports the error.
   }
   const bool fresh = !command::find_resource(cib, id);
   const bool scripts = invocation.has("agent-validation");

@@ -22,7 +22,7 @@ class Watchdog {
   static constexpr std::chrono::seconds kFeedInterval{1};
 
   /// `record`: a file that says, as long as this host is up, that it once had quorum. A daemon that
-  /// follows one that died must not begin anew. `is_in_contact`: whether the last report of quorum
+  /// follows one that died must keep that state. `is_in_contact`: whether the last report of quorum
   /// still holds.
   Watchdog(boost::asio::io_context& io, std::string record, std::function<bool()> is_in_contact);
 

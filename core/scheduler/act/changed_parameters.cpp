@@ -152,7 +152,7 @@ class ChangedParameters {
     if (is_named_by_host(plan_.resource(index_), node_) != placed) {
       return;
     }
-    // A restart that is planned anew after its demotion has only that entry to go by.
+    // If a new transition follows a restart's demotion, only that entry has the old parameters.
     const bool is_interrupted = entry.task == task::kDemote && plan_.node(node_).records_as_run;
     const bool shows_parameters = is_interrupted || entry.task == task::kMonitor ||
                                   entry.task == task::kStart || entry.task == task::kPromote ||
