@@ -169,7 +169,6 @@ class Controller::State : private Context {
 
   // shutdown (leave_steps.cpp)
   void begin_departure();
-  void arm_escalation();
   void begin_departure_anew();
   void ask_to_leave();
   void say_farewell();
@@ -179,6 +178,7 @@ class Controller::State : private Context {
   void judge_outage();
   void leave(const std::string& why_early);
   void come_back();
+  void end_solo();
 
   template <class Kind>
   bool is() const {

@@ -47,7 +47,7 @@ void Controller::State::on(const ShutdownRequested&) {
 void Controller::State::begin_departure() {
   if (!departure_) {
     departure_.emplace();
-    arm_escalation();
+    arm(escalation, cib::cluster_duration(cib(), "shutdown-escalation"));
     arm(departure, kRemindInterval);
   }
 }
@@ -84,10 +84,6 @@ void Controller::State::note_departure() {
   arm(departure, kRemindInterval);
 }
 
-void Controller::State::arm_escalation() {
-  arm(escalation, cib::cluster_duration(cib(), "shutdown-escalation"));
-}
-
 /// Nobody knows of it any more.
 void Controller::State::begin_departure_anew() {
   if (departure_) {
@@ -99,9 +95,18 @@ void Controller::State::say_farewell() {
   // A daemon that stays alone in corosync's process group holds up every join. If it is stuck, it
   // exits when it is fenced, and otherwise joins again, so that the cluster deals with the failure.
   const auto* solo = std::get_if<Solo>(&phase_);
-  if (solo != nullptr && (solo->fenced || (solo->missed && solo->view)) && is_idle()) {
-    leave("this node cannot proceed: it waits for " + waits_for(self_.name));
-    return;
+  if (solo != nullptr && (solo->fenced || solo->view) && is_idle()) {
+    if (solo->fenced || solo->missed) {
+      leave("this node cannot proceed: it waits for " + waits_for(self_.name));
+      return;
+    }
+    if (departure_->stage == Departure::Stage::asked) {
+      note(LogLevel::warning, "this node cannot finish its shutdown alone; it joins the cluster",
+           {{"waits_for", waits_for(self_.name)}});
+      begin_departure_anew();
+      end_solo();
+      return;
+    }
   }
   if (!departure_ || departure_->stage != Departure::Stage::released || !synced()) {
     return;
@@ -134,7 +139,7 @@ void Controller::State::go_solo(std::optional<Missed> missed) {
   note(LogLevel::error,
        missed ? "corosync does not come back: what runs here is stopped, as other nodes start it"
               : "leaving without the cluster: this node's resources are stopped by itself");
-  phase_ = Solo{.missed = missed};
+  phase_ = Solo{.missed = missed, .view = is<Outside>() ? std::nullopt : std::optional(view_)};
   transport_.clear();
   refuse_all(missed ? "corosync is gone" : "this node is shutting down");
   view_ = {.ring_seq = 0,
@@ -147,7 +152,6 @@ void Controller::State::go_solo(std::optional<Missed> missed) {
   replica_.stand_alone(self_.id, {.name = self_.name, .session = session_, .leaving = false});
   begin_departure_anew();
   dc_.resign();  // what it waited for does not come back
-  arm_escalation();
 }
 
 void Controller::State::judge_outage() {
@@ -171,17 +175,22 @@ void Controller::State::judge_outage() {
 
 /// Only the cluster engine was missing.
 void Controller::State::come_back() {
-  const std::optional<model::View> view = std::get<Solo>(phase_).view;
   note(LogLevel::notice, "this node has stopped what it could; it joins when corosync is back");
-  phase_ = Outside{};
-  view_ = {};
   departure_.reset();
-  transport_.clear();
-  replica_.forget_cluster();
-  dc_.resign();
   for (const Timer timer : {escalation, outage, departure}) {
     emit(CancelTimer{timer});
   }
+  end_solo();
+}
+
+/// Joins the cluster now, or when corosync is back.
+void Controller::State::end_solo() {
+  const std::optional<model::View> view = std::get<Solo>(phase_).view;
+  phase_ = Outside{};
+  view_ = {};
+  transport_.clear();
+  replica_.forget_cluster();
+  dc_.resign();
   if (view) {
     on(ViewChanged{*view});
   }

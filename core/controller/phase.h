@@ -76,7 +76,7 @@ struct Solo {
   std::optional<Missed> missed = {};
   bool fenced = false;                   ///< the others no longer depend on what stops here
   bool late = false;                     ///< the others have begun
-  std::optional<model::View> view = {};  ///< the engine is back
+  std::optional<model::View> view = {};  ///< while corosync is connected
 };
 
 /// Has nothing left to do. There is no way back.

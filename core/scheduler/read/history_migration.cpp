@@ -91,6 +91,14 @@ bool succeeded(const HistoryEntry* entry) {
   return entry != nullptr && entry->rc == model::kOcfOk && entry->status == model::kOpDone;
 }
 
+/// Whether a migration can have left the resource on that node. Pacemaker ignores a lost node
+/// and relies on its fencing, which precedes every start. Without quorum there is no fencing, and
+/// no-quorum-policy=freeze would restart the resource on the source.
+bool may_hold_resource(Reading& reading, int node) {
+  return node >= 0 && (reading.node(node).online ||
+                       (reading.node(node).unclean && !reading.state.options.have_quorum));
+}
+
 }  // namespace
 
 /// It has to be recovered, and cannot be migrated again.
@@ -138,6 +146,9 @@ void HistoryReading::take_migration_success(const HistoryEntry& entry) {
       resource().partial_migration_source = node_;
     }
   } else if (failed || !source_moved) {
+    if (!target_changed && may_hold_resource(reading_, host)) {
+      add_running(reading_, index_, host, true);
+    }
     fail_migration();
   }
 }
@@ -156,7 +167,7 @@ void HistoryReading::take_migration_to_failure(const HistoryEntry& entry) {
       succeeded(from) ? there.newer_state(*from, target) : there.newer_state(entry, source);
   if (!there.unknown() && !changed) {
     const int host = reading_.state.find_node(target);
-    if (host >= 0 && reading_.node(host).online) {
+    if (may_hold_resource(reading_, host)) {
       add_running(reading_, index_, host);
     }
   } else if (!OtherHistory(reading_, source, r).moved_since(entry, source)) {
@@ -177,7 +188,7 @@ void HistoryReading::take_migration_from_failure(const HistoryEntry& entry) {
   const bool changed =
       succeeded(to) ? there.newer_state(*to, source) : there.newer_state(entry, target);
   const int host = reading_.state.find_node(source);
-  if (!there.unknown() && !changed && host >= 0 && reading_.node(host).online) {
+  if (!there.unknown() && !changed && may_hold_resource(reading_, host)) {
     add_running(reading_, index_, host, true);
   }
 }

@@ -39,8 +39,13 @@ void Administrator::run(Node& node, const Args& args) {
 
 void Administrator::remember_undo(const Node& node, const Args& args) {
   const std::string line = join(args, " ");
+  // Shrinking may remove the setting that defines a resource.
+  const auto has_resource = [this](const std::string& id) {
+    const Args all = single_resources(world_.scenario);
+    return id == kPromotable ? world_.scenario.has("promotable") : std::ranges::count(all, id) > 0;
+  };
   for (const auto& [restriction, opposite] : kOpposites) {
-    if (line.starts_with(restriction)) {
+    if (line.starts_with(restriction) && (args[0] == "node" || has_resource(args.at(2)))) {
       undo_.insert(split(formatted("{} {}", opposite, args[0] == "node" ? "--all" : args.at(2))));
     }
   }

@@ -112,6 +112,10 @@ void Daemon::after(Duration delay, std::function<void()> callback) {
                     }));
 }
 
+void Daemon::after_in_agent(Duration delay, std::function<void()> callback) {
+  world_.loop.after(delay, while_alive_(std::move(callback)));
+}
+
 void Daemon::handle(const controller::Event& event) {
   if (!controller_ || leaving_) {
     return;

@@ -31,6 +31,8 @@ class Daemon {
 
   /// Runs `callback` in this process: never after its end, and late if it hangs.
   void after(Duration delay, std::function<void()> callback);
+  /// Runs `callback` in an agent's process, which dies with this one but does not hang with it.
+  void after_in_agent(Duration delay, std::function<void()> callback);
   void handle(const controller::Event& event);
 
   template <class Request>

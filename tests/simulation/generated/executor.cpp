@@ -58,11 +58,11 @@ void Executor::activate(Job& job) {
     world_.trace("{} runs {} {}: rc {} after {} ms", node_.name, request.action, request.resource,
                  run.outcome.exit_code, run.outcome.took.count());
   }
-  node_.daemon->after(run.outcome.took, [this, run, resource = request.resource] {
+  node_.daemon->after_in_agent(run.outcome.took, [this, run, resource = request.resource] {
     if (run.on_completion) {
       run.on_completion();
     }
-    finish(resource, run.outcome);
+    node_.daemon->after(Duration{0}, [this, run, resource] { finish(resource, run.outcome); });
   });
 }
 

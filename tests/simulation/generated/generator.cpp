@@ -15,6 +15,7 @@ namespace mainstay::generated {
 namespace {
 
 /// A kind of step. In the pattern, NODE, RESOURCE and the other capital words are placeholders.
+/// A semicolon separates two commands that follow each other on one node.
 struct StepKind {
   std::uint32_t weight;
   std::string_view pattern;
@@ -69,6 +70,7 @@ constexpr auto kCommands = std::to_array<StepKind>({
     {1, "resource unmanage RESOURCE"},
     {1, "resource ban A NODE"},
     {5, "cluster stop"},
+    {2, "node maintenance; cluster stop"},
     {2, "cluster start"},
     {1, "cluster stop --all"},
     {1, "cluster start --all"},
@@ -120,6 +122,7 @@ class Generator {
     maybe(10, "cold");
     maybe(20, "unkillable");
     maybe(10, "compact");
+    maybe(10, "batch-limit", {"1"});
     if (random_.percent(10)) {
       scenario_.settings["old-level"] = std::to_string(random_.one_of({0, 2, 2}));
       scenario_.settings["old-from"] = std::to_string(any_node());
@@ -228,6 +231,9 @@ class Generator {
     if (random_.percent(25)) {
       step.trigger = random_.one_of(
           {"start", "start", "stop", "promote", "fence", "view", "write", "acknowledge"});
+      if (scenario_.has("allow-migrate") && random_.percent(50)) {
+        step.trigger = "migrate_to";
+      }
       step.node = random_.percent(60) ? 0 : step.node;
     }
     const auto longest = step.trigger.empty()
@@ -238,6 +244,21 @@ class Generator {
       step.args.push_back(fill_in(word));
     }
     scenario_.steps.push_back(std::move(step));
+  }
+
+  /// Sometimes a second administrator runs the same kind of command at the same time.
+  void add_command(std::string_view pattern) {
+    const std::size_t end = pattern.find(';');
+    add_step(pattern.substr(0, end), Duration{0});
+    if (end != std::string_view::npos) {
+      const NodeId node = scenario_.steps.back().node = any_node();
+      add_step(pattern.substr(end + 1), Duration{0});
+      scenario_.steps.back().node = node;
+    } else if (random_.percent(15)) {
+      add_step(pattern, Duration{0});
+      Step& second = scenario_.steps.back();
+      second = {.delay = random_.milliseconds(0, 30), .node = any_node(), .args = second.args};
+    }
   }
 
   std::string_view any_of(const std::vector<std::string_view>& pool) {
@@ -258,7 +279,7 @@ class Generator {
         add_step(any_of(fault_pool), any_length());
       } else {
         --commands;
-        add_step(any_of(command_pool), Duration{0});
+        add_command(any_of(command_pool));
       }
     }
   }

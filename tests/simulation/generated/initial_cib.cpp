@@ -135,6 +135,7 @@ std::string properties(const Scenario& scenario) {
                {{"stonith-enabled", has_fencing(scenario) ? "" : "false"},
                 {"stonith-watchdog-timeout",
                  has_watchdog(scenario) ? formatted("{}s", 2 * kWatchdogTimeout.count()) : ""},
+                {"batch-limit", scenario.setting("batch-limit")},
                 {"stonith-action", scenario.setting("stonith-action")},
                 {"fence-reaction", scenario.setting("fence-reaction")},
                 {"priority-fencing-delay", scenario.setting("priority-fencing-delay")},

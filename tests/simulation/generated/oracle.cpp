@@ -104,9 +104,26 @@ void Oracle::on_acknowledged(const Node& node, const Args& args) {
   const bool is_upgraded = node.daemon->controller()->info().level == controller::kLevel;
   if (const std::string evidence = evidence_of(args); is_upgraded && !evidence.empty()) {
     acknowledged_[evidence] = join(args, " ");
+    check_stored(evidence);
     if (args[1] == "create") {
       required_.push_back(args[2]);
     }
+  }
+}
+
+/// A majority without the change could have quorum after a power failure.
+void Oracle::check_stored(const std::string& evidence) {
+  const NodeSet& all = world_.corosync.nodelist();
+  NodeSet without;
+  for (const NodeId id : all) {
+    if (world_.node(id).stored_cib.find(evidence) == std::string::npos) {
+      without.insert(id);
+    }
+  }
+  const bool quorum_shrinks = world_.scenario.setting("quorum") == "last_man_standing";
+  if (without.size() > (quorum_shrinks ? all.size() - 1 : all.size() / 2)) {
+    report("durability", formatted("`{}` is acknowledged before it is on the disks of {}",
+                                   acknowledged_.at(evidence), list_of(without)));
   }
 }
 
@@ -174,6 +191,10 @@ std::string Oracle::missing_recovery(const NodeSet& nodes) const {
                        list_of(found));
     }
   }
+  int level = controller::kLevel;
+  for (const Node& node : world_.nodes) {
+    level = node.daemon && nodes.contains(node.id) ? std::min(level, node.daemon->level()) : level;
+  }
   for (const NodeId id : nodes) {
     const Node& node = world_.node(id);
     if (!node.daemon || node.daemon->controller() == nullptr ||
@@ -182,6 +203,9 @@ std::string Oracle::missing_recovery(const NodeSet& nodes) const {
     }
     if (node.daemon->has_open_requests()) {
       return node.name + " has not answered a request";
+    }
+    if (node.daemon->controller()->info().level < level) {
+      return node.name + " uses an older protocol level than all members support";
     }
   }
   return {};

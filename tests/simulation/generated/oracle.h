@@ -53,6 +53,7 @@ class Oracle {
   std::string missing_recovery(const NodeSet& nodes) const;
 
  private:
+  void check_stored(const std::string& evidence);
   NodeSet holders(const std::string& resource, bool promoted) const;
 
   World& world_;

@@ -25,7 +25,8 @@ void publish_attribute(World& world, Node& node, const std::string& resource) {
   } else {
     return;
   }
-  node.daemon->handle(controller::AttributeSet{update});
+  Daemon& daemon = *node.daemon;
+  daemon.after(Duration{0}, [&daemon, update] { daemon.handle(controller::AttributeSet{update}); });
 }
 
 int monitor_code(World& world, const Node& node, const std::string& resource) {
