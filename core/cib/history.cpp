@@ -254,8 +254,28 @@ void record_operation(Document& document, const OperationRecord& record) {
     keep_end_of_failure(resource, record);
     write_lock(resource, record);
   }
+  if (record.interval == Duration{0} && record.op_status != model::kOpPending &&
+      record.operation != "notify") {
+    pugi::xml_node(resource).remove_attribute(kArrivingFrom);
+  }
   write_operation(resource, record);
   document.count_status_update();
+}
+
+void record_arrival(Document& document, const OperationRecord& migrate_to) {
+  const OperationRecord there{.node = meta_of(migrate_to, "migrate_target"),
+                              .resource = migrate_to.resource,
+                              .agent = migrate_to.agent};
+  set_attribute(lrm_resource(TreeAccess::of(document), there), kArrivingFrom, migrate_to.node);
+  document.count_status_update();
+}
+
+void forget_arrivals(Document& document) {
+  for_each_node_state(TreeAccess::of(document), "", [](pugi::xml_node state) {
+    for (pugi::xml_node history : state.child("lrm").child("lrm_resources").children()) {
+      history.remove_attribute(kArrivingFrom);
+    }
+  });
 }
 
 void write_operation(pugi::xml_node resource, const OperationRecord& record) {
@@ -310,7 +330,8 @@ void forget_failure(Document& document, const std::string& node, const std::stri
       if (is_failed_probe(last)) {
         history.remove_child(last);
       }
-      if (!history.first_child() && !history.attribute(kShutdownLock)) {
+      if (!history.first_child() && !history.attribute(kShutdownLock) &&
+          !history.attribute(kArrivingFrom)) {
         resources.remove_child(history);
       }
     }
@@ -381,6 +402,7 @@ void forget_node_history(Document& document, const std::string& uname) {
       next = history.next_sibling();
       if (history.attribute(kShutdownLock)) {
         history.remove_children();
+        history.remove_attribute(kArrivingFrom);
       } else {
         resources.remove_child(history);
       }

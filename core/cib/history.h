@@ -53,7 +53,12 @@ int expected_rc(const std::string& transition_key);
 /// recurring ones and RSC_monitor_0 for probes… and, for failures, RSC_last_failure_0 beside it.
 void record_operation(Document& document, const OperationRecord& record);
 
-/// The same in an lrm_resource element of any tree, a simulation's for one.
+/// Marks the target of this migrate_to with kArrivingFrom.
+void record_arrival(Document& document, const OperationRecord& migrate_to);
+/// Removes all such marks, which earlier releases do not maintain.
+void forget_arrivals(Document& document);
+
+/// record_operation() in an lrm_resource element of any tree, a simulation's for one.
 void write_operation(pugi::xml_node resource, const OperationRecord& record);
 
 /// Removes the entry of a recurring operation that was cancelled.

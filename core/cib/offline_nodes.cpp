@@ -8,7 +8,6 @@
 
 #include <pugixml.hpp>
 
-#include "core/base/unix_time.h"
 #include "core/cib/history.h"
 #include "core/cib/status.h"
 #include "core/cib/tree.h"
@@ -30,7 +29,7 @@ bool may_be_active(const pugi::xml_node& history) {
                        last.attribute("op-status").as_int() == model::kOpDone;
   const bool not_found =
       operation == "monitor" && (rc == model::kOcfNotRunning || rc == model::kOcfErrInstalled);
-  return last && !stopped && !not_found;
+  return (last && !stopped && !not_found) || history.attribute(kArrivingFrom);
 }
 
 }  // namespace
@@ -51,7 +50,7 @@ bool may_run_resources(const Document& document, const std::string& node) {
   return std::any_of(histories.begin(), histories.end(), may_be_active);
 }
 
-void forget_migration_targets(Document& document, const std::string& source, WallTime since) {
+void forget_migration_targets(Document& document, const std::string& source) {
   Document::Tree& tree = TreeAccess::of(document);
   for (const pugi::xml_node& history : lrm_resources_of(find_node_state(tree, source))) {
     const std::string resource(value_of(history, "id"));
@@ -62,10 +61,7 @@ void forget_migration_targets(Document& document, const std::string& source, Wal
     }
     const pugi::xml_node resources =
         find_node_state(tree, target).child("lrm").child("lrm_resources");
-    const pugi::xml_node record = child_with(resources, "lrm_resource", "id", resource);
-    const pugi::xml_node latest = child_with(record, "lrm_rsc_op", "id", resource + "_last_0");
-    if (!may_be_active(record) &&
-        latest.attribute("last-rc-change").as_llong() >= to_unix_seconds(since)) {
+    if (!may_be_active(child_with(resources, "lrm_resource", "id", resource))) {
       forget_resource(document, target, resource);
     }
   }

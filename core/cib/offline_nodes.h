@@ -7,7 +7,6 @@
 #include <string>
 #include <vector>
 
-#include "core/base/time.h"
 #include "core/cib/document.h"
 
 namespace mainstay::cib {
@@ -18,11 +17,9 @@ std::set<std::uint32_t> cleanly_down_nodes(const Document& document);
 /// Whether the node's history has a resource that was not seen to stop.
 bool may_run_resources(const Document& document, const std::string& node);
 
-/// Call it before the history of `source` is erased. That history may be the only evidence of a
-/// live migration, so the target's record of an inactive resource is removed and must be probed
-/// again.
-/// Records that are dated before `since` stay.
-void forget_migration_targets(Document& document, const std::string& source, WallTime since = {});
+/// Call it before the history of `source` is erased. A live migration from there may have ended
+/// after its target stopped the resource, so the target must be probed again.
+void forget_migration_targets(Document& document, const std::string& source);
 
 /// Removes the state of all other nodes. Only for a copy that is used for one plan.
 void forget_other_nodes(Document& document, const std::string& node);

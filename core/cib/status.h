@@ -14,6 +14,10 @@ inline constexpr const char* kDebugOrigin = "mainstayd";
 inline constexpr const char* kWatched = "mainstay-watched";
 /// Attribute of an lrm_resource: the second since when shutdown-lock keeps it for that node.
 inline constexpr const char* kShutdownLock = "shutdown-lock";
+/// Attribute of an lrm_resource: the node from which a live migration may have brought the
+/// resource. It stays until the next action on this node has ended, whatever becomes of the
+/// source's history.
+inline constexpr const char* kArrivingFrom = "mainstay-arriving-from";
 /// Attribute of a node_state: the second since when its host is in the ring without its daemon, if
 /// that never was there. Pacemaker writes such times into in_ccm from feature set 3.18.0 on, which
 /// tools of earlier ones take for "offline".

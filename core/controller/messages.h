@@ -229,4 +229,12 @@ Result<Envelope> decode(std::string_view bytes);
 /// 64-bit FNV-1a: names views, rounds and replicas. Not a defence against forgery.
 std::uint64_t fingerprint(std::string_view bytes, std::uint64_t seed = 14695981039346656037ULL);
 
+/// Empty unless the action is the first half of a live migration.
+template <class Action>
+std::string migration_target(const Action& action) {
+  const auto target =
+      action.task == "migrate_to" ? action.meta.find("migrate_target") : action.meta.end();
+  return target == action.meta.end() ? "" : target->second;
+}
+
 }  // namespace mainstay::controller

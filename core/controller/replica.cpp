@@ -275,6 +275,9 @@ void Replica::change_level(int level) {
       action.own_parameters.reset();
     }
   }
+  if (loses(Feature::protected_history)) {
+    cib::forget_arrivals(document_);
+  }
   if (loses(Feature::fencing)) {
     fencings_.clear();
     past_fencings_.clear();
@@ -407,6 +410,14 @@ Status Replica::apply(const SwapCib& swap, WallTime sent) {
   return done;
 }
 
+/// A target that is not a member is either marked already, or was fenced.
+void Replica::note_arrival(const OrderedAction& action) {
+  if (action.task == "migrate_to" && supports(Feature::protected_history) &&
+      find_member(migration_target(action)) != nullptr) {
+    cib::record_arrival(document_, record_of(action, level_));
+  }
+}
+
 void Replica::apply(const RunActions& run, WallTime sent) {
   for (const OrderedAction& action : run.actions) {
     if (action.task == "clear_failcount") {
@@ -420,12 +431,10 @@ void Replica::apply(const RunActions& run, WallTime sent) {
       cib::forget_resource(document_, action.node, action.resource);
       continue;
     }
-    const bool present = std::any_of(members_.begin(), members_.end(), [&](const auto& entry) {
-      return entry.second.name == action.node;
-    });
-    if (!present) {
+    if (find_member(action.node) == nullptr) {
       continue;
     }
+    note_arrival(action);
     OrderedAction& kept = in_flight_[action.key] = action;
     if (!supports(Feature::full_history)) {
       kept.own_parameters.reset();
@@ -464,10 +473,7 @@ void Replica::apply(const OperationResult& result, WallTime sent) {
     record.kinds = result.kinds;
   }
   cib::record_operation(document_, record);
-  if (result.action.task == "migrate_to" && supports(Feature::protected_history)) {
-    // The scheduler orders the histories of two nodes by time, and the DC's clock may step back.
-    cib::forget_migration_targets(document_, result.action.node, sent + std::chrono::seconds(1));
-  }
+  note_arrival(result.action);
   if (!is_expected(result, cib::expected_rc(result.action.key))) {
     record_failure(result, sent);
   }

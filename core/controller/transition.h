@@ -133,14 +133,6 @@ class Transition {
   bool moved_ = false;
 };
 
-/// Empty unless the action is the first half of a live migration.
-template <class Action>
-std::string migration_target(const Action& action) {
-  const auto target =
-      action.task == "migrate_to" ? action.meta.find("migrate_target") : action.meta.end();
-  return target == action.meta.end() ? "" : target->second;
-}
-
 /// After "node1 must be fenced, and": why it is not, and what an operator can do.
 std::string failed_fencing_text(const std::string& node, const std::string& reason);
 

@@ -35,6 +35,8 @@ class HistoryReading {
   HistoryReading(Reading& reading, int resource, int node)
       : reading_(reading), index_(resource), node_(node) {}
   void run(std::vector<model::HistoryEntry>& entries);
+  /// For a node that is marked as the target of a migration. Call it after all histories are read.
+  void take_arrival(const std::string& source);
 
  private:
   model::Resource& resource() { return reading_.resource(index_); }

@@ -91,14 +91,6 @@ bool succeeded(const HistoryEntry* entry) {
   return entry != nullptr && entry->rc == model::kOcfOk && entry->status == model::kOpDone;
 }
 
-/// Whether a migration can have left the resource on that node. Pacemaker ignores a lost node
-/// and relies on its fencing, which precedes every start. Without quorum there is no fencing, and
-/// no-quorum-policy=freeze would restart the resource on the source.
-bool may_hold_resource(Reading& reading, int node) {
-  return node >= 0 && (reading.node(node).online ||
-                       (reading.node(node).unclean && !reading.state.options.have_quorum));
-}
-
 }  // namespace
 
 /// It has to be recovered, and cannot be migrated again.
@@ -146,11 +138,29 @@ void HistoryReading::take_migration_success(const HistoryEntry& entry) {
       resource().partial_migration_source = node_;
     }
   } else if (failed || !source_moved) {
-    if (!target_changed && may_hold_resource(reading_, host)) {
-      add_running(reading_, index_, host, true);
-    }
     fail_migration();
   }
+}
+
+/// The rules of Pacemaker lose track of a target that is offline, whose clock differs, or whose
+/// source has a newer history. Such a target must stop the resource or be fenced.
+void HistoryReading::take_arrival(const std::string& source) {
+  Resource& r = resource();
+  const model::NodeState& target = reading_.node(node_);
+  if (std::find(r.running_on.begin(), r.running_on.end(), node_) != r.running_on.end()) {
+    return;
+  }
+  const OtherHistory there(reading_, source, r);
+  const HistoryEntry* to = there.migration("migrate_to", target.name);
+  if (target.online && to != nullptr && to->status == model::kOpPending) {
+    return;
+  }
+  if (!target.online && !target.maintenance && r.managed) {
+    fence_lost_node();
+  }
+  r.role = std::max(r.role, Role::started);
+  add_running(reading_, index_, node_, true);
+  fail_migration();
 }
 
 void HistoryReading::take_migration_to_failure(const HistoryEntry& entry) {
@@ -167,7 +177,7 @@ void HistoryReading::take_migration_to_failure(const HistoryEntry& entry) {
       succeeded(from) ? there.newer_state(*from, target) : there.newer_state(entry, source);
   if (!there.unknown() && !changed) {
     const int host = reading_.state.find_node(target);
-    if (may_hold_resource(reading_, host)) {
+    if (host >= 0 && reading_.node(host).online) {
       add_running(reading_, index_, host);
     }
   } else if (!OtherHistory(reading_, source, r).moved_since(entry, source)) {
@@ -188,7 +198,7 @@ void HistoryReading::take_migration_from_failure(const HistoryEntry& entry) {
   const bool changed =
       succeeded(to) ? there.newer_state(*to, source) : there.newer_state(entry, target);
   const int host = reading_.state.find_node(source);
-  if (!there.unknown() && !changed && may_hold_resource(reading_, host)) {
+  if (!there.unknown() && !changed && host >= 0 && reading_.node(host).online) {
     add_running(reading_, index_, host, true);
   }
 }

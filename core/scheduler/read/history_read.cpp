@@ -70,7 +70,8 @@ void read_lrm_resource(Reading& reading, pugi::xml_node xml, int node) {
     history.entries.push_back(read_entry(op));
   }
   const std::string lock = reading.state.options.shutdown_lock ? attr(xml, "shutdown-lock") : "";
-  if (history.entries.empty() && lock.empty()) {
+  const std::string source = attr(xml, "mainstay-arriving-from");
+  if (history.entries.empty() && lock.empty() && source.empty()) {
     return;
   }
   if (history.entries.size() > 1) {
@@ -80,7 +81,7 @@ void read_lrm_resource(Reading& reading, pugi::xml_node xml, int node) {
   place_pending(history.entries);
   int index = find_for_history(reading, history.id, node);
   if (index < 0) {
-    if (history.entries.empty()) {
+    if (history.entries.empty() && source.empty()) {
       return;
     }
     index = removed_resource(reading, history);
@@ -100,6 +101,9 @@ void read_lrm_resource(Reading& reading, pugi::xml_node xml, int node) {
   }
   if (reading.resource(index).id != history.id) {
     reading.resource(index).history_id = history.id;
+  }
+  if (!source.empty()) {
+    reading.arrivals.push_back({index, node, source});
   }
   history.resources.push_back(index);
   auto& known = reading.node(node).history;
@@ -225,6 +229,9 @@ void read_histories(Reading& reading) {
   }
   if (reading.state.options.fencing_enabled) {
     read_ready_histories(reading, true);
+  }
+  for (const auto& [resource, node, source] : reading.arrivals) {
+    HistoryReading(reading, resource, node).take_arrival(source);
   }
   stop_needed_containers(reading);
   forget_broken_locks(reading);

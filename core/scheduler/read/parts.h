@@ -35,6 +35,13 @@ struct Reading {
   std::map<std::string, int, std::less<>> resource_by_id;
   std::map<std::string, int> node_by_name;
   std::vector<int> containers_to_stop;
+  /// A live migration may have brought the resource from `source` to `node`.
+  struct Arrival {
+    int resource;
+    int node;
+    std::string source;
+  };
+  std::vector<Arrival> arrivals;
   pugi::xml_document expanded;  ///< primitives merged with their templates
 
   model::Resource& resource(int index) { return state.resources[at(index)]; }
