@@ -301,8 +301,14 @@ void Controller::State::on(const StartedHere& event) {
   }
 }
 
-/// What an agent was missing for is looked at again.
+/// A failure may still be on its way to the CIB, so the next heartbeat triggers a second look.
 void Controller::State::on(const AgentsChanged&) {
+  forget_missing_agents();
+  agents_changed_before_ = echoes_ + 1;
+}
+
+/// The resources whose agents were missing are probed again.
+void Controller::State::forget_missing_agents() {
   cib::Change forget = synced() ? cib::forget_not_installed(cib(), self_.name) : cib::Change{};
   if (!forget.empty()) {
     send(EditCib{0, std::move(forget), {"mainstayd", "root", self_.name}});

@@ -66,6 +66,7 @@ class Controller::State : private Context {
   void deliver(std::uint32_t from, const std::string& payload);
   void settle();
   bool is_idle() const;
+  void forget_missing_agents();
   void send_barrier();
   void note_delivery();
   void note_silence();
@@ -210,10 +211,11 @@ class Controller::State : private Context {
   bool behind_ = false;    ///< stood still, and has not heard all that was ordered meanwhile
   std::string condition_;  ///< as last told
 
-  std::uint64_t echoes_ = 0;           ///< sent so far
-  std::uint64_t barrier_ = 0;          ///< the Echo that ends `behind_`
-  std::optional<Now> heartbeat_sent_;  ///< no own message was delivered since then
-  bool stale_ = false;                 ///< for longer than corosync needs to form a ring
+  std::uint64_t echoes_ = 0;                            ///< sent so far
+  std::uint64_t barrier_ = 0;                           ///< the Echo that ends `behind_`
+  std::optional<std::uint64_t> agents_changed_before_;  ///< that Echo
+  std::optional<Now> heartbeat_sent_;                   ///< no own message was delivered since then
+  bool stale_ = false;  ///< for longer than corosync needs to form a ring
 
   std::optional<RestartRecord> predecessor_;  ///< until this process has joined
   std::optional<RestartRecord> saved_record_;

@@ -353,6 +353,11 @@ void Controller::State::act(std::uint32_t from, WallTime, const Echo& message) {
   if (from == self_.id && message.number >= barrier_) {
     behind_ = false;
   }
+  if (from == self_.id && agents_changed_before_ && message.number >= *agents_changed_before_ &&
+      synced()) {
+    agents_changed_before_.reset();
+    forget_missing_agents();
+  }
 }
 
 void Controller::State::align_monitors_with_history() {

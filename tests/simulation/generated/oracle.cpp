@@ -63,10 +63,7 @@ void Oracle::on_action(const Node& node, const model::ActionRequest& request,
                                            world_.scenario.setting("old-level") == "0");
   const bool bans = action == "start" && !world_.scenario.has("failure-timeout") &&
                     outcome.status != model::OperationStatus::not_installed;
-  // This failure reaches the cluster only after the agent is back, so nothing else clears it.
-  const bool is_late =
-      outcome.status == model::OperationStatus::not_installed && node.suffers(Fault::corosync_hang);
-  if (failed && (blocks || bans || is_late)) {
+  if (failed && (blocks || bans)) {
     needs_cleanup_ = true;
     last_failure_ = std::max(last_failure_, world_.loop.now() + outcome.took);
   }
