@@ -192,10 +192,10 @@ void Replica::depart(const std::vector<std::uint32_t>& gone) {
     }
     lose_executor(member.name);
     std::erase(standing_, id);
-    const auto interrupted = std::erase_if(
-        in_flight_, [&](const auto& entry) { return entry.second.node == member.name; });
-    if (interrupted > 0 && !member.leaving && supports(Feature::protected_history)) {
-      // The scheduler would take the loss for the requested shutdown, and not fence the node.
+    std::erase_if(in_flight_, [&](const auto& entry) { return entry.second.node == member.name; });
+    if (!member.leaving && supports(Feature::protected_history)) {
+      // The scheduler would take the loss for the requested shutdown, and not fence the node,
+      // although an action may be unfinished there or a resource not probed yet.
       cib::set_transient_attribute(document_, member.name, "shutdown", std::nullopt);
     }
     if (stays_behind(member)) {
