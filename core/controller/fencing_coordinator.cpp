@@ -60,8 +60,14 @@ std::map<std::string, std::string> FencingCoordinator::reasons_against_unfencing
   const Replica& replica = node_.replica();
   const model::View& view = node_.view();
   const NodeIds members(replica.standing().begin(), replica.standing().end());
+  // A host without mainstayd gives its vote, but cannot report that it has fenced a member.
+  const bool have_all_joined =
+      std::all_of(view.hosts.begin(), view.hosts.end(), [&](const model::Node& host) {
+        return members.contains(host.id) || replica.down().contains(host.id);
+      });
   const bool is_only_partition = others_are_down(view, members, replica.down()) ||
-                                 (view.quorate && (!view.quorum.two_node || members.size() > 1));
+                                 (view.quorate && (!view.quorum.two_node || members.size() > 1) &&
+                                  (have_all_joined || is_majority(view, members)));
   std::map<std::string, std::string> reasons;
   for (const auto& [id, member] : replica.members()) {
     if (!is_only_partition) {

@@ -58,7 +58,7 @@ class Story:
         self.handler("node1", "fence", ["node1"], 4)  # it is there already
         self.disks("node2", "DUnknown", role="Secondary")
         self.handler("node2", "fence", ["node2"], 1)  # whose data is old may not turn it round
-        self.constraints(expect="node1", reject="node2")
+        self.constraints(expect="#uname ne node1", reject="#uname ne node2")
 
         self.admin.chapter("It is back, and node2 has all data again")
         self.disks("node1", "UpToDate")

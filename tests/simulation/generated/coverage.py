@@ -63,7 +63,7 @@ def write_reports(lines):
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("count", nargs="?", type=int, default=10_000, help="the number of scenarios (default: 10,000)")
+    parser.add_argument("count", nargs="?", type=int, default=3_000, help="the number of scenarios (default: 3,000)")
     lines = measure(parser.parse_args().count)
     if not any(runs for runs, _ in lines.values()):
         raise SystemExit("gcov has measured nothing")

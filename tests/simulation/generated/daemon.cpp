@@ -167,6 +167,9 @@ void Daemon::create_controller() {
                       text.empty() ? cib::Document() : *cib::Document::parse(text, node_.name),
                       formatted("{}-{}", node_.name, life_), controller::Planner(), level_,
                       cib::accepted_in(text));
+  if (node_.is_store_damaged) {
+    handle(controller::StoreLost{});
+  }
   const std::optional<std::string>& record = node_.restart_record;
   if (record ? !record->empty() : !executor_.started().resources.empty()) {
     handle(controller::Restarted{record.value_or("")});
@@ -174,12 +177,17 @@ void Daemon::create_controller() {
 }
 
 void Daemon::on_view(const model::View& view) {
-  if (!controller_) {
+  const bool is_first = !controller_;
+  if (is_first) {
     create_controller();
   }
   quorate_ = view.quorate;
   node_.had_quorum = node_.had_quorum || quorate_;
   handle(controller::ViewChanged{view});
+  if (is_first) {
+    handle(controller::AttributeSet{
+        {.name = "#version", .value = std::to_string(level_), .is_private = true}});
+  }
   const bool counts = has_watchdog(world_.scenario) && view.configured.size() > 2;
   if (std::exchange(watchdog_counts_, counts) != counts) {
     handle(controller::AttributeSet{
@@ -216,6 +224,7 @@ void Daemon::write_next() {
       error = fail(Errc::unavailable, "No space left on device");
     } else {
       node_.stored_cib = write.text;
+      node_.is_store_damaged = false;
     }
     world_.trace("{} {} {}", node_.name, error ? "fails to store" : "stores", write.version.text());
     writing_ = false;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/simulation/generated/faults.h"
 
+#include <algorithm>
 #include <map>
 #include <string>
 
@@ -32,6 +33,18 @@ void lose_power(World& world, Node& node, const Step& step) {
   node.inject(Fault::power_loss, step.duration);
   node.update_power();
   world.loop.after(step.duration, [&node] { node.update_power(); });
+}
+
+/// No rule can keep a change whose copies are destroyed, so all other disks must be up to date.
+void damage_store(World& world, Node& node, const Step& step) {
+  const auto is_copy = [&](const Node& each) {
+    return !world.corosync.is_listed(each.id) || each.stored_cib == node.stored_cib;
+  };
+  if (!world.scenario.has("old-level") && std::ranges::all_of(world.nodes, is_copy)) {
+    node.stored_cib.clear();
+    node.is_store_damaged = true;
+  }
+  lose_power(world, node, step);
 }
 
 void black_out(World& world, Node& /*node*/, const Step& step) {
@@ -116,6 +129,7 @@ void skew_clock(World& /*world*/, Node& node, const Step& step) {
 bool inject_fault(World& world, Node& node, const Step& step) {
   static const std::map<std::string, Injector> injectors = {
       {"power-loss", lose_power},
+      {"store-damage", damage_store},
       {"blackout", black_out},
       {"breakdown", break_down},
       {"partition", partition},

@@ -24,6 +24,7 @@ struct StepKind {
 constexpr auto kFaults = std::to_array<StepKind>({
     {10, "power-loss"},
     {2, "blackout"},
+    {2, "store-damage"},
     {4, "breakdown"},
     {10, "partition"},
     {4, "partition NODE"},
@@ -246,6 +247,19 @@ class Generator {
     scenario_.steps.push_back(std::move(step));
   }
 
+  /// Only a daemon that cannot be killed outlasts the deadline of an action or a fence step.
+  void add_fault(std::string_view pattern) {
+    if (!scenario_.has("unkillable") || !random_.percent(15)) {
+      add_step(pattern, any_length());
+      return;
+    }
+    add_step("daemon-hang", random_.milliseconds(80'000, 130'000));
+    Step& step = scenario_.steps.back();
+    step.trigger = random_.one_of({"start", "stop", "fence"});
+    step.delay = random_.milliseconds(0, 5);
+    step.node = 0;
+  }
+
   /// Sometimes a second administrator runs the same kind of command at the same time.
   void add_command(std::string_view pattern) {
     const std::size_t end = pattern.find(';');
@@ -276,7 +290,7 @@ class Generator {
     while (faults + commands > 0) {
       if (random_.between(1, faults + commands) <= faults) {
         --faults;
-        add_step(any_of(fault_pool), any_length());
+        add_fault(any_of(fault_pool));
       } else {
         --commands;
         add_command(any_of(command_pool));

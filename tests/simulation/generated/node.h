@@ -85,6 +85,7 @@ class Node {
       false;  ///< A stop, or a monitor with on-fail=fence, failed since the boot.
   bool has_settled_with_quorum = false;  ///< The cluster has had the time to learn of its watchdog.
   std::string stored_cib;
+  bool is_store_damaged = false;  ///< Until the next successful write.
   Duration clock_skew{0};
   int level;                                  ///< The protocol level of the installed release.
   bool had_quorum = false;                    ///< The watchdog's record in /run.

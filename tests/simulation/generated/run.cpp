@@ -110,7 +110,9 @@ class Run {
     const bool needs_peer = members.size() == 1 && world_.node(*members.begin()).deserves_fencing;
     // An added node may never have received the configuration.
     const bool has_configuration =
-        members.empty() || *members.begin() <= node_count(world_.scenario);
+        members.empty() || std::ranges::any_of(members, [&](NodeId id) {
+          return id <= node_count(world_.scenario) && !world_.node(id).is_store_damaged;
+        });
     return can_fence && has_configuration && !is_watchdog_unknown && !needs_peer &&
            !world_.administrator.restricts_resources() && !world_.oracle.needs_cleanup();
   }
