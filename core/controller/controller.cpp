@@ -65,6 +65,10 @@ bool Controller::is_in_contact(TimePoint now) const {
   return state_->is_in_contact(now);
 }
 
+bool Controller::expects_migration() const {
+  return state_->expects_migration();
+}
+
 bool Controller::has_done(const std::string& once) const {
   return state_->has_done(once);
 }
@@ -266,7 +270,10 @@ void Controller::State::on(const OperationFinished& event) {
   std::vector<Effect> effects;
   std::optional<OperationResult> result = local_.finished(event.outcome, now_.steady, effects);
   emit(std::move(effects));
-  if (result && result->action.task == "stop" && is_expected(*result, model::kOcfOk)) {
+  // Only the cluster's plan ensures that the action follows the end of the migration.
+  if (result && is<InCluster>() && result->action.interval == Duration{0} &&
+      result->action.task != "notify" &&
+      is_expected(*result, cib::expected_rc(result->action.key))) {
     arriving_.erase(result->action.resource);
   }
   if (result && (is<InCluster>() || is<Solo>())) {

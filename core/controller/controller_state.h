@@ -37,6 +37,7 @@ class Controller::State : private Context {
   void rest() { replica_.rest(); }
   std::vector<model::MonitorTimes> monitor_times() const { return local_.times(); }
   bool is_in_contact(TimePoint now) const;
+  bool expects_migration() const { return !arriving_.empty(); }
   bool has_done(const std::string& once) const { return replica_.has_done(once); }
 
  private:

@@ -367,6 +367,16 @@ bool Replica::has_done(const std::string& once) const {
   return std::find(done_.begin(), done_.end(), fingerprint(once)) != done_.end();
 }
 
+/// A removal can arrive before the Facts with the shorter nodelist. The node must not be listed
+/// again as unseen, which would have it fenced; if it is still in the nodelist, it counts as added.
+void Replica::forget_if_removed(std::uint32_t id) {
+  if (supports(Feature::clean_new_nodes) && !down_.contains(id) &&
+      cib::name_of_node(document_, id).empty()) {
+    std::erase_if(facts_.configured, [id](const model::Node& node) { return node.id == id; });
+    configured_.erase(id);
+  }
+}
+
 Status Replica::apply(const EditCib& edit, WallTime sent) {
   const bool has_key = supports(Feature::idempotent_changes) && !edit.once.empty();
   if (has_key && has_done(edit.once)) {
@@ -383,7 +393,11 @@ Status Replica::apply(const EditCib& edit, WallTime sent) {
   }
   Status done = document_.apply(edit.change, edit.origin, sent);
   cib::restore_histories(document_, evidence);
+  const std::set<std::uint32_t> were_down = down_;
   note_down_nodes();
+  for (const std::uint32_t id : were_down) {
+    forget_if_removed(id);
+  }
   if (done && has_key) {
     done_.erase(done_.begin(), done_.begin() + (done_.size() == kDoneChanges ? 1 : 0));
     done_.push_back(fingerprint(edit.once));

@@ -159,6 +159,7 @@ class Replica {
   void admit(std::uint32_t id, const Member& member, const RestartRecord* restart);
   std::map<std::string, std::string> attributes_after(std::uint32_t id, const std::string& name,
                                                       const RestartRecord& restart) const;
+  void forget_if_removed(std::uint32_t id);
   void note_arrival(const OrderedAction& action);
   void forget_history(const std::string& node);
   void forget_attributes(const std::string& node);

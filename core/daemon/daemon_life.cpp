@@ -142,7 +142,7 @@ void Daemon::leave() {
   if (std::exchange(leaving_, true)) {
     return;
   }
-  if (parts_.executor.started().empty()) {
+  if (parts_.executor.started().empty() && !(controller_ && controller_->expects_migration())) {
     watchdog_.release();
   }
   socket_.close();

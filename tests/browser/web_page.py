@@ -41,7 +41,7 @@ class Page:
         browser.type("User", "hacluster")
         browser.type("Password", PASSWORD)
         browser.press("Log in")
-        browser.wait_text("Nothing is configured yet" if wrong_first else "What runs where")
+        browser.wait_text("What runs where")
         self.admin.say(f"it says: {browser.text('.verdict [role=status]')}")
         browser.wait_text("node1 and node2", selector=".events")  # both have told of the same
 

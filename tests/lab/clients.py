@@ -25,7 +25,8 @@ STATUS = "mainstay status"
 TIMEOUT_S = 180
 SETTLED_S = 60
 # {line of the state: why only one of them has it}
-DIFFERENCES = {r"op id='\w+-reload-agent-interval-0s'": "mainstay's own Dummy reloads as agents of OCF 1.1 do, and says so"}
+DIFFERENCES = {r"op id='\w+-reload-agent-interval-0s'": "mainstay's own Dummy reloads as agents of OCF 1.1 do, and says so",
+               r"^Pacemaker: cluster_property_set id='cib-bootstrap-options'$": "Pacemaker creates it for its own version and state"}
 # pcs gives its daemons a minute to start a cluster: its manual has this for hosts that are busy.
 PATIENT = f"--request-timeout={TIMEOUT_S}"
 

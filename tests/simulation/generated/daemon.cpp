@@ -291,7 +291,8 @@ void Daemon::restart() {
     return;
   }
   after(Duration{0}, [this] {
-    handing_over_ = controller_ && controller_->info().may_restart;
+    // The first release stops its resources for a restart.
+    handing_over_ = level_ > 0 && controller_ && controller_->info().may_restart;
     if (!handing_over_) {
       shut_down();
     } else if (changing_actions_ == 0) {
@@ -304,7 +305,7 @@ void Daemon::leave() {
   if (std::exchange(leaving_, true)) {
     return;
   }
-  if (executor_.started().resources.empty()) {
+  if (executor_.started().resources.empty() && !(controller_ && controller_->expects_migration())) {
     node_.disarm_watchdog();
     node_.had_quorum = false;
   }

@@ -113,7 +113,14 @@ class Run {
         members.empty() || std::ranges::any_of(members, [&](NodeId id) {
           return id <= node_count(world_.scenario) && !world_.node(id).is_store_damaged;
         });
-    return can_fence && has_configuration && !is_watchdog_unknown && !needs_peer &&
+    // Until the upgrade is complete, failures are dated by the clock of their node.
+    const bool mixes_clocks =
+        std::ranges::any_of(
+            members,
+            [&](NodeId id) { return world_.node(id).daemon->level() < controller::kLevel; }) &&
+        std::ranges::any_of(members,
+                            [&](NodeId id) { return world_.node(id).clock_skew != Duration{0}; });
+    return !mixes_clocks && can_fence && has_configuration && !is_watchdog_unknown && !needs_peer &&
            !world_.administrator.restricts_resources() && !world_.oracle.needs_cleanup();
   }
 
