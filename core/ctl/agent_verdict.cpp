@@ -51,7 +51,7 @@ std::optional<std::pair<model::AgentName, conformance::Step>> question(const cib
   step.meta = {meta.begin(), meta.end()};
   step.meta["on_node"] = host_name();
   if (found->agent.standard == "stonith") {
-    step.meta[fencing::kTargetMeta] = host_name();  // agents want to be told some plug
+    step.meta[agent::kTargetMeta] = host_name();  // agents want to be told some plug
   }
   return std::pair(found->agent, std::move(step));
 }

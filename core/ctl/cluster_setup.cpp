@@ -18,6 +18,7 @@
 #include "core/ctl/gates.h"
 #include "core/membership/conf_device.h"
 #include "core/membership/conf_nodes.h"
+#include "core/membership/conf_profile.h"
 #include "core/membership/corosync_options.h"
 #include "core/membership/packaged_conf.h"
 #include "core/remote/known_hosts.h"
@@ -239,8 +240,11 @@ int setup(const Invocation& invocation) {
   }
   const auto text = membership::render_corosync_conf(*conf);
   auto sections = text ? ConfSection::parse(*text) : text.error();
-  const Status put =
-      sections ? put_requested_options(*sections, more_links, parts) : sections.error();
+  Status put = sections ? Status(Done{}) : sections.error();
+  if (put && invocation.has("profile")) {
+    put = membership::put_profile(*sections, invocation.value_of("profile"));
+  }
+  put = put ? put_requested_options(*sections, more_links, parts) : put;
   if (!put) {
     return complain(put.error());
   }

@@ -13,6 +13,7 @@
 #include "core/ctl/cluster_hosts.h"
 #include "core/ctl/corosync_view.h"
 #include "core/membership/conf_nodes.h"
+#include "core/membership/conf_profile.h"
 #include "core/membership/corosync_options.h"
 
 namespace mainstay::ctl {
@@ -113,6 +114,15 @@ int cluster_config_update(const Invocation& invocation) {
   });
 }
 
+int set_profile(const Invocation& invocation) {
+  if (invocation.words.size() != 1) {
+    return bad_words("cluster profile requires one name: default or fast");
+  }
+  return change_conf(invocation, true, [&](ConfSection& conf) {
+    return membership::put_profile(conf, invocation.words.front());
+  });
+}
+
 int generate_uuid(const Invocation& invocation) {
   if (invocation.words != Words{"generate"}) {
     return bad_words("cluster config uuid wants: generate");
@@ -174,6 +184,7 @@ std::span<const NamedBody> corosync_bodies() {
                                 {"cluster config show", cluster_config},
                                 {"cluster config update", cluster_config_update},
                                 {"cluster config uuid", generate_uuid},
+                                {"cluster profile", set_profile},
                                 {"cluster sync", sync_conf},
                                 {"cluster reload", reload},
                                 {"cluster link add", link_add},

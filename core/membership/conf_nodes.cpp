@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "core/base/format.h"
+#include "core/membership/conf_profile.h"
 #include "core/membership/corosync_conf.h"
 #include "core/membership/corosync_options.h"
 
@@ -338,6 +339,7 @@ Status add_node(ConfSection& conf, const std::string& name, const Words& address
   node.set("name", name);
   node.set("nodeid", std::to_string(id));
   settle_two_node(conf);
+  settle_consensus(conf);
   return Done{};
 }
 

@@ -26,6 +26,7 @@ constexpr Switch kVia = {"--via",
 constexpr Switch kOtherConf = {"--corosync_conf", "Work on this file instead of the hosts' own"};
 constexpr auto kSetupSwitches = std::to_array<Switch>({
     {"--name", "The cluster's name, if it is not the first word"},
+    {"--profile", "How fast a lost node is detected: default, fast"},
     {"--local", "Write the files of this host only", Switch::Kind::flag},
     {"--start", "Start the cluster afterwards", Switch::Kind::flag},
     {"--enable", "Start the cluster at boot", Switch::Kind::flag},
@@ -152,6 +153,8 @@ constexpr auto kClusterCommands = std::to_array<Command>({
               "[totem NAME=VALUE…] [quorum NAME=VALUE…]",
      .switches = kSetupSwitches,
      .can_wait = true},
+    {"profile", "Set how fast a lost node is detected, also while the cluster runs", "default|fast",
+     nullptr, kChangeConfSwitches},
     {"start", "Start the cluster on nodes (this one unless named)", "[NODE]…", nullptr, kAllHosts,
      true},
     {"stop", "Stop the cluster on nodes (this one unless named)", "[NODE]…", nullptr,

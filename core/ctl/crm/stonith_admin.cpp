@@ -206,7 +206,7 @@ int validate(Run& run, const StonithOptions& asked) {
   call.standard = "stonith";
   call.type = asked.agent;
   call.parameters = asked.parameters;
-  call.meta = {{fencing::kTargetMeta, host_name()}};  // agents want to be told some plug
+  call.meta = {{agent::kTargetMeta, host_name()}};  // agents want to be told some plug
   const ocf::ShellOutcome ended = ocf::run_fence_agent(call, *info, {}, {}, {});
   const bool valid = !ended.timed_out && ended.result.code == agent::OcfExitCode::success;
   if (!ended.result.reason.empty()) {
