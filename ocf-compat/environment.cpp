@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ocf-compat/environment.h"
 
+#include <unistd.h>
+
 #include <algorithm>
 #include <charconv>
 #include <cstdlib>
@@ -160,6 +162,11 @@ std::vector<std::string> inheritable_environment() {
   for (const char* name : {"PATH", "HOME", "TZ", "USER", "LOGNAME", "SHELL", "MAINSTAY_SOCKET"}) {
     if (const char* value = std::getenv(name)) {  // NOLINT(concurrency-mt-unsafe)
       out.push_back(std::string(name) + "=" + value);
+    }
+  }
+  for (char** entry = environ; *entry != nullptr; ++entry) {
+    if (std::string_view(*entry).starts_with("SBD_")) {
+      out.emplace_back(*entry);
     }
   }
   return out;

@@ -4,10 +4,31 @@
 // others corosync comes and goes without touching resources.
 #include <filesystem>
 #include <iostream>
+#include <map>
+#include <string>
 
 #include "core/base/write_file.h"
 #include "core/daemon/cluster_engine.h"
 #include "core/membership/corosync_conf.h"
+
+namespace {
+
+/// `systemctl enable sbd` creates this link.
+constexpr const char* kSbdEnabled = "/etc/systemd/system/corosync.service.requires/sbd.service";
+constexpr const char* kConflict = "[Unit]\nConflicts=mainstayd.service\n";
+
+/// What the units of sbd and Booth declare about pacemaker.service must hold for mainstayd, too.
+std::map<std::string, std::string> drop_ins() {
+  std::error_code ignored;
+  const bool uses_sbd = std::filesystem::exists(kSbdEnabled, ignored);
+  return {{mainstay::daemon::kEngineDropIn, mainstay::daemon::kEngineDependencies},
+          {"mainstayd.service.d/50-sbd.conf",
+           std::string("[Unit]\nAfter=sbd.service\n") + (uses_sbd ? "Requires=sbd.service\n" : "")},
+          {"booth@.service.d/50-mainstay.conf", kConflict},
+          {"booth-arbitrator.service.d/50-mainstay.conf", kConflict}};
+}
+
+}  // namespace
 
 int main(int argc, char** argv) {
   if (argc < 2) {
@@ -19,13 +40,14 @@ int main(int argc, char** argv) {
                                        mainstay::membership::kCorosyncConfPath)) {
     return 0;
   }
-  const auto path = std::filesystem::path(argv[1]) / mainstay::daemon::kEngineDropIn;
-  std::error_code error;
-  std::filesystem::create_directories(path.parent_path(), error);
-  const auto written = mainstay::write_file(path, mainstay::daemon::kEngineDependencies, 0644);
-  if (!written) {
-    std::cerr << "mainstay-generator: " << written.error().context << '\n';
-    return 1;
+  for (const auto& [name, text] : drop_ins()) {
+    const auto path = std::filesystem::path(argv[1]) / name;
+    std::error_code error;
+    std::filesystem::create_directories(path.parent_path(), error);
+    if (const auto written = mainstay::write_file(path, text, 0644); !written) {
+      std::cerr << "mainstay-generator: " << written.error().context << '\n';
+      return 1;
+    }
   }
   return 0;
 }

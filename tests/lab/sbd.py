@@ -57,6 +57,16 @@ def set_up(lab, admin):
     admin.type("node1", "mainstay verify")
 
 
+def failed_sbd(lab, admin):
+    admin.chapter("sbd cannot start on node2: mainstayd does not start there either")
+    admin.type("node2", "grep -ac SBD_DEVICE= /proc/$(pidof mainstayd)/environ", expect="^1$")
+    admin.type("node1", "mainstay stonith sbd enable device=/dev/nothing", code=1, expect="/dev/nothing is not an sbd device")
+    admin.type("node2", "mainstay cluster stop")
+    files.write(lab.hosts["node2"].root, "/run/systemd/system/sbd.service.d/fail.conf", "[Service]\nExecStartPre=/bin/false\n")
+    admin.type("node2", "systemctl daemon-reload; systemctl start mainstayd", code=1, expect="dependency job")
+    admin.type("node2", "systemctl is-active mainstayd", code=3)
+
+
 def all_is_well(lab, admin):
     admin.type_until("node1", "mainstay status", timeout=120,
                      expect=(ONLINE, started("disk", "node."), started("VIP", "node2"), started("Web", "node2")))
@@ -93,7 +103,7 @@ def tell(lab, admin):
         for host in lab.hosts.values():
             disk.plug_into(host)
         lab.boot_all()
-        for step in (set_up, cable, power):
+        for step in (set_up, cable, power, failed_sbd):
             step(lab, admin)
     finally:
         disk.close()

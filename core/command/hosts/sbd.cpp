@@ -37,6 +37,18 @@ Words paths_for(const Paths& paths, const std::string& host) {
   return found == paths.end() ? Words() : found->second;
 }
 
+/// sbd with an unusable disk would keep the cluster from starting.
+std::string disk_checks(std::string_view disks) {
+  std::string script;
+  while (!disks.empty()) {
+    script += formatted(
+        "sbd -d '{0}' dump >/dev/null 2>&1 || {{ echo '{0} is not an sbd device; create it with: "
+        "mainstay stonith sbd device setup' >&2; exit 1; }}; ",
+        take_until(disks, ';'));
+  }
+  return script;
+}
+
 Script enabling_script(const Options& settings) {
   std::string names;
   std::string lines;
@@ -46,9 +58,9 @@ Script enabling_script(const Options& settings) {
   }
   return formatted(
       "command -v sbd >/dev/null || {{ echo 'the package sbd is not installed' >&2; exit 1; }}; "
-      "{}{{ grep -vE '^({})=' \"$file\" 2>/dev/null; printf '%s\\n'{}; }} >\"$file.new\" && "
+      "{}{}{{ grep -vE '^({})=' \"$file\" 2>/dev/null; printf '%s\\n'{}; }} >\"$file.new\" && "
       "mv \"$file.new\" \"$file\" && systemctl enable --quiet sbd",
-      kFile, names, lines);
+      disk_checks(settings.at("SBD_DEVICE")), kFile, names, lines);
 }
 
 struct SbdWishes {
