@@ -13,6 +13,8 @@
 #include <string_view>
 #include <system_error>
 
+#include "core/agent/fence_call.h"
+#include "core/agent/fence_meta.h"
 #include "core/base/format.h"
 #include "core/base/secrets.h"
 #include "ocf-compat/metadata_parser.h"
@@ -29,6 +31,7 @@ constexpr int kUsualTries = 2;
 constexpr int kMostTries = 20;
 constexpr milliseconds kPause{1'000};  ///< a device that was busy may be free by then
 constexpr std::size_t kMaxFenceReason = 300;
+constexpr std::size_t kMaxOutput = std::size_t{8} << 20U;  ///< a list of 100,000 virtual machines
 
 std::string value_of(const std::map<std::string, std::string>& values, const std::string& name) {
   const auto found = values.find(name);
@@ -40,43 +43,24 @@ bool knows_parameter(const agent::AgentInfo& info, std::string_view name) {
                      [name](const auto& it) { return it.name == name; });
 }
 
-bool knows_action(const agent::AgentInfo& info, std::string_view name) {
-  return std::any_of(info.actions.begin(), info.actions.end(),
-                     [name](const auto& it) { return it.name == name; });
-}
-
-/// Whether another node may run "on" to complete a reboot. A fabric agent marks its "on" as
-/// automatic or as for the target only.
-bool completes_reboots(const agent::AgentInfo& info) {
-  return std::any_of(info.actions.begin(), info.actions.end(), [](const auto& it) {
-    return it.name == "on" && !it.automatic && !it.on_target;
-  });
-}
-
 /// For the cluster, not for the agent.
 bool is_of_cluster(std::string_view name) {
   return name.starts_with("pcmk_") || name.starts_with("CRM_meta_") || name == "action" ||
          name == "provides" || name == "stonith-timeout" || name == "crm_feature_set";
 }
 
-std::string asked_action(const agent::AgentCall& call, const agent::AgentInfo& info) {
-  if (call.action == "start") {
-    return "monitor";
-  }
-  return call.action == "reboot" && !knows_action(info, "reboot") ? "off" : call.action;
-}
-
 /// "port,alias" in each line; as Pacemaker, every word is taken as a name.
 bool lists_target(const std::string& output, const agent::AgentCall& call) {
-  const std::string target = value_of(call.meta, "fence_target");
-  const std::string port = value_of(call.meta, "fence_port");
+  const std::string target = value_of(call.meta, agent::kTargetMeta);
+  const std::string port = value_of(call.meta, agent::kPortMeta);
   std::string word;
   for (const char c : output + "\n") {
     if (c != ',' && c != ' ' && c != '\t' && c != '\n' && c != '\r') {
       word += c;
       continue;
     }
-    if (!word.empty() && (::strcasecmp(word.c_str(), target.c_str()) == 0 || word == port)) {
+    if (!word.empty() && (::strcasecmp(word.c_str(), target.c_str()) == 0 ||
+                          ::strcasecmp(word.c_str(), port.c_str()) == 0)) {
       return true;
     }
     word.clear();
@@ -89,16 +73,19 @@ bool lists_target(const std::string& output, const agent::AgentCall& call) {
 std::optional<agent::ActionResult> answer_of(const agent::AgentCall& call,
                                              const std::string& action, const ProcessEnd& end) {
   constexpr int kOff = 2;
-  if (action == "status" && end.signal == 0 && end.exit_code == kOff) {
-    return agent::ActionResult{};
+  if (action == "status" && end.signal == 0 && (end.exit_code == 0 || end.exit_code == kOff)) {
+    return agent::result_of_status(call, end.exit_code == kOff);
   }
   if (end.signal != 0 || end.exit_code != 0) {
     return std::nullopt;
   }
   if (action == "list" && !lists_target(end.output, call)) {
+    if (end.output.size() >= kMaxOutput) {
+      return agent::ActionResult::failed("its list is longer than 8 MiB; set pcmk_host_map");
+    }
     return agent::ActionResult::failed(
         formatted("it does not list {}; pcmk_host_list can say which nodes it fences",
-                  value_of(call.meta, "fence_target")));
+                  value_of(call.meta, agent::kTargetMeta)));
   }
   return agent::ActionResult{};
 }
@@ -107,7 +94,7 @@ std::optional<agent::ActionResult> answer_of(const agent::AgentCall& call,
 std::string target_parameter(const agent::AgentCall& call, const agent::AgentInfo& info) {
   const std::string told = value_of(call.parameters, "pcmk_host_argument");
   if (!told.empty()) {
-    return told == "none" ? "" : told;
+    return lower_case(told) == "none" ? "" : told;
   }
   for (const char* name : {"plug", "port"}) {
     if (knows_parameter(info, name)) {
@@ -191,7 +178,33 @@ ProcessRequest process_for(const std::string& path, std::string options, millise
   process.input = std::move(options);
   process.timeout = timeout;
   process.grace = milliseconds{0};
+  process.max_output = kMaxOutput;
   return process;
+}
+
+/// The devices of cluster-glue are not run; fence-agents has an agent for the common ones.
+std::string replacement_for(const std::string& type) {
+  static const std::map<std::string, const char*> agents = {
+      {"external/ipmi", "fence_ipmilan"},
+      {"ipmilan", "fence_ipmilan"},
+      {"external/sbd", "fence_sbd"},
+      {"external/libvirt", "fence_virsh"},
+      {"external/vcenter", "fence_vmware_rest"},
+      {"external/vmware", "fence_vmware_soap"},
+      {"external/ec2", "fence_aws"},
+      {"external/riloe", "fence_ilo"},
+      {"external/drac5", "fence_drac5"},
+      {"external/rackpdu", "fence_apc_snmp"},
+      {"apcmastersnmp", "fence_apc_snmp"},
+      {"external/kdumpcheck", "fence_kdump"},
+      {"external/ibmrsa", "fence_rsa"},
+      {"external/xen0", "fence_virsh"}};
+  if (const auto found = agents.find(type); found != agents.end()) {
+    return formatted(": mainstay does not run devices of cluster-glue; use {}", found->second);
+  }
+  return type.starts_with("external/") ? ": mainstay does not run devices of cluster-glue; choose "
+                                         "an agent from `mainstay stonith list`"
+                                       : "";
 }
 
 std::string fault_of(const ProcessEnd& end, const std::string& reason) {
@@ -226,10 +239,10 @@ Result<agent::AgentInfo> describe_fence_agent(const Installation& installation,
                                               const std::string& type, milliseconds timeout) {
   const std::string path = fence_agent_path(installation, type);
   if (path.empty() || !is_executable_file(path)) {
-    return fail(Errc::not_found, "agent stonith:" + type + " is not installed");
+    return fail(Errc::not_found,
+                "agent stonith:" + type + " is not installed" + replacement_for(type));
   }
   ProcessRequest process = process_for(path, "action=metadata\n", timeout);
-  process.max_output = std::size_t{1024} * 1024;
   const Result<ProcessEnd> end = run_process(process);
   if (!end) {
     return end.error();
@@ -254,7 +267,8 @@ Result<std::string> fence_options(const agent::AgentCall& call, const agent::Age
   std::string lines;
   for (const auto& [name, value] : call.parameters) {
     const bool names_target = is_target(name, parameter);
-    if (is_of_cluster(name) || (names_target && (value.empty() || value == "dynamic"))) {
+    if (is_of_cluster(name) ||
+        (names_target && (value.empty() || lower_case(value) == "dynamic"))) {
       continue;
     }
     if (value.find_first_of("\n\r") != std::string::npos) {
@@ -263,24 +277,24 @@ Result<std::string> fence_options(const agent::AgentCall& call, const agent::Age
     says_itself |= names_target;
     lines += formatted("{}={}\n", name, value);
   }
-  if (const std::string target = value_of(call.meta, "fence_target");
+  if (const std::string target = value_of(call.meta, agent::kTargetMeta);
       !target.empty() && call.action != "list") {
-    lines += formatted("nodename={}\n", target);
+    if (value_of(call.parameters, "nodename").empty()) {
+      lines += formatted("nodename={}\n", target);
+    }
     if (!parameter.empty() && !says_itself) {
-      const std::string port = value_of(call.meta, "fence_port");
+      const std::string port = value_of(call.meta, agent::kPortMeta);
       lines += formatted("{}={}\n", parameter, port.empty() ? target : port);
     }
   }
-  const std::string action = asked_action(call, info);
-  const std::string other = value_of(call.parameters, "pcmk_" + action + "_action");
-  return lines + formatted("action={}\n", other.empty() ? action : other);
+  return lines + formatted("action={}\n", agent::renamed_fence_action(call, info));
 }
 
 ShellOutcome run_fence_agent(const agent::AgentCall& call, const agent::AgentInfo& info,
                              const Installation& installation,
                              const std::function<void(int)>& on_group, const agent::LogSink& log) {
-  if (call.meta.contains("fence_completes_reboot") && !completes_reboots(info)) {
-    return {false, agent::ActionResult{}};
+  if (auto result = agent::result_without_agent(call, info)) {
+    return {false, std::move(*result)};
   }
   const std::string path = fence_agent_path(installation, call.type);
   Result<std::string> options = fence_options(call, info);
@@ -289,7 +303,7 @@ ShellOutcome run_fence_agent(const agent::AgentCall& call, const agent::AgentInf
   }
   const Clock::time_point deadline = Clock::now() + call.timeout;
   FenceLines lines(call);
-  for (int left = tries_of(call, asked_action(call, info));; --left) {
+  for (int left = tries_of(call, agent::fence_action(call, info));; --left) {
     ProcessRequest process = process_for(
         path, *options, std::chrono::duration_cast<milliseconds>(deadline - Clock::now()));
     process.on_group = on_group;
@@ -302,7 +316,7 @@ ShellOutcome run_fence_agent(const agent::AgentCall& call, const agent::AgentInf
       lines.tell(log);
       return {true, agent::ActionResult::failed(lines.reason())};
     }
-    if (auto answer = answer_of(call, asked_action(call, info), *end)) {
+    if (auto answer = answer_of(call, agent::fence_action(call, info), *end)) {
       return {false, std::move(*answer)};
     }
     // Whoever ended it does not want it. As Pacemaker: what has taken most of the time will not do

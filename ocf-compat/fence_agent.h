@@ -30,7 +30,7 @@ Result<std::string> fence_options(const agent::AgentCall& call, const agent::Age
 
 /// Runs off, on, reboot, list, status or monitor; "start" is a monitor. `meta` says what to fence:
 /// fence_target, and fence_port for what the device calls it; list and status succeed if the device
-/// knows it. With fence_completes_reboot, a fabric agent is not run and the target stays cut off.
+/// knows it. core/agent/fence_call.h decides the action.
 /// A failure is tried again as often as
 /// pcmk_ACTION_retries says, in the time that is left. Threading: any thread.
 ShellOutcome run_fence_agent(const agent::AgentCall& call, const agent::AgentInfo& info,

@@ -5,7 +5,7 @@ add_library(mainstay::agent ALIAS mainstay_agent_header)
 target_compile_features(mainstay_agent_header INTERFACE cxx_std_20)
 target_include_directories(mainstay_agent_header INTERFACE
   $<BUILD_INTERFACE:${CMAKE_SOURCE_DIR}> $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}>)
-mainstay_library(agent SOURCES agent_call.cpp agent_info.cpp metadata_xml.cpp
+mainstay_library(agent SOURCES agent_call.cpp agent_info.cpp fence_call.cpp metadata_xml.cpp
   DEPENDS mainstay_base mainstay_agent_header)
 # Plugins outside of the tree say <mainstay/agent.h>.
 foreach(header agent agent_watch)

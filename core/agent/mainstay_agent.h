@@ -213,6 +213,11 @@ class ResourceAgent {
   virtual ActionResult migrate_from(const ActionContext&) { return ActionResult::unimplemented(); }
   /// For OCF's "reload-agent" and the older "reload".
   virtual ActionResult reload(const ActionContext&) { return ActionResult::unimplemented(); }
+  /// Class "stonith" only. power_off() succeeds when the device reports that the target is off. The
+  /// meta values fence_target and fence_port name the target. For the action "status", monitor()
+  /// returns not_running if the target is off. A fence agent may decline any single action.
+  virtual ActionResult power_off(const ActionContext&) { return ActionResult::unimplemented(); }
+  virtual ActionResult power_on(const ActionContext&) { return ActionResult::unimplemented(); }
   /// Begins to watch the resource. Called before a recurring monitor (the context is its), so that
   /// what changes while it looks is not missed; again when parameters changed or a watch was lost.
   virtual WatchStart watch(const ActionContext&, const Watcher&) { return {}; }
@@ -256,7 +261,7 @@ inline void put(abi::ActionOutput* output, OcfExitCode code, std::string_view re
 
 inline ActionResult dispatch(ResourceAgent& agent, const ActionContext& context) {
   using Method = ActionResult (ResourceAgent::*)(const ActionContext&);
-  constexpr std::array<std::pair<std::string_view, Method>, 12> kMethods = {{
+  constexpr std::array<std::pair<std::string_view, Method>, 14> kMethods = {{
       {"monitor", &ResourceAgent::monitor},
       {"start", &ResourceAgent::start},
       {"stop", &ResourceAgent::stop},
@@ -269,6 +274,8 @@ inline ActionResult dispatch(ResourceAgent& agent, const ActionContext& context)
       {"migrate_from", &ResourceAgent::migrate_from},
       {"reload-agent", &ResourceAgent::reload},
       {"reload", &ResourceAgent::reload},
+      {"off", &ResourceAgent::power_off},
+      {"on", &ResourceAgent::power_on},
   }};
   for (const auto& [name, method] : kMethods) {
     if (name == context.action()) {

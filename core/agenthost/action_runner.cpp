@@ -4,6 +4,7 @@
 #include <chrono>
 #include <utility>
 
+#include "core/agent/fence_call.h"
 #include "core/agenthost/parameter_kinds.h"
 #include "core/base/log.h"
 #include "ocf-compat/fence_agent.h"
@@ -72,6 +73,27 @@ bool is_over(const agent::AgentCall& call, agent::OcfExitCode code) {
          (call.action == "monitor" && code == agent::OcfExitCode::not_running);
 }
 
+/// A plugin switches and reports the power; all other actions are the script's.
+agent::ActionResult run_fence_plugin(agent::PluginInstance& plugin, const agent::AgentCall& call,
+                                     const agent::AgentInfo& info) {
+  if (auto result = agent::result_without_agent(call, info)) {
+    return std::move(*result);
+  }
+  agent::AgentCall own = call;
+  own.action = agent::renamed_fence_action(call, info);
+  const bool is_native = own.action == "off" || own.action == "on" || own.action == "status" ||
+                         own.action == "monitor";
+  if (!is_native || own.action != agent::fence_action(call, info)) {
+    return agent::ActionResult::decline("the plugin does not run the action " + own.action);
+  }
+  agent::ActionResult result = plugin.run(own, log_for(own), {});
+  const bool is_off = result.code == agent::OcfExitCode::not_running;
+  if (own.action == "status" && (is_off || result.code == agent::OcfExitCode::success)) {
+    return agent::result_of_status(call, is_off);
+  }
+  return result;
+}
+
 }  // namespace
 
 NativeRunner::NativeRunner(PluginLibrary library, std::string state_directory,
@@ -87,6 +109,10 @@ executor::EndedFrame NativeRunner::run(executor::RunFrame&& frame,
   const std::uint64_t id = frame.id;
   const agent::AgentCall call = call_of(std::move(frame), state_directory_);
   const std::shared_ptr<agent::PluginInstance> agent = instance(call.resource);
+  if (call.standard == "stonith") {
+    forget(call.resource);
+    return ended(id, run_fence_plugin(*agent, call, agent::describe(library_.table())));
+  }
   const agent::LogSink log = log_for(call);
   // Before the monitor looks: what changes between the two must not be missed.
   const bool watched =

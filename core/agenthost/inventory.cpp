@@ -170,7 +170,7 @@ void add_parameters_of_script(agent::AgentInfo& native, const agent::AgentInfo& 
 
 Result<agent::AgentInfo> describe_agent(const Places& places, const std::string& text,
                                         bool script_only) {
-  if (text.find('/') != std::string::npos) {
+  if (text.find('/') != std::string::npos && !text.starts_with("stonith:")) {
     Result<Plugin> plugin = look_at(places, text, false);
     return plugin ? Result<agent::AgentInfo>(std::move(plugin->info))
                   : within("plugin " + text, plugin.error());

@@ -28,6 +28,9 @@ void print_to(std::FILE* stream, fmt::format_string<Values...> pattern, const Va
   std::fwrite(text.data(), 1, text.size(), stream);
 }
 
+/// Changes only ASCII letters.
+std::string lower_case(std::string_view text);
+
 /// "a, b, c".
 std::string join(const std::vector<std::string>& words, std::string_view separator);
 

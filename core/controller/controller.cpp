@@ -61,8 +61,8 @@ ClusterInfo Controller::info() const {
   return state_->info();
 }
 
-bool Controller::is_in_contact(TimePoint now) const {
-  return state_->is_in_contact(now);
+bool Controller::is_in_contact(TimePoint now, Duration patience) const {
+  return state_->is_in_contact(now, patience);
 }
 
 bool Controller::expects_migration() const {
@@ -210,8 +210,8 @@ void Controller::State::on(const Tick&) {
 }
 
 /// A node that is alone takes no part in the cluster, whatever corosync reports.
-bool Controller::State::is_in_contact(TimePoint now) const {
-  return !is<Solo>() && (!heartbeat_sent_ || now - heartbeat_sent_->steady <= view_.gathering);
+bool Controller::State::is_in_contact(TimePoint now, Duration patience) const {
+  return !is<Solo>() && (!heartbeat_sent_ || now - heartbeat_sent_->steady <= patience);
 }
 
 void Controller::State::note_delivery() {

@@ -53,7 +53,7 @@ class Controller {
   std::vector<model::MonitorTimes> monitor_times() const;
   /// False once a heartbeat (see Tick) has been on its way for so long that the other nodes may
   /// have formed a ring without this one. corosync's last report of quorum is void then.
-  bool is_in_contact(TimePoint now) const;
+  bool is_in_contact(TimePoint now, Duration patience) const;
   /// Whether a live migration may have brought a resource here that the executor does not know.
   bool expects_migration() const;
   /// Whether a change with that key (ChangeCib::once) was applied lately, through any node.

@@ -36,7 +36,7 @@ class Controller::State : private Context {
   ClusterInfo info() const;
   void rest() { replica_.rest(); }
   std::vector<model::MonitorTimes> monitor_times() const { return local_.times(); }
-  bool is_in_contact(TimePoint now) const;
+  bool is_in_contact(TimePoint now, Duration patience) const;
   bool expects_migration() const { return !arriving_.empty(); }
   bool has_done(const std::string& once) const { return replica_.has_done(once); }
 
@@ -128,6 +128,7 @@ class Controller::State : private Context {
   void act(std::uint32_t from, WallTime sent, const FenceStep& message);
   void act(std::uint32_t from, WallTime sent, const FenceStepEnded& message);
   void act(std::uint32_t from, WallTime sent, const FenceEnded& message);
+  void act(std::uint32_t from, WallTime sent, const PowerOnEnded& message);
   void act(std::uint32_t from, WallTime sent, const ForgetPast& message);
   void act(std::uint32_t from, WallTime sent, const WriteDampened& message);
   void act(std::uint32_t from, WallTime sent, const Returned& message);

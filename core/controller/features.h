@@ -27,6 +27,7 @@ enum class Feature {
   clean_new_nodes,    ///< a node that is added to a running cluster is cleanly down
   safe_unfencing,     ///< a fenced node is unfenced only after it has shown that it runs nothing
   heartbeats,         ///< members send an Echo regularly, and use the DC's clock for timestamps
+  deferred_power_on,  ///< a reboot succeeds when the target is off; it is switched on afterwards
 };
 
 constexpr int level_of(Feature feature) {
@@ -48,6 +49,7 @@ constexpr int level_of(Feature feature) {
     case Feature::clean_new_nodes:
     case Feature::safe_unfencing:
     case Feature::heartbeats:
+    case Feature::deferred_power_on:
       return 3;
   }
   return kLevel;

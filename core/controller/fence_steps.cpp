@@ -33,11 +33,9 @@ void Controller::State::act(std::uint32_t from, WallTime, const FenceStep& messa
     return;
   }
   const fencing::Attempt& attempt = message.attempt;
-  const auto record =
-      std::find_if(replica_.fencings().begin(), replica_.fencings().end(),
-                   [&](const auto& entry) { return entry.second.id == message.id; });
-  if (attempt.kind == fencing::DeviceKind::watchdog && record->first == self_.name &&
-      record->second.session == session_) {
+  const fencing::Fencing& record = *replica_.fencing_by_id(message.id);
+  if (attempt.kind == fencing::DeviceKind::watchdog && record.target == self_.name &&
+      record.session == session_) {
     note(LogLevel::error, "the cluster fences this node by its watchdog: this host is reset");
     emit(ResetHost{});
   }
@@ -51,7 +49,7 @@ void Controller::State::act(std::uint32_t from, WallTime, const FenceStep& messa
                         .reason = self_.name + " stood still"});
     return;
   }
-  fencer_.accept_step(message, record->first);
+  fencer_.accept_step(message, record.target);
 }
 
 void Controller::State::act(std::uint32_t, WallTime, const FenceStepEnded& message) {
@@ -106,6 +104,16 @@ void Controller::State::act(std::uint32_t from, WallTime sent, const FenceEnded&
   dc_.finish(id, result.succeeded);
   if (!wanted || !result.succeeded) {
     dc_.replan();
+  }
+}
+
+void Controller::State::act(std::uint32_t from, WallTime sent, const PowerOnEnded& message) {
+  if (from == self_.id) {
+    fencer_.delivered(message.id);
+  }
+  if (replica_.apply(message, sent) && !message.failure.empty()) {
+    note(LogLevel::error, "a fenced node could not be switched on",
+         {{"node", replica_.past_fencings().back().target}, {"reason", message.failure}});
   }
 }
 

@@ -140,4 +140,12 @@ FenceEnded read_fence_ended(const Json& json) {
   return {.id = json.at("id").get<std::string>(), .result = read_past_fencing(json.at("result"))};
 }
 
+Json to_json(const PowerOnEnded& ended) {
+  return {{"id", ended.id}, {"failure", bytes_to_json(ended.failure)}};
+}
+
+PowerOnEnded read_power_on_ended(const Json& json) {
+  return {.id = json.at("id").get<std::string>(), .failure = read_bytes(json.at("failure"))};
+}
+
 }  // namespace mainstay::controller

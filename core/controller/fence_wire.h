@@ -21,5 +21,7 @@ Json to_json(const FenceStepEnded& ended);
 FenceStepEnded read_fence_step_ended(const Json& json);
 Json to_json(const FenceEnded& ended);
 FenceEnded read_fence_ended(const Json& json);
+Json to_json(const PowerOnEnded& ended);
+PowerOnEnded read_power_on_ended(const Json& json);
 
 }  // namespace mainstay::controller

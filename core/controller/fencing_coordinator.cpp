@@ -38,10 +38,21 @@ std::size_t failures_of(const std::vector<fencing::PastFencing>& past, const std
       past.rbegin(), success, [&](const auto& entry) { return entry.target == target; }));
 }
 
-std::string last_reason(const std::vector<fencing::PastFencing>& past, const std::string& target) {
+const fencing::PastFencing* last_of(const std::vector<fencing::PastFencing>& past,
+                                    const std::string& target) {
   const auto last = std::find_if(past.rbegin(), past.rend(),
                                  [&](const auto& entry) { return entry.target == target; });
-  return last == past.rend() ? "" : last->reason;
+  return last == past.rend() ? nullptr : &*last;
+}
+
+const fencing::Device* device_of(const fencing::Attempt& attempt, const fencing::Means& means) {
+  const auto found = std::find_if(means.devices.begin(), means.devices.end(),
+                                  [&](const fencing::Device& it) { return uses(attempt, it); });
+  return found == means.devices.end() ? nullptr : &*found;
+}
+
+bool completes_reboot(const fencing::Fencing& fencing, const fencing::Attempt& attempt) {
+  return attempt.action == "on" && fencing.action != "on";
 }
 
 }  // namespace
@@ -95,7 +106,8 @@ Fencings FencingCoordinator::state_for_plan() {
   });
   std::optional<TimePoint> next;
   for (const auto& [target, pause] : pauses_) {
-    fencings.failed[target] = last_reason(node_.replica().past_fencings(), target);
+    const fencing::PastFencing* last = last_of(node_.replica().past_fencings(), target);
+    fencings.failed[target] = last == nullptr ? "" : last->reason;
     if (pause.until) {
       next = std::min(next.value_or(*pause.until), *pause.until);
     }
@@ -123,10 +135,11 @@ void FencingCoordinator::failed(const std::string& target, bool tried) {
 std::vector<std::string> FencingCoordinator::retries_in_progress() const {
   std::vector<std::string> sentences;
   for (const auto& [target, fencing] : node_.replica().fencings()) {
-    if (fencing.action != "on" && failures_of(node_.replica().past_fencings(), target) > 0) {
-      sentences.push_back(
-          target + " must be fenced, which is tried again, and " +
-          failed_fencing_text(target, last_reason(node_.replica().past_fencings(), target)));
+    const std::vector<fencing::PastFencing>& past = node_.replica().past_fencings();
+    const fencing::PastFencing* last = last_of(past, target);
+    if (fencing.action != "on" && last != nullptr && !last->succeeded && last->action != "on") {
+      sentences.push_back(target + " must be fenced, which is tried again, and " +
+                          failed_fencing_text(target, last->reason));
     }
   }
   return sentences;
@@ -151,15 +164,63 @@ bool FencingCoordinator::coordinates(const std::string& target) const {
 }
 
 void FencingCoordinator::advance() {
-  if (node_.replica().fencings().empty()) {
+  const Replica& replica = node_.replica();
+  if (replica.fencings().empty() && replica.power_ons().empty()) {
     deadlines_.clear();
   }
-  for (const auto& [target, fencing] : node_.replica().fencings()) {
-    if (coordinates(target) && !undelivered_.contains(fencing.id)) {
+  for (const auto& [target, reboot] : replica.power_ons()) {
+    if (coordinates(target) && !undelivered_.contains(reboot.id)) {
+      complete_reboot(reboot);
+    }
+  }
+  for (const auto& [target, fencing] : replica.fencings()) {
+    // The "on" of an earlier reboot must not follow this "off".
+    const bool waits = fencing.action != "on" && replica.power_ons().contains(target);
+    if (coordinates(target) && !undelivered_.contains(fencing.id) && !waits) {
       coordinate(fencing);
     }
   }
   begin_due_steps();
+}
+
+Result<fencing::Means> FencingCoordinator::means_for(const fencing::Fencing& fencing) const {
+  Result<fencing::Means> means =
+      fencing::read_means(node_.cib(), fencing.target, node_.now().local());
+  if (means) {
+    means->defers_power_on = node_.replica().supports(Feature::deferred_power_on);
+    means->by_operator = fencing.client != kCluster;
+    if (means->by_operator) {
+      means->delay = Duration{0};  // an operator has decided who is to survive
+    }
+  }
+  return means;
+}
+
+void FencingCoordinator::complete_reboot(const fencing::Fencing& reboot) {
+  if (!reboot.attempts.empty() && reboot.attempts.back().outcome == fencing::Outcome::running) {
+    await_step(reboot);
+    return;
+  }
+  const Result<fencing::Means> means = means_for(reboot);
+  const fencing::Next next =
+      means ? fencing::next_power_on(reboot, *means) : fencing::Failed{means.error().context};
+  if (const auto* attempt = std::get_if<fencing::Attempt>(&next)) {
+    send_step(reboot, *attempt, *means);
+    return;
+  }
+  const auto* failed = std::get_if<fencing::Failed>(&next);
+  undelivered_[reboot.id] = std::nullopt;
+  node_.send(
+      PowerOnEnded{reboot.id, failed != nullptr ? failed->reason.substr(0, kMaxReason) : ""});
+}
+
+/// If the device is busy, the step is decided again when one of its actions has ended.
+void FencingCoordinator::send_step(const fencing::Fencing& fencing, const fencing::Attempt& attempt,
+                                   const fencing::Means& means) {
+  if (!is_busy(attempt, means)) {
+    undelivered_[fencing.id] = attempt;
+    node_.send(FenceStep{.id = fencing.id, .number = fencing.attempts.size(), .attempt = attempt});
+  }
 }
 
 void FencingCoordinator::coordinate(const fencing::Fencing& fencing) {
@@ -183,26 +244,18 @@ void FencingCoordinator::coordinate(const fencing::Fencing& fencing) {
     await_step(fencing);
     return;
   }
-  Result<fencing::Means> means =
-      fencing::read_means(node_.cib(), fencing.target, node_.now().local());
+  const Result<fencing::Means> means = means_for(fencing);
   if (!means) {
     end(false, "", means.error().context);
     return;
-  }
-  if (fencing.client != kCluster) {
-    means->delay = Duration{0};  // an operator has decided who is to survive
   }
   const std::uint64_t random =
       fingerprint(fencing.id + "/" + std::to_string(fencing.attempts.size()));
   const fencing::Next next = fencing::next(fencing, *means, random >> 8U);
   if (const auto* attempt = std::get_if<fencing::Attempt>(&next)) {
-    if (is_busy(*attempt, *means)) {
-      return;  // until one of the device's actions has ended
-    }
-    undelivered_[fencing.id] = *attempt;
-    node_.send(FenceStep{.id = fencing.id, .number = fencing.attempts.size(), .attempt = *attempt});
+    send_step(fencing, *attempt, *means);
   } else if (const auto* done = std::get_if<fencing::Succeeded>(&next)) {
-    if (fencing.action == "on") {
+    if (fencing.action == "on" && done->delegate == fencing.target) {
       mark_as_unfenced(fencing.target, means->unfenced_attributes);
     }
     end(true, done->delegate, "");
@@ -220,17 +273,18 @@ bool FencingCoordinator::is_busy(const fencing::Attempt& next, const fencing::Me
                    ? 1
                    : 0;
   };
-  for (const auto& [target, fencing] : node_.replica().fencings()) {
-    std::for_each(fencing.attempts.begin(), fencing.attempts.end(), count);
+  for (const auto* records : {&node_.replica().fencings(), &node_.replica().power_ons()}) {
+    for (const auto& [target, fencing] : *records) {
+      std::for_each(fencing.attempts.begin(), fencing.attempts.end(), count);
+    }
   }
   for (const auto& [id, sent] : undelivered_) {
     if (sent) {
       count(*sent);
     }
   }
-  const auto device = std::find_if(means.devices.begin(), means.devices.end(),
-                                   [&](const fencing::Device& it) { return it.id == next.device; });
-  return device != means.devices.end() && running >= fencing::action_limit(*device);
+  const fencing::Device* device = device_of(next, means);
+  return device != nullptr && running >= fencing::action_limit(*device);
 }
 
 /// By these attributes the scheduler knows that it need not be done again.
@@ -272,17 +326,42 @@ void FencingCoordinator::accept_step(const FenceStep& step, const std::string& t
                     .number = step.number,
                     .target = target,
                     .due = node_.now().steady + attempt.delay});
+  if (attempt.delay > Duration{0}) {
+    query_power(steps_.back());
+  }
+}
+
+/// A delay decides a fence race. A target that has lost its power takes no part in one.
+void FencingCoordinator::query_power(PendingStep& step) {
+  const fencing::Fencing& record = *node_.replica().fencing_by_id(step.id);
+  const fencing::Attempt& attempt = record.attempts[step.number];
+  const Result<fencing::Means> means = means_for(record);
+  const fencing::Device* device = means ? device_of(attempt, *means) : nullptr;
+  if (device == nullptr || !fencing::proves_target_off(*device, *means)) {
+    return;
+  }
+  // The query ends with the delay, because the attempt waits for it.
+  model::ActionRequest request = request_for(
+      record, {.action = "status", .timeout = std::min(attempt.delay, attempt.timeout)}, *device);
+  request.meta[agent::kExpectsOffMeta] = "true";
+  step.query = request.call_id = next_call_++;
+  node_.emit(RunAction{std::move(request)});
+}
+
+bool FencingCoordinator::is_wanted(const PendingStep& step) const {
+  const fencing::Fencing* record = node_.replica().fencing_by_id(step.id);
+  if (record == nullptr || step.number >= record->attempts.size()) {
+    return false;
+  }
+  const fencing::Attempt& attempt = record->attempts[step.number];
+  return attempt.outcome == fencing::Outcome::running &&
+         (completes_reboot(*record, attempt) || !node_.replica().is_back(*record));
 }
 
 /// A delay may have ended while it was not known whose state is the cluster's: then it waits.
 void FencingCoordinator::begin_due_steps() {
   std::erase_if(steps_, [this](const PendingStep& step) {
-    const auto record = node_.replica().fencings().find(step.target);
-    const bool wanted = record != node_.replica().fencings().end() &&
-                        record->second.id == step.id &&
-                        step.number < record->second.attempts.size() &&
-                        record->second.attempts[step.number].outcome == fencing::Outcome::running &&
-                        !node_.replica().is_back(record->second);
+    const bool wanted = is_wanted(step);
     if (!wanted && step.call) {  // the target has rejoined, or another node took over
       node_.emit(CancelAction{*step.call});
     }
@@ -302,45 +381,60 @@ void FencingCoordinator::begin_due_steps() {
 }
 
 /// The device's parameters are read here, where it runs: they are not in any message of a fencing.
-void FencingCoordinator::begin_step(PendingStep& step) {
-  const fencing::Attempt& attempt =
-      node_.replica().fencings().at(step.target).attempts[step.number];
-  step.call = next_call_++;
-  const Result<fencing::Means> means =
-      fencing::read_means(node_.cib(), step.target, node_.now().local());
-  if (means) {
-    for (const fencing::Device& device : means->devices) {
-      if (!fencing::uses(attempt, device)) {
-        continue;
-      }
-      if (device.kind == fencing::DeviceKind::agent) {
-        model::ActionRequest request =
-            fencing::request_for(device, step.target, attempt.action, attempt.timeout);
-        request.call_id = *step.call;
-        if (attempt.action == "on" && node_.replica().fencings().at(step.target).action != "on") {
-          request.meta[fencing::kCompletesRebootMeta] = "true";
-        }
-        node_.emit(RunAction{std::move(request)});
-        return;
-      }
-      // A 0.2.0 coordinator may order a watchdog step without the delay.
-      if (attempt.delay >= fencing::delay_of(device, step.target, attempt.action, 0)) {
-        node_.send(FenceStepEnded{.id = step.id,
-                                  .number = step.number,
-                                  .outcome = fencing::Outcome::succeeded,
-                                  .reason = {}});
-        return;
-      }
+model::ActionRequest FencingCoordinator::request_for(const fencing::Fencing& fencing,
+                                                     const fencing::Attempt& attempt,
+                                                     const fencing::Device& device) const {
+  const std::string& self = node_.self().name;
+  model::ActionRequest request = fencing::request_for(
+      fencing::as_on_node(device, self), fencing.target, attempt.action, attempt.timeout);
+  if (fencing.target == self) {
+    request.meta[agent::kOnTargetMeta] = "true";
+  }
+  if (attempt.action == "reboot" && node_.replica().supports(Feature::deferred_power_on)) {
+    request.meta[agent::kDefersPowerOnMeta] = "true";
+  }
+  for (const fencing::Attempt& earlier : fencing.attempts) {
+    if (completes_reboot(fencing, attempt) && fencing::uses(earlier, device) &&
+        (earlier.action == "off" || earlier.action == "reboot")) {
+      request.meta[agent::kCompletesRebootMeta] = earlier.action;
     }
   }
-  node_.send(FenceStepEnded{.id = step.id,
-                            .number = step.number,
-                            .outcome = fencing::Outcome::failed,
-                            .reason = "the device is not configured any more"});
+  return request;
+}
+
+void FencingCoordinator::begin_step(PendingStep& step) {
+  const fencing::Fencing& record = *node_.replica().fencing_by_id(step.id);
+  const fencing::Attempt& attempt = record.attempts[step.number];
+  step.call = next_call_++;
+  const Result<fencing::Means> means = means_for(record);
+  const fencing::Device* device = means ? device_of(attempt, *means) : nullptr;
+  if (device != nullptr && device->kind == fencing::DeviceKind::agent) {
+    model::ActionRequest request = request_for(record, attempt, *device);
+    request.call_id = *step.call;
+    node_.emit(RunAction{std::move(request)});
+    return;
+  }
+  // A 0.2.0 coordinator may order a watchdog step without the delay.
+  const bool has_waited =
+      device != nullptr &&
+      attempt.delay >= fencing::delay_of(*device, step.target, attempt.action, 0);
+  node_.send(
+      FenceStepEnded{.id = step.id,
+                     .number = step.number,
+                     .outcome = has_waited ? fencing::Outcome::succeeded : fencing::Outcome::failed,
+                     .reason = has_waited ? "" : "the device is not configured any more"});
 }
 
 std::optional<FenceStepEnded> FencingCoordinator::agent_finished(
     const model::ActionOutcome& outcome) {
+  const bool succeeded = outcome.status == model::OperationStatus::done && outcome.exit_code == 0;
+  for (PendingStep& waiting : steps_) {
+    if (succeeded && waiting.query == outcome.call_id && !waiting.call) {
+      node_.note(LogLevel::notice, "the node is off already, so the delay is skipped",
+                 {{"node", waiting.target}});
+      waiting.due = node_.now().steady;
+    }
+  }
   const auto step = std::find_if(steps_.begin(), steps_.end(),
                                  [&](const PendingStep& it) { return it.call == outcome.call_id; });
   if (step == steps_.end()) {
@@ -354,7 +448,7 @@ std::optional<FenceStepEnded> FencingCoordinator::agent_finished(
     ended.outcome = fencing::Outcome::timed_out;
     ended.reason =
         ended.reason.empty() ? "no answer in time" : "no answer in time: " + ended.reason;
-  } else if (outcome.status == model::OperationStatus::done && outcome.exit_code == 0) {
+  } else if (succeeded) {
     ended.outcome = fencing::Outcome::succeeded;
   }
   steps_.erase(step);

@@ -56,8 +56,9 @@ class FencingCoordinator {
     std::string id{};
     std::uint64_t number = 0;
     std::string target{};
-    TimePoint due{};                         ///< its delay is over
-    std::optional<std::uint64_t> call = {};  ///< set once it has begun
+    TimePoint due{};                          ///< its delay is over
+    std::optional<std::uint64_t> call = {};   ///< set once it has begun
+    std::optional<std::uint64_t> query = {};  ///< for the power state, during the delay
   };
   /// The DC does not fence the target until the time is over or the circumstances have changed.
   struct Pause {
@@ -67,7 +68,15 @@ class FencingCoordinator {
 
   std::string circumstances() const;
   bool coordinates(const std::string& target) const;
+  Result<fencing::Means> means_for(const fencing::Fencing& fencing) const;
   void coordinate(const fencing::Fencing& fencing);
+  void complete_reboot(const fencing::Fencing& reboot);
+  void send_step(const fencing::Fencing& fencing, const fencing::Attempt& attempt,
+                 const fencing::Means& means);
+  void query_power(PendingStep& step);
+  bool is_wanted(const PendingStep& step) const;
+  model::ActionRequest request_for(const fencing::Fencing& fencing, const fencing::Attempt& attempt,
+                                   const fencing::Device& device) const;
   bool is_busy(const fencing::Attempt& next, const fencing::Means& means) const;
   void mark_as_unfenced(const std::string& node, const model::Values& marks);
   void await_step(const fencing::Fencing& fencing);

@@ -141,6 +141,7 @@ void Controller::State::go_solo(std::optional<Missed> missed) {
               : "leaving without the cluster: this node's resources are stopped by itself");
   phase_ = Solo{.missed = missed, .view = is<Outside>() ? std::nullopt : std::optional(view_)};
   transport_.clear();
+  behind_ = false;  // alone, there is nothing to catch up with
   refuse_all(missed ? "corosync is gone" : "this node is shutting down");
   view_ = {.ring_seq = 0,
            .quorate = false,

@@ -15,7 +15,7 @@ constexpr std::array<const char*, std::variant_size_v<Message>> kTypes = {
     "result",      "cancel",      "lost",           "attribute",  "shutdown",
     "leaving",     "facts",       "report",         "give_up",    "stored",
     "end_round",   "echo",        "fence",          "fence_step", "fence_step_ended",
-    "fence_ended", "forget_past", "write_dampened", "returned"};
+    "fence_ended", "forget_past", "write_dampened", "returned",   "power_on_ended"};
 
 Json version_to_json(const cib::Version& version) {
   return Json::array({version.admin_epoch, version.epoch, version.num_updates});
@@ -163,6 +163,7 @@ struct BodyWriter {
   Json operator()(const FenceStep& step) const { return to_json(step); }
   Json operator()(const FenceStepEnded& ended) const { return to_json(ended); }
   Json operator()(const FenceEnded& ended) const { return to_json(ended); }
+  Json operator()(const PowerOnEnded& ended) const { return to_json(ended); }
   Json operator()(const ForgetPast& forget) const {
     return {{"request", forget.request}, {"target", forget.target}};
   }
@@ -264,6 +265,9 @@ Message read_fencing_message(const std::string& type, const Json& body) {
   }
   if (type == "fence_ended") {
     return read_fence_ended(body);
+  }
+  if (type == "power_on_ended") {
+    return read_power_on_ended(body);
   }
   if (type == "forget_past") {
     return ForgetPast{body.at("request").get<std::uint64_t>(),

@@ -130,6 +130,12 @@ struct WriteDampened {
   std::uint64_t serial = 0;
 };
 
+/// The coordinator has done what it could to switch a fenced node on. From level 3 on.
+struct PowerOnEnded {
+  std::string id;       ///< of the reboot
+  std::string failure;  ///< empty if the node is on, or must stay off
+};
+
 /// The first message of a node that joins after it was fenced. From level 3 on.
 struct Returned {
   /// Fabric fencing has left its resources running, so it must not regain access to storage.
@@ -213,7 +219,7 @@ using Message =
     std::variant<Offer, Snapshot, EditCib, SwapCib, RunActions, OperationResult, OperationCancelled,
                  OperationLost, NodeAttribute, ShutdownNode, Leaving, Facts, PlanReport, GiveUp,
                  Stored, EndRound, Echo, FenceAsked, FenceStep, FenceStepEnded, FenceEnded,
-                 ForgetPast, WriteDampened, Returned>;
+                 ForgetPast, WriteDampened, Returned, PowerOnEnded>;
 
 /// `session` is the sender's; messages of another session than the replica knows are void.
 struct Envelope {

@@ -115,6 +115,7 @@ void Replica::forget_cluster() {
   facts_ = {};
   report_ = {};
   fencings_.clear();
+  power_ons_.clear();
   past_fencings_.clear();
   restarted_.clear();
   configured_.clear();
@@ -277,6 +278,9 @@ void Replica::change_level(int level) {
   }
   if (loses(Feature::protected_history)) {
     cib::forget_arrivals(document_);
+  }
+  if (loses(Feature::deferred_power_on)) {
+    power_ons_.clear();
   }
   if (loses(Feature::fencing)) {
     fencings_.clear();

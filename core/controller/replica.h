@@ -70,6 +70,10 @@ class Replica {
   const std::map<std::string, OrderedAction>& in_flight() const { return in_flight_; }
   /// Under way, by target.
   const std::map<std::string, fencing::Fencing>& fencings() const { return fencings_; }
+  /// Reboots that have succeeded, and whose targets may not be switched on yet; by target.
+  const std::map<std::string, fencing::Fencing>& power_ons() const { return power_ons_; }
+  /// One of fencings() or power_ons(), or null.
+  const fencing::Fencing* fencing_by_id(const std::string& id) const;
   /// Whether its target has joined anew since it began: then there is nobody to fence.
   bool is_back(const fencing::Fencing& fencing) const;
   /// Those that are over, the oldest first.
@@ -135,6 +139,8 @@ class Replica {
   /// A success is where the node counts as switched off, and not before.
   bool apply(const FenceEnded& ended, WallTime sent);
   void apply(const ForgetPast& forget);
+  /// False: there is no such record in power_ons().
+  bool apply(const PowerOnEnded& ended, WallTime sent);
   /// False: the member is not in fenced().
   bool apply_return(std::uint32_t from, const Returned& returned);
   void apply_shutdown(std::uint32_t from, WallTime sent);
@@ -176,6 +182,8 @@ class Replica {
   const std::pair<const std::uint32_t, Member>* find_member(const std::string& name) const;
   bool is_written_off(const std::string& node) const;
   void lose_executor(const std::string& name);
+  void cancel_power_on(const std::string& target);
+  void remember(fencing::PastFencing result, WallTime ended);
   void take_as_fenced(const std::string& target, const std::string& session);
 
   cib::Document document_;
@@ -192,6 +200,7 @@ class Replica {
   std::vector<PastConfiguration> past_;
   cib::Accepted accepted_;
   std::map<std::string, fencing::Fencing> fencings_;
+  std::map<std::string, fencing::Fencing> power_ons_;
   std::vector<fencing::PastFencing> past_fencings_;
   std::vector<std::uint64_t> done_;  ///< fingerprints of keys, the oldest first
   std::set<std::string> fenced_;

@@ -51,6 +51,23 @@ std::map<std::string, DampenedAttribute> read_dampened(const Json& json) {
   return dampened;
 }
 
+Json fencings_to_json(const std::map<std::string, fencing::Fencing>& fencings) {
+  Json list = Json::array();
+  for (const auto& [target, fencing] : fencings) {
+    list.push_back(to_json(fencing));
+  }
+  return list;
+}
+
+std::map<std::string, fencing::Fencing> read_fencings(const Json& list) {
+  std::map<std::string, fencing::Fencing> fencings;
+  for (const Json& entry : list) {
+    const fencing::Fencing fencing = read_fencing(entry);
+    fencings[fencing.target] = fencing;
+  }
+  return fencings;
+}
+
 }  // namespace
 
 std::string Replica::encode() const {
@@ -85,17 +102,16 @@ std::string Replica::encode() const {
   }
   if (supports(Feature::fencing)) {
     json["accepted"] = to_json(accepted_);
-    Json fencings = Json::array();
-    for (const auto& [target, fencing] : fencings_) {
-      fencings.push_back(to_json(fencing));
-    }
     Json past_fencings = Json::array();
     for (const fencing::PastFencing& past_fencing : past_fencings_) {
       past_fencings.push_back(to_json(past_fencing));
     }
-    json["fencings"] = std::move(fencings);
+    json["fencings"] = fencings_to_json(fencings_);
     json["past_fencings"] = std::move(past_fencings);
     json["done"] = done_;
+  }
+  if (supports(Feature::deferred_power_on)) {
+    json["power_ons"] = fencings_to_json(power_ons_);
   }
   if (supports(Feature::seamless_restart)) {
     json["fenced"] = fenced_;
@@ -138,14 +154,13 @@ Result<Replica> Replica::decode(const std::string& bytes) {
     if (replica.supports(Feature::fencing)) {
       replica.accepted_ = read_accepted(json.at("accepted"));
       replica.done_ = json.value("done", std::vector<std::uint64_t>());
-      for (const Json& entry : json.at("fencings")) {
-        fencing::Fencing fencing = read_fencing(entry);
-        const std::string target = fencing.target;
-        replica.fencings_[target] = std::move(fencing);
-      }
+      replica.fencings_ = read_fencings(json.at("fencings"));
       for (const Json& entry : json.at("past_fencings")) {
         replica.past_fencings_.push_back(read_past_fencing(entry));
       }
+    }
+    if (replica.supports(Feature::deferred_power_on)) {
+      replica.power_ons_ = read_fencings(json.at("power_ons"));
     }
     if (replica.supports(Feature::seamless_restart)) {
       replica.fenced_ = json.at("fenced").get<std::set<std::string>>();

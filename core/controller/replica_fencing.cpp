@@ -14,12 +14,23 @@ constexpr std::size_t kMostPast = 500;  ///< Pacemaker's; then the older half go
 constexpr const char* kFencedSession = "fenced";
 constexpr const char* kCutOffSession = "cut off";  ///< fenced in a cluster with fabric devices
 
+template <class Fencings>
+auto* find_in(Fencings& fencings, const std::string& id) {
+  const auto found = std::find_if(fencings.begin(), fencings.end(),
+                                  [&](const auto& entry) { return entry.second.id == id; });
+  return found == fencings.end() ? nullptr : &found->second;
+}
+
 }  // namespace
 
+const fencing::Fencing* Replica::fencing_by_id(const std::string& id) const {
+  const fencing::Fencing* found = find_in(fencings_, id);
+  return found != nullptr ? found : find_in(power_ons_, id);
+}
+
 fencing::Fencing* Replica::find_fencing(const std::string& id) {
-  const auto found = std::find_if(fencings_.begin(), fencings_.end(),
-                                  [&](const auto& entry) { return entry.second.id == id; });
-  return found == fencings_.end() ? nullptr : &found->second;
+  fencing::Fencing* found = find_in(fencings_, id);
+  return found != nullptr ? found : find_in(power_ons_, id);
 }
 
 const std::pair<const std::uint32_t, Member>* Replica::find_member(const std::string& name) const {
@@ -33,8 +44,18 @@ bool Replica::is_back(const fencing::Fencing& fencing) const {
   return member != nullptr && member->second.session != fencing.session;
 }
 
+/// The record stays until a running attempt has ended; a later fencing waits for that.
+void Replica::cancel_power_on(const std::string& target) {
+  if (const auto pending = power_ons_.find(target); pending != power_ons_.end()) {
+    pending->second.action = "off";
+  }
+}
+
 void Replica::apply(const FenceAsked& asked) {
   ++position_;
+  if (asked.action == "off") {
+    cancel_power_on(asked.target);
+  }
   const auto known = fencings_.find(asked.target);
   if (known != fencings_.end()) {
     if (asked.action == "off" || known->second.action == "on") {
@@ -80,14 +101,43 @@ bool Replica::apply(const FenceStepEnded& ended) {
 
 /// What the device did for a node that is gone nobody knows.
 void Replica::lose_executor(const std::string& name) {
-  for (auto& [target, fencing] : fencings_) {
-    for (fencing::Attempt& attempt : fencing.attempts) {
-      if (attempt.executor == name && attempt.outcome == fencing::Outcome::running) {
-        attempt.outcome = fencing::Outcome::lost;
-        attempt.reason = name + " was lost meanwhile";
+  for (auto* records : {&fencings_, &power_ons_}) {
+    for (auto& [target, fencing] : *records) {
+      for (fencing::Attempt& attempt : fencing.attempts) {
+        if (attempt.executor == name && attempt.outcome == fencing::Outcome::running) {
+          attempt.outcome = fencing::Outcome::lost;
+          attempt.reason = name + " was lost meanwhile";
+        }
       }
     }
   }
+}
+
+void Replica::remember(fencing::PastFencing result, WallTime ended) {
+  result.ended = ended;
+  past_fencings_.push_back(std::move(result));
+  if (past_fencings_.size() > kMostPast) {
+    past_fencings_.erase(past_fencings_.begin(), past_fencings_.begin() + kMostPast / 2);
+  }
+}
+
+bool Replica::apply(const PowerOnEnded& ended, WallTime sent) {
+  const fencing::Fencing* found = find_in(power_ons_, ended.id);
+  if (found == nullptr) {
+    return false;
+  }
+  const fencing::Fencing reboot = *found;
+  power_ons_.erase(reboot.target);
+  if (!ended.failure.empty()) {
+    remember({.target = reboot.target,
+              .action = "on",
+              .client = reboot.client,
+              .origin = reboot.origin,
+              .reason = reboot.target + " is fenced, but still off: " + ended.failure},
+             sent);
+  }
+  ++position_;
+  return true;
 }
 
 bool Replica::apply(const FenceEnded& ended, WallTime sent) {
@@ -98,6 +148,7 @@ bool Replica::apply(const FenceEnded& ended, WallTime sent) {
     if (find_member(target) != nullptr) {
       return false;  // it is there, whatever somebody says
     }
+    cancel_power_on(target);
   } else if (record == fencings_.end() || record->second.id != ended.id) {
     return false;
   } else {
@@ -106,17 +157,17 @@ bool Replica::apply(const FenceEnded& ended, WallTime sent) {
   const bool needless =
       !ended.result.succeeded && record != fencings_.end() && is_back(record->second);
   if (record != fencings_.end()) {
+    if (supports(Feature::deferred_power_on) && ended.result.succeeded && !ended.id.empty() &&
+        record->second.action == "reboot") {
+      power_ons_[target] = std::move(record->second);
+    }
     fencings_.erase(record);
   }
   ++position_;
   if (needless) {
     return true;  // nobody has failed
   }
-  past_fencings_.push_back(ended.result);
-  past_fencings_.back().ended = sent;
-  if (past_fencings_.size() > kMostPast) {
-    past_fencings_.erase(past_fencings_.begin(), past_fencings_.begin() + kMostPast / 2);
-  }
+  remember(ended.result, sent);
   if (ended.result.succeeded && ended.result.action != "on") {
     take_as_fenced(target, session);
   }

@@ -20,6 +20,7 @@
 #include "core/cib/query.h"
 #include "core/daemon/versions.h"
 #include "core/fencing/device.h"
+#include "core/fencing/watchdog_record.h"
 #include "core/membership/identity.h"
 
 namespace mainstay::daemon {
@@ -68,7 +69,9 @@ Daemon::Daemon(const Parts& parts, Store store, bool corosync)
                    }}),
       watchdog_(parts_.io, parts_.options.run_dir + "/had-quorum",
                 [this] {
-                  return controller_ && controller_->is_in_contact(executor::read_clocks().steady);
+                  // Not View::gathering: the others need not wait for the quorum device's timeout.
+                  return controller_ && controller_->is_in_contact(executor::read_clocks().steady,
+                                                                   engine_.until_missed());
                 }),
       engine_(parts_.io, manager_.is_systemd()),
       list_jobs_(parts_.io),
@@ -88,6 +91,11 @@ Status Daemon::start() {
     const std::chrono::seconds timeout(options.watchdog_timeout);
     if (auto armed = watchdog_.open(options.watchdog, timeout); !armed) {
       return armed;
+    }
+    if (watchdog_.timeout() == std::chrono::seconds(0)) {
+      notice(options.watchdog +
+             " stops when mainstayd dies (its driver lacks magic close), so it cannot fence this "
+             "node");
     }
   }
   await_signal();
@@ -149,11 +157,9 @@ void Daemon::on_view(const model::View& view) {
   tell_watchdog(view);
 }
 
-/// Of two hosts each may keep quorum without the other: then none is reset, and nobody may count on
-/// it.
 void Daemon::tell_watchdog(const model::View& view) {
-  constexpr std::size_t kFewest = 3;
-  const auto now = view.configured.size() < kFewest ? std::chrono::seconds(0) : watchdog_.timeout();
+  const auto now =
+      fencing::loser_loses_quorum(view) ? watchdog_.timeout() : std::chrono::seconds(0);
   if (std::exchange(told_watchdog_, now) != now) {
     const bool counts = now > std::chrono::seconds(0);
     handle(controller::AttributeSet{

@@ -21,15 +21,17 @@ class Watchdog {
  public:
   static constexpr std::chrono::seconds kFeedInterval{1};
 
-  /// `record`: a file that says, as long as this host is up, that it once had quorum. A daemon that
-  /// follows one that died must keep that state. `is_in_contact`: whether the last report of quorum
-  /// still holds.
+  /// `record`: a file that has, as long as this host is up, the time of the last feed with quorum.
+  /// A daemon that follows one that died must keep that deadline. `is_in_contact`: whether the last
+  /// report of quorum still holds.
   Watchdog(boost::asio::io_context& io, std::string record, std::function<bool()> is_in_contact);
 
   /// From here on the host is reset `timeout` after the last meal.
   Status open(const std::string& device, std::chrono::seconds timeout);
-  /// As the driver has it; none while there is no device.
-  std::chrono::seconds timeout() const { return timeout_; }
+  /// As the driver has it; 0 without a device, or with one that the end of this process disarms.
+  std::chrono::seconds timeout() const {
+    return outlives_process_ ? timeout_ : std::chrono::seconds(0);
+  }
   void set_quorum(bool quorate);
   /// Nothing runs here that others may start: the host can do without.
   void release();
@@ -38,11 +40,15 @@ class Watchdog {
 
  private:
   void feed();
+  void keep_earlier_deadline();
+  void write_record() const;
 
   std::string record_;
   std::function<bool()> is_in_contact_;
   UniqueFd device_;
   std::chrono::seconds timeout_{0};
+  bool outlives_process_ = true;
+  bool is_shortened_ = false;  ///< the driver has less than timeout_
   bool quorate_ = false;
   bool had_quorum_ = false;
   bool starves_ = false;

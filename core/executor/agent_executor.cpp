@@ -315,6 +315,13 @@ class AgentExecutor::Engine {
     if (verdict.declined && retry_as_script(job, verdict)) {
       return;
     }
+    // Fencing must not depend on a plugin that has crashed or was given up on.
+    if (verdict.status == model::OperationStatus::error && is_plugin(job->host) &&
+        job->request.agent.standard == "stonith" &&
+        has_script(options_.scripts, job->request.agent)) {
+      send_to(kFenceHost, job);
+      return;
+    }
     if (std::string doubt = started_.doubt(job->request, verdict.status, verdict.exit_code);
         !doubt.empty()) {
       verdict.status = model::OperationStatus::done;
@@ -371,7 +378,7 @@ class AgentExecutor::Engine {
     if (!job->request.force_shell && is_plugin(job->host) &&
         has_script(options_.scripts, job->request.agent)) {
       job->outcome.note = "shell agent used: " + verdict.reason;
-      send_to("", job);
+      send_to(script_host(job->request.agent), job);
       return true;
     }
     verdict.exit_code = model::kOcfErrConfigured;

@@ -27,7 +27,8 @@ const NativeAgent* find_native(const Catalog& catalog, const model::ActionReques
 std::string unknown_parameter(const NativeAgent& agent, const model::ActionRequest& request) {
   for (const auto& [name, value] : request.parameters) {
     const bool of_the_cluster =
-        name == "OCF_CHECK_LEVEL" || name.starts_with("CRM_meta_") || name == "crm_feature_set";
+        name == "OCF_CHECK_LEVEL" || name.starts_with("CRM_meta_") || name == "crm_feature_set" ||
+        (agent.standard == "stonith" && (name.starts_with("pcmk_") || name == "action"));
     if (!of_the_cluster && std::find(agent.parameters.begin(), agent.parameters.end(), name) ==
                                agent.parameters.end()) {
       return name;
@@ -89,6 +90,10 @@ model::AgentName resolved(const Catalog& catalog, const model::AgentName& name) 
   return name;
 }
 
+std::string script_host(const model::AgentName& name) {
+  return name.standard == "stonith" ? kFenceHost : "";
+}
+
 Route route(const Catalog& catalog, const model::ActionRequest& request,
             const std::function<bool(const model::AgentName&)>& has_script) {
   const model::AgentName& name = request.agent;
@@ -96,23 +101,30 @@ Route route(const Catalog& catalog, const model::ActionRequest& request,
   // Looks at the disk: only when it matters.
   const auto script = [&] { return has_script(name); };
   if (native == nullptr) {
-    return script() ? Route{name.standard == "stonith" ? kFenceHost : "", "", ""}
+    return script() ? Route{script_host(name), "", ""}
                     : Route{"", "", "agent " + name.text() + " is not installed"};
   }
   if (request.force_shell) {
-    return script() ? Route{"", "shell agent used: agent-implementation=shell", ""}
+    return script() ? Route{script_host(name), "shell agent used: agent-implementation=shell", ""}
                     : Route{"", "",
                             "agent-implementation=shell, but no script " + name.text() +
                                 " is installed"};
   }
   // Units take no parameters and ignore what they are given, as with Pacemaker.
-  const std::string unknown =
-      name.standard == "ocf" ? unknown_parameter(*native, request) : std::string();
+  const std::string unknown = name.standard == "ocf" || name.standard == "stonith"
+                                  ? unknown_parameter(*native, request)
+                                  : std::string();
   if (unknown.empty()) {
     return {native->file, "", ""};
   }
   if (script()) {
-    return {"", "shell agent used: the native one does not know parameter '" + unknown + "'", ""};
+    return {script_host(name),
+            "shell agent used: the native one does not know parameter '" + unknown + "'", ""};
+  }
+  if (name.standard == "stonith") {  // an ignored parameter could select another machine
+    return {
+        "", "",
+        "parameter '" + unknown + "' needs the script " + name.type + ", which is not installed"};
   }
   return {native->file, "parameter '" + unknown + "' is not known to the agent and was ignored",
           ""};

@@ -67,4 +67,7 @@ struct Route {
 Route route(const Catalog& catalog, const model::ActionRequest& request,
             const std::function<bool(const model::AgentName&)>& has_script);
 
+/// The Route::host that runs the script of this agent.
+std::string script_host(const model::AgentName& name);
+
 }  // namespace mainstay::executor

@@ -290,7 +290,8 @@ void StartedResources::ended(const model::ActionRequest& action, model::Operatio
     interrupted_.erase(action.resource);
     set_unfinished(action.resource, "");
   } else if (effect == Effect::starts) {
-    if (is_refused(status, exit_code)) {
+    // The source of a migration may have moved the resource here without this agent.
+    if (is_refused(status, exit_code) && action.action != "migrate_from") {
       Started entry = entry_of(action);
       entry.refused = true;
       keep(action.resource, std::move(entry));

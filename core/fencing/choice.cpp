@@ -19,18 +19,47 @@ class Choice {
       : fencing_(fencing), means_(means), random_(random) {}
 
   Next next() const {
-    const std::vector<Attempt>& tried = fencing_.attempts;
-    if (std::any_of(tried.begin(), tried.end(),
-                    [](const Attempt& it) { return it.outcome == Outcome::running; })) {
+    if (is_running()) {
       return Wait{};
     }
-    const std::optional<Next> found = fencing_.action == "on" ? by_all_that_unfence()
+    const std::optional<Next> found = unfences_member()       ? by_all_that_unfence()
                                       : means_.levels.empty() ? by_any_device()
                                                               : by_level();
     return found ? *found : Next(Failed{reason()});
   }
 
+  Next next_power_on() const {
+    if (is_running()) {
+      return Wait{};
+    }
+    bool is_on = true;
+    for (const Device& it : means_.devices) {
+      if (!awaits_power_on(it) || has_succeeded(it, "on")) {
+        continue;
+      }
+      if (auto next = attempt(it, "on")) {
+        return *next;
+      }
+      is_on = false;
+    }
+    return is_on ? Next(Succeeded{}) : Next(Failed{reason("on")});
+  }
+
  private:
+  bool is_running() const {
+    return std::any_of(fencing_.attempts.begin(), fencing_.attempts.end(),
+                       [](const Attempt& it) { return it.outcome == Outcome::running; });
+  }
+
+  /// Otherwise "on" is an operator's request to switch the target on, by any of its devices.
+  bool unfences_member() const {
+    const auto unfences = [this](const Device& it) { return it.unfences && is_for_target(it); };
+    return fencing_.action == "on" &&
+           (!means_.by_operator ||
+            (!fencing_.session.empty() &&
+             std::any_of(means_.devices.begin(), means_.devices.end(), unfences)));
+  }
+
   const Device* device(const std::string& id) const {
     const auto found = std::find_if(means_.devices.begin(), means_.devices.end(),
                                     [&](const Device& it) { return it.id == id; });
@@ -73,12 +102,16 @@ class Choice {
         fencing_.attempts.begin(), fencing_.attempts.end(),
         [&](const Attempt& it) { return it.action != "list" && it.action != "status"; });
     const bool harms = action == "off" || action == "reboot";
+    if (by.kind == DeviceKind::watchdog && !harms) {
+      return std::nullopt;
+    }
+    const Device there = as_on_node(by, place);
     return Attempt{.device = by.id,
                    .action = action,
                    .executor = place,
-                   .delay = delay_of(by, fencing_.target, action, random_) +
+                   .delay = delay_of(there, fencing_.target, action, random_) +
                             (is_first && harms ? means_.delay : Duration{0}),
-                   .timeout = timeout_of(by, action, means_.timeout),
+                   .timeout = timeout_of(there, action, means_.timeout),
                    .kind = by.kind};
   }
 
@@ -94,9 +127,10 @@ class Choice {
 
   /// Whether it can fence the target, as far as that node knows; none: it must ask.
   std::optional<bool> is_capable(const Device& by, const std::string& place) const {
-    const std::string question = question_of(by);
+    const Device there = as_on_node(by, place);
+    const std::string question = question_of(there);
     if (question.empty()) {
-      return can_fence(by, fencing_.target);
+      return can_fence(there, fencing_.target);
     }
     const Attempt* answer = tried_from(by, question, place);
     return answer == nullptr ? std::nullopt : std::optional(answer->outcome == Outcome::succeeded);
@@ -131,7 +165,8 @@ class Choice {
         if (silent || !capable.value_or(true)) {
           continue;
         }
-        if (auto next = attempt(it, capable ? fencing_.action : question_of(it), place)) {
+        if (auto next = attempt(it, capable ? fencing_.action : question_of(as_on_node(it, place)),
+                                place)) {
           return next;
         }
       }
@@ -185,19 +220,17 @@ class Choice {
     return std::nullopt;
   }
 
-  /// What a reboot has switched off, in a level that then failed, too. The target was off, which is
-  /// what counts: whether it comes back does not.
-  std::optional<Next> switch_on(const std::string& delegate) const {
-    for (const Device& it : means_.devices) {
-      if (fencing_.action != "reboot" || !has_succeeded(it, "off") || tried(it, "on") != nullptr ||
-          stays_off(it)) {
-        continue;
-      }
-      if (auto next = attempt(it, "on")) {
-        return next;
-      }
-    }
-    return Succeeded{delegate};
+  /// The target was off, which is what counts: whether it comes back does not.
+  Next switch_on(const std::string& delegate) const {
+    const Next next = means_.defers_power_on ? Next(Succeeded{}) : next_power_on();
+    return std::holds_alternative<Attempt>(next) ? next : Succeeded{delegate};
+  }
+
+  /// Also true for a device of a level that then failed. Only the agent's host can tell whether a
+  /// deferred reboot has left the target off.
+  bool awaits_power_on(const Device& by) const {
+    return fencing_.action == "reboot" && !stays_off(by) &&
+           (has_succeeded(by, "off") || (means_.defers_power_on && has_succeeded(by, "reboot")));
   }
 
   /// A fabric device leaves the target running, so "on" would give it access to the data again.
@@ -209,10 +242,12 @@ class Choice {
     return told != device.parameters.end() && told->second == "off";
   }
 
-  std::string reason() const {
+  /// `action`: only the attempts of that action count.
+  std::string reason(const std::string& action = {}) const {
     std::vector<std::string> said;
     for (const Attempt& it : fencing_.attempts) {
-      if (it.outcome != Outcome::succeeded) {  // also of devices that do not know the target
+      // Also of devices that do not know the target.
+      if (it.outcome != Outcome::succeeded && (action.empty() || it.action == action)) {
         said.push_back(formatted("{} from {}: {}", it.device, it.executor,
                                  it.reason.empty() ? "failed" : it.reason));
       }
@@ -246,6 +281,20 @@ class Choice {
 
 Next next(const Fencing& fencing, const Means& means, std::uint64_t random) {
   return Choice(fencing, means, random).next();
+}
+
+Next next_power_on(const Fencing& reboot, const Means& means) {
+  return Choice(reboot, means, 0).next_power_on();
+}
+
+/// A host with two power supplies runs on while one outlet is off.
+bool proves_target_off(const Device& device, const Means& means) {
+  const auto shares_level = [&](const Level& level) {
+    return level.devices.size() > 1 &&
+           std::find(level.devices.begin(), level.devices.end(), device.id) != level.devices.end();
+  };
+  return device.kind == DeviceKind::agent && !device.unfences &&
+         std::none_of(means.levels.begin(), means.levels.end(), shares_level);
 }
 
 }  // namespace mainstay::fencing

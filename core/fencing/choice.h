@@ -32,4 +32,12 @@ using Next = std::variant<Wait, Attempt, Succeeded, Failed>;
 /// `random` is for the delay of the attempt.
 Next next(const Fencing& fencing, const Means& means, std::uint64_t random);
 
+/// Completes a reboot that succeeded with Means::defers_power_on: each device that switched the
+/// target off switches it on, from one node after the other. Failed: the target is still off.
+Next next_power_on(const Fencing& reboot, const Means& means);
+
+/// Whether a power state "off" on this device proves that the target cannot fence anyone, so that
+/// the attempt's delay has no purpose.
+bool proves_target_off(const Device& device, const Means& means);
+
 }  // namespace mainstay::fencing

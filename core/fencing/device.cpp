@@ -8,7 +8,9 @@
 #include <charconv>
 #include <limits>
 #include <optional>
+#include <utility>
 
+#include "core/base/format.h"
 #include "core/cib/duration.h"
 
 namespace mainstay::fencing {
@@ -17,10 +19,6 @@ namespace {
 std::string parameter(const Device& device, const std::string& name) {
   const auto found = device.parameters.find(name);
   return found == device.parameters.end() ? std::string() : found->second;
-}
-
-bool is_same_node(std::string_view a, std::string_view b) {
-  return a.size() == b.size() && ::strncasecmp(a.data(), b.data(), a.size()) == 0;
 }
 
 std::vector<std::string_view> words(std::string_view text, std::string_view separators) {
@@ -35,19 +33,33 @@ std::vector<std::string_view> words(std::string_view text, std::string_view sepa
   return found;
 }
 
-/// The target's value in "node1:1;node2:2,3".
+/// The target's value in "node1:1;node2:2,3". A backslash escapes the next character. If a node is
+/// named twice, the last entry counts.
 std::optional<std::string> mapped(const std::string& map, std::string_view target) {
-  for (const std::string_view entry : words(map, "; \t\n")) {
-    const std::size_t end = entry.find_first_of(":=");
-    if (end != std::string_view::npos && is_same_node(entry.substr(0, end), target)) {
-      return std::string(entry.substr(end + 1));
+  std::optional<std::string> found;
+  std::optional<std::string> name;
+  std::string word;
+  bool is_escaped = false;
+  for (const char c : map + ";") {
+    if (std::exchange(is_escaped, false)) {
+      word += c;
+    } else if (c == '\\') {
+      is_escaped = true;
+    } else if ((c == ':' || c == '=') && !name) {
+      name = std::exchange(word, {});
+    } else if (std::string_view("; \t\n").find(c) == std::string_view::npos) {
+      word += c;
+    } else {
+      found = name && is_same_node(*name, target) ? word : found;
+      name.reset();
+      word.clear();
     }
   }
-  return std::nullopt;
+  return found;
 }
 
 std::string check_of(const Device& device) {
-  const std::string told = parameter(device, "pcmk_host_check");
+  const std::string told = lower_case(parameter(device, "pcmk_host_check"));
   const bool listed =
       !parameter(device, "pcmk_host_list").empty() || !parameter(device, "pcmk_host_map").empty();
   return !told.empty() ? told : listed ? "static-list" : "dynamic-list";
@@ -63,6 +75,18 @@ Duration base_delay(const Device& device, const std::string& target) {
 }
 
 }  // namespace
+
+bool is_same_node(std::string_view a, std::string_view b) {
+  return a.size() == b.size() && ::strncasecmp(a.data(), b.data(), a.size()) == 0;
+}
+
+Device as_on_node(Device device, const std::string& node) {
+  if (const auto own = device.parameters_by_node.find(node);
+      own != device.parameters_by_node.end()) {
+    device.parameters = own->second;
+  }
+  return device;
+}
 
 std::string question_of(const Device& device) {
   const std::string check = check_of(device);
@@ -122,9 +146,11 @@ model::ActionRequest request_for(const Device& device, const std::string& target
   request.agent = device.agent;
   request.action = action;
   request.parameters = device.parameters;
-  request.meta = {
-      {kDeviceMeta, device.id}, {kTargetMeta, target}, {kPortMeta, port_of(device, target)}};
+  request.meta = {{agent::kDeviceMeta, device.id},
+                  {agent::kTargetMeta, target},
+                  {agent::kPortMeta, port_of(device, target)}};
   request.timeout = timeout;
+  request.force_shell = device.force_shell;
   return request;
 }
 

@@ -3,10 +3,12 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "core/agent/fence_meta.h"
 #include "core/base/time.h"
 #include "core/fencing/record.h"
 #include "core/model/agent_name.h"
@@ -31,8 +33,14 @@ struct Device {
   /// the node itself asks for (fence_scsi).
   bool unfences = false;
   DeviceKind kind = DeviceKind::agent;
+  bool force_shell = false;  ///< agent-implementation=shell
+  /// Where rules give a node other parameters, such as its own route to the device.
+  std::map<std::string, model::Values> parameters_by_node{};
   bool operator==(const Device&) const = default;
 };
+
+/// The device with the parameters that apply when `node` runs it.
+Device as_on_node(Device device, const std::string& node);
 
 inline bool uses(const Attempt& attempt, const Device& device) {
   return attempt.kind == device.kind && attempt.device == device.id;
@@ -54,12 +62,8 @@ Duration delay_of(const Device& device, const std::string& target, std::string_v
 /// For all tries of the agent together; `usual`: without a pcmk_ACTION_timeout.
 Duration timeout_of(const Device& device, std::string_view action, Duration usual);
 
-/// What an agent's run says of whom it fences, beside the meta attributes of every action.
-inline constexpr const char* kTargetMeta = "fence_target";
-inline constexpr const char* kPortMeta = "fence_port";
-inline constexpr const char* kDeviceMeta = "fence_device";
-/// Set on the "on" that completes a reboot. The agent's metadata decides whether it is run.
-inline constexpr const char* kCompletesRebootMeta = "fence_completes_reboot";
+/// Node names are compared without regard to case.
+bool is_same_node(std::string_view a, std::string_view b);
 
 /// How many actions of the device one node may run at a time (pcmk_action_limit).
 std::size_t action_limit(const Device& device);

@@ -109,11 +109,17 @@ std::vector<Device> devices_of(const ClusterState& state, const std::string& tar
         !known.insert(resource.base).second) {
       continue;
     }
+    const auto implementation = resource.meta.find("agent-implementation");
     devices.push_back({.id = resource.base,
                        .agent = resource.agent,
                        .parameters = resource.parameters.common,
                        .places = places_of(state, index, target, places),
-                       .unfences = resource.provides_unfencing});
+                       .unfences = resource.provides_unfencing,
+                       .force_shell = implementation != resource.meta.end() &&
+                                      implementation->second == "shell"});
+    for (const auto& [node, values] : resource.parameters.by_node) {
+      devices.back().parameters_by_node[state.nodes[static_cast<std::size_t>(node)].name] = values;
+    }
   }
   return devices;
 }
@@ -250,11 +256,11 @@ std::vector<Level> levels_of(const pugi::xml_node& configuration, const std::str
                                                    permanent_attribute(configuration, target,
                                                                        attribute.c_str()) == value
                                              : matches(pattern, target))
-                          : name == target;
+                          : is_same_node(name, target);
     if (!fits || index < 1 || index > kMostLevels) {
       continue;
     }
-    const std::string key = formatted("{}\n{}\n{}\n{}", name, pattern, attribute, value);
+    const std::string key = formatted("{}\n{}\n{}\n{}", name.empty(), pattern, attribute, value);
     auto entry = std::find_if(entries.begin(), entries.end(),
                               [&](const Entry& known) { return known.key == key; });
     if (entry == entries.end()) {

@@ -29,6 +29,10 @@ struct Means {
   Duration delay{0};
   /// The target's attributes that say with which devices it was unfenced, once that is done.
   model::Values unfenced_attributes{};
+  /// A reboot has succeeded as soon as the target is off; next_power_on() decides the rest.
+  bool defers_power_on = false;
+  /// An operator requested the fencing, and not the cluster.
+  bool by_operator = false;
 };
 
 /// The built-in watchdog device, or null if the target's watchdog cannot be relied on.

@@ -7,6 +7,7 @@
 #include <string>
 
 #include "core/cib/document.h"
+#include "core/model/view.h"
 
 namespace mainstay::fencing {
 
@@ -18,5 +19,12 @@ std::optional<std::string> recorded_watchdog(const cib::Document& document,
 /// configuration does not list the node.
 cib::Change record_watchdog(const cib::Document& document, const std::string& node,
                             const std::optional<std::string>& timeout);
+
+/// Whether the watchdog can fence in this cluster. With two nodes it requires a quorum device,
+/// because otherwise both keep their quorum or the survivor loses it, too.
+inline bool loser_loses_quorum(const model::View& view) {
+  return view.configured.size() > 2 ||
+         (view.configured.size() == 2 && view.quorum.device_votes > 0 && !view.quorum.two_node);
+}
 
 }  // namespace mainstay::fencing

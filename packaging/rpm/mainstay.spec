@@ -37,7 +37,7 @@ Source0:        %{name}-%{version}.tar.gz
 %if %{defined fedora} || %{defined rhel}
 BuildRequires:  cmake >= 3.25, gcc-c++ >= 11, ninja-build, systemd-rpm-macros
 BuildRequires:  boost-devel >= 1.74, cli11-devel, fmt-devel, json-devel, pugixml-devel, sdbus-cpp-devel
-BuildRequires:  bzip2-devel, corosynclib-devel, libcap-ng-devel, libmount-devel, libnl3-devel, nettle-devel, openssl-devel >= 3, pam-devel, systemd-devel
+BuildRequires:  bzip2-devel, corosynclib-devel, libcap-ng-devel, libmount-devel, libnl3-devel, nettle-devel, OpenIPMI-devel, openssl-devel >= 3, pam-devel, systemd-devel
 %if %{with check}
 BuildRequires:  gtest-devel, gmock-devel, google-benchmark-devel, python3
 %endif

@@ -59,8 +59,8 @@ set_tests_properties(night_drbd PROPERTIES LABELS "night;hosts" TIMEOUT 600 SKIP
 add_test(NAME night_fencing COMMAND ${MAINSTAY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/fencing.py --all)
 set_tests_properties(night_fencing PROPERTIES LABELS "night;hosts" TIMEOUT 1800 SKIP_RETURN_CODE 77)
 
-# Ten situations beside Pacemaker; a disk that hosts share, with Debian's sbd, which is fetched.
-foreach(script fencing_parity sbd)
+# Ten situations beside Pacemaker; a disk that hosts share, with Debian's sbd, which is fetched; the fast profile.
+foreach(script fencing_parity sbd fast_failover fencing_benchmark)
   add_test(NAME night_${script} COMMAND ${MAINSTAY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/${script}.py)
   set_tests_properties(night_${script} PROPERTIES LABELS "night;hosts" TIMEOUT 3600 SKIP_RETURN_CODE 77)
 endforeach()

@@ -134,14 +134,14 @@ class Story:
 
     def early_return(self):
         self.admin.chapter("node1 is back before its device answers, and is left alone")
-        self.admin.type("node2", "mainstay stonith update ipmi-node1 power_wait=15")
+        self.admin.type("node2", "mainstay stonith update ipmi-node1 power_wait=15 pcmk_reboot_action=reboot")
         before = len(self.bmcs.switched)
         self.lab.hosts["node1"].power_off()
         poll("node1 to be switched on", lambda: self.bmcs.switched[before:], 90)
         self.all_is_well("node1")
         self.admin.type("node2", "journalctl -u mainstayd -g 'need not be fenced any more'", expect="node1 is back")
         self.admin.claim(self.bmcs.switched[before:] == [("node1", "on")], "node1 was switched on once, and not off again")
-        self.admin.type("node2", "mainstay stonith update ipmi-node1 power_wait=")
+        self.admin.type("node2", "mainstay stonith update ipmi-node1 power_wait= pcmk_reboot_action=")
 
     def second_level(self):
         self.admin.chapter("The first device is dead: the second level switches node1 off")

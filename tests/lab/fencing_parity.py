@@ -17,6 +17,7 @@ from dataclasses import dataclass, field
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
+from lab.process import poll  # noqa: E402
 from lab.running import ROOT, run_script  # noqa: E402
 
 HERE = os.path.dirname(os.path.abspath(__file__))
@@ -142,6 +143,9 @@ class Trial:
         next(course)
         self.lab.client.wait_answer(self.lab.client.wait_outage(begin), timeout=120)
         self.until(HISTORY, expect='status="success"', reject='status="pending"')
+        if situation not in STAY_OFF:
+            poll("node1 to be switched on", lambda: self.bmcs.is_on("node1"), 60)
+            self.until("crm_mon -1", expect=r"Online: \[ node1 node2 \]")
         seen = Seen({"devices": self.asked()})
         if not self.bmcs.is_on("node1"):
             seen.aspects["node1"] = "off: " + self.node_state()
@@ -167,7 +171,8 @@ class Trial:
         for _, what in sorted(lines):
             if found[-1:] != [what]:
                 found.append(what)
-        return ", ".join(found)
+        # mainstay splits the reboot by one device, to fail over before the "on".
+        return re.sub(r"^((?:.*, )?)(\S+) off (\S+), \2 on \3$", r"\1\2 reboot \3", ", ".join(found))
 
     def node_state(self):
         text = self.do("cibadmin --query --xpath \"//node_state[@uname='node1']\"").out
@@ -273,6 +278,7 @@ SITUATIONS = {
     "stonith_admin --fence": operator_switches_off,
     "the device is dead, stonith_admin --confirm": device_is_dead,
 }
+STAY_OFF = (power_lost_stays_off, operator_switches_off, device_is_dead)
 
 
 def compare(found):

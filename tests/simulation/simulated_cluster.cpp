@@ -557,7 +557,7 @@ void SimulatedCluster::begin_action(std::uint32_t id, const std::string& resourc
       take_effect(later, request);
     } else if (const Duration late = behaviour_of(resource).late; late > Duration{0}) {
       at(late,
-         [this, request] { switch_power(request.meta.at(fencing::kTargetMeta), request.action); });
+         [this, request] { switch_power(request.meta.at(agent::kTargetMeta), request.action); });
     }
     auto& queue = later.queues[resource];
     queue.pop_front();
@@ -591,7 +591,7 @@ void SimulatedCluster::switch_power(const std::string& node, const std::string& 
 
 void SimulatedCluster::take_effect(Host& host, const model::ActionRequest& request) {
   const std::string& resource = request.resource;
-  if (const auto target = request.meta.find(fencing::kTargetMeta);
+  if (const auto target = request.meta.find(agent::kTargetMeta);
       request.agent.standard == "stonith" && target != request.meta.end()) {
     const bool asks = request.action == "list" || request.action == "status";
     if (!asks && !behaviour_of(resource).lies) {

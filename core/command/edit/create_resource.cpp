@@ -63,7 +63,10 @@ std::vector<OperationArguments> default_operations(const CreateArguments& argume
   for (const agent::ActionInfo& action :
        metadata ? metadata->actions : decltype(metadata->actions){}) {
     const bool monitor = action.name == "monitor";
-    if (!is_configurable(action.name) || given.contains(action.name) ||
+    // A fence device starts and stops with the default timeouts.
+    const bool is_of_device = metadata->standard == "stonith" && !monitor && !action.timeout &&
+                              cib::is_one_of(action.name, {"start", "stop"});
+    if (!is_configurable(action.name) || is_of_device || given.contains(action.name) ||
         (arguments.no_default_ops && !monitor)) {
       continue;
     }
@@ -85,6 +88,15 @@ std::vector<OperationArguments> default_operations(const CreateArguments& argume
   return result;
 }
 
+bool provides_unfencing(const model::AgentName& agent, const agent::AgentInfo* metadata) {
+  if (metadata == nullptr) {
+    return cib::is_one_of(agent.type, {"fence_scsi", "fence_mpath"});
+  }
+  return std::any_of(
+      metadata->actions.begin(), metadata->actions.end(),
+      [](const agent::ActionInfo& it) { return it.name == "on" && it.automatic && it.on_target; });
+}
+
 void append_primitive(pugi::xml_node parent, const CreateArguments& arguments,
                       const model::AgentName& agent, const agent::AgentInfo* metadata) {
   pugi::xml_node primitive = parent.append_child("primitive");
@@ -97,7 +109,7 @@ void append_primitive(pugi::xml_node parent, const CreateArguments& arguments,
   append_nvpairs(primitive, "instance_attributes", arguments.id + "-instance_attributes",
                  arguments.parameters);
   Options meta = arguments.meta;
-  if (agent.standard == "stonith" && cib::is_one_of(agent.type, {"fence_scsi", "fence_mpath"})) {
+  if (agent.standard == "stonith" && provides_unfencing(agent, metadata)) {
     meta["provides"] = "unfencing";  // each host asks for its own access to the disks
   }
   append_nvpairs(primitive, "meta_attributes", arguments.id + "-meta_attributes", meta);

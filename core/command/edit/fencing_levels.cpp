@@ -149,6 +149,11 @@ agent::AgentInfo as_device(agent::AgentInfo info) {
       parameter.required = false;
     }
   }
+  for (const char* action : {"start", "stop"}) {  // the cluster's own, but they take timeouts
+    if (!agent::has_action(info, action)) {
+      info.actions.push_back({.name = action});
+    }
+  }
   const auto add = [&](const std::string& name, const std::string& text) {
     agent::ParameterInfo parameter;
     parameter.name = name;

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include <pugixml.hpp>
+
 #include "core/base/format.h"
 #include "core/cib/duration.h"
 #include "core/command/show/fencing_forecast.h"
@@ -123,6 +125,17 @@ Words fencing_faults(const cib::Document& cib, const model::ClusterState& state)
         "the one that is to survive a pcmk_delay_base, or set priority-fencing-delay and give a "
         "resource a priority",
         nodes[0], nodes[1]));
+  }
+  for (const pugi::xml_node& level :
+       cib.root().child("configuration").child("fencing-topology").children()) {
+    const std::string target = level.attribute("target").value();
+    const auto is_target = [&](const model::NodeState& node) {
+      return fencing::is_same_node(node.name, target);
+    };
+    if (!target.empty() && std::ranges::none_of(state.nodes, is_target)) {
+      faults.push_back(formatted("fencing level {} is for {}, which is not a node",
+                                 level.attribute("index").value(), target));
+    }
   }
   const std::vector<Device> devices = means.empty() ? std::vector<Device>() : means[0].devices;
   for (const Device& device : devices) {

@@ -10,6 +10,7 @@ Every lab has them, as `lab.bmcs`:
 import os
 import socket
 import subprocess
+import sys
 import threading
 
 from .errors import LabError
@@ -19,6 +20,7 @@ INTERFACE, BRIDGE, PREFIX = "eth2", "management", "10.20.30"
 FIRST = 100  # PREFIX.101 is the BMC of the host with number 1
 USER, PASSWORD = "fencer", "cHaSsIs7"
 RACE_DELAY = "5s"
+REDFISH = os.path.join(os.path.dirname(os.path.abspath(__file__)), "redfish_mock.py")
 
 LAN = """name "{name}"
 set_working_mc 0x20
@@ -54,6 +56,8 @@ class Bmcs:
         self._lock = threading.Lock()
         self._boots = {}
         self.switched = []  # (host, "off" or "on"), as the BMCs did it
+        self.dead_boards = set()  # hosts that accept "on" and stay off
+        self.ignoring_off = set()  # hosts that accept "off" and stay on
         os.mkdir(self._folder)
         lab.network.add_network(INTERFACE, BRIDGE, PREFIX)
         self._namespace = lab.network.add_guest("bmc", INTERFACE, f"{PREFIX}.{FIRST}")
@@ -110,6 +114,17 @@ class Bmcs:
                 ["ip", "netns", "exec", self._namespace, "ipmi_sim", "-n", "-c", f"{folder}/lan.conf", "-f",
                  f"{folder}/commands", "-s", f"{folder}/state"], stdin=subprocess.DEVNULL, stdout=log, stderr=log)
 
+    def start_redfish(self, host):
+        """Gives the BMC a mock of a Redfish service, and returns the parameters for fence_redfish."""
+        folder, address = f"{self._folder}/{host}", self.address(host)
+        call("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=bmc", "-days", "1",
+             "-keyout", f"{folder}/key.pem", "-out", f"{folder}/certificate.pem")
+        server = subprocess.Popen(["ip", "netns", "exec", self._namespace, sys.executable, "-B", REDFISH, address, folder, USER, PASSWORD],
+                                  stdin=subprocess.DEVNULL, stdout=subprocess.PIPE)
+        self._running[f"{host} redfish"] = server
+        server.stdout.readline()
+        return f"ip={address} username={USER} password={PASSWORD}"
+
     def end(self, host):
         """The BMC itself is dead."""
         process = self._running.pop(host, None)
@@ -156,6 +171,8 @@ class Bmcs:
             booting = host.name in self._boots and self._boots[host.name].is_alive()
             if verb == "get":
                 return f"{what}:{int(booting or host.pid is not None)}\n"
+            if (value == ["1"] and host.name in self.dead_boards) or (value == ["0"] and host.name in self.ignoring_off):
+                return ""
             if what == "reset" or value == ["0"]:
                 if booting:
                     self._boots[host.name].join()

@@ -131,6 +131,9 @@ struct CibCommand {
 
   /// `cib push NAME=VALUE` saves the CIB, adds that attribute to node1 in an editor, and pushes it.
   void push(command::Snapshot file) const {
+    if (!node.daemon->controller()->info().quorate) {
+      return;  // Its epoch may equal that of another configuration in the quorate partition.
+    }
     const cib::Version version = file.cib.version();
     const auto change = build_change(file, {"node", "attribute", "node1", args.back()});
     if (!change || !file.cib.apply(change->edits, {}, file.now.utc)) {

@@ -5,6 +5,7 @@
 
 #include "core/cib/accepted.h"
 #include "core/fencing/device.h"
+#include "core/fencing/watchdog_record.h"
 #include "tests/simulation/generated/initial_cib.h"
 #include "tests/simulation/generated/world.h"
 
@@ -188,7 +189,7 @@ void Daemon::on_view(const model::View& view) {
     handle(controller::AttributeSet{
         {.name = "#version", .value = std::to_string(level_), .is_private = true}});
   }
-  const bool counts = has_watchdog(world_.scenario) && view.configured.size() > 2;
+  const bool counts = has_watchdog(world_.scenario) && fencing::loser_loses_quorum(view);
   if (std::exchange(watchdog_counts_, counts) != counts) {
     handle(controller::AttributeSet{
         {.name = fencing::kWatchdogAttribute,
@@ -237,7 +238,8 @@ void Daemon::write_next() {
 void Daemon::feed_watchdog() {
   node_.has_settled_with_quorum =
       node_.has_settled_with_quorum || (quorate_ && controller_->info().idle);
-  if (!node_.had_quorum || (quorate_ && controller_->is_in_contact(world_.loop.now()))) {
+  if (!node_.had_quorum ||
+      (quorate_ && controller_->is_in_contact(world_.loop.now(), kFailureDetection))) {
     node_.feed_watchdog();
   }
   after(kFeedInterval, [this] { feed_watchdog(); });

@@ -10,7 +10,7 @@ namespace mainstay::generated {
 namespace {
 
 void switch_device(World& world, Node& target, const model::ActionRequest& request) {
-  const std::string& device = request.meta.at(fencing::kDeviceMeta);
+  const std::string& device = request.meta.at(agent::kDeviceMeta);
   // SCSI reservations have no reboot; the fence host runs "off" instead.
   const bool is_fabric = request.agent.type == "fence_scsi";
   world.trace("{} switches {}: {}", device, target.name, request.action);
@@ -19,13 +19,25 @@ void switch_device(World& world, Node& target, const model::ActionRequest& reque
     target.switched_off.insert(device);
     target.update_power();
   }
-  if (request.action == "on" || (request.action == "reboot" && !is_fabric)) {
+  const bool stays_off = is_fabric || request.meta.contains(agent::kDefersPowerOnMeta);
+  if (request.action == "on" || (request.action == "reboot" && !stays_off)) {
     target.switched_off.erase(device);
     target.update_power();
     world.oracle.check_exclusive();
   }
   target.cut_off_since_boot = is_fabric && !target.switched_off.empty() &&
                               (request.action != "on" || target.cut_off_since_boot);
+}
+
+/// Only the query during a delay uses "status".
+AgentRun query_power(World& world, const Node& node, const model::ActionRequest& request) {
+  const std::string& device = request.meta.at(agent::kDeviceMeta);
+  const Node& target = world.node(node_id(request.meta.at(agent::kTargetMeta)));
+  const bool is_off = target.switched_off.contains(device) || target.suffers(Fault::power_loss);
+  const bool answers =
+      !node.suffers(Fault::device_error, device) && !node.suffers(Fault::device_hang, device);
+  return {is_off && answers ? model::kOcfOk : model::kOcfErrGeneric,
+          world.random.milliseconds(20, 200)};
 }
 
 }  // namespace
@@ -36,9 +48,12 @@ AgentRun run_fence_agent(World& world, Node& node, const model::ActionRequest& r
   if (action == "stop" || (action == "monitor" && request.interval == Duration{0})) {
     return {action == "stop" || is_started ? model::kOcfOk : model::kOcfNotRunning, Duration{0}};
   }
+  if (action == "status") {
+    return query_power(world, node, request);
+  }
   const bool switches = action == "on" || action == "off" || action == "reboot";
-  const bool has_target = request.meta.contains(fencing::kDeviceMeta);
-  const std::string& device = has_target ? request.meta.at(fencing::kDeviceMeta) : request.resource;
+  const bool has_target = request.meta.contains(agent::kDeviceMeta);
+  const std::string& device = has_target ? request.meta.at(agent::kDeviceMeta) : request.resource;
   const Duration took = world.random.milliseconds(20, switches ? 2'000 : 100);
   if (node.suffers(Fault::device_hang, device)) {
     return AgentRun::failed(model::OperationStatus::timed_out, model::kOcfErrGeneric,
@@ -51,7 +66,7 @@ AgentRun run_fence_agent(World& world, Node& node, const model::ActionRequest& r
   if (!switches) {
     return {model::kOcfOk, took};
   }
-  Node& target = world.node(node_id(request.meta.at(fencing::kTargetMeta)));
+  Node& target = world.node(node_id(request.meta.at(agent::kTargetMeta)));
   if (request.agent.type == "fence_scsi") {
     // A reservation changes atomically, and only a registered node can remove another's key.
     if (action != "on" && node.switched_off.contains(device)) {

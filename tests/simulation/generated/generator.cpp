@@ -132,7 +132,7 @@ class Generator {
 
   void choose_fencing() {
     maybe(55, "fencing", {"power-levels", "power-levels", "fabric", "fabric-pair", "none"});
-    if (node_count(scenario_) > 2) {
+    if (node_count(scenario_) > 2 || scenario_.setting("quorum") == "device") {
       maybe(30, "fencing", {"watchdog", "watchdog", "power-watchdog", "watchdog-device"});
     }
     // Fabric and watchdog fencing are safe only when all nodes run this release.

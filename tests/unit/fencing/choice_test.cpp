@@ -64,6 +64,60 @@ TEST(FencingChoice, WithoutTopologyTheFirstDeviceThatSucceedsIsEnough) {
             "a from node3: no answer; b from node1: no answer; a from node1: no answer");
 }
 
+TEST(FencingChoice, ARebootSucceedsWhenTheTargetIsOffAndEachNodeTriesToSwitchItOn) {
+  const Means means{.devices = {device("a", {"node3", "node1"}), device("b", {"node1"})},
+                    .levels = {{1, {"a", "b"}}},
+                    .defers_power_on = true};
+  Fencing fencing = reboot();
+  Next end;
+  EXPECT_THAT(life(fencing, means, good, end), ElementsAre("off a@node3", "off b@node1"));
+  EXPECT_EQ(end, Next(Succeeded{"node1"}));
+  std::vector<std::string> tried;
+  for (end = next_power_on(fencing, means); std::holds_alternative<Attempt>(end);
+       end = next_power_on(fencing, means)) {
+    Attempt& attempt = fencing.attempts.emplace_back(std::get<Attempt>(end));
+    tried.push_back(attempt.action + " " + attempt.device + "@" + attempt.executor);
+    attempt.outcome = attempt.device == "a" ? Outcome::failed : Outcome::succeeded;
+  }
+  EXPECT_THAT(tried, ElementsAre("on a@node3", "on a@node1", "on b@node1"));
+  EXPECT_EQ(end, Next(Failed{"a from node3: failed; a from node1: failed"}));
+}
+
+TEST(FencingChoice, ALaterOffCancelsThePowerOn) {
+  const Means means{.devices = {device("a", {"node1"})}, .defers_power_on = true};
+  Fencing fencing = reboot();
+  Next end;
+  life(fencing, means, good, end);
+  EXPECT_TRUE(std::holds_alternative<Attempt>(next_power_on(fencing, means)));
+  fencing.action = "off";
+  EXPECT_EQ(next_power_on(fencing, means), Next(Succeeded{}));
+}
+
+TEST(FencingChoice, OnlyAnOperatorSwitchesANodeOnByAPowerDevice) {
+  Means means{.devices = {device("a", {"node1"})}};
+  Fencing fencing{.id = "1", .target = "node2", .action = "on"};
+  Next end;
+  EXPECT_THAT(life(fencing, means, good, end), ElementsAre());
+  means.by_operator = true;
+  EXPECT_THAT(life(fencing, means, good, end), ElementsAre("on a@node1"));
+}
+
+TEST(FencingChoice, OneOfTwoOutletsDoesNotProveThatTheTargetIsOff) {
+  const Means means{
+      .devices = {device("a", {"node1"}), device("b", {"node1"}), device("c", {"node1"})},
+      .levels = {{1, {"a"}}, {2, {"b", "c"}}}};
+  EXPECT_TRUE(proves_target_off(means.devices[0], means));
+  EXPECT_FALSE(proves_target_off(means.devices[1], means));
+}
+
+TEST(FencingChoice, EachNodeUsesItsOwnParameters) {
+  Means means{.devices = {device("a", {"node3", "node1"})}};
+  means.devices[0].parameters_by_node["node3"] = {{"pcmk_host_list", "node1"}};
+  Fencing fencing = reboot();
+  Next end;
+  EXPECT_THAT(life(fencing, means, good, end), ElementsAre("reboot a@node1"));
+}
+
 TEST(FencingChoice, ADeviceThatIsSilentIsNotAskedByOthers) {
   const Means means{.devices = {device("a", {"node3", "node1"})}};
   Fencing fencing = reboot();

@@ -23,6 +23,17 @@ TEST(FencingDevice, ListsAndMapsNameTheTargets) {
   EXPECT_EQ(port_of(with({{"pcmk_host_list", "node2"}}), "node2"), "node2");
 }
 
+TEST(FencingDevice, MapsAreReadAsPacemakerReadsThem) {
+  for (const auto& [map, port] : {std::pair{R"(node1:DB\ one;node2:DB\ two)", "DB two"},
+                                  {R"(node2:a\;b\:c)", "a;b:c"},
+                                  {"node2:1;NODE2:2", "2"},
+                                  {"node2:/dev/disk/by-path/pci-0:1", "/dev/disk/by-path/pci-0:1"},
+                                  {" node1=1\tnode2=2 ; ", "2"}}) {
+    EXPECT_EQ(port_of(with({{"pcmk_host_map", map}}), "node2"), port) << map;
+  }
+  EXPECT_EQ(question_of(with({{"pcmk_host_check", "Dynamic-List"}})), "list");
+}
+
 TEST(FencingDevice, WithoutTargetsItMustBeAsked) {
   EXPECT_FALSE(can_fence(with({}), "node1"));
   EXPECT_EQ(question_of(with({})), "list");

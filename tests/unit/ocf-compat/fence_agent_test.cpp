@@ -41,6 +41,11 @@ AgentCall fence(const std::string& action, std::map<std::string, std::string> pa
   return call;
 }
 
+TEST(FenceOptions, KeepTheNodenameOfTheDevice) {
+  EXPECT_EQ(*fence_options(fence("off", {{"nodename", "192.168.56.12"}}), power_switch({})),
+            "nodename=192.168.56.12\naction=off\n");
+}
+
 TEST(FenceOptions, SayTheTargetAndLastTheAction) {
   const AgentInfo info = power_switch({"port", "plug"});
   EXPECT_EQ(*fence_options(fence("off", {{"ip", "10.0.0.1"},

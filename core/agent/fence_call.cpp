@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/agent/fence_call.h"
+
+#include <strings.h>
+
+#include <algorithm>
+
+#include "core/agent/fence_meta.h"
+
+namespace mainstay::agent {
+namespace {
+
+template <class Item>
+const Item* named(const std::vector<Item>& items, std::string_view name) {
+  const auto found = std::ranges::find(items, name, &Item::name);
+  return found == items.end() ? nullptr : &*found;
+}
+
+std::string value_of(const std::map<std::string, std::string>& values, const std::string& name) {
+  const auto found = values.find(name);
+  return found == values.end() ? std::string() : found->second;
+}
+
+/// A fabric agent marks its "on" as automatic or as for the target only.
+bool switches_power(const AgentInfo& info) {
+  const auto* on = named(info.actions, "on");
+  return on != nullptr && !on->automatic && !on->on_target;
+}
+
+/// True for the agents of the fence-agents library, which all have power_wait, unless they cycle
+/// the power or send a reset, as fence_sbd does. Others may need their own reboot: fence_virt must
+/// save the definition of a transient machine.
+bool reboot_is_off_and_on(const AgentCall& call, const AgentInfo& info) {
+  std::string method = value_of(call.parameters, "method");
+  if (const auto* described = named(info.parameters, "method");
+      described != nullptr && method.empty()) {
+    method = described->default_value.value_or("");
+  }
+  const auto is_renamed = [&](const char* name) { return call.parameters.contains(name); };
+  return switches_power(info) && has_action(info, "off") && has_action(info, "reboot") &&
+         named(info.parameters, "power_wait") != nullptr &&
+         ::strcasecmp(method.c_str(), "cycle") != 0 && !is_renamed("pcmk_reboot_action") &&
+         !is_renamed("pcmk_off_action") && !is_renamed("pcmk_on_action");
+}
+
+}  // namespace
+
+std::string fence_action(const AgentCall& call, const AgentInfo& info) {
+  if (call.action == "reboot") {
+    const bool defers = call.meta.contains(kDefersPowerOnMeta) && reboot_is_off_and_on(call, info);
+    return defers || !has_action(info, "reboot") ? "off" : "reboot";
+  }
+  return call.action == "start" ? "monitor" : call.action;
+}
+
+std::string renamed_fence_action(const AgentCall& call, const AgentInfo& info) {
+  const std::string action = fence_action(call, info);
+  const std::string other = value_of(call.parameters, "pcmk_" + action + "_action");
+  return other.empty() ? action : other;
+}
+
+std::optional<ActionResult> result_without_agent(const AgentCall& call, const AgentInfo& info) {
+  if (const auto after = call.meta.find(kCompletesRebootMeta); after != call.meta.end()) {
+    const bool is_off =
+        after->second == "reboot" ? reboot_is_off_and_on(call, info) : switches_power(info);
+    return is_off ? std::nullopt : std::optional(ActionResult::ok());
+  }
+  if (call.meta.contains(kExpectsOffMeta) &&
+      (!has_action(info, "status") || !reboot_is_off_and_on(call, info) ||
+       call.parameters.contains("pcmk_status_action"))) {
+    return ActionResult::failed("the agent does not report a power state");
+  }
+  const auto* action = named(info.actions, call.action);
+  if (call.action == "on" && action == nullptr) {
+    return ActionResult::failed("the agent has no action \"on\"");
+  }
+  if (call.action == "on" && action->on_target && !call.meta.contains(kOnTargetMeta)) {
+    return ActionResult::failed("only the node itself can run \"on\" of this agent");
+  }
+  return std::nullopt;
+}
+
+/// Without kExpectsOffMeta the question is only whether the device knows the target.
+ActionResult result_of_status(const AgentCall& call, bool is_off) {
+  return is_off || !call.meta.contains(kExpectsOffMeta) ? ActionResult::ok()
+                                                        : ActionResult::failed("the node is on");
+}
+
+}  // namespace mainstay::agent

@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+// Which action a fence agent runs for a call of the cluster. Scripts and plugins share these rules.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "core/agent/agent_call.h"
+#include "core/agent/agent_info.h"
+
+namespace mainstay::agent {
+
+/// The action before pcmk_ACTION_action renames it. "start" is a monitor. A reboot is "off" if the
+/// agent has no reboot, or if the power-on is deferred and the agent's reboot is only off and on.
+std::string fence_action(const AgentCall& call, const AgentInfo& info);
+
+/// The action as the agent gets it.
+std::string renamed_fence_action(const AgentCall& call, const AgentInfo& info);
+
+/// The result of a call for which the agent must not run; nothing if it must.
+std::optional<ActionResult> result_without_agent(const AgentCall& call, const AgentInfo& info);
+
+/// The result of a "status" call that the device has answered.
+ActionResult result_of_status(const AgentCall& call, bool is_off);
+
+}  // namespace mainstay::agent

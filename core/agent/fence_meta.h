@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+// The meta values by which the cluster tells an agent host what a fence action is for.
+#pragma once
+
+namespace mainstay::agent {
+
+inline constexpr const char* kTargetMeta = "fence_target";
+inline constexpr const char* kPortMeta = "fence_port";  ///< the device's name for the target
+inline constexpr const char* kDeviceMeta = "fence_device";
+/// Set when the target itself runs the action.
+inline constexpr const char* kOnTargetMeta = "fence_on_target";
+/// Set on a "reboot" that may end with the target off, because an "on" follows.
+inline constexpr const char* kDefersPowerOnMeta = "fence_defers_power_on";
+/// Set on the "on" that completes a reboot. The value is the action before it: "off" or "reboot".
+/// The agent's metadata decides whether it is run.
+inline constexpr const char* kCompletesRebootMeta = "fence_completes_reboot";
+/// Set on a "status" that succeeds only if the target is off.
+inline constexpr const char* kExpectsOffMeta = "fence_expects_off";
+
+}  // namespace mainstay::agent

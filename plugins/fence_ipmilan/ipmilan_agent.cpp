@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+// stonith:fence_ipmilan. The script serves every parameter that is not listed here.
+#include <array>
+
+#include "core/base/format.h"
+#include "plugins/fence_ipmilan/bmc_session.h"
+
+namespace mainstay::ipmi {
+namespace {
+
+using agent::ActionContext;
+
+constexpr auto kParameters = std::to_array<agent::Parameter>({
+    {.name = "ip", .shortdesc = "Address or host name of the BMC"},
+    {.name = "ipaddr", .shortdesc = "Older name of ip"},
+    {.name = "ipport", .shortdesc = "UDP port of the BMC", .default_value = "623"},
+    {.name = "username", .shortdesc = "Login name"},
+    {.name = "login", .shortdesc = "Older name of username"},
+    {.name = "password", .shortdesc = "Login password"},
+    {.name = "passwd", .shortdesc = "Older name of password"},
+    {.name = "lanplus", .shortdesc = "Use IPMI 2.0"},
+    {.name = "cipher", .shortdesc = "Cipher suite", .default_value = "3"},
+    {.name = "privlvl", .shortdesc = "Privilege level", .default_value = "administrator"},
+    {.name = "method", .shortdesc = "How to reboot", .default_value = "onoff"},
+    {.name = "power_wait", .shortdesc = "Seconds to wait after a power request"},
+    {.name = "power_timeout", .shortdesc = "Seconds to wait for the new power state"},
+});
+
+constexpr agent::Description kDescription{
+    .standard = "stonith",
+    .provider = "",
+    .type = "fence_ipmilan",
+    .shortdesc = "Fence agent for IPMI",
+    .longdesc = "Switches a machine off and on through its BMC.",
+    .parameters = kParameters,
+    .actions = power::kActions,
+    .capabilities = "",
+};
+
+class IpmilanAgent final : public power::PowerAgent {
+  Result<std::unique_ptr<power::PowerSwitch>> connect(const ActionContext& context,
+                                                      power::Clock::time_point deadline) override {
+    constexpr unsigned kOperator = 3;
+    constexpr unsigned kAdministrator = 4;
+    const std::string level = lower_case(context.parameter("privlvl"));
+    const std::string host = power::parameter(context, "ip", "ipaddr");
+    if (!power::is_enabled(context.parameter("lanplus")) || context.parameter("cipher") != "3" ||
+        (level != "operator" && level != "administrator") || host.empty()) {
+      return fail(
+          Errc::unsupported,
+          "the plugin requires ip, lanplus=1, cipher 3, and privlvl operator or administrator");
+    }
+    Result<std::string> address = power::resolve(host, deadline);
+    if (!address) {
+      return address.error();
+    }
+    return open_session({.address = std::move(*address),
+                         .port = std::string(context.parameter("ipport")),
+                         .user = power::parameter(context, "username", "login"),
+                         .password = power::parameter(context, "password", "passwd"),
+                         .privilege = level == "operator" ? kOperator : kAdministrator},
+                        deadline);
+  }
+};
+
+}  // namespace
+}  // namespace mainstay::ipmi
+
+MAINSTAY_AGENT_PLUGIN(mainstay::ipmi::IpmilanAgent, mainstay::ipmi::kDescription)

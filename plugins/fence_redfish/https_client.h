@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+// JSON requests to one HTTPS server, with basic authentication, over one connection if possible.
+#pragma once
+
+#include <memory>
+#include <string>
+
+#include "core/base/json.h"
+#include "plugins/shared/power/power_agent.h"
+
+namespace mainstay::redfish {
+
+struct Server {
+  std::string host;     ///< as configured; the certificate must have this name
+  std::string address;  ///< numeric
+  unsigned short port = 0;
+  std::string user;
+  std::string password;
+  bool verifies_certificate = true;
+};
+
+class HttpsClient {
+ public:
+  explicit HttpsClient(Server server);
+  ~HttpsClient();
+  HttpsClient(const HttpsClient&) = delete;
+  HttpsClient& operator=(const HttpsClient&) = delete;
+
+  /// Errors: no answer by the deadline, a status other than 2xx, or a body above 1 MiB.
+  Result<Json> get(const std::string& path, power::Clock::time_point deadline);
+  Status post(const std::string& path, const Json& body, power::Clock::time_point deadline);
+
+ private:
+  class Connection;
+  /// An empty body makes a GET request.
+  Result<std::string> request(const std::string& path, const std::string& body,
+                              power::Clock::time_point deadline);
+
+  Server server_;
+  std::unique_ptr<Connection> connection_;
+};
+
+}  // namespace mainstay::redfish

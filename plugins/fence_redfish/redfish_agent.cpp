@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+// stonith:fence_redfish. The script serves every parameter that is not listed here.
+#include <array>
+#include <charconv>
+#include <utility>
+
+#include "plugins/fence_redfish/https_client.h"
+
+namespace mainstay::redfish {
+namespace {
+
+using agent::ActionContext;
+using power::Clock;
+using power::Power;
+
+constexpr auto kParameters = std::to_array<agent::Parameter>({
+    {.name = "ip", .shortdesc = "Address or host name of the BMC"},
+    {.name = "ipaddr", .shortdesc = "Older name of ip"},
+    {.name = "ipport", .shortdesc = "TCP port of the BMC", .default_value = "443"},
+    {.name = "username", .shortdesc = "Login name"},
+    {.name = "login", .shortdesc = "Older name of username"},
+    {.name = "password", .shortdesc = "Login password"},
+    {.name = "passwd", .shortdesc = "Older name of password"},
+    {.name = "ssl_insecure", .shortdesc = "Do not verify the certificate"},
+    {.name = "redfish_uri",
+     .shortdesc = "Path of the service root",
+     .default_value = "/redfish/v1"},
+    {.name = "systems_uri", .shortdesc = "Path of the system to switch"},
+    {.name = "power_wait", .shortdesc = "Seconds to wait after a power request"},
+    {.name = "power_timeout", .shortdesc = "Seconds to wait for the new power state"},
+});
+
+constexpr agent::Description kDescription{
+    .standard = "stonith",
+    .provider = "",
+    .type = "fence_redfish",
+    .shortdesc = "Fence agent for Redfish",
+    .longdesc = "Switches a machine off and on through the Redfish service of its BMC.",
+    .parameters = kParameters,
+    .actions = power::kActions,
+    .capabilities = "",
+};
+
+Result<std::string> text_at(const Result<Json>& document, const std::string& pointer) {
+  if (!document) {
+    return document.error();
+  }
+  const Json::json_pointer place(pointer);
+  if (!document->contains(place) || !document->at(place).is_string()) {
+    return fail(Errc::invalid_input, "the BMC's answer lacks " + pointer);
+  }
+  return document->at(place).get<std::string>();
+}
+
+/// A ComputerSystem of the Redfish specification.
+class System final : public power::PowerSwitch {
+ public:
+  System(Server server, std::string path) : client_(std::move(server)), path_(std::move(path)) {}
+
+  /// Without a configured path, the service must have exactly one system.
+  Status find(const std::string& root, Clock::time_point deadline) {
+    if (!path_.empty()) {
+      return Done{};
+    }
+    const Result<std::string> systems = text_at(client_.get(root, deadline), "/Systems/@odata.id");
+    if (!systems) {
+      return systems.error();
+    }
+    const Result<Json> list = client_.get(*systems, deadline);
+    const Result<std::string> first = text_at(list, "/Members/0/@odata.id");
+    if (!first || list->at("Members").size() != 1) {
+      return first ? fail(Errc::unsupported, "the BMC has several systems; set systems_uri")
+                   : first.error();
+    }
+    path_ = *first;
+    return Done{};
+  }
+
+  /// "PoweringOff" is not off yet.
+  Result<Power> read(Clock::time_point deadline) override {
+    const Result<Json> system = client_.get(path_, deadline);
+    const Result<std::string> state = text_at(system, "/PowerState");
+    const Result<std::string> reset = text_at(system, "/Actions/#ComputerSystem.Reset/target");
+    if (!state || !reset) {
+      return state ? reset.error() : state.error();
+    }
+    reset_path_ = *reset;
+    return *state == "Off" ? Power::off : Power::on;
+  }
+
+  Status request(Power wanted, Clock::time_point deadline) override {
+    return client_.post(reset_path_, {{"ResetType", wanted == Power::off ? "ForceOff" : "On"}},
+                        deadline);
+  }
+
+ private:
+  HttpsClient client_;
+  std::string path_;
+  std::string reset_path_;  ///< known after the first read()
+};
+
+class RedfishAgent final : public power::PowerAgent {
+  Result<std::unique_ptr<power::PowerSwitch>> connect(const ActionContext& context,
+                                                      Clock::time_point deadline) override {
+    const std::string host = power::parameter(context, "ip", "ipaddr");
+    const std::string_view port_text = context.parameter("ipport");
+    unsigned short port = 0;
+    const auto [end, error] = std::from_chars(port_text.begin(), port_text.end(), port);
+    if (host.empty() || error != std::errc() || end != port_text.end()) {
+      return fail(Errc::unsupported, "the plugin requires ip, and a number as ipport");
+    }
+    const Result<std::string> address = power::resolve(host, deadline);
+    if (!address) {
+      return address.error();
+    }
+    auto system = std::make_unique<System>(
+        Server{.host = host,
+               .address = *address,
+               .port = port,
+               .user = power::parameter(context, "username", "login"),
+               .password = power::parameter(context, "password", "passwd"),
+               .verifies_certificate = !power::is_enabled(context.parameter("ssl_insecure"))},
+        std::string(context.parameter("systems_uri")));
+    if (const Status found = system->find(std::string(context.parameter("redfish_uri")), deadline);
+        !found) {
+      return found.error();
+    }
+    return std::unique_ptr<power::PowerSwitch>(std::move(system));
+  }
+};
+
+}  // namespace
+}  // namespace mainstay::redfish
+
+MAINSTAY_AGENT_PLUGIN(mainstay::redfish::RedfishAgent, mainstay::redfish::kDescription)

@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "plugins/shared/power/power_agent.h"
+
+#include <netdb.h>
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <future>
+#include <optional>
+#include <thread>
+
+#include "core/base/format.h"
+
+namespace mainstay::power {
+namespace {
+
+using agent::ActionContext;
+using agent::ActionResult;
+using std::chrono::milliseconds;
+using std::chrono::seconds;
+
+/// The script gets the action after this time at the latest.
+constexpr seconds kConnectTimeout{3};
+constexpr milliseconds kPollInterval{50};
+/// Some BMCs report a wrong state once, so it must be read twice.
+constexpr milliseconds kConfirmation{100};
+constexpr seconds kRepeatInterval{5};
+/// The agent host is killed at the action's deadline.
+constexpr milliseconds kMargin{100};
+
+/// Zero if it is not configured, and nothing if it is not a whole number of seconds.
+std::optional<seconds> seconds_of(const ActionContext& context, const char* name) {
+  const std::string_view text = context.configured(name).value_or("0");
+  unsigned value = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
+  return error == std::errc() && end == text.data() + text.size() ? std::optional(seconds(value))
+                                                                  : std::nullopt;
+}
+
+/// No device announces a change of the power state, so the callers poll.
+void pause(Clock::duration length, Clock::time_point deadline) {
+  std::this_thread::sleep_until(std::min(Clock::now() + length, deadline));
+}
+
+/// Requests the state until the device has reported it twice in a row.
+ActionResult reach(PowerSwitch& device, Power wanted, Power state, seconds power_wait,
+                   Clock::time_point deadline) {
+  std::string problem;
+  Clock::time_point next_request = Clock::now();
+  std::optional<Clock::time_point> reached;
+  while (Clock::now() < deadline) {
+    if (state == wanted) {
+      if (reached && Clock::now() - *reached >= kConfirmation) {
+        return ActionResult::ok();
+      }
+      reached = reached.value_or(Clock::now());
+      pause(kConfirmation, deadline);
+    } else if (Clock::now() >= next_request) {
+      reached.reset();
+      const Status accepted = device.request(wanted, deadline);
+      problem = accepted ? "" : ": " + accepted.error().context;
+      next_request = Clock::now() + power_wait + (accepted ? kRepeatInterval : seconds(1));
+      pause(power_wait, deadline);
+    } else {
+      reached.reset();
+      pause(kPollInterval, deadline);
+    }
+    const Result<Power> read = device.read(deadline);
+    state = read ? *read : Power::unknown;
+    if (!read && Clock::now() < deadline) {
+      problem = ": " + read.error().context;
+    }
+  }
+  return ActionResult::failed(formatted("the device did not report the power as {} in time{}",
+                                        wanted == Power::off ? "off" : "on", problem));
+}
+
+}  // namespace
+
+Result<PowerAgent::Session> PowerAgent::open(const ActionContext& context) {
+  if (!seconds_of(context, "power_wait") || !seconds_of(context, "power_timeout")) {
+    return fail(Errc::unsupported, "power_wait or power_timeout is not a whole number");
+  }
+  const auto deadline = std::min(Clock::now() + kConnectTimeout, context.deadline() - kMargin);
+  Result<std::unique_ptr<PowerSwitch>> device = connect(context, deadline);
+  const Result<Power> state = device ? (*device)->read(deadline) : device.error();
+  if (!state) {
+    return state.error();
+  }
+  return Session{std::move(*device), *state};
+}
+
+ActionResult PowerAgent::monitor(const ActionContext& context) {
+  const Result<Session> session = open(context);
+  if (!session) {
+    return ActionResult::decline(session.error().context);
+  }
+  const bool is_off = context.action() == "status" && session->state == Power::off;
+  return is_off ? ActionResult::not_running() : ActionResult::ok();
+}
+
+ActionResult PowerAgent::switch_to(Power wanted, const ActionContext& context) {
+  const Result<Session> session = open(context);
+  if (!session) {
+    return ActionResult::decline(session.error().context);
+  }
+  const seconds power_wait = seconds_of(context, "power_wait").value_or(seconds(0));
+  const seconds limit = seconds_of(context, "power_timeout").value_or(seconds(0));
+  auto deadline = context.deadline() - kMargin;
+  if (limit > seconds(0)) {
+    deadline = std::min(deadline, Clock::now() + power_wait + limit);
+  }
+  return reach(*session->device, wanted, session->state, power_wait, deadline);
+}
+
+std::string parameter(const ActionContext& context, const char* name, const char* older_name) {
+  return std::string(
+      context.configured(name).value_or(context.configured(older_name).value_or("")));
+}
+
+bool is_enabled(std::string_view value) {
+  const std::string word = lower_case(value);
+  return word == "1" || word == "yes" || word == "on" || word == "true";
+}
+
+/// getaddrinfo() has no timeout, so it runs in a thread that may outlive the call.
+Result<std::string> resolve(const std::string& host, Clock::time_point deadline) {
+  std::packaged_task<std::string()> lookup([host] {
+    addrinfo* found = nullptr;
+    std::array<char, NI_MAXHOST> text{};
+    if (::getaddrinfo(host.c_str(), nullptr, nullptr, &found) == 0) {
+      ::getnameinfo(found->ai_addr, found->ai_addrlen, text.data(), text.size(), nullptr, 0,
+                    NI_NUMERICHOST);
+      ::freeaddrinfo(found);
+    }
+    return std::string(text.data());
+  });
+  std::future<std::string> answer = lookup.get_future();
+  std::thread(std::move(lookup)).detach();
+  std::string address =
+      answer.wait_until(deadline) == std::future_status::ready ? answer.get() : "";
+  if (address.empty()) {
+    return fail(Errc::not_found, "cannot resolve " + host);
+  }
+  return address;
+}
+
+}  // namespace mainstay::power
