@@ -131,7 +131,7 @@ struct CibCommand {
 
   /// `cib push NAME=VALUE` saves the CIB, adds that attribute to node1 in an editor, and pushes it.
   void push(command::Snapshot file) const {
-    if (!node.daemon->controller()->info().quorate) {
+    if (file.cib.attribute("have-quorum") != "1") {
       return;  // Its epoch may equal that of another configuration in the quorate partition.
     }
     const cib::Version version = file.cib.version();
