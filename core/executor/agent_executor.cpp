@@ -74,8 +74,8 @@ class AgentExecutor::Engine {
     if (job->routed) {
       const auto slot = slots_.find(job->slot);
       if (slot == slots_.end() || !slot->second->withdraw(job)) {
-        if (job->host == kFenceHost && job->process_group > 0) {
-          ::kill(-job->process_group, SIGKILL);
+        if (slot != slots_.end() && job->request.agent.standard == "stonith") {
+          slot->second->abort(job);
         }
         return false;
       }
@@ -316,7 +316,7 @@ class AgentExecutor::Engine {
       return;
     }
     // Fencing must not depend on a plugin that has crashed or was given up on.
-    if (verdict.status == model::OperationStatus::error && is_plugin(job->host) &&
+    if (verdict.status == model::OperationStatus::error && !job->aborted && is_plugin(job->host) &&
         job->request.agent.standard == "stonith" &&
         has_script(options_.scripts, job->request.agent)) {
       send_to(kFenceHost, job);
@@ -375,7 +375,7 @@ class AgentExecutor::Engine {
 
   /// True: the script has it now. Else the verdict says why it cannot.
   bool retry_as_script(const JobPtr& job, Verdict& verdict) {
-    if (!job->request.force_shell && is_plugin(job->host) &&
+    if (!job->request.force_shell && !job->aborted && is_plugin(job->host) &&
         has_script(options_.scripts, job->request.agent)) {
       job->outcome.note = "shell agent used: " + verdict.reason;
       send_to(script_host(job->request.agent), job);

@@ -97,6 +97,16 @@ bool HostSlot::withdraw(const JobPtr& job) {
   return std::erase(waiting_, job) > 0;
 }
 
+void HostSlot::abort(const JobPtr& job) {
+  job->aborted = true;
+  if (job->process_group > 0) {
+    ::kill(-job->process_group, SIGKILL);
+  } else if (process_ && !setup_.plugin.empty()) {
+    process_->kill("action " + job->request.action + " of " + job->request.resource +
+                   " was cancelled");
+  }
+}
+
 void HostSlot::unwatch(const std::string& resource) {
   // A host that does not read will have it watched a little longer; hints are cheap.
   if (process_ && ready_) {
@@ -208,6 +218,9 @@ void HostSlot::on_frame(const Frame& frame) {
   } else if (const auto* spawned = std::get_if<SpawnedFrame>(&frame)) {
     if (const auto found = running_.find(spawned->id); found != running_.end()) {
       found->second->process_group = spawned->process_group;
+      if (found->second->aborted) {
+        abort(found->second);
+      }
     }
   } else if (const auto* changed = std::get_if<ChangedFrame>(&frame)) {
     listener_.changed(changed->resource);
@@ -282,7 +295,7 @@ void HostSlot::on_gone(const std::string& fault) {
     if (const int group = std::exchange(job->process_group, 0); group > 0) {
       ::kill(-group, SIGKILL);
     }
-    (job->timed_out ? guilty : others).push_back(job);
+    (job->timed_out || job->aborted ? guilty : others).push_back(job);
   }
   log(LogLevel::warning, "an agent host ended",
       {{"host", setup_.name},
@@ -294,7 +307,9 @@ void HostSlot::on_gone(const std::string& fault) {
       Verdict verdict{model::OperationStatus::timed_out, model::kOcfErrGeneric,
                       "timed out after " + seconds(job->request.timeout)};
       verdict.offence = Offence::timeout;
-      finish(job, std::move(verdict));
+      finish(job, job->aborted
+                      ? Verdict{model::OperationStatus::error, model::kOcfErrGeneric, "cancelled"}
+                      : std::move(verdict));
     }
   } else if (was_ready) {
     after_crash(fault, std::move(others));

@@ -61,6 +61,9 @@ class HostSlot {
   void submit(JobPtr job);
   /// True: it had not begun and is forgotten.
   bool withdraw(const JobPtr& job);
+  /// Ends a running action, which then fails. For a plugin that ends its host; the host's other
+  /// actions begin again.
+  void abort(const JobPtr& job);
   /// Does nothing if the host does not run: then it watches nothing.
   void unwatch(const std::string& resource);
   int pid() const;

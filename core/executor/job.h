@@ -31,6 +31,7 @@ struct Job {
   int process_group = 0;
   bool routed = false;
   bool timed_out = false;
+  bool aborted = false;  ///< it must not act any more, so it is not tried again
   bool suspect = false;  ///< its host died while it was one of several: it runs alone now
 };
 

@@ -62,7 +62,7 @@ def failed_sbd(lab, admin):
     admin.type("node2", "grep -ac SBD_DEVICE= /proc/$(pidof mainstayd)/environ", expect="^1$")
     admin.type("node1", "mainstay stonith sbd enable device=/dev/nothing", code=1, expect="/dev/nothing is not an sbd device")
     admin.type("node2", "mainstay cluster stop")
-    files.write(lab.hosts["node2"].root, "/run/systemd/system/sbd.service.d/fail.conf", "[Service]\nExecStartPre=/bin/false\n")
+    files.write(lab.hosts["node2"].root, "/etc/systemd/system/sbd.service.d/fail.conf", "[Service]\nExecStartPre=/bin/false\n")
     admin.type("node2", "systemctl daemon-reload; systemctl start mainstayd", code=1, expect="dependency job")
     admin.type("node2", "systemctl is-active mainstayd", code=3)
 
