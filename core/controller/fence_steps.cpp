@@ -97,7 +97,8 @@ void Controller::State::act(std::uint32_t from, WallTime sent, const FenceEnded&
   answer_fence_clients(result.target, result.succeeded
                                           ? std::nullopt
                                           : std::optional(fail(Errc::unavailable, result.reason)));
-  if (!result.succeeded && !needless) {
+  // An operator's request that no device can serve must not pause the cluster's own.
+  if (!result.succeeded && !needless && (tried || dc_.wanted_action(id) != nullptr)) {
     fencer_.failed(result.target, tried);
   }
   const bool wanted = dc_.wanted_action(id) != nullptr;
