@@ -62,6 +62,9 @@ std::string Controller::State::waits_for(const std::string& node) const {
            " (stop it by hand and clean it up)";
   }
   std::vector<std::string> running;
+  for (const auto& [target, reboot] : replica_.power_ons()) {
+    running.push_back("the power-on of " + target);
+  }
   for (const auto& [key, action] : replica_.in_flight()) {
     running.push_back(describe(action));
   }
@@ -109,6 +112,10 @@ void Controller::State::say_farewell() {
     }
   }
   if (!departure_ || departure_->stage != Departure::Stage::released || !synced()) {
+    return;
+  }
+  // No other member may be left to switch a fenced node on.
+  if (!replica_.power_ons().empty()) {
     return;
   }
   std::string held;

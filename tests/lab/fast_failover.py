@@ -34,7 +34,8 @@ class Story:
     def tell(self):
         self.set_up("fast")
         for step in (self.power_losses, self.cut_network, self.killed_corosync, self.dead_board, self.ignored_off,
-                     self.off_and_on, self.script_fallback, self.redfish, self.switch_profile, self.third_node):
+                     self.stop_during_fencing, self.off_and_on, self.script_fallback, self.redfish,
+                     self.switch_profile, self.third_node):
             step()
         print(self.figures.table(), flush=True)
 
@@ -110,6 +111,16 @@ class Story:
         self.bmcs.ignoring_off.add("node2")
         self.admin.type("node1", "mainstay stonith fence node2", code=1, expect="did not report the power as off")
         self.bmcs.ignoring_off.clear()
+
+    def stop_during_fencing(self):
+        self.admin.chapter("The survivor shuts down while it fences: it switches node2 on first")
+        self.settle_on("node1")
+        self.lab.hosts["node2"].power_off()
+        self.admin.type("node1", "mainstay cluster stop")
+        self.admin.claim(self.bmcs.is_on("node2"), "node2 is on")
+        self.bmcs.boot("node2")
+        self.admin.type("node1", "mainstay cluster start")
+        self.settle_on("node1")
 
     def off_and_on(self):
         self.admin.chapter("stonith_admin switches node2 off, and later on")
