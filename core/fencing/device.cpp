@@ -41,13 +41,12 @@ std::optional<std::string> mapped(const std::string& map, std::string_view targe
   std::string word;
   bool is_escaped = false;
   for (const char c : map + ";") {
-    if (std::exchange(is_escaped, false)) {
-      word += c;
-    } else if (c == '\\') {
+    const bool is_plain = std::exchange(is_escaped, false);
+    if (!is_plain && c == '\\') {
       is_escaped = true;
-    } else if ((c == ':' || c == '=') && !name) {
+    } else if (!is_plain && (c == ':' || c == '=') && !name) {
       name = std::exchange(word, {});
-    } else if (std::string_view("; \t\n").find(c) == std::string_view::npos) {
+    } else if (is_plain || std::string_view("; \t\n").find(c) == std::string_view::npos) {
       word += c;
     } else {
       found = name && is_same_node(*name, target) ? word : found;

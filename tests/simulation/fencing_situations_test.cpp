@@ -164,8 +164,8 @@ TEST_P(FencingSituation, OfAHalfDoneLevelNothingIsSwitchedOnBeforeTheNextHasSucc
   until([this] { return fenced(1) == 1; });
   EXPECT_EQ(cluster().runs("pduA for node1", "off"), 1U);
   EXPECT_EQ(cluster().runs("pduA for node1", "on"), 0U);
-  until([this] { return runs_elsewhere(); });
-  EXPECT_EQ(cluster().runs("pduA for node1", "on"), 1U);  // one of its power supplies was dark
+  // One of its power supplies was dark. The failover does not wait for that "on".
+  until([this] { return runs_elsewhere() && cluster().runs("pduA for node1", "on") == 1; });
 }
 
 TEST_P(FencingSituation, ADeviceThatOnlyItsTargetMayRunIsNone) {

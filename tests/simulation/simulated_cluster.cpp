@@ -651,6 +651,9 @@ model::ActionOutcome SimulatedCluster::outcome_of(Host& host, const model::Actio
     outcome.exit_code = 1;
     outcome.status = model::OperationStatus::timed_out;
   }
+  if (request.meta.contains(agent::kExpectsOffMeta)) {
+    outcome.exit_code = 1;  // these devices report no power state; the generated simulation's do
+  }
   if (behaviour.judge) {
     behaviour.judge(request, outcome);
   }
