@@ -22,15 +22,18 @@ SERVICES = ('<group id="Site">' + service("VIP", 'class="ocf" provider="heartbea
             service("Web", 'class="systemd" type="apache2"') + "</group>")
 
 
+def prefer(trial, node, score):
+    constraints = f'<constraints><rsc_location id="home" rsc="Site" node="{node}" score="{score}"/></constraints>'
+    trial.do(f"cibadmin --replace --scope constraints --xml-text '{constraints}'")
+
+
 def downtime(trial, victim, survivor):
     lab = trial.lab
-    home = f'<constraints><rsc_location id="home" rsc="Site" node="{victim}" score="50"/></constraints>'
-    trial.do(f"cibadmin --replace --scope constraints --xml-text '{home}'")
+    prefer(trial, victim, "INFINITY")
     trial.until("crm_mon -1", expect=(r"Online: \[ node1 node2 \]", rf"Web\s.*Started {victim}"))
     trial.do("crm_resource --wait")
     lab.client.wait_answer(time.monotonic(), victim)
-    # Without the preference, the victim's return moves nothing during the measurement.
-    trial.do("cibadmin --replace --scope constraints --xml-text '<constraints/>'")
+    prefer(trial, survivor, 1)  # below the stickiness; it decides if the victim is back before the start
     begin, before = time.monotonic(), len(lab.bmcs.switched)
     lab.hosts[victim].power_off()
     lab.client.wait_answer(begin, survivor, timeout=120)
@@ -47,7 +50,7 @@ def measure(trial):
     for node in NODES:
         admin.type(node, f"systemctl enable --now corosync {daemon}", code=0)
     trial.until("crm_mon -1", expect=r"Online: \[ node1 node2 \]")
-    trial.do("crm_attribute -t rsc_defaults -n resource-stickiness -v 1")
+    trial.do("crm_attribute -t rsc_defaults -n resource-stickiness -v 100")
     trial.do(f"cibadmin --replace --scope resources --xml-text '<resources>{lab.bmcs.devices_xml(NODES)}{SERVICES}</resources>'")
     rows = []
     for profile in ("default", "fast"):
