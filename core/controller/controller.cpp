@@ -601,6 +601,11 @@ std::vector<std::string> Controller::State::notices() const {
           std::chrono::abs(offset).count(), offset.count() > 0 ? "ahead of" : "behind"));
     }
   }
+  if (store_lost_ && is<InCluster>()) {
+    all.emplace_back(
+        "this node's store was damaged, so the configuration may be outdated. Start the other "
+        "nodes");
+  }
   if (!not_stored_.empty()) {
     all.push_back("the configuration is not on this node's disk, and is tried again: " +
                   not_stored_);

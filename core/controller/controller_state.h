@@ -145,6 +145,7 @@ class Controller::State : private Context {
   bool is_dc() const;
   NodeIds active_members() const;
   bool has_all_changes() const;
+  bool awaits_configuration() const { return store_lost_ && !was_in_cluster_; }
   bool is_confirmed() const;
   std::vector<std::string> silent_hosts() const;
   bool waits_for_silent_hosts();
@@ -223,6 +224,7 @@ class Controller::State : private Context {
   std::optional<RestartRecord> saved_record_;
   bool record_may_differ_ = false;
   bool store_lost_ = false;  ///< see StoreLost
+  NodeIds without_store_;    ///< members that offered that in the last round
 
   struct DiskCopy {
     std::string digest;

@@ -39,7 +39,8 @@ struct Restarted {
 };
 
 /// Given before the first view if no stored configuration was readable. This node then joins only a
-/// cluster that has a configuration.
+/// cluster that has a configuration. It may have had the only other copy of an acknowledged change,
+/// so it stores nothing and proves nothing until its partition has all changes.
 struct StoreLost {};
 
 /// Given every few seconds, so that a corosync that delivers nothing is noticed.

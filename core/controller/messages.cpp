@@ -67,6 +67,9 @@ struct BodyWriter {
     if (offer.restart) {
       body["restart"] = bytes_to_json(encode(*offer.restart));
     }
+    if (offer.store_lost) {
+      body["store_lost"] = true;
+    }
     if (supports(offer.level, Feature::store_reports)) {
       body["accepted"] = to_json(offer.accepted);
     }
@@ -211,7 +214,8 @@ Offer read_offer(const Json& body) {
       .accepted = body.contains("accepted") ? read_accepted(body.at("accepted")) : cib::Accepted(),
       .restart = body.contains("restart")
                      ? std::optional(decode_restart_record(read_bytes(body.at("restart"))))
-                     : std::nullopt};
+                     : std::nullopt,
+      .store_lost = body.value("store_lost", false)};
 }
 
 Stored read_stored(const Json& body) {

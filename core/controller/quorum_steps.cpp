@@ -28,9 +28,12 @@ NodeIds Controller::State::active_members() const {
 bool Controller::State::has_all_changes() const {
   const auto* cluster = std::get_if<InCluster>(&phase_);
   const NodeIds members = active_members();
+  NodeIds witnesses = members;
+  std::erase_if(witnesses, [this](std::uint32_t id) { return without_store_.contains(id); });
   return cluster != nullptr && view_.quorate &&
-         (cluster->knows_all || is_majority(view_, members) ||
-          (view_.hosts.size() == members.size() && !survivor_acknowledges(view_)));
+         (cluster->knows_all || is_majority(view_, witnesses) ||
+          others_are_down(view_, members, {}) ||
+          (view_.hosts.size() == witnesses.size() && !survivor_acknowledges(view_)));
 }
 
 /// Whether no other partition can be confirmed at the same time. Without fencing nothing can rule
@@ -114,6 +117,10 @@ void Controller::State::take_authority_from(const Facts& facts) {
          {{"hosts", join(silent, " ")}});
   }
   cluster.knows_all = cluster.confirmed || has_all_changes();
+  if (cluster.knows_all) {
+    store_lost_ = false;
+    without_store_.clear();
+  }
   cluster.stopped_waiting = true;
   cluster.strangers.clear();
   cluster.silent_since.reset();

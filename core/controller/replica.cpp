@@ -347,6 +347,9 @@ void Replica::admit(const std::map<std::uint32_t, Member>& joiners,
     }
     if (standing_.empty()) {  // otherwise the running cluster has newer knowledge
       fenced_.insert(restart.fenced.begin(), restart.fenced.end());
+      for (const fencing::Fencing& reboot : restart.power_ons) {
+        power_ons_.emplace(reboot.target, reboot);
+      }
     }
   }
   standing_ = standing;

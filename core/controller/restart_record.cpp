@@ -2,6 +2,7 @@
 // See restart_record.h.
 #include "core/controller/restart_record.h"
 
+#include "core/controller/fence_wire.h"
 #include "core/controller/wire.h"
 
 namespace mainstay::controller {
@@ -11,10 +12,15 @@ std::string encode(const RestartRecord& record) {
   for (const auto& [name, value] : record.attributes) {
     attributes.push_back(Json::array({bytes_to_json(name), bytes_to_json(value)}));
   }
+  Json power_ons = Json::array();
+  for (const fencing::Fencing& reboot : record.power_ons) {
+    power_ons.push_back(to_json(reboot));
+  }
   return to_cbor({{"attributes", std::move(attributes)},
                   {"ring", record.ring},
                   {"down", record.down},
                   {"fenced", record.fenced},
+                  {"power_ons", std::move(power_ons)},
                   {"tickets", bytes_to_json(record.tickets)}});
 }
 
@@ -27,6 +33,9 @@ RestartRecord decode_restart_record(const std::string& bytes) {
                          .tickets = read_bytes(json.at("tickets"))};
     for (const Json& entry : json.at("attributes")) {
       record.attributes[read_bytes(entry.at(0))] = read_bytes(entry.at(1));
+    }
+    for (const Json& reboot : json.value("power_ons", Json::array())) {
+      record.power_ons.push_back(read_fencing(reboot));
     }
     return record;
   } catch (const std::exception&) {

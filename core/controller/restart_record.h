@@ -7,6 +7,9 @@
 #include <map>
 #include <set>
 #include <string>
+#include <vector>
+
+#include "core/fencing/record.h"
 
 namespace mainstay::controller {
 
@@ -18,6 +21,7 @@ struct RestartRecord {
   std::uint64_t ring = 0;
   std::set<std::uint32_t> down{};  ///< nodes outside the ring that are known to run nothing
   std::string tickets{};           ///< see cib::tickets_text(); only if the ring has no other node
+  std::vector<fencing::Fencing> power_ons{};  ///< see Replica::power_ons()
   bool operator==(const RestartRecord&) const = default;
 };
 

@@ -21,7 +21,7 @@ constexpr Duration kSlowDisk{5'000};
 
 /// Nothing is written while it is open whose state is the cluster's, and whether that has quorum.
 void Controller::State::store_configuration() {
-  if (!is<InCluster>() || !synced() || replica_.facts().dc == 0 || storing_ ||
+  if (!is<InCluster>() || !synced() || replica_.facts().dc == 0 || store_lost_ || storing_ ||
       disk_copy() == on_disk_) {
     return;
   }
@@ -131,6 +131,11 @@ void Controller::State::save_restart_record() {
   }
   if (view_.hosts.size() == 1) {
     record.tickets = cib::tickets_text(cib());
+  }
+  for (const auto& [target, reboot] : replica_.power_ons()) {
+    // The successor repeats an "on" whose result is unknown.
+    std::erase_if(record.power_ons.emplace_back(reboot).attempts,
+                  [](const auto& attempt) { return attempt.outcome == fencing::Outcome::running; });
   }
   if (record != saved_record_) {
     emit(SaveRestartRecord{encode(record)});

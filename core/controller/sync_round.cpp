@@ -71,6 +71,9 @@ SyncResult SyncRound::decide() const {
       component.offer = &offer;
     }
     result.levels[id] = offer.level;
+    if (offer.store_lost) {
+      result.without_store.insert(id);
+    }
     if (supports(result.level, Feature::store_reports)) {
       component.accepted = std::max(component.accepted, offer.accepted);
     }

@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -26,6 +27,7 @@ struct SyncResult {
   int level = 0;                        ///< what every member understands
   std::map<std::uint32_t, int> levels;  ///< what each member understands
   std::map<std::uint32_t, RestartRecord> restarts;  ///< of joiners (Feature::seamless_restart)
+  std::set<std::uint32_t> without_store;            ///< see StoreLost
 };
 
 class SyncRound {

@@ -157,7 +157,8 @@ Offer Controller::State::make_offer() const {
           .state_digest = replica_.digest(),
           .level = level_,
           .accepted = replica_.accepted(),
-          .restart = restart_to_offer()};
+          .restart = restart_to_offer(),
+          .store_lost = store_lost_};
 }
 
 /// The round under way, if any.
@@ -253,10 +254,11 @@ void Controller::State::end_round(const EndRound& end) {
 
 void Controller::State::conclude_round(const std::vector<std::uint32_t>& silent) {
   const SyncResult result = round()->decide();
-  if (store_lost_ && contains(result.winners, self_.id)) {
+  if (awaits_configuration() && contains(result.winners, self_.id)) {
     return;  // an empty configuration would stop every resource; sync_overdue() tries again
   }
   member_levels_ = result.levels;
+  without_store_ = result.without_store;
   for (const auto& [id, joiner] : result.joiners) {
     disks_.forget(id);
   }
@@ -370,7 +372,6 @@ void Controller::State::enter_cluster(bool knows_all, std::vector<std::uint32_t>
       InCluster{.knows_all = knows_all, .confirmed = knows_all, .strangers = std::move(strangers)};
   was_in_cluster_ = true;
   predecessor_.reset();
-  store_lost_ = false;
   fencer_.forget_undelivered();
   dc_.replan();
   attributes_.forget_told();
@@ -384,7 +385,7 @@ void Controller::State::enter_cluster(bool knows_all, std::vector<std::uint32_t>
 }
 
 void Controller::State::sync_overdue() {
-  if (store_lost_ && round() != nullptr && round()->complete()) {
+  if (awaits_configuration() && round() != nullptr && round()->complete()) {
     emit(
         clients_.refuse_held("this node's stored configuration is damaged, and no other member has "
                              "one yet; nothing was changed"));

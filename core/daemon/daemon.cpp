@@ -158,8 +158,9 @@ void Daemon::on_view(const model::View& view) {
 }
 
 void Daemon::tell_watchdog(const model::View& view) {
-  const auto now =
-      fencing::loser_loses_quorum(view) ? watchdog_.timeout() : std::chrono::seconds(0);
+  watchdog_obstacle_ =
+      parts_.options.watchdog.empty() ? std::nullopt : fencing::watchdog_obstacle(view);
+  const auto now = watchdog_obstacle_ ? std::chrono::seconds(0) : watchdog_.timeout();
   if (std::exchange(told_watchdog_, now) != now) {
     const bool counts = now > std::chrono::seconds(0);
     handle(controller::AttributeSet{
@@ -442,6 +443,9 @@ control::ClusterStatus Daemon::status() {
   status.membership = corosync_ || awaits_corosync_conf_ ? "corosync" : "standalone";
   status.notices = notices_;
   status.notices.insert(status.notices.end(), info.notices.begin(), info.notices.end());
+  if (watchdog_obstacle_) {
+    status.notices.push_back("the watchdog cannot fence this node: " + *watchdog_obstacle_);
+  }
   if (std::string versions = differing_versions(info); !versions.empty()) {
     status.notices.push_back(std::move(versions));
   }

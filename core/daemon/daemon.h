@@ -112,6 +112,7 @@ class Daemon final : public membership::Listener {
   ServiceManager manager_;
   Watchdog watchdog_;
   std::chrono::seconds told_watchdog_{0};  // what the cluster knows of it
+  std::optional<std::string> watchdog_obstacle_;
   ClusterEngine engine_;
   ShortProgram list_jobs_;
   alerts::AlertAgents alert_agents_;

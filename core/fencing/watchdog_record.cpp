@@ -54,4 +54,16 @@ cib::Change record_watchdog(const cib::Document& document, const std::string& no
   return change;
 }
 
+std::optional<std::string> watchdog_obstacle(const model::View& view) {
+  if (view.quorum.shrinks) {
+    return "with last_man_standing or allow_downscale in corosync.conf, two partitions can have "
+           "quorum";
+  }
+  const bool has_arbiter = view.quorum.device_votes > 0 && !view.quorum.two_node;
+  if (view.configured.size() < (has_arbiter ? 2U : 3U)) {
+    return "that requires three nodes, or two nodes and a quorum device";
+  }
+  return std::nullopt;
+}
+
 }  // namespace mainstay::fencing

@@ -20,11 +20,8 @@ std::optional<std::string> recorded_watchdog(const cib::Document& document,
 cib::Change record_watchdog(const cib::Document& document, const std::string& node,
                             const std::optional<std::string>& timeout);
 
-/// Whether the watchdog can fence in this cluster. With two nodes it requires a quorum device,
-/// because otherwise both keep their quorum or the survivor loses it, too.
-inline bool loser_loses_quorum(const model::View& view) {
-  return view.configured.size() > 2 ||
-         (view.configured.size() == 2 && view.quorum.device_votes > 0 && !view.quorum.two_node);
-}
+/// Watchdog fencing requires that a node which loses the cluster also loses quorum. Returns why
+/// this cluster does not guarantee that, or nothing if it does.
+std::optional<std::string> watchdog_obstacle(const model::View& view);
 
 }  // namespace mainstay::fencing

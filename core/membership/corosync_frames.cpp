@@ -105,7 +105,8 @@ void write(Writer& out, const ViewFrame& frame) {
   out.number(view.ring_seq).number(view.quorate).number(view.gathering.count());
   out.number(view.quorum.two_node)
       .number(view.quorum.wait_for_all)
-      .number(view.quorum.device_votes);
+      .number(view.quorum.device_votes)
+      .number(view.quorum.shrinks);
   out.nodes(view.hosts).nodes(view.members).nodes(view.configured);
   for (const model::Member& member : view.members) {
     out.number(member.life);
@@ -132,6 +133,7 @@ ViewFrame read_view(Reader& in) {
   frame.view.quorum.two_node = in.number<bool>();
   frame.view.quorum.wait_for_all = in.number<bool>();
   frame.view.quorum.device_votes = in.number<std::uint32_t>();
+  frame.view.quorum.shrinks = in.number<bool>();
   frame.view.hosts = in.nodes<model::Node>();
   frame.view.members = in.nodes<model::Member>();
   frame.view.configured = in.nodes<model::Node>();

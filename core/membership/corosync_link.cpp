@@ -54,6 +54,8 @@ model::QuorumOptions read_quorum_options(cmap_handle_t cmap, std::uint32_t node_
   options.two_node = flag("quorum.two_node", false);
   const bool has_device = !cmap_text(cmap, "quorum.device.model").empty();
   options.wait_for_all = flag("quorum.wait_for_all", options.two_node && !has_device);
+  options.shrinks =
+      flag("quorum.last_man_standing", false) || flag("quorum.allow_downscale", false);
   if (has_device && cmap_get_uint32(cmap, "quorum.device.votes", &options.device_votes) != CS_OK) {
     options.device_votes = std::max(node_votes, 1U) - 1;
   }

@@ -33,6 +33,8 @@ struct QuorumOptions {
   bool two_node = false;
   bool wait_for_all = false;       ///< two_node implies it unless it is turned off
   std::uint32_t device_votes = 0;  ///< 0 without a quorum device
+  /// last_man_standing or allow_downscale: corosync lowers the expected votes when nodes leave.
+  bool shrinks = false;
   bool operator==(const QuorumOptions&) const = default;
 };
 

@@ -269,6 +269,17 @@ def unusable_agent(lab, admin):
 
 
 @case(hosts=2)
+def crash_before_power_on(lab, admin):
+    lab.bmcs.dead_boards.add("node2")
+    admin.type("node1", "mainstay stonith fence node2")
+    admin.claim(lab.bmcs.ignored.wait(30), "the first power-on had no effect")
+    lab.bmcs.dead_boards.clear()
+    admin.type("node1", "kill -KILL $(pidof mainstayd)")
+    admin.type_until("node1", "mainstay status", code=None, expect=online(*lab.hosts))
+    admin.claim(lab.bmcs.switched == [("node2", "off"), ("node2", "on")], "the next daemon switched node2 on")
+
+
+@case(hosts=2)
 def refused_input(lab, admin):
     admin.type("node1", "mainstay resource create C ocf:heartbeat:Dummy clone --disabled && echo '<cib/>' >empty.xml")
     before = admin.type("node1", "mainstay config").out

@@ -167,6 +167,28 @@ TEST_F(Safety, ANodeWithADamagedStoreWaitsForAConfiguration) {
   EXPECT_EQ(cluster().runs("A", "stop"), 0U);
 }
 
+TEST_F(Safety, ANodeWithADamagedStoreDoesNotConfirmAnOldConfiguration) {
+  make({.nodes = 3, .options = value("startup-fencing", "false")});
+  cluster().shut_down(3);
+  until([this] { return !cluster().is_up(3); });
+  EXPECT_THAT(change(1, "acknowledged"), Not(HasSubstr(kWarning)));
+  cluster().crash(1);
+  cluster().crash(2);
+  cluster().damage_store(1);
+  cluster().boot(1);
+  cluster().boot(3);
+  settle();
+  cluster().restart_daemon(1);
+  settle();
+  EXPECT_THAT(notices(1), Contains(HasSubstr("may be outdated")));
+  EXPECT_THAT(change(3, "doubtful"), HasSubstr(kWarning));
+  cluster().boot(2);
+  settle();
+  EXPECT_TRUE(has(1, "acknowledged") && has(3, "acknowledged"));
+  EXPECT_THAT(change(1, "later"), Not(HasSubstr(kWarning)));
+  EXPECT_THAT(notices(1), IsEmpty());
+}
+
 TEST_F(Safety, TheHistoryOfAnOfflineNodeIsNotErased) {
   make({.nodes = 3});
   await(cluster().change(2, {{.path = "/cib/configuration/nodes/node[@uname='node1']",

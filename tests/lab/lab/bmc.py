@@ -58,6 +58,7 @@ class Bmcs:
         self.switched = []  # (host, "off" or "on"), as the BMCs did it
         self.dead_boards = set()  # hosts that accept "on" and stay off
         self.ignoring_off = set()  # hosts that accept "off" and stay on
+        self.ignored = threading.Event()  # one of those two has happened
         os.mkdir(self._folder)
         lab.network.add_network(INTERFACE, BRIDGE, PREFIX)
         self._namespace = lab.network.add_guest("bmc", INTERFACE, f"{PREFIX}.{FIRST}")
@@ -172,6 +173,7 @@ class Bmcs:
             if verb == "get":
                 return f"{what}:{int(booting or host.pid is not None)}\n"
             if (value == ["1"] and host.name in self.dead_boards) or (value == ["0"] and host.name in self.ignoring_off):
+                self.ignored.set()
                 return ""
             if what == "reset" or value == ["0"]:
                 if booting:

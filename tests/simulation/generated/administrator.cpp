@@ -63,9 +63,6 @@ void Administrator::execute(Node& node, const Args& args, const std::function<vo
   } else if (args[0] == "cluster") {
     // Two people do not edit corosync.conf at the same time.
     const bool edits = args.at(1) == "node";
-    if (edits && std::ranges::any_of(world_.nodes, &Node::is_store_damaged)) {
-      return;
-    }
     if (edits && std::exchange(changes_nodelist_, true)) {
       return;
     }

@@ -189,7 +189,7 @@ void Daemon::on_view(const model::View& view) {
     handle(controller::AttributeSet{
         {.name = "#version", .value = std::to_string(level_), .is_private = true}});
   }
-  const bool counts = has_watchdog(world_.scenario) && fencing::loser_loses_quorum(view);
+  const bool counts = has_watchdog(world_.scenario) && !fencing::watchdog_obstacle(view);
   if (std::exchange(watchdog_counts_, counts) != counts) {
     handle(controller::AttributeSet{
         {.name = fencing::kWatchdogAttribute,

@@ -135,9 +135,10 @@ class Generator {
     if (node_count(scenario_) > 2 || scenario_.setting("quorum") == "device") {
       maybe(30, "fencing", {"watchdog", "watchdog", "power-watchdog", "watchdog-device"});
     }
-    // last_man_standing can give two partitions quorum, and then no watchdog expires.
-    if (has_watchdog(scenario_) && scenario_.setting("quorum") == "last_man_standing") {
-      scenario_.settings.erase("fencing");
+    // With last_man_standing the watchdog does not count, so the cluster needs another device.
+    if (scenario_.setting("quorum") == "last_man_standing" &&
+        scenario_.setting("fencing") == "watchdog") {
+      scenario_.settings["fencing"] = "power-watchdog";
     }
     // Fabric and watchdog fencing are safe only when all nodes run this release.
     if (scenario_.has("old-level") &&

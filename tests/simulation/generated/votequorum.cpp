@@ -13,7 +13,8 @@ Votequorum::Votequorum(std::string mode, NodeSet nodelist)
 model::QuorumOptions Votequorum::options() const {
   return {.two_node = is_two_node(),
           .wait_for_all = is_two_node() || mode_ == "last_man_standing",
-          .device_votes = mode_ == "device" ? 1U : 0U};
+          .device_votes = mode_ == "device" ? 1U : 0U,
+          .shrinks = mode_ == "last_man_standing"};
 }
 
 void Votequorum::reload(const NodeSet& nodelist) {

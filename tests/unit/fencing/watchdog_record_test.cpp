@@ -23,5 +23,19 @@ TEST(WatchdogRecord, FollowsTheTimeoutOfOneNode) {
   EXPECT_TRUE(record_watchdog(*document, "unlisted", "5").empty());
 }
 
+TEST(WatchdogObstacle, ALostNodeMustLoseQuorum) {
+  const auto obstacle = [](std::size_t nodes, model::QuorumOptions options) {
+    model::View view;
+    view.configured.resize(nodes);
+    view.quorum = options;
+    return watchdog_obstacle(view).value_or("");
+  };
+  EXPECT_EQ(obstacle(3, {}), "");
+  EXPECT_EQ(obstacle(2, {.device_votes = 1}), "");
+  EXPECT_NE(obstacle(2, {.two_node = true}), "");
+  EXPECT_NE(obstacle(1, {.device_votes = 1}), "");
+  EXPECT_NE(obstacle(5, {.shrinks = true}).find("last_man_standing"), std::string::npos);
+}
+
 }  // namespace
 }  // namespace mainstay::fencing
