@@ -69,7 +69,7 @@ class Story:
         self.lab.hosts["node2"].power_off()
         self.disks("node1", "DUnknown")
         self.admin.type_until("node1", "mainstay status", expect=r"OFFLINE: \[ node2 \]")
-        self.handler("node1", "fence", ["node1"], 5)  # "not reachable"
+        self.handler("node1", "fence", ["node1"], 7)  # "the peer was fenced by the cluster"
         self.admin.type("node1", "mainstay constraint location config --full", expect=CONSTRAINT)
 
     def set_up(self):

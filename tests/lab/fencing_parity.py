@@ -172,7 +172,10 @@ class Trial:
             if found[-1:] != [what]:
                 found.append(what)
         # mainstay splits the reboot by one device, to fail over before the "on".
-        return re.sub(r"^((?:.*, )?)(\S+) off (\S+), \2 on \3$", r"\1\2 reboot \3", ", ".join(found))
+        text = re.sub(r"^((?:.*, )?)(\S+) off (\S+), \2 on \3$", r"\1\2 reboot \3", ", ".join(found))
+        for dead in self.do("ls /run | sed -n 's/^dead-//p'").out.split():  # its reboot ends with the failed "off"
+            text = text.replace(f"{dead} off", f"{dead} reboot")
+        return text
 
     def node_state(self):
         text = self.do("cibadmin --query --xpath \"//node_state[@uname='node1']\"").out

@@ -119,11 +119,11 @@ class Host:
 
     def power_off(self):
         """As if the power went: nothing in the host gets a word in. Returns the time (CLOCK_REALTIME) of it."""
-        self.pull_cables()
         now = time.time()
+        self._freeze(True)  # otherwise the host would run on while one cable after the other is pulled
+        self.pull_cables()
         os.kill(self.pid, signal.SIGKILL)
-        with open(f"{self.lab.control_group(self.name)}/cgroup.freeze", "w", encoding="ascii") as frozen:
-            frozen.write("0")  # the next boot is not suspended
+        self._freeze(False)  # the next boot is not suspended
         self._wait_gone()
         return now
 
@@ -165,6 +165,10 @@ class Host:
                 return "".join(file.readlines()[-lines:])
         except FileNotFoundError:
             return "(no console)"
+
+    def _freeze(self, frozen):
+        with open(f"{self.lab.control_group(self.name)}/cgroup.freeze", "w", encoding="ascii") as file:
+            file.write(str(int(frozen)))
 
     def _wait_gone(self):
         try:

@@ -74,6 +74,7 @@ class ManagedCluster:
         """Until the others have fenced the node, and it has booted again."""
         self.members.remove(node)
         self.wait(f"{node} to be fenced", lambda: self._sees_all_members(self.members[0]))
+        self.wait(f"{node} to be switched on", lambda: self.lab.bmcs.is_on(node))
         self.lab.bmcs.boot(node)
 
     def settle(self):
@@ -90,7 +91,8 @@ class ManagedCluster:
     def fence_actions(self):
         """Such as "reboot node1", in the order in which devices were asked."""
         lines = sorted(line.split() for host in self.lab.hosts.values() for line in read_lines(host.root + FENCE_LOG))
-        return [" ".join(words[-2:]) for words in lines]
+        # mainstay splits a reboot, to fail over before the "on".
+        return re.sub(r"off (\w+)\non \1", r"reboot \1", "\n".join(" ".join(words[-2:]) for words in lines)).splitlines()
 
     def failures(self, node):
         """How many actions of the Witness agent have failed there."""

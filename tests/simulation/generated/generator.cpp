@@ -136,8 +136,7 @@ class Generator {
       maybe(30, "fencing", {"watchdog", "watchdog", "power-watchdog", "watchdog-device"});
     }
     // With last_man_standing the watchdog does not count, so the cluster needs another device.
-    if (scenario_.setting("quorum") == "last_man_standing" &&
-        scenario_.setting("fencing") == "watchdog") {
+    if (scenario_.setting("quorum") == "last_man_standing" && has_watchdog(scenario_)) {
       scenario_.settings["fencing"] = "power-watchdog";
     }
     // Fabric and watchdog fencing are safe only when all nodes run this release.
