@@ -43,7 +43,8 @@ class Page:
         browser.press("Log in")
         browser.wait_text("What runs where")
         self.admin.say(f"it says: {browser.text('.verdict [role=status]')}")
-        browser.wait_text("node1 and node2", selector=".events")  # both have told of the same
+        # Both hosts log the membership. Later events push it out of the list; the recovery is only in the DC's journal.
+        browser.wait_text("node1 and node2" if wrong_first else "Web: Recover", selector=".events")
 
     def create(self, browser, name, agent, parameters, shows):
         self.admin.chapter(f"Create {name} from nothing")
@@ -71,7 +72,7 @@ class Page:
     def failure(self, browser):
         self.admin.chapter("A failure appears")
         browser.press("Now", "nav a")
-        browser.wait_text("All 2 services run", selector=".verdict")
+        browser.wait_text("All 4 services run", selector=".verdict")
         begin = time.time()
         host = self.lab.hosts["node1" if "runs" in browser.text(".map tr:last-child td:nth-child(2)") else "node2"]
         host.run("systemctl kill --signal=SIGKILL apache2")
@@ -96,8 +97,9 @@ class Page:
         self.check(browser, "a plan")
         self.do_it(browser, "VIP", f"{here} is in standby")
         browser.press("Now", "nav a")
+        # The other host's fence device may run only on the host in standby.
         browser.wait("both to be on the other host",
-                     lambda: self.active(browser) == other and "All 2 services run" in browser.text(".verdict"))
+                     lambda: self.active(browser) == other and f"ipmi-{other} is down." in browser.text(".verdict"))
         browser.press(here, ".map a")
         browser.press("End standby")
         self.do_it(browser)
@@ -147,7 +149,7 @@ class Page:
         one.press("Enable")
         self.do_it(one)
         two.press("Now", "nav a")
-        two.wait_text("All 2 services run", selector=".verdict")
+        two.wait_text("All 4 services run", selector=".verdict")
 
     def silence(self, browser):
         self.admin.chapter("The host that is looked through goes silent")
@@ -165,6 +167,7 @@ class Page:
             out = self.lab.hosts["node1"].run("mainstay resource status VIP 2>/dev/null || mainstay status").out
             return "node1" if "Started node1" in out else "node2"
         cells = browser.driver.execute_script("return [...document.querySelectorAll('.map tbody tr')]"
+                                              ".filter((row) => !/ipmi-/.test(row.innerText))"
                                               ".map((row) => [...row.cells].findIndex((cell) => /runs/.test(cell.innerText)))")
         return f"node{cells[0]}" if len(set(cells)) == 1 else None
 

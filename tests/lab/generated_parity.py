@@ -10,6 +10,7 @@ Exit 0 only if nothing differs, 77 if this machine cannot boot hosts or has no P
 
 import os
 import random
+import re
 import shutil
 import sys
 from concurrent.futures import ThreadPoolExecutor
@@ -27,6 +28,10 @@ from lab.running import ROOT, chosen_debs, run_lab, script_options  # noqa: E402
 
 STEPS = ("fault", "fault", "command", "command", "command", "command")
 AGREEMENT_S = 30
+
+
+class NotComparable(LabError):
+    """Pacemaker 2.1.5 is idle, but its scheduler still plans actions. This occurs after it demotes an instance that once crashed."""
 
 
 class Pair:
@@ -63,7 +68,13 @@ class Pair:
     def compare(self):
         """Pacemaker reports that it is idle while an attribute update is still on its way, so this waits for agreement."""
         def agree():
-            self.on_both(ManagedCluster.settle)
+            self.ours.settle()
+            try:
+                self.theirs.settle()
+            except LabError as error:
+                if re.search(r"Pending actions:(\s+Action \d+: P:\d+_\w+\s+on \w+)+\s*$", str(error)):
+                    raise NotComparable(str(error)) from error
+                raise
             return not self.differences()
 
         try:
@@ -93,6 +104,8 @@ def main():
     options = script_options(__doc__.split("\n", maxsplit=1)[0], add)
     left, failed = list(range(options.seed, options.seed + options.runs)), []
 
+    spare_seeds = iter(range(options.seed + options.runs, options.seed + 2 * options.runs + 2))
+
     def run_until_failure(lab, admin):
         with Lab(lab.hosts, lab.debs) as beside:
             pair = Pair(lab, beside)
@@ -102,6 +115,10 @@ def main():
                 print(f"run {seed}", flush=True)
                 try:
                     pair.run(seed)
+                except NotComparable:
+                    print(f"  not compared: {NotComparable.__doc__}", flush=True)
+                    left.append(next(spare_seeds))
+                    return
                 except LabError as error:
                     print(f"  FAILED: {error}", flush=True)
                     failed.append(seed)
