@@ -33,6 +33,14 @@ const char* task_of(Assume what) {
   return "";
 }
 
+/// Of a stop, demotion or promotion.
+Assume result_of(const OrderedAction& action) {
+  if (action.task == "stop") {
+    return Assume::stopped;
+  }
+  return action.task == "demote" ? Assume::unpromoted : Assume::promoted;
+}
+
 /// A pending operation says nothing about the resource's state in Pacemaker's history, or too much;
 /// this says it.
 void assume(cib::Document& document, const OrderedAction& pending, Assume what) {
@@ -85,6 +93,9 @@ Result<Transition> make_plan(const Planner& planner, const cib::Document& docume
       undecided[key] = action;
       assume(assumed(), action, Assume::unpromoted);  // else nothing would wait for it
     }
+    if (action.task == "demote") {
+      undecided[key] = action;  // if it is not wanted, nothing may count on the promoted role
+    }
     if (action.task == "migrate_from") {
       assume(assumed(), action, Assume::never_there);  // else its target would be probed
     }
@@ -96,7 +107,7 @@ Result<Transition> make_plan(const Planner& planner, const cib::Document& docume
   std::erase_if(undecided,
                 [&](const auto& each) { return !transition->unwanted().contains(each.first); });
   for (const auto& [key, action] : undecided) {
-    assume(assumed(), action, action.task == "stop" ? Assume::stopped : Assume::promoted);
+    assume(assumed(), action, result_of(action));
   }
   return !undecided.empty() ? walk(planner(*other, now)) : std::move(transition);
 }

@@ -20,9 +20,9 @@ using Planner = std::function<Result<model::TransitionGraph>(const cib::Document
 /// core/scheduler.
 Planner real_planner();
 
-/// A stop or promotion in flight is wanted still (then the graph asks for it, and what follows it
-/// waits) or it is not; in the second case the plan starts from its success, because it cannot be
-/// taken back. Nothing is done on the `lost` nodes.
+/// A stop, promotion or demotion in flight is wanted still (then the graph asks for it, and what
+/// follows it waits) or it is not; in the second case the plan starts from its success, because it
+/// cannot be taken back. Nothing is done on the `lost` nodes.
 Result<Transition> make_plan(const Planner& planner, const cib::Document& document,
                              const InFlight& in_flight, const std::set<std::string>& lost,
                              const Fencings& fencings, LocalTime now);

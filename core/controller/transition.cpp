@@ -196,6 +196,9 @@ void Transition::adopt(const InFlight& in_flight) {
         held_.insert(running.resource);
         busy_nodes_.insert({running.node, migration_target(running)});
       }
+      if (running.task == "demote") {
+        demoting_.insert(without_number(running.resource));
+      }
     }
   }
   for (std::size_t index = 0; !fencings_.running.empty() && index < steps_.size(); ++index) {
@@ -225,6 +228,15 @@ void Transition::pass_old_news() {
       complete(index);
     }
   }
+}
+
+/// By an unwanted operation in flight.
+bool Transition::is_held(const model::GraphAction& action) const {
+  if (action.task == "do_shutdown") {
+    return busy_nodes_.contains(action.node);
+  }
+  return held_.contains(action.resource) ||
+         (action.task == "promote" && demoting_.contains(without_number(action.resource)));
 }
 
 bool Transition::can_ever_start(const model::GraphAction& action) const {
@@ -279,8 +291,7 @@ void Transition::release(std::vector<std::size_t> free) {
     if (action.kind == model::ActionKind::pseudo) {
       const std::vector<std::size_t> next = complete(index);
       free.insert(free.end(), next.begin(), next.end());
-    } else if (action.task == "do_shutdown" ? !busy_nodes_.contains(action.node)
-                                            : !held_.contains(action.resource)) {
+    } else if (!is_held(action)) {
       ready_[action.node].emplace(-action.priority, index);
     }
   }

@@ -111,6 +111,7 @@ class Transition {
   void pass_old_news();
   std::vector<std::size_t> complete(std::size_t index);
   void release(std::vector<std::size_t> free);
+  bool is_held(const model::GraphAction& action) const;
   bool can_ever_start(const model::GraphAction& action) const;
   std::string why_not_fenced(const model::GraphAction& action) const;
   std::optional<std::size_t> next_ready(const Room& room) const;
@@ -125,7 +126,8 @@ class Transition {
   std::map<std::string, std::size_t> keys_;
   std::set<std::string> lost_;
   Fencings fencings_;
-  std::set<std::string> held_;  ///< resources with unwanted operations in flight
+  std::set<std::string> held_;      ///< resources with unwanted operations in flight
+  std::set<std::string> demoting_;  ///< clones with an unwanted demotion: no instance is promoted
   std::set<std::string>
       busy_nodes_;  ///< on which those may start a resource: they do not leave yet
   std::set<std::string> unwanted_;

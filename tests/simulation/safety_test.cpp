@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "core/cib/history.h"
+#include "core/controller/plan.h"
 #include "tests/simulation/fencing_cluster.h"
 
 namespace mainstay::simulation {
@@ -187,6 +188,53 @@ TEST_F(Safety, ANodeWithADamagedStoreDoesNotConfirmAnOldConfiguration) {
   EXPECT_TRUE(has(1, "acknowledged") && has(3, "acknowledged"));
   EXPECT_THAT(change(1, "later"), Not(HasSubstr(kWarning)));
   EXPECT_THAT(notices(1), IsEmpty());
+}
+
+TEST(SafePlan, NothingStartsOnAPromotedInstanceThatIsBeingDemoted) {
+  auto document = cib::Document::parse(
+      "<cib validate-with='pacemaker-3.9' admin_epoch='0' epoch='1' num_updates='0' "
+      "have-quorum='1'><configuration><crm_config><cluster_property_set id='o'>" +
+          value("stonith-enabled", "false") +
+          "</cluster_property_set></crm_config><nodes><node id='1' "
+          "uname='node1'/></nodes><resources>" +
+          primitive("A") + "<clone id='DB-clone'><meta_attributes id='m'>" +
+          value("promotable", "true") + "</meta_attributes>" + primitive("DB") +
+          "</clone></resources><constraints><rsc_order id='after' first='DB-clone' "
+          "first-action='promote' then='A' "
+          "then-action='start'/></constraints></configuration><status>"
+          "<node_state id='1' uname='node1' in_ccm='true' crmd='online' join='member' "
+          "expected='member'/></status></cib>",
+      "test");
+  ASSERT_TRUE(document) << document.error().context;
+  cib::set_transient_attribute(*document, "node1", "master-DB", "10");
+  const model::AgentName agent{"ocf", "heartbeat", "Dummy"};
+  for (const auto& [resource, task] : {std::pair("A", "stop"), std::pair("DB", "promote")}) {
+    cib::OperationRecord record;
+    record.node = "node1";
+    record.resource = resource;
+    record.agent = agent;
+    record.operation = task;
+    record.rc = 0;
+    record.call_id = 1;
+    record.transition_key = "1:1:0:" + std::string(36, '0');
+    cib::record_operation(*document, record);
+  }
+  const auto ready = [&](const controller::InFlight& in_flight) {
+    auto plan = controller::make_plan(controller::real_planner(), *document, in_flight, {}, {}, {});
+    std::vector<std::string> names;
+    plan->take_ready(controller::Room(9, 9, in_flight), [&](const model::GraphAction& action) {
+      return names.emplace_back(controller::describe(action));
+    });
+    return names;
+  };
+  controller::OrderedAction demote;
+  demote.key = "k";
+  demote.node = "node1";
+  demote.resource = "DB";
+  demote.task = "demote";
+  demote.agent = agent;
+  EXPECT_THAT(ready({}), Contains("start A on node1"));
+  EXPECT_THAT(ready({{"k", demote}}), Not(Contains("start A on node1")));
 }
 
 TEST_F(Safety, TheHistoryOfAnOfflineNodeIsNotErased) {

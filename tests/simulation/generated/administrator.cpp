@@ -28,15 +28,6 @@ bool is_member(const Node& node) {
          node.daemon->controller()->info().synced;
 }
 
-/// The first release cannot fence a node whose stop has timed out because its daemon hung.
-bool first_release_is_blocked(const World& world) {
-  return std::ranges::any_of(world.nodes, [](const Node& node) {
-    const controller::Controller* controller = node.daemon ? node.daemon->controller() : nullptr;
-    return controller != nullptr && controller->info().level == 0 &&
-           !controller->info().blocked.empty();
-  });
-}
-
 }  // namespace
 
 void Administrator::run(Node& node, const Args& args) {
@@ -164,7 +155,7 @@ bool Administrator::repair() {
     all_joined = repair_node(node) && all_joined;
   }
   // A node that cannot stop a resource waits for the cleanup before it leaves.
-  if (world_.oracle.take_cleanup_request() || (!is_busy() && first_release_is_blocked(world_))) {
+  if (world_.oracle.take_cleanup_request()) {
     insist({"resource", "cleanup"});
   } else if (all_joined && !undo_.empty()) {
     insist(Args(*undo_.begin()));

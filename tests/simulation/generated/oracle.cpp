@@ -30,6 +30,11 @@ std::string evidence_of(const Args& args) {
   return last.starts_with("mark") ? formatted("name=\"{}\"", last.substr(0, last.find('='))) : "";
 }
 
+/// The first release has no fencing.
+bool can_fence(const Scenario& scenario) {
+  return has_fencing(scenario) && scenario.setting("old-level") != "0";
+}
+
 }  // namespace
 
 Oracle::Oracle(World& world) : world_(world), required_(single_resources(world.scenario)) {}
@@ -59,13 +64,19 @@ void Oracle::on_action(const Node& node, const model::ActionRequest& request,
   const bool failed = outcome.exit_code != model::kOcfOk &&
                       (action != "monitor" || outcome.exit_code == model::kOcfErrGeneric ||
                        outcome.status == model::OperationStatus::not_installed);
-  const bool blocks = action == "stop" && (!has_fencing(world_.scenario) ||
-                                           world_.scenario.setting("old-level") == "0");
+  const bool blocks = action == "stop" && !can_fence(world_.scenario);
   const bool bans = action == "start" && !world_.scenario.has("failure-timeout") &&
                     outcome.status != model::OperationStatus::not_installed;
   if (failed && (blocks || bans)) {
     needs_cleanup_ = true;
     last_failure_ = std::max(last_failure_, world_.loop.now() + outcome.took);
+  }
+}
+
+void Oracle::on_unanswered_stop() {
+  if (!can_fence(world_.scenario)) {
+    needs_cleanup_ = true;
+    last_failure_ = std::max(last_failure_, world_.loop.now());
   }
 }
 
@@ -137,8 +148,7 @@ NodeSet Oracle::holders(const std::string& resource, bool promoted) const {
 }
 
 void Oracle::check_exclusive() {
-  // The first release has no fencing.
-  if (!has_fencing(world_.scenario) || world_.scenario.setting("old-level") == "0") {
+  if (!can_fence(world_.scenario)) {
     return;
   }
   // A partition cannot learn which nodes a partition without quorum has cut off.

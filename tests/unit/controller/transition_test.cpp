@@ -127,6 +127,15 @@ TEST(Transition, WhatIsInFlightAndUnwantedHoldsItsResourceOnly) {
   EXPECT_THAT(take(transition), ElementsAre("start B on node1"));
 }
 
+TEST(Transition, AnUnwantedDemotionHoldsThePromotionOfOtherInstances) {
+  Transition transition({.actions = {graph_action(1, "promote", "DB:1")},
+                         .decisions = {},
+                         .warnings = {},
+                         .recheck_at = {}},
+                        {{"k", running("demote", "DB:0")}});
+  EXPECT_THAT(take(transition), IsEmpty());
+}
+
 TEST(Transition, AStartInFlightIsNotTheOneAfterAStop) {
   const InFlight in_flight{{"k", running("start", "A")}};
   Transition transition(
