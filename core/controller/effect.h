@@ -78,7 +78,9 @@ struct Reply {
 struct Settled {};
 
 /// This node has nothing left to do in the cluster: leave the group and end.
-struct Left {};
+struct Left {
+  bool was_fenced = false;  ///< the host must also leave corosync's ring, where it has a vote
+};
 
 /// This host is to end at once, without stopping anything: others run what runs here. Where that is
 /// not possible, what is asked next is done.

@@ -210,16 +210,18 @@ void Controller::State::leave(const std::string& why_early) {
          {{"reason", why_early}});
   }
   emit(local_.abandon());
-  if (const auto* solo = std::get_if<Solo>(&phase_); solo != nullptr && solo->missed) {
+  const auto* solo = std::get_if<Solo>(&phase_);
+  if (solo != nullptr && solo->missed) {
     come_back();
     return;
   }
+  const Left left{.was_fenced = solo != nullptr && solo->fenced};
   refuse_all("this node is shutting down");
   phase_ = Gone{};
   if (was_in_cluster_) {
     emit(SaveRestartRecord{});
   }
-  emit(Left{});
+  emit(left);
 }
 
 }  // namespace mainstay::controller

@@ -88,6 +88,15 @@ void ClusterEngine::let_go() {
   retry_.cancel();
 }
 
+void ClusterEngine::stop() {
+  let_go();
+  if (managed_ && !systemctl_.running()) {
+    systemctl_.run(
+        {.arguments = {"systemctl", "stop", "--no-block", "corosync.service"}, .search_path = true},
+        {}, [](const Result<std::string>&) {});
+  }
+}
+
 Duration time_until_missed(std::string_view cmap) {
   Duration token{3000};
   Duration consensus{3600};

@@ -47,6 +47,8 @@ class ClusterEngine {
   void found();
   /// We are leaving: systemd may have begun to stop it.
   void let_go();
+  /// Has systemd stop corosync once this daemon has exited.
+  void stop();
   /// systemd cannot start it.
   bool is_refused() const { return !complaint_.empty(); }
 

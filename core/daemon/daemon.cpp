@@ -260,7 +260,12 @@ struct Daemon::Performer {
     self.controller_->rest();
     give_back_memory();
   }
-  void operator()(const controller::Left&) const { self.leave(); }
+  void operator()(const controller::Left& effect) const {
+    self.leave();
+    if (effect.was_fenced) {
+      self.engine_.stop();
+    }
+  }
   void operator()(const controller::ResetHost&) const {
     self.watchdog_.starve();
     flush_log();

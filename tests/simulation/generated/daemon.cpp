@@ -63,13 +63,26 @@ struct Daemon::Performer {
       self.world_.oracle.report("recovery", self.node_.name + " answers a request twice");
     }
   }
-  void operator()(controller::Left& /*effect*/) const { self.leave(); }
+  void operator()(controller::Left& effect) const {
+    self.leave();
+    if (effect.was_fenced) {
+      self.world_.loop.after(Duration{10}, [&world = self.world_, &node = self.node_] {
+        if (!node.is_enabled()) {
+          world.corosync.stop(node.id);
+        }
+      });
+    }
+  }
   void operator()(controller::ResetHost& /*effect*/) const {
     self.world_.oracle.on_fenced(self.node_);
     self.leaving_ = true;
     self.world_.loop.after(Duration{0}, [&node = self.node_] { node.reset(); });
   }
   void operator()(controller::Note& effect) const {
+    if (effect.message.starts_with("no answer about an action") &&
+        render_fields(effect.fields).starts_with("action=\"stop ")) {
+      self.world_.oracle.on_unanswered_stop();
+    }
     if (self.world_.options.trace) {
       self.world_.trace("{}: {} {}", self.node_.name, effect.message, render_fields(effect.fields));
     }
