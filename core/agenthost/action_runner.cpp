@@ -181,14 +181,19 @@ executor::EndedFrame ShellRunner::run(executor::RunFrame&& frame,
 
 ocf::ShellOutcome ShellRunner::fence(const agent::AgentCall& call,
                                      const std::function<void(int)>& on_group) {
-  const Description described =
-      description_of(ocf::fence_agent_path(installation_, call.type),
-                     [&] { return ocf::describe_fence_agent(installation_, call.type); });
+  // An overloaded host must still fence, so the metadata may use the action's whole timeout.
+  const auto begin = std::chrono::steady_clock::now();
+  const Description described = description_of(
+      ocf::fence_agent_path(installation_, call.type),
+      [&] { return ocf::describe_fence_agent(installation_, call.type, call.timeout); });
   if (!described) {
-    return {false, agent::ActionResult::failed("agent stonith:" + call.type +
-                                               " does not say what it understands")};
+    return {false, agent::ActionResult::failed("the metadata of agent stonith:" + call.type +
+                                               " could not be read")};
   }
-  return ocf::run_fence_agent(call, *described, installation_, on_group, log_for(call));
+  agent::AgentCall rest = call;
+  rest.timeout -= std::chrono::duration_cast<std::chrono::milliseconds>(
+      std::chrono::steady_clock::now() - begin);
+  return ocf::run_fence_agent(rest, *described, installation_, on_group, log_for(call));
 }
 
 ShellRunner::Description ShellRunner::description_of(
