@@ -1,7 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // `mainstay import`: a cluster of Pacemaker becomes one of mainstay.
+#include <algorithm>
+#include <filesystem>
+#include <iterator>
+
 #include <pugixml.hpp>
 
+#include "core/base/read_file.h"
 #include "core/command/cib_index.h"
 #include "core/command/edit/settings.h"
 #include "core/command/hosts/backup.h"
@@ -49,6 +54,23 @@ std::map<std::string, std::string> unknown_agents(const Invocation& invocation,
     }
   }
   return unknown;
+}
+
+command::PacemakerHost this_host() {
+  constexpr std::size_t kMaxSettings = 1UL << 20U;
+  command::PacemakerHost host;
+  std::error_code ignored;
+  for (const auto& entry :
+       std::filesystem::directory_iterator("/etc/systemd/system/pacemaker.service.d", ignored)) {
+    if (entry.path().extension() == ".conf") {
+      host.drop_ins.push_back(entry.path());
+    }
+  }
+  std::ranges::sort(host.drop_ins);
+  for (const char* path : {"/etc/default/pacemaker", "/etc/sysconfig/pacemaker"}) {
+    host.settings += read_file(path, kMaxSettings).value_or("") + "\n";
+  }
+  return host;
 }
 
 /// As it was before, if nothing that runs would be touched by that.
@@ -100,10 +122,12 @@ int import(const Invocation& invocation) {
     return complain(cib ? conf.error() : cib.error());
   }
   const Words hosts = names_of(*conf);
-  const auto findings = command::judge_import(*cib, unknown_agents(invocation, *cib), local_now());
+  auto findings = command::judge_import(*cib, unknown_agents(invocation, *cib), local_now());
   if (!findings) {
     return complain(findings.error());
   }
+  std::ranges::copy(command::settings_left_behind(this_host()),
+                    std::back_inserter(findings->differences));
   print(command::import_text(*cib, hosts, *findings));
   if (!invocation.has("take-over")) {
     print(

@@ -2,6 +2,7 @@
 #include "core/command/show/import_text.h"
 
 #include <algorithm>
+#include <sstream>
 #include <string_view>
 
 #include <pugixml.hpp>
@@ -55,6 +56,28 @@ std::string bullets(const char* heading, const Words& sentences) {
 
 }  // namespace
 
+Words settings_left_behind(const PacemakerHost& host) {
+  Words sentences;
+  for (const std::string& path : host.drop_ins) {
+    sentences.push_back(path +
+                        " does not apply to mainstayd. Copy what it must keep to "
+                        "/etc/systemd/system/mainstayd.service.d/ on each host");
+  }
+  std::istringstream lines(host.settings);
+  for (std::string line; std::getline(lines, line);) {
+    std::istringstream words(line);
+    std::string word;
+    if (words >> word && word == "export") {
+      words >> word;
+    }
+    if (word.starts_with("PCMK_")) {
+      sentences.push_back(word.substr(0, word.find('=')) +
+                          " in Pacemaker's environment file has no effect here");
+    }
+  }
+  return sentences;
+}
+
 Result<ImportFindings> judge_import(const cib::Document& cib,
                                     const std::map<std::string, std::string>& unknown_agents,
                                     LocalTime now) {
@@ -66,6 +89,14 @@ Result<ImportFindings> judge_import(const cib::Document& cib,
                           .obstacles = unsupported(*state)};
   for (const auto& [agent, why] : unknown_agents) {
     findings.obstacles.push_back(why);
+  }
+  if (std::ranges::any_of(state->resources, [](const model::Resource& resource) {
+        return resource.agent.type == "controld";
+      })) {
+    findings.differences.emplace_back(
+        "a dlm_controld that Pacemaker started cannot learn of fencing, so its locks hang when a "
+        "node "
+        "is lost. After the takeover, put one node after the other in standby to restart it");
   }
   // Without a watchdog, Pacemaker could not fence such a node either.
   add_new(state->options.have_watchdog ? findings.obstacles : findings.differences,

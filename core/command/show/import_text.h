@@ -15,6 +15,15 @@ struct ImportFindings {
   Words obstacles;    ///< what would not run on
 };
 
+/// What Pacemaker was given outside the CIB on one host.
+struct PacemakerHost {
+  Words drop_ins;        ///< paths of the files that change pacemaker.service
+  std::string settings;  ///< the text of /etc/default/pacemaker
+};
+
+/// Sentences for ImportFindings::differences.
+Words settings_left_behind(const PacemakerHost& host);
+
 /// `unknown_agents`: what is wrong with an agent that this host cannot describe, by its name.
 Result<ImportFindings> judge_import(const cib::Document& cib,
                                     const std::map<std::string, std::string>& unknown_agents,

@@ -33,6 +33,15 @@ TEST(Import, SaysWhatWillBeOtherwise) {
               HasSubstr("hosts: a b; resources: 1; constraints: 0\nDifferent here:\n  * "));
 }
 
+TEST(Import, NamesSettingsOutsideTheCib) {
+  EXPECT_THAT(
+      settings_left_behind({.drop_ins = {"/d/00-db.conf"},
+                            .settings = "# PCMK_debug=yes\r\n\n PCMK_node_start_state=standby\r\n"
+                                        "export PCMK_fail_fast=yes\nVALGRIND_OPTS=x\n"}),
+      ElementsAre(HasSubstr("/d/00-db.conf does not apply"), HasSubstr("PCMK_node_start_state in"),
+                  HasSubstr("PCMK_fail_fast in")));
+}
+
 TEST(Import, StopsPacemakerOnlyInMaintenance) {
   const Procedure steps = take_over({"a", "b"}, {"cib.xml", "/cib", 0600, "<cib/>"});
   EXPECT_EQ(std::get<HostOrder>(steps[1].action).verb, "calm-pacemaker");
