@@ -17,7 +17,7 @@ mainstay_library(simulate
 mainstay_program(mainstay DESTINATION ${CMAKE_INSTALL_BINDIR} SOURCES
   agent_commands.cpp agent_list_commands.cpp agent_descriptions.cpp agent_verdict.cpp archive.cpp bodies.cpp cib_access.cpp cib_commands.cpp cluster_commands.cpp cluster_hosts.cpp cluster_setup.cpp
   completion_commands.cpp config_commands.cpp conformance_run.cpp corosync_commands.cpp crm/answer.cpp crm/attrd_updater.cpp crm/cibadmin.cpp crm/cibsecret.cpp crm/crm_attribute.cpp crm/crm_diff.cpp crm/crm_error.cpp crm/crm_mon.cpp crm/crm_node.cpp crm/crm_report.cpp crm/crm_resource.cpp crm/crm_rule.cpp
-  crm/crm_shadow.cpp crm/crm_simulate.cpp crm/crm_standby.cpp crm/crm_ticket.cpp crm/crm_verify.cpp crm/crmadmin.cpp crm/iso8601.cpp crm/pacemaker_daemons.cpp crm/resource_agents.cpp crm/resource_changes.cpp crm/resource_queries.cpp crm/stonith_admin.cpp
+  crm/crm_shadow.cpp crm/crm_simulate.cpp crm/crm_standby.cpp crm/crm_ticket.cpp crm/crm_verify.cpp crm/crmadmin.cpp crm/dlm_stonith.cpp crm/iso8601.cpp crm/pacemaker_daemons.cpp crm/resource_agents.cpp crm/resource_changes.cpp crm/resource_queries.cpp crm/stonith_admin.cpp
   crm/tool.cpp daemon_client.cpp import_commands.cpp invocation.cpp main.cpp plan_commands.cpp process.cpp program.cpp quorum_device.cpp relocation.cpp
   resource_commands.cpp secret_commands.cpp secrets.cpp status_commands.cpp stonith_commands.cpp temporary_directory.cpp test_host.cpp planned.cpp from_afar.cpp
   gates.cpp hidden_input.cpp host_commands.cpp journals.cpp late_libm.cpp sbd_commands.cpp uidgid_commands.cpp
@@ -45,9 +45,11 @@ set(daemons pacemaker-based pacemaker-controld pacemaker-fenced pacemaker-schedu
 set_property(GLOBAL PROPERTY MAINSTAY_PACEMAKER_TOOLS ${tools})
 set_property(GLOBAL PROPERTY MAINSTAY_PACEMAKER_DAEMONS ${daemons})
 file(MAKE_DIRECTORY ${CMAKE_BINARY_DIR}/crm)
-foreach(tool ${tools} ${daemons})
+# dlm_stonith is not among the tools: /usr/sbin/dlm_stonith belongs to DLM's package.
+set(links ${tools} ${daemons} dlm_stonith)
+foreach(tool ${links})
   if(NOT IS_SYMLINK ${CMAKE_BINARY_DIR}/crm/${tool}) # one that is made anew is missing for a moment, while tests may run
     file(CREATE_LINK ../bin/mainstay ${CMAKE_BINARY_DIR}/crm/${tool} SYMBOLIC)
   endif()
 endforeach()
-mainstay_install_links(${CMAKE_INSTALL_FULL_BINDIR}/mainstay DESTINATION ${CMAKE_INSTALL_FULL_LIBEXECDIR}/mainstay/crm NAMES ${tools} ${daemons})
+mainstay_install_links(${CMAKE_INSTALL_FULL_BINDIR}/mainstay DESTINATION ${CMAKE_INSTALL_FULL_LIBEXECDIR}/mainstay/crm NAMES ${links})

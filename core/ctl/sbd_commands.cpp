@@ -27,7 +27,7 @@ int disable_sbd(const Invocation& invocation) {
 /// Of the hosts that have any.
 std::map<std::string, Options> sbd_settings_of(const Words& hosts) {
   std::map<std::string, Options> settings;
-  for (const auto& outcome : do_everywhere(hosts, command::sbd_settings())) {
+  for (const auto& outcome : do_everywhere(hosts, command::HostOrder{"show-sbd-settings"})) {
     if (!outcome.error) {
       settings[outcome.host] = command::sbd_settings_in(outcome.output);
     }
@@ -43,7 +43,7 @@ void show_disk(const char* heading, const std::string& device, const char* verb)
 
 int show_sbd_state(const Invocation& invocation) {
   const Words hosts = hosts_of_cluster();
-  const auto outcomes = do_everywhere(hosts, command::sbd_state());
+  const auto outcomes = do_everywhere(hosts, command::HostOrder{"show-sbd-state"});
   print("SBD STATUS\n<node name>: <installed> | <enabled> | <running>\n");
   for (const auto& outcome : outcomes) {
     print(outcome.host + ": " + (outcome.error ? "N/A | N/A | N/A\n" : outcome.output));

@@ -30,16 +30,17 @@ std::string without_line_end(std::string text) {
 command::Procedure write_secret(const std::string& resource, const std::string& parameter,
                                 const std::string& value) {
   const std::string path = path_of(resource, parameter);
+  const std::string label = "secrets/" + resource + "/" + parameter;
   const Words hosts = hosts_of_cluster();
   const std::string failure = "unable to write the secret";
   const bool is_wiped = value.empty();
   return {{.announced = {},
            .hosts = hosts,
-           .action = command::HostFile{"secret", path, 0600, is_wiped ? "" : value + "\n"},
+           .action = command::HostFile{label, path, 0600, is_wiped ? "" : value + "\n"},
            .failure = failure},
           {.announced = {},
            .hosts = hosts,
-           .action = command::HostFile{"digest", path + kDigestEnding, 0600,
+           .action = command::HostFile{label + kDigestEnding, path + kDigestEnding, 0600,
                                        is_wiped ? "" : cib::md5_hex(value) + "\n"},
            .failure = failure}};
 }

@@ -11,6 +11,7 @@ import sys
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
+from lab.bmc import PASSWORD as BMC_PASSWORD  # noqa: E402
 from lab.running import built_package, run_lab, script_options  # noqa: E402
 
 VIP = "192.168.56.10"
@@ -97,6 +98,9 @@ def tell(lab, admin):
     admin.type("node1", "crm_verify -L -V", code=78, expect="STONITH")
     admin.configure_fencing(["node1", "node2"], "pcs")
     admin.type("node1", "crm_verify -L -V")
+    admin.type("node1", f"echo {BMC_PASSWORD} | mainstay resource secret ipmi-node1 password")
+    admin.type("node2", "cat /var/lib/pacemaker/lrm/secrets/ipmi-node1/password", expect=f"^{BMC_PASSWORD}$")
+    admin.type("node1", "mainstay stonith sbd status", expect=r"^node2: +(YES|NO) \|")
     admin.type("node1", f"pcs resource create VIP ocf:heartbeat:IPaddr2 ip={VIP} cidr_netmask=24 op monitor interval=10s")
     admin.type_until("node1", "pcs status", expect=runs_on("node1"))
     admin.type("node1", "ip addr show", expect=rf"inet {VIP}/24 brd 192\.168\.56\.255 scope global secondary")

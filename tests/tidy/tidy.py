@@ -74,6 +74,7 @@ BANNED = [
     ("sleeping instead of waiting for an event", r"\b(sleep|usleep|nanosleep|sleep_for|sleep_until)\s*\(",
      # No event exists for a random retry delay, or for a route that returns with its link.
      ("core/ctl/cib_access.cpp", "plugins/shared/network/outage.cpp", "plugins/shared/power/", "plugins/fence_ipmilan/",
+      "plugins/controld/",
       "tests/component/", "tests/lab/")),
     ("rand() instead of a seeded generator", r"\b(s?rand|drand48)\s*\(", ()),
     ("coroutines", r"\bco_(await|yield|return)\b", ()),

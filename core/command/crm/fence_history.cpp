@@ -26,6 +26,15 @@ std::vector<std::string> fencings_to_begin(const control::ClusterStatus& cluster
   return names;
 }
 
+bool is_fenced_since(const control::ClusterStatus& cluster, const model::NodeState& node,
+                     std::chrono::seconds since) {
+  return !node.online && !node.unclean &&
+         std::ranges::any_of(cluster.past_fencings, [&](const fencing::PastFencing& past) {
+           return past.target == node.name && past.succeeded && past.action != "on" &&
+                  past.ended.time_since_epoch() >= since;
+         });
+}
+
 void add_fence_events(report::XmlLines& xml, const control::ClusterStatus& cluster,
                       const model::ClusterState& state, const std::string& node) {
   const auto is_wanted = [&](const std::string& target) { return node.empty() || node == target; };

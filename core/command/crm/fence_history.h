@@ -2,6 +2,7 @@
 // Who was fenced, in the XML of Pacemaker's tools.
 #pragma once
 
+#include <chrono>
 #include <string>
 #include <vector>
 
@@ -15,6 +16,11 @@ namespace mainstay::command::crm {
 /// that kind, so it counts as pending.
 std::vector<std::string> fencings_to_begin(const control::ClusterStatus& cluster,
                                            const model::ClusterState& state);
+
+/// Whether the node was fenced at or after `since` (from the epoch), and has not joined again. The
+/// second condition keeps an old fencing from counting where the clocks of the nodes differ.
+bool is_fenced_since(const control::ClusterStatus& cluster, const model::NodeState& node,
+                     std::chrono::seconds since);
 
 /// The events of one node, or of all with an empty name: first those that are pending, then the
 /// newest.

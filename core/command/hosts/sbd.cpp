@@ -114,7 +114,7 @@ Result<Procedure> enable_sbd(const Words& hosts, const Words& words) {
     return wanted.error();
   }
   const auto& [devices, watchdogs, common] = *wanted;
-  std::map<Script, Words> scripts;
+  std::map<std::string, Words> orders;
   for (const std::string& host : hosts) {
     const Words disks = paths_for(devices, host);
     const Words own_watchdog = paths_for(watchdogs, host);
@@ -133,13 +133,17 @@ Result<Procedure> enable_sbd(const Words& hosts, const Words& words) {
     if (!own_watchdog.empty()) {
       settings["SBD_WATCHDOG_DEV"] = own_watchdog.front();
     }
-    scripts[enabling_script(settings)].push_back(host);
+    std::string lines;
+    for (const auto& [name, value] : settings) {
+      lines += formatted("{}={}\n", name, value);
+    }
+    orders[lines].push_back(host);
   }
   Procedure procedure;
-  for (const auto& [script, those] : scripts) {
+  for (const auto& [lines, those] : orders) {
     procedure.push_back({.announced = {},
                          .hosts = those,
-                         .action = script,
+                         .action = HostOrder{"enable-sbd", {lines}},
                          .done = "sbd enabled",
                          .failure = "unable to enable sbd"});
   }
@@ -184,10 +188,22 @@ Result<Procedure> join_sbd(const std::string& host, const std::string& settings,
 Procedure disable_sbd(const Words& hosts) {
   return {{.announced = {},
            .hosts = hosts,
-           .action = Script("systemctl disable --quiet sbd"),
+           .action = HostOrder{"disable-sbd"},
            .done = "sbd disabled",
            .failure = "unable to disable sbd"},
           needs_a_start()};
+}
+
+Script sbd_enabling(const std::string& lines) {
+  const Options settings = sbd_settings_in(lines);
+  const auto is_safe = [](const auto& setting) {
+    std::string paths = setting.second;
+    std::erase(paths, ';');
+    return setting.first.starts_with("SBD_") && is_plain(setting.first) && is_plain(paths);
+  };
+  return settings.contains("SBD_DEVICE") && std::ranges::all_of(settings, is_safe)
+             ? enabling_script(settings)
+             : "echo 'these are not valid settings for sbd' >&2; exit 1";
 }
 
 Script sbd_state() {

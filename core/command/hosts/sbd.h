@@ -16,6 +16,9 @@ Result<Procedure> enable_sbd(const Words& hosts, const Words& words);
 Result<Procedure> join_sbd(const std::string& host, const std::string& settings, Words words);
 Procedure disable_sbd(const Words& hosts);
 
+/// The scripts of the verbs (verbs.h). `lines` are NAME=VALUE, and may come from another host: the
+/// script only fails unless all are plain settings of sbd.
+Script sbd_enabling(const std::string& lines);
 /// Prints "YES |  NO |  NO": installed, enabled, running.
 Script sbd_state();
 /// Prints the file.

@@ -9,6 +9,7 @@
 #include "core/command/hosts/backup.h"
 #include "core/command/hosts/booth.h"
 #include "core/command/hosts/recovery_sites.h"
+#include "core/command/hosts/sbd.h"
 #include "core/command/show/audit.h"
 #include "core/command/show/journal.h"
 #include "core/control/json_fields.h"
@@ -136,6 +137,10 @@ constexpr auto kVerbs = std::to_array<HostVerb>({
      true},
     {"forget-sites", nullptr, 0,
      [](const Words& /*none*/) { return formatted("rm -f {}", kRecoverySitesPath); }},
+    {"enable-sbd", nullptr, 1, [](const Words& lines) { return sbd_enabling(lines[0]); }},
+    {"disable-sbd", "systemctl disable --quiet sbd"},
+    {"show-sbd-state", nullptr, 0, [](const Words& /*none*/) { return sbd_state(); }, true},
+    {"show-sbd-settings", nullptr, 0, [](const Words& /*none*/) { return sbd_settings(); }, true},
     {"show-certificate", "chown --no-dereference mainstay-gate /var/lib/mainstay-gate/browser.pem"},
     {"use-next-key",
      "cd /var/lib/mainstay-gate && mv next.pem host.pem && systemctl try-restart mainstay-gate"},
@@ -154,6 +159,21 @@ constexpr auto kPlaces = std::to_array<FilePlace>({
     {"certificate for browsers", "/var/lib/mainstay-gate/browser.pem", 0600},
     {"disaster-recovery config", kRecoverySitesPath, 0644},
 });
+
+/// "RESOURCE/PARAMETER", which must not lead out of the directory of secrets.
+Result<HostFile> secret_file(const std::string& label, std::string_view name, std::string content) {
+  const auto is_file_name = [](std::string_view part) {
+    return !part.empty() && !part.starts_with('.') &&
+           part.find_first_of(std::string_view("/\0\n", 3)) == std::string_view::npos;
+  };
+  const std::size_t slash = name.find('/');
+  if (slash == std::string_view::npos || !is_file_name(name.substr(0, slash)) ||
+      !is_file_name(name.substr(slash + 1))) {
+    return fail(Errc::invalid_input, "'" + label + "' is not the name of a secret");
+  }
+  return HostFile{label, formatted("/var/lib/pacemaker/lrm/secrets/{}", name), 0600,
+                  std::move(content)};
+}
 
 /// JSON's text is UTF-8: each byte travels as the character of its number.
 std::string as_text(std::string_view bytes) {
@@ -226,6 +246,9 @@ std::string deed_of(const HostAction& action) {
 }
 
 Result<HostFile> cluster_file(const std::string& label, std::string content) {
+  if (constexpr std::string_view kOfSecret = "secrets/"; label.starts_with(kOfSecret)) {
+    return secret_file(label, std::string_view(label).substr(kOfSecret.size()), std::move(content));
+  }
   if (constexpr std::string_view kOfBooth = "booth/"; label.starts_with(kOfBooth)) {
     const std::string name = label.substr(kOfBooth.size());
     const Status plain = check_booth_file(name);

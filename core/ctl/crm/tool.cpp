@@ -26,6 +26,7 @@ Tool tool_named(std::string_view program) {
                                                         {"crm_ticket", crm_ticket},
                                                         {"crm_simulate", crm_simulate},
                                                         {"stonith_admin", stonith_admin},
+                                                        {"dlm_stonith", dlm_stonith},
                                                         {"crm_diff", crm_diff},
                                                         {"crm_error", crm_error},
                                                         {"crm_report", crm_report},

@@ -24,6 +24,7 @@ int crm_failcount(int argc, char** argv);
 int crm_ticket(int argc, char** argv);
 int crm_simulate(int argc, char** argv);
 int stonith_admin(int argc, char** argv);
+int dlm_stonith(int argc, char** argv);
 int crm_diff(int argc, char** argv);
 int crm_error(int argc, char** argv);
 int crm_report(int argc, char** argv);

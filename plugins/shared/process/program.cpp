@@ -68,17 +68,19 @@ std::string on_one_line(std::string text) {
 
 }  // namespace
 
-Result<ProgramEnd> run_program(const std::vector<std::string>& words, Clock::time_point deadline) {
+Result<ProgramEnd> run_program(const std::vector<std::string>& words, Clock::time_point deadline,
+                               Output output) {
   auto errors = make_pipe();
   if (!errors) {
     return errors.error();
   }
   const UniqueFd nowhere(::open("/dev/null", O_WRONLY | O_CLOEXEC));
-  const Result<pid_t> child =
-      start_child({.arguments = words,
-                   .search_path = true,
-                   .fds = {{nowhere.get(), STDOUT_FILENO}, {errors->write.get(), STDERR_FILENO}},
-                   .own_group = true});
+  const Result<pid_t> child = start_child(
+      {.arguments = words,
+       .search_path = true,
+       .fds = {{output == Output::keep ? errors->write.get() : nowhere.get(), STDOUT_FILENO},
+               {errors->write.get(), STDERR_FILENO}},
+       .own_group = true});
   if (!child) {
     return child.error();
   }

@@ -6,6 +6,7 @@
 
 #include "core/command/edit/resources.h"
 #include "core/command/hosts/sbd.h"
+#include "core/command/hosts/verbs.h"
 #include "tests/unit/command/small_cluster.h"
 #include "tests/unit/command/typed.h"
 
@@ -214,9 +215,11 @@ TEST(GrammarOfSbd, GivesEachHostItsDisks) {
                                                     "SBD_WATCHDOG_TIMEOUT=7"));
   ASSERT_TRUE(steps) << steps.error().context;
   ASSERT_EQ(steps->size(), 3U);
-  EXPECT_THAT(std::get<Script>(steps->front().action), HasSubstr("'SBD_DEVICE=\"/dev/a;/dev/c\"'"));
+  EXPECT_THAT(*script_of(std::get<HostOrder>(steps->front().action)),
+              HasSubstr("'SBD_DEVICE=\"/dev/a;/dev/c\"'"));
   EXPECT_THAT(steps->front().hosts, testing::ElementsAre("n1"));
-  EXPECT_THAT(std::get<Script>((*steps)[1].action), HasSubstr("'SBD_WATCHDOG_TIMEOUT=\"7\"'"));
+  EXPECT_THAT(*script_of(std::get<HostOrder>((*steps)[1].action)),
+              HasSubstr("'SBD_WATCHDOG_TIMEOUT=\"7\"'"));
   for (const char* const wrong : {"", "device=/dev/a@n3", "device=$(x)", "SBD_OPTS=-v"}) {
     EXPECT_FALSE(enable_sbd({"n1", "n2"}, words(wrong))) << wrong;
   }
@@ -226,7 +229,8 @@ TEST(GrammarOfSbd, ANewHostTakesTheSettingsOfAnOldOne) {
   const auto script = [](const char* given) {
     const auto steps =
         join_sbd("n3", "SBD_DEVICE=\"/dev/a;/dev/b\"\nSBD_WATCHDOG_TIMEOUT=7\n", words(given));
-    return steps && steps->size() == 1 ? std::get<Script>(steps->front().action) : "";
+    return steps && steps->size() == 1 ? *script_of(std::get<HostOrder>(steps->front().action))
+                                       : "";
   };
   EXPECT_THAT(script(""), HasSubstr("'SBD_DEVICE=\"/dev/a;/dev/b\"'"));
   EXPECT_THAT(script(""), HasSubstr("'SBD_WATCHDOG_TIMEOUT=\"7\"'"));
