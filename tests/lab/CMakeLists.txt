@@ -79,3 +79,9 @@ set_tests_properties(night_bad_days_without_fencing PROPERTIES LABELS "night;hos
 # One cluster for each fault that once broke a safety rule.
 add_test(NAME night_safety COMMAND ${MAINSTAY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/safety.py)
 set_tests_properties(night_safety PROPERTIES LABELS "night;hosts" TIMEOUT 3600 SKIP_RETURN_CODE 77)
+
+# Storage stacks on virtual machines with Debian's kernel.
+foreach(stack drbd nfs scsi sbd watchdog gfs2)
+  add_test(NAME night_storage_${stack} COMMAND ${MAINSTAY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/storage.py ${stack})
+  set_tests_properties(night_storage_${stack} PROPERTIES LABELS "night;hosts" TIMEOUT 5400 SKIP_RETURN_CODE 77 RUN_SERIAL ON)
+endforeach()

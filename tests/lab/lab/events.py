@@ -74,6 +74,6 @@ def wait_for_answer(host, command, condition, timeout=60):
         return last[0] if condition(last[0]) else None
 
     try:
-        return poll(f"root@{host.name}# {command}", ask, timeout)
+        return poll(f"root@{host.name}# {command}", ask, timeout, host.poll_interval)
     except LabError as error:
         raise LabError(f"{error}; last answer: exit {last[0].code}\n{last[0].out}") from error

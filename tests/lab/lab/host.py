@@ -13,7 +13,7 @@ import time
 
 from . import files
 from .errors import LabError
-from .process import Answer, call
+from .process import POLL_S, Answer, call
 
 BOOT_TIMEOUT_S = 90
 SHUTDOWN_TIMEOUT_S = 120
@@ -21,6 +21,8 @@ SHUTDOWN_TIMEOUT_S = 120
 
 class Host:
     """Created by Lab; its methods block until what they say has happened."""
+
+    poll_interval = POLL_S
 
     def __init__(self, lab, name, number):
         self.lab, self.name, self.number = lab, name, number
@@ -32,11 +34,15 @@ class Host:
         self._nspawn = None
         self._attached = False
 
+    def base_directory(self):
+        """The root directory that this host's disk is a copy of."""
+        return "/"
+
     def create_disk(self, hosts, keys):
         for part in ("up", "work", "root"):
             os.makedirs(f"{self.folder}/{part}")
         call("mount", "-t", "overlay", f"mainstay-lab-{self.name}", "-o",
-             f"lowerdir=/,upperdir={self.folder}/up,workdir={self.folder}/work", self.root)
+             f"lowerdir={self.base_directory()},upperdir={self.folder}/up,workdir={self.folder}/work", self.root)
         files.individualise(self.root, self.name, hosts)
         files.install_keys(self.root, self.name, hosts, keys)
 

@@ -75,7 +75,7 @@ def _unified_control_groups():
 class Lab:
     """A context manager; leaving it removes everything unless keep() was called."""
 
-    def __init__(self, host_names, debs=()):
+    def __init__(self, host_names, debs=(), kind=Host):
         reason = cannot_run_reason()
         if reason:
             raise CannotRun(reason)
@@ -85,7 +85,7 @@ class Lab:
         self.numbers = {name: index + 1 for index, name in enumerate(host_names)}
         self.debs = list(debs)
         self.network = Network(self.name)
-        self.hosts = {name: Host(self, name, number) for name, number in self.numbers.items()}
+        self.hosts = {name: kind(self, name, number) for name, number in self.numbers.items()}
         self.client = Client(self)
         self.owners = Owners(self)
         self.bmcs = None

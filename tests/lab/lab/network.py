@@ -62,6 +62,17 @@ class Network:
         for interface, (_, prefix) in self._wires.items():
             self._plug(namespace, host, interface, f"{prefix}.{number}")
 
+    def addresses(self, number):
+        """{interface: address} of the host with that number."""
+        return {interface: f"{prefix}.{number}" for interface, (_, prefix) in self._wires.items()}
+
+    def attach_tap(self, host, interface):
+        """The switch's end of a virtual machine's cable. Returns its name."""
+        port = self._port(host, interface)
+        self._ip(self.switch, "tuntap", "add", port, "mode", "tap")
+        self._ip(self.switch, "link", "set", port, "master", self._wires[interface][0], "up")
+        return port
+
     def detach(self, host):
         for interface in self._wires:
             # The pair may be gone already; the switch's end goes with the namespace's.

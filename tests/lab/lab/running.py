@@ -9,6 +9,7 @@ import sys
 import traceback
 
 from .errors import CannotRun, LabError
+from .host import Host
 from .lab import Lab
 from .narrator import Narrator
 
@@ -53,10 +54,10 @@ def chosen_debs(options):
     return [options.package] if options.package else None
 
 
-def run_lab(hosts, tell, debs=None, keep=False):
+def run_lab(hosts, tell, debs=None, keep=False, kind=Host):
     """The same for a script with options of its own; `debs`: what to install, None for what was built last."""
     try:
-        with Lab(hosts, debs=[built_package("mainstay_*.deb")] if debs is None else debs) as lab:
+        with Lab(hosts, debs=[built_package("mainstay_*.deb")] if debs is None else debs, kind=kind) as lab:
             narrator = Narrator(lab)
             held = False
             try:

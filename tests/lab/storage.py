@@ -1,0 +1,226 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""Runs the how-tos of docs/storage.md on virtual machines, and each stack through five faults of node2 under a writer.
+
+Exit 0 only if every requirement held, 77 if this machine cannot run virtual machines.
+"""
+
+import os
+import re
+import sys
+import time
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass
+
+sys.dont_write_bytecode = True
+sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
+from lab.ledger import Ledger  # noqa: E402
+from lab.process import call, poll  # noqa: E402
+from lab.running import ROOT, built_package, run_lab, script_options  # noqa: E402
+from lab.virtual_host import VirtualHost  # noqa: E402
+
+PAIR = ("node1", "node2")
+SURVIVOR, VICTIM = PAIR
+PATIENCE = 300  # seconds; the processors are emulated
+TOKEN_MS = 8000
+RACE_DELAY = "30s"
+
+
+@dataclass(frozen=True)
+class Stack:
+    sections: tuple  # of docs/storage.md
+    group: str = "Service"  # the resource that runs on one node
+    directory: str = "/srv/data"
+    fencing: str = "power"  # or "disk": the node runs on without its disk; or "reset": the node resets itself
+    nodes: tuple = PAIR
+    others: tuple = ()  # hosts outside the cluster
+    writers: tuple = PAIR
+    shares_disk: bool = True
+    page: str = ""
+
+
+STACKS = {
+    "drbd": Stack(("DRBD and Apache",), directory="/var/www/html", shares_disk=False, page="http://192.168.56.10/data/ledger"),
+    "nfs": Stack(("LVM and NFS",), directory="/mnt", others=("client1",), writers=("client1",)),
+    "scsi": Stack(("SCSI reservations on iSCSI",), fencing="disk", others=("storage",)),
+    "sbd": Stack(("sbd", "A file system on a shared disk"), fencing="reset"),
+    "watchdog": Stack(("The watchdog", "A file system on a shared disk"), fencing="reset", nodes=(*PAIR, "node3")),
+    "gfs2": Stack(("GFS2",), group=""),
+}
+FAULTS = ("move", "power", "network", "hang", "corosync")
+
+
+def how_to(section):
+    """The section's code blocks as (hosts, script). The first line of each block is a comment that names the hosts."""
+    with open(f"{ROOT}/docs/storage.md", encoding="utf-8") as file:
+        text = re.search(rf"^## {re.escape(section)}\n(.*?)(?=^## |\Z)", file.read(), re.M | re.S)[1]
+    return [(re.split(r", | and ", hosts), script) for hosts, script in re.findall(r"^```sh\n# on (.*?)\n(.*?)^```", text, re.M | re.S)]
+
+
+class Trial:
+    """node2 has the service, suffers a fault, is repaired, and gets the service back."""
+
+    def __init__(self, lab, admin, stack):
+        self.lab, self.admin, self.stack = lab, admin, stack
+        self.victim = lab.hosts[VICTIM]
+        self.ledger = Ledger(f"{stack.directory}/data")
+        self.is_exclusive = bool(stack.group) and stack.writers == PAIR
+
+    def type(self, host, command, **checks):
+        return self.admin.type(host, command, timeout=PATIENCE, **checks)
+
+    def set_up(self):
+        self.admin.chapter("Set up")
+        for host in self.lab.hosts.values():
+            host.disks = [self.disk("data" if self.stack.shares_disk else f"data-{host.name}"), self.disk("small")]
+        self.lab.boot_all()
+        self.type(SURVIVOR, f"mainstay cluster setup storage {' '.join(self.stack.nodes)} totem token={TOKEN_MS} --start --wait={PATIENCE}")
+        # The first run of a fence agent takes an emulated processor longer than `stonith create` waits for metadata.
+        self.type(SURVIVOR, "fence_scsi -o metadata >/dev/null && mainstay resource op defaults update timeout=120s")
+        if self.stack.fencing == "power":
+            self.admin.configure_fencing(self.stack.nodes)
+            self.type(SURVIVOR, f"mainstay stonith update ipmi-{SURVIVOR} pcmk_delay_base={RACE_DELAY}")
+        for section in self.stack.sections:
+            for hosts, script in how_to(section):
+                with ThreadPoolExecutor() as workers:
+                    list(workers.map(lambda host, script=script: self.type(host, f"set -e\n{script}".rstrip()), hosts))
+        if self.stack.group:
+            self.type(SURVIVOR, f"mainstay constraint location {self.stack.group} prefers {VICTIM}=INFINITY {SURVIVOR}=1000")
+        self.await_normal()
+        self.type(self.stack.writers[-1], f"mkdir {self.ledger.directory}")
+        for host in self.lab.hosts:
+            self.type(host, "sync")
+        self.await_writers()
+
+    def disk(self, name):
+        path = f"{self.lab.folder}/{name}.disk"
+        call("truncate", "--size=256M", path)
+        return path
+
+    def await_normal(self):
+        self.admin.type_until(SURVIVOR, "mainstay status nodes", expect=rf"Online: {' '.join(self.stack.nodes)}", timeout=PATIENCE)
+        self.type(SURVIVOR, f"crm_resource --wait --timeout={PATIENCE - 20}s")
+        self.admin.type_until(SURVIVOR, "mainstay status resources", expect=f"Started.*{VICTIM}", timeout=PATIENCE,
+                              reject=f"Stopped|FAILED|ing |Started {SURVIVOR}")
+
+    def await_writers(self):
+        for name in self.stack.writers:
+            self.ledger.start(self.lab.hosts[name])
+        self.ledger.await_write(self.stack.writers[-1], time.monotonic(), PATIENCE)
+
+    def inject(self, fault):
+        if fault == "move":
+            self.type(SURVIVOR, f"mainstay node standby {VICTIM}")
+        elif fault == "power":
+            self.victim.power_off()
+        elif fault == "network":
+            self.lab.network.set_cables(VICTIM, "down", ("eth0",))
+        elif fault == "corosync":
+            self.type(VICTIM, "kill -STOP $(pidof corosync)")
+        elif self.stack.fencing == "reset":  # softdog requires a running kernel
+            self.type(VICTIM, "systemd-run --slice=user.slice sh -c 'sleep 1; echo 1 >/sys/fs/cgroup/system.slice/cgroup.freeze'")
+        else:
+            self.victim.suspend()
+
+    def run(self, fault):
+        """Returns the longest time without an acknowledged write, in seconds."""
+        self.admin.chapter(fault)
+        self.type(SURVIVOR, "mainstay stonith history cleanup")
+        begin = time.monotonic()
+        self.inject(fault)
+        self.admin.type_until(SURVIVOR, "mainstay status resources", expect=f"Started.*{SURVIVOR}", timeout=PATIENCE,
+                              reject=f"Started.*{VICTIM}|ing |Stopped$")
+        self.type(SURVIVOR, "mainstay stonith history", reject=f"of {SURVIVOR}" if fault != "move" else " of node",
+                  expect=f"of {VICTIM} .*successful" if fault != "move" else ())
+        self.ledger.await_write(self.stack.writers[0], time.monotonic(), PATIENCE)
+        gap = self.ledger.longest_gap(begin)
+        self.check(fault, begin)
+        self.repair(fault)
+        return gap
+
+    def check(self, fault, begin):
+        if self.stack.fencing == "disk" and fault not in ("move", "power"):
+            self.check_locked_out(fault)
+        if self.is_exclusive:
+            first = self.ledger.writes(SURVIVOR, begin)[0]
+            in_flight = int(fault == "hang")  # a node that resumes may report a write from before its hang
+            self.admin.claim(len(self.ledger.writes(VICTIM, first.at)) <= in_flight, f"{VICTIM} wrote nothing after {SURVIVOR} began")
+        if self.stack.fencing == "reset" and fault not in ("move", "power"):
+            self.check_reset()
+        # A new file requires a new lock, whereas GFS2 can append under one that it holds.
+        self.type(self.stack.writers[0], f"mktemp -p {self.ledger.directory}")
+        if self.stack.page:
+            fetch = ("ip", "netns", "exec", self.lab.network.client, "curl", "-sf", "--max-time", "10", self.stack.page)
+            poll("the page", lambda: call(*fetch, check=False).code == 0, PATIENCE, 1)
+        self.check_writes(self.stack.writers[0])
+
+    def check_reset(self):
+        """Nothing starts before the cluster counts the node as fenced."""
+        entry = self.type(SURVIVOR, "journalctl -u mainstayd -o short-unix | grep 'a node is fenced' | tail -n 1", expect=VICTIM)
+        asked = time.monotonic()
+        age = float(self.type(SURVIVOR, "date +%s.%N").out) - float(entry.out.split()[0])
+        margin = asked - age - (self.victim.reset_at or float("inf"))
+        self.admin.claim(margin > 0, f"{VICTIM} reset itself {margin:.0f} s before it counted as fenced")
+
+    def check_locked_out(self, fault):
+        if fault == "hang":
+            self.victim.resume()
+        self.type(VICTIM, "dd if=/dev/zero of=$(ls /dev/disk/by-path/*iscsi*lun-0) bs=512 count=1 oflag=direct", code=1)
+        self.type(VICTIM, "dmesg | grep -c 'reservation conflict'")
+        if fault == "network":  # the node has quorum, too, and tries to fence its peer
+            self.admin.type_until(VICTIM, "mainstay stonith history", expect=f"of {SURVIVOR} .*failed", timeout=PATIENCE)
+            self.ledger.await_write(SURVIVOR, time.monotonic(), PATIENCE)
+        # When it learns of its fencing, the node leaves the membership.
+        self.lab.network.set_cables(VICTIM, "up")
+        self.type(VICTIM, "pkill -CONT -x corosync", code=None)
+        self.admin.type_until(VICTIM, "systemctl is-active corosync mainstayd", code=None, reject="^(de)?activ", timeout=PATIENCE)
+
+    def check_writes(self, host):
+        lost = self.ledger.lost(self.lab.hosts[host])
+        self.admin.claim(not lost, f"{host} reads all {len(self.ledger.writes())} acknowledged writes {' '.join(lost)}".rstrip())
+
+    def repair(self, fault):
+        if fault == "move":
+            self.type(SURVIVOR, f"mainstay node unstandby {VICTIM}")
+        else:
+            if self.stack.fencing == "disk":
+                self.victim.power_off()
+            if self.stack.fencing == "power":
+                poll(f"the cluster to switch {VICTIM} on", lambda: self.lab.bmcs.is_on(VICTIM), PATIENCE, 1)
+            self.lab.bmcs.boot(VICTIM)
+            self.type(VICTIM, "systemctl is-system-running --wait; mainstay cluster start")
+        self.await_normal()
+        self.await_writers()
+        self.check_writes(self.stack.writers[-1])
+
+
+def main():
+    def add(parser):
+        parser.add_argument("stacks", nargs="*", help=f"of: {' '.join(STACKS)}")
+        parser.add_argument("--fault", action="append", choices=FAULTS, help="only this fault; may be repeated")
+
+    options = script_options(__doc__.split("\n", maxsplit=1)[0], add)
+    faults = options.fault or FAULTS
+    debs = [options.package or built_package("mainstay_*.deb"), built_package("mainstay-pacemaker-compat_*.deb")]
+    rows, worst = [], 0
+    for name in options.stacks or STACKS:
+        stack, gaps = STACKS[name], []
+
+        def tell(lab, admin):
+            trial = Trial(lab, admin, stack)
+            trial.set_up()
+            for fault in faults:
+                gaps.append(f"{trial.run(fault):.0f} s")
+                admin.say(f"{name}, {fault}: no write for {gaps[-1]}")
+
+        code = run_lab((*stack.nodes, *stack.others), tell, debs, options.keep, VirtualHost)
+        if code not in (0, 1):
+            return code
+        worst = max(worst, code)
+        rows.append(f"| {name} | {' | '.join(gaps + ['FAILED'] * code)} |")
+    print("\n".join([f"| stack | {' | '.join(faults)} |", *rows]))
+    return worst
+
+
+if __name__ == "__main__":
+    sys.exit(main())
