@@ -34,6 +34,20 @@ def refuse_strangers(admin):
     admin.type("node2", "usermod --expiredate '' hacluster")
 
 
+def follow_the_daemon(admin):
+    admin.chapter("pacemaker.service follows mainstayd, and lets systemd restart it after a hang")
+    old = admin.type("node2", "systemctl show -P MainPID mainstayd").out.strip()
+    admin.type("node2", f"NOTIFY_SOCKET=/run/systemd/notify systemd-notify --no-block --pid={old} WATCHDOG=trigger")
+    admin.type_until("node2", "systemctl show -P MainPID mainstayd", reject=f"^(0|{old})$")
+    admin.type_until("node2", "systemctl is-active mainstayd pacemaker", expect=r"\Aactive\nactive$")
+    for one, other in (("mainstayd", "pacemaker"), ("pacemaker", "mainstayd")):
+        admin.type("node2", f"systemctl stop {one}")
+        admin.type_until("node2", f"systemctl is-active {other}", code=3, expect="^inactive")
+        admin.type("node2", f"systemctl start {one}")
+        admin.type_until("node2", f"systemctl is-active {other}")
+        admin.type_until("node2", "pcs status", expect=r"Online: \[ node1 node2 \]")
+
+
 def renew_trust(admin):
     admin.chapter("A new key for a host, and nobody notices")
     admin.type("node2", "mainstay host rekey", expect=("node1: knows the new key alone", "node2: knows the new key alone"))
@@ -115,6 +129,7 @@ def tell(lab, admin):
     admin.type("node1", "pcs status", expect=("^PCSD Status:$", "^  node1: Online$", "^  node2: Online$"))
 
     refuse_strangers(admin)
+    follow_the_daemon(admin)
     renew_trust(admin)
     show_certificate(admin)
 
