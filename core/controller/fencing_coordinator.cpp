@@ -76,7 +76,10 @@ std::map<std::string, std::string> FencingCoordinator::reasons_against_unfencing
       std::all_of(view.hosts.begin(), view.hosts.end(), [&](const model::Node& host) {
         return members.contains(host.id) || replica.down().contains(host.id);
       });
-  const bool is_only_partition = others_are_down(view, members, replica.down()) ||
+  // Without quorum here, nodes that were down may have returned and formed a quorum elsewhere.
+  const bool may_act =
+      view.quorate || cib::cluster_option(node_.cib(), "no-quorum-policy") == "ignore";
+  const bool is_only_partition = (may_act && others_are_down(view, members, replica.down())) ||
                                  (view.quorate && (!view.quorum.two_node || members.size() > 1) &&
                                   (have_all_joined || is_majority(view, members)));
   std::map<std::string, std::string> reasons;

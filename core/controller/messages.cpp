@@ -67,6 +67,9 @@ struct BodyWriter {
     if (offer.restart) {
       body["restart"] = bytes_to_json(encode(*offer.restart));
     }
+    if (!offer.fenced.empty()) {
+      body["fenced"] = offer.fenced;
+    }
     if (offer.store_lost) {
       body["store_lost"] = true;
     }
@@ -215,7 +218,8 @@ Offer read_offer(const Json& body) {
       .restart = body.contains("restart")
                      ? std::optional(decode_restart_record(read_bytes(body.at("restart"))))
                      : std::nullopt,
-      .store_lost = body.value("store_lost", false)};
+      .store_lost = body.value("store_lost", false),
+      .fenced = body.value("fenced", std::set<std::string>())};
 }
 
 Stored read_stored(const Json& body) {

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <variant>
@@ -41,7 +42,8 @@ struct Offer {
   cib::Accepted accepted = {};     ///< from level 2 on
   /// Set in the first join of a mainstayd that replaces another one on the same boot.
   std::optional<RestartRecord> restart = {};
-  bool store_lost = false;  ///< see StoreLost; earlier releases ignore it
+  bool store_lost = false;            ///< see StoreLost; earlier releases ignore it
+  std::set<std::string> fenced = {};  ///< see Replica::fenced(); earlier releases ignore it
 };
 
 /// The round ends here, without those who have not offered yet. From level 1 on.

@@ -119,6 +119,10 @@ class Replica {
   /// Members of the view that say nothing. Who was in the cluster before may still run what it ran
   /// then: it counts as lost. From level 2 on.
   void miss(const std::vector<std::uint32_t>& silent);
+  /// Adds to fenced().
+  void learn_of_fencings(const std::set<std::string>& nodes) {
+    fenced_.insert(nodes.begin(), nodes.end());
+  }
 
   Status apply(const EditCib& edit, WallTime sent);
   Status apply(const SwapCib& swap, WallTime sent);

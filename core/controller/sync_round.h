@@ -27,7 +27,9 @@ struct SyncResult {
   int level = 0;                        ///< what every member understands
   std::map<std::uint32_t, int> levels;  ///< what each member understands
   std::map<std::uint32_t, RestartRecord> restarts;  ///< of joiners (Feature::seamless_restart)
-  std::set<std::uint32_t> without_store;            ///< see StoreLost
+  /// Nodes that a loser has fenced. A winner that is not confirmed may be one of them.
+  std::set<std::string> fenced;
+  std::set<std::uint32_t> without_store;  ///< see StoreLost
 };
 
 class SyncRound {

@@ -158,7 +158,8 @@ Offer Controller::State::make_offer() const {
           .level = level_,
           .accepted = replica_.accepted(),
           .restart = restart_to_offer(),
-          .store_lost = store_lost_};
+          .store_lost = store_lost_,
+          .fenced = replica_.fenced()};
 }
 
 /// The round under way, if any.
@@ -278,6 +279,7 @@ void Controller::State::conclude_round(const std::vector<std::uint32_t>& silent)
   }
   replica_.admit(result.joiners, result.standing, result.level, result.accepted, result.restarts);
   replica_.miss(silent);
+  replica_.learn_of_fencings(result.fenced);
   if (result.sender == self_.id) {
     send(Snapshot{result.round, replica_.encode()}, false);
   }

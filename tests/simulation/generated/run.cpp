@@ -93,11 +93,15 @@ class Run {
   /// Whether the cluster can recover without the administrator, provided that it has quorum.
   bool is_self_sufficient(const NodeSet& members) {
     // The first release cannot fence, and neither can a node without a path to the storage.
-    const bool can_fence = std::ranges::all_of(members, [&](NodeId id) {
-      const Node& node = world_.node(id);
-      return node.daemon->level() > 0 && !node.cut_off_since_boot &&
-             (members.size() > 1 || node.reaches_data());
-    });
+    const bool can_fence = std::ranges::all_of(members,
+                                               [&](NodeId id) {
+                                                 const Node& node = world_.node(id);
+                                                 return !node.cut_off_since_boot &&
+                                                        (members.size() > 1 || node.reaches_data());
+                                               }) &&
+                           std::ranges::none_of(world_.nodes, [](const Node& node) {
+                             return node.daemon && node.daemon->level() == 0;
+                           });
     // Nothing proves a reset of a node that never had quorum, or that runs without mainstayd.
     const bool is_watchdog_unknown =
         has_watchdog(world_.scenario) &&
