@@ -104,9 +104,7 @@ SyncResult SyncRound::decide() const {
     if (std::find(result.standing.begin(), result.standing.end(), id) == result.standing.end()) {
       result.standing.push_back(id);
       const Offer& offer = offers_.at(id);
-      if (!result.quorate && supports(result.level, Feature::safe_unfencing)) {
-        result.fenced.insert(offer.fenced.begin(), offer.fenced.end());
-      }
+      result.fenced.insert(offer.fenced.begin(), offer.fenced.end());
       std::string name = offer.name;
       while (!names.insert(name).second && supports(result.level, Feature::distinct_names)) {
         name = model::distinct_name(name, id);
@@ -116,6 +114,9 @@ SyncResult SyncRound::decide() const {
         result.restarts[id] = *offer.restart;
       }
     }
+  }
+  if (result.quorate || !supports(result.level, Feature::safe_unfencing)) {
+    result.fenced.clear();  // a confirmed winner has newer knowledge
   }
   if (components.size() > 1) {
     result.sender = *std::find_if(result.standing.begin(), result.standing.end(), won);
