@@ -233,6 +233,27 @@ std::vector<RemoteOutcome> by_gates(const std::vector<remote::HostRequest>& requ
   return outcomes;
 }
 
+/// 0.2.0 sent these over ssh, and its gate refuses them. Each can be repeated without harm.
+bool is_new_to_gates(const command::HostAction& action) {
+  if (const auto* const file = std::get_if<command::HostFile>(&action)) {
+    return file->label.starts_with("secrets/");
+  }
+  const auto* const order = std::get_if<command::HostOrder>(&action);
+  return order != nullptr && order->verb.find("-sbd") != std::string::npos;
+}
+
+/// Keeps the gate's error unless ssh succeeds.
+void retry_over_ssh(RemoteOutcome& outcome, const command::HostAction& action,
+                    const membership::RemoteOptions& options) {
+  if (outcome.error && is_new_to_gates(action)) {
+    std::vector<RemoteOutcome> again =
+        membership::run_remote({over_ssh(outcome.host, action)}, options);
+    if (!again.front().error) {
+      outcome = std::move(again.front());
+    }
+  }
+}
+
 /// ssh's own failure says nothing of the other way.
 void explain_ssh(RemoteOutcome& outcome) {
   constexpr int kFailureOfSsh = 255;
@@ -263,6 +284,9 @@ std::vector<RemoteOutcome> do_everywhere(const Words& nodes, const command::Host
   std::vector<RemoteOutcome> outcomes = membership::run_remote(commands, options);
   std::for_each(outcomes.begin(), outcomes.end(), explain_ssh);
   for (RemoteOutcome& outcome : by_gates(requests, options)) {
+    if (way == Way::automatic) {
+      retry_over_ssh(outcome, action, options);
+    }
     outcomes.push_back(std::move(outcome));
   }
   std::vector<RemoteOutcome> ordered;
