@@ -278,9 +278,13 @@ Result<std::string> fence_options(const agent::AgentCall& call, const agent::Age
     lines += formatted("{}={}\n", name, value);
   }
   if (const std::string target = value_of(call.meta, agent::kTargetMeta);
-      !target.empty() && call.action != "list") {
+      !target.empty() && agent::fence_action(call, info) != "list") {
     if (value_of(call.parameters, "nodename").empty()) {
       lines += formatted("nodename={}\n", target);
+    }
+    if (const std::string id = value_of(call.meta, agent::kNodeIdMeta);
+        !id.empty() && knows_parameter(info, "nodeid") && !call.parameters.contains("nodeid")) {
+      lines += formatted("nodeid={}\n", id);
     }
     if (!parameter.empty() && !says_itself) {
       const std::string port = value_of(call.meta, agent::kPortMeta);

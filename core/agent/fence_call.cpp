@@ -4,6 +4,8 @@
 #include <strings.h>
 
 #include <algorithm>
+#include <array>
+#include <utility>
 
 #include "core/agent/fence_meta.h"
 
@@ -43,12 +45,41 @@ bool reboot_is_off_and_on(const AgentCall& call, const AgentInfo& info) {
          !is_renamed("pcmk_off_action") && !is_renamed("pcmk_on_action");
 }
 
+/// An explicit pcmk_host_check or pcmk_list_action overrides the metadata.
+bool runs_list(const std::map<std::string, std::string>& parameters, const AgentInfo& info) {
+  return has_action(info, "list") || parameters.contains("pcmk_host_check") ||
+         parameters.contains("pcmk_list_action");
+}
+
+ActionResult excluded(std::string reason) {
+  return {OcfExitCode::err_unimplemented, std::move(reason)};
+}
+
 }  // namespace
+
+/// With port_as_ip the fence-agents library describes a "plug" for an agent that has no plugs.
+bool can_find_targets(const std::map<std::string, std::string>& parameters, const AgentInfo& info) {
+  const auto is_described = [&](const char* name) {
+    return named(info.parameters, name) != nullptr;
+  };
+  const auto is_fixed = [&](const char* name) {
+    const std::string value = value_of(parameters, name);
+    return !value.empty() && ::strcasecmp(value.c_str(), "dynamic") != 0;
+  };
+  constexpr std::array kTargetParameters = {"plug", "port", "nodename"};
+  return runs_list(parameters, info) ||
+         (std::ranges::any_of(kTargetParameters, is_described) && !is_described("port_as_ip") &&
+          std::ranges::none_of(kTargetParameters, is_fixed) &&
+          !parameters.contains("pcmk_host_argument"));
+}
 
 std::string fence_action(const AgentCall& call, const AgentInfo& info) {
   if (call.action == "reboot") {
     const bool defers = call.meta.contains(kDefersPowerOnMeta) && reboot_is_off_and_on(call, info);
     return defers || !has_action(info, "reboot") ? "off" : "reboot";
+  }
+  if (call.action == "list" && !runs_list(call.parameters, info)) {
+    return "status";
   }
   return call.action == "start" ? "monitor" : call.action;
 }
@@ -70,12 +101,21 @@ std::optional<ActionResult> result_without_agent(const AgentCall& call, const Ag
        call.parameters.contains("pcmk_status_action"))) {
     return ActionResult::failed("the agent does not report a power state");
   }
-  const auto* action = named(info.actions, call.action);
-  if (call.action == "on" && action == nullptr) {
-    return ActionResult::failed("the agent has no action \"on\"");
+  if (call.action == "list" && !can_find_targets(call.parameters, info)) {
+    return excluded("the agent cannot list its targets; set pcmk_host_list");
   }
-  if (call.action == "on" && action->on_target && !call.meta.contains(kOnTargetMeta)) {
-    return ActionResult::failed("only the node itself can run \"on\" of this agent");
+  if (call.action == "list" && !runs_list(call.parameters, info) && !has_action(info, "status")) {
+    return ActionResult::ok();
+  }
+  const auto* on = named(info.actions, "on");
+  if (call.meta.contains(kIfAutomaticMeta) && (on == nullptr || !on->automatic)) {
+    return ActionResult::ok();
+  }
+  if (call.action == "on" && on == nullptr) {
+    return excluded("the agent has no action \"on\"");
+  }
+  if (call.action == "on" && on->on_target && !call.meta.contains(kOnTargetMeta)) {
+    return excluded("only the node itself can run \"on\" of this agent");
   }
   return std::nullopt;
 }

@@ -2,6 +2,7 @@
 // Which action a fence agent runs for a call of the cluster. Scripts and plugins share these rules.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
 
@@ -12,12 +13,18 @@ namespace mainstay::agent {
 
 /// The action before pcmk_ACTION_action renames it. "start" is a monitor. A reboot is "off" if the
 /// agent has no reboot, or if the power-on is deferred and the agent's reboot is only off and on.
+/// "list" is "status" if the agent has only that.
 std::string fence_action(const AgentCall& call, const AgentInfo& info);
 
 /// The action as the agent gets it.
 std::string renamed_fence_action(const AgentCall& call, const AgentInfo& info);
 
-/// The result of a call for which the agent must not run; nothing if it must.
+/// Whether a device without pcmk_host_list and pcmk_host_map can tell which nodes it fences. False
+/// for an agent that cannot list and always controls the same machine, such as a BMC.
+bool can_find_targets(const std::map<std::string, std::string>& parameters, const AgentInfo& info);
+
+/// The result of a call for which the agent must not run; nothing if it must. The code is
+/// err_unimplemented if the metadata excludes the action.
 std::optional<ActionResult> result_without_agent(const AgentCall& call, const AgentInfo& info);
 
 /// The result of a "status" call that the device has answered.

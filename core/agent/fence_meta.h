@@ -9,6 +9,10 @@ inline constexpr const char* kPortMeta = "fence_port";  ///< the device's name f
 inline constexpr const char* kDeviceMeta = "fence_device";
 /// Set when the target itself runs the action.
 inline constexpr const char* kOnTargetMeta = "fence_on_target";
+/// The target's corosync node id, if it has one.
+inline constexpr const char* kNodeIdMeta = "fence_node_id";
+/// Set on an "on" that runs only if the agent's metadata marks the action as automatic.
+inline constexpr const char* kIfAutomaticMeta = "fence_if_automatic";
 /// Set on a "reboot" that may end with the target off, because an "on" follows.
 inline constexpr const char* kDefersPowerOnMeta = "fence_defers_power_on";
 /// Set on the "on" that completes a reboot. The value is the action before it: "off" or "reboot".

@@ -76,6 +76,9 @@ bool is_over(const agent::AgentCall& call, agent::OcfExitCode code) {
 /// A plugin switches and reports the power; all other actions are the script's.
 agent::ActionResult run_fence_plugin(agent::PluginInstance& plugin, const agent::AgentCall& call,
                                      const agent::AgentInfo& info) {
+  if (call.action == "list") {  // Only the script's metadata shows whether it has targets to list.
+    return agent::ActionResult::decline("the plugin does not run the action list");
+  }
   if (auto result = agent::result_without_agent(call, info)) {
     return std::move(*result);
   }

@@ -14,7 +14,7 @@ file(GENERATE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/agent_template.cpp CONTENT "${t
 mainstay_library(command
   SOURCES cib_index.cpp command.cpp option_check.cpp shared_addresses.cpp snapshot.cpp unsupported.cpp words.cpp
           agents/description.cpp agents/project.cpp ${CMAKE_CURRENT_BINARY_DIR}/agent_template.cpp
-          crm/cib_changes.cpp crm/codes.cpp crm/daemon_metadata.cpp crm/fence_history.cpp crm/injections.cpp crm/iso8601.cpp crm/mon_sections.cpp crm/mon_text.cpp crm/mon_xml.cpp
+          crm/cib_changes.cpp crm/codes.cpp crm/daemon_metadata.cpp crm/fence_history.cpp crm/fence_registration.cpp crm/injections.cpp crm/iso8601.cpp crm/mon_sections.cpp crm/mon_text.cpp crm/mon_xml.cpp
           crm/resource_queries.cpp crm/result.cpp crm/simulation_xml.cpp
           catalog/attributes.cpp catalog/cluster.cpp catalog/commands.cpp catalog/completion.cpp catalog/constraint.cpp catalog/formats.cpp catalog/labels.cpp catalog/node.cpp catalog/property.cpp
           catalog/resource.cpp catalog/stonith.cpp

@@ -61,11 +61,13 @@ struct AwaitChange {
   std::string seen;
 };
 /// Switches a node off, or off and on ("reboot"), whatever runs there. Answered when it is done or
-/// has failed.
+/// has failed. The error is std::errc::no_such_device if no device was usable for the node.
 struct FenceNode {
   std::string node;
   std::string action;
   std::string client;
+  fencing::Timing timing = {};
+  bool allows_any_host = false;  ///< `node` may be a host outside the cluster
 };
 /// Somebody has switched the node off by hand.
 struct ConfirmFenced {

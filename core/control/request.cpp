@@ -108,6 +108,39 @@ std::string key_from(const Json& json) {
   return key;
 }
 
+FenceNode fence_from(const Json& json) {
+  FenceNode fence{text(json, "node"), text(json, "action"), text(json, "client")};
+  if (fence.action != "reboot" && fence.action != "off" && fence.action != "on") {
+    throw Malformed{"'action' is '" + fence.action + "', neither reboot nor off nor on"};
+  }
+  const auto limited = [&](const char* name) {
+    const Duration value = milliseconds(json, name);
+    if (value < Duration{0} || value > std::chrono::hours(24)) {
+      throw Malformed{std::string("'") + name + "' must be between 0 and 24 hours"};
+    }
+    return value;
+  };
+  if (json.contains("delay")) {  // 0.2.0 sends none of these fields.
+    const Duration timeout = limited("timeout");
+    fence.timing = {.timeout = timeout > Duration{0} ? std::optional(timeout) : std::nullopt,
+                    .delay = limited("delay"),
+                    .skips_device_delays = flag(json, "skips_device_delays")};
+    fence.allows_any_host = flag(json, "allows_any_host");
+  }
+  return fence;
+}
+
+Json to_json(const FenceNode& fence) {
+  return {{"request", "fence"},
+          {"node", fence.node},
+          {"action", fence.action},
+          {"client", fence.client},
+          {"timeout", fence.timing.timeout.value_or(Duration{0}).count()},
+          {"delay", fence.timing.delay.count()},
+          {"skips_device_delays", fence.timing.skips_device_delays},
+          {"allows_any_host", fence.allows_any_host}};
+}
+
 Request request_from(const Json& json) {
   const std::string kind = text(json, "request");
   if (kind == "status") {
@@ -132,11 +165,7 @@ Request request_from(const Json& json) {
     return ReplaceCib{text(json, "xml"), origin_from(member(json, "origin"))};
   }
   if (kind == "fence") {
-    FenceNode fence{text(json, "node"), text(json, "action"), text(json, "client")};
-    if (fence.action != "reboot" && fence.action != "off" && fence.action != "on") {
-      throw Malformed{"'action' is '" + fence.action + "', neither reboot nor off nor on"};
-    }
-    return fence;
+    return fence_from(json);
   }
   if (kind == "confirm-fenced") {
     return ConfirmFenced{text(json, "node"), text(json, "client")};
@@ -182,10 +211,7 @@ std::string encode(const Request& request) {
         } else if constexpr (std::is_same_v<Asked, AwaitChange>) {
           return to_line({{"request", "await-change"}, {"seen", asked.seen}});
         } else if constexpr (std::is_same_v<Asked, FenceNode>) {
-          return to_line({{"request", "fence"},
-                          {"node", asked.node},
-                          {"action", asked.action},
-                          {"client", asked.client}});
+          return to_line(to_json(asked));
         } else if constexpr (std::is_same_v<Asked, ConfirmFenced>) {
           return to_line(
               {{"request", "confirm-fenced"}, {"node", asked.node}, {"client", asked.client}});

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 mainstay_library(controller
-  SOURCES controller.cpp fence_steps.cpp leave_steps.cpp order_steps.cpp quorum_steps.cpp store_steps.cpp sync_steps.cpp
+  SOURCES controller.cpp fence_steps.cpp leave_steps.cpp order_steps.cpp quorum_steps.cpp store_steps.cpp sync_steps.cpp watchdog_steps.cpp
           context.cpp clients.cpp designated_controller.cpp durability.cpp fencing_coordinator.cpp latency.cpp local_operations.cpp
           own_attributes.cpp packed_action.cpp plan.cpp real_planner.cpp replica.cpp replica_attributes.cpp replica_fencing.cpp
           sync_round.cpp transition.cpp transport.cpp fence_wire.cpp messages.cpp replica_codec.cpp restart_record.cpp wire.cpp

@@ -107,6 +107,7 @@ void Controller::State::settle() {
     take_held_requests();
     store_configuration();
     tell_attributes();
+    follow_maintenance();
     ask_to_leave();
     say_farewell();
     if (is<Gone>()) {
@@ -483,7 +484,7 @@ void Controller::State::on(const AwaitIdle& event) {
 }
 
 void Controller::State::on(const RequestFencing& event) {
-  if (accept(event) && permitted(event.request, cib::may_fence(cib(), event.target, event.user))) {
+  if (accept(event)) {
     request_fencing(event);
   }
 }

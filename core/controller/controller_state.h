@@ -164,12 +164,18 @@ class Controller::State : private Context {
   // fencing (fence_steps.cpp)
   void react_to_own_fencing();
   void report_return(bool runs_resources);
-  void record_watchdog();
   void answer_fence_clients(const std::string& target, const std::optional<Error>& error);
   std::optional<Error> cannot_fence(const std::string& target) const;
-  void request_fencing(const RequestFencing& event);
+  std::optional<Error> refusal_of(const RequestFencing& event) const;
+  void request_fencing(RequestFencing event);
   void confirm_fencing(const ConfirmFencing& event);
   void forget_fencings(const ForgetFencings& event);
+
+  // the cluster's knowledge of this node's watchdog (watchdog_steps.cpp)
+  void record_watchdog();
+  void follow_maintenance();
+  bool withdraw_watchdog();
+  bool is_watchdog_withdrawn() const;
 
   // shutdown (leave_steps.cpp)
   void begin_departure();
@@ -205,6 +211,9 @@ class Controller::State : private Context {
   std::set<std::string> arriving_;
   OwnAttributes attributes_;
   std::optional<TimePoint> attributes_armed_;
+  std::string watchdog_checked_;  ///< the digest of the configuration at follow_maintenance()
+  /// Every later quorum has a configuration without the record of this node's watchdog.
+  bool watchdog_unrecorded_ = false;
 
   Phase phase_;
   std::uint64_t ballot_ = 0;                    ///< highest seen

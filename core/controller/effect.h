@@ -80,6 +80,8 @@ struct Settled {};
 /// This node has nothing left to do in the cluster: leave the group and end.
 struct Left {
   bool was_fenced = false;  ///< the host must also leave corosync's ring, where it has a vote
+  /// No partition relies on this node's watchdog, so it may be stopped although resources run.
+  bool watchdog_withdrawn = false;
 };
 
 /// This host is to end at once, without stopping anything: others run what runs here. Where that is

@@ -12,6 +12,7 @@
 #include "core/base/time.h"
 #include "core/cib/access.h"
 #include "core/cib/document.h"
+#include "core/fencing/record.h"
 #include "core/model/attribute.h"
 #include "core/model/operation.h"
 #include "core/model/view.h"
@@ -119,6 +120,8 @@ struct RequestFencing {
   std::string action;  ///< reboot, off or on
   std::string client;
   cib::User user = {};
+  fencing::Timing timing = {};
+  bool allows_any_host = false;  ///< the target need not be a node
 };
 /// Somebody has switched the node off and takes responsibility for it.
 struct ConfirmFencing {

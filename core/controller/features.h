@@ -28,6 +28,7 @@ enum class Feature {
   safe_unfencing,     ///< a fenced node is unfenced only after it has shown that it runs nothing
   heartbeats,         ///< members send an Echo regularly, and use the DC's clock for timestamps
   deferred_power_on,  ///< a reboot succeeds when the target is off; it is switched on afterwards
+  operator_fencing,   ///< an operator's request has its own times, and may be for any host
 };
 
 constexpr int level_of(Feature feature) {
@@ -50,6 +51,7 @@ constexpr int level_of(Feature feature) {
     case Feature::safe_unfencing:
     case Feature::heartbeats:
     case Feature::deferred_power_on:
+    case Feature::operator_fencing:
       return 3;
   }
   return kLevel;

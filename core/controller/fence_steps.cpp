@@ -3,13 +3,39 @@
 #include <algorithm>
 #include <utility>
 
+#include <pugixml.hpp>
+
 #include "core/base/format.h"
 #include "core/cib/query.h"
 #include "core/controller/controller_state.h"
+#include "core/fencing/choice.h"
 #include "core/fencing/means.h"
-#include "core/fencing/watchdog_record.h"
 
 namespace mainstay::controller {
+namespace {
+
+constexpr std::size_t kMaxOperations = 1'000;
+constexpr std::size_t kMaxHostName = 255;
+
+/// The name goes into a line of the agent's input.
+bool is_host_name(const std::string& name) {
+  return !name.empty() && name.size() <= kMaxHostName &&
+         std::ranges::all_of(name, [](char c) { return c > ' ' && c < '\x7f'; });
+}
+
+/// Devices match names in any case, so the cluster must recognize its node in any case.
+std::string as_listed(const cib::Document& cib, const std::string& name) {
+  if (!cib::lists_node(cib, name)) {
+    for (const pugi::xml_node& node : cib.root().child("configuration").child("nodes").children()) {
+      if (fencing::is_same_node(node.attribute("uname").value(), name)) {
+        return node.attribute("uname").value();
+      }
+    }
+  }
+  return name;
+}
+
+}  // namespace
 
 // Ordered messages
 
@@ -64,9 +90,11 @@ void Controller::State::act(std::uint32_t from, WallTime sent, const FenceEnded&
   const auto record = replica_.fencings().find(result.target);
   const std::string id = record == replica_.fencings().end() ? "" : record->second.id;
   const bool tried = !id.empty() && !record->second.attempts.empty();
+  const bool found_device = !id.empty() && fencing::reached_device(record->second);
   const bool needless = !result.succeeded && !id.empty() && replica_.is_back(record->second);
   if (result.succeeded && result.action != "on" && result.target == self_.name && !id.empty() &&
       message.id == id && record->second.session == session_) {
+    answer_fence_clients(result.target, std::nullopt);
     react_to_own_fencing();
     return;
   }
@@ -94,11 +122,14 @@ void Controller::State::act(std::uint32_t from, WallTime sent, const FenceEnded&
                                       .succeeded = result.succeeded,
                                       .reason = result.reason}});
   }
-  answer_fence_clients(result.target, result.succeeded
-                                          ? std::nullopt
-                                          : std::optional(fail(Errc::unavailable, result.reason)));
+  const std::error_code code = found_device || needless
+                                   ? make_error_code(Errc::unavailable)
+                                   : std::make_error_code(std::errc::no_such_device);
+  answer_fence_clients(result.target,
+                       result.succeeded ? std::nullopt : std::optional(Error{code, result.reason}));
   // An operator's request that no device can serve must not pause the cluster's own.
-  if (!result.succeeded && !needless && (tried || dc_.wanted_action(id) != nullptr)) {
+  if (!result.succeeded && !needless && cib::lists_node(cib(), result.target) &&
+      (tried || dc_.wanted_action(id) != nullptr)) {
     fencer_.failed(result.target, tried);
   }
   const bool wanted = dc_.wanted_action(id) != nullptr;
@@ -148,18 +179,6 @@ void Controller::State::act(std::uint32_t from, WallTime, const Returned& messag
   }
 }
 
-/// Only a partition with quorum may change the configuration by itself.
-void Controller::State::record_watchdog() {
-  if (!is<InCluster>() || !replica_.facts().quorate || !replica_.supports(Feature::heartbeats)) {
-    return;
-  }
-  cib::Change change =
-      fencing::record_watchdog(cib(), self_.name, attributes_.value(fencing::kWatchdogAttribute));
-  if (!change.empty()) {
-    send(EditCib{0, std::move(change), {"mainstayd", "root", self_.name}});
-  }
-}
-
 /// The cluster has fenced this node, and the others start what runs here.
 void Controller::State::react_to_own_fencing() {
   const bool panics = cib::cluster_option(cib(), "fence-reaction") == "panic";
@@ -200,18 +219,41 @@ std::optional<Error> Controller::State::cannot_fence(const std::string& target) 
   return std::nullopt;
 }
 
-void Controller::State::request_fencing(const RequestFencing& event) {
-  if (auto error = cannot_fence(event.target)) {
+std::optional<Error> Controller::State::refusal_of(const RequestFencing& event) const {
+  const bool is_other_host = event.allows_any_host && is_host_name(event.target) &&
+                             replica_.supports(Feature::operator_fencing);
+  if (auto error = is_other_host ? std::nullopt : cannot_fence(event.target)) {
+    return error;
+  }
+  const auto running = replica_.fencings().find(event.target);
+  if (running != replica_.fencings().end() && event.action == "on" &&
+      running->second.action != "on") {
+    return fail(Errc::conflict, event.target + " is being fenced; try again afterwards");
+  }
+  if (replica_.fencings().size() >= kMaxOperations) {
+    return fail(Errc::limit_exceeded, "too many fencing operations are in progress");
+  }
+  return std::nullopt;
+}
+
+void Controller::State::request_fencing(RequestFencing event) {
+  event.target = as_listed(cib(), event.target);
+  if (!permitted(event.request, cib::may_fence(cib(), event.target, event.user))) {
+    return;
+  }
+  if (auto error = refusal_of(event)) {
     emit(Reply{event.request, std::move(error), {}});
     return;
   }
   clients_.sent(event.request);
   fence_clients_[event.target].insert(event.request);
-  send(FenceAsked{.id = formatted("{}/fence/{}", session_, ++fence_requests_),
-                  .target = event.target,
-                  .action = event.action,
-                  .client = event.client,
-                  .origin = self_.name});
+  send(FenceAsked{
+      .id = formatted("{}/fence/{}", session_, ++fence_requests_),
+      .target = event.target,
+      .action = event.action,
+      .client = event.client,
+      .origin = self_.name,
+      .timing = replica_.supports(Feature::operator_fencing) ? event.timing : fencing::Timing{}});
 }
 
 void Controller::State::confirm_fencing(const ConfirmFencing& event) {

@@ -28,7 +28,8 @@ Json attempt_to_json(const fencing::Attempt& attempt) {
           {"delay", attempt.delay.count()},
           {"timeout", attempt.timeout.count()},
           {"outcome", static_cast<int>(attempt.outcome)},
-          {"reason", bytes_to_json(attempt.reason)}};
+          {"reason", bytes_to_json(attempt.reason)},
+          {"declined", attempt.declined}};
 }
 
 fencing::Attempt read_attempt(const Json& json) {
@@ -41,7 +42,26 @@ fencing::Attempt read_attempt(const Json& json) {
           .outcome = read_outcome(json.at("outcome")),
           .reason = read_bytes(json.at("reason")),
           .kind = device == fencing::kWatchdog ? fencing::DeviceKind::watchdog
-                                               : fencing::DeviceKind::agent};
+                                               : fencing::DeviceKind::agent,
+          .declined = json.value("declined", false)};
+}
+
+Json timing_to_json(const fencing::Timing& timing) {
+  return {{"timeout", timing.timeout.value_or(Duration{0}).count()},
+          {"delay", timing.delay.count()},
+          {"skips_device_delays", timing.skips_device_delays}};
+}
+
+/// 0.2.0 sends none.
+fencing::Timing read_timing(const Json& owner) {
+  if (!owner.contains("timing")) {
+    return {};
+  }
+  const Json& json = owner.at("timing");
+  const Duration timeout{json.at("timeout").get<std::int64_t>()};
+  return {.timeout = timeout > Duration{0} ? std::optional(timeout) : std::nullopt,
+          .delay = Duration{json.at("delay").get<std::int64_t>()},
+          .skips_device_delays = json.at("skips_device_delays").get<bool>()};
 }
 
 }  // namespace
@@ -51,9 +71,10 @@ Json to_json(const fencing::Fencing& fencing) {
   for (const fencing::Attempt& attempt : fencing.attempts) {
     attempts.push_back(attempt_to_json(attempt));
   }
-  return {{"id", fencing.id},         {"target", fencing.target}, {"session", fencing.session},
-          {"action", fencing.action}, {"client", fencing.client}, {"origin", fencing.origin},
-          {"attempts", attempts}};
+  return {{"id", fencing.id},           {"target", fencing.target},
+          {"session", fencing.session}, {"action", fencing.action},
+          {"client", fencing.client},   {"origin", fencing.origin},
+          {"attempts", attempts},       {"timing", timing_to_json(fencing.timing)}};
 }
 
 fencing::Fencing read_fencing(const Json& json) {
@@ -63,7 +84,8 @@ fencing::Fencing read_fencing(const Json& json) {
                            .action = json.at("action").get<std::string>(),
                            .client = json.at("client").get<std::string>(),
                            .origin = json.at("origin").get<std::string>(),
-                           .attempts = {}};
+                           .attempts = {},
+                           .timing = read_timing(json)};
   for (const Json& attempt : json.at("attempts")) {
     fencing.attempts.push_back(read_attempt(attempt));
   }
@@ -93,11 +115,9 @@ fencing::PastFencing read_past_fencing(const Json& json) {
 }
 
 Json to_json(const FenceAsked& asked) {
-  return {{"id", asked.id},
-          {"target", asked.target},
-          {"action", asked.action},
-          {"client", asked.client},
-          {"origin", asked.origin}};
+  return {{"id", asked.id},         {"target", asked.target},
+          {"action", asked.action}, {"client", asked.client},
+          {"origin", asked.origin}, {"timing", timing_to_json(asked.timing)}};
 }
 
 FenceAsked read_fence_asked(const Json& json) {
@@ -105,7 +125,8 @@ FenceAsked read_fence_asked(const Json& json) {
           .target = json.at("target").get<std::string>(),
           .action = json.at("action").get<std::string>(),
           .client = json.at("client").get<std::string>(),
-          .origin = json.at("origin").get<std::string>()};
+          .origin = json.at("origin").get<std::string>(),
+          .timing = read_timing(json)};
 }
 
 Json to_json(const FenceStep& step) {
@@ -122,14 +143,16 @@ Json to_json(const FenceStepEnded& ended) {
   return {{"id", ended.id},
           {"number", ended.number},
           {"outcome", static_cast<int>(ended.outcome)},
-          {"reason", bytes_to_json(ended.reason)}};
+          {"reason", bytes_to_json(ended.reason)},
+          {"declined", ended.declined}};
 }
 
 FenceStepEnded read_fence_step_ended(const Json& json) {
   return {.id = json.at("id").get<std::string>(),
           .number = json.at("number").get<std::uint64_t>(),
           .outcome = read_outcome(json.at("outcome")),
-          .reason = read_bytes(json.at("reason"))};
+          .reason = read_bytes(json.at("reason")),
+          .declined = json.value("declined", false)};
 }
 
 Json to_json(const FenceEnded& ended) {

@@ -11,6 +11,7 @@
 #include "core/cib/query.h"
 #include "core/controller/durability.h"
 #include "core/fencing/choice.h"
+#include "core/model/operation_codes.h"
 
 namespace mainstay::controller {
 namespace {
@@ -195,6 +196,13 @@ Result<fencing::Means> FencingCoordinator::means_for(const fencing::Fencing& fen
     if (means->by_operator) {
       means->delay = Duration{0};  // an operator has decided who is to survive
     }
+    if (means->by_operator && node_.replica().supports(Feature::operator_fencing)) {
+      means->runs_automatic_on = true;
+      // A node that switches itself off cannot confirm that, so every other member is preferred.
+      if (fencing.action == "on" || node_.replica().standing().size() == 1) {
+        fencing::add_target_as_executor(*means, fencing.target);
+      }
+    }
   }
   return means;
 }
@@ -258,7 +266,8 @@ void FencingCoordinator::coordinate(const fencing::Fencing& fencing) {
   if (const auto* attempt = std::get_if<fencing::Attempt>(&next)) {
     send_step(fencing, *attempt, *means);
   } else if (const auto* done = std::get_if<fencing::Succeeded>(&next)) {
-    if (fencing.action == "on" && done->delegate == fencing.target) {
+    if (fencing.action == "on" && done->delegate == fencing.target &&
+        (!means->by_operator || !means->unfenced_attributes.empty())) {
       mark_as_unfenced(fencing.target, means->unfenced_attributes);
     }
     end(true, done->delegate, "");
@@ -393,6 +402,11 @@ model::ActionRequest FencingCoordinator::request_for(const fencing::Fencing& fen
   if (fencing.target == self) {
     request.meta[agent::kOnTargetMeta] = "true";
   }
+  for (const model::Node& node : node_.view().configured) {
+    if (node_.name_of(node.id) == fencing.target) {
+      request.meta[agent::kNodeIdMeta] = std::to_string(node.id);
+    }
+  }
   if (attempt.action == "reboot" && node_.replica().supports(Feature::deferred_power_on)) {
     request.meta[agent::kDefersPowerOnMeta] = "true";
   }
@@ -453,6 +467,9 @@ std::optional<FenceStepEnded> FencingCoordinator::agent_finished(
         ended.reason.empty() ? "no answer in time" : "no answer in time: " + ended.reason;
   } else if (succeeded) {
     ended.outcome = fencing::Outcome::succeeded;
+  } else if (node_.replica().supports(Feature::operator_fencing)) {
+    ended.declined = outcome.exit_code == model::kOcfErrUnimplemented ||
+                     outcome.exit_code == model::kOcfErrInstalled;
   }
   steps_.erase(step);
   return ended;

@@ -122,6 +122,9 @@ void Controller::State::say_farewell() {
   for (const std::string& resource : cib::failed_stops(cib(), self_.name)) {
     held += (held.empty() ? "" : " ") + resource;
   }
+  if (held.empty() && !withdraw_watchdog()) {
+    return;
+  }
   if (held.empty() || view_.members.size() == 1) {
     departure_->stage = Departure::Stage::said;
     send(Leaving{});
@@ -215,7 +218,8 @@ void Controller::State::leave(const std::string& why_early) {
     come_back();
     return;
   }
-  const Left left{.was_fenced = solo != nullptr && solo->fenced};
+  const Left left{.was_fenced = solo != nullptr && solo->fenced,
+                  .watchdog_withdrawn = why_early.empty() && is_watchdog_withdrawn()};
   refuse_all("this node is shutting down");
   phase_ = Gone{};
   if (was_in_cluster_) {

@@ -174,6 +174,7 @@ struct FenceAsked {
   std::string action;
   std::string client;
   std::string origin;
+  fencing::Timing timing{};
 };
 /// The next attempt of a fencing, its `number`th; the node that it names runs the device's agent.
 struct FenceStep {
@@ -186,6 +187,7 @@ struct FenceStepEnded {
   std::uint64_t number = 0;
   fencing::Outcome outcome = fencing::Outcome::lost;
   std::string reason;
+  bool declined = false;  ///< as Attempt's
 };
 /// A fencing is over; or, without an id, somebody says that the node is off.
 struct FenceEnded {

@@ -90,6 +90,9 @@ struct Departure {
   Stage stage = Stage::wanted;
   std::string held_by = {};     ///< failed stops that hold it up, as last told
   std::string waited_for = {};  ///< as last told
+  /// Set when the node leaves unmanaged resources active: the end of the time in which it tries to
+  /// withdraw its watchdog.
+  std::optional<TimePoint> withdraws_until = {};
 };
 
 }  // namespace mainstay::controller

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/cib/history.h"
+#include "core/cib/query.h"
 #include "core/controller/replica.h"
 
 namespace mainstay::controller {
@@ -61,6 +62,9 @@ void Replica::apply(const FenceAsked& asked) {
     if (asked.action == "off" || known->second.action == "on") {
       known->second.action = asked.action;  // the stronger one
     }
+    if (known->second.timing != asked.timing) {
+      known->second.timing = {};  // Neither request may impose its times on the other.
+    }
     return;
   }
   const auto* member = find_member(asked.target);
@@ -70,7 +74,8 @@ void Replica::apply(const FenceAsked& asked) {
                              .action = asked.action,
                              .client = asked.client,
                              .origin = asked.origin,
-                             .attempts = {}};
+                             .attempts = {},
+                             .timing = asked.timing};
 }
 
 bool Replica::apply(const FenceStep& step) {
@@ -95,6 +100,7 @@ bool Replica::apply(const FenceStepEnded& ended) {
   fencing::Attempt& attempt = fencing->attempts[ended.number];
   attempt.outcome = ended.outcome;
   attempt.reason = ended.reason;
+  attempt.declined = ended.declined;
   ++position_;
   return true;
 }
@@ -168,7 +174,8 @@ bool Replica::apply(const FenceEnded& ended, WallTime sent) {
     return true;  // nobody has failed
   }
   remember(ended.result, sent);
-  if (ended.result.succeeded && ended.result.action != "on") {
+  const bool is_node = cib::lists_node(document_, target) || !supports(Feature::operator_fencing);
+  if (ended.result.succeeded && ended.result.action != "on" && is_node) {
     take_as_fenced(target, session);
   }
   return true;

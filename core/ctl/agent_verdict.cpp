@@ -9,11 +9,13 @@
 
 #include <pugixml.hpp>
 
+#include "core/agent/fence_call.h"
 #include "core/command/cib_index.h"
+#include "core/command/edit/fencing_levels.h"
 #include "core/command/instance_limits.h"
 #include "core/command/show/fencing_faults.h"
 #include "core/ctl/test_host.h"
-#include "core/fencing/device.h"
+#include "core/fencing/means.h"
 #include "core/model/operation_codes.h"
 #include "core/scheduler/read/reader.h"
 #include "core/scheduler/read/told_meta.h"
@@ -120,6 +122,22 @@ Words device_complaints(const Invocation& invocation, const cib::Document& cib) 
       lines.push_back("the agent of " + id + " refuses its parameters: " + (*complaint)->text);
     }
   }
+  const auto devices = state && state->options.fencing_enabled
+                           ? fencing::means_of(cib, *state, "", fencing::Places::all).devices
+                           : std::vector<fencing::Device>();
+  for (const fencing::Device& device : devices) {
+    if (fencing::question_of(device) != "list" || command::is_in_fencing_level(cib, device.id)) {
+      continue;
+    }
+    const auto info = invocation.agents().describe(device.agent);
+    if (info &&
+        !agent::can_find_targets({device.parameters.begin(), device.parameters.end()}, *info)) {
+      lines.push_back(formatted(
+          "{0} fences no node, because its agent cannot list targets. Name them with: mainstay "
+          "stonith update {0} pcmk_host_list=NODE",
+          device.id));
+    }
+  }
   return lines;
 }
 
@@ -129,6 +147,18 @@ Result<conformance::Answer> act_here(const Invocation& invocation, const cib::Do
   return asked ? ask(invocation, asked->first, asked->second, false, true)
                : Result<conformance::Answer>(
                      fail(Errc::not_found, "unable to find a resource with its own agent: " + id));
+}
+
+Result<conformance::Answer> query_device_here(const fencing::Device& device,
+                                              const std::string& action, const std::string& target,
+                                              Duration timeout) {
+  const fencing::Device here = fencing::as_on_node(device, host_name());
+  const model::ActionRequest request =
+      fencing::request_for(here, target, action, fencing::timeout_of(here, action, timeout));
+  conformance::Step step{.action = action, .resource = device.id, .timeout = request.timeout};
+  step.parameters = {request.parameters.begin(), request.parameters.end()};
+  step.meta = {request.meta.begin(), request.meta.end()};
+  return ask(Invocation{}, device.agent, step, false, true);
 }
 
 Result<Words> judged_by_agent(const Invocation& invocation, const cib::Document& cib,

@@ -8,6 +8,7 @@
 #include "core/cib/document.h"
 #include "core/conformance/verdict.h"
 #include "core/ctl/invocation.h"
+#include "core/fencing/device.h"
 
 namespace mainstay::ctl {
 
@@ -25,5 +26,11 @@ Words device_complaints(const Invocation& invocation, const cib::Document& cib);
 /// Runs an action of a resource on this host, whatever the cluster makes of it.
 Result<conformance::Answer> act_here(const Invocation& invocation, const cib::Document& cib,
                                      const std::string& id, const std::string& action);
+
+/// Runs a fence device's "monitor", "list" or "status" on this host. The latter two succeed if the
+/// device can fence `target`.
+Result<conformance::Answer> query_device_here(const fencing::Device& device,
+                                              const std::string& action, const std::string& target,
+                                              Duration timeout);
 
 }  // namespace mainstay::ctl

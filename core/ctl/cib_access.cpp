@@ -279,9 +279,8 @@ Status CibAccess::set_attribute(const std::string& node,
   return tell(control::ChangeAttribute{node, update});
 }
 
-Status CibAccess::fence(const std::string& node, const std::string& action,
-                        const char* client) const {
-  return tell(control::FenceNode{node, action, client});
+Status CibAccess::fence(const control::FenceNode& request) const {
+  return tell(request);
 }
 
 Status CibAccess::confirm_fenced(const std::string& node, const char* client) const {

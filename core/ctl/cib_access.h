@@ -58,10 +58,8 @@ class CibAccess {
   Status patch(const std::string& diff) const;
   /// A transient attribute of a node of the cluster; empty: of this one.
   Status set_attribute(const std::string& node, const model::AttributeUpdate& update) const;
-  /// Returns when the node is switched off (or "reboot": off and on), or that has failed. The
-  /// history has `client` as the program that wanted it.
-  Status fence(const std::string& node, const std::string& action,
-               const char* client = kClient) const;
+  /// Returns when the operation has succeeded or failed.
+  Status fence(const control::FenceNode& request) const;
   Status confirm_fenced(const std::string& node, const char* client = kClient) const;
   /// Past fencings of a node; empty: of all.
   Status forget_fencings(const std::string& node) const;

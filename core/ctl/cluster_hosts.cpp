@@ -236,10 +236,11 @@ std::vector<RemoteOutcome> by_gates(const std::vector<remote::HostRequest>& requ
 /// 0.2.0 sent these over ssh, and its gate refuses them. Each can be repeated without harm.
 bool is_new_to_gates(const command::HostAction& action) {
   if (const auto* const file = std::get_if<command::HostFile>(&action)) {
-    return file->label.starts_with("secrets/");
+    return file->label.starts_with("secrets/") || file->label.ends_with("quorum device");
   }
   const auto* const order = std::get_if<command::HostOrder>(&action);
-  return order != nullptr && order->verb.find("-sbd") != std::string::npos;
+  return order != nullptr &&
+         (order->verb.find("-sbd") != std::string::npos || order->verb.starts_with("qdevice-"));
 }
 
 /// Keeps the gate's error unless ssh succeeds.

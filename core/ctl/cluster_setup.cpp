@@ -315,7 +315,7 @@ Status add_device_files(std::vector<HostFile>& files, command::Afterwards& then,
   for (const HostFile& file : command::device_files(shown->output.substr(0, line), key)) {
     files.push_back(file);
   }
-  then.first = command::use_device_files();
+  then.first = command::HostOrder{"qdevice-use-files"};
   return Done{};
 }
 

@@ -17,15 +17,15 @@ namespace {
 using command::Procedure;
 using membership::ConfSection;
 
-/// The certificate or key that the script prints there.
-Result<std::string> answer_of(const std::string& host, const command::Script& script) {
-  const auto outcome = do_everywhere({host}, script).front();
+/// The certificate or key that the order prints there.
+Result<std::string> answer_of(const std::string& host, const command::HostOrder& order) {
+  const auto outcome = do_everywhere({host}, order).front();
   return outcome.error ? *outcome.error : command::base64_output(host, outcome.output);
 }
 
 /// All hosts have certificates for the server, and it one for the cluster.
 Status introduce(const Words& hosts, const std::string& server, const std::string& cluster) {
-  const auto certificate = answer_of(server, command::serve_quorum());
+  const auto certificate = answer_of(server, {"qdevice-serve"});
   if (!certificate) {
     return certificate.error();
   }
@@ -35,11 +35,11 @@ Status introduce(const Words& hosts, const std::string& server, const std::strin
       return fail(Errc::internal, "nothing was changed");
     }
   }
-  const auto request = answer_of(first, command::request_certificate(cluster));
+  const auto request = answer_of(first, {"qdevice-request", {cluster}});
   const auto signed_one =
-      request ? answer_of(server, command::sign_certificate(cluster, *request)) : request;
+      request ? answer_of(server, {"qdevice-sign", {cluster, *request}}) : request;
   const auto key =
-      signed_one ? answer_of(first, command::take_certificate(cluster, *signed_one)) : signed_one;
+      signed_one ? answer_of(first, {"qdevice-take", {cluster, *signed_one}}) : signed_one;
   if (!key) {
     return key.error();
   }
@@ -49,7 +49,7 @@ Status introduce(const Words& hosts, const std::string& server, const std::strin
   }
   steps.push_back({.announced = {},
                    .hosts = {hosts.begin() + 1, hosts.end()},
-                   .action = command::use_device_files(),
+                   .action = command::HostOrder{"qdevice-use-files"},
                    .done = "",
                    .failure = "unable to use the certificates"});
   return carry_out(steps) == kDone ? Status(Done{}) : fail(Errc::internal, "nothing was changed");

@@ -78,9 +78,14 @@ int fence_node(const Invocation& invocation) {
     return bad_words("which node is to be fenced?");
   }
   const std::string& node = invocation.words[0];
-  const auto done = invocation.cib().fence(node, invocation.has("off") ? "off" : "reboot");
+  const auto done =
+      invocation.cib().fence({node, invocation.has("off") ? "off" : "reboot", CibAccess::kClient});
   if (!done) {
-    return complain(within("unable to fence '" + node + "'", done.error()));
+    Error error = within("unable to fence '" + node + "'", done.error());
+    if (error.code == std::errc::no_such_device) {
+      error.code = make_error_code(Errc::unavailable);  // The REST API's status follows the code.
+    }
+    return complain(error);
   }
   tell("Node: " + node + " fenced");
   record_once(invocation);

@@ -261,6 +261,9 @@ struct Daemon::Performer {
     give_back_memory();
   }
   void operator()(const controller::Left& effect) const {
+    if (effect.watchdog_withdrawn) {
+      self.watchdog_.release();
+    }
     self.leave();
     if (effect.was_fenced) {
       self.engine_.stop();
@@ -411,7 +414,8 @@ void Daemon::on_request(std::uint64_t id, control::Request&& request, const Peer
                                              user});
         } else if constexpr (std::is_same_v<Asked, control::FenceNode>) {
           handle(controller::RequestFencing{id, std::move(asked.node), std::move(asked.action),
-                                            std::move(asked.client), user});
+                                            std::move(asked.client), user, asked.timing,
+                                            asked.allows_any_host});
         } else if constexpr (std::is_same_v<Asked, control::ConfirmFenced>) {
           handle(
               controller::ConfirmFencing{id, std::move(asked.node), std::move(asked.client), user});

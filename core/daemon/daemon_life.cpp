@@ -144,6 +144,10 @@ void Daemon::leave() {
   }
   if (parts_.executor.started().empty() && !(controller_ && controller_->expects_migration())) {
     watchdog_.release();
+  } else if (!handing_over_ && watchdog_.timeout() > std::chrono::seconds(0)) {
+    log(LogLevel::error,
+        "resources are still active and the cluster relies on the watchdog: this host will be "
+        "reset");
   }
   socket_.close();
   parts_.membership.leave();

@@ -13,6 +13,10 @@ namespace {
 
 constexpr std::size_t kMostAttempts = 64;
 
+bool is_question(const Attempt& attempt) {
+  return attempt.action == "list" || attempt.action == "status";
+}
+
 class Choice {
  public:
   Choice(const Fencing& fencing, const Means& means, std::uint64_t random)
@@ -22,9 +26,13 @@ class Choice {
     if (is_running()) {
       return Wait{};
     }
-    const std::optional<Next> found = unfences_member()       ? by_all_that_unfence()
-                                      : means_.levels.empty() ? by_any_device()
-                                                              : by_level();
+    std::optional<Next> found = unfences_member()       ? by_all_that_unfence()
+                                : means_.levels.empty() ? by_any_device()
+                                                        : by_level();
+    if (found && std::holds_alternative<Succeeded>(*found) && fencing_.action == "on" &&
+        means_.runs_automatic_on && !unfences_member()) {
+      found = by_all_automatic(*found);
+    }
     return found ? *found : Next(Failed{reason()});
   }
 
@@ -70,7 +78,7 @@ class Choice {
   const Attempt* tried(const Device& by, const std::string& action) const {
     const Attempt* last = nullptr;
     for (const Attempt& it : fencing_.attempts) {
-      if (uses(it, by) && it.action == action && it.outcome != Outcome::lost) {
+      if (uses(it, by) && it.action == action && it.outcome != Outcome::lost && !it.declined) {
         last = &it;
       }
     }
@@ -98,21 +106,23 @@ class Choice {
       return std::nullopt;
     }
     // The cluster's own delay is waited once, before the first that can do harm.
-    const bool is_first = std::none_of(
-        fencing_.attempts.begin(), fencing_.attempts.end(),
-        [&](const Attempt& it) { return it.action != "list" && it.action != "status"; });
+    const bool is_first = !reached_device(fencing_);
     const bool harms = action == "off" || action == "reboot";
     if (by.kind == DeviceKind::watchdog && !harms) {
       return std::nullopt;
     }
     const Device there = as_on_node(by, place);
-    return Attempt{.device = by.id,
-                   .action = action,
-                   .executor = place,
-                   .delay = delay_of(there, fencing_.target, action, random_) +
-                            (is_first && harms ? means_.delay : Duration{0}),
-                   .timeout = timeout_of(there, action, means_.timeout),
-                   .kind = by.kind};
+    const Timing& timing = fencing_.timing;
+    // The watchdog's delay is the time in which the target resets itself.
+    const bool waits = !timing.skips_device_delays || by.kind == DeviceKind::watchdog;
+    return Attempt{
+        .device = by.id,
+        .action = action,
+        .executor = place,
+        .delay = (waits ? delay_of(there, fencing_.target, action, random_) : Duration{0}) +
+                 (is_first && harms ? means_.delay + timing.delay : Duration{0}),
+        .timeout = timeout_of(there, action, timing.timeout.value_or(means_.timeout)),
+        .kind = by.kind};
   }
 
   /// From the first node that has not tried it.
@@ -188,6 +198,19 @@ class Choice {
       return attempt(it, "on", fencing_.target);
     }
     return any ? std::optional<Next>(Succeeded{fencing_.target}) : std::nullopt;
+  }
+
+  /// Each fabric device guards its own path to the data, so one device's "on" is not enough.
+  std::optional<Next> by_all_automatic(const Next& success) const {
+    for (const Device& it : means_.devices) {
+      const std::string action = it.unfences ? "on" : kAutomaticOn;
+      const bool is_usable = it.kind == DeviceKind::agent && (it.unfences || !it.places.empty());
+      if (is_usable && is_for_target(it) && !has_succeeded(it, "on") &&
+          !has_succeeded(it, action)) {
+        return attempt(it, action);
+      }
+    }
+    return success;
   }
 
   /// The topology's word is enough for a device that does not name its targets itself.
@@ -281,6 +304,11 @@ class Choice {
 
 Next next(const Fencing& fencing, const Means& means, std::uint64_t random) {
   return Choice(fencing, means, random).next();
+}
+
+bool reached_device(const Fencing& fencing) {
+  return std::ranges::any_of(fencing.attempts,
+                             [](const Attempt& it) { return !is_question(it) && !it.declined; });
 }
 
 Next next_power_on(const Fencing& reboot, const Means& means) {

@@ -32,6 +32,9 @@ using Next = std::variant<Wait, Attempt, Succeeded, Failed>;
 /// `random` is for the delay of the attempt.
 Next next(const Fencing& fencing, const Means& means, std::uint64_t random);
 
+/// Whether a device was told to switch the target. False if no device was usable for it.
+bool reached_device(const Fencing& fencing);
+
 /// Completes a reboot that succeeded with Means::defers_power_on: each device that switched the
 /// target off switches it on, from one node after the other. Failed: the target is still off.
 Next next_power_on(const Fencing& reboot, const Means& means);

@@ -124,7 +124,7 @@ Duration delay_of(const Device& device, const std::string& target, std::string_v
 }
 
 Duration timeout_of(const Device& device, std::string_view action, Duration usual) {
-  const std::string name = std::string("pcmk_").append(action).append("_timeout");
+  const std::string name = formatted("pcmk_{}_timeout", action == kAutomaticOn ? "on" : action);
   const auto own = cib::parse_duration(parameter(device, name));
   return own && *own > Duration{0} ? *own : usual;
 }
@@ -148,6 +148,10 @@ model::ActionRequest request_for(const Device& device, const std::string& target
   request.meta = {{agent::kDeviceMeta, device.id},
                   {agent::kTargetMeta, target},
                   {agent::kPortMeta, port_of(device, target)}};
+  if (action == kAutomaticOn) {
+    request.action = "on";
+    request.meta[agent::kIfAutomaticMeta] = "true";
+  }
   request.timeout = timeout;
   request.force_shell = device.force_shell;
   return request;

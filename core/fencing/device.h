@@ -36,6 +36,8 @@ struct Device {
   bool force_shell = false;  ///< agent-implementation=shell
   /// Where rules give a node other parameters, such as its own route to the device.
   std::map<std::string, model::Values> parameters_by_node{};
+  /// The target is online and may run it. It is not among the `places`.
+  bool runs_on_target = false;
   bool operator==(const Device&) const = default;
 };
 
@@ -68,7 +70,7 @@ bool is_same_node(std::string_view a, std::string_view b);
 /// How many actions of the device one node may run at a time (pcmk_action_limit).
 std::size_t action_limit(const Device& device);
 
-/// The agent's run, without a call id.
+/// The agent's run, without a call id. `action` is that of an Attempt.
 model::ActionRequest request_for(const Device& device, const std::string& target,
                                  const std::string& action, Duration timeout);
 

@@ -117,6 +117,9 @@ std::vector<Device> devices_of(const ClusterState& state, const std::string& tar
                        .unfences = resource.provides_unfencing,
                        .force_shell = implementation != resource.meta.end() &&
                                       implementation->second == "shell"});
+    const int own = state.find_node(target);
+    devices.back().runs_on_target =
+        own >= 0 && state.nodes[static_cast<std::size_t>(own)].online && may_run(state, index, own);
     for (const auto& [node, values] : resource.parameters.by_node) {
       devices.back().parameters_by_node[state.nodes[static_cast<std::size_t>(node)].name] = values;
     }
@@ -285,6 +288,14 @@ const Device* watchdog_in(const Means& means) {
   const auto found = std::find_if(means.devices.begin(), means.devices.end(),
                                   [](const Device& it) { return it.kind == DeviceKind::watchdog; });
   return found == means.devices.end() ? nullptr : &*found;
+}
+
+void add_target_as_executor(Means& means, const std::string& target) {
+  for (Device& device : means.devices) {
+    if (device.runs_on_target) {
+      device.places.push_back(target);
+    }
+  }
 }
 
 Result<Means> read_means(const cib::Document& document, const std::string& target, LocalTime now) {

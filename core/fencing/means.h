@@ -33,7 +33,12 @@ struct Means {
   bool defers_power_on = false;
   /// An operator requested the fencing, and not the cluster.
   bool by_operator = false;
+  /// An operator's "on" also runs on each device whose agent marks that action as automatic.
+  bool runs_automatic_on = false;
 };
+
+/// Makes the target the last node to run each device that it may run.
+void add_target_as_executor(Means& means, const std::string& target);
 
 /// The built-in watchdog device, or null if the target's watchdog cannot be relied on.
 const Device* watchdog_in(const Means& means);

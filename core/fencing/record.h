@@ -2,6 +2,7 @@
 // A fencing from the demand to its end: what was asked for and what was tried.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -16,6 +17,10 @@ enum class Outcome { running, succeeded, failed, timed_out, lost };
 /// A configured resource is always an agent, whatever its id.
 enum class DeviceKind { agent, watchdog };
 
+/// The action of an attempt that runs "on" only if the agent's metadata marks that as automatic. It
+/// succeeds without the agent otherwise.
+inline constexpr const char* kAutomaticOn = "automatic-on";
+
 /// One device that one node has asked for one action.
 struct Attempt {
   std::string device{};
@@ -26,7 +31,18 @@ struct Attempt {
   Outcome outcome = Outcome::running;
   std::string reason{};  ///< why it failed, for people
   DeviceKind kind = DeviceKind::agent;
+  /// It failed before it reached the device: the agent is missing there, or its metadata excludes
+  /// the action.
+  bool declined = false;
   bool operator==(const Attempt&) const = default;
+};
+
+/// The times that an operator has chosen for one request.
+struct Timing {
+  std::optional<Duration> timeout{};  ///< replaces fencing-timeout
+  Duration delay{0};                  ///< before the first device, in addition to its own delay
+  bool skips_device_delays = false;
+  bool operator==(const Timing&) const = default;
 };
 
 struct Fencing {
@@ -38,6 +54,7 @@ struct Fencing {
   std::string client{};  ///< who wants it: a program
   std::string origin{};  ///< and its node
   std::vector<Attempt> attempts{};
+  Timing timing{};
   bool operator==(const Fencing&) const = default;
 };
 

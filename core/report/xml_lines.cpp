@@ -40,6 +40,16 @@ void XmlLines::add_text(std::string_view name, std::string_view text,
   text_ += formatted(">{}</{}>\n", escaped_text(text), name);
 }
 
+void XmlLines::add_cdata(std::string_view name, std::string text) {
+  constexpr std::string_view kSplitEnd = "]]]]><![CDATA[>";
+  for (std::size_t at = text.find("]]>"); at != std::string::npos;
+       at = text.find("]]>", at + kSplitEnd.size())) {
+    text.replace(at, 3, kSplitEnd);
+  }
+  begin(name, {});
+  text_ += formatted("><![CDATA[{}]]></{}>\n", text, name);
+}
+
 void XmlLines::close() {
   const std::string name = std::move(around_.back());
   around_.pop_back();

@@ -21,6 +21,8 @@ class XmlLines {
   void add(std::string_view name, const Attributes& attributes = {});
   /// One that holds text.
   void add_text(std::string_view name, std::string_view text, const Attributes& attributes = {});
+  /// One that holds text as a CDATA section.
+  void add_cdata(std::string_view name, std::string text);
 
   const std::string& text() const { return text_; }
 

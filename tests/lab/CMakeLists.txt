@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Each boots hosts of its own and needs the packages in out/ (packaging/build deb rpm); 77 means skipped. They run side by
 # side, but for the story, which measures how fast mainstay is. ctest begins with what has the highest cost.
-foreach(script story first_cluster standalone corosync_service gate nodes everyday fencing monitoring units rpm_package pacemaker agent_environment)
+foreach(script story first_cluster standalone corosync_service gate nodes everyday fencing fencer_options monitoring units rpm_package pacemaker agent_environment)
   add_test(NAME lab_${script} COMMAND ${MAINSTAY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/${script}.py)
   set_tests_properties(lab_${script} PROPERTIES LABELS lab TIMEOUT 600 SKIP_RETURN_CODE 77)
 endforeach()
@@ -59,6 +59,10 @@ set_tests_properties(night_drbd PROPERTIES LABELS "night;hosts" TIMEOUT 600 SKIP
 add_test(NAME night_fencing COMMAND ${MAINSTAY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/fencing.py --all)
 set_tests_properties(night_fencing PROPERTIES LABELS "night;hosts" TIMEOUT 1800 SKIP_RETURN_CODE 77)
 
+# The table of the fencer's options holds for Pacemaker, too.
+add_test(NAME night_fencer_options COMMAND ${MAINSTAY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/fencer_options.py --pacemaker)
+set_tests_properties(night_fencer_options PROPERTIES LABELS "night;hosts" TIMEOUT 1800 SKIP_RETURN_CODE 77)
+
 # Ten situations beside Pacemaker; a disk that hosts share, with Debian's sbd, which is fetched; the fast profile.
 foreach(script fencing_parity sbd fast_failover fencing_benchmark)
   add_test(NAME night_${script} COMMAND ${MAINSTAY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/${script}.py)
@@ -85,3 +89,5 @@ foreach(stack drbd nfs scsi sbd watchdog gfs2)
   add_test(NAME night_storage_${stack} COMMAND ${MAINSTAY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/storage.py ${stack})
   set_tests_properties(night_storage_${stack} PROPERTIES LABELS "night;hosts" TIMEOUT 5400 SKIP_RETURN_CODE 77 RUN_SERIAL ON)
 endforeach()
+add_test(NAME night_watchdog COMMAND ${MAINSTAY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/watchdog.py)
+set_tests_properties(night_watchdog PROPERTIES LABELS "night;hosts" TIMEOUT 5400 SKIP_RETURN_CODE 77 RUN_SERIAL ON)

@@ -55,6 +55,8 @@ def tell(lab, admin):
     set_up(admin)
 
     admin.chapter("It runs where the ticket is")
+    for unit in ("booth@booth", "booth-arbitrator"):  # as with Pacemaker, a site runs Booth only as a resource
+        admin.type("east1", f"systemctl show -P Conflicts {unit}.service", expect="mainstayd.service")
     admin.type("east1", SHOP, expect="Stopped")
     admin.type("east1", "mainstay booth ticket grant shop")
     admin.type_until("east2", SHOP, expect="Started east")

@@ -38,6 +38,10 @@ def change_links(admin):
 def use_device(lab, admin):
     admin.chapter("A third vote")
     admin.type("arbiter", "mainstay qdevice destroy net && mainstay qdevice setup model net --enable --start", expect="device started")
+    admin.say("node1 manages the other hosts without ssh")
+    for name in ("node2", "arbiter"):
+        code = admin.type(name, "systemctl stop ssh && mainstay host invite").out.split("--code ")[1].split()[0]
+        admin.type("node1", f"mainstay host auth {name} --code {code}")
     admin.type("node1", "mainstay quorum device add model net host=arbiter algorithm=ffsplit", expect="configuration reloaded")
     admin.type_until("node1", VOTES, code=None, expect=(r"Total votes:\s+3", "Qdevice"))
     admin.type_until("node1", "mainstay quorum device status", expect=r"State:\s+Connected")
@@ -49,7 +53,7 @@ def use_device(lab, admin):
     admin.type_until("node1", VOTES, code=None, expect=(r"Total votes:\s+2", r"Quorate:\s+Yes"))
     admin.type_until("node1", "mainstay status", expect=(r"OFFLINE: \[ node2 \]", "partition with quorum"))
     lab.bmcs.boot("node2")
-    admin.type("node1", "ssh node2 mainstay cluster start", expect="Starting Cluster")
+    admin.type("node2", "systemctl stop ssh && mainstay cluster start", expect="Starting Cluster")
     admin.type_until("node1", VOTES, code=None, expect=r"Total votes:\s+3")
     admin.chapter("It goes")
     admin.type("node1", "mainstay quorum device remove", expect="configuration reloaded")

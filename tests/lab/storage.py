@@ -122,6 +122,16 @@ class Trial:
         else:
             self.victim.suspend()
 
+    def restart_daemons(self):
+        """The new daemons must take over the storage stack without touching it."""
+        self.admin.chapter("mainstayd restarts on each node")
+        since = self.type(VICTIM, "date +%s").out.strip()
+        for node in self.stack.nodes:
+            self.type(node, "systemctl restart mainstayd")
+            self.await_normal()
+        self.type(VICTIM, f"journalctl -u mainstayd --since @{since}", expect="action=monitor", reject="action=(stop|demote)|to be fenced")
+        self.await_writers()
+
     def run(self, fault):
         """Returns the longest time without an acknowledged write, in seconds."""
         self.admin.chapter(fault)
@@ -209,6 +219,7 @@ def main():
         def tell(lab, admin):
             trial = Trial(lab, admin, stack)
             trial.set_up()
+            trial.restart_daemons()
             for fault in faults:
                 gaps.append(f"{trial.run(fault):.0f} s")
                 admin.say(f"{name}, {fault}: no write for {gaps[-1]}")

@@ -219,6 +219,21 @@ TEST_F(FencingTest, AHostThatIsThereIsToldToEndByItsWatchdog) {
   until([&] { return cluster().reply(request) != nullptr; });
 }
 
+TEST_F(FencingTest, AnOperatorsRequestForAnUnknownHostIsRefused) {
+  make({});
+  const std::uint64_t request = cluster().fence(1, "vm", "off");
+  until([&] { return cluster().reply(request) != nullptr; });
+  EXPECT_EQ(cluster().reply(request)->error->code, Errc::not_found);
+}
+
+TEST_F(FencingTest, ANodeInAnotherCaseIsFencedAsThatNode) {
+  make({});
+  const std::uint64_t request = cluster().fence(1, "NODE2", "off");
+  until([&] { return cluster().reply(request) != nullptr; });
+  EXPECT_FALSE(cluster().reply(request)->error);
+  EXPECT_EQ(history(1).front().target, "node2");
+}
+
 TEST_F(FencingTest, AWatchdogThatIsTooSlowIsNone) {
   make({.nodes = 3,
         .options = value("stonith-watchdog-timeout", "15s"),

@@ -325,6 +325,12 @@ Words fencing_level_faults(const cib::Document& cib) {
   return faults;
 }
 
+bool is_in_fencing_level(const cib::Document& cib, const std::string& device) {
+  CibChange without;
+  release_fencing_levels(without, cib, {device});
+  return !without.edits.empty();
+}
+
 Words device_ids(const cib::Document& cib) {
   Words ids;
   for (const pugi::xml_node& primitive : primitives_of(section(cib, "resources"))) {

@@ -25,6 +25,8 @@ std::string fencing_levels_text(const cib::Document& cib);
 /// Nodes and devices that it names and that do not exist.
 Words fencing_level_faults(const cib::Document& cib);
 
+bool is_in_fencing_level(const cib::Document& cib, const std::string& device);
+
 /// Ids of all devices, in the CIB's order.
 Words device_ids(const cib::Document& cib);
 

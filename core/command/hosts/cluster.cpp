@@ -41,10 +41,10 @@ HostStep send_file(const Words& hosts, const HostFile& file) {
 namespace {
 
 void append_what_follows(Procedure& procedure, const Words& hosts, const Afterwards& then) {
-  if (!then.first.empty()) {
+  if (then.first) {
     procedure.push_back({.announced = {},
                          .hosts = hosts,
-                         .action = then.first,
+                         .action = *then.first,
                          .failure = "unable to prepare the host"});
   }
   append(procedure, then.before_start);

@@ -26,7 +26,7 @@ HostStep where_nothing_runs(const Words& hosts, const std::string& failure);
 HostStep send_file(const Words& hosts, const HostFile& file);
 
 struct Afterwards {
-  Script first{};  ///< done there before anything starts
+  std::optional<HostAction> first{};  ///< done there before anything starts
   bool start = false;
   bool enable = false;                ///< at boot
   std::optional<Duration> wait = {};  ///< until it has started

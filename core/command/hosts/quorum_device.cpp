@@ -7,9 +7,6 @@
 namespace mainstay::command {
 namespace {
 
-constexpr const char* kServerFile = "/etc/corosync/qdevice/net/server.base64";
-constexpr const char* kKeyFile = "/etc/corosync/qdevice/net/key.base64";
-
 /// Ends with why, unless the program is there.
 std::string needs(const std::string& program, const std::string& package) {
   return formatted(
@@ -23,11 +20,12 @@ std::string begin_database() {
          formatted(
              "cd /etc/corosync/qdevice/net && rm -rf nssdb && base64 -d {} >qnetd-cacert.crt && "
              "corosync-qdevice-net-certutil -i -c qnetd-cacert.crt >/dev/null",
-             kServerFile);
+             kQdeviceServerFile);
 }
 
-HostStep step(const Words& hosts, const Script& script, const std::string& failure) {
-  return {.announced = {}, .hosts = hosts, .action = script, .done = "", .failure = failure};
+HostStep step(const Words& hosts, const char* verb, const std::string& failure) {
+  return {
+      .announced = {}, .hosts = hosts, .action = HostOrder{verb}, .done = "", .failure = failure};
 }
 
 }  // namespace
@@ -78,15 +76,15 @@ Script sign_certificate(const std::string& cluster, const std::string& request) 
 
 std::vector<HostFile> device_files(const std::string& server, const std::string& key) {
   std::vector<HostFile> files = {
-      {"certificate of the quorum device", kServerFile, 0600, server + "\n"}};
+      {"certificate of the quorum device", kQdeviceServerFile, 0600, server + "\n"}};
   if (!key.empty()) {
-    files.push_back({"key for the quorum device", kKeyFile, 0600, key + "\n"});
+    files.push_back({"key for the quorum device", kQdeviceKeyFile, 0600, key + "\n"});
   }
   return files;
 }
 
 Script show_device_files() {
-  return formatted("cat {} {}", kServerFile, kKeyFile);
+  return formatted("cat {} {}", kQdeviceServerFile, kQdeviceKeyFile);
 }
 
 Script request_certificate(const std::string& cluster) {
@@ -109,27 +107,19 @@ Script use_device_files() {
          formatted(
              " && (umask 077; base64 -d {} >nssdb/qdevice-net-node.p12) && "
              "corosync-qdevice-net-certutil -m -c nssdb/qdevice-net-node.p12 >/dev/null",
-             kKeyFile);
+             kQdeviceKeyFile);
 }
 
 Procedure start_device(const Words& hosts) {
-  return {step(hosts,
-               "! systemctl is-enabled --quiet corosync || "
-               "systemctl enable --quiet corosync-qdevice; "
-               "! systemctl is-active --quiet corosync || systemctl start corosync-qdevice",
-               "unable to start corosync-qdevice")};
+  return {step(hosts, "qdevice-start", "unable to start corosync-qdevice")};
 }
 
 Procedure restart_device(const Words& hosts) {
-  return {
-      step(hosts, "systemctl try-restart corosync-qdevice", "unable to restart corosync-qdevice")};
+  return {step(hosts, "qdevice-restart", "unable to restart corosync-qdevice")};
 }
 
 Procedure stop_device(const Words& hosts) {
-  return {step(hosts,
-               "systemctl disable --now --quiet corosync-qdevice; "
-               "rm -rf /etc/corosync/qdevice/net",
-               "unable to stop corosync-qdevice")};
+  return {step(hosts, "qdevice-stop", "unable to stop corosync-qdevice")};
 }
 
 }  // namespace mainstay::command

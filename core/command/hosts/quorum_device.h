@@ -8,6 +8,9 @@
 
 namespace mainstay::command {
 
+inline constexpr const char* kQdeviceServerFile = "/etc/corosync/qdevice/net/server.base64";
+inline constexpr const char* kQdeviceKeyFile = "/etc/corosync/qdevice/net/key.base64";
+
 /// On the server: it runs, and prints its certificate.
 Script serve_quorum();
 /// On the server: makes its certificates if it has none; ends it and removes them.

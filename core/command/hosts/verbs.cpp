@@ -8,6 +8,7 @@
 #include "core/base/shell_quote.h"
 #include "core/command/hosts/backup.h"
 #include "core/command/hosts/booth.h"
+#include "core/command/hosts/quorum_device.h"
 #include "core/command/hosts/recovery_sites.h"
 #include "core/command/hosts/sbd.h"
 #include "core/command/show/audit.h"
@@ -141,6 +142,20 @@ constexpr auto kVerbs = std::to_array<HostVerb>({
     {"disable-sbd", "systemctl disable --quiet sbd"},
     {"show-sbd-state", nullptr, 0, [](const Words& /*none*/) { return sbd_state(); }, true},
     {"show-sbd-settings", nullptr, 0, [](const Words& /*none*/) { return sbd_settings(); }, true},
+    {"qdevice-serve", nullptr, 0, [](const Words& /*none*/) { return serve_quorum(); }},
+    {"qdevice-request", nullptr, 1,
+     [](const Words& cluster) { return request_certificate(cluster[0]); }},
+    {"qdevice-sign", nullptr, 2,
+     [](const Words& args) { return sign_certificate(args[0], args[1]); }},
+    {"qdevice-take", nullptr, 2,
+     [](const Words& args) { return take_certificate(args[0], args[1]); }},
+    {"qdevice-use-files", nullptr, 0, [](const Words& /*none*/) { return use_device_files(); }},
+    {"qdevice-start",
+     "! systemctl is-enabled --quiet corosync || systemctl enable --quiet corosync-qdevice; "
+     "! systemctl is-active --quiet corosync || systemctl start corosync-qdevice"},
+    {"qdevice-restart", "systemctl try-restart corosync-qdevice"},
+    {"qdevice-stop",
+     "systemctl disable --now --quiet corosync-qdevice; rm -rf /etc/corosync/qdevice/net"},
     {"show-certificate", "chown --no-dereference mainstay-gate /var/lib/mainstay-gate/browser.pem"},
     {"use-next-key",
      "cd /var/lib/mainstay-gate && mv next.pem host.pem && systemctl try-restart mainstay-gate"},
@@ -158,6 +173,8 @@ constexpr auto kPlaces = std::to_array<FilePlace>({
     {"known hosts", "/var/lib/mainstay/known-hosts", 0600},
     {"certificate for browsers", "/var/lib/mainstay-gate/browser.pem", 0600},
     {"disaster-recovery config", kRecoverySitesPath, 0644},
+    {"certificate of the quorum device", kQdeviceServerFile, 0600},
+    {"key for the quorum device", kQdeviceKeyFile, 0600},
 });
 
 /// "RESOURCE/PARAMETER", which must not lead out of the directory of secrets.

@@ -46,7 +46,7 @@ int ensure_fenced(Run& run, const LostNode& lost) {
     return kOk;
   }
   const Status done =
-      run.cluster().fence(node->name, known->state.options.fencing_action, run.program());
+      run.cluster().fence({node->name, known->state.options.fencing_action, run.program()});
   return done ? kOk : run.complain(done.error());
 }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // stonith_admin: fences a node, confirms that one is off, tells who was fenced and what there is to
-// fence with.
+// fence with, and registers devices and levels.
 
 #include <algorithm>
 #include <array>
@@ -10,6 +10,7 @@
 #include "core/base/format.h"
 #include "core/cib/duration.h"
 #include "core/command/crm/fence_history.h"
+#include "core/command/crm/fence_registration.h"
 #include "core/command/edit/fencing_levels.h"
 #include "core/command/show/fencing_text.h"
 #include "core/ctl/agent_verdict.h"
@@ -33,6 +34,13 @@ struct StonithOptions {
   std::string targets_of;
   std::string query;
   std::string agent;
+  std::string register_device;
+  std::string deregister_device;
+  std::string register_level;
+  std::string deregister_level;
+  int index = 0;
+  Words level_devices;
+  bool as_node_id = false;
   bool devices = false;
   bool installed = false;
   bool metadata = false;
@@ -41,8 +49,20 @@ struct StonithOptions {
   bool validate = false;
   std::map<std::string, std::string> parameters;  ///< for the agent
   std::string tolerance;
-  std::string ignored;
+  std::string tag;
+  int timeout = 0;  ///< in seconds; 0: the cluster's fencing-timeout
+  int delay = 0;    ///< in seconds; negative: no delay at all
+  Words missing_variables;
+  Words ignored;
 };
+
+Duration timeout_of(const StonithOptions& asked, const fencing::Means& means) {
+  return asked.timeout > 0 ? std::chrono::seconds(asked.timeout) : means.timeout;
+}
+
+std::string client_of(const Run& run, const StonithOptions& asked) {
+  return run.program() + (asked.tag.empty() ? "" : "." + asked.tag);
+}
 
 /// "registered fence devices", each of which is a "device".
 int print_list(Run& run, const Words& names, const char* list, const char* what) {
@@ -69,33 +89,77 @@ bool was_done(Run& run, const std::string& node, const std::string& action,
 }
 
 /// Success says that the node has nothing any more: who asks goes on as if it were so.
-int fence(Run& run, const std::string& node, const std::string& action,
-          const std::string& tolerance) {
-  if (was_done(run, node, action, tolerance)) {
+int fence(Run& run, const StonithOptions& asked, const std::string& node,
+          const std::string& action) {
+  if (was_done(run, node, action, asked.tolerance)) {
     return kOk;
   }
-  const Status done = run.cluster().fence(node, action, run.program());
+  fencing::Timing timing{.delay = std::chrono::seconds(std::max(asked.delay, 0)),
+                         .skips_device_delays = asked.delay < 0};
+  if (asked.timeout > 0) {
+    timing.timeout = std::chrono::seconds(asked.timeout);
+  }
+  const Status done = run.cluster().fence({.node = node,
+                                           .action = action,
+                                           .client = client_of(run, asked),
+                                           .timing = timing,
+                                           .allows_any_host = true});
   if (done) {
     return kOk;
   }
-  const bool unknown = done.error().code == make_error_code(Errc::not_found);
+  const auto& [code, reason] = done.error();
+  const bool is_unknown = code == Errc::not_found || code == std::errc::no_such_device;
+  const int failure = action == "on" ? kError : kTimedOut;
   return run.complain(
-      unknown ? done.error()
-              : fail(Errc::timed_out, "Couldn't fence " + node + ": " + done.error().context));
+      is_unknown ? kNoSuch : failure,
+      formatted("Couldn't {} {}: {}", action == "on" ? "unfence" : "fence", node, reason));
 }
 
 int reboot(Run& run, const StonithOptions& asked) {
-  return fence(run, asked.reboot, "reboot", asked.tolerance);
+  return fence(run, asked, asked.reboot, "reboot");
 }
 int switch_off(Run& run, const StonithOptions& asked) {
-  return fence(run, asked.off, "off", asked.tolerance);
+  return fence(run, asked, asked.off, "off");
 }
 int unfence(Run& run, const StonithOptions& asked) {
-  return fence(run, asked.on, "on", asked.tolerance);
+  return fence(run, asked, asked.on, "on");
 }
 int confirm(Run& run, const StonithOptions& asked) {
-  const Status done = run.cluster().confirm_fenced(asked.confirm, run.program());
+  const Status done = run.cluster().confirm_fenced(asked.confirm, client_of(run, asked).c_str());
   return done ? kOk : run.complain(done.error());
+}
+
+int change_registration(Run& run, const StonithOptions& asked) {
+  if (!asked.register_device.empty() && asked.agent.empty()) {
+    return run.complain(kUsage, "Please specify an agent to query using -a,--agent [value]");
+  }
+  const auto snapshot = run.cib().load();
+  if (!snapshot) {
+    return run.complain(snapshot.error());
+  }
+  return run.carry_out(*snapshot, [&](const Snapshot& at) {
+    if (!asked.register_device.empty()) {
+      return command::crm::register_device(at.cib, asked.register_device, asked.agent,
+                                           {asked.parameters.begin(), asked.parameters.end()});
+    }
+    if (!asked.register_level.empty()) {
+      return command::crm::register_level(at.cib, asked.register_level, asked.index,
+                                          asked.level_devices);
+    }
+    return asked.deregister_device.empty()
+               ? command::crm::deregister_level(at.cib, asked.deregister_level, asked.index)
+               : command::crm::deregister_device(at.cib, asked.deregister_device);
+  });
+}
+
+/// A device whose parameters do not name its targets is queried from this host.
+bool can_fence(const fencing::Device& device, const std::string& target, Duration timeout) {
+  const std::string question = fencing::question_of(device);
+  if (question.empty()) {
+    return fencing::can_fence(device, target);
+  }
+  const auto answer = query_device_here(device, question, target, timeout);
+  return answer && !answer->timed_out && answer->fault.empty() && answer->exit_code == 0;
 }
 
 int list_devices(Run& run, const StonithOptions& asked) {
@@ -107,9 +171,9 @@ int list_devices(Run& run, const StonithOptions& asked) {
   if (!asked.devices_for.empty()) {
     const std::string& node = asked.devices_for;
     names.clear();
-    for (const fencing::Device& device :
-         fencing::means_of(known->snapshot.cib, known->state, node).devices) {
-      if (!fencing::question_of(device).empty() || fencing::can_fence(device, node)) {
+    const fencing::Means means = fencing::means_of(known->snapshot.cib, known->state, node);
+    for (const fencing::Device& device : means.devices) {
+      if (can_fence(device, node, timeout_of(asked, means))) {
         names.push_back(device.id);
       }
     }
@@ -121,21 +185,20 @@ int list_installed(Run& run, const StonithOptions& /*asked*/) {
   return print_list(run, ocf::list_fence_agents({}), "installed fence devices", "device");
 }
 
-/// Nodes, as the device's parameters say; one that must be asked answers when it is needed.
+/// Only nodes of the cluster are listed.
 int list_targets(Run& run, const StonithOptions& asked) {
   const auto known = run.state();
   if (!known) {
     return run.complain(known.error());
   }
-  const auto devices = fencing::means_of(known->snapshot.cib, known->state, "").devices;
-  const auto device = std::find_if(devices.begin(), devices.end(),
-                                   [&](const auto& it) { return it.id == asked.targets_of; });
-  if (device == devices.end()) {
+  const fencing::Means means = fencing::means_of(known->snapshot.cib, known->state, "");
+  const auto device = std::ranges::find(means.devices, asked.targets_of, &fencing::Device::id);
+  if (device == means.devices.end()) {
     return run.nothing_there();
   }
   Words targets;
   for (const model::NodeState& node : known->state.nodes) {
-    if (fencing::can_fence(*device, node.name)) {
+    if (can_fence(*device, node.name, timeout_of(asked, means))) {
       targets.push_back(node.name);
     }
   }
@@ -148,14 +211,21 @@ int query_device(Run& run, const StonithOptions& asked) {
   if (!known) {
     return run.complain(known.error());
   }
-  const Invocation here;
-  const auto answer = act_here(here, known->snapshot.cib, asked.query, "monitor");
+  const fencing::Means means = fencing::means_of(known->snapshot.cib, known->state, "");
+  const auto device = std::ranges::find(means.devices, asked.query, &fencing::Device::id);
+  // A disabled device is not among the means, but it can be tested.
+  const auto answer = device == means.devices.end()
+                          ? act_here(Invocation{}, known->snapshot.cib, asked.query, "monitor")
+                          : query_device_here(*device, "monitor", "", timeout_of(asked, means));
   if (!answer) {
     return run.complain(answer.error());
   }
-  return answer->exit_code == 0
+  if (answer->timed_out) {
+    return run.complain(kTimedOut, asked.query + ": the device did not answer in time");
+  }
+  return answer->exit_code == 0 && answer->fault.empty()
              ? kOk
-             : run.complain(fail(Errc::unavailable, asked.query + ": " + answer->reason));
+             : run.complain(kError, asked.query + ": " + answer->reason + answer->fault);
 }
 
 int tell_last(Run& run, const StonithOptions& asked) {
@@ -163,9 +233,16 @@ int tell_last(Run& run, const StonithOptions& asked) {
   if (!snapshot) {
     return run.complain(snapshot.error());
   }
-  const auto& past = snapshot->cluster.value_or(control::ClusterStatus{}).past_fencings;
+  const control::ClusterStatus cluster = snapshot->cluster.value_or(control::ClusterStatus{});
+  std::string target = asked.last;
+  for (const model::Node& node : cluster.view.configured) {
+    if (asked.as_node_id && std::to_string(node.id) == asked.last) {
+      target = node.name;
+    }
+  }
+  const auto& past = cluster.past_fencings;
   const auto last = std::find_if(past.rbegin(), past.rend(), [&](const auto& it) {
-    return it.target == asked.last && it.succeeded && it.action != "on";
+    return it.target == target && it.succeeded && it.action != "on";
   });
   const std::string when = last == past.rend() ? "" : command::local_time(last->ended);
   if (run.as_xml()) {
@@ -189,7 +266,7 @@ int tell_metadata(Run& run, const StonithOptions& asked) {
         fail(Errc::not_found, "agent " + asked.agent + " is not installed or does not answer"));
   }
   if (run.as_xml()) {
-    run.xml().add_text("metadata", ended->output);
+    run.xml().add_cdata("metadata", ended->output);
   }
   run.print(ended->output);
   return kOk;
@@ -209,7 +286,9 @@ int validate(Run& run, const StonithOptions& asked) {
   call.meta = {{agent::kTargetMeta, host_name()}};  // agents want to be told some plug
   const ocf::ShellOutcome ended = ocf::run_fence_agent(call, *info, {}, {}, {});
   const bool valid = !ended.timed_out && ended.result.code == agent::OcfExitCode::success;
-  if (!ended.result.reason.empty()) {
+  if (!ended.result.reason.empty() && run.as_xml()) {
+    run.complain(kError, ended.result.reason);
+  } else if (!ended.result.reason.empty()) {
     print_to(stderr, "{}\n", ended.result.reason);
   }
   if (run.as_xml()) {
@@ -256,8 +335,15 @@ int tell_history(Run& run, const StonithOptions& asked) {
 
 /// The first that was asked for counts.
 int act(Run& run, const StonithOptions& asked) {
+  if (!asked.missing_variables.empty()) {
+    return run.complain(kUsage, "Invalid option: -e " + asked.missing_variables.front());
+  }
   using Act = int (*)(Run&, const StonithOptions&);
-  const std::array<std::pair<bool, Act>, 13> acts{{{!asked.history.empty(), tell_history},
+  const bool registers = !(asked.register_device + asked.deregister_device + asked.register_level +
+                           asked.deregister_level)
+                              .empty();
+  const std::array<std::pair<bool, Act>, 14> acts{{{registers, change_registration},
+                                                   {!asked.history.empty(), tell_history},
                                                    {!asked.last.empty(), tell_last},
                                                    {!asked.confirm.empty(), confirm},
                                                    {!asked.on.empty(), unfence},
@@ -276,6 +362,16 @@ int act(Run& run, const StonithOptions& asked) {
     }
   }
   return run.complain(fail(Errc::invalid_input, "no command is given"));
+}
+
+/// 0.2.0 accepted any value, so a unit is allowed and other text stands for the default.
+void add_seconds(const Grammar& app, const char* names, int& seconds, const char* text) {
+  const auto read = [&seconds](const std::string& value) {
+    const auto given = std::chrono::ceil<std::chrono::seconds>(std::min<Duration>(
+        cib::parse_duration(value).value_or(Duration{0}), std::chrono::hours(24)));
+    seconds = value.starts_with('-') ? -1 : static_cast<int>(given.count());
+  };
+  app.add_option(names, read, text).last_counts();
 }
 
 }  // namespace
@@ -308,12 +404,41 @@ int stonith_admin(int argc, char** argv) {
            asked.parameters[pair.substr(0, equals)] =
                equals == std::string::npos ? "" : pair.substr(equals + 1);
          },
-         "NAME=VALUE, for --validate")
+         "NAME=VALUE, for --register and --validate")
       .may_repeat();
+  app.add_option(
+         "-e,--env-option",
+         [&](const std::string& name) {
+           asked.parameters[name] = environment(("OCF_RESKEY_" + name).c_str());
+           if (asked.parameters[name].empty()) {
+             asked.missing_variables.push_back(name);
+           }
+         },
+         "As --option, with the value of the variable OCF_RESKEY_NAME")
+      .may_repeat();
+  app.add_option("-R,--register", asked.register_device,
+                 "Add a device with an agent (-a) and options (-o)");
+  app.add_option("-D,--deregister", asked.deregister_device, "Remove a device that -R added");
+  app.add_option("-r,--register-level", asked.register_level,
+                 "Add devices (-v) to a level (-i) of NAME, @PATTERN or ATTRIBUTE=VALUE");
+  app.add_option("-d,--deregister-level", asked.deregister_level,
+                 "Remove a level (-i) that -r added");
+  app.add_option("-i,--index", asked.index, "The level, from 1 to 9");
+  app.add_option(
+         "-v,--device", [&](const std::string& id) { asked.level_devices.push_back(id); },
+         "A device of the level")
+      .may_repeat();
+  app.add_flag("-n,--as-node-id", asked.as_node_id, "With --last: the node is a corosync node id");
   app.add_option("--tolerance", asked.tolerance, "Enough if it was done so short a time ago");
   app.add_option("-a,--agent", asked.agent, "An agent, as fence_ipmilan");
   run.offer_forms({"text", "xml", "html"});
-  app.add_option("--tag,-T,-t,--timeout,-y,--delay", asked.ignored, "Of no effect").last_counts();
+  app.add_option("-T,--tag", asked.tag, "Appended to the client's name in the history")
+      .last_counts();
+  add_seconds(app, "-t,--timeout", asked.timeout,
+              "Seconds for each device, instead of stonith-timeout");
+  add_seconds(app, "-y,--delay", asked.delay,
+              "Seconds to wait before the first device; -1 skips all delays");
+  app.add_words(asked.ignored, "Ignored, as by Pacemaker");
   app.add_flag("-q,--quiet", run.quiet, "Print less");
   const auto ended = run.parse(argc, argv);
   return ended ? *ended : run.end(act(run, asked));

@@ -231,7 +231,7 @@ TEST_F(CrmTools, TellWhatIsPending) {
 TEST_F(CrmTools, AskForFencing) {
   EXPECT_THAT(tool("stonith_admin -H '*' --output-as xml").text,
               testing::Not(HasSubstr("extended-status=\"pending\"")));
-  expect("stonith_admin --reboot=node1 --tag controld", 124,
+  expect("stonith_admin --reboot=node1 --tag controld", 105,
          "stonith_admin: Couldn't fence node1: no device can fence node1\n");
   EXPECT_THAT(tool("stonith_admin -H node1 --output-as xml").text,
               HasSubstr("status=\"failed\" exit-reason=\"no device can fence node1\""));

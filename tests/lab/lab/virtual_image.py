@@ -13,6 +13,7 @@ from .process import call
 PACKAGES = """
     linux-image-amd64 initramfs-tools systemd-sysv udev kmod openssh-server procps psmisc e2fsprogs curl iputils-arping
     resource-agents fence-agents apache2 drbd-utils lvm2 nfs-kernel-server targetcli-fb open-iscsi sg3-utils sbd dlm-controld gfs2-utils
+    corosync-qdevice corosync-qnetd
 """.split()
 UNUSED = ("/usr/share/doc/*", "/usr/share/man/*", "/usr/share/locale/*", "/lib/modules/*/kernel/sound/*",
           *(f"/lib/modules/*/kernel/drivers/{kind}/*" for kind in ("gpu", "media", "net/wireless", "net/ethernet", "usb", "iio")))

@@ -64,6 +64,10 @@ struct Daemon::Performer {
     }
   }
   void operator()(controller::Left& effect) const {
+    if (effect.watchdog_withdrawn) {
+      self.node_.disarm_watchdog();
+      self.node_.had_quorum = false;
+    }
     self.leave();
     if (effect.was_fenced) {
       self.world_.loop.after(Duration{10}, [&world = self.world_, &node = self.node_] {

@@ -64,6 +64,37 @@ TEST(FencingChoice, WithoutTopologyTheFirstDeviceThatSucceedsIsEnough) {
             "a from node3: no answer; b from node1: no answer; a from node1: no answer");
 }
 
+TEST(FencingChoice, AnOperatorCannotSkipTheWatchdogsDelay) {
+  Device watchdog = device(kWatchdog, {"node1"}, {{"pcmk_delay_base", "20s"}});
+  watchdog.kind = DeviceKind::watchdog;
+  Fencing fencing = reboot();
+  fencing.timing.skips_device_delays = true;
+  EXPECT_EQ(std::get<Attempt>(next(fencing, {.devices = {watchdog}}, 0)).delay, Duration{20'000});
+}
+
+TEST(FencingChoice, ADeviceOfALevelIsTriedFromAnotherNodeIfOneLacksItsAgent) {
+  const Means means{.devices = {device("a", {"node1", "node3"})}, .levels = {{1, {"a"}}}};
+  Fencing fencing = reboot();
+  fencing.attempts.push_back(std::get<Attempt>(next(fencing, means, 0)));
+  fencing.attempts.back().outcome = Outcome::failed;
+  fencing.attempts.back().declined = true;
+  EXPECT_FALSE(reached_device(fencing));
+  Next end;
+  EXPECT_THAT(life(fencing, means, good, end), ElementsAre("reboot a@node3"));
+}
+
+TEST(FencingChoice, AnOperatorsOnForAnOfflineNodeUsesEachFabricDevice) {
+  Means means{.devices = {device("a", {"node1"}), device("b", {"node1"}), device("c", {"node1"})},
+              .by_operator = true,
+              .runs_automatic_on = true};
+  means.devices[1].unfences = true;
+  Fencing fencing{.id = "1", .target = "node2", .action = "on"};
+  Next end;
+  EXPECT_THAT(life(fencing, means, good, end),
+              ElementsAre("on a@node1", "on b@node1", "automatic-on c@node1"));
+  EXPECT_EQ(end, Next(Succeeded{"node1"}));
+}
+
 TEST(FencingChoice, ARebootSucceedsWhenTheTargetIsOffAndEachNodeTriesToSwitchItOn) {
   const Means means{.devices = {device("a", {"node3", "node1"}), device("b", {"node1"})},
                     .levels = {{1, {"a", "b"}}},
