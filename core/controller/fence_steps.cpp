@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include <pugixml.hpp>
-
 #include "core/base/format.h"
 #include "core/cib/query.h"
 #include "core/controller/controller_state.h"
@@ -21,18 +19,6 @@ constexpr std::size_t kMaxHostName = 255;
 bool is_host_name(const std::string& name) {
   return !name.empty() && name.size() <= kMaxHostName &&
          std::ranges::all_of(name, [](char c) { return c > ' ' && c < '\x7f'; });
-}
-
-/// Devices match names in any case, so the cluster must recognize its node in any case.
-std::string as_listed(const cib::Document& cib, const std::string& name) {
-  if (!cib::lists_node(cib, name)) {
-    for (const pugi::xml_node& node : cib.root().child("configuration").child("nodes").children()) {
-      if (fencing::is_same_node(node.attribute("uname").value(), name)) {
-        return node.attribute("uname").value();
-      }
-    }
-  }
-  return name;
 }
 
 }  // namespace
@@ -237,7 +223,7 @@ std::optional<Error> Controller::State::refusal_of(const RequestFencing& event) 
 }
 
 void Controller::State::request_fencing(RequestFencing event) {
-  event.target = as_listed(cib(), event.target);
+  event.target = fencing::listed_name(cib(), event.target);
   if (!permitted(event.request, cib::may_fence(cib(), event.target, event.user))) {
     return;
   }

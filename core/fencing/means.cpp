@@ -290,6 +290,17 @@ const Device* watchdog_in(const Means& means) {
   return found == means.devices.end() ? nullptr : &*found;
 }
 
+std::string listed_name(const cib::Document& document, const std::string& name) {
+  if (!cib::lists_node(document, name)) {
+    for (const pugi::xml_node& node : document.root().child("configuration").child("nodes")) {
+      if (is_same_node(node.attribute("uname").value(), name)) {
+        return node.attribute("uname").value();
+      }
+    }
+  }
+  return name;
+}
+
 void add_target_as_executor(Means& means, const std::string& target) {
   for (Device& device : means.devices) {
     if (device.runs_on_target) {

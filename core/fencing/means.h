@@ -43,6 +43,10 @@ void add_target_as_executor(Means& means, const std::string& target);
 /// The built-in watchdog device, or null if the target's watchdog cannot be relied on.
 const Device* watchdog_in(const Means& means);
 
+/// The node's name as the configuration spells it, or `name` if that is no node. Devices match
+/// names in any case, so the cluster must recognize its nodes in any case.
+std::string listed_name(const cib::Document& document, const std::string& name);
+
 /// Where devices may run: on nodes that are online, or on all, to see what a configuration is
 /// worth.
 enum class Places { online, all };

@@ -40,7 +40,7 @@ def use_device(lab, admin):
     admin.type("arbiter", "mainstay qdevice destroy net && mainstay qdevice setup model net --enable --start", expect="device started")
     admin.say("node1 manages the other hosts without ssh")
     for name in ("node2", "arbiter"):
-        code = admin.type(name, "systemctl stop ssh && mainstay host invite").out.split("--code ")[1].split()[0]
+        code = admin.type(name, "systemctl stop ssh && systemctl enable --now mainstay-gate.socket && mainstay host invite").out.split()[-1]
         admin.type("node1", f"mainstay host auth {name} --code {code}")
     admin.type("node1", "mainstay quorum device add model net host=arbiter algorithm=ffsplit", expect="configuration reloaded")
     admin.type_until("node1", VOTES, code=None, expect=(r"Total votes:\s+3", "Qdevice"))

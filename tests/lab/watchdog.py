@@ -66,7 +66,7 @@ class Scenario:
         asked = time.monotonic()
         fenced_at = asked - (float(self.type("node1", "date +%s.%N").out) - float(entry.out.split()[0]))
         reset_at = self.victim.reset_at or float("inf")
-        self.admin.claim(reset_at < fenced_at, f"node2 was reset after {reset_at - begin:.0f} s, and fenced after {fenced_at - begin:.0f} s")
+        self.admin.claim(reset_at < fenced_at, f"node2 was reset after {reset_at - begin:.0f} s, fenced after {fenced_at - begin:.0f} s")
         self.boot("node2")
         self.await_normal(nodes)
 
