@@ -37,7 +37,7 @@ class Scenario:
     def create_cluster(self, nodes, arbiter=None):
         self.type("node1", f"mainstay cluster setup dogs {' '.join(nodes)} --profile fast")
         if arbiter:
-            self.type("node1", f"mainstay quorum device add model net host={arbiter} algorithm=ffsplit sync_timeout=5000 timeout=3000")
+            self.type("node1", f"mainstay quorum device add sync_timeout=5000 timeout=3000 model net host={arbiter} algorithm=ffsplit")
         self.type("node1", f"mainstay cluster start --all --wait={PATIENCE}")
         self.type("node1", f"mainstay property set stonith-watchdog-timeout={2 * TIMEOUT}s && mainstay resource op defaults update "
                            "timeout=120s && mainstay resource create A ocf:heartbeat:Dummy && "
