@@ -13,7 +13,7 @@
 #include "core/base/format.h"
 #include "core/cib/duration.h"
 #include "core/cib/value_kind.h"
-#include "core/report/status_text.h"
+#include "core/model/operation_codes.h"
 
 namespace mainstay::alerts {
 namespace {
@@ -66,7 +66,7 @@ Message message_of(const model::ResourceEvent& event) {
            {"rc", std::to_string(event.rc)},
            {"status", std::to_string(status)},
            {"exec_time", std::to_string(event.took.count())},
-           {"desc", done ? report::exit_code_text(event.rc) : report::status_code_text(status)}}};
+           {"desc", done ? model::exit_code_text(event.rc) : model::status_code_text(status)}}};
 }
 
 Message message_of(const model::AttributeEvent& event) {

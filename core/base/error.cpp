@@ -59,6 +59,15 @@ Error fail_errno(const std::string& context, int error_number) {
   return Error{code, context + ": " + code.message()};
 }
 
+/// No system call of a command fails with this code.
+Error usage_error(std::string message) {
+  return {std::make_error_code(std::errc::invalid_argument), std::move(message)};
+}
+
+bool is_usage_error(const Error& error) {
+  return error.code == std::make_error_code(std::errc::invalid_argument);
+}
+
 Error within(const std::string& what, Error inner) {
   inner.context = what + ": " + inner.context;
   return inner;

@@ -38,6 +38,10 @@ Error fail(Errc code, std::string context);
 Error fail_errno(const std::string& context);
 Error fail_errno(const std::string& context, int error_number);
 
+/// An error in the arguments of a command. The CLI exits with 2 and refers to its help.
+Error usage_error(std::string message);
+bool is_usage_error(const Error& error);
+
 /// Puts `what` in front of the message: "<what>: <inner message>". The code is kept.
 [[nodiscard]] Error within(const std::string& what, Error inner);
 

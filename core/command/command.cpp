@@ -5,22 +5,6 @@
 #include <string_view>
 
 namespace mainstay::command {
-namespace {
-
-/// Commands do nothing that the operating system could refuse by this code.
-std::error_code bad_words_code() {
-  return std::make_error_code(std::errc::invalid_argument);
-}
-
-}  // namespace
-
-Error bad_words(const std::string& message) {
-  return {bad_words_code(), message};
-}
-
-bool is_bad_words(const Error& error) {
-  return error.code == bad_words_code();
-}
 
 Words names_of(const Command& command) {
   Words names;

@@ -73,8 +73,4 @@ bool is_called(const Command& command, const std::string& word);
 /// The command that the words choose, and what is left of them.
 const Command& choose_verb(const Command& command, Words& words);
 
-/// The error of words that make no sense together: what is said ends in a hint at the help.
-Error bad_words(const std::string& message);
-bool is_bad_words(const Error& error);
-
 }  // namespace mainstay::command

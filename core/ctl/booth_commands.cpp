@@ -34,7 +34,7 @@ template <int (*kBody)(const Invocation&, const Booth&)>
 int with_booth(const Invocation& invocation) {
   const Booth booth{invocation.has("name") ? invocation.value_of("name") : "booth"};
   const Status plain = command::check_booth_file(booth.name);
-  return plain ? kBody(invocation, booth) : bad_words(plain.error().context);
+  return plain ? kBody(invocation, booth) : print_usage_error(plain.error().context);
 }
 
 /// Of its key, in Booth's folder; empty: it has none there.
@@ -140,7 +140,7 @@ int sync_booth(const Invocation& invocation, const Booth& booth) {
 
 int pull_booth(const Invocation& invocation, const Booth& booth) {
   if (invocation.words.size() != 1) {
-    return bad_words("booth pull wants the host that has the configuration");
+    return print_usage_error("booth pull wants the host that has the configuration");
   }
   tell("Fetching booth config from node '" + invocation.words[0] + "'...");
   const auto files = files_of(invocation.words[0], booth);
@@ -159,7 +159,7 @@ int add_ticket(const Invocation& invocation, const Booth& booth) {
 
 int remove_ticket(const Invocation& invocation, const Booth& booth) {
   if (invocation.words.size() != 1) {
-    return bad_words("which ticket?");
+    return print_usage_error("which ticket?");
   }
   const auto conf = booth.conf();
   return write_conf(booth, conf ? command::without_booth_ticket(*conf, invocation.words[0]) : conf);
@@ -168,11 +168,11 @@ int remove_ticket(const Invocation& invocation, const Booth& booth) {
 int order_ticket(const Invocation& invocation, const Booth& booth, const char* verb) {
   const Words& words = invocation.words;
   if (words.empty() || words.size() > 2) {
-    return bad_words("wants a ticket and, at choice, the address of a site");
+    return print_usage_error("wants a ticket and, at choice, the address of a site");
   }
   const std::string site = words.size() == 2 ? words[1] : site_of(invocation, booth).address;
   if (site.empty()) {
-    return bad_words("no cluster here runs a site of Booth: name the address of one");
+    return print_usage_error("no cluster here runs a site of Booth: name the address of one");
   }
   return run_program({"booth", verb, "-c", booth.name, "-s", site, words[0]});
 }
@@ -219,7 +219,7 @@ Result<CibChange> new_site(const Invocation& invocation, const Booth& booth, cib
 
 int create_site(const Invocation& invocation, const Booth& booth) {
   if (invocation.words.size() != 2 || invocation.words[0] != "ip") {
-    return bad_words("booth create wants: ip ADDRESS");
+    return print_usage_error("booth create wants: ip ADDRESS");
   }
   const auto snapshot = invocation.cib().load();
   const auto build = [&](const Snapshot& at) { return new_site(invocation, booth, at.cib); };

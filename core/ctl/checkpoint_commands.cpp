@@ -72,7 +72,7 @@ int list_checkpoints(const Invocation& /*invocation*/) {
 
 int view_checkpoint(const Invocation& invocation) {
   if (invocation.words.size() != 1) {
-    return bad_words("which checkpoint?");
+    return print_usage_error("which checkpoint?");
   }
   const auto text = checkpoint_text(invocation, invocation.words[0]);
   print(text.value_or(""));
@@ -82,7 +82,7 @@ int view_checkpoint(const Invocation& invocation) {
 int compare_checkpoints(const Invocation& invocation) {
   const Words& words = invocation.words;
   if (words.size() != 2) {
-    return bad_words("config checkpoint diff wants two: numbers, or live");
+    return print_usage_error("config checkpoint diff wants two: numbers, or live");
   }
   const TemporaryDirectory folder;
   Words diff = {"diff", "--unchanged-line-format=  %L", "--old-line-format=- %L",
@@ -108,7 +108,7 @@ int compare_checkpoints(const Invocation& invocation) {
 
 int restore_checkpoint(const Invocation& invocation) {
   if (invocation.words.size() != 1) {
-    return bad_words("which checkpoint?");
+    return print_usage_error("which checkpoint?");
   }
   auto past = checkpoint(invocation, invocation.words[0]);
   const auto now = past ? invocation.cib().load() : past.error();

@@ -155,7 +155,7 @@ int push_file(const Invocation& invocation, const FileAndScope& asked) {
 int push(const Invocation& invocation) {
   const auto asked = read_scope(invocation);
   if (!asked || asked->files.size() != 1) {
-    return asked ? bad_words("push wants one file") : complain(asked.error());
+    return asked ? print_usage_error("push wants one file") : complain(asked.error());
   }
   return push_file(invocation, *asked);
 }
@@ -163,7 +163,7 @@ int push(const Invocation& invocation) {
 int save(const Invocation& invocation) {
   const auto asked = read_scope(invocation);
   if (!asked || asked->files.size() > 1) {
-    return asked ? bad_words("cib wants at most one file") : complain(asked.error());
+    return asked ? print_usage_error("cib wants at most one file") : complain(asked.error());
   }
   const auto snapshot = invocation.cib().load();
   if (!snapshot) {

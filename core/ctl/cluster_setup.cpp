@@ -228,7 +228,7 @@ int write_conf_alone(const Invocation& invocation, const ConfSection& conf) {
 
 int setup(const Invocation& invocation) {
   if (patience(invocation) && !invocation.has("start")) {
-    return bad_words("Cannot specify '--wait' without specifying '--start'");
+    return print_usage_error("Cannot specify '--wait' without specifying '--start'");
   }
   const auto parts = membership::by_keyword(
       invocation.words, {"transport", "link", "compression", "crypto", "totem", "quorum"});
@@ -372,7 +372,7 @@ int add_node(const Invocation& invocation) {
   }
   const std::string name = invocation.words.empty() ? "" : invocation.words.front();
   if (name.empty()) {
-    return bad_words("cluster node add wants the name of a node");
+    return print_usage_error("cluster node add wants the name of a node");
   }
   Words given(invocation.words.begin() + 1, invocation.words.end());
   const auto sbd = take_sbd_steps(name, given);
@@ -422,7 +422,7 @@ int remove_nodes(const Invocation& invocation) {
   }
   const Words& nodes = invocation.words;
   if (nodes.empty()) {
-    return bad_words("cluster node remove wants the names of nodes");
+    return print_usage_error("cluster node remove wants the names of nodes");
   }
   if (std::any_of(nodes.begin(), nodes.end(), is_this_host)) {
     return complain(fail(Errc::unsupported,
@@ -455,7 +455,7 @@ int remove_nodes(const Invocation& invocation) {
 int change_key(const Invocation& invocation) {
   const Words& words = invocation.words;
   if (words.empty() || words.front() != "corosync" || words.size() > 2) {
-    return bad_words("cluster authkey wants: corosync [FILE]");
+    return print_usage_error("cluster authkey wants: corosync [FILE]");
   }
   auto key = words.size() == 2 ? read_file(words[1], kLongestKey) : membership::make_authkey();
   if (!key) {

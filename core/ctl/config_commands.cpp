@@ -62,10 +62,11 @@ void add_secrets(Files& files) {
 
 int backup(const Invocation& invocation) {
   if (invocation.words.size() > 1) {
-    return bad_words("config backup wants at most one file");
+    return print_usage_error("config backup wants at most one file");
   }
   if (invocation.words.empty() && ::isatty(STDOUT_FILENO) != 0) {
-    return bad_words("into which file? Or send the output somewhere else than to the terminal");
+    return print_usage_error(
+        "into which file? Or send the output somewhere else than to the terminal");
   }
   auto cib = cib_text(invocation);
   if (!cib) {
@@ -140,7 +141,7 @@ Result<Restored> read_backup(const std::string& path, bool here_only) {
 
 int restore(const Invocation& invocation) {
   if (invocation.words.size() > 1) {
-    return bad_words("config restore wants at most one file");
+    return print_usage_error("config restore wants at most one file");
   }
   const auto restored =
       read_backup(invocation.words.empty() ? "-" : invocation.words[0], invocation.has("local"));
@@ -164,7 +165,7 @@ void add_configurations(const Invocation& invocation, Files& files) {
 
 int report(const Invocation& invocation) {
   if (invocation.words.size() != 1) {
-    return bad_words("cluster report wants the name of the archive");
+    return print_usage_error("cluster report wants the name of the archive");
   }
   const std::string path = archive_name(invocation.words[0]);
   if (fs::exists(path) && !invocation.has("overwrite")) {

@@ -56,7 +56,7 @@ int quorum_config(const Invocation& invocation) {
 }
 
 int quorum_update(const Invocation& invocation) {
-  return invocation.words.empty() ? bad_words("quorum update wants NAME=VALUE")
+  return invocation.words.empty() ? print_usage_error("quorum update wants NAME=VALUE")
                                   : change_conf(invocation, false, [&](ConfSection& conf) {
                                       return put_options(conf, "quorum", invocation.words);
                                     });
@@ -65,7 +65,7 @@ int quorum_update(const Invocation& invocation) {
 int expected_votes(const Invocation& invocation) {
   return invocation.words.size() == 1
              ? run_program({"corosync-quorumtool", "-e", invocation.words[0]})
-             : bad_words("quorum expected-votes wants the number of votes");
+             : print_usage_error("quorum expected-votes wants the number of votes");
 }
 
 int unblock(const Invocation& invocation) {
@@ -87,7 +87,7 @@ int cluster_config(const Invocation& invocation) {
                                       .commands = [&] { return corosync_command(*conf); },
                                       .json = [&] { return corosync_json(*conf); }});
   if (!shown) {
-    return bad_words(shown.error().context);
+    return print_usage_error(shown.error().context);
   }
   print(std::get<std::string>(*shown));
   return kDone;
@@ -97,7 +97,7 @@ int cluster_config_update(const Invocation& invocation) {
   const auto parts =
       membership::by_keyword(invocation.words, {"transport", "compression", "crypto", "totem"});
   if (parts.size() < 2 || !parts.front().words.empty()) {
-    return bad_words(
+    return print_usage_error(
         "cluster config update wants: [transport NAME=VALUE…] [compression …] [crypto …] [totem "
         "…]");
   }
@@ -116,7 +116,7 @@ int cluster_config_update(const Invocation& invocation) {
 
 int set_profile(const Invocation& invocation) {
   if (invocation.words.size() != 1) {
-    return bad_words("cluster profile requires one name: default or fast");
+    return print_usage_error("cluster profile requires one name: default or fast");
   }
   return change_conf(invocation, true, [&](ConfSection& conf) {
     return membership::put_profile(conf, invocation.words.front());
@@ -125,7 +125,7 @@ int set_profile(const Invocation& invocation) {
 
 int generate_uuid(const Invocation& invocation) {
   if (invocation.words != Words{"generate"}) {
-    return bad_words("cluster config uuid wants: generate");
+    return print_usage_error("cluster config uuid wants: generate");
   }
   const auto uuid = new_cluster_uuid();
   return !uuid ? complain(uuid.error()) : change_conf(invocation, true, [&](ConfSection& conf) {
@@ -147,8 +147,9 @@ int sync_conf(const Invocation& invocation) {
 }
 
 int reload(const Invocation& invocation) {
-  return invocation.words == Words{"corosync"} ? run_program({"corosync-cfgtool", "-R"})
-                                               : bad_words("cluster reload wants: corosync");
+  return invocation.words == Words{"corosync"}
+             ? run_program({"corosync-cfgtool", "-R"})
+             : print_usage_error("cluster reload wants: corosync");
 }
 
 int link_add(const Invocation& invocation) {
@@ -157,7 +158,7 @@ int link_add(const Invocation& invocation) {
 }
 
 int link_remove(const Invocation& invocation) {
-  return invocation.words.empty() ? bad_words("cluster link remove wants numbers of links")
+  return invocation.words.empty() ? print_usage_error("cluster link remove wants numbers of links")
                                   : change_conf(invocation, true, [&](ConfSection& conf) {
                                       return remove_links(conf, invocation.words);
                                     });
@@ -166,7 +167,8 @@ int link_remove(const Invocation& invocation) {
 int link_update(const Invocation& invocation) {
   const Words& words = invocation.words;
   return words.size() < 2
-             ? bad_words("cluster link update wants LINK [NODE=ADDRESS…] [options NAME=VALUE…]")
+             ? print_usage_error(
+                   "cluster link update wants LINK [NODE=ADDRESS…] [options NAME=VALUE…]")
              : change_conf(invocation, false, [&](ConfSection& conf) {
                  return update_link(conf, words[0], {words.begin() + 1, words.end()});
                });

@@ -127,7 +127,7 @@ int auth(const Invocation& invocation) {
                                *known, invocation.has("replace") || is_invited)
                    : invitation.error();
   if (!asked || (is_invited && (invocation.words.empty() || asked->size() != 1))) {
-    return bad_words(asked ? "a code is for one host" : asked.error().context);
+    return print_usage_error(asked ? "a code is for one host" : asked.error().context);
   }
   std::vector<HostRequest>& requests = *asked;
   const std::vector<HostResponse> shown = ask_gates(requests, kAuthPatience);
@@ -153,7 +153,7 @@ int auth(const Invocation& invocation) {
 
 int invite(const Invocation& invocation) {
   if (!invocation.words.empty()) {
-    return bad_words("host invite wants no words: it is for the host where it is typed");
+    return print_usage_error("host invite wants no words: it is for the host where it is typed");
   }
   const auto own = own_key();
   if (!own) {
@@ -197,7 +197,7 @@ int deauth(const Invocation& invocation) {
     return complain(known.error());
   }
   if (invocation.words.empty() && !invocation.force) {
-    return bad_words("host deauth wants the names of hosts; with --force it forgets all");
+    return print_usage_error("host deauth wants the names of hosts; with --force it forgets all");
   }
   Words hosts = invocation.words;
   for (const std::string& host : hosts) {
@@ -226,7 +226,7 @@ int show_to_browsers(const Words& hosts, const Result<std::string>& pem) {
 /// "CERTIFICATE KEY".
 int use_certificate(const Invocation& invocation) {
   if (invocation.words.size() != 2) {
-    return bad_words("pcsd certkey wants the files of a certificate and of its key");
+    return print_usage_error("pcsd certkey wants the files of a certificate and of its key");
   }
   const auto certificate = read_file(invocation.words[0], kLongestPem);
   const auto key = certificate ? read_file(invocation.words[1], kLongestPem) : certificate;

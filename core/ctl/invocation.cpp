@@ -27,7 +27,7 @@ int complain(const Error& error) {
   return kFailed;
 }
 
-int bad_words(const std::string& message) {
+int print_usage_error(const std::string& message) {
   tell("Error: " + message + "; see --help");
   return kBadUsage;
 }

@@ -34,7 +34,7 @@ struct Invocation : command::Asked {
 /// "Error: …" on stderr; kFailed.
 int complain(const Error& error);
 /// The same for words that make no sense together; kBadUsage.
-int bad_words(const std::string& message);
+int print_usage_error(const std::string& message);
 void print(const std::string& text);
 void tell(const std::string& line);  ///< one line on stderr
 

@@ -172,7 +172,7 @@ std::string wait_complaint(const Invocation& invocation) {
 int run_body(const Choice& choice) {
   const Body body = find_body(choice.path);
   if (body == nullptr) {
-    return bad_words(choice.path + " wants " + choice.command->words);
+    return print_usage_error(choice.path + " wants " + choice.command->words);
   }
   if (is_only_planned(choice.invocation) && !can_be_planned(choice.path)) {
     return complain(fail(Errc::unsupported, "'" + choice.path + "' cannot be planned"));
@@ -198,8 +198,8 @@ int run(const Choice& choice) {
   // Words that make no sense are named first, whether or not there is a cluster.
   const auto answer =
       choice.command->run(snapshot ? *snapshot : command::Snapshot{.cib = {}}, invocation);
-  if (!answer && command::is_bad_words(answer.error())) {
-    return bad_words(answer.error().context);
+  if (!answer && is_usage_error(answer.error())) {
+    return print_usage_error(answer.error().context);
   }
   if (!snapshot || !answer) {
     return complain(snapshot ? answer.error() : snapshot.error());
@@ -244,7 +244,7 @@ int run_command_line(int argc, char** argv) {
   std::for_each(choice.invocation.words.begin(), choice.invocation.words.end(), uncover);
   choose_verbs(choice);
   if (const std::string wrong = wait_complaint(choice.invocation); !wrong.empty()) {
-    return bad_words(wrong);
+    return print_usage_error(wrong);
   }
   return run(choice);
 }

@@ -13,7 +13,7 @@ bool names_model(const Words& words, std::size_t more = 0) {
   return !words.empty() && words[0] == "net" && words.size() <= 1 + more;
 }
 int no_model() {
-  return bad_words("the model of a quorum device is 'net'");
+  return print_usage_error("the model of a quorum device is 'net'");
 }
 
 int run_and_tell(const Words& words, const char* done) {
@@ -48,7 +48,7 @@ int kill_server(const Invocation& invocation) {
 
 int set_up_server(const Invocation& invocation) {
   if (invocation.words != Words{"model", "net"}) {
-    return bad_words("qdevice setup wants: model net");
+    return print_usage_error("qdevice setup wants: model net");
   }
   Invocation server = invocation;
   server.words = {"net"};

@@ -112,7 +112,7 @@ int change_device(const Invocation& invocation, const std::function<Status(ConfS
 
 int device_update(const Invocation& invocation) {
   return invocation.words.empty()
-             ? bad_words("quorum device update wants NAME=VALUE")
+             ? print_usage_error("quorum device update wants NAME=VALUE")
              : change_device(
                    invocation,
                    [&](ConfSection& conf) { return update_device(conf, invocation.words); },

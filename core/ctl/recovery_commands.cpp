@@ -23,7 +23,7 @@ Result<command::Sites> sites_here() {
 
 int set_recovery_site(const Invocation& invocation) {
   if (invocation.words.size() != 1) {
-    return bad_words("dr set-recovery-site wants a host of the other cluster");
+    return print_usage_error("dr set-recovery-site wants a host of the other cluster");
   }
   if (sites_here()) {
     return complain(fail(Errc::already_exists,

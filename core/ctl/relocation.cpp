@@ -248,7 +248,7 @@ int restart_resource(const Invocation& invocation) {
     return access.is_file()
                ? complain(fail(Errc::unsupported,
                                "Specified option '-f' is not supported in this command"))
-               : bad_words("resource restart wants a resource id and, at choice, a node");
+               : print_usage_error("resource restart wants a resource id and, at choice, a node");
   }
   const auto snapshot = access.load();
   if (!snapshot) {

@@ -20,7 +20,6 @@
 #include "core/ctl/agent_verdict.h"
 #include "core/ctl/bodies.h"
 #include "core/model/operation_codes.h"
-#include "core/report/status_text.h"
 
 namespace mainstay::ctl {
 namespace {
@@ -77,7 +76,7 @@ Words triggers_of(const Invocation& invocation, const model::AgentName& name) {
 int create(const Invocation& invocation) {
   auto arguments = command::parse_create(invocation.words);
   if (!arguments) {
-    return bad_words(arguments.error().context);
+    return print_usage_error(arguments.error().context);
   }
   arguments->group = invocation.value_of("group");
   arguments->before = invocation.value_of("before");
@@ -116,8 +115,8 @@ int add_remote_node(const Invocation& invocation) {
   const auto words = snapshot ? command::remote_node_as_resource(snapshot->cib, invocation.words)
                               : snapshot.error();
   if (!words) {
-    return command::is_bad_words(words.error()) ? bad_words(words.error().context)
-                                                : complain(words.error());
+    return is_usage_error(words.error()) ? print_usage_error(words.error().context)
+                                         : complain(words.error());
   }
   Invocation connection = invocation;
   connection.words = *words;
@@ -127,15 +126,15 @@ int add_remote_node(const Invocation& invocation) {
 int update(const Invocation& invocation) {
   Words words = invocation.words;
   if (words.size() < 2) {
-    return bad_words("resource update wants a resource id and what is to change");
+    return print_usage_error("resource update wants a resource id and what is to change");
   }
   words.insert(words.begin() + 1, "-");
   auto arguments = command::parse_create(words);
   if (!arguments) {
-    return bad_words(arguments.error().context);
+    return print_usage_error(arguments.error().context);
   }
   if (arguments->clone) {
-    return bad_words("resource update takes parameters, op and meta");
+    return print_usage_error("resource update takes parameters, op and meta");
   }
   arguments->force = invocation.force;
   const auto snapshot = invocation.cib().load();
@@ -146,7 +145,7 @@ int update(const Invocation& invocation) {
   const pugi::xml_node primitive = command::find_resource(snapshot->cib, arguments->id);
   if (const std::string_view kind = primitive.name(); kind == "clone" || kind == "master") {
     if (!arguments->operations.empty()) {
-      return bad_words("op settings must be changed on base resource, not the clone");
+      return print_usage_error("op settings must be changed on base resource, not the clone");
     }
     Options meta = arguments->meta;  // a clone has no parameters
     meta.merge(arguments->parameters);
@@ -188,7 +187,7 @@ std::string promotion_complaint(const Invocation& invocation, const cib::Documen
 int make_clone(const Invocation& invocation, const Words& words, bool promotable) {
   const auto arguments = command::parse_clone(words, promotable);
   if (!arguments) {
-    return bad_words(arguments.error().context);
+    return print_usage_error(arguments.error().context);
   }
   const auto snapshot = invocation.cib().load();
   if (!snapshot) {
@@ -232,7 +231,7 @@ int master(const Invocation& invocation) {
 template <const char* const& kAction>
 int debug(const Invocation& invocation) {
   if (invocation.words.size() != 1) {
-    return bad_words("wants one resource id");
+    return print_usage_error("wants one resource id");
   }
   if (invocation.cib().is_file()) {
     return complain(
@@ -252,7 +251,7 @@ int debug(const Invocation& invocation) {
         std::string(kAction) + ": " + (answer->timed_out ? "no answer in time" : answer->fault)));
   }
   print(formatted("Operation {} of {} returned {} ({}){}\n", kAction, invocation.words[0],
-                  answer->exit_code, report::exit_code_text(answer->exit_code),
+                  answer->exit_code, model::exit_code_text(answer->exit_code),
                   answer->reason.empty() ? "" : ": " + answer->reason));
   return answer->exit_code == model::kOcfOk ? kDone : kFailed;
 }

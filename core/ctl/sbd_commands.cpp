@@ -101,11 +101,11 @@ int set_up_sbd_device(const Invocation& invocation) {
     } else if (known != switches.end()) {
       words.insert(words.end(), {known->second, option->second});
     } else {
-      return bad_words("'" + word + "' is not understood");
+      return print_usage_error("'" + word + "' is not understood");
     }
   }
   if (devices.empty()) {
-    return bad_words("No device defined");
+    return print_usage_error("No device defined");
   }
   if (!invocation.force) {
     return complain(fail(Errc::conflict, "All current content on device(s) " +
@@ -119,7 +119,7 @@ int set_up_sbd_device(const Invocation& invocation) {
 int send_sbd_message(const Invocation& invocation) {
   const Words& words = invocation.words;
   return words.size() == 3 ? run_sbd({"-d", words[0], "message", words[1], words[2]})
-                           : bad_words("sbd device message wants DEVICE NODE MESSAGE");
+                           : print_usage_error("sbd device message wants DEVICE NODE MESSAGE");
 }
 
 int list_watchdogs(const Invocation& /*invocation*/) {

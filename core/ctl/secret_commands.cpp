@@ -14,7 +14,7 @@ namespace {
 
 int keep_secret(const Invocation& invocation) {
   if (invocation.words.size() != 2) {
-    return bad_words(
+    return print_usage_error(
         "which parameter of which resource? ID PARAMETER; its value is read from stdin");
   }
   if (invocation.cib().is_file()) {

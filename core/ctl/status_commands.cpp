@@ -145,7 +145,7 @@ int status(const Invocation& invocation) {
 int status_nodes(const Invocation& invocation) {
   const std::string which = join(invocation.words, " ");
   if (!cib::is_one_of(which, {"", "corosync", "both", "config"})) {
-    return bad_words("status nodes takes corosync, both or config");
+    return print_usage_error("status nodes takes corosync, both or config");
   }
   const auto view = current_view(invocation);
   if (!view) {

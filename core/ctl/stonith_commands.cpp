@@ -63,7 +63,7 @@ int list_fence_agents(const Invocation& invocation) {
 
 int describe_fence_agent(const Invocation& invocation) {
   if (invocation.words.size() != 1) {
-    return bad_words("which agent? `mainstay stonith list` knows them");
+    return print_usage_error("which agent? `mainstay stonith list` knows them");
   }
   const auto info = invocation.agents().describe({"stonith", "", invocation.words[0]});
   if (!info) {
@@ -75,7 +75,7 @@ int describe_fence_agent(const Invocation& invocation) {
 
 int fence_node(const Invocation& invocation) {
   if (invocation.words.size() != 1) {
-    return bad_words("which node is to be fenced?");
+    return print_usage_error("which node is to be fenced?");
   }
   const std::string& node = invocation.words[0];
   const auto done =
@@ -104,7 +104,7 @@ bool is_confirmed(const std::string& node) {
 
 int confirm_node_off(const Invocation& invocation) {
   if (invocation.words.size() != 1) {
-    return bad_words("which node is off?");
+    return print_usage_error("which node is off?");
   }
   const std::string& node = invocation.words[0];
   if (!invocation.force && !is_confirmed(node)) {

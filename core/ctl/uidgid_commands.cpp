@@ -80,7 +80,7 @@ Result<Options> read_uidgid(const Words& words) {
 int add_uidgid(const Invocation& invocation) {
   const auto who = read_uidgid(invocation.words);
   if (!who) {
-    return bad_words(who.error().context);
+    return print_usage_error(who.error().context);
   }
   const std::string uid = id_in(*who, "uid");
   const std::string gid = id_in(*who, "gid");
@@ -101,7 +101,7 @@ int add_uidgid(const Invocation& invocation) {
 int remove_uidgid(const Invocation& invocation) {
   const auto who = read_uidgid(invocation.words);
   if (!who) {
-    return bad_words(who.error().context);
+    return print_usage_error(who.error().context);
   }
   bool any = false;
   for (const UidgidEntry& entry : uidgid_entries()) {

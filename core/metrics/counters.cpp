@@ -2,7 +2,7 @@
 #include "core/metrics/counters.h"
 
 #include "core/metrics/exposition.h"
-#include "core/report/status_text.h"
+#include "core/model/operation_codes.h"
 
 namespace mainstay::metrics {
 namespace {
@@ -11,8 +11,8 @@ constexpr std::array<int, 10> kBounds{1, 2, 5, 10, 20, 30, 60, 120, 300, 600};  
 
 std::string result_of(const model::ResourceEvent& event) {
   return event.status == model::OperationStatus::done
-             ? report::exit_code_text(event.rc)
-             : report::status_code_text(static_cast<int>(event.status));
+             ? model::exit_code_text(event.rc)
+             : model::status_code_text(static_cast<int>(event.status));
 }
 
 }  // namespace

@@ -49,4 +49,9 @@ inline constexpr int kOcfDegraded = number_of(agent::OcfExitCode::degraded);
 inline constexpr int kOcfDegradedPromoted = number_of(agent::OcfExitCode::degraded_promoted);
 inline constexpr int kOcfUnknown = 193;  ///< Pacemaker's: there is none yet
 
+/// The text of an OCF exit code: "not running".
+const char* exit_code_text(int code);
+/// The text of an op-status: "complete".
+const char* status_code_text(int status);
+
 }  // namespace mainstay::model

@@ -75,7 +75,7 @@ std::string operation_text(const HistoryEntry& entry, const std::string& node) {
   if (entry.exec_time >= 0) {
     text += formatted(", exec={}ms", entry.exec_time);
   }
-  return text + "): " + status_code_text(entry.status);
+  return text + "): " + model::status_code_text(entry.status);
 }
 
 std::vector<std::string> ticket_lines(const model::ClusterState& state) {

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/format.h"
+#include "core/model/operation_codes.h"
 #include "core/report/history_view.h"
 #include "core/report/status_text.h"
 #include "core/report/status_xml.h"
@@ -35,7 +36,7 @@ void add_operation(XmlLines& xml, const model::HistoryEntry& entry) {
   XmlLines::Attributes attributes = {{"call", std::to_string(entry.call_id)},
                                      {"task", task_text(entry)},
                                      {"rc", std::to_string(entry.rc)},
-                                     {"rc_text", exit_code_text(entry.rc)}};
+                                     {"rc_text", model::exit_code_text(entry.rc)}};
   if (entry.interval > Duration(0)) {
     attributes.emplace_back("interval", milliseconds(entry.interval.count()));
   }
@@ -140,11 +141,11 @@ void add_failures(XmlLines& xml, const ClusterState& state, const Selection& onl
     XmlLines::Attributes attributes = {
         {failed.key.empty() ? "id" : "op_key", failed.key.empty() ? failed.id : failed.key},
         {"node", state.nodes[static_cast<std::size_t>(failed.node)].name},
-        {"exitstatus", exit_code_text(failed.rc)},
+        {"exitstatus", model::exit_code_text(failed.rc)},
         {"exitreason", failed.exit_reason.empty() ? "none" : failed.exit_reason},
         {"exitcode", std::to_string(failed.rc)},
         {"call", std::to_string(failed.call_id)},
-        {"status", status_code_text(failed.status)}};
+        {"status", model::status_code_text(failed.status)}};
     if (failed.last_change > 0) {
       attributes.emplace_back("last-rc-change", zoned_text(failed.last_change));
       if (failed.queue_time >= 0) {

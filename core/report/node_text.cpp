@@ -5,6 +5,7 @@
 #include <ctime>
 
 #include "core/base/format.h"
+#include "core/model/operation_codes.h"
 #include "core/report/history_view.h"
 #include "core/report/status_printer.h"
 #include "core/report/status_text.h"
@@ -128,7 +129,7 @@ std::vector<std::string> failed_operation_lines(const ClusterState& state) {
         failed.interval == Duration(0)
             ? (failed.task == "monitor" ? "probe" : failed.task)
             : formatted("{}-interval {}", interval_text(failed.interval), failed.task),
-        state.nodes[static_cast<std::size_t>(failed.node)].name, exit_code_text(failed.rc),
+        state.nodes[static_cast<std::size_t>(failed.node)].name, model::exit_code_text(failed.rc),
         failed.rc, failed.exit_reason.empty() ? "" : formatted(" ({})", failed.exit_reason),
         failed.last_change > 0 ? formatted(" at {}", date) : ""));
   }

@@ -15,7 +15,7 @@ using model::Role;
 using model::Variant;
 
 const char* probe_text(int code) {
-  return code == model::kOcfErrInstalled ? "Not installed" : exit_code_text(code);
+  return code == model::kOcfErrInstalled ? "Not installed" : model::exit_code_text(code);
 }
 
 std::string Printer::pending_text(const Resource& r) const {

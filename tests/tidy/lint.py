@@ -53,10 +53,10 @@ class Commands:
 
 def changed_lines(commit):
     """What clang-tidy is to judge: [{"name": path, "lines": [[first, last]]}]."""
+    diff = run(["git", "diff", "-U0", "--find-renames=30%", "-l0", "--diff-filter=d", commit, "--", "*.cpp", "*.h"]).stdout
     filters = []
-    for path in run(["git", "diff", "--name-only", "--diff-filter=d", commit, "--", "*.cpp", "*.h"]).stdout.split():
-        hunks = re.findall(r"^@@ .*\+(\d+)(?:,(\d+))? @@", run(["git", "diff", "-U0", commit, "--", path]).stdout, re.M)
-        ranges = [(int(first), int(count or 1)) for first, count in hunks]
+    for path, text in re.findall(r"^\+\+\+ b/(\S+)\n(.*?)(?=^diff --git |\Z)", diff, re.M | re.S):  # a moved line is not new
+        ranges = [(int(first), int(count or 1)) for first, count in re.findall(r"^@@ \S+ \+(\d+)(?:,(\d+))? @@", text, re.M)]
         filters.append({"name": path, "lines": [[first, first + count - 1] for first, count in ranges if count]})
     return [entry for entry in filters if entry["lines"]]
 

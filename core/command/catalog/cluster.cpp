@@ -52,16 +52,17 @@ Result<Answer> add_guest(const Snapshot& at, const Asked& asked) {
   return answer(add_guest_node(at.cib, asked.words));
 }
 Result<Answer> remove_guest(const Snapshot& at, const Asked& asked) {
-  return asked.words.size() == 1 ? answer(remove_guest_node(at.cib, asked.words[0]))
-                                 : bad_words("wants the name, address or resource of a guest node");
+  return asked.words.size() == 1
+             ? answer(remove_guest_node(at.cib, asked.words[0]))
+             : usage_error("wants the name, address or resource of a guest node");
 }
 Result<Answer> remove_remote(const Snapshot& at, const Asked& asked) {
   return asked.words.size() == 1 ? answer(remove_remote_node(at.cib, asked.words[0]))
-                                 : bad_words("wants the name or address of a remote node");
+                                 : usage_error("wants the name or address of a remote node");
 }
 Result<Answer> clear_node(const Snapshot& at, const Asked& asked) {
   if (asked.words.size() != 1) {
-    return bad_words("cluster node clear wants the name of a node");
+    return usage_error("cluster node clear wants the name of a node");
   }
   const std::string& name = asked.words[0];
   const auto is_it = [&name](const model::Node& node) { return node.name == name; };

@@ -25,7 +25,7 @@ constexpr Switch kJson = {"--json", "For programs", Switch::Kind::flag};
 
 Result<Answer> explain_resource(const Snapshot& at, const Asked& asked) {
   if (asked.words.size() != 1) {
-    return bad_words("explain wants one resource");
+    return usage_error("explain wants one resource");
   }
   const auto state = scheduler::read_cluster_state(at.cib.root(), moment_of(at));
   if (!state) {
@@ -145,7 +145,7 @@ constexpr auto kAgentCommands = std::to_array<Command>({
 
 /// Stands in the list to be found: in_todays_words() makes "--help" of it.
 Result<Answer> help(const Snapshot& /*nothing*/, const Asked& asked) {
-  return bad_words("write 'mainstay help " + join(asked.words, " ") + "'");
+  return usage_error("write 'mainstay help " + join(asked.words, " ") + "'");
 }
 
 }  // namespace

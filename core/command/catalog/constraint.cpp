@@ -30,20 +30,20 @@ Answered show_constraints(const Snapshot& at, const Asked& asked) {
   return show(at, asked, "", [&] { return constraint_text(at.cib, shown(at, asked)); });
 }
 Answered show_references(const Snapshot& at, const Asked& asked) {
-  return asked.words.empty() ? bad_words("constraint ref wants resource ids")
+  return asked.words.empty() ? usage_error("constraint ref wants resource ids")
                              : Answered(references_text(at.cib, asked.words));
 }
 Answered remove_constraints(const Snapshot& at, const Asked& asked) {
-  return asked.words.empty() ? bad_words("constraint delete wants constraint ids")
+  return asked.words.empty() ? usage_error("constraint delete wants constraint ids")
                              : answer(delete_constraints(at.cib, asked.words));
 }
 Answered remove_locations(const Snapshot& at, const Asked& asked) {
-  return asked.words.empty() ? bad_words("constraint location delete wants constraint ids")
+  return asked.words.empty() ? usage_error("constraint location delete wants constraint ids")
                              : answer(delete_constraints(at.cib, asked.words, "rsc_location"));
 }
 
 Answered remove_rules(const Snapshot& at, const Asked& asked) {
-  return asked.words.empty() ? bad_words("constraint rule remove wants ids of rules")
+  return asked.words.empty() ? usage_error("constraint rule remove wants ids of rules")
                              : answer(delete_rules(at.cib, asked.words));
 }
 
@@ -82,7 +82,7 @@ Answered make_order_set(const Snapshot& at, const Asked& asked) {
   return answer(add_resource_sets(at.cib, "rsc_order", asked.words, asked.force));
 }
 Answered remove_orders(const Snapshot& at, const Asked& asked) {
-  return asked.words.empty() ? bad_words("constraint order remove wants resource ids")
+  return asked.words.empty() ? usage_error("constraint order remove wants resource ids")
                              : answer(delete_orders(at.cib, asked.words));
 }
 
@@ -101,7 +101,7 @@ Answered make_colocation_set(const Snapshot& at, const Asked& asked) {
 }
 Answered remove_colocations(const Snapshot& at, const Asked& asked) {
   return asked.words.size() != 2
-             ? bad_words("constraint colocation remove wants two resource ids")
+             ? usage_error("constraint colocation remove wants two resource ids")
              : answer(delete_colocations(at.cib, asked.words[0], asked.words[1]));
 }
 
@@ -115,7 +115,7 @@ Answered make_ticket_set(const Snapshot& at, const Asked& asked) {
   return answer(add_resource_sets(at.cib, "rsc_ticket", asked.words, asked.force));
 }
 Answered remove_tickets(const Snapshot& at, const Asked& asked) {
-  return asked.words.size() != 2 ? bad_words("constraint ticket remove wants TICKET RESOURCE")
+  return asked.words.size() != 2 ? usage_error("constraint ticket remove wants TICKET RESOURCE")
                                  : answer(delete_tickets(at.cib, asked.words[0], asked.words[1]));
 }
 

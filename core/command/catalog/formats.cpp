@@ -6,8 +6,9 @@ namespace mainstay::command {
 Result<Answer> in_format(const Asked& asked, const Formats& formats) {
   const std::string format = asked.value_of("output-format");
   if (!format.empty() && format != "text" && format != "cmd" && format != "json") {
-    return bad_words("Unknown value '" + format +
-                     "' for '--output-format' option. Supported values are: 'cmd', 'json', 'text'");
+    return usage_error(
+        "Unknown value '" + format +
+        "' for '--output-format' option. Supported values are: 'cmd', 'json', 'text'");
   }
   return answer(format == "json"  ? formats.json()
                 : format == "cmd" ? formats.commands()

@@ -29,7 +29,8 @@ Answered change_tag(const Snapshot& at, const Asked& asked) {
   return answer(update_tag(at.cib, asked.words, asked.value_of("before"), asked.value_of("after")));
 }
 Answered remove_tags(const Snapshot& at, const Asked& asked) {
-  return asked.words.empty() ? bad_words("which tags?") : answer(delete_tags(at.cib, asked.words));
+  return asked.words.empty() ? usage_error("which tags?")
+                             : answer(delete_tags(at.cib, asked.words));
 }
 
 constexpr auto kBeside = std::to_array<Switch>({
@@ -75,19 +76,19 @@ Answered make_group(const Snapshot& at, const Asked& asked) {
   return answer(create_acl_holder(at.cib, "acl_group", asked.words));
 }
 Answered remove_role(const Snapshot& at, const Asked& asked) {
-  return asked.words.size() != 1 ? bad_words("which role?")
+  return asked.words.size() != 1 ? usage_error("which role?")
                                  : answer(delete_acl_role(at.cib, asked.words[0], emptied(asked)));
 }
 Answered remove_permission(const Snapshot& at, const Asked& asked) {
-  return asked.words.size() != 1 ? bad_words("the id of which permission?")
+  return asked.words.size() != 1 ? usage_error("the id of which permission?")
                                  : answer(delete_acl_permission(at.cib, asked.words[0]));
 }
 Answered remove_user(const Snapshot& at, const Asked& asked) {
-  return asked.words.size() != 1 ? bad_words("which user?")
+  return asked.words.size() != 1 ? usage_error("which user?")
                                  : answer(delete_acl_holder(at.cib, "acl_target", asked.words[0]));
 }
 Answered remove_group(const Snapshot& at, const Asked& asked) {
-  return asked.words.size() != 1 ? bad_words("which group?")
+  return asked.words.size() != 1 ? usage_error("which group?")
                                  : answer(delete_acl_holder(at.cib, "acl_group", asked.words[0]));
 }
 
@@ -135,7 +136,7 @@ Answered change_alert(const Snapshot& at, const Asked& asked) {
   return answer(update_alert_part(at.cib, "alert", asked.words));
 }
 Answered remove_alerts(const Snapshot& at, const Asked& asked) {
-  return asked.words.empty() ? bad_words("which alerts?")
+  return asked.words.empty() ? usage_error("which alerts?")
                              : answer(delete_alert_parts(at.cib, "alert", asked.words));
 }
 Answered make_recipient(const Snapshot& at, const Asked& asked) {
@@ -145,7 +146,7 @@ Answered change_recipient(const Snapshot& at, const Asked& asked) {
   return answer(update_alert_part(at.cib, "recipient", asked.words));
 }
 Answered remove_recipients(const Snapshot& at, const Asked& asked) {
-  return asked.words.empty() ? bad_words("which recipients?")
+  return asked.words.empty() ? usage_error("which recipients?")
                              : answer(delete_alert_parts(at.cib, "recipient", asked.words));
 }
 

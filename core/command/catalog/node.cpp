@@ -49,7 +49,7 @@ Result<Answer> show_or_set(const Snapshot& at, const Asked& asked, AttributePlac
     return show_or_set_attributes(at, asked, section);
   }
   return !asked.words.empty()
-             ? bad_words("--output-format=" + format + " tells of all nodes; name none")
+             ? usage_error("--output-format=" + format + " tells of all nodes; name none")
              : in_format(asked, {.text = {},
                                  .commands = [&] { return node_commands_text(at.cib, set_tag); },
                                  .json = [&] { return nodes_json(at); }});

@@ -27,7 +27,7 @@ Result<Answer> set_values(const Snapshot& at, const Asked& asked) {
 }
 
 Result<Answer> unset_values(const Snapshot& at, const Asked& asked) {
-  return asked.words.empty() ? bad_words("property unset wants NAME [NAME]…")
+  return asked.words.empty() ? usage_error("property unset wants NAME [NAME]…")
                              : answer(unset_properties(at.cib, asked.words, asked.force));
 }
 

@@ -79,11 +79,11 @@ Answered disable_safely(const Snapshot& at, const Asked& asked) {
 
 Answered meta(const Snapshot& at, const Asked& asked) {
   if (asked.words.size() < 2) {
-    return bad_words("resource meta wants a resource id and NAME=VALUE");
+    return usage_error("resource meta wants a resource id and NAME=VALUE");
   }
   const auto values = parse_options(after(asked.words, 1));
   return values ? answer(set_meta(at.cib, {asked.words[0]}, *values))
-                : bad_words(values.error().context);
+                : usage_error(values.error().context);
 }
 
 Answered manage(const Snapshot& at, const Asked& asked) {
@@ -122,12 +122,12 @@ Answered place_resource(const Snapshot& at, const Asked& asked, const char* verb
     lifetime.insert(0, !lifetime.empty() && std::isdigit(lifetime[0]) != 0 ? "P" : "");
     const auto length = cib::parse_duration(lifetime);
     if (!length || !lifetime.starts_with('P')) {
-      return bad_words("'" + lifetime + "' is no ISO 8601 duration such as PT5M or P1D");
+      return usage_error("'" + lifetime + "' is no ISO 8601 duration such as PT5M or P1D");
     }
     until = at.now.utc + *length;
   }
   if (words.empty() || words.size() > 2) {
-    return bad_words(formatted("resource {} wants a resource id and, at choice, a node", verb));
+    return usage_error(formatted("resource {} wants a resource id and, at choice, a node", verb));
   }
   const auto node = words.size() == 2 ? Result<std::string>(words[1])
                                       : where_it_runs(at, words[0], asked.has("promoted"));
@@ -150,7 +150,7 @@ Answered prefer_node(const Snapshot& at, const Asked& asked) {
 Answered clear(const Snapshot& at, const Asked& asked) {
   const Words& words = asked.words;
   return words.empty() || words.size() > 2
-             ? bad_words("resource clear wants a resource id and, at choice, a node")
+             ? usage_error("resource clear wants a resource id and, at choice, a node")
              : answer(clear_bans(at.cib, words[0], words.size() == 2 ? words[1] : "",
                                  asked.has("expired") ? std::optional(at.now) : std::nullopt));
 }
@@ -182,19 +182,19 @@ Answered show_resources(const Snapshot& at, const Asked& asked) {
 
 Answered show_relations(const Snapshot& at, const Asked& asked) {
   return asked.words.size() == 1 ? answer(relations_text(at.cib, asked.words[0], asked.has("full")))
-                                 : bad_words("resource relations wants a resource id");
+                                 : usage_error("resource relations wants a resource id");
 }
 
 Answered group_add(const Snapshot& at, const Asked& asked) {
   return asked.words.size() < 2
-             ? bad_words("resource group add wants a group id and resource ids")
+             ? usage_error("resource group add wants a group id and resource ids")
              : answer(add_to_group(at.cib, asked.words[0], after(asked.words, 1),
                                    asked.value_of("before"), asked.value_of("after")));
 }
 
 Answered group_remove(const Snapshot& at, const Asked& asked) {
   return asked.words.empty()
-             ? bad_words(
+             ? usage_error(
                    "resource group remove wants a group "
                    "id and, at choice, resource ids")
              : answer(remove_from_group(at.cib, asked.words[0], after(asked.words, 1)));
@@ -202,7 +202,7 @@ Answered group_remove(const Snapshot& at, const Asked& asked) {
 
 Answered unclone_resource(const Snapshot& at, const Asked& asked) {
   return asked.words.size() == 1 ? answer(unclone(at.cib, asked.words[0]))
-                                 : bad_words(
+                                 : usage_error(
                                        "resource unclone wants the id of "
                                        "a clone or of what is in it");
 }
@@ -215,11 +215,11 @@ struct NamedOperation {
 
 Result<NamedOperation> read_operation(const Words& words) {
   if (words.size() < 2) {
-    return bad_words("wants a resource id, an operation and NAME=VALUE");
+    return usage_error("wants a resource id, an operation and NAME=VALUE");
   }
   const auto options = parse_options(after(words, 2));
   return options ? Result<NamedOperation>(NamedOperation{words[0], {words[1], *options}})
-                 : bad_words(options.error().context);
+                 : usage_error(options.error().context);
 }
 Answered operation_add(const Snapshot& at, const Asked& asked) {
   const auto named = read_operation(asked.words);
@@ -242,7 +242,7 @@ struct Defaults {
   static Answered show_or_set(const Snapshot& at, const Asked& asked) {
     const auto values = parse_options(asked.words);
     if (!values) {
-      return bad_words(values.error().context);
+      return usage_error(values.error().context);
     }
     return values->empty()
                ? in_format(asked,
@@ -263,7 +263,7 @@ struct Defaults {
     return answer(update_default_set(at.cib, kSection, asked.words));
   }
   static Answered remove(const Snapshot& at, const Asked& asked) {
-    return asked.words.empty() ? bad_words("the ids of which sets?")
+    return asked.words.empty() ? usage_error("the ids of which sets?")
                                : answer(delete_default_sets(at.cib, kSection, asked.words));
   }
 

@@ -10,7 +10,7 @@ namespace {
 
 Result<Answer> one_ticket(const Asked& asked, const Options& values) {
   return asked.words.size() == 1 ? answer(change_ticket(asked.words[0], values))
-                                 : bad_words("which ticket?");
+                                 : usage_error("which ticket?");
 }
 Result<Answer> ticket_standby(const Snapshot& /*at*/, const Asked& asked) {
   return one_ticket(asked, {{"standby", "true"}});
@@ -20,7 +20,7 @@ Result<Answer> ticket_unstandby(const Snapshot& /*at*/, const Asked& asked) {
 }
 Result<Answer> ticket_cleanup(const Snapshot& at, const Asked& asked) {
   if (asked.words.size() != 1) {
-    return bad_words("which ticket?");
+    return usage_error("which ticket?");
   }
   return is_granted(at.cib, asked.words[0]) && !asked.force
              ? fail(Errc::conflict,

@@ -57,7 +57,7 @@ Result<Answer> update_disks(const Snapshot& at, const Asked& asked) {
   const pugi::xml_node device =
       asked.words.empty() ? pugi::xml_node() : find_resource(at.cib, asked.words[0]);
   if (asked.words.size() < 3 || !is_device(device)) {
-    return bad_words("wants a fencing device, and set, add or remove with paths");
+    return usage_error("wants a fencing device, and set, add or remove with paths");
   }
   std::set<std::string> disks;
   const std::string now = nvpair_value(device, "instance_attributes", "devices");

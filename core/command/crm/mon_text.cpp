@@ -7,6 +7,7 @@
 #include "core/base/xml_escape.h"
 #include "core/command/crm/mon_view.h"
 #include "core/command/show/fencing_text.h"
+#include "core/model/operation_codes.h"
 #include "core/report/history_view.h"
 #include "core/report/status_text.h"
 
@@ -41,7 +42,7 @@ std::string operation_line(const model::HistoryEntry& entry, bool timing) {
     if (entry.queue_time >= 0) {
       details += formatted(" queue-time=\"{}ms\"", entry.queue_time);
     }
-    details += formatted(" rc={} ({})", entry.rc, report::exit_code_text(entry.rc));
+    details += formatted(" rc={} ({})", entry.rc, model::exit_code_text(entry.rc));
   }
   return details.empty() ? line : line + ":" + details;
 }
@@ -81,10 +82,10 @@ std::string failure_text(const model::FailedOperation& failed, const std::string
                                  : failed.task;
   std::string text = formatted("{} {} on {}", report::failed_resource(failed), task, node);
   if (failed.status == 0) {
-    text += formatted(" returned '{}'", report::exit_code_text(failed.rc));
+    text += formatted(" returned '{}'", model::exit_code_text(failed.rc));
     text += failed.exit_reason.empty() ? "" : formatted(" ({})", failed.exit_reason);
   } else {
-    text += formatted(" could not be executed ({}{}{})", report::status_code_text(failed.status),
+    text += formatted(" could not be executed ({}{}{})", model::status_code_text(failed.status),
                       failed.exit_reason.empty() ? "" : ": ", failed.exit_reason);
   }
   if (failed.last_change > 0) {
@@ -96,10 +97,10 @@ std::string failure_text(const model::FailedOperation& failed, const std::string
 
 /// "Mail_monitor_10000 on node1 'not running' (7): call=4, status='complete', …".
 std::string failure_detail(const model::FailedOperation& failed, const std::string& node) {
-  std::string text = formatted("{} on {} '{}' ({}): call={}, status='{}'",
-                               failed.key.empty() ? failed.id : failed.key, node,
-                               report::exit_code_text(failed.rc), failed.rc, failed.call_id,
-                               report::status_code_text(failed.status));
+  std::string text =
+      formatted("{} on {} '{}' ({}): call={}, status='{}'",
+                failed.key.empty() ? failed.id : failed.key, node, model::exit_code_text(failed.rc),
+                failed.rc, failed.call_id, model::status_code_text(failed.status));
   text += failed.exit_reason.empty() ? "" : formatted(", exitreason='{}'", failed.exit_reason);
   if (failed.last_change > 0) {
     text += formatted(", last-rc-change='{}', queued={}ms, exec={}ms",

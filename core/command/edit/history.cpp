@@ -12,7 +12,6 @@
 #include "core/cib/history.h"
 #include "core/command/active_history.h"
 #include "core/command/cib_index.h"
-#include "core/command/command.h"
 #include "core/model/operation_codes.h"
 
 namespace mainstay::command {
@@ -204,11 +203,11 @@ Result<Failures> parse_failures(const Words& words) {
     } else if (const auto length = cib::parse_duration(value); name == "interval" && length) {
       which.interval = *length;
     } else {
-      return bad_words("'" + word + "' is not understood");
+      return usage_error("'" + word + "' is not understood");
     }
   }
   return which.interval && which.operation.empty()
-             ? bad_words("'interval' is of an operation: name it with operation=NAME")
+             ? usage_error("'interval' is of an operation: name it with operation=NAME")
              : Result<Failures>(which);
 }
 

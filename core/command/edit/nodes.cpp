@@ -9,7 +9,6 @@
 #include "core/cib/value_kind.h"
 #include "core/command/active_history.h"
 #include "core/command/cib_index.h"
-#include "core/command/command.h"
 #include "core/command/edit/resources.h"
 #include "core/scheduler/read/reader.h"
 
@@ -94,7 +93,7 @@ Status check_node_removal(const cib::Document& cib, const std::string& name, Loc
 
 Result<Words> remote_node_as_resource(const cib::Document& cib, const Words& words) {
   if (words.empty()) {
-    return bad_words("cluster node add-remote wants the name of a node");
+    return usage_error("cluster node add-remote wants the name of a node");
   }
   if (const Status free = check_new_node(cib, words[0]); !free) {
     return free.error();
@@ -116,7 +115,7 @@ Result<CibChange> remove_remote_node(const cib::Document& cib, const std::string
 }
 
 Result<CibChange> add_guest_node(const cib::Document& cib, const Words& words) {
-  auto meta = words.size() < 2 ? bad_words("cluster node add-guest wants a name and a resource")
+  auto meta = words.size() < 2 ? usage_error("cluster node add-guest wants a name and a resource")
                                : parse_options({words.begin() + 2, words.end()});
   if (const Status free = meta ? check_new_node(cib, words[0]) : meta.error(); !free) {
     return free.error();

@@ -3,6 +3,7 @@
 
 #include "core/base/format.h"
 #include "core/command/show/reason_text.h"
+#include "core/model/operation_codes.h"
 #include "core/report/score_text.h"
 #include "core/report/status_text.h"
 
@@ -178,8 +179,8 @@ std::string DecisionText::why_recovered(int resource) const {
     if (failed.resource == resource) {
       return formatted(
           "because its {} failed on {} ({})", failed.task, state_.nodes[at(failed.node)].name,
-          failed.status == 0 || failed.status == 4 ? report::exit_code_text(failed.rc)
-                                                   : report::status_code_text(failed.status));
+          failed.status == 0 || failed.status == 4 ? model::exit_code_text(failed.rc)
+                                                   : model::status_code_text(failed.status));
     }
   }
   const Resource& r = state_.resources[at(resource)];

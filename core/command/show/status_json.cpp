@@ -7,7 +7,7 @@
 #include "core/command/show/advice.h"
 #include "core/command/show/status_view.h"
 #include "core/command/show/verdict.h"
-#include "core/report/status_text.h"
+#include "core/model/operation_codes.h"
 
 namespace mainstay::command {
 namespace {
@@ -97,8 +97,8 @@ Json failures_json(const model::ClusterState& state) {
                         {"operation", failed.task},
                         {"interval_ms", failed.interval.count()},
                         {"rc", failed.rc},
-                        {"rc_text", report::exit_code_text(failed.rc)},
-                        {"status", report::status_code_text(failed.status)},
+                        {"rc_text", model::exit_code_text(failed.rc)},
+                        {"status", model::status_code_text(failed.status)},
                         {"exit_reason", failed.exit_reason},
                         {"call_id", failed.call_id},
                         {"last_rc_change", failed.last_change}});

@@ -156,8 +156,7 @@ int code_of(const Error& error) {
   if (error.code == make_error_code(Errc::timed_out)) {
     return kTimedOut;
   }
-  const bool is_usage =
-      error.code == make_error_code(Errc::invalid_input) || command::is_bad_words(error);
+  const bool is_usage = error.code == make_error_code(Errc::invalid_input) || is_usage_error(error);
   return is_usage ? kUsage : kError;
 }
 

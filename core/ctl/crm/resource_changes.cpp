@@ -16,6 +16,7 @@
 #include "core/ctl/bodies.h"
 #include "core/ctl/clock.h"
 #include "core/ctl/crm/crm_resource.h"
+#include "core/model/operation_codes.h"
 #include "core/report/status_text.h"
 
 namespace mainstay::ctl::crm {
@@ -279,7 +280,7 @@ Result<cib::Document> cib_with(const ResourceRequest& asked) {
 
 void tell_verdict(Run& run, const model::AgentName& agent, const std::string& resource,
                   const conformance::Answer& answer) {
-  const char* meaning = report::exit_code_text(answer.exit_code);
+  const char* meaning = model::exit_code_text(answer.exit_code);
   const std::string why = answer.reason.empty() ? "" : ": " + answer.reason;
   run.print(formatted("Operation validate {}({}) returned {} ({}{})\n",
                       resource.empty() ? "" : "for " + resource + " ", agent.text(),

@@ -13,6 +13,7 @@
 #include "core/cib/print.h"
 #include "core/command/cib_index.h"
 #include "core/ctl/crm/crm_resource.h"
+#include "core/model/operation_codes.h"
 #include "core/report/history_view.h"
 #include "core/report/status_text.h"
 #include "core/report/status_xml.h"
@@ -185,7 +186,7 @@ void tell_operation(Run& run, const ClusterState& state, const model::NodeState&
       {"node", node.name},
       {"call", std::to_string(entry.call_id)},
       {"rc", std::to_string(entry.rc)},
-      {"status", report::status_code_text(entry.status)},
+      {"status", model::status_code_text(entry.status)},
       {"rsc", std::string(history.id)},
       {"agent", formatted("{}:{}:{}", agent.standard, agent.provider, agent.type)}};
   if (entry.last_change > 0) {

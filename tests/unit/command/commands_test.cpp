@@ -70,10 +70,10 @@ TEST_F(Typed, ShowsOrSetsByWhatFollows) {
 TEST_F(Typed, TellsWordsWithoutSenseFromWhatCannotBeDone) {
   const auto senseless = answer_to("resource meta VIP");
   ASSERT_FALSE(senseless);
-  EXPECT_TRUE(is_bad_words(senseless.error()));
+  EXPECT_TRUE(is_usage_error(senseless.error()));
   const auto impossible = answer_to("resource meta Nowhere target-role=Stopped");
   ASSERT_FALSE(impossible);
-  EXPECT_FALSE(is_bad_words(impossible.error()));
+  EXPECT_FALSE(is_usage_error(impossible.error()));
 }
 
 TEST_F(Typed, IsToldOfOptionsThatDoNothing) {

@@ -185,7 +185,7 @@ TEST_F(Formats, OtherPartsHaveTheirs) {
   EXPECT_EQ(json("node attribute")["nodes"][1]["uname"], "node2");
   EXPECT_TRUE(json("property config")["nvsets"].empty());
   EXPECT_TRUE(json("stonith level config")["target_node"].empty());
-  EXPECT_TRUE(is_bad_words(answer_to(at_, words("tag config --output-format=xml")).error()));
+  EXPECT_TRUE(is_usage_error(answer_to(at_, words("tag config --output-format=xml")).error()));
 }
 
 }  // namespace

@@ -29,7 +29,7 @@ inline Result<Answer> answer_to(const Snapshot& at, const Words& typed) {
       asked.words.push_back(word);
     }
   }
-  return command == nullptr ? bad_words("no command: " + typed.front())
+  return command == nullptr ? usage_error("no command: " + typed.front())
                             : choose_verb(*command, asked.words).run(at, asked);
 }
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // The names of exit codes and operation statuses.
-#include "core/report/status_text.h"
+#include "core/model/operation_codes.h"
 
-namespace mainstay::report {
+namespace mainstay::model {
 
 const char* exit_code_text(int code) {
   switch (code) {
@@ -66,4 +66,4 @@ const char* status_code_text(int status) {
   }
 }
 
-}  // namespace mainstay::report
+}  // namespace mainstay::model
