@@ -39,29 +39,26 @@ endfunction()
 
 mainstay_tests_of(core/agent TESTS unit_agent component_agent_abi component_agent_package component_tutorial
                   NEED product test_plugins)
-mainstay_tests_of(core/agenthost TESTS component_agents component_ocf_executable NEED product)
-mainstay_tests_of(core/alerts TESTS unit_alerts component_daemon)
+mainstay_tests_of(core/api TESTS unit_api component_gate component_page_one_host component_page_many_clusters
+                  NEED mainstay-gate mainstay-session mainstay mainstayd mainstay-agent-host mainstay-cib-writer mainstay_plugin_dummy)
 mainstay_tests_of(core/base TESTS unit_base)
 mainstay_tests_of(core/cib TESTS unit_cib golden_scheduler)
-mainstay_tests_of(core/conformance TESTS unit_conformance component_agent_conformance NEED product)
-mainstay_tests_of(core/command TESTS unit_command component_daemon component_crm_mon component_crm_tools NEED mainstay)
-mainstay_tests_of(core/control TESTS unit_control)
+mainstay_tests_of(core/cib_edit TESTS unit_cib_edit unit_cli)
+mainstay_tests_of(core/cib_store TESTS unit_cib_store)
+mainstay_tests_of(core/cli TESTS unit_cli component_daemon component_crm_mon component_crm_tools component_agent_conformance NEED product)
 mainstay_tests_of(core/controller TESTS unit_controller simulation_faults simulation_recovery simulation_fencing
                   simulation_corosync simulation_generated simulation_found simulation_planted_patches)
-mainstay_tests_of(core/ctl TESTS unit_ctl unit_command component_daemon component_crm_mon component_crm_tools NEED mainstay)
-mainstay_tests_of(core/daemon TESTS component_daemon)
-mainstay_tests_of(core/executor TESTS unit_executor component_agents)
+mainstay_tests_of(core/corosync_conf TESTS unit_corosync_conf)
+mainstay_tests_of(core/daemon TESTS unit_daemon component_daemon)
+mainstay_tests_of(core/executor TESTS unit_executor component_agents component_ocf_executable NEED product)
 mainstay_tests_of(core/fencing TESTS unit_fencing)
-mainstay_tests_of(core/gate TESTS unit_gate component_gate component_page_one_host component_page_many_clusters
-                  NEED mainstay-gate mainstay-session mainstay mainstayd mainstay-agent-host mainstay-cib-writer mainstay_plugin_dummy)
+mainstay_tests_of(core/ipc TESTS unit_ipc)
 mainstay_tests_of(core/membership TESTS unit_membership component_membership simulation_corosync
                   NEED membership_probe mainstay-quorum mainstay-corosync)
 mainstay_tests_of(core/metrics TESTS unit_metrics component_daemon)
 mainstay_tests_of(core/model TESTS unit_model)
-mainstay_tests_of(core/remote TESTS unit_remote component_gate)
 mainstay_tests_of(core/report TESTS unit_report golden_scheduler component_crm_mon component_crm_tools NEED mainstay)
 mainstay_tests_of(core/scheduler TESTS golden_scheduler)
-mainstay_tests_of(core/store TESTS unit_store)
 mainstay_tests_of(core/timer TESTS unit_timer)
 mainstay_tests_of(netlink TESTS unit_netlink component_netlink)
 mainstay_tests_of(ocf-compat TESTS unit_ocf_compat component_agents)
@@ -79,6 +76,6 @@ mainstay_tests_of(release TESTS bench_cib bench_timer_wheel bench_monitor compon
 # What a build of the packages on another system runs (%check, dh_auto_test), without root, network or bus: the decisions, and
 # whatever another release of a library, a compiler or a kernel may change.
 mainstay_tests_of(package TESTS unit_agent unit_base unit_cib unit_controller unit_executor unit_model unit_netlink
-                  unit_ocf_compat unit_plugins_filesystem unit_plugins_systemd unit_remote unit_store unit_timer
+                  unit_ocf_compat unit_plugins_filesystem unit_plugins_systemd unit_api unit_cib_store unit_timer
                   golden_scheduler component_manual
                   NEED mainstay mainstayd)

@@ -7,8 +7,8 @@
 #include <string>
 
 #include "core/base/audit.h"
-#include "core/control/protocol.h"
 #include "core/daemon/peer.h"
+#include "core/ipc/protocol.h"
 
 namespace mainstay::daemon {
 

@@ -8,7 +8,7 @@
 
 #include "core/base/log.h"
 #include "core/base/read_file.h"
-#include "core/membership/packaged_conf.h"
+#include "core/corosync_conf/packaged_conf.h"
 
 namespace mainstay::daemon {
 namespace {

@@ -16,8 +16,8 @@
 
 #include "core/base/result.h"
 #include "core/base/while_alive.h"
-#include "core/control/protocol.h"
 #include "core/daemon/peer.h"
+#include "core/ipc/protocol.h"
 
 namespace mainstay::daemon {
 

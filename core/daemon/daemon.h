@@ -14,9 +14,10 @@
 #include <boost/asio/signal_set.hpp>
 #include <boost/asio/steady_timer.hpp>
 
-#include "core/alerts/alert_agents.h"
 #include "core/base/while_alive.h"
+#include "core/cib_store/cib_store.h"
 #include "core/controller/controller.h"
+#include "core/daemon/alerts/alert_agents.h"
 #include "core/daemon/audit.h"
 #include "core/daemon/cib_writer.h"
 #include "core/daemon/cluster_engine.h"
@@ -28,7 +29,6 @@
 #include "core/executor/timer_service.h"
 #include "core/membership/membership.h"
 #include "core/metrics/counters.h"
-#include "core/store/cib_store.h"
 
 namespace mainstay::daemon {
 

@@ -9,8 +9,8 @@
 
 #include "core/base/log.h"
 #include "core/base/log_outlet.h"
+#include "core/corosync_conf/corosync_conf.h"
 #include "core/daemon/daemon.h"
-#include "core/membership/corosync_conf.h"
 
 namespace mainstay::daemon {
 namespace {

@@ -8,8 +8,8 @@
 #include <string>
 
 #include "core/base/write_file.h"
+#include "core/corosync_conf/corosync_conf.h"
 #include "core/daemon/cluster_engine.h"
-#include "core/membership/corosync_conf.h"
 
 namespace {
 

@@ -17,6 +17,8 @@
 #include "core/base/memory.h"
 #include "core/base/secrets.h"
 #include "core/base/unique_fd.h"
+#include "core/cib_store/cib_store.h"
+#include "core/corosync_conf/corosync_conf.h"
 #include "core/daemon/cluster_engine.h"
 #include "core/daemon/daemon.h"
 #include "core/daemon/options.h"
@@ -24,9 +26,7 @@
 #include "core/executor/host_cgroup.h"
 #include "core/executor/timer_service.h"
 #include "core/membership/corosync.h"
-#include "core/membership/corosync_conf.h"
 #include "core/membership/standalone.h"
-#include "core/store/cib_store.h"
 
 namespace mainstay::daemon {
 namespace {

@@ -4,3 +4,5 @@ mainstay_library(executor
           timer_service.cpp
   DEPENDS mainstay_base mainstay_model mainstay_timer)
 target_link_libraries(mainstay_executor PUBLIC Boost::headers Threads::Threads)
+
+add_subdirectory(host)

@@ -2,8 +2,7 @@
 pkg_check_modules(corosync REQUIRED IMPORTED_TARGET
                   libcpg libquorum libvotequorum libcmap libcorosync_common)
 mainstay_library(membership
-  SOURCES agreement.cpp conf_device.cpp conf_nodes.cpp conf_profile.cpp conf_section.cpp connection.cpp corosync.cpp corosync_conf.cpp corosync_conf_line.cpp corosync_conf_read.cpp corosync_frames.cpp corosync_options.cpp identity.cpp
-          option_values.cpp quorum_forecast.cpp quorum_table.cpp remote.cpp setup_files.cpp standalone.cpp
+  SOURCES agreement.cpp connection.cpp corosync.cpp corosync_frames.cpp identity.cpp quorum_forecast.cpp quorum_table.cpp standalone.cpp
   DEPENDS mainstay_base mainstay_model Boost::headers)
 
 # What calls corosync's libraries, apart: to load them costs other programs more than their work.

@@ -6,7 +6,7 @@
 
 #include "core/base/result.h"
 #include "core/cib/document.h"
-#include "core/control/protocol.h"
+#include "core/ipc/protocol.h"
 #include "core/metrics/exposition.h"
 
 namespace mainstay::metrics {

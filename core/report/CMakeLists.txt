@@ -1,5 +1,15 @@
 # SPDX-License-Identifier: Apache-2.0
 mainstay_library(report
-  SOURCES graph_dot.cpp graph_xml.cpp history_view.cpp history_xml.cpp interval_text.cpp node_text.cpp score_text.cpp
-          status_collectives.cpp status_text.cpp status_xml.cpp transition_text.cpp xml_lines.cpp
-  DEPENDS mainstay_base mainstay_model PkgConfig::pugixml)
+  SOURCES xml_lines.cpp
+          status/advice.cpp status/crm_codes.cpp status/crm_result.cpp status/fence_history.cpp status/fencing_text.cpp
+          status/history_view.cpp status/history_xml.cpp status/interval_text.cpp status/mon_sections.cpp status/mon_text.cpp
+          status/mon_xml.cpp status/node_text.cpp status/status_collectives.cpp status/status_json.cpp status/status_text.cpp
+          status/status_view.cpp status/status_xml.cpp status/verdict.cpp
+          plan/change_plan.cpp plan/decision_text.cpp plan/explain.cpp plan/fencing_faults.cpp plan/fencing_forecast.cpp plan/graph_dot.cpp
+          plan/graph_xml.cpp plan/moves.cpp plan/places.cpp plan/reason_text.cpp plan/score_text.cpp plan/transition_text.cpp
+          plan/what_if.cpp
+          config/config_json.cpp config/constraint_commands.cpp config/constraint_text.cpp config/import_text.cpp config/properties.cpp
+          config/relations.cpp config/resource_commands.cpp config/resource_text.cpp config/rule_state.cpp config/section_commands.cpp
+          config/section_text.cpp config/typed_words.cpp config/verify.cpp
+          journal/audit.cpp journal/events.cpp journal/journal.cpp
+  DEPENDS mainstay_cib_edit mainstay_fencing mainstay_scheduler PkgConfig::pugixml)

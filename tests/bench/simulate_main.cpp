@@ -3,7 +3,7 @@
 #include <iostream>
 #include <string>
 
-#include "core/ctl/simulate.h"
+#include "core/cli/commands/simulate.h"
 
 int main(int argc, char** argv) {
   mainstay::ctl::SimulateOptions options;

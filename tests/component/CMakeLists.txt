@@ -2,7 +2,7 @@
 
 # A member that shows its views and messages, for the membership tests and for developers.
 add_executable(membership_probe membership_probe_main.cpp)
-target_link_libraries(membership_probe PRIVATE mainstay_membership)
+target_link_libraries(membership_probe PRIVATE mainstay_membership mainstay_corosync_conf)
 set_target_properties(membership_probe PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 add_test(NAME component_membership
   COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/membership_test.py $<TARGET_FILE:membership_probe>

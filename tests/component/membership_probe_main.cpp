@@ -36,8 +36,8 @@
 #include <boost/asio/streambuf.hpp>
 
 #include "core/base/log.h"
+#include "core/corosync_conf/corosync_conf.h"
 #include "core/membership/corosync.h"
-#include "core/membership/corosync_conf.h"
 #include "core/membership/standalone.h"
 
 namespace {

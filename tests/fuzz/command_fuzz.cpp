@@ -5,8 +5,8 @@
 #include <string_view>
 
 #include "core/base/check.h"
-#include "core/command/hosts/verbs.h"
-#include "core/command/show/audit.h"
+#include "core/cli/nodes/verbs.h"
+#include "core/report/journal/audit.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace mainstay::command;

@@ -4,10 +4,10 @@
 #include <cstdint>
 #include <string_view>
 
+#include "core/api/server/browser.h"
+#include "core/api/session/messages.h"
+#include "core/api/session/routes.h"
 #include "core/base/check.h"
-#include "core/gate/api.h"
-#include "core/gate/browser.h"
-#include "core/gate/messages.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace mainstay;

@@ -7,13 +7,13 @@
 
 #include <boost/asio/buffer.hpp>
 
+#include "core/api/transport/host_request.h"
+#include "core/api/transport/http.h"
+#include "core/api/transport/https_server.h"
+#include "core/api/transport/invitation.h"
+#include "core/api/transport/known_hosts.h"
+#include "core/api/transport/request_parser.h"
 #include "core/base/check.h"
-#include "core/remote/host_request.h"
-#include "core/remote/http.h"
-#include "core/remote/https_server.h"
-#include "core/remote/invitation.h"
-#include "core/remote/known_hosts.h"
-#include "core/remote/request_parser.h"
 
 namespace {
 

@@ -9,8 +9,8 @@
 
 #include "core/base/check.h"
 #include "core/cib/document.h"
-#include "core/report/graph_xml.h"
-#include "core/report/transition_text.h"
+#include "core/report/plan/graph_xml.h"
+#include "core/report/plan/transition_text.h"
 #include "core/scheduler/read/reader.h"
 #include "core/scheduler/schedule.h"
 #include "core/scheduler/simulator.h"

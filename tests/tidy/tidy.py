@@ -13,53 +13,57 @@ import sys
 SKIPPED_FOLDERS = {".git", "build", "out", "__pycache__"}
 PRODUCT = ("core/", "netlink/", "plugins/", "ocf-compat/")
 
-# Which folders a folder may include besides itself. A folder that is missing here fails the test.
+# The directories that a directory may include besides itself. A directory that is missing here fails the test.
 BASE, VALUES = ["core/base"], ["core/base", "core/model", "core/agent"]
-PURE = ["core/cib", "core/scheduler", "core/report", "core/fencing", "core/timer", "core/controller", "core/control",
-        "core/conformance", "core/metrics"]
-EFFECTS = ["core/membership", "core/executor", "core/store", "core/alerts", "core/remote"]
-BESIDE = ["netlink", "ocf-compat"]
+CIB = VALUES + ["core/cib"]
+DECISIONS = CIB + ["core/scheduler", "core/fencing"]
+TEXT = DECISIONS + ["core/ipc", "core/cib_edit", "core/report"]
+NODE = ["core/cib_store", "core/corosync_conf", "core/membership", "core/executor"]
 LAYERS = {
     "core/base": [],
     "core/agent": BASE,
     "core/model": BASE + ["core/agent"],
     "core/cib": VALUES,
-    "core/scheduler": VALUES + ["core/cib"],
+    "core/cib_store": CIB,
+    "core/scheduler": CIB,
+    "core/fencing": CIB + ["core/scheduler"],
     "core/timer": VALUES,
-    "core/conformance": VALUES,
-    "core/control": VALUES + ["core/cib", "core/fencing"],
-    "core/report": VALUES + ["core/cib", "core/scheduler"],
-    "core/metrics": VALUES + ["core/cib", "core/report", "core/control"],
-    "core/fencing": VALUES + ["core/cib", "core/scheduler"],
-    "core/controller": VALUES + ["core/cib", "core/scheduler", "core/fencing"],
-    "core/command": VALUES + ["core/cib", "core/scheduler", "core/report", "core/fencing", "core/control"],
-    "core/membership": VALUES + PURE,
-    "core/executor": VALUES + PURE,
-    "core/store": VALUES + ["core/cib"],
-    "core/alerts": VALUES + ["core/cib", "core/report"],
-    "core/remote": BASE,
-    "core/daemon": VALUES + PURE + EFFECTS,
-    "core/agenthost": VALUES + PURE + EFFECTS + BESIDE,
-    "core/gate": VALUES + ["core/control", "core/remote"],
-    "core/ctl": VALUES + PURE + ["core/command"] + EFFECTS + ["ocf-compat"],
+    "core/controller": DECISIONS,
+    "core/ipc": CIB + ["core/fencing"],
+    "core/corosync_conf": VALUES,
+    "core/membership": VALUES,
+    "core/cib_edit": CIB + ["core/scheduler", "core/ipc"],
+    "core/report": TEXT,
+    "core/metrics": TEXT,
+    "core/executor": VALUES + ["core/timer", "ocf-compat"],
+    "core/daemon": DECISIONS + NODE + ["core/controller", "core/ipc", "core/metrics"],
+    "core/api": VALUES + ["core/ipc"],
+    "core/cli": TEXT + NODE + ["core/api", "ocf-compat"],
     "netlink": BASE,
     "ocf-compat": ["core/base", "core/agent"],
     "plugins": ["core/base", "core/agent", "netlink"],
 }
 
-# Rooms of a folder that is one target: each may include itself and those before it. "" are the folder's own files.
-ROOMS = {"core/scheduler": ["read", "place", "act", ""], "core/command": ["", "edit", "show", "agents", "crm", "hosts", "catalog"]}
+# Each subdirectory may include itself and those before it. "" are the directory's own files.
+ROOMS = {
+    "core/scheduler": ["read", "place", "act", ""],
+    "core/report": ["", "status", "plan", "config", "journal"],
+    "core/executor": ["", "host"],
+    "core/daemon": ["alerts", ""],
+    "core/api": ["transport", "session", "server", ""],
+    "core/cli": ["context", "nodes", "agents", "commands", "crm", ""],
+}
 
 # In which product folders a costly or telling library header may be seen, also by way of our own headers.
 LIBRARIES = {
-    r"pugixml\.hpp": ("core/cib/", "core/scheduler/", "core/report/", "core/fencing/", "core/command/", "core/ctl/",
-                       "core/conformance/", "core/alerts/", "core/metrics/", "ocf-compat/", "core/controller/real_planner.cpp"),
-    r"boost/asio.*": ("core/membership/", "core/executor/", "core/alerts/", "core/daemon/", "core/agenthost/", "core/ctl/", "core/remote/",
-                      "core/gate/", "plugins/"),
-    r"boost/asio/ssl.*": ("core/remote/", "plugins/fence_redfish/"),
-    r"openssl/.*": ("core/remote/", "plugins/fence_redfish/"),
-    r"security/pam.*": ("core/gate/password",),
-    r"boost/dll.*": ("core/agenthost/",),
+    r"pugixml\.hpp": ("core/cib/", "core/scheduler/", "core/report/", "core/fencing/", "core/cib_edit/", "core/cli/",
+                       "core/daemon/alerts/", "core/metrics/", "ocf-compat/", "core/controller/real_planner.cpp"),
+    r"boost/asio.*": ("core/membership/", "core/executor/", "core/daemon/", "core/ipc/", "core/metrics/main.cpp", "core/api/", "core/cli/",
+                      "plugins/"),
+    r"boost/asio/ssl.*": ("core/api/transport/", "plugins/fence_redfish/"),
+    r"openssl/.*": ("core/api/transport/", "plugins/fence_redfish/"),
+    r"security/pam.*": ("core/api/session/password",),
+    r"boost/dll.*": ("core/executor/host/",),
     r"sdbus-c\+\+/.*": ("plugins/",),
     r"CLI/.*": ("core/base/",),
     r"corosync/.*": ("core/membership/",),
@@ -68,17 +72,19 @@ LIBRARIES = {
 # (what, pattern on the code without comments and strings, folders where it is allowed)
 BANNED = [
     ("the clock is read only where time enters", r"\b(steady_clock|high_resolution_clock)::now\b",
-     ("core/daemon/", "core/ctl/", "core/agenthost/", "core/executor/timer_service", "core/gate/gate_main.cpp", "core/gate/session_main.cpp",
-      "core/membership/corosync_main.cpp", "core/remote/connections.cpp", "plugins/", "ocf-compat/",
+     ("core/daemon/", "core/cli/", "core/executor/host/", "core/executor/timer_service", "core/api/server/gate_main.cpp",
+      "core/api/session/session_main.cpp", "core/api/transport/connections.cpp", "core/ipc/daemon_client.cpp", "core/metrics/main.cpp",
+      "core/membership/corosync_main.cpp", "plugins/", "ocf-compat/",
       "tests/component/", "tests/bench/", "tests/lab/", "tests/unit/plugins/")),
     ("sleeping instead of waiting for an event", r"\b(sleep|usleep|nanosleep|sleep_for|sleep_until)\s*\(",
      # No event exists for a random retry delay, or for a route that returns with its link.
-     ("core/ctl/cib_access.cpp", "plugins/shared/network/outage.cpp", "plugins/shared/power/", "plugins/fence_ipmilan/",
+     ("core/cli/context/cib_access.cpp", "plugins/shared/network/outage.cpp", "plugins/shared/power/", "plugins/fence_ipmilan/",
       "plugins/controld/",
       "tests/component/", "tests/lab/")),
     ("rand() instead of a seeded generator", r"\b(s?rand|drand48)\s*\(", ()),
     ("coroutines", r"\bco_(await|yield|return)\b", ()),
-    ("threads", r"\bstd::(thread|jthread|async)\b|\bpthread_create\b", ("core/agenthost/", "core/remote/connections.cpp", "plugins/", "tests/")),
+    ("threads", r"\bstd::(thread|jthread|async)\b|\bpthread_create\b",
+     ("core/executor/host/", "core/api/transport/connections.cpp", "plugins/", "tests/")),
     ("a shell as a helper", r"\b(system|popen)\s*\(", ("tests/",)),
     ("fork in a large process: posix_spawn", r"(?<![\w.>])v?fork\s*\(", ("tests/",)),
     ("using namespace std", r"\busing\s+namespace\s+std\s*;", ()),

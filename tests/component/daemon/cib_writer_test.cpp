@@ -10,7 +10,7 @@
 #include <fstream>
 #include <vector>
 
-#include "core/store/cib_store.h"
+#include "core/cib_store/cib_store.h"
 
 namespace mainstay::daemon {
 namespace {

@@ -12,7 +12,7 @@
 
 #include "core/base/result.h"
 #include "core/base/unique_fd.h"
-#include "core/control/protocol.h"
+#include "core/ipc/protocol.h"
 
 namespace mainstay::test {
 

@@ -5,11 +5,11 @@
 #include <span>
 #include <utility>
 
-#include "core/command/catalog/commands.h"
-#include "core/command/conditional_change.h"
-#include "core/command/edit/create_resource.h"
-#include "core/command/edit/nodes.h"
-#include "core/command/edit/resources.h"
+#include "core/cib_edit/create_resource.h"
+#include "core/cib_edit/nodes.h"
+#include "core/cib_edit/resources.h"
+#include "core/cli/commands/commands.h"
+#include "core/cli/context/conditional_change.h"
 #include "tests/simulation/generated/world.h"
 
 namespace mainstay::generated {
@@ -43,7 +43,7 @@ Result<command::CibChange> build_by_catalog(const command::Snapshot& snapshot, c
                 : answer.error();
 }
 
-/// The commands that are named here have their handlers in core/ctl, which needs agents or sockets.
+/// The commands that are named here have their handlers in core/cli, which needs agents or sockets.
 Result<command::CibChange> build_change(const command::Snapshot& snapshot, const Args& args) {
   if (args[0] == "crm_node") {
     return command::forget_node(snapshot.cib, args.back());

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Runs a command that edits the CIB as the command line does: it reads the CIB from the local
-// daemon, builds the edits with core/command, and sends them a little later.
+// daemon, builds the edits with core/cib_edit, and sends them a little later.
 #pragma once
 
 #include <functional>
 
-#include "core/command/snapshot.h"
+#include "core/cib_edit/snapshot.h"
 #include "tests/simulation/generated/scenario.h"
 
 namespace mainstay::generated {

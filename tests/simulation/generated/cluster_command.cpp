@@ -5,7 +5,7 @@
 #include <memory>
 #include <utility>
 
-#include "core/command/hosts/cluster.h"
+#include "core/cli/nodes/cluster.h"
 #include "tests/simulation/generated/cib_command.h"
 #include "tests/simulation/generated/initial_cib.h"
 #include "tests/simulation/generated/world.h"

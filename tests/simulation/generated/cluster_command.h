@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Runs `mainstay cluster …` by interpreting the real procedures of core/command/hosts.
+// Runs `mainstay cluster …` by interpreting the real procedures of core/cli/nodes.
 #pragma once
 
 #include <functional>

@@ -4,7 +4,7 @@
 #include <map>
 #include <utility>
 
-#include "core/command/show/status_view.h"
+#include "core/report/status/status_view.h"
 #include "tests/simulation/generated/cib_command.h"
 #include "tests/simulation/generated/world.h"
 

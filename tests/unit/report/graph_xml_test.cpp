@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/report/graph_xml.h"
+#include "core/report/plan/graph_xml.h"
 
 #include <gmock/gmock.h>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <gtest/gtest.h>
 
-#include "core/report/status_text.h"
+#include "core/report/status/status_text.h"
 
 namespace mainstay::report {
 namespace {

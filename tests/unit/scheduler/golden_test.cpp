@@ -13,7 +13,7 @@
 
 #include <pugixml.hpp>
 
-#include "core/ctl/simulate.h"
+#include "core/cli/commands/simulate.h"
 
 namespace mainstay {
 namespace {

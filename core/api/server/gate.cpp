@@ -1,0 +1,232 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/api/server/gate.h"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "core/api/server/browser.h"
+#include "core/api/server/page_files.h"
+#include "core/api/server/session_link.h"
+#include "core/api/transport/tokens.h"
+#include "core/base/format.h"
+#include "core/base/json.h"
+#include "core/base/read_file.h"
+#include "core/ipc/json_fields.h"
+
+namespace mainstay::gate {
+namespace {
+
+constexpr std::size_t kLongestFile = 1UL << 20U;
+
+void answer(const Gate::Exchange& exchange, const ApiResponse& response,
+            const std::string& if_none_match = {}) {
+  exchange->answer(http_response(response, if_none_match));
+}
+
+std::string type_of(const std::string& name) {
+  static constexpr auto kTypes = std::to_array<std::pair<std::string_view, const char*>>(
+      {{".html", "text/html; charset=utf-8"},
+       {".css", "text/css; charset=utf-8"},
+       {".js", "text/javascript; charset=utf-8"},
+       {".svg", "image/svg+xml"},
+       {".webmanifest", "application/manifest+json"}});
+  const auto* const found = std::find_if(
+      kTypes.begin(), kTypes.end(), [&](const auto& type) { return name.ends_with(type.first); });
+  return found == kTypes.end() ? "application/octet-stream" : found->second;
+}
+
+Login read_login(const Json& json) {
+  return {
+      .user = control::text(json, "user"), .password = control::text(json, "password"), .from = {}};
+}
+
+/// A host that wants to be known tells its name, and may have been invited.
+Login read_host_login(const Json& json) {
+  const bool is_invited = json.is_object() && json.contains("code");
+  Login login = is_invited ? Login{} : read_login(json);
+  login.code = is_invited ? control::text(json, "code") : "";
+  login.host_name = control::text(json, "name");
+  return login;
+}
+
+}  // namespace
+
+void Gate::on_request(const remote::HttpRequest& request, const Exchange& exchange) {
+  const std::string known = request.field("if-none-match");
+  if (!request.path.starts_with("/api/")) {
+    answer(exchange,
+           request.method == "GET" || request.method == "HEAD"
+               ? page(request.path)
+               : refusal(404, "the page has nothing to change; the API is at /api/v1"),
+           known);
+    return;
+  }
+  if (!request.path.starts_with(std::string(kApi) + "/")) {
+    answer(exchange, refusal(404, "this host speaks /api/v1"));
+    return;
+  }
+  const std::string what = request.path.substr(kApi.size());
+  if (!request.host_key.empty()) {
+    serve_host(request, exchange);
+    return;
+  }
+  if (const auto refused = refusal_of_foreign(request)) {
+    answer(exchange, *refused);
+    return;
+  }
+  if (what == "/version" && request.method == "GET") {
+    answer(exchange, {.body = to_line({{"product", "mainstay"},
+                                       {"version", MAINSTAY_VERSION},
+                                       {"api", Json::array({"v1"})}})});
+    return;
+  }
+  if (what == "/session" && request.method == "POST") {
+    log_in(request, exchange);
+    return;
+  }
+  const std::string cookie = login_cookie(request.field("cookie"));
+  Logins::Entry* const login =
+      cookie.empty() ? nullptr : logins_.find(remote::digest_of(cookie), settings_.clock());
+  if (login == nullptr) {
+    answer(exchange, refusal(401, "nobody is logged in here", "log in"));
+    return;
+  }
+  serve(*login, request, exchange);
+}
+
+void Gate::serve(Logins::Entry& login, const remote::HttpRequest& request,
+                 const Exchange& exchange) {
+  const std::string what = request.path.substr(kApi.size());
+  if (what == "/session") {
+    remote::HttpResponse response =
+        http_response({.body = to_line({{"user", login.user}})}, std::string());
+    if (request.method == "DELETE") {
+      response.fields.emplace_back("Set-Cookie", set_cookie(""));
+      logins_.remove(remote::digest_of(login_cookie(request.field("cookie"))));
+    }
+    exchange->answer(response);
+    return;
+  }
+  if (what == "/events" && request.method == "GET") {
+    login.session->listen(exchange);
+    return;
+  }
+  login.session->ask({.method = request.method,
+                      .path = what,
+                      .query = request.query,
+                      .body = request.body,
+                      .if_match = request.field("if-match"),
+                      .repetition = request.field("idempotency-key")},
+                     [exchange, known = request.field("if-none-match")](
+                         const ApiResponse& response) { answer(exchange, response, known); });
+}
+
+/// Its key is its login: each request has a session of its own, and nothing stays open.
+void Gate::serve_host(const remote::HttpRequest& request, const Exchange& exchange) {
+  const std::string what = request.path.substr(kApi.size());
+  if (what == "/hosts" && request.method == "POST") {
+    log_in(request, exchange);
+    return;
+  }
+  if (what != "/hosts/self" || request.method != "POST") {
+    answer(exchange, refusal(404, "hosts may POST to /api/v1/hosts and /api/v1/hosts/self"));
+    return;
+  }
+  const auto session = std::make_shared<SessionLink>(io_);
+  session->log_in(
+      settings_.session_socket, HostLogin{request.host_key, request.from},
+      [exchange, session, body = request.body](const ApiResponse& response) {
+        if (response.status != 200) {
+          answer(exchange, response);
+          return;
+        }
+        session->ask({.method = "POST", .path = "/hosts/self", .query = {}, .body = body},
+                     [exchange, session](const ApiResponse& done) { answer(exchange, done); });
+      },
+      nullptr);
+}
+
+void Gate::log_in(const remote::HttpRequest& request, const Exchange& exchange) {
+  const bool is_host = !request.host_key.empty();
+  auto login = control::decode(request.body, "login", is_host ? read_host_login : read_login);
+  if (!login) {
+    answer(exchange, refusal(login.error()));
+    return;
+  }
+  const TimePoint now = settings_.clock();
+  if (const Duration delay = pace_.delay(request.from, now); delay > Duration::zero()) {
+    const auto seconds = std::chrono::ceil<std::chrono::seconds>(delay).count();
+    remote::HttpResponse later = http_response(
+        refusal(429, formatted("too many failed logins; try again in {} s", seconds)), "");
+    later.fields.emplace_back("Retry-After", std::to_string(seconds));
+    exchange->answer(later);
+    return;
+  }
+  if (checks_ >= kMostChecks) {
+    answer(exchange, refusal(503, "too many log in at once; try again"));
+    return;
+  }
+  pace_.tried(request.from, now);
+  ++checks_;
+  login->from = request.from;
+  login->host_key = request.host_key;
+  const auto session = std::make_shared<SessionLink>(io_);
+  session->log_in(
+      settings_.session_socket, *login,
+      [this, exchange, session, login = *login](const ApiResponse& response) {
+        on_login(response, login, session, exchange);
+      },
+      [this, raw = session.get()] { logins_.remove_session(raw); });
+}
+
+void Gate::on_login(const ApiResponse& response, const Login& login,
+                    const std::shared_ptr<SessionLink>& session, const Exchange& exchange) {
+  --checks_;
+  remote::HttpResponse http = http_response(response, "");
+  if (response.status == 200) {
+    pace_.succeeded(login.from);
+  }
+  if (response.status == 200 && login.host_key.empty()) {
+    const std::string cookie = remote::random_token();
+    logins_.add(remote::digest_of(cookie), login.user, session, settings_.clock());
+    http.fields.emplace_back("Set-Cookie", set_cookie(cookie));
+  }
+  exchange->answer(http);
+}
+
+void Gate::beat() {
+  const TimePoint now = settings_.clock();
+  logins_.expire(now);
+  logins_.for_each([now](Logins::Entry& login) {
+    login.session->beat();
+    if (login.session->has_listeners()) {
+      login.used = now;
+    }
+  });
+}
+
+ApiResponse Gate::page(const std::string& path) const {
+  const std::string name =
+      path == "/" ? "index.html" : path.substr(std::min<std::size_t>(1, path.size()));
+  const auto found = [&name](std::string content) {
+    std::string tag = remote::digest_of(content).substr(0, 16);
+    return ApiResponse{.body = std::move(content), .type = type_of(name), .tag = std::move(tag)};
+  };
+  if (!settings_.page_directory.empty() && !name.starts_with('.') &&
+      name.find('/') == std::string::npos) {
+    if (auto content = read_file(settings_.page_directory + "/" + name, kLongestFile)) {
+      return found(std::move(*content));
+    }
+  }
+  for (const PageFile& file : page_files()) {
+    if (settings_.page_directory.empty() && file.name == name) {
+      return found(std::string(file.content));
+    }
+  }
+  return {.status = 404,
+          .body = "There is no such page. The start is at /\n",
+          .type = "text/plain; charset=utf-8"};
+}
+
+}  // namespace mainstay::gate

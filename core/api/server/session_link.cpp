@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/api/server/session_link.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/api/server/browser.h"
+#include "core/base/json.h"
+
+namespace mainstay::gate {
+
+using boost::system::error_code;
+
+void SessionLink::log_in(const std::string& socket_path, const ToSession& who, Answered answered,
+                         std::function<void()> ended) {
+  FrameSocket::Socket socket(io_);
+  error_code failure;
+  socket.connect(FrameSocket::Socket::endpoint_type(socket_path), failure);
+  if (failure) {
+    answered(refusal(503, "the login service does not answer: " + failure.message(),
+                     "systemctl start mainstay-session.socket"));
+    return;
+  }
+  socket_ = std::make_shared<FrameSocket>(std::move(socket), kMaxMessage);
+  ended_ = std::move(ended);
+  asked_[next_id_++] = std::move(answered);
+  const std::weak_ptr<SessionLink> weak = weak_from_this();
+  socket_->start({.on_frame =
+                      [weak](const std::string& frame) {
+                        if (const auto self = weak.lock()) {
+                          self->on_frame(frame);
+                        }
+                      },
+                  .on_end =
+                      [weak] {
+                        if (const auto self = weak.lock()) {
+                          self->on_end(refusal(503, "the session has ended", "log in again"));
+                        }
+                      }});
+  socket_->send(encode(who));
+  patience_.expires_after(kLoginPatience);
+  patience_.async_wait([weak](const error_code& stopped) {
+    const auto self = weak.lock();
+    if (self && !stopped) {
+      self->on_end(refusal(504, "the login service does not answer within 20 seconds",
+                           "use an account of this host itself"));
+    }
+  });
+}
+
+void SessionLink::ask(ApiRequest request, Answered answered) {
+  if (asked_.size() >= kMostRequests) {
+    answered(refusal(429, "too many requests at once"));
+    return;
+  }
+  const std::uint64_t id = next_id_++;
+  request.id = id;
+  if (!socket_->send(encode(ToSession(std::move(request))))) {
+    answered(refusal(503, "too much is being asked already", "ask again in a moment"));
+    return;
+  }
+  asked_[id] = std::move(answered);
+}
+
+void SessionLink::listen(Listener listener) {
+  if (listeners_.size() >= kMostListeners) {
+    listener->answer(http_response(refusal(429, "too many pages listen already"), ""));
+    return;
+  }
+  listener->begin({.status = 200,
+                   .fields = {{"Content-Type", "text/event-stream"},
+                              {"X-Content-Type-Options", "nosniff"},
+                              {"Cache-Control", "no-store"}},
+                   .body = change_});
+  if (listeners_.empty()) {
+    socket_->send(encode(ToSession(Watch{true})));
+  }
+  listeners_.push_back(std::move(listener));
+}
+
+void SessionLink::beat() {
+  if (listeners_.empty()) {
+    return;
+  }
+  std::erase_if(listeners_, [](const Listener& listener) { return !listener->is_open(); });
+  for (const Listener& listener : listeners_) {
+    listener->send("event: alive\ndata: {}\n\n");
+  }
+  if (listeners_.empty()) {
+    change_.clear();
+    socket_->send(encode(ToSession(Watch{false})));
+  }
+}
+
+SessionLink::~SessionLink() {
+  if (socket_) {
+    socket_->close();
+  }
+}
+
+void SessionLink::close() {
+  patience_.cancel();
+  if (socket_) {
+    socket_->close();
+  }
+}
+
+void SessionLink::on_frame(const std::string& frame) {
+  const auto message = decode_to_gate(frame);
+  if (!message) {
+    on_end(refusal(message.error()));
+    return;
+  }
+  if (const auto* const changed = std::get_if<Changed>(&*message)) {
+    change_ = "event: changed\ndata: " + to_line({{"version", changed->version}}) + "\n\n";
+    for (const Listener& listener : listeners_) {
+      listener->send(change_);
+    }
+    return;
+  }
+  const auto& response = std::get<ApiResponse>(*message);
+  const auto asked = asked_.find(response.id);
+  if (asked == asked_.end()) {
+    return;
+  }
+  if (response.id == 0) {
+    patience_.cancel();
+  }
+  const Answered answered = std::move(asked->second);
+  asked_.erase(asked);
+  answered(response);
+}
+
+void SessionLink::on_end(const ApiResponse& reason) {
+  close();
+  for (const auto& [id, answered] : std::exchange(asked_, {})) {
+    answered(reason);
+  }
+  if (const auto ended = std::exchange(ended_, nullptr)) {
+    ended();
+  }
+}
+
+}  // namespace mainstay::gate

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+// The gate's end of one login: its requests, and the browsers that listen for changes.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/steady_timer.hpp>
+
+#include "core/api/session/frame_socket.h"
+#include "core/api/session/messages.h"
+#include "core/api/transport/https_server.h"
+
+namespace mainstay::gate {
+
+/// Threading: reactor only. The session ends when this is closed or gone.
+class SessionLink : public std::enable_shared_from_this<SessionLink> {
+ public:
+  using Answered = std::function<void(const ApiResponse& response)>;
+  using Listener = std::shared_ptr<remote::HttpsServer::Exchange>;
+  static constexpr std::chrono::seconds kLoginPatience{20};
+  static constexpr std::size_t kMostRequests = 32;  ///< at once
+  static constexpr std::size_t kMostListeners = 8;
+
+  explicit SessionLink(boost::asio::io_context& io) : io_(io), patience_(io) {}
+  SessionLink(const SessionLink&) = delete;
+  SessionLink& operator=(const SessionLink&) = delete;
+  ~SessionLink();
+
+  /// `who`: Login or HostLogin. `ended` is called if the session ends by itself later on.
+  void log_in(const std::string& socket_path, const ToSession& who, Answered answered,
+              std::function<void()> ended);
+  /// `request.id` is for this class to fill in.
+  void ask(ApiRequest request, Answered answered);
+  /// It hears of the state's version now, and whenever that changes.
+  void listen(Listener listener);
+  /// Tells listeners that the connection lives, by an event that a page can see, and forgets those
+  /// that have gone.
+  void beat();
+  bool has_listeners() const { return !listeners_.empty(); }
+  void close();
+
+ private:
+  void on_frame(const std::string& frame);
+  void on_end(const ApiResponse& reason);
+
+  boost::asio::io_context& io_;
+  boost::asio::steady_timer patience_;
+  std::shared_ptr<FrameSocket> socket_;
+  std::function<void()> ended_;
+  std::uint64_t next_id_ = 0;
+  std::map<std::uint64_t, Answered> asked_;
+  std::vector<Listener> listeners_;
+  std::string change_;  ///< the last event; empty: none yet
+};
+
+}  // namespace mainstay::gate

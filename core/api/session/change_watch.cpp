@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/api/session/change_watch.h"
+
+#include "core/ipc/protocol.h"
+
+namespace mainstay::gate {
+
+using boost::system::error_code;
+
+namespace {
+constexpr std::size_t kLongestAnswer = 64UL << 10U;
+}
+
+void ChangeWatch::hang_up() {
+  if (socket_) {
+    socket_->close();
+    socket_.reset();
+  }
+}
+
+void ChangeWatch::turn(bool on) {
+  pause_.cancel();
+  hang_up();
+  seen_.clear();
+  told_once_ = false;
+  if (on) {
+    connect();
+  }
+}
+
+void ChangeWatch::connect() {
+  FrameSocket::Socket socket(io_);
+  error_code failure;
+  socket.connect(FrameSocket::Socket::endpoint_type(path_), failure);
+  if (failure) {
+    on_silence();
+    return;
+  }
+  socket_ = std::make_shared<FrameSocket>(std::move(socket), kLongestAnswer);
+  socket_->start({.on_frame = [this](const std::string& frame) { on_answer(frame); },
+                  .on_end = [this] { on_silence(); }});
+  ask_after(seen_);
+}
+
+void ChangeWatch::ask_after(const std::string& version) {
+  socket_->send(control::encode(control::AwaitChange{version}));
+}
+
+void ChangeWatch::on_answer(const std::string& frame) {
+  const auto reply = control::decode_reply(frame);
+  if (!reply || reply->error) {
+    socket_->close();
+    on_silence();
+    return;
+  }
+  pause_.expires_after(told_once_ ? kPause : std::chrono::milliseconds::zero());
+  pause_.async_wait([this, version = reply->detail](const error_code& stopped) {
+    if (!stopped && socket_) {  // a timer that has run out cannot be cancelled
+      ask_after(version);
+      tell(version);
+    }
+  });
+}
+
+void ChangeWatch::on_silence() {
+  socket_.reset();
+  tell("");
+  pause_.expires_after(kRetry);
+  pause_.async_wait([this](const error_code& stopped) {
+    if (!stopped) {
+      connect();
+    }
+  });
+}
+
+void ChangeWatch::tell(const std::string& version) {
+  if (version != seen_ || !told_once_) {
+    seen_ = version;
+    told_once_ = true;
+    told_(version);
+  }
+}
+
+}  // namespace mainstay::gate

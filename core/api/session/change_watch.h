@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+// Hears from mainstayd when the cluster's state changes.
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <string>
+
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/steady_timer.hpp>
+
+#include "core/api/session/frame_socket.h"
+
+namespace mainstay::gate {
+
+/// Threading: reactor only. One question at a time on the control socket, while it is on.
+class ChangeWatch {
+ public:
+  /// `version` is empty while mainstayd does not answer.
+  using Told = std::function<void(const std::string& version)>;
+  /// A change is told this much later, with those that followed it: a recovery is many, each page
+  /// asks for all of the state, and the host has better things to do just then.
+  static constexpr std::chrono::milliseconds kPause{400};
+  static constexpr std::chrono::seconds kRetry{2};
+
+  ChangeWatch(boost::asio::io_context& io, std::string socket_path, Told told)
+      : io_(io), pause_(io), path_(std::move(socket_path)), told_(std::move(told)) {}
+  ChangeWatch(const ChangeWatch&) = delete;
+  ChangeWatch& operator=(const ChangeWatch&) = delete;
+  ~ChangeWatch() { hang_up(); }
+
+  void turn(bool on);
+
+ private:
+  void hang_up();
+  void connect();
+  void ask_after(const std::string& version);
+  void on_answer(const std::string& frame);
+  void on_silence();
+  void tell(const std::string& version);
+
+  boost::asio::io_context& io_;
+  boost::asio::steady_timer pause_;
+  std::string path_;
+  Told told_;
+  std::shared_ptr<FrameSocket> socket_;
+  std::string seen_;
+  bool told_once_ = false;
+};
+
+}  // namespace mainstay::gate

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+// Frames (core/ipc) over a local socket, for an event loop.
+#pragma once
+
+#include <array>
+#include <functional>
+#include <memory>
+#include <string>
+#include <string_view>
+
+#include <boost/asio/local/stream_protocol.hpp>
+
+namespace mainstay::gate {
+
+/// Threading: reactor only. Lives as long as it is open or somebody holds it; the callbacks are
+/// never called from inside send() or close(), and not after close().
+class FrameSocket : public std::enable_shared_from_this<FrameSocket> {
+ public:
+  using Socket = boost::asio::local::stream_protocol::socket;
+
+  /// `longest`: of one frame, and of all that wait to be written.
+  FrameSocket(Socket socket, std::size_t longest) : socket_(std::move(socket)), longest_(longest) {}
+
+  struct Handlers {
+    std::function<void(const std::string& frame)> on_frame;
+    std::function<void()> on_end;  ///< the other end has gone, or sends what is too long
+  };
+  void start(Handlers handlers);
+  /// False, and nothing is sent: it is too long, or the other end has too much to read already.
+  bool send(std::string_view body);
+  void close();
+
+ private:
+  void read_header();
+  void read_body();
+  void write();
+  void fail();
+
+  Socket socket_;
+  std::size_t longest_;
+  Handlers handlers_;
+  std::array<unsigned char, 4> header_{};
+  std::string in_;
+  std::string out_;      // being written
+  std::string waiting_;  // to be written next
+  bool open_ = true;
+};
+
+}  // namespace mainstay::gate

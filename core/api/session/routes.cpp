@@ -1,0 +1,283 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/api/session/routes.h"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <functional>
+#include <optional>
+#include <string_view>
+#include <utility>
+
+#include "core/base/json.h"
+#include "core/base/secrets.h"
+#include "core/ipc/json_fields.h"
+
+namespace mainstay::gate {
+namespace {
+
+using Words = std::vector<std::string>;
+
+// Exit codes of the command, as its manual has them.
+constexpr int kBadUsage = 2;
+constexpr int kOtherVersion = 3;
+constexpr int kOtherPlan = 4;
+
+constexpr std::size_t kMostWords = 1024;
+
+/// Equal for equal states: the moment of the question is none of them.
+std::string tag_of_status(const std::string& json) {
+  const std::size_t begin = std::min(json.find("\"last_updated\""), json.size());
+  const std::size_t end = std::min(json.find('\n', begin), json.size());
+  const std::hash<std::string_view> hash;
+  const std::string_view text = json;
+  return std::to_string(hash(text.substr(0, begin))) + "-" + std::to_string(hash(text.substr(end)));
+}
+
+ApiResponse status(const CommandResult& result) {
+  return {.body = result.output, .tag = tag_of_status(result.output)};
+}
+
+ApiResponse json(const CommandResult& result) {
+  return {.body = result.output};
+}
+
+ApiResponse xml(const CommandResult& result) {
+  return {.body = result.output, .type = "application/xml"};
+}
+
+/// What the command tells while it works: its warnings, and all else.
+ApiResponse done(const CommandResult& result) {
+  Json messages = Json::array();
+  Json warnings = Json::array();
+  Json answer;
+  std::string_view rest = result.complaints;
+  while (!rest.empty()) {
+    const std::size_t end = std::min(rest.find('\n'), rest.size());
+    const std::string line(rest.substr(0, end));
+    rest.remove_prefix(std::min(end + 1, rest.size()));
+    if (constexpr std::string_view kMark = "Version: "; line.starts_with(kMark)) {
+      answer["version"] = line.substr(kMark.size());
+    } else if (constexpr std::string_view kWarning = "Warning: "; line.starts_with(kWarning)) {
+      warnings.push_back(line.substr(kWarning.size()));
+    } else if (!line.empty()) {
+      messages.push_back(line);
+    }
+  }
+  answer["messages"] = std::move(messages);
+  answer["warnings"] = std::move(warnings);
+  if (!result.output.empty()) {
+    answer["output"] = result.output;
+  }
+  return {.body = to_line(answer)};
+}
+
+int hexadecimal(char digit) {
+  int value = -1;
+  std::from_chars(&digit, &digit + 1, value, 16);
+  return value;
+}
+
+/// "%41%2" is "A%2".
+std::string unescaped(std::string_view text) {
+  std::string plain;
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    const bool escape = text[i] == '%' && i + 2 < text.size() && hexadecimal(text[i + 1]) >= 0 &&
+                        hexadecimal(text[i + 2]) >= 0;
+    if (escape) {
+      plain += static_cast<char>(hexadecimal(text[i + 1]) * 16 + hexadecimal(text[i + 2]));
+      i += 2;
+    } else {
+      plain += text[i] == '+' ? ' ' : text[i];
+    }
+  }
+  return plain;
+}
+
+/// "--since=…" for each of the names that the query has.
+Words options_of(std::string_view query, std::span<const std::string_view> names) {
+  Words options;
+  while (!query.empty()) {
+    const std::size_t end = std::min(query.find('&'), query.size());
+    const std::string_view part = query.substr(0, end);
+    const std::size_t equals = std::min(part.find('='), part.size());
+    query.remove_prefix(std::min(end + 1, query.size()));
+    if (std::find(names.begin(), names.end(), part.substr(0, equals)) != names.end()) {
+      options.push_back("--" + std::string(part.substr(0, equals)) + "=" +
+                        unescaped(part.substr(std::min(equals + 1, part.size()))));
+    }
+  }
+  return options;
+}
+
+struct Question {
+  std::string_view path;  ///< one that ends in "/" is followed by a name
+  Words words;            ///< the name takes the place of "*"
+  ApiResponse (*respond)(const CommandResult& result) = json;
+};
+
+const std::vector<Question>& questions() {
+  static const std::vector<Question> all = {{"/status", {"status", "--json"}, status},
+                                            {"/history", {"events", "--json"}},
+                                            {"/explain/", {"explain", "*", "--json"}},
+                                            {"/agents", {"agents", "--json"}},
+                                            {"/agents/", {"resource", "describe", "*", "--json"}},
+                                            {"/options", {"property", "describe", "--json"}},
+                                            {"/cib", {"cib"}, xml}};
+  return all;
+}
+
+bool is_asked(const Question& question, const std::string& path) {
+  return question.path.ends_with('/')
+             ? path.size() > question.path.size() && path.starts_with(question.path)
+             : path == question.path;
+}
+
+Result<Call> question_for(const ApiRequest& request) {
+  const auto question =
+      std::find_if(questions().begin(), questions().end(),
+                   [&](const Question& each) { return is_asked(each, request.path); });
+  if (question == questions().end()) {
+    return fail(Errc::not_found, "/api/v1" + request.path + " does not exist");
+  }
+  if (request.method != "GET" && request.method != "HEAD") {
+    return fail(Errc::invalid_input, "/api/v1" + request.path + " can only be read (GET)");
+  }
+  Call call{question->words, question->respond};
+  const std::string name = unescaped(request.path.substr(question->path.size()));
+  if (name.starts_with('-')) {
+    return fail(Errc::not_found, "there is nothing named '" + name + "'");
+  }
+  std::replace(call.words.begin(), call.words.end(), std::string("*"), name);
+  static constexpr auto kPeriod = std::to_array<std::string_view>({"since", "until"});
+  if (request.path == "/history") {
+    const Words period = options_of(request.query, kPeriod);
+    call.words.insert(call.words.end(), period.begin(), period.end());
+  }
+  return call;
+}
+
+struct Order {
+  Words words;
+  std::string plan;
+  std::string reason;
+};
+
+Order read_order(const Json& json) {
+  Order order{.words = control::texts(json, "words"), .plan = {}, .reason = {}};
+  if (order.words.empty() || order.words.size() > kMostWords) {
+    throw control::Malformed{R"('words' is a command, such as ["node","standby","node2"])"};
+  }
+  for (auto [name, value] : {std::pair("plan", &order.plan), std::pair("reason", &order.reason)}) {
+    if (json.contains(name) && !json.at(name).is_null()) {
+      *value = control::text(json, name);
+    }
+  }
+  return order;
+}
+
+/// "W/" and quotes go.
+std::string version_in(std::string_view if_match) {
+  const std::size_t begin = if_match.find('"');
+  const std::size_t end = if_match.rfind('"');
+  return begin < end && end != std::string_view::npos
+             ? std::string(if_match.substr(begin + 1, end - begin - 1))
+             : std::string(if_match == "*" ? "" : if_match);
+}
+
+/// For the log: values may be secrets, and mainstayd logs those that are none.
+std::string summary_of(const Words& words) {
+  std::string summary;
+  bool is_secret = false;  // of `host auth`, which is refused but logged all the same
+  for (const std::string& word : words) {
+    const std::string shown = is_secret                ? kHiddenSecret
+                              : word.starts_with("-p") ? "-p"
+                                                       : word.substr(0, word.find('='));
+    summary += (summary.empty() ? "" : " ") + shown;
+    is_secret = word == "-p" || word == "--code";
+  }
+  return summary;
+}
+
+Result<Call> order_for(const ApiRequest& request) {
+  if (request.method != "POST") {
+    return fail(Errc::invalid_input, "/api/v1" + request.path + " wants POST");
+  }
+  auto order = control::decode(request.body, "command", read_order);
+  if (!order) {
+    return order.error();
+  }
+  if (request.path == "/plan") {
+    Call plan{{"--plan=json"}, json};
+    plan.words.insert(plan.words.end(), order->words.begin(), order->words.end());
+    return plan;
+  }
+  Call call{
+      .words = {}, .respond = done, .change = summary_of(order->words), .reason = order->reason};
+  if (const std::string version = version_in(request.if_match); !version.empty()) {
+    call.words.push_back("--if-version=" + version);
+  }
+  if (!request.repetition.empty()) {
+    call.words.push_back("--once=" + request.repetition);
+  }
+  if (!order->plan.empty()) {
+    call.words.push_back("--if-plan=" + order->plan);
+  }
+  call.words.insert(call.words.end(), order->words.begin(), order->words.end());
+  return call;
+}
+
+struct Complaint {
+  int code = 0;  ///< an Errc's; 0: none of ours
+  std::string message;
+};
+
+/// From the line that says what is wrong: "Error: …", or "Error 5: …" with the number of an Errc.
+std::optional<Complaint> complaint_in(const std::string& complaints) {
+  constexpr std::string_view kMark = "\nError";
+  const std::string text = "\n" + complaints;
+  const std::size_t begin = text.find(kMark);
+  const std::size_t colon = text.find(": ", begin);
+  if (begin == std::string::npos || colon == std::string::npos) {
+    return std::nullopt;
+  }
+  Complaint complaint;
+  const std::size_t number = begin + kMark.size() + 1;
+  if (number < colon) {
+    std::from_chars(text.data() + number, text.data() + colon, complaint.code);
+  }
+  complaint.message = text.substr(colon + 2);
+  complaint.message.erase(complaint.message.find_last_not_of('\n') + 1);
+  return complaint;
+}
+
+ApiResponse refusal_of(const CommandResult& result) {
+  const auto complaint = complaint_in(result.complaints);
+  if (!complaint) {
+    return refusal(500, result.complaints.empty() ? "mainstay has failed" : result.complaints);
+  }
+  if (result.exit_status == kOtherVersion) {
+    return refusal(412, complaint->message, "look at the new state, and ask again");
+  }
+  if (result.exit_status == kOtherPlan) {
+    Json body = parse_json(refusal(409, complaint->message, "look at the new plan").body);
+    body["plan"] = parse_json(result.output);
+    return {.status = 409, .body = to_line(body)};
+  }
+  const Errc code =
+      result.exit_status == kBadUsage ? Errc::invalid_input : static_cast<Errc>(complaint->code);
+  return refusal(fail(code, complaint->message));
+}
+
+}  // namespace
+
+Result<Call> call_for(const ApiRequest& request) {
+  return request.path == "/plan" || request.path == "/commands" ? order_for(request)
+                                                                : question_for(request);
+}
+
+ApiResponse response_of(const Call& call, const CommandResult& result) {
+  return result.exit_status == 0 ? call.respond(result) : refusal_of(result);
+}
+
+}  // namespace mainstay::gate

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the API's requests are in the words of the command `mainstay`, and what its answers are in
+// the API's.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "core/api/session/command_run.h"
+#include "core/api/session/messages.h"
+#include "core/base/result.h"
+
+namespace mainstay::gate {
+
+struct Call {
+  std::vector<std::string> words;                                 ///< for `mainstay`
+  ApiResponse (*respond)(const CommandResult& result) = nullptr;  ///< where it has exited with 0
+  /// What it changes, without values; empty: it only asks. Changes are logged, and done once for
+  /// one Idempotency-Key.
+  std::string change = {};
+  std::string reason = {};  ///< why the user does it
+};
+
+/// Errors: Errc::not_found, invalid_input: there is no such request.
+Result<Call> call_for(const ApiRequest& request);
+
+ApiResponse response_of(const Call& call, const CommandResult& result);
+
+}  // namespace mainstay::gate

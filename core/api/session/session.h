@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+// One login: says who it is, then runs the command `mainstay` for each of its requests; or, for a
+// known host, what hosts may do to each other.
+#pragma once
+
+#include <deque>
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include <boost/asio/io_context.hpp>
+
+#include "core/api/session/change_watch.h"
+#include "core/api/session/command_run.h"
+#include "core/api/session/frame_socket.h"
+#include "core/api/session/routes.h"
+#include "core/base/time.h"
+
+namespace mainstay::gate {
+
+/// Threading: reactor only. The loop ends with the connection to the gate.
+class Session {
+ public:
+  static constexpr std::size_t kMostCommands = 4;  ///< at once; others wait
+  static constexpr std::size_t kMostWaiting = 32;
+  static constexpr std::size_t kMostPast = 64;
+
+  struct Settings {
+    std::string command;         ///< the program `mainstay`
+    std::string control_socket;  ///< mainstayd's
+    std::string pam_directory;   ///< empty: the system's
+    std::string known_hosts;     ///< file
+    std::string invitations;     ///< directory
+    std::function<TimePoint()> clock;
+  };
+
+  Session(boost::asio::io_context& io, FrameSocket::Socket gate, Settings settings);
+
+ private:
+  struct Waiting {
+    std::uint64_t id;
+    Call call;
+    std::string repetition = {};
+    std::string input = {};  ///< of the command
+  };
+  /// What came of a change, for those who ask again because they did not hear of it.
+  struct Past {
+    std::string repetition;
+    std::optional<ApiResponse> response;  ///< none yet
+    std::vector<std::uint64_t> waiting;   ///< who asked again before
+  };
+
+  void on_message(const ToSession& message);
+  void log_in(const Login& login);
+  void log_in(const HostLogin& host);
+  Result<std::string> identify(const Login& login) const;
+  void on_order(const ApiRequest& request);
+  void on_request(const ApiRequest& request);
+  bool is_repeated(const ApiRequest& request);
+  void start(Waiting request);
+  void run_next();
+  void finish(const Waiting& request, const CommandResult& result);
+  void log_order(const ApiResponse& response) const;
+  void answer(std::uint64_t id, ApiResponse response);
+  void tell(const ToGate& message);
+
+  boost::asio::io_context& io_;
+  Settings settings_;
+  std::shared_ptr<FrameSocket> gate_;
+  ChangeWatch watch_;
+  bool greeted_ = false;
+  Login login_;       ///< without the password; no user: it is no person
+  std::string host_;  ///< the name of a known host
+  std::deque<Past> past_;
+  std::deque<Waiting> waiting_;
+  std::map<std::uint64_t, std::unique_ptr<CommandRun>> running_;
+};
+
+}  // namespace mainstay::gate

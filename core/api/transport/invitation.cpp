@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/api/transport/invitation.h"
+
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <cctype>
+#include <charconv>
+#include <cstdint>
+#include <filesystem>
+
+#include "core/api/transport/tokens.h"
+#include "core/base/read_file.h"
+#include "core/base/write_file.h"
+
+namespace mainstay::remote {
+namespace {
+
+constexpr std::size_t kSecretDigits = 16;
+constexpr std::size_t kShownKeyDigits = 24;
+constexpr std::size_t kLongestFile = 64;
+
+/// Named by the secret's digest: neither the directory nor the time of a search tells a secret.
+std::string file_of(const std::string& directory, std::string_view secret) {
+  return directory + "/" + digest_of(secret);
+}
+
+bool is_valid(const std::string& path, TimePoint now) {
+  const std::string text = read_file(path, kLongestFile).value_or("");
+  std::int64_t end = 0;
+  std::from_chars(text.data(), text.data() + text.size(), end);
+  return now < TimePoint(Duration(end));
+}
+
+}  // namespace
+
+std::string invitation_code(const Invitation& invitation) {
+  return in_groups(invitation.secret + invitation.key);
+}
+
+Result<Invitation> parse_invitation(std::string_view code) {
+  std::string digits;
+  for (const char each : code) {
+    const auto byte = static_cast<unsigned char>(each);
+    if (std::isxdigit(byte) != 0) {
+      digits += static_cast<char>(std::tolower(byte));
+    } else if (each != '-' && each != ' ') {
+      digits.clear();
+      break;
+    }
+  }
+  if (digits.size() != kSecretDigits + kShownKeyDigits) {
+    return fail(Errc::invalid_input,
+                "a code has ten groups of four digits, as 'mainstay host invite' prints it there");
+  }
+  return Invitation{digits.substr(0, kSecretDigits), digits.substr(kSecretDigits)};
+}
+
+Result<Invitation> invite(const std::string& directory, const std::string& key, TimePoint now) {
+  std::error_code failure;
+  std::filesystem::create_directories(directory, failure);
+  if (::chmod(directory.c_str(), 0700) != 0) {
+    return fail_errno("use " + directory);
+  }
+  for (const auto& old : std::filesystem::directory_iterator(directory, failure)) {
+    if (!is_valid(old.path(), now)) {
+      std::filesystem::remove(old.path(), failure);
+    }
+  }
+  Invitation invitation{random_token().substr(0, kSecretDigits), key.substr(0, kShownKeyDigits)};
+  const std::string end = std::to_string((now + kInvitationLife).time_since_epoch().count());
+  const Status written = write_file(file_of(directory, invitation.secret), end, 0600);
+  return written ? Result<Invitation>(std::move(invitation)) : written.error();
+}
+
+Status use_invitation(const std::string& directory, std::string_view secret, TimePoint now) {
+  const std::string path = file_of(directory, secret);
+  const bool valid = is_valid(path, now);
+  // Of two who come at once one removes it.
+  if (::unlink(path.c_str()) != 0 || !valid) {
+    return fail(Errc::permission_denied,
+                "the code is wrong, was used already, or is older than 15 minutes");
+  }
+  return Done{};
+}
+
+}  // namespace mainstay::remote

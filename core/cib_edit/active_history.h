@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+// Resources that the history shows as possibly active. For an offline node that history is the only
+// evidence, because no probe can restore it, so commands must not erase it.
+#pragma once
+
+#include <string>
+
+#include "core/cib/document.h"
+#include "core/cib_edit/words.h"
+
+namespace mainstay::command {
+
+/// Whether a <node_state> says that the node or its daemon has left the cluster.
+bool is_offline(const pugi::xml_node& node_state);
+
+/// Whether the resource of an <lrm_resource> may be active: true unless its latest operation is a
+/// successful stop, or a probe that did not find it.
+bool may_be_active(const pugi::xml_node& lrm_resource);
+
+/// The resources that may be active on `node` if it is offline; empty if it is online or unknown.
+Words active_while_offline(const cib::Document& cib, const std::string& node);
+
+/// "node1 is offline and 'VIP' may still be active there".
+std::string offline_active_text(const std::string& node, const Words& resources);
+
+/// The sentence that tells how to prove that an offline node runs nothing.
+std::string offline_active_remedy(const std::string& node);
+
+}  // namespace mainstay::command

@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cib_edit/attributes.h"
+
+#include <array>
+#include <string_view>
+
+#include <pugixml.hpp>
+
+#include "core/base/check.h"
+#include "core/cib_edit/cib_index.h"
+#include "core/cib_edit/defaults.h"
+
+namespace mainstay::command {
+namespace {
+
+using Section = AttributePlace::Section;
+
+struct Row {
+  Section section;
+  const char* name;  ///< as Pacemaker's tools say it
+  const char* set_tag;
+  // The id of a set that has to be made: these around the owner's id, which sections have none of.
+  const char* before_id;
+  const char* after_id;
+};
+
+constexpr std::array<Row, 9> kRows{{
+    {Section::status, "status", "instance_attributes", "status-", ""},
+    {Section::nodes, "nodes", "instance_attributes", "nodes-", ""},
+    {Section::utilization, "nodes", "utilization", "nodes-", "-utilization"},
+    {Section::crm_config, "crm_config", "cluster_property_set", "cib-bootstrap-options", ""},
+    {Section::rsc_defaults, "rsc_defaults", "meta_attributes", "rsc-options", ""},
+    {Section::op_defaults, "op_defaults", "meta_attributes", "op-options", ""},
+    {Section::parameters, "resources", "instance_attributes", "", "-instance_attributes"},
+    {Section::meta, "resources", "meta_attributes", "", "-meta_attributes"},
+    {Section::capacity, "resources", "utilization", "", "-utilization"},
+}};
+
+const Row& row_of(Section section) {
+  return kRows.at(static_cast<std::size_t>(section));
+}
+
+/// Null if there is none.
+pugi::xml_node owner_of(const cib::Document& cib, const AttributePlace& place) {
+  switch (place.section) {
+    case Section::status: {
+      const pugi::xml_node state = cib.root().child("status").find_child_by_attribute(
+          "node_state", "uname", place.owner.c_str());
+      // They end with the node's stay in the cluster: MariaDB's agent asks for the scores of all.
+      const bool is_gone = state.attribute("crmd").value() == std::string_view("offline");
+      return is_gone ? pugi::xml_node() : state.child("transient_attributes");
+    }
+    case Section::nodes:
+    case Section::utilization:
+      return find_node(cib, place.owner);
+    case Section::parameters:
+    case Section::meta:
+    case Section::capacity:
+      return find_resource(cib, place.owner);
+    default:
+      return section(cib, row_of(place.section).name);
+  }
+}
+
+std::string id_for_set(const AttributePlace& place, const pugi::xml_node& owner) {
+  const Row& row = row_of(place.section);
+  return place.set_id.empty()
+             ? row.before_id + std::string(owner.attribute("id").value()) + row.after_id
+             : place.set_id;
+}
+
+void name_new_pair(cib::Change& change, const std::string& id) {
+  for (cib::Edit& edit : change) {
+    pugi::xml_document made;
+    made.load_string(edit.xml.c_str());
+    if (pugi::xml_node pair = made.find_node(
+            [](const pugi::xml_node& node) { return node.name() == std::string_view("nvpair"); })) {
+      pair.attribute("id") = id.c_str();
+      edit.xml = xml_text(made.first_child());
+    }
+  }
+}
+
+}  // namespace
+
+const char* section_name(Section section) {
+  return row_of(section).name;
+}
+
+std::vector<StoredAttribute> stored_attributes(const cib::Document& cib,
+                                               const AttributePlace& place,
+                                               const std::string& name) {
+  std::vector<StoredAttribute> found;
+  for (const pugi::xml_node set : owner_of(cib, place).children(row_of(place.section).set_tag)) {
+    if (!place.set_id.empty() && place.set_id != set.attribute("id").value()) {
+      continue;
+    }
+    for (const pugi::xml_node pair : set.children("nvpair")) {
+      if (name.empty() || name == pair.attribute("name").value()) {
+        found.push_back({id_of(pair), id_of(set), pair.attribute("name").value(),
+                         pair.attribute("value").value()});
+      }
+    }
+  }
+  return found;
+}
+
+std::vector<NameAndValue> attributes_at(const cib::Document& cib, const AttributePlace& place,
+                                        const std::string& name) {
+  std::vector<NameAndValue> found;
+  for (StoredAttribute& each : stored_attributes(cib, place, name)) {
+    found.emplace_back(std::move(each.name), std::move(each.value));
+  }
+  return found;
+}
+
+Result<CibChange> set_attributes(const cib::Document& cib, const AttributePlace& place,
+                                 const Options& values) {
+  MAINSTAY_CHECK(place.section != Section::status);
+  const Row& row = row_of(place.section);
+  const pugi::xml_node owner = owner_of(cib, place);
+  if (!owner && !place.owner.empty()) {
+    return place.section == Section::nodes || place.section == Section::utilization
+               ? no_such_node(place.owner)
+               : no_such_resource(place.owner);
+  }
+  auto change = owner ? CibChange{} : set_defaults(cib, row.name, values);
+  if (owner) {
+    set_nvpairs(change->edits, cib, owner, row.set_tag, id_for_set(place, owner), values,
+                place.set_id.empty() ? SetChoice::first : SetChoice::of_that_id);
+  }
+  if (change && !place.pair_id.empty()) {
+    name_new_pair(change->edits, place.pair_id);
+  }
+  return change;
+}
+
+}  // namespace mainstay::command

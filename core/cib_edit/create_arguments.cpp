@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: Apache-2.0
+// The grammar of `resource create`: keywords such as op, meta and clone each begin a part.
+#include <algorithm>
+#include <iterator>
+#include <string_view>
+
+#include "core/cib_edit/create_resource.h"
+
+namespace mainstay::command {
+namespace {
+
+bool is_keyword(std::string_view word) {
+  return word == "op" || word == "meta" || word == "clone" || word == "promotable" ||
+         word == "master" || word == "bundle";
+}
+
+/// "monitor interval=10s timeout=5s start timeout=30s": a word without "=" begins an operation.
+Status read_operations(const Words& words, std::vector<OperationArguments>& operations) {
+  for (const std::string& word : words) {
+    if (word.find('=') == std::string::npos) {
+      operations.push_back({word, {}});
+      continue;
+    }
+    if (operations.empty()) {
+      return fail(Errc::invalid_input, "'" + word + "' does not appear to be a valid action name");
+    }
+    auto option = split_option(word);
+    if (!option) {
+      return option.error();
+    }
+    const auto [known, is_new] = operations.back().options.insert(*option);
+    if (!is_new && known->second != option->second) {
+      return fail(Errc::invalid_input, "duplicate option '" + option->first +
+                                           "' with different values '" + known->second + "' and '" +
+                                           option->second + "'");
+    }
+  }
+  const bool is_whole =
+      !operations.empty() && std::none_of(operations.begin(), operations.end(),
+                                          [](const auto& each) { return each.options.empty(); });
+  return is_whole
+             ? Status(Done{})
+             : fail(Errc::invalid_input,
+                    "When using 'op' you must specify an operation name and at least one option");
+}
+
+Status read_into(Options& target, const Words& words) {
+  auto options = parse_options(words);
+  if (!options) {
+    return options.error();
+  }
+  target.merge(*options);
+  return Done{};
+}
+
+Status read_clone(CreateArguments& arguments, Words words, bool promotable) {
+  arguments.clone = true;
+  arguments.promotable = promotable;
+  if (!words.empty() && words[0].find('=') == std::string::npos) {
+    arguments.clone_id = words[0];
+    words.erase(words.begin());
+  }
+  Status read = read_into(arguments.clone_meta, words);
+  return read && promotable && arguments.clone_meta.contains("promotable")
+             ? fail(Errc::invalid_input,
+                    "you cannot specify both promotable option and promotable keyword")
+             : read;
+}
+
+Status read_part(CreateArguments& arguments, const std::string& keyword, const Words& words) {
+  if (keyword.empty()) {
+    return read_into(arguments.parameters, words);
+  }
+  if (keyword == "op") {
+    return read_operations(words, arguments.operations);
+  }
+  if (keyword == "meta") {
+    return read_into(arguments.meta, words);
+  }
+  if (keyword == "bundle") {
+    if (words.size() != 1) {
+      return fail(Errc::invalid_input, "'bundle' wants the id of a bundle");
+    }
+    arguments.bundle = words[0];
+    return Done{};
+  }
+  return read_clone(arguments, words, keyword != "clone");
+}
+
+}  // namespace
+
+Result<CreateArguments> parse_create(const Words& words) {
+  if (words.size() < 2) {
+    return fail(Errc::invalid_input,
+                "resource create wants a resource id and an agent: resource create ID "
+                "CLASS:[PROVIDER:]TYPE [NAME=VALUE]…");
+  }
+  CreateArguments arguments;
+  arguments.id = words[0];
+  arguments.agent = words[1];
+  std::string keyword;
+  for (auto word = words.begin() + 2;;) {
+    const auto end = std::find_if(word, words.end(), is_keyword);
+    const auto status = read_part(arguments, keyword, Words(word, end));
+    if (!status) {
+      return status.error();
+    }
+    if (end == words.end()) {
+      return arguments;
+    }
+    keyword = *end;
+    word = std::next(end);
+  }
+}
+
+}  // namespace mainstay::command

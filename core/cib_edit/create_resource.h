@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+// `resource create`: its grammar, the checks against the agent's meta-data, and the XML, the same
+// as pcs 0.11 writes.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/agent/agent_info.h"
+#include "core/cib_edit/operations.h"
+#include "core/model/agent_name.h"
+
+namespace mainstay::command {
+
+struct CreateArguments {
+  std::string id;
+  std::string agent;
+  Options parameters;
+  std::vector<OperationArguments> operations;
+  Options meta;
+  bool clone = false;
+  bool promotable = false;
+  std::string clone_id;  ///< empty: ID-clone
+  Options clone_meta;
+  std::string group;
+  std::string bundle;
+  std::string before;
+  std::string after;
+  bool disabled = false;
+  bool no_default_ops = false;
+  bool force = false;
+};
+
+/// The words after "create": ID AGENT [k=v…] [op NAME k=v…]… [meta k=v…] [clone [ID] k=v… | bundle
+/// ID].
+Result<CreateArguments> parse_create(const Words& words);
+
+/// `metadata` is nothing when the agent could not be described and --force was given.
+Result<CibChange> create_resource(const cib::Document& cib, const CreateArguments& arguments,
+                                  const model::AgentName& agent,
+                                  const std::optional<agent::AgentInfo>& metadata);
+
+/// Unknown and missing parameters: one message for each kind, as pcs words them.
+Words parameter_complaints(const agent::AgentInfo& metadata, const Options& parameters,
+                           bool complete);
+
+}  // namespace mainstay::command

@@ -1,0 +1,344 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cib_edit/fencing_levels.h"
+
+#include <algorithm>
+#include <charconv>
+#include <sstream>
+#include <string_view>
+
+#include <pugixml.hpp>
+
+#include "core/cib_edit/cib_index.h"
+
+namespace mainstay::command {
+namespace {
+
+constexpr int kMostLevels = 9;
+
+/// Whom a fencing-level is for.
+struct Target {
+  Options attributes;
+  std::string name;  ///< the node, the pattern or the attribute
+};
+
+/// NODE, node%NODE, regexp%PATTERN or attrib%NAME=VALUE.
+Result<Target> target_of(const std::string& word) {
+  const std::size_t percent = word.find('%');
+  const std::string kind = percent == std::string::npos ? "" : word.substr(0, percent);
+  const std::string value = percent == std::string::npos ? word : word.substr(percent + 1);
+  if (kind.empty() || kind == "node") {
+    return Target{{{"target", value}}, value};
+  }
+  if (kind == "regexp") {
+    return Target{{{"target-pattern", value}}, value};
+  }
+  if (kind != "attrib") {
+    return fail(Errc::invalid_input, formatted("'{}' is not an allowed type for '{}', use attrib, "
+                                               "node, regexp",
+                                               kind, word));
+  }
+  const auto pair = split_option(value);
+  return pair ? Result<Target>(
+                    Target{{{"target-attribute", pair->first}, {"target-value", pair->second}},
+                           pair->first})
+              : pair.error();
+}
+
+/// "f1 f2" or "f1,f2", as a fencing-level has it.
+std::string device_list(const Words& words) {
+  Words devices;
+  for (const std::string& word : words) {
+    std::istringstream list(word);
+    for (std::string device; std::getline(list, device, ',');) {
+      devices.push_back(device);
+    }
+  }
+  return join(devices, ",");
+}
+
+Options own_target(const pugi::xml_node& level) {
+  Options target;
+  for (const char* name : {"target", "target-pattern", "target-attribute", "target-value"}) {
+    if (const auto attribute = level.attribute(name)) {
+      target[name] = attribute.value();
+    }
+  }
+  return target;
+}
+
+Result<int> level_number(const std::string& word) {
+  int level = 0;
+  const auto [end, failure] = std::from_chars(word.data(), word.data() + word.size(), level);
+  if (failure != std::errc() || end != word.data() + word.size() || level < 1 ||
+      level > kMostLevels) {
+    return fail(Errc::invalid_input, "'" + word + "' is not a level, use 1 to 9");
+  }
+  return level;
+}
+
+std::string target_text(const pugi::xml_node& level) {
+  const auto value_of = [&](const char* name) { return level.attribute(name).value(); };
+  return level.attribute("target-pattern")
+             ? formatted("Target (regexp): {}", value_of("target-pattern"))
+         : level.attribute("target-attribute")
+             ? formatted("Target: {}={}", value_of("target-attribute"), value_of("target-value"))
+             : formatted("Target: {}", value_of("target"));
+}
+
+/// Levels that are to go: of a target, with exactly these devices, or both. Empty: of any.
+struct Chosen {
+  Options target;
+  std::string devices;
+};
+
+/// "[target TARGET] [stonith DEVICE…]". Without these words, as older releases had it, a word alone
+/// may be either, and several are a target and its devices, or devices.
+Result<std::vector<Chosen>> chosen_levels(const Words& words) {
+  if (words.empty()) {
+    return std::vector<Chosen>{{}};
+  }
+  if (words[0] != "target" && words[0] != "stonith") {
+    const auto target = target_of(words[0]);
+    if (!target) {
+      return target.error();
+    }
+    return std::vector<Chosen>{
+        {target->attributes, device_list(Words(words.begin() + 1, words.end()))},
+        {{}, device_list(words)}};
+  }
+  Chosen chosen;
+  const auto devices = std::find(words.begin(), words.end(), "stonith");
+  if (words[0] == "target") {
+    const auto target = target_of(words.size() > 1 ? words[1] : "");
+    if (!target || devices - words.begin() != 2) {
+      return target ? fail(Errc::invalid_input, "'target' wants one target") : target.error();
+    }
+    chosen.target = target->attributes;
+  }
+  if (devices != words.end()) {
+    chosen.devices = device_list(Words(devices + 1, words.end()));
+    if (chosen.devices.empty()) {
+      return fail(Errc::invalid_input, "'stonith' wants devices");
+    }
+  }
+  return std::vector<Chosen>{chosen};
+}
+
+/// `level`: 0 for all.
+CibChange remove_levels(const cib::Document& cib, int level, const std::vector<Chosen>& chosen) {
+  CibChange change;
+  for (const pugi::xml_node& each : section(cib, "fencing-topology").children("fencing-level")) {
+    const auto is_meant = [&](const Chosen& one) {
+      return (one.target.empty() || own_target(each) == one.target) &&
+             (one.devices.empty() || one.devices == each.attribute("devices").value());
+    };
+    if ((level == 0 || each.attribute("index").as_int() == level) &&
+        std::any_of(chosen.begin(), chosen.end(), is_meant)) {
+      remove_element(change.edits, each);
+    }
+  }
+  return change;
+}
+
+}  // namespace
+
+agent::AgentInfo as_device(agent::AgentInfo info) {
+  std::erase_if(info.parameters, [](const auto& parameter) { return parameter.name == "action"; });
+  for (agent::ParameterInfo& parameter : info.parameters) {
+    if (parameter.name == "port" || parameter.name == "plug") {
+      parameter.required = false;
+    }
+  }
+  for (const char* action : {"start", "stop"}) {  // the cluster's own, but they take timeouts
+    if (!agent::has_action(info, action)) {
+      info.actions.push_back({.name = action});
+    }
+  }
+  const auto add = [&](const std::string& name, const std::string& text) {
+    agent::ParameterInfo parameter;
+    parameter.name = name;
+    parameter.shortdesc = text;
+    info.parameters.push_back(std::move(parameter));
+  };
+  add("pcmk_host_list", "The nodes that this device can fence: node1,node2");
+  add("pcmk_host_map", "The same with what the device calls them: node1:1;node2:2");
+  add("pcmk_host_check",
+      "How it is known whom the device fences: static-list, dynamic-list, status, or none for "
+      "every "
+      "node");
+  add("pcmk_host_argument", "The agent's parameter that names the node, where it is not plug");
+  add("pcmk_delay_base", "Wait so long before fencing; for each node: node1:0s;node2:5s");
+  add("pcmk_delay_max", "Wait a random time of at most so much");
+  add("pcmk_action_limit",
+      "How many fencings it may do at a time, from one node (1); -1: any number");
+  for (const std::string action : {"reboot", "off", "on", "monitor", "status", "list"}) {
+    add("pcmk_" + action + "_action", "What the agent is told instead of " + action);
+    add("pcmk_" + action + "_timeout", "For " + action + ", instead of stonith-timeout");
+    add("pcmk_" + action + "_retries", "How often " + action + " is tried in all (2)");
+  }
+  return info;
+}
+
+Result<CibChange> add_fencing_level(const cib::Document& cib, const Words& words, bool force) {
+  if (words.size() < 3) {
+    return fail(Errc::invalid_input, "a level wants its number, a target and its devices");
+  }
+  const auto level = level_number(words[0]);
+  if (!level) {
+    return level.error();
+  }
+  const auto target = target_of(words[1]);
+  if (!target) {
+    return target.error();
+  }
+  const auto node = target->attributes.find("target");
+  if (node != target->attributes.end() && !find_node(cib, node->second) && !force) {
+    Error error = no_such_node(node->second);
+    error.context += ", use --force to override";
+    return error;
+  }
+  const Words known = device_ids(cib);
+  const std::string devices = device_list(Words(words.begin() + 2, words.end()));
+  std::istringstream each_device(devices);
+  for (std::string device; std::getline(each_device, device, ',');) {
+    if (std::find(known.begin(), known.end(), device) == known.end() && !force) {
+      return fail(Errc::not_found,
+                  "Stonith resource '" + device + "' does not exist, use --force to override");
+    }
+  }
+  for (const pugi::xml_node& each : section(cib, "fencing-topology").children("fencing-level")) {
+    if (each.attribute("index").as_int() == *level && own_target(each) == target->attributes) {
+      return fail(Errc::already_exists,
+                  "level " + words[0] + " for " + words[1] + " exists already: remove it first");
+    }
+  }
+  pugi::xml_document scratch;
+  pugi::xml_node topology = scratch.append_child("fencing-topology");
+  pugi::xml_node added = topology.append_child("fencing-level");
+  added.append_attribute("id") =
+      free_id(cib, formatted("fl-{}-{}", as_id(target->name), *level)).c_str();
+  added.append_attribute("index") = *level;
+  for (const auto& [name, value] : target->attributes) {
+    added.append_attribute(name.c_str()) = value.c_str();
+  }
+  added.append_attribute("devices") = devices.c_str();
+  CibChange change;
+  cib::Edit edit;
+  edit.kind = cib::Edit::Kind::merge;
+  edit.path = "/cib/configuration";
+  edit.xml = xml_text(topology);
+  change.edits.push_back(std::move(edit));
+  return change;
+}
+
+Result<CibChange> remove_fencing_level(const cib::Document& cib, const Words& words) {
+  if (words.empty()) {
+    return fail(Errc::invalid_input, "which level? LEVEL [target TARGET] [stonith DEVICE…]");
+  }
+  const auto level = level_number(words[0]);
+  if (!level) {
+    return level.error();
+  }
+  const auto chosen = chosen_levels(Words(words.begin() + 1, words.end()));
+  if (!chosen) {
+    return chosen.error();
+  }
+  CibChange change = remove_levels(cib, *level, *chosen);
+  return change.edits.empty() ? fail(Errc::not_found, "there is no such fencing level")
+                              : Result<CibChange>(std::move(change));
+}
+
+Result<CibChange> clear_fencing_levels(const cib::Document& cib, const Words& words) {
+  const auto chosen = chosen_levels(words);
+  if (!chosen) {
+    return chosen.error();
+  }
+  CibChange change = remove_levels(cib, 0, *chosen);
+  return change.edits.empty() && chosen->size() == 1 && !words.empty()
+             ? fail(Errc::not_found, "there is no fencing level of " + join(words, " "))
+             : Result<CibChange>(std::move(change));
+}
+
+void release_fencing_levels(CibChange& change, const cib::Document& cib, const Words& devices) {
+  for (const pugi::xml_node& level : section(cib, "fencing-topology").children("fencing-level")) {
+    const std::string all = level.attribute("devices").value();
+    Words left;
+    std::istringstream list(all);
+    for (std::string device; std::getline(list, device, ',');) {
+      if (std::find(devices.begin(), devices.end(), device) == devices.end()) {
+        left.push_back(device);
+      }
+    }
+    cib::Edit edit;
+    edit.path = path_of(level);
+    edit.kind = left.empty() ? cib::Edit::Kind::remove : cib::Edit::Kind::set_attributes;
+    if (!left.empty()) {
+      edit.attributes["devices"] = join(left, ",");
+    }
+    if (join(left, ",") != all) {
+      change.edits.push_back(edit);
+    }
+  }
+}
+
+std::string fencing_levels_text(const cib::Document& cib) {
+  std::vector<std::pair<std::string, std::map<int, std::string>>> targets;
+  for (const pugi::xml_node& each : section(cib, "fencing-topology").children("fencing-level")) {
+    const std::string name = target_text(each);
+    auto known = std::find_if(targets.begin(), targets.end(),
+                              [&](const auto& entry) { return entry.first == name; });
+    if (known == targets.end()) {
+      known = targets.insert(targets.end(), {name, {}});
+    }
+    known->second[each.attribute("index").as_int()] = each.attribute("devices").value();
+  }
+  std::string text;
+  for (const auto& [target, levels] : targets) {
+    text += target + "\n";
+    for (const auto& [index, devices] : levels) {
+      text += formatted("  Level {} - {}\n", index, devices);
+    }
+  }
+  return text;
+}
+
+Words fencing_level_faults(const cib::Document& cib) {
+  Words faults;
+  const Words known = device_ids(cib);
+  const auto add = [&](std::string fault) {
+    if (std::find(faults.begin(), faults.end(), fault) == faults.end()) {
+      faults.push_back(std::move(fault));
+    }
+  };
+  for (const pugi::xml_node& each : section(cib, "fencing-topology").children("fencing-level")) {
+    if (const std::string node = each.attribute("target").value();
+        !node.empty() && !find_node(cib, node)) {
+      add("Node '" + node + "' does not exist");
+    }
+    std::istringstream devices(each.attribute("devices").value());
+    for (std::string device; std::getline(devices, device, ',');) {
+      if (std::find(known.begin(), known.end(), device) == known.end()) {
+        add("Stonith resource '" + device + "' does not exist");
+      }
+    }
+  }
+  return faults;
+}
+
+bool is_in_fencing_level(const cib::Document& cib, const std::string& device) {
+  CibChange without;
+  release_fencing_levels(without, cib, {device});
+  return !without.edits.empty();
+}
+
+Words device_ids(const cib::Document& cib) {
+  Words ids;
+  for (const pugi::xml_node& primitive : primitives_of(section(cib, "resources"))) {
+    if (std::string_view(primitive.attribute("class").value()) == "stonith") {
+      ids.emplace_back(primitive.attribute("id").value());
+    }
+  }
+  return ids;
+}
+
+}  // namespace mainstay::command

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+// Changes of a cluster's fencing devices and of their topology.
+#pragma once
+
+#include "core/agent/agent_info.h"
+#include "core/cib_edit/cib_change.h"
+
+namespace mainstay::command {
+
+/// What a device of that agent may be given: without what the cluster says itself, with pcmk_*.
+agent::AgentInfo as_device(agent::AgentInfo info);
+
+/// LEVEL TARGET DEVICE…; a target is [node%]NODE, regexp%PATTERN or attrib%NAME=VALUE.
+Result<CibChange> add_fencing_level(const cib::Document& cib, const Words& words, bool force);
+/// LEVEL [target TARGET] [stonith DEVICE…].
+Result<CibChange> remove_fencing_level(const cib::Document& cib, const Words& words);
+/// [target TARGET] [stonith DEVICE…]; without them, every level.
+Result<CibChange> clear_fencing_levels(const cib::Document& cib, const Words& words);
+/// Adds to `change` what takes these devices out of all levels.
+void release_fencing_levels(CibChange& change, const cib::Document& cib, const Words& devices);
+
+/// "Target: node1" and its levels below; "" if there is no topology.
+std::string fencing_levels_text(const cib::Document& cib);
+
+/// Nodes and devices that it names and that do not exist.
+Words fencing_level_faults(const cib::Document& cib);
+
+bool is_in_fencing_level(const cib::Document& cib, const std::string& device);
+
+/// Ids of all devices, in the CIB's order.
+Words device_ids(const cib::Document& cib);
+
+}  // namespace mainstay::command

@@ -1,0 +1,249 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cib_edit/history.h"
+
+#include <algorithm>
+#include <charconv>
+#include <set>
+#include <string_view>
+
+#include <pugixml.hpp>
+
+#include "core/cib/duration.h"
+#include "core/cib/history.h"
+#include "core/cib_edit/active_history.h"
+#include "core/cib_edit/cib_index.h"
+#include "core/model/operation_codes.h"
+
+namespace mainstay::command {
+namespace {
+
+using Names = std::set<std::string>;
+
+/// "C:1" is an instance of "C".
+std::string without_instance(const std::string& id) {
+  const std::size_t colon = id.find(':');
+  return colon == std::string::npos ? id : id.substr(0, colon);
+}
+
+/// "Web" of "fail-count-Web#monitor_10000"; "" if the attribute is another.
+std::string resource_of_attribute(const std::string& name) {
+  for (const std::string_view prefix : {"fail-count-", "last-failure-"}) {
+    if (name.rfind(prefix, 0) == 0) {
+      const std::string rest = name.substr(prefix.size());
+      return rest.substr(0, rest.find('#'));
+    }
+  }
+  return {};
+}
+
+bool is_failure(const pugi::xml_node& op) {
+  const int rc = op.attribute("rc-code").as_int();
+  const bool probe = std::string_view(op.attribute("operation").value()) == "monitor" &&
+                     op.attribute("interval").as_int() == 0;
+  const bool is_state =
+      rc == model::kOcfOk || rc == model::kOcfNotRunning || rc == model::kOcfRunningPromoted;
+  if (op.attribute("op-status").as_int() == model::kOpPending || (probe && is_state)) {
+    return false;
+  }
+  return rc != cib::expected_rc(op.attribute("transition-key").value()) ||
+         op.attribute("op-status").as_int() > 0;
+}
+
+bool is_failure_record(const pugi::xml_node& op) {
+  const std::string_view id = op.attribute("id").value();
+  constexpr std::string_view kSuffix = "_last_failure_0";
+  return id.size() > kSuffix.size() && id.substr(id.size() - kSuffix.size()) == kSuffix;
+}
+
+/// Attribute values come from results of the cluster: never a quote, but not trusted with one.
+bool quotable(std::string_view value) {
+  return value.find('\'') == std::string_view::npos;
+}
+
+void remove_all(cib::Change& change, const std::string& path) {
+  cib::Edit edit;
+  edit.kind = cib::Edit::Kind::remove_all;
+  edit.path = path;
+  change.push_back(edit);
+}
+
+class NodeCleaner {
+ public:
+  NodeCleaner(cib::Change& change, const pugi::xml_node& node_state, const Failures& which,
+              Forget what)
+      : change_(change),
+        state_(node_state),
+        which_(which),
+        what_(what),
+        path_(std::string("/cib/status/node_state[@id='") + node_state.attribute("id").value() +
+              "']") {}
+
+  /// Returns the resources that were left out because they may be active on this offline node.
+  Words clean(const Names& wanted, bool everything) {
+    Words kept;
+    for (const pugi::xml_node history :
+         state_.child("lrm").child("lrm_resources").children("lrm_resource")) {
+      const std::string id = history.attribute("id").value();
+      if (!(everything || wanted.contains(without_instance(id))) || !quotable(id)) {
+        continue;
+      }
+      if (is_offline(state_) && may_be_active(history)) {
+        kept.push_back(without_instance(id));
+      } else {
+        clean_history(history);
+      }
+    }
+    clean_fail_counts(wanted, everything, kept);
+    return kept;
+  }
+
+ private:
+  void clean_fail_counts(const Names& wanted, bool everything, const Words& kept) {
+    for (const pugi::xml_node set :
+         state_.child("transient_attributes").children("instance_attributes")) {
+      for (const pugi::xml_node pair : set.children("nvpair")) {
+        const std::string name = pair.attribute("name").value();
+        const std::string resource = resource_of_attribute(name);
+        if (!resource.empty() && (everything || wanted.contains(without_instance(resource))) &&
+            std::ranges::find(kept, without_instance(resource)) == kept.end() &&
+            which_.are_of(name.substr(name.find('#') + 1)) &&
+            quotable(pair.attribute("id").value())) {
+          remove_all(change_, path_ + "//nvpair[@id='" + pair.attribute("id").value() + "']");
+        }
+      }
+    }
+  }
+
+  /// For an online node the path matches only while the node is online, so the history survives if
+  /// the node leaves between the reading and the change.
+  std::string history_path() const {
+    const std::string id = state_.child("lrm").attribute("id").value();
+    const bool is_guarded = std::string_view(state_.attribute("crmd").value()) == "online" &&
+                            id == state_.attribute("id").value();
+    return is_guarded ? "/cib/status/node_state[@crmd='online']/lrm[@id='" + id + "']" : path_;
+  }
+
+  bool is_meant(const pugi::xml_node& op) const {
+    return which_.are_of(op.attribute("operation").value(),
+                         Duration(op.attribute("interval").as_llong()));
+  }
+
+  void clean_history(const pugi::xml_node& history) {
+    const std::string path =
+        history_path() + "//lrm_resource[@id='" + history.attribute("id").value() + "']";
+    const auto operations = history.children("lrm_rsc_op");
+    const std::string last_id = std::string(history.attribute("id").value()) + "_last_0";
+    const auto last_call =
+        history.find_child_by_attribute("id", last_id.c_str()).attribute("call-id").as_llong();
+    // A failure that no recovery has followed leaves the state open, so a probe must find it.
+    const bool ends_in_failure =
+        std::any_of(operations.begin(), operations.end(), [&](const pugi::xml_node& op) {
+          const bool is_recovered =
+              is_failure_record(op) &&
+              (last_call < 0 || op.attribute("call-id").as_llong() <= last_call);
+          return is_meant(op) && is_failure(op) && !is_recovered;
+        });
+    if (what_ == Forget::all || ends_in_failure) {
+      remove_all(change_, path);
+      return;
+    }
+    for (const pugi::xml_node op : operations) {
+      if (is_meant(op) && is_failure_record(op) && quotable(op.attribute("id").value())) {
+        remove_all(change_, path + "/lrm_rsc_op[@id='" + op.attribute("id").value() + "']");
+      }
+    }
+  }
+
+  cib::Change& change_;
+  pugi::xml_node state_;
+  const Failures& which_;
+  Forget what_;
+  std::string path_;
+};
+
+void report_cleanup(CibChange& change, const std::string& uname, const Names& wanted,
+                    const Words& kept) {
+  if (!kept.empty()) {
+    change.warnings.push_back(formatted("{}, so that history is kept. {}",
+                                        offline_active_text(uname, kept),
+                                        offline_active_remedy(uname)));
+  }
+  for (const std::string& id : wanted) {
+    if (std::ranges::find(kept, id) == kept.end()) {
+      change.messages.push_back(formatted("Cleaned up {} on {}", id, uname));
+    }
+  }
+}
+
+}  // namespace
+
+bool Failures::are_of(std::string_view its_operation, Duration its_interval) const {
+  return (operation.empty() || operation == its_operation) &&
+         interval.value_or(its_interval) == its_interval;
+}
+
+bool Failures::are_of(std::string_view key) const {
+  const std::size_t end = std::min(key.rfind('_'), key.size());
+  Duration::rep milliseconds = 0;
+  std::from_chars(key.data() + std::min(end + 1, key.size()), key.data() + key.size(),
+                  milliseconds);
+  return are_of(key.substr(0, end), Duration(milliseconds));
+}
+
+Result<Failures> parse_failures(const Words& words) {
+  Failures which;
+  for (const std::string& word : words) {
+    const auto [name, value] = split_option(word).value_or({"", word});
+    if (name.empty() && which.resource.empty()) {
+      which.resource = value;
+    } else if (name == "node" || (name.empty() && which.node.empty())) {
+      which.node = value;
+    } else if (name == "operation") {
+      which.operation = value;
+    } else if (const auto length = cib::parse_duration(value); name == "interval" && length) {
+      which.interval = *length;
+    } else {
+      return usage_error("'" + word + "' is not understood");
+    }
+  }
+  return which.interval && which.operation.empty()
+             ? usage_error("'interval' is of an operation: name it with operation=NAME")
+             : Result<Failures>(which);
+}
+
+Result<CibChange> forget_history(const cib::Document& cib, const Failures& which, Forget what,
+                                 bool strict) {
+  const std::string& resource = which.resource;
+  const std::string& node = which.node;
+  Names wanted;
+  if (!resource.empty()) {
+    const pugi::xml_node found = find_resource(cib, without_instance(resource));
+    if (!found) {
+      return fail(Errc::not_found, "Resource '" + resource + "' does not exist");
+    }
+    for (const pugi::xml_node primitive : primitives_of(strict ? found : outermost(found))) {
+      wanted.insert(primitive.attribute("id").value());
+    }
+  }
+  if (!node.empty() && !find_node(cib, node)) {
+    return no_such_node(node);
+  }
+  CibChange change;
+  for (const pugi::xml_node state : cib.root().child("status").children("node_state")) {
+    const std::string uname = state.attribute("uname").value();
+    if (!node.empty() && node != uname) {
+      continue;
+    }
+    const Words kept =
+        NodeCleaner(change.edits, state, which, what).clean(wanted, resource.empty());
+    report_cleanup(change, uname, wanted, kept);
+  }
+  if (resource.empty()) {
+    change.messages.push_back(formatted("Cleaned up all {}resources on {}",
+                                        change.warnings.empty() ? "" : "other ",
+                                        node.empty() ? "all nodes" : node));
+  }
+  return change;
+}
+
+}  // namespace mainstay::command

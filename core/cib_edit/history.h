@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+// `resource cleanup` and `refresh`: forgetting what happened, so that the cluster looks again.
+#pragma once
+
+#include <optional>
+
+#include "core/cib_edit/cib_change.h"
+
+namespace mainstay::command {
+
+/// Which failures are meant; what is empty means all.
+struct Failures {
+  std::string resource = {};
+  std::string node = {};
+  std::string operation = {};
+  std::optional<Duration> interval = {};
+
+  bool are_of(std::string_view its_operation, Duration its_interval) const;
+  /// `key`: "monitor_10000", as fail counts have it behind "#".
+  bool are_of(std::string_view key) const;
+};
+
+/// "[ID [NODE]] [node=NODE] [operation=NAME [interval=DURATION]]". Errors: bad words.
+Result<Failures> parse_failures(const Words& words);
+
+enum class Forget {
+  failures,  ///< fail counts and failed operations; a history that ends in a failure goes whole
+  all,       ///< the whole history: everything is probed again
+};
+
+/// Of a part of a group or clone the whole is looked at again, unless `strict`. Messages: "Cleaned
+/// up Web on node1". The history of a resource that may be active on an offline node is kept, and a
+/// warning names it.
+Result<CibChange> forget_history(const cib::Document& cib, const Failures& which, Forget what,
+                                 bool strict = false);
+
+}  // namespace mainstay::command

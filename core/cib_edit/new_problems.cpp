@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cib_edit/new_problems.h"
+
+#include <algorithm>
+
+#include <pugixml.hpp>
+
+#include "core/cib_edit/instance_limits.h"
+#include "core/cib_edit/shared_addresses.h"
+#include "core/cib_edit/unsupported.h"
+#include "core/scheduler/act/contradictions.h"
+#include "core/scheduler/read/reader.h"
+
+namespace mainstay::command {
+namespace {
+
+using Finder = Words(const model::ClusterState&);
+
+Words contradictions(const model::ClusterState& state) {
+  Words sentences;
+  for (const scheduler::Contradiction& each : scheduler::find_contradictions(state)) {
+    sentences.push_back(each.text());
+  }
+  return sentences;
+}
+
+Words found_in(const cib::Document& cib, Finder* find) {
+  const auto state = scheduler::read_cluster_state(cib.root(), LocalTime{});
+  return state ? find(*state) : Words{};
+}
+
+Words new_sentences(const cib::Document& cib, const cib::Change& change, Finder* find) {
+  cib::Document changed = cib;
+  if (!changed.apply(change, {}, WallTime{}) || !check_instance_limits(cib, changed)) {
+    return {};  // whoever applies it says why
+  }
+  Words fresh = found_in(changed, find);
+  if (!fresh.empty()) {
+    const Words known = found_in(cib, find);
+    std::erase_if(fresh, [&](const std::string& sentence) {
+      return std::find(known.begin(), known.end(), sentence) != known.end();
+    });
+  }
+  return fresh;
+}
+
+}  // namespace
+
+Words new_contradictions(const cib::Document& cib, const cib::Change& change) {
+  return new_sentences(cib, change, contradictions);
+}
+
+Words newly_shared_addresses(const cib::Document& cib, const cib::Change& change) {
+  return new_sentences(cib, change, shared_addresses);
+}
+
+Words newly_unsupported(const cib::Document& cib, const cib::Change& change) {
+  return new_sentences(cib, change, unsupported);
+}
+
+}  // namespace mainstay::command

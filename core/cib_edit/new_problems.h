@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+// What a change would make wrong that was not wrong before.
+#pragma once
+
+#include "core/cib/document.h"
+#include "core/cib_edit/words.h"
+
+namespace mainstay::command {
+
+/// Sentences about orderings that would contradict each other, or a group.
+Words new_contradictions(const cib::Document& cib, const cib::Change& change);
+
+/// Sentences about addresses that would be another resource's, too.
+Words newly_shared_addresses(const cib::Document& cib, const cib::Change& change);
+
+/// Sentences about what this release does not run.
+Words newly_unsupported(const cib::Document& cib, const cib::Change& change);
+
+}  // namespace mainstay::command

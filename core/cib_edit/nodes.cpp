@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cib_edit/nodes.h"
+
+#include <string_view>
+
+#include <pugixml.hpp>
+
+#include "core/base/format.h"
+#include "core/cib/value_kind.h"
+#include "core/cib_edit/active_history.h"
+#include "core/cib_edit/cib_index.h"
+#include "core/cib_edit/resources.h"
+#include "core/scheduler/read/reader.h"
+
+namespace mainstay::command {
+namespace {
+
+std::string guest_of(const pugi::xml_node& resource, const char* name = "remote-node") {
+  return nvpair_value(resource, "meta_attributes", name);
+}
+
+pugi::xml_node find_guest(const cib::Document& cib, const std::string& which) {
+  return section(cib, "resources").find_node([&](const pugi::xml_node& node) {
+    return !guest_of(node).empty() && (guest_of(node) == which || id_of(node) == which ||
+                                       guest_of(node, "remote-addr") == which);
+  });
+}
+
+Status check_new_node(const cib::Document& cib, const std::string& name) {
+  return find_node(cib, name) || find_by_id(cib, name) || find_guest(cib, name)
+             ? Status(fail(Errc::already_exists, "'" + name + "' already exists"))
+             : Done{};
+}
+
+Result<CibChange> and_forget(Result<CibChange> change, const cib::Document& cib,
+                             const std::string& node) {
+  if (change) {
+    const cib::Change more = forget_node(cib, node).edits;
+    change->edits.insert(change->edits.end(), more.begin(), more.end());
+  }
+  return change;
+}
+
+Words unmanaged_on(const cib::Document& cib, const std::string& name, LocalTime now) {
+  Words ids;
+  const auto state = scheduler::read_cluster_state(cib.root(), now);
+  const int node = state ? state->find_node(name) : -1;
+  if (node < 0) {
+    return ids;
+  }
+  for (const int index : state->nodes[static_cast<std::size_t>(node)].running) {
+    const model::Resource& resource = state->resources[static_cast<std::size_t>(index)];
+    if (!resource.managed) {
+      ids.push_back(resource.id);
+    }
+  }
+  return ids;
+}
+
+}  // namespace
+
+CibChange forget_node(const cib::Document& cib, const std::string& name) {
+  CibChange change;
+  const pugi::xml_node node = find_node(cib, name);
+  if (node == nullptr) {
+    return change;
+  }
+  if (const Words active = active_while_offline(cib, name); !active.empty()) {
+    change.warnings.push_back(offline_active_text(name, active) +
+                              ". The cluster may now start a second instance");
+  }
+  remove_element(change.edits, node);
+  change.edits.push_back({.kind = cib::Edit::Kind::remove_all,
+                          .path = "/cib/status/node_state[@id='" + id_of(node) + "']"});
+  return change;
+}
+
+Status check_node_removal(const cib::Document& cib, const std::string& name, LocalTime now) {
+  if (const Words active = active_while_offline(cib, name); !active.empty()) {
+    return fail(Errc::conflict,
+                formatted("cannot remove the node: {}. {}. Use --force to override",
+                          offline_active_text(name, active), offline_active_remedy(name)));
+  }
+  if (const Words unmanaged = unmanaged_on(cib, name, now); !unmanaged.empty()) {
+    return fail(Errc::conflict,
+                formatted("cannot remove the node: the cluster would not stop {} on {}, because of "
+                          "maintenance mode or is-managed=false. End that first, or use --force to "
+                          "override",
+                          quoted_list(unmanaged), name));
+  }
+  return Done{};
+}
+
+Result<Words> remote_node_as_resource(const cib::Document& cib, const Words& words) {
+  if (words.empty()) {
+    return usage_error("cluster node add-remote wants the name of a node");
+  }
+  if (const Status free = check_new_node(cib, words[0]); !free) {
+    return free.error();
+  }
+  const bool has_address = words.size() > 1 && words[1].find('=') == std::string::npos &&
+                           !cib::is_one_of(words[1], {"op", "meta"});
+  Words resource = {words[0], "ocf:pacemaker:remote", "server=" + words[has_address ? 1 : 0]};
+  resource.insert(resource.end(), words.begin() + (has_address ? 2 : 1), words.end());
+  return resource;
+}
+
+Result<CibChange> remove_remote_node(const cib::Document& cib, const std::string& which) {
+  const pugi::xml_node found = section(cib, "resources").find_node([&](const pugi::xml_node& node) {
+    return node.attribute("type").value() == std::string_view("remote") &&
+           (id_of(node) == which || nvpair_value(node, "instance_attributes", "server") == which);
+  });
+  return found ? and_forget(delete_resource(cib, id_of(found)), cib, id_of(found))
+               : fail(Errc::not_found, "remote node '" + which + "' does not exist");
+}
+
+Result<CibChange> add_guest_node(const cib::Document& cib, const Words& words) {
+  auto meta = words.size() < 2 ? usage_error("cluster node add-guest wants a name and a resource")
+                               : parse_options({words.begin() + 2, words.end()});
+  if (const Status free = meta ? check_new_node(cib, words[0]) : meta.error(); !free) {
+    return free.error();
+  }
+  const pugi::xml_node resource = find_resource(cib, words[1]);
+  if (resource.name() != std::string_view("primitive")) {
+    return no_such_resource(words[1]);
+  }
+  if (!guest_of(resource).empty()) {
+    return fail(Errc::conflict, "the resource '" + words[1] + "' is already a guest node");
+  }
+  for (const auto& [name, value] : *meta) {
+    if (!cib::is_one_of(name, {"remote-addr", "remote-connect-timeout", "remote-port"})) {
+      return fail(Errc::invalid_input, "invalid guest option '" + name +
+                                           "', allowed options are: 'remote-addr', "
+                                           "'remote-connect-timeout', 'remote-port'");
+    }
+  }
+  meta->emplace("remote-addr", words[0]);
+  meta->emplace("remote-node", words[0]);
+  return set_meta(cib, {words[1]}, *meta);
+}
+
+Result<CibChange> remove_guest_node(const cib::Document& cib, const std::string& which) {
+  const pugi::xml_node found = find_guest(cib, which);
+  const Options none = {{"remote-node", ""},
+                        {"remote-addr", ""},
+                        {"remote-port", ""},
+                        {"remote-connect-timeout", ""}};
+  return found ? and_forget(set_meta(cib, {id_of(found)}, none), cib, guest_of(found))
+               : fail(Errc::not_found, "guest node '" + which + "' does not exist");
+}
+
+}  // namespace mainstay::command

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+// Nodes that leave the cluster for good; remote and guest nodes, which are resources.
+#pragma once
+
+#include "core/base/time.h"
+#include "core/cib_edit/cib_change.h"
+
+namespace mainstay::command {
+
+/// Takes a node out of <nodes>, with what happened on it. Nothing to change if it is not there.
+/// Warns if resources may still be active on it.
+CibChange forget_node(const cib::Document& cib, const std::string& name);
+
+/// Errors: Errc::conflict if resources would stay active on the node after its removal, because it
+/// is offline or they are unmanaged. The cluster would then start them a second time.
+Status check_node_removal(const cib::Document& cib, const std::string& name, LocalTime now);
+
+/// "NODE [ADDRESS] [NAME=VALUE]… [op …] [meta …]" as the words of `resource create`.
+Result<Words> remote_node_as_resource(const cib::Document& cib, const Words& words);
+/// By its name or address.
+Result<CibChange> remove_remote_node(const cib::Document& cib, const std::string& which);
+
+/// "NODE RESOURCE [NAME=VALUE]…".
+Result<CibChange> add_guest_node(const cib::Document& cib, const Words& words);
+/// By its name, address or resource.
+Result<CibChange> remove_guest_node(const cib::Document& cib, const std::string& which);
+
+}  // namespace mainstay::command

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+// Operations of a resource: how they are asked for, checked and written.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "core/cib_edit/cib_change.h"
+
+namespace pugi {
+class xml_node;
+}
+
+namespace mainstay::command {
+
+struct OperationArguments {
+  std::string name;
+  Options options;  ///< as given: interval, timeout, …
+};
+
+/// "60s" of a monitor for which none is given.
+std::string interval_of(const OperationArguments& operation);
+
+/// Names and values of one operation's options, and what does not go together.
+Words operation_complaints(const OperationArguments& operation);
+
+/// Appends <op>. An id that was given goes before `id`.
+void append_operation(pugi::xml_node operations, const OperationArguments& operation,
+                      const std::string& id);
+
+/// With `force` also one that no cluster runs.
+Result<CibChange> add_operation(const cib::Document& cib, const std::string& id,
+                                const OperationArguments& operation, bool force = false);
+/// By its own id.
+Result<CibChange> remove_operation(const cib::Document& cib, const std::string& id);
+/// Empty options: every operation of that name.
+Result<CibChange> remove_operation(const cib::Document& cib, const std::string& id,
+                                   const OperationArguments& operation);
+/// Adds to `change` what makes the operations of a resource so, or what adds them: the one of that
+/// name, role and interval is replaced, else the first of that name and role, which keeps its
+/// interval unless another is given.
+Status update_operations(CibChange& change, const cib::Document& cib,
+                         const pugi::xml_node& primitive,
+                         const std::vector<OperationArguments>& operations, bool force);
+
+}  // namespace mainstay::command

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cib_edit/option_check.h"
+
+#include <algorithm>
+
+#include "core/base/format.h"
+#include "core/base/nearest_word.h"
+
+namespace mainstay::command {
+namespace {
+
+/// In pcs's words.
+std::string hint_at(cib::ValueKind kind) {
+  switch (kind) {
+    case cib::ValueKind::boolean:
+      return "a pacemaker boolean value: '0', '1', 'false', 'n', 'no', 'off', "
+             "'on', 'true', 'y', "
+             "'yes'";
+    case cib::ValueKind::integer:
+      return "an integer";
+    case cib::ValueKind::time:
+      return "time interval (e.g. 1, 2s, 3m, 4h, ...)";
+    case cib::ValueKind::count:
+    case cib::ValueKind::score:
+      return "an integer, INFINITY or -INFINITY";
+    case cib::ValueKind::percentage:
+      return "a percentage (e.g. 80%)";
+    default:
+      break;
+  }
+  const auto words = cib::words_of(kind);
+  return quoted_list(Words(words.begin(), words.end()));
+}
+
+Words names_of(cib::OptionOwner owner) {
+  Words names;
+  for (const cib::Option& option : cib::options_of(owner)) {
+    names.emplace_back(option.name);
+    if (!option.older.empty()) {
+      names.emplace_back(option.older);
+    }
+  }
+  std::sort(names.begin(), names.end());
+  return names;
+}
+
+std::string doubt_about(cib::OptionOwner owner, const std::string& name, const std::string& value) {
+  const cib::Option* const option = cib::find_option(owner, name);
+  if (option == nullptr) {
+    const std::string meant = nearest_word(name, names_of(owner));
+    return meant.empty()
+               ? ""
+               : formatted("the cluster knows no option '{}'; did you mean '{}'?", name, meant);
+  }
+  return option->reader == cib::ReadBy::nobody && option->kind != cib::ValueKind::text
+             ? formatted(
+                   "'{}' is accepted and of no effect: mainstay does not "
+                   "use it",
+                   name)
+             : value_complaint(*option, name, value);
+}
+
+}  // namespace
+
+std::string value_complaint(const cib::Option& option, const std::string& name,
+                            const std::string& value) {
+  return cib::fits(option.kind, value)
+             ? ""
+             : formatted("'{}' is not a valid {} value, use {}", value, name, hint_at(option.kind));
+}
+
+std::string known_names(cib::OptionOwner owner) {
+  return quoted_list(names_of(owner));
+}
+
+Words doubts_about(cib::OptionOwner owner, const Options& values) {
+  Words doubts;
+  for (const auto& [name, value] : values) {
+    const std::string doubt = value.empty() ? "" : doubt_about(owner, name, value);
+    if (!doubt.empty()) {
+      doubts.push_back(doubt);
+    }
+  }
+  return doubts;
+}
+
+}  // namespace mainstay::command

@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+// Constraints of sets of resources, and what becomes of constraints when resources go.
+#pragma once
+
+#include <functional>
+
+#include "core/cib_edit/cib_change.h"
+
+namespace pugi {
+class xml_node;
+}
+
+namespace mainstay::command {
+
+/// "A B [sequential=…] [require-all=…] [action=…] [role=…] [set C D …]… [setoptions NAME=VALUE…]".
+/// `tag`: "rsc_order", "rsc_colocation" or "rsc_ticket".
+Result<CibChange> add_resource_sets(const cib::Document& cib, const char* tag, const Words& words,
+                                    bool force);
+
+/// Takes resources out of the constraints that are meant, or of all: a set without resources goes,
+/// and a constraint without sets. Says so in the messages.
+void release_constraints(CibChange& change, const cib::Document& cib, const Words& resources,
+                         const std::function<bool(const pugi::xml_node&)>& is_meant = nullptr);
+
+}  // namespace mainstay::command

@@ -1,0 +1,311 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cib_edit/resources.h"
+
+#include <algorithm>
+#include <string_view>
+
+#include <pugixml.hpp>
+
+#include "core/base/format.h"
+#include "core/cib_edit/acls.h"
+#include "core/cib_edit/cib_index.h"
+#include "core/cib_edit/fencing_levels.h"
+#include "core/cib_edit/new_problems.h"
+#include "core/cib_edit/option_check.h"
+#include "core/cib_edit/resource_sets.h"
+
+namespace mainstay::command {
+namespace {
+
+Words ids_below(const pugi::xml_node& element) {
+  Words ids = {id_of(element)};
+  for (const pugi::xml_node child : element.children()) {
+    if (is_resource(child)) {
+      const Words more = ids_below(child);
+      ids.insert(ids.end(), more.begin(), more.end());
+    }
+  }
+  return ids;
+}
+
+bool is_kind(const pugi::xml_node& element, std::string_view kind) {
+  return kind == element.name();
+}
+
+/// The resources, those of a tag for a tag. `verb`: what is to be done to them.
+Result<std::vector<pugi::xml_node>> named_resources(const cib::Document& cib, const Words& ids,
+                                                    const std::string& verb) {
+  if (ids.empty()) {
+    return fail(Errc::invalid_input, "You must specify resource(s) to " + verb);
+  }
+  Words missing;
+  std::vector<pugi::xml_node> found;
+  const auto add = [&](const std::string& id) {
+    const pugi::xml_node resource = find_resource(cib, id);
+    if (!resource) {
+      missing.push_back("bundle/clone/group/resource/tag '" + id + "' does not exist");
+    } else if (std::find(found.begin(), found.end(), resource) == found.end()) {
+      found.push_back(resource);
+    }
+  };
+  for (const std::string& id : ids) {
+    const pugi::xml_node tag =
+        section(cib, "tags").find_child_by_attribute("tag", "id", id.c_str());
+    for (const pugi::xml_node reference : tag.children("obj_ref")) {
+      add(id_of(reference));
+    }
+    if (!tag) {
+      add(id);
+    }
+  }
+  if (!missing.empty()) {
+    return fail(Errc::not_found, join(missing, "\nError: "));
+  }
+  return found;
+}
+
+void set_first_meta(CibChange& change, const cib::Document& cib, const pugi::xml_node& resource,
+                    const char* name, const char* value) {
+  if (is_kind(resource, "bundle") && !resource.child("meta_attributes") && *value != '\0') {
+    // Nothing in a bundle has an id in front of which the set could go.
+    pugi::xml_document scratch;
+    pugi::xml_node bundle = scratch.append_copy(resource);
+    append_nvpairs(bundle, "meta_attributes", id_of(resource) + "-meta_attributes",
+                   {{name, value}});
+    bundle.prepend_move(bundle.last_child());
+    cib::Edit edit;
+    edit.kind = cib::Edit::Kind::replace;
+    edit.path = path_of(resource);
+    edit.xml = xml_text(bundle);
+    change.edits.push_back(edit);
+    return;
+  }
+  set_nvpairs(change.edits, cib, resource, "meta_attributes", id_of(resource) + "-meta_attributes",
+              {{name, value}}, SetChoice::first, NewSet::in_front);
+}
+
+/// Monitors that are configured run, or do not.
+void enable_monitors(CibChange& change, const pugi::xml_node& resource, bool enabled) {
+  for (const pugi::xml_node primitive : primitives_of(resource)) {
+    for (const pugi::xml_node op : primitive.child("operations").children("op")) {
+      if (std::string_view(op.attribute("name").value()) != "monitor" ||
+          (enabled && !op.attribute("enabled"))) {
+        continue;
+      }
+      cib::Edit edit;
+      edit.kind = enabled ? cib::Edit::Kind::unset_attributes : cib::Edit::Kind::set_attributes;
+      edit.path = path_of(op);
+      edit.attributes["enabled"] = "false";
+      change.edits.push_back(edit);
+    }
+  }
+}
+
+/// A resource is stopped or left alone with whatever is around it: this is what has to be free.
+std::vector<pugi::xml_node> with_surroundings(const pugi::xml_node& resource, bool with_groups) {
+  std::vector<pugi::xml_node> all = {resource};
+  for (pugi::xml_node around = resource.parent();
+       is_resource(around) && (with_groups || !is_kind(around, "group"));
+       around = around.parent()) {
+    all.push_back(around);
+  }
+  return all;
+}
+
+/// A resource and all that is in it.
+std::vector<pugi::xml_node> with_members(const pugi::xml_node& resource) {
+  std::vector<pugi::xml_node> all = {resource};
+  for (const pugi::xml_node child : resource.children()) {
+    if (is_resource(child)) {
+      const auto more = with_members(child);
+      all.insert(all.end(), more.begin(), more.end());
+    }
+  }
+  return all;
+}
+
+void warn_of_guest(CibChange& change, const cib::Document& cib, const Options& meta) {
+  if (meta.contains("remote-node")) {
+    const Words unsupported = newly_unsupported(cib, change.edits);
+    change.warnings.insert(change.warnings.end(), unsupported.begin(), unsupported.end());
+  }
+}
+
+}  // namespace
+
+Result<CibChange> update_resource(const cib::Document& cib, const CreateArguments& arguments,
+                                  const std::optional<agent::AgentInfo>& metadata) {
+  const pugi::xml_node primitive = find_resource(cib, arguments.id);
+  if (!primitive || std::string_view(primitive.name()) != "primitive") {
+    return no_such_resource(arguments.id);
+  }
+  CibChange change;
+  Options given = arguments.parameters;
+  std::erase_if(given, [](const auto& pair) { return pair.second.empty(); });
+  if (metadata) {
+    Words findings = parameter_complaints(*metadata, given, false);
+    for (const agent::ParameterInfo& parameter : metadata->parameters) {
+      const auto emptied = arguments.parameters.find(parameter.name);
+      if (parameter.required && emptied != arguments.parameters.end() && emptied->second.empty()) {
+        findings.push_back("required resource option '" + parameter.name + "' is missing");
+      }
+    }
+    if (!findings.empty() && !arguments.force) {
+      return fail(Errc::invalid_input, join(findings, ", use --force to override\nError: ") +
+                                           ", use --force to override");
+    }
+    change.warnings = findings;
+  }
+  const Words doubts = doubts_about(cib::OptionOwner::resource, arguments.meta);
+  change.warnings.insert(change.warnings.end(), doubts.begin(), doubts.end());
+  if (const Status possible =
+          update_operations(change, cib, primitive, arguments.operations, arguments.force);
+      !possible) {
+    return possible.error();
+  }
+  set_nvpairs(change.edits, cib, primitive, "instance_attributes",
+              arguments.id + "-instance_attributes", arguments.parameters);
+  set_nvpairs(change.edits, cib, primitive, "meta_attributes", arguments.id + "-meta_attributes",
+              arguments.meta);
+  const Words shared = newly_shared_addresses(cib, change.edits);
+  change.warnings.insert(change.warnings.end(), shared.begin(), shared.end());
+  warn_of_guest(change, cib, arguments.meta);
+  change.expected = {{arguments.id}};
+  return change;
+}
+
+Result<CibChange> set_meta(const cib::Document& cib, const Words& ids, const Options& values) {
+  CibChange change;
+  change.warnings = doubts_about(cib::OptionOwner::resource, values);
+  for (const std::string& id : ids) {
+    const pugi::xml_node resource = find_resource(cib, id);
+    if (!resource) {
+      return fail(Errc::not_found, "unable to find a resource/clone/group: " + id);
+    }
+    set_nvpairs(change.edits, cib, resource, "meta_attributes", id + "-meta_attributes", values);
+    change.expected.push_back({id});
+  }
+  warn_of_guest(change, cib, values);
+  return change;
+}
+
+Result<CibChange> enable_resources(const cib::Document& cib, const Words& ids) {
+  const auto resources = named_resources(cib, ids, "enable");
+  if (!resources) {
+    return resources.error();
+  }
+  CibChange change;
+  std::vector<pugi::xml_node> done;
+  for (const pugi::xml_node resource : *resources) {
+    change.expected.push_back({id_of(resource), Expectation::Kind::runs});
+    auto targets = with_surroundings(resource, false);
+    if (is_kind(resource, "clone") || is_kind(resource, "master") || is_kind(resource, "bundle")) {
+      if (const auto inner = resource.find_child(is_resource)) {
+        targets.push_back(inner);
+      }
+    }
+    for (const pugi::xml_node target : targets) {
+      if (std::find(done.begin(), done.end(), target) == done.end()) {
+        done.push_back(target);
+        set_first_meta(change, cib, target, "target-role", "");
+      }
+    }
+  }
+  change.warnings = newly_shared_addresses(cib, change.edits);
+  return change;
+}
+
+Result<CibChange> disable_resources(const cib::Document& cib, const Words& ids) {
+  const auto resources = named_resources(cib, ids, "disable");
+  if (!resources) {
+    return resources.error();
+  }
+  CibChange change;
+  for (const pugi::xml_node resource : *resources) {
+    set_first_meta(change, cib, resource, "target-role", "Stopped");
+    change.expected.push_back({id_of(resource), Expectation::Kind::stopped});
+  }
+  return change;
+}
+
+Result<CibChange> manage_resources(const cib::Document& cib, const Words& ids, bool monitors) {
+  const auto resources = named_resources(cib, ids, "manage");
+  if (!resources) {
+    return resources.error();
+  }
+  CibChange change;
+  std::vector<pugi::xml_node> done;
+  for (const pugi::xml_node resource : *resources) {
+    auto targets = with_surroundings(resource, true);
+    const auto members = with_members(resource);
+    targets.insert(targets.end(), members.begin(), members.end());
+    for (const pugi::xml_node target : targets) {
+      if (std::find(done.begin(), done.end(), target) == done.end()) {
+        done.push_back(target);
+        set_first_meta(change, cib, target, "is-managed", "");
+      }
+    }
+    if (monitors) {
+      enable_monitors(change, resource, true);
+    }
+  }
+  return change;
+}
+
+Result<CibChange> unmanage_resources(const cib::Document& cib, const Words& ids, bool monitors) {
+  const auto resources = named_resources(cib, ids, "unmanage");
+  if (!resources) {
+    return resources.error();
+  }
+  CibChange change;
+  for (const pugi::xml_node resource : *resources) {
+    for (const pugi::xml_node member : with_members(resource)) {
+      // Not a group or clone, whose members could then not be managed again one by one.
+      if (is_kind(member, "primitive") || is_kind(member, "bundle")) {
+        set_first_meta(change, cib, member, "is-managed", "false");
+        if (monitors) {
+          enable_monitors(change, member, false);
+        }
+      }
+    }
+  }
+  return change;
+}
+
+Result<CibChange> delete_resource(const cib::Document& cib, const std::string& id) {
+  pugi::xml_node resource = find_resource(cib, id);
+  if (!resource) {
+    return fail(Errc::not_found, "Resource '" + id + "' does not exist.");
+  }
+  // A group or clone without members is not allowed to stay.
+  while (is_resource(resource.parent()) && !is_kind(resource.parent(), "bundle")) {
+    const pugi::xml_node parent = resource.parent();
+    const auto children = parent.children();
+    if (std::count_if(children.begin(), children.end(), is_resource) > 1) {
+      break;
+    }
+    resource = parent;
+  }
+  const Words leaving = ids_below(resource);
+  for (const pugi::xml_node tag : section(cib, "tags").children("tag")) {
+    for (const pugi::xml_node reference : tag.children("obj_ref")) {
+      if (std::find(leaving.begin(), leaving.end(), id_of(reference)) != leaving.end()) {
+        return fail(Errc::conflict,
+                    formatted("Unable to remove resource '{}' because it is referenced in the tag: "
+                              "'{}'; take it out: mainstay tag update {} remove {}",
+                              id_of(reference), id_of(tag), id_of(tag), id_of(reference)));
+      }
+    }
+  }
+  CibChange change;
+  release_constraints(change, cib, leaving);
+  release_fencing_levels(change, cib, leaving);
+  release_acl_permissions(change, cib, leaving);
+  change.messages.push_back(id_of(resource) == id ? "Deleting Resource - " + id
+                                                  : "Deleting Resource (and " +
+                                                        std::string(resource.name()) + ") - " + id);
+  remove_element(change.edits, resource);
+  return change;
+}
+
+}  // namespace mainstay::command

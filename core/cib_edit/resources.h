@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+// Changes of resources that exist: update, meta, enable, disable, delete.
+#pragma once
+
+#include "core/cib_edit/create_resource.h"
+
+namespace mainstay::command {
+
+/// ID [k=v…] [op NAME k=v…]… [meta k=v…]; an empty value removes. `metadata` as for create.
+Result<CibChange> update_resource(const cib::Document& cib, const CreateArguments& arguments,
+                                  const std::optional<agent::AgentInfo>& metadata);
+
+/// Sets (or, with an empty value, removes) meta attributes of each resource.
+Result<CibChange> set_meta(const cib::Document& cib, const Words& ids, const Options& values);
+
+/// Meta attribute target-role; enable also opens the groups and clones around. A tag stands for its
+/// resources, here and below.
+Result<CibChange> enable_resources(const cib::Document& cib, const Words& ids);
+Result<CibChange> disable_resources(const cib::Document& cib, const Words& ids);
+
+/// Meta attribute is-managed; with `monitors` their monitors are switched, too.
+Result<CibChange> manage_resources(const cib::Document& cib, const Words& ids, bool monitors);
+Result<CibChange> unmanage_resources(const cib::Document& cib, const Words& ids, bool monitors);
+
+/// The element, what is left empty around it, and what constraints say of it. Not one that has a
+/// tag.
+Result<CibChange> delete_resource(const cib::Document& cib, const std::string& id);
+
+}  // namespace mainstay::command

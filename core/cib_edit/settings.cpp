@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cib_edit/settings.h"
+
+#include <algorithm>
+#include <string_view>
+
+#include <pugixml.hpp>
+
+#include "core/base/format.h"
+#include "core/cib_edit/cib_index.h"
+#include "core/cib_edit/option_check.h"
+
+namespace mainstay::command {
+Result<CibChange> set_properties(const cib::Document& cib, const Options& values, bool force) {
+  if (values.empty()) {
+    return fail(Errc::invalid_input, "property set wants NAME=VALUE [NAME=VALUE]…");
+  }
+  Words complaints;
+  for (const auto& [name, value] : values) {
+    const cib::Option* const known = cib::find_option(cib::OptionOwner::cluster, name);
+    if (known != nullptr) {
+      const std::string complaint = value.empty() ? "" : value_complaint(*known, name, value);
+      if (!complaint.empty()) {
+        complaints.push_back(complaint);
+      }
+    } else if (!value.empty() || property(cib, name).empty()) {  // whatever is there may be removed
+      complaints.push_back("invalid cluster property option '" + name +
+                           "', allowed options are: " + known_names(cib::OptionOwner::cluster));
+    }
+  }
+  if (!complaints.empty() && !force) {
+    return fail(Errc::invalid_input, join(complaints, ", use --force to override\nError: ") +
+                                         ", use --force to override");
+  }
+  CibChange change;
+  change.warnings =
+      complaints.empty() ? doubts_about(cib::OptionOwner::cluster, values) : complaints;
+  set_nvpairs(change.edits, cib, section(cib, "crm_config"), "cluster_property_set",
+              "cib-bootstrap-options", values);
+  return change;
+}
+
+Result<CibChange> unset_properties(const cib::Document& cib, const Words& names, bool force) {
+  Options values;
+  Words unset;
+  for (const std::string& name : names) {
+    if (property(cib, name).empty()) {
+      unset.push_back(name);
+    } else {
+      values[name] = "";
+    }
+  }
+  if (!unset.empty() && !force) {
+    return fail(Errc::not_found, formatted("Cannot remove propert{} {}, {} not present in property "
+                                           "set 'cib-bootstrap-options', use --force to override",
+                                           unset.size() == 1 ? "y" : "ies", quoted_list(unset),
+                                           unset.size() == 1 ? "it is" : "they are"));
+  }
+  if (values.empty()) {
+    return CibChange{};
+  }
+  return set_properties(cib, values, true);
+}
+
+Result<CibChange> set_node_attribute(const cib::Document& cib, const Words& nodes,
+                                     const std::string& name, const std::string& value) {
+  CibChange change;
+  Words lost;
+  for (const std::string& uname : nodes) {
+    const pugi::xml_node node = find_node(cib, uname);
+    if (!node) {
+      lost.push_back(no_such_node(uname).context);
+      continue;
+    }
+    set_nvpairs(change.edits, cib, node, "instance_attributes",
+                std::string("nodes-") + node.attribute("id").value(), {{name, value}});
+  }
+  if (!lost.empty()) {
+    return fail(Errc::not_found, join(lost, "\nError: "));
+  }
+  return change;
+}
+
+}  // namespace mainstay::command

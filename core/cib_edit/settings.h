@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: Apache-2.0
+// Cluster properties, and what is set on nodes.
+#pragma once
+
+#include "core/cib_edit/cib_change.h"
+
+namespace mainstay::command {
+
+/// An empty value removes. Unknown names and values that do not fit are refused unless `force`.
+Result<CibChange> set_properties(const cib::Document& cib, const Options& values, bool force);
+Result<CibChange> unset_properties(const cib::Document& cib, const Words& names, bool force);
+
+/// A permanent attribute of each node; an empty value removes it.
+Result<CibChange> set_node_attribute(const cib::Document& cib, const Words& nodes,
+                                     const std::string& name, const std::string& value);
+
+}  // namespace mainstay::command

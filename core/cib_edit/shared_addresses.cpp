@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cib_edit/shared_addresses.h"
+
+#include <arpa/inet.h>
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <set>
+#include <string_view>
+
+#include "core/base/format.h"
+
+namespace mainstay::command {
+namespace {
+
+/// The parameter that holds the address which an agent brings up; null: it brings up none.
+const char* address_parameter(const model::AgentName& agent) {
+  if (agent.standard != "ocf" || agent.provider != "heartbeat") {
+    return nullptr;
+  }
+  return agent.type == "IPaddr2" || agent.type == "IPaddr" ? "ip"
+         : agent.type == "IPv6addr"                        ? "ipv6addr"
+                                                           : nullptr;
+}
+
+/// One spelling for each address; "" for what is none. Older agents take a prefix behind it.
+std::string canonical(const std::string& text) {
+  const std::string address = text.substr(0, text.find('/'));
+  for (const int family : {AF_INET, AF_INET6}) {
+    std::array<unsigned char, sizeof(in6_addr)> bytes{};
+    std::array<char, INET6_ADDRSTRLEN> spelt{};
+    if (::inet_pton(family, address.c_str(), bytes.data()) == 1) {
+      return ::inet_ntop(family, bytes.data(), spelt.data(), spelt.size());
+    }
+  }
+  return {};
+}
+
+/// Rules may give a resource another address on each node.
+std::set<std::string> addresses_of(const model::Resource& resource, std::size_t nodes) {
+  std::set<std::string> found;
+  const char* const name = address_parameter(resource.agent);
+  if (name == nullptr || resource.removed || resource.target_role == model::Role::stopped) {
+    return found;
+  }
+  for (int node = nodes == 0 ? -1 : 0; node < static_cast<int>(nodes); ++node) {
+    const model::Values& parameters = resource.parameters.on(node);
+    if (const auto value = parameters.find(name); value != parameters.end()) {
+      found.insert(canonical(value->second));
+    }
+  }
+  found.erase("");
+  return found;
+}
+
+}  // namespace
+
+Words shared_addresses(const model::ClusterState& state) {
+  std::map<std::string, Words> holders;
+  for (const model::Resource& resource : state.resources) {
+    for (const std::string& address : addresses_of(resource, state.nodes.size())) {
+      Words& known = holders[address];
+      if (std::find(known.begin(), known.end(), resource.base) == known.end()) {
+        known.push_back(resource.base);
+      }
+    }
+  }
+  Words sentences;
+  for (const auto& [address, resources] : holders) {
+    if (resources.size() > 1) {
+      sentences.push_back(formatted(
+          "Resources {} have the same address {}, which would be on two hosts at once; give each "
+          "its own, or delete or disable one",
+          quoted_list(resources), address));
+    }
+  }
+  return sentences;
+}
+
+}  // namespace mainstay::command

@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: Apache-2.0
+// Addresses that two resources of a cluster have.
+#pragma once
+
+#include "core/cib_edit/words.h"
+#include "core/model/cluster_state.h"
+
+namespace mainstay::command {
+
+/// A sentence for each address that several resources would bring up. Not where at most one of them
+/// may run, nor for the instances of a clone.
+Words shared_addresses(const model::ClusterState& state);
+
+}  // namespace mainstay::command

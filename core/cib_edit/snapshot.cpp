@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cib_edit/snapshot.h"
+
+#include <pugixml.hpp>
+
+#include "core/cib_edit/cib_index.h"
+#include "core/scheduler/read/reader.h"
+
+namespace mainstay::command {
+
+LocalTime moment_of(const Snapshot& snapshot) {
+  const auto written =
+      snapshot.cluster ? std::nullopt : scheduler::execution_date(snapshot.cib.root());
+  return written ? in_local_zone(*written) : snapshot.now;
+}
+
+control::ClusterStatus cluster_of(const Snapshot& snapshot) {
+  if (snapshot.cluster) {
+    return *snapshot.cluster;
+  }
+  control::ClusterStatus told;
+  const std::string stack = property(snapshot.cib, "cluster-infrastructure");
+  told.membership = stack.empty() ? "unknown" : stack;
+  told.daemon_version = property(snapshot.cib, "dc-version");
+  told.view.quorate = snapshot.cib.attribute("have-quorum") == "1";
+  told.connected = told.synced = true;
+  return told;
+}
+
+}  // namespace mainstay::command

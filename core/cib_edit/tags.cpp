@@ -1,0 +1,172 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cib_edit/tags.h"
+
+#include <algorithm>
+
+#include <pugixml.hpp>
+
+#include "core/cib_edit/cib_index.h"
+
+namespace mainstay::command {
+namespace {
+
+pugi::xml_node find_tag(const cib::Document& cib, const std::string& id) {
+  return section(cib, "tags").find_child_by_attribute("tag", "id", id.c_str());
+}
+
+Status check_members(const cib::Document& cib, const Words& ids) {
+  Words seen;
+  for (const std::string& id : ids) {
+    if (!find_resource(cib, id)) {
+      return fail(Errc::not_found, "bundle/clone/group/resource '" + id + "' does not exist");
+    }
+    if (std::find(seen.begin(), seen.end(), id) != seen.end()) {
+      return fail(Errc::invalid_input, "Ids to add must be unique, duplicate ids: '" + id + "'");
+    }
+    seen.push_back(id);
+  }
+  return Done{};
+}
+
+pugi::xml_node append_tag(pugi::xml_node parent, const std::string& id, const Words& members) {
+  pugi::xml_node tag = parent.append_child("tag");
+  tag.append_attribute("id") = id.c_str();
+  for (const std::string& member : members) {
+    tag.append_child("obj_ref").append_attribute("id") = member.c_str();
+  }
+  return tag;
+}
+
+}  // namespace
+
+Result<CibChange> create_tag(const cib::Document& cib, const Words& words) {
+  if (words.size() < 2) {
+    return fail(Errc::invalid_input, "write tag create TAG RESOURCE [RESOURCE]…");
+  }
+  const Words members(words.begin() + 1, words.end());
+  if (const Status usable = check_id(words[0], "tag id"); !usable) {
+    return usable.error();
+  }
+  if (find_by_id(cib, words[0])) {
+    return fail(Errc::already_exists, "'" + words[0] + "' already exists");
+  }
+  if (const Status usable = check_members(cib, members); !usable) {
+    return usable.error();
+  }
+  pugi::xml_document scratch;
+  CibChange change;
+  append_to_section(change.edits, cib, "tags", append_tag(scratch.root(), words[0], members));
+  return change;
+}
+
+namespace {
+
+/// "TAG [add ID…] [remove ID…]".
+Result<std::pair<Words, Words>> added_and_removed(const Words& words) {
+  Words added;
+  Words removed;
+  Words* list = nullptr;
+  for (auto word = words.begin() + 1; word != words.end(); ++word) {
+    if (*word == "add" || *word == "remove") {
+      list = *word == "add" ? &added : &removed;
+    } else if (list == nullptr) {
+      return fail(Errc::invalid_input, "write tag update TAG [add RESOURCE…] [remove RESOURCE…]");
+    } else {
+      list->push_back(*word);
+    }
+  }
+  if (added.empty() && removed.empty()) {
+    return fail(Errc::invalid_input, "Specify at least one id for 'add' or 'remove' arguments");
+  }
+  return std::pair(added, removed);
+}
+
+}  // namespace
+
+Result<CibChange> update_tag(const cib::Document& cib, const Words& words,
+                             const std::string& before, const std::string& after) {
+  const pugi::xml_node tag = find_tag(cib, words.empty() ? "" : words[0]);
+  if (!tag) {
+    return fail(Errc::not_found,
+                "tag '" + (words.empty() ? std::string() : words[0]) + "' does not exist");
+  }
+  const auto lists = added_and_removed(words);
+  if (!lists) {
+    return lists.error();
+  }
+  const Words& added = lists->first;
+  const Words& removed = lists->second;
+  if (!before.empty() && !after.empty()) {
+    return fail(Errc::invalid_input, "Cannot specify both --before and --after");
+  }
+  const std::string& beside = before.empty() ? after : before;
+  if (!beside.empty() && added.empty()) {
+    return fail(Errc::invalid_input,
+                "Cannot specify adjacent id '" + beside + "' without ids to add");
+  }
+  if (const Status usable = check_members(cib, added); !usable) {
+    return usable.error();
+  }
+  Words members;
+  for (const pugi::xml_node reference : tag.children("obj_ref")) {
+    members.push_back(id_of(reference));
+  }
+  for (const std::string& id : removed) {
+    if (std::erase(members, id) == 0) {
+      return fail(Errc::not_found, "Tag '" + words[0] + "' does not contain id: '" + id + "'");
+    }
+  }
+  const bool any_there = std::erase_if(members, [&](const std::string& id) {
+                           return std::find(added.begin(), added.end(), id) != added.end();
+                         }) > 0;
+  if (any_there && beside.empty()) {  // with a place beside another they move
+    return fail(Errc::already_exists, "Cannot add reference id already in the tag '" + words[0] +
+                                          "': " + quoted_list(added));
+  }
+  auto place = std::find(members.begin(), members.end(), beside);
+  if (!beside.empty() && place == members.end()) {
+    return fail(Errc::not_found, "There is no id '" + beside + "' in the tag '" + words[0] + "'");
+  }
+  members.insert(place == members.end() || before == beside ? place : place + 1, added.begin(),
+                 added.end());
+  if (members.empty()) {
+    return fail(Errc::conflict, "There would be no references left in the tag '" + words[0] +
+                                    "'; delete it: mainstay tag delete " + words[0]);
+  }
+  pugi::xml_document scratch;
+  cib::Edit edit;
+  edit.kind = cib::Edit::Kind::replace;
+  edit.path = path_of(tag);
+  edit.xml = xml_text(append_tag(scratch.root(), words[0], members));
+  CibChange change;
+  change.edits.push_back(edit);
+  return change;
+}
+
+std::vector<pugi::xml_node> tags_of(const cib::Document& cib, const std::string& resource) {
+  std::vector<pugi::xml_node> found;
+  for (const pugi::xml_node tag : section(cib, "tags").children("tag")) {
+    if (tag.find_child_by_attribute("obj_ref", "id", resource.c_str())) {
+      found.push_back(tag);
+    }
+  }
+  return found;
+}
+
+Result<CibChange> delete_tags(const cib::Document& cib, const Words& ids) {
+  CibChange change;
+  for (const std::string& id : ids) {
+    const pugi::xml_node tag = find_tag(cib, id);
+    if (!tag) {
+      return fail(Errc::not_found, "tag '" + id + "' does not exist");
+    }
+    if (const auto constraints = constraints_on(cib, {id}); !constraints.empty()) {
+      return fail(Errc::conflict, "Tag '" + id + "' cannot be removed because constraint '" +
+                                      id_of(constraints.front()) + "' names it");
+    }
+    remove_element(change.edits, tag);
+  }
+  return change;
+}
+
+}  // namespace mainstay::command

@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+// Tags: names that stand for several resources.
+#pragma once
+
+#include "core/cib_edit/cib_change.h"
+
+namespace pugi {
+class xml_node;
+}
+
+namespace mainstay::command {
+
+/// "TAG RESOURCE [RESOURCE]…".
+Result<CibChange> create_tag(const cib::Document& cib, const Words& words);
+
+/// "TAG [add RESOURCE…] [remove RESOURCE…]"; `before` and `after` are members beside which those
+/// that are added go.
+Result<CibChange> update_tag(const cib::Document& cib, const Words& words,
+                             const std::string& before, const std::string& after);
+
+/// Not those that constraints name.
+Result<CibChange> delete_tags(const cib::Document& cib, const Words& ids);
+
+/// Tags that a resource has.
+std::vector<pugi::xml_node> tags_of(const cib::Document& cib, const std::string& resource);
+
+}  // namespace mainstay::command

@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cib_edit/unsupported.h"
+
+namespace mainstay::command {
+
+Words unsupported(const model::ClusterState& state) {
+  Words sentences;
+  for (const model::Resource& resource : state.resources) {
+    if (resource.variant == model::Variant::bundle && !resource.removed) {
+      sentences.push_back("'" + resource.id +
+                          "' is a bundle, which is kept in the configuration and does not run: "
+                          "this version does not run bundles");
+    }
+  }
+  for (const model::NodeState& node : state.nodes) {
+    if (node.type == model::NodeType::remote && !node.of_removed && !node.of_bundle) {
+      sentences.push_back("'" + node.name +
+                          "' is a remote or guest node, which is kept in the configuration: this "
+                          "version does not run remote or guest nodes, so nothing runs there");
+    }
+  }
+  return sentences;
+}
+
+}  // namespace mainstay::command

@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: Apache-2.0
+// What a configuration may hold and this release does not run.
+#pragma once
+
+#include "core/cib_edit/words.h"
+#include "core/model/cluster_state.h"
+
+namespace mainstay::command {
+
+/// A sentence for each bundle, remote node and guest node.
+Words unsupported(const model::ClusterState& state);
+
+}  // namespace mainstay::command

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cib_edit/words.h"
+
+#include <cctype>
+#include <ctime>
+
+#include "core/base/unix_time.h"
+
+namespace mainstay::command {
+
+Status check_id(const std::string& id, const std::string& what) {
+  if (id.empty()) {
+    return fail(Errc::invalid_input, what + " cannot be empty");
+  }
+  const auto letter = [](unsigned char c) { return std::isalpha(c) != 0 || c == '_' || c >= 0x80; };
+  if (!letter(static_cast<unsigned char>(id[0]))) {
+    return fail(Errc::invalid_input, "invalid " + what + " '" + id + "', '" + id[0] +
+                                         "' is not a valid first character for a " + what);
+  }
+  for (const char c : id) {
+    const auto byte = static_cast<unsigned char>(c);
+    if (!letter(byte) && std::isdigit(byte) == 0 && c != '-' && c != '.') {
+      return fail(
+          Errc::invalid_input,
+          formatted("invalid {0} '{1}', '{2}' is not a valid character for a {0}", what, id, c));
+    }
+  }
+  return Done{};
+}
+
+std::string local_time(WallTime time) {
+  const std::time_t seconds = to_unix_seconds(time);
+  std::tm parts{};
+  if (::localtime_r(&seconds, &parts) == nullptr) {
+    return "unknown time";
+  }
+  return date_text(parts, "%a %b %e %H:%M:%S %Y");
+}
+
+}  // namespace mainstay::command

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+// mainstay-cib-writer DIRECTORY KEEP < configuration: exit 0 only when it is on disk.
+// mainstay-cib-writer DIRECTORY aside < configuration: in a file beside it, whose path it prints.
+#include <unistd.h>
+
+#include <array>
+#include <cstdio>
+#include <cstdlib>
+#include <string>
+#include <string_view>
+
+#include "core/base/secrets.h"
+#include "core/cib_store/cib_store.h"
+
+int main(int argc, char** argv) {
+  if (argc != 3) {
+    std::fputs("usage: mainstay-cib-writer DIRECTORY KEEP|aside\n", stderr);
+    return 2;
+  }
+  mainstay::leave_no_core();
+  std::string text;
+  std::array<char, 65536> buffer{};
+  ssize_t n = 0;
+  while ((n = ::read(STDIN_FILENO, buffer.data(), buffer.size())) > 0) {
+    text.append(buffer.data(), static_cast<std::size_t>(n));
+  }
+  if (n < 0 || text.empty()) {
+    std::fputs("nothing to write on standard input\n", stderr);
+    return 1;
+  }
+  if (std::string_view(argv[2]) == "aside") {
+    const auto kept = mainstay::store::keep_aside(argv[1], text);
+    std::fprintf(kept ? stdout : stderr, "%s\n",
+                 kept ? kept->c_str() : kept.error().context.c_str());
+    return kept ? 0 : 1;
+  }
+  const auto written = mainstay::store::write_generation(argv[1], text, std::atoi(argv[2]));
+  if (!written) {
+    std::fprintf(stderr, "%s\n", written.error().context.c_str());
+    return 1;
+  }
+  return 0;
+}

@@ -1,0 +1,192 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cli/agents/agent_verdict.h"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+#include <pugixml.hpp>
+
+#include "core/agent/fence_call.h"
+#include "core/cib_edit/cib_index.h"
+#include "core/cib_edit/fencing_levels.h"
+#include "core/cib_edit/instance_limits.h"
+#include "core/cli/agents/test_host.h"
+#include "core/fencing/means.h"
+#include "core/model/operation_codes.h"
+#include "core/report/plan/fencing_faults.h"
+#include "core/scheduler/read/reader.h"
+#include "core/scheduler/read/told_meta.h"
+
+namespace mainstay::ctl {
+namespace {
+
+constexpr Duration kPatience{20'000};
+constexpr Duration kGrace{3'000};
+
+struct Complaint {
+  int exit_code = 0;
+  std::string text;
+};
+
+/// The action as the cluster would ask it of this resource; nothing: it has no such resource.
+std::optional<std::pair<model::AgentName, conformance::Step>> question(const cib::Document& cib,
+                                                                       const std::string& id,
+                                                                       const std::string& action) {
+  const auto state = scheduler::read_cluster_state(cib.root(), local_now());
+  if (!state) {
+    return std::nullopt;
+  }
+  const auto found = std::find_if(
+      state->resources.begin(), state->resources.end(), [&](const model::Resource& resource) {
+        return resource.base == id && resource.variant == model::Variant::primitive;
+      });
+  if (found == state->resources.end()) {
+    return std::nullopt;
+  }
+  conformance::Step step{.action = action, .resource = found->id, .timeout = kPatience};
+  const model::Values& parameters = found->parameters.on(state->find_node(host_name()));
+  step.parameters = {parameters.begin(), parameters.end()};
+  const model::Values meta = scheduler::told_meta(*state, *found);
+  step.meta = {meta.begin(), meta.end()};
+  step.meta["on_node"] = host_name();
+  if (found->agent.standard == "stonith") {
+    step.meta[agent::kTargetMeta] = host_name();  // agents want to be told some plug
+  }
+  return std::pair(found->agent, std::move(step));
+}
+
+/// `fresh`: the cluster does not have the resource yet, so that this host may look around for what
+/// is in its way.
+Result<conformance::Answer> ask(const Invocation& invocation, const model::AgentName& agent,
+                                const conformance::Step& step, bool fresh, bool scripts) {
+  const auto implementation = step.meta.find("agent-implementation");
+  const bool script = implementation != step.meta.end() && implementation->second == "shell";
+  const auto plugin = agent.standard == "stonith"
+                          ? Result<std::string>(std::string())  // fence agents are scripts
+                          : invocation.agents().plugin_for(agent, step.parameters, script);
+  if (!plugin) {
+    return plugin.error();
+  }
+  const std::string program = libexec_program("mainstay-agent-host");
+  conformance::Answer answer{.fault = "it is a script"};
+  if (!plugin->empty()) {
+    conformance::Step thorough = step;
+    if (fresh && ::geteuid() == 0) {
+      thorough.parameters.try_emplace("OCF_CHECK_LEVEL", "10");
+    }
+    answer =
+        TestHost(agent, {program, "--quiet", "--plugin", *plugin}, kGrace).run({thorough}).front();
+  }
+  // Also where the plugin leaves these parameters to the script.
+  if (!answer.fault.empty() && scripts) {
+    answer = TestHost(agent, {program, "--quiet", "--shell"}, kGrace).run({step}).front();
+  }
+  return answer;
+}
+
+/// Nothing where the agent has none, or was not asked.
+Result<std::optional<Complaint>> complaint_of(const Invocation& invocation,
+                                              const cib::Document& cib, const std::string& id,
+                                              bool fresh, bool scripts) {
+  const auto asked = question(cib, id, "validate-all");
+  const bool fences = asked && asked->first.standard == "stonith";
+  if (!asked || (asked->first.standard != "ocf" && !(fences && scripts))) {
+    return std::optional<Complaint>();
+  }
+  const auto answer = ask(invocation, asked->first, asked->second, fresh, scripts);
+  if (!answer) {
+    return answer.error();
+  }
+  if (answer->timed_out || !answer->fault.empty()) {
+    return fail(Errc::unavailable, answer->timed_out ? "it did not answer in time" : answer->fault);
+  }
+  if (answer->exit_code == model::kOcfOk || answer->exit_code == model::kOcfErrUnimplemented) {
+    return std::optional<Complaint>();
+  }
+  return std::optional(Complaint{
+      answer->exit_code,
+      answer->reason.empty() ? "exit code " + std::to_string(answer->exit_code) : answer->reason});
+}
+
+}  // namespace
+
+Words device_complaints(const Invocation& invocation, const cib::Document& cib) {
+  Words lines;
+  const auto state = scheduler::read_cluster_state(cib.root(), local_now());
+  for (const std::string& id : state ? command::untried_devices(*state) : Words()) {
+    const auto complaint = complaint_of(invocation, cib, id, false, true);
+    if (complaint && *complaint) {  // where the agent is not installed it cannot be asked
+      lines.push_back("the agent of " + id + " refuses its parameters: " + (*complaint)->text);
+    }
+  }
+  const auto devices = state && state->options.fencing_enabled
+                           ? fencing::means_of(cib, *state, "", fencing::Places::all).devices
+                           : std::vector<fencing::Device>();
+  for (const fencing::Device& device : devices) {
+    if (fencing::question_of(device) != "list" || command::is_in_fencing_level(cib, device.id)) {
+      continue;
+    }
+    const auto info = invocation.agents().describe(device.agent);
+    if (info &&
+        !agent::can_find_targets({device.parameters.begin(), device.parameters.end()}, *info)) {
+      lines.push_back(formatted(
+          "{0} fences no node, because its agent cannot list targets. Name them with: mainstay "
+          "stonith update {0} pcmk_host_list=NODE",
+          device.id));
+    }
+  }
+  return lines;
+}
+
+Result<conformance::Answer> act_here(const Invocation& invocation, const cib::Document& cib,
+                                     const std::string& id, const std::string& action) {
+  const auto asked = question(cib, id, action);
+  return asked ? ask(invocation, asked->first, asked->second, false, true)
+               : Result<conformance::Answer>(
+                     fail(Errc::not_found, "unable to find a resource with its own agent: " + id));
+}
+
+Result<conformance::Answer> query_device_here(const fencing::Device& device,
+                                              const std::string& action, const std::string& target,
+                                              Duration timeout) {
+  const fencing::Device here = fencing::as_on_node(device, host_name());
+  const model::ActionRequest request =
+      fencing::request_for(here, target, action, fencing::timeout_of(here, action, timeout));
+  conformance::Step step{.action = action, .resource = device.id, .timeout = request.timeout};
+  step.parameters = {request.parameters.begin(), request.parameters.end()};
+  step.meta = {request.meta.begin(), request.meta.end()};
+  return ask(Invocation{}, device.agent, step, false, true);
+}
+
+Result<Words> judged_by_agent(const Invocation& invocation, const cib::Document& cib,
+                              const cib::Change& edits, const std::string& id) {
+  cib::Document after = cib;
+  if (!after.apply(edits, {}, wall_now()) || !command::check_instance_limits(cib, after)) {
+    return Words{};  // Applying the change reports the error.
+  }
+  const bool fresh = !command::find_resource(cib, id);
+  const bool scripts = invocation.has("agent-validation");
+  const auto complaint = complaint_of(invocation, after, id, fresh, scripts);
+  const std::string said = "Validation result from agent";
+  if (!complaint) {
+    return scripts ? Words{said + ": " + complaint.error().context} : Words{};
+  }
+  if (!*complaint) {
+    return Words{};
+  }
+  const std::string words = ":\n  " + (*complaint)->text;
+  const bool counts =
+      invocation.has("agent-validation") || (*complaint)->exit_code == model::kOcfErrConfigured;
+  if (counts && !invocation.force) {
+    const auto before = complaint_of(invocation, cib, id, false, scripts);
+    if (!before || !*before || (*before)->exit_code != (*complaint)->exit_code) {
+      return fail(Errc::invalid_input, said + " (use --force to override)" + words);
+    }
+  }
+  return Words{said + words};
+}
+
+}  // namespace mainstay::ctl

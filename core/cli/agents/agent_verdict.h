@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+// What an agent itself says of parameters before they are configured: its validate-all, in a
+// process of its own on this host.
+#pragma once
+
+#include <string>
+
+#include "core/cib/document.h"
+#include "core/cli/agents/verdict.h"
+#include "core/cli/context/invocation.h"
+#include "core/fencing/device.h"
+
+namespace mainstay::ctl {
+
+/// The agent's complaints about the change as warnings, or as the error. Refused is what the agent
+/// calls a wrong configuration: it would be banned from all nodes. With --agent-validation every
+/// complaint counts, and scripts are asked, too, many of which complain of what is only not there
+/// yet. --force makes warnings of them all; so does an error that was there before the change.
+Result<Words> judged_by_agent(const Invocation& invocation, const cib::Document& cib,
+                              const cib::Change& edits, const std::string& id);
+
+/// What the agents of fencing devices say against their parameters, a line for each. Those that
+/// have worked with them are not asked: it takes a tenth of a second each.
+Words device_complaints(const Invocation& invocation, const cib::Document& cib);
+
+/// Runs an action of a resource on this host, whatever the cluster makes of it.
+Result<conformance::Answer> act_here(const Invocation& invocation, const cib::Document& cib,
+                                     const std::string& id, const std::string& action);
+
+/// Runs a fence device's "monitor", "list" or "status" on this host. The latter two succeed if the
+/// device can fence `target`.
+Result<conformance::Answer> query_device_here(const fencing::Device& device,
+                                              const std::string& action, const std::string& target,
+                                              Duration timeout);
+
+}  // namespace mainstay::ctl

@@ -1,0 +1,166 @@
+// SPDX-License-Identifier: Apache-2.0
+// `mainstay agent …`: for those who write agents.
+#include <unistd.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+#include <iterator>
+
+#include "core/base/format.h"
+#include "core/base/json.h"
+#include "core/cli/agents/conformance_run.h"
+#include "core/cli/agents/project.h"
+#include "core/cli/commands/bodies.h"
+
+namespace mainstay::ctl {
+namespace {
+
+using conformance::Outcome;
+
+const char* outcome_text(Outcome outcome) {
+  switch (outcome) {
+    case Outcome::held:
+      return "ok";
+    case Outcome::failed:
+      return "FAILED";
+    case Outcome::left_out:
+      return "left out";
+  }
+  return "";
+}
+
+std::string finding_text(const Finding& finding) {
+  return formatted("{:<8}  {}{}{}\n", outcome_text(finding.verdict.outcome), finding.claim,
+                   finding.verdict.detail.empty() ? "" : ": ", finding.verdict.detail);
+}
+
+auto count(const std::vector<Finding>& findings, Outcome outcome) {
+  return std::count_if(findings.begin(), findings.end(),
+                       [&](const Finding& finding) { return finding.verdict.outcome == outcome; });
+}
+
+std::string findings_json(const TestedAgent& agent, const std::vector<Finding>& findings) {
+  OrderedJson checks = OrderedJson::array();
+  for (const Finding& finding : findings) {
+    checks.push_back({{"check", finding.claim},
+                      {"result", outcome_text(finding.verdict.outcome)},
+                      {"detail", finding.verdict.detail}});
+  }
+  const OrderedJson all = {{"agent", agent.name.text()},
+                           {"file", agent.file},
+                           {"native", agent.subject.native},
+                           {"held", count(findings, Outcome::held)},
+                           {"failed", count(findings, Outcome::failed)},
+                           {"left_out", count(findings, Outcome::left_out)},
+                           {"checks", checks}};
+  return to_document(all);
+}
+
+int report(const Invocation& invocation, const TestedAgent& agent) {
+  const auto findings =
+      run_conformance(libexec_program("mainstay-agent-host"), agent, [&](const Finding& finding) {
+        if (!invocation.has("json")) {
+          print(finding_text(finding));
+        }
+      });
+  if (!findings) {
+    return complain(findings.error());
+  }
+  const auto failed = count(*findings, Outcome::failed);
+  if (invocation.has("json")) {
+    print(findings_json(agent, *findings));
+  } else {
+    print(formatted("{} checks: {} ok, {} failed, {} left out\n", findings->size(),
+                    count(*findings, Outcome::held), failed, count(*findings, Outcome::left_out)));
+  }
+  return failed == 0 ? kDone : kFailed;
+}
+
+int test_agent(const Invocation& invocation) {
+  const Words& words = invocation.words;
+  if (words.empty()) {
+    tell("Error: agent test wants an agent; see --help");
+    return kBadUsage;
+  }
+  const auto second = std::find(words.begin() + 1, words.end(), "second");
+  const auto parameters = parse_options(Words(words.begin() + 1, second));
+  const auto others = second == words.end() ? Result<Options>(Options{})
+                                            : parse_options(Words(std::next(second), words.end()));
+  for (const auto* options : {&parameters, &others}) {
+    if (!*options) {
+      return complain(options->error());
+    }
+  }
+  const auto agent = find_tested_agent(libexec_program("mainstay-agent-host"), words.front(),
+                                       *parameters, *others, invocation.has("script"));
+  if (!agent) {
+    return complain(agent.error());
+  }
+  if (!invocation.has("json")) {
+    print(formatted("{} {}\n", agent->subject.native ? "plugin" : "script", agent->file));
+  }
+  return report(invocation, *agent);
+}
+
+/// Makes the directory if need be. Overwrites nothing: if one of the files exists, none is written.
+Status write_files(const std::string& directory, const std::map<std::string, std::string>& files) {
+  const std::filesystem::path folder(directory);
+  for (const auto& [name, text] : files) {
+    std::error_code ignored;
+    if (std::filesystem::exists(std::filesystem::symlink_status(folder / name, ignored))) {
+      return fail(Errc::invalid_input, (folder / name).string() +
+                                           " is there already and is not overwritten; choose "
+                                           "another --directory");
+    }
+  }
+  std::error_code failure;
+  std::filesystem::create_directories(folder, failure);
+  if (failure) {
+    return Error{failure, "directory " + directory + ": " + failure.message()};
+  }
+  for (const auto& [name, text] : files) {
+    std::ofstream out(folder / name);
+    out << text << std::flush;
+    if (!out) {
+      return fail(Errc::unavailable, "cannot write " + (folder / name).string());
+    }
+  }
+  return Done{};
+}
+
+int new_agent(const Invocation& invocation) {
+  if (invocation.words.size() != 1) {
+    tell("Error: agent new wants one name; see --help");
+    return kBadUsage;
+  }
+  const std::string& name = invocation.words.front();
+  const std::string provider =
+      invocation.value_of("provider").empty() ? "local" : invocation.value_of("provider");
+  const auto files = command::agent_project(name, provider);
+  if (!files) {
+    return complain(files.error());
+  }
+  const std::string directory =
+      invocation.value_of("directory").empty() ? name : invocation.value_of("directory");
+  if (const Status written = write_files(directory, *files); !written) {
+    return complain(written.error());
+  }
+  print(formatted("{}: the agent ocf:{}:{}, ready to build. Go on with:\n\n", directory, provider,
+                  name));
+  print(
+      formatted("    cd {}\n    cmake -B build && cmake --build build\n"
+                "    ctest --test-dir build --output-on-failure\n",
+                directory));
+  return kDone;
+}
+
+}  // namespace
+
+std::span<const NamedBody> agent_bodies() {
+  static constexpr auto kBodies =
+      std::to_array<NamedBody>({{"agent new", new_agent}, {"agent test", test_agent}});
+  return kBodies;
+}
+
+}  // namespace mainstay::ctl

@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: Apache-2.0
+// `mainstay resource list|standards|providers|describe`, `mainstay agents`: what this host has.
+#include <cstdlib>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "core/base/json.h"
+#include "core/cli/agents/description.h"
+#include "core/cli/commands/bodies.h"
+
+namespace mainstay::ctl {
+namespace {
+
+/// The user's, as the locale's variables rank.
+std::string language() {
+  for (const char* variable : {"LC_ALL", "LC_MESSAGES", "LANG"}) {
+    const char* value = std::getenv(variable);  // NOLINT(concurrency-mt-unsafe): one thread
+    if (value != nullptr && *value != '\0') {
+      return value;
+    }
+  }
+  return {};
+}
+
+int describe(const Invocation& invocation) {
+  if (invocation.words.size() != 1) {
+    tell("Error: resource describe wants one agent; see --help");
+    return kBadUsage;
+  }
+  const AgentDescriptions agents = invocation.agents();
+  const auto name = agents.complete(invocation.words[0]);
+  if (!name) {
+    return complain(name.error());
+  }
+  const auto info = agents.describe(*name);
+  if (!info) {
+    return complain(info.error());
+  }
+  const agent::AgentInfo told = agent::in_language(*info, language());
+  print(invocation.has("json") ? command::description_json(told, name->text())
+                               : command::description_text(told, name->text()));
+  return kDone;
+}
+
+/// Fence agents have commands of their own.
+Result<std::vector<std::string>> agents_of_resources(const Invocation& invocation) {
+  auto names = invocation.agents().list();
+  if (names) {
+    std::erase_if(*names, [](const std::string& name) { return name.starts_with("stonith:"); });
+  }
+  return names;
+}
+
+/// Units and init scripts under the class that stands for whichever of the two a node has.
+std::set<std::string> services_of(const std::vector<std::string>& names) {
+  std::set<std::string> services;
+  for (const std::string& text : names) {
+    const auto name = model::AgentName::parse(text);
+    if (name && (name->standard == "systemd" || name->standard == "lsb")) {
+      services.insert(model::AgentName{"service", "", name->type}.text());
+    }
+  }
+  return services;
+}
+
+/// All that `resource describe` knows, fence agents too.
+int list_unlisted(const Invocation& invocation) {
+  const auto names = invocation.agents().list();
+  if (!names) {
+    return complain(names.error());
+  }
+  print(to_document(OrderedJson(*names)));
+  return kDone;
+}
+
+int list(const Invocation& invocation) {
+  if (invocation.has("json")) {
+    return list_unlisted(invocation);
+  }
+  auto names = agents_of_resources(invocation);
+  if (!names) {
+    return complain(names.error());
+  }
+  const std::string filter = invocation.words.empty() ? "" : invocation.words[0];
+  // Every service has another name already: only who asks for these wants to see them.
+  if (filter.starts_with("service")) {
+    const std::set<std::string> services = services_of(*names);
+    names->insert(names->end(), services.begin(), services.end());
+  }
+  for (const std::string& name : *names) {
+    if (name.find(filter) != std::string::npos) {
+      print(name + "\n");
+    }
+  }
+  return kDone;
+}
+
+/// Their types alone: "Dummy" for "ocf:pacemaker".
+int list_types(const Invocation& invocation) {
+  const auto names = agents_of_resources(invocation);
+  if (!names) {
+    return complain(names.error());
+  }
+  const std::string filter = invocation.words.empty() ? "" : invocation.words[0] + ":";
+  std::set<std::string> types;
+  for (const std::string& text : *names) {
+    const auto name = model::AgentName::parse(text);
+    if (name && text.starts_with(filter)) {
+      types.insert(name->type);
+    }
+  }
+  for (const std::string& type : types) {
+    print(type + "\n");
+  }
+  return types.empty() ? complain(fail(Errc::not_found, "No agents found")) : kDone;
+}
+
+/// The classes, or the providers, of all agents.
+int list_part(const Invocation& invocation, bool providers) {
+  const auto names = agents_of_resources(invocation);
+  if (!names) {
+    return complain(names.error());
+  }
+  std::set<std::string> parts;
+  for (const std::string& text : *names) {
+    const auto name = model::AgentName::parse(text);
+    if (name && !(providers && name->provider.empty())) {
+      parts.insert(providers ? name->provider : name->standard);
+    }
+  }
+  // An alias of whichever of the two a node has.
+  if (!providers && (parts.contains("systemd") || parts.contains("lsb"))) {
+    parts.insert("service");
+  }
+  for (const std::string& part : parts) {
+    print(part + "\n");
+  }
+  return kDone;
+}
+int standards(const Invocation& invocation) {
+  return list_part(invocation, false);
+}
+int providers(const Invocation& invocation) {
+  return list_part(invocation, true);
+}
+
+}  // namespace
+
+std::span<const NamedBody> agent_list_bodies() {
+  static constexpr auto kBodies = std::to_array<NamedBody>({{"resource list", list},
+                                                            {"resource agents", list_types},
+                                                            {"resource standards", standards},
+                                                            {"resource providers", providers},
+                                                            {"resource describe", describe},
+                                                            {"agents", list}});
+  return kBodies;
+}
+
+}  // namespace mainstay::ctl

@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cli/commands/attributes.h"
+
+#include <algorithm>
+#include <string_view>
+
+#include <pugixml.hpp>
+
+#include "core/base/format.h"
+#include "core/cib/value_kind.h"
+#include "core/cib_edit/cib_index.h"
+
+namespace mainstay::command {
+namespace {
+
+const char* heading_of(AttributePlace::Section section) {
+  return section == AttributePlace::Section::nodes         ? "Node Attributes"
+         : section == AttributePlace::Section::utilization ? "Node Utilization"
+                                                           : "Resource Utilization";
+}
+
+Words resource_names(const cib::Document& cib) {
+  Words names;
+  for (const pugi::xml_node resource : section(cib, "resources").children()) {
+    for (const pugi::xml_node primitive : primitives_of(resource)) {
+      names.emplace_back(primitive.attribute("id").value());
+    }
+  }
+  return names;
+}
+
+/// " node1: loc=office", a line for each owner that has any.
+std::string attributes_text(const cib::Document& cib, AttributePlace::Section section,
+                            const Words& owners, const std::string& only) {
+  std::string text = formatted("{}:\n", heading_of(section));
+  for (const std::string& owner : owners) {
+    std::string line;
+    auto attributes = attributes_at(cib, {section, owner, ""}, "");
+    std::ranges::sort(attributes);
+    for (const auto& [name, value] : attributes) {
+      line += only.empty() || only == name ? formatted(" {}={}", name, value) : "";
+    }
+    text += line.empty() ? "" : formatted(" {}:{}\n", owner, line);
+  }
+  return text;
+}
+
+}  // namespace
+
+Result<Answer> show_or_set_attributes(const Snapshot& at, const Asked& asked,
+                                      AttributePlace::Section section) {
+  const Words& words = asked.words;
+  if (words.empty()) {
+    return Answer(attributes_text(
+        at.cib, section,
+        section == AttributePlace::Section::capacity ? resource_names(at.cib) : node_names(at.cib),
+        asked.value_of("name")));
+  }
+  if (words.size() == 1) {
+    return Answer(attributes_text(at.cib, section, words, asked.value_of("name")));
+  }
+  if (section == AttributePlace::Section::capacity &&
+      std::string_view(find_resource(at.cib, words[0]).name()) != "primitive") {
+    return fail(Errc::not_found, "Unable to find a resource: " + words[0]);
+  }
+  const auto values = parse_options(Words(words.begin() + 1, words.end()));
+  if (section != AttributePlace::Section::nodes && values) {
+    for (const auto& [name, value] : *values) {
+      if (!value.empty() && !cib::fits(cib::ValueKind::integer, value)) {
+        return fail(Errc::invalid_input, formatted("Value of utilization attribute must be "
+                                                   "integer: '{}={}'",
+                                                   name, value));
+      }
+    }
+  }
+  return values ? answer(set_attributes(at.cib, {section, words[0], ""}, *values)) : values.error();
+}
+
+}  // namespace mainstay::command

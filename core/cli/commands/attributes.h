@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: Apache-2.0
+// What `attribute` and `utilization` have in common.
+#pragma once
+
+#include "core/cib_edit/attributes.h"
+#include "core/cli/context/command.h"
+
+namespace mainstay::command {
+
+/// Nothing given: shows all; an owner alone: its own; with NAME=VALUE: sets.
+Result<Answer> show_or_set_attributes(const Snapshot& at, const Asked& asked,
+                                      AttributePlace::Section section);
+
+}  // namespace mainstay::command

@@ -1,0 +1,323 @@
+// SPDX-License-Identifier: Apache-2.0
+// `mainstay booth …`: Booth's files, its daemon and its command.
+#include <unistd.h>
+
+#include <filesystem>
+
+#include "core/base/read_file.h"
+#include "core/cib_edit/create_resource.h"
+#include "core/cib_edit/tickets.h"
+#include "core/cli/commands/bodies.h"
+#include "core/cli/nodes/booth.h"
+#include "core/cli/nodes/cluster_hosts.h"
+
+namespace mainstay::ctl {
+namespace {
+
+constexpr std::size_t kLongestBoothFile = 256UL * 1024;
+constexpr std::size_t kBoothKeyBytes = 64;  // it takes no more
+
+/// The configuration that a command is about.
+struct Booth {
+  std::string name;
+
+  std::string file() const { return name + ".conf"; }
+  std::string path() const { return command::kBoothDirectory + file(); }
+  std::string unit() const { return "booth@" + name; }
+  Result<std::string> conf() const {
+    auto text = read_file(path(), kLongestBoothFile);
+    return text ? text : within("first: mainstay booth setup, or pull", text.error());
+  }
+};
+
+template <int (*kBody)(const Invocation&, const Booth&)>
+int with_booth(const Invocation& invocation) {
+  const Booth booth{invocation.has("name") ? invocation.value_of("name") : "booth"};
+  const Status plain = command::check_booth_file(booth.name);
+  return plain ? kBody(invocation, booth) : print_usage_error(plain.error().context);
+}
+
+/// Of its key, in Booth's folder; empty: it has none there.
+std::string key_file_of(const std::string& conf) {
+  const std::string path = command::booth_key_path(conf);
+  const std::string name = std::filesystem::path(path).filename();
+  const bool is_there = path == command::kBoothDirectory + name && command::check_booth_file(name);
+  if (!is_there && !path.empty()) {
+    tell("Warning: the key " + path + " is not in " + command::kBoothDirectory +
+         ": it is left alone");
+  }
+  return is_there ? name : "";
+}
+
+int write_here(const Options& files) {
+  for (const auto& [name, content] : files) {
+    const auto written = do_here(*command::cluster_file("booth/" + name, content));
+    if (written.exit_status != 0) {
+      return complain(fail(Errc::internal, written.complaints));
+    }
+  }
+  return kDone;
+}
+
+int write_conf(const Booth& booth, const Result<std::string>& conf) {
+  return conf ? write_here({{booth.file(), *conf}}) : complain(conf.error());
+}
+
+Result<std::string> file_of(const std::string& host, const std::string& name) {
+  const auto outcome = do_everywhere({host}, command::HostOrder{"show-booth-file", {name}}).front();
+  return outcome.error ? Result<std::string>(*outcome.error) : outcome.output;
+}
+
+/// The configuration of that host, and its key.
+Result<Options> files_of(const std::string& host, const Booth& booth) {
+  const auto conf = file_of(host, booth.file());
+  const std::string key_file = conf ? key_file_of(*conf) : "";
+  const auto key = key_file.empty() ? conf : file_of(host, key_file);
+  if (!key) {
+    return key.error();
+  }
+  Options files = {{booth.file(), *conf}, {key_file, *key}};
+  files.erase("");
+  return files;
+}
+
+int set_up_booth(const Invocation& invocation, const Booth& booth) {
+  const std::string key_file = booth.name + ".key";
+  const auto conf = command::new_booth_conf(command::kBoothDirectory + key_file, invocation.words);
+  const auto key = conf ? membership::make_authkey() : conf;
+  if (!key) {
+    return complain(key.error());
+  }
+  if (!invocation.force && ::access(booth.path().c_str(), F_OK) == 0) {
+    return complain(
+        fail(Errc::already_exists, booth.path() + " already exists, use --force to override"));
+  }
+  return write_here({{booth.file(), *conf}, {key_file, key->substr(0, kBoothKeyBytes)}});
+}
+
+command::BoothSite site_of(const Invocation& invocation, const Booth& booth) {
+  const auto snapshot = invocation.cib().load();
+  return snapshot ? command::find_booth_site(snapshot->cib, booth.path()) : command::BoothSite{};
+}
+
+int destroy_booth(const Invocation& invocation, const Booth& booth) {
+  const auto conf = booth.conf();
+  if (!conf) {
+    return complain(conf.error());
+  }
+  // Not by the exit code: Debian's generator makes each configuration "enabled-runtime".
+  const auto unit_is = [&booth](const std::string& state) {
+    const auto ended = run_captured({"systemctl", "is-" + state, booth.unit()});
+    return ended && ended->output == state + "\n";
+  };
+  const char* const user = !site_of(invocation, booth).service.empty() ? "in a cluster resource"
+                           : unit_is("active")                         ? "- running by systemd"
+                           : unit_is("enabled")                        ? "- enabled in systemd"
+                                                                       : nullptr;
+  if (user != nullptr) {
+    return complain(
+        fail(Errc::conflict, formatted("booth instance '{}' is used {}", booth.name, user)));
+  }
+  if (const std::string key = key_file_of(*conf); !key.empty()) {
+    ::unlink((command::kBoothDirectory + key).c_str());
+  }
+  return ::unlink(booth.path().c_str()) == 0 ? kDone
+                                             : complain(fail_errno("remove " + booth.path()));
+}
+
+int show_booth(const Invocation& invocation, const Booth& booth) {
+  const auto conf =
+      invocation.words.empty() ? booth.conf() : file_of(invocation.words[0], booth.file());
+  print(conf.value_or(""));
+  return conf ? kDone : complain(conf.error());
+}
+
+int sync_booth(const Invocation& invocation, const Booth& booth) {
+  const auto files = files_of(host_name(), booth);
+  return files ? carry_out(command::send_booth_files(hosts_for(invocation), *files))
+               : complain(files.error());
+}
+
+int pull_booth(const Invocation& invocation, const Booth& booth) {
+  if (invocation.words.size() != 1) {
+    return print_usage_error("booth pull wants the host that has the configuration");
+  }
+  tell("Fetching booth config from node '" + invocation.words[0] + "'...");
+  const auto files = files_of(invocation.words[0], booth);
+  const int code = files ? write_here(*files) : complain(files.error());
+  if (code == kDone) {
+    tell("Booth config saved");
+  }
+  return code;
+}
+
+int add_ticket(const Invocation& invocation, const Booth& booth) {
+  const auto conf = booth.conf();
+  return write_conf(
+      booth, conf ? command::with_booth_ticket(*conf, invocation.words, invocation.force) : conf);
+}
+
+int remove_ticket(const Invocation& invocation, const Booth& booth) {
+  if (invocation.words.size() != 1) {
+    return print_usage_error("which ticket?");
+  }
+  const auto conf = booth.conf();
+  return write_conf(booth, conf ? command::without_booth_ticket(*conf, invocation.words[0]) : conf);
+}
+
+int order_ticket(const Invocation& invocation, const Booth& booth, const char* verb) {
+  const Words& words = invocation.words;
+  if (words.empty() || words.size() > 2) {
+    return print_usage_error("wants a ticket and, at choice, the address of a site");
+  }
+  const std::string site = words.size() == 2 ? words[1] : site_of(invocation, booth).address;
+  if (site.empty()) {
+    return print_usage_error("no cluster here runs a site of Booth: name the address of one");
+  }
+  return run_program({"booth", verb, "-c", booth.name, "-s", site, words[0]});
+}
+int grant_ticket(const Invocation& invocation, const Booth& booth) {
+  return order_ticket(invocation, booth, "grant");
+}
+int revoke_ticket(const Invocation& invocation, const Booth& booth) {
+  return order_ticket(invocation, booth, "revoke");
+}
+
+/// Adds a member of the group to `cib` and to `change`.
+Status add_member(const Invocation& invocation, cib::Document& cib, CibChange& change,
+                  const command::CreateArguments& member) {
+  const auto name = model::AgentName::parse(member.agent);
+  const auto info = name ? invocation.agents().describe(*name) : name.error();
+  const auto one = info ? command::create_resource(cib, member, *name, *info) : info.error();
+  if (!one) {
+    return one.error();
+  }
+  change.edits.insert(change.edits.end(), one->edits.begin(), one->edits.end());
+  change.warnings.insert(change.warnings.end(), one->warnings.begin(), one->warnings.end());
+  change.expected = one->expected;
+  return cib.apply(one->edits, {}, wall_now());
+}
+
+Result<CibChange> new_site(const Invocation& invocation, const Booth& booth, cib::Document cib) {
+  if (!command::find_booth_site(cib, booth.path()).service.empty()) {
+    return fail(Errc::already_exists,
+                "booth instance '" + booth.name + "' is already created as a cluster resource");
+  }
+  const std::string id = "booth-" + booth.name;
+  CibChange change;
+  for (const Words& words :
+       {Words{id + "-ip", "ocf:heartbeat:IPaddr2", "ip=" + invocation.words[1]},
+        Words{id + "-service", "ocf:pacemaker:booth-site", "config=" + booth.path()}}) {
+    command::CreateArguments member = *command::parse_create(words);
+    member.group = id + "-group";
+    if (const Status added = add_member(invocation, cib, change, member); !added) {
+      return added.error();
+    }
+  }
+  return change;
+}
+
+int create_site(const Invocation& invocation, const Booth& booth) {
+  if (invocation.words.size() != 2 || invocation.words[0] != "ip") {
+    return print_usage_error("booth create wants: ip ADDRESS");
+  }
+  const auto snapshot = invocation.cib().load();
+  const auto build = [&](const Snapshot& at) { return new_site(invocation, booth, at.cib); };
+  return snapshot ? carry_out(invocation, *snapshot, build) : complain(snapshot.error());
+}
+
+/// What `resource delete` or `restart` does, to its daemon and perhaps to its address.
+int for_site(const Invocation& invocation, const Booth& booth, const char* command,
+             bool with_address) {
+  const auto snapshot = invocation.cib().load();
+  if (!snapshot) {
+    return complain(snapshot.error());
+  }
+  const command::BoothSite site = command::find_booth_site(snapshot->cib, booth.path());
+  if (site.service.empty()) {
+    return complain(fail(Errc::not_found, "booth instance '" + booth.name + "' not found in cib"));
+  }
+  Invocation resources = invocation;
+  resources.words = {site.service};
+  if (with_address && !site.address_resource.empty()) {
+    resources.words.push_back(site.address_resource);
+  }
+  return find_body(command)(resources);
+}
+int delete_site(const Invocation& invocation, const Booth& booth) {
+  const auto snapshot = invocation.cib().load();
+  for (const std::string& ticket : command::booth_tickets(booth.conf().value_or(""))) {
+    if (snapshot && !invocation.force && command::is_granted(snapshot->cib, ticket)) {
+      return complain(
+          fail(Errc::conflict,
+               formatted("ticket '{0}' is granted here, and would stay so while another site gets "
+                         "it; first: mainstay booth ticket revoke {0}, or use --force",
+                         ticket)));
+    }
+  }
+  return for_site(invocation, booth, "resource delete", true);
+}
+int restart_site(const Invocation& invocation, const Booth& booth) {
+  return for_site(invocation, booth, "resource restart", false);
+}
+
+int booth_status(const Invocation& /*invocation*/, const Booth& booth) {
+  constexpr int kNotRunning = 7;  // `booth status` on a host that has no daemon just now
+  for (const auto& [heading, verb] : {std::pair("TICKETS", "list"), std::pair("PEERS", "peers"),
+                                      std::pair("DAEMON STATUS", "status")}) {
+    const auto ended = run_captured({"booth", verb, "-c", booth.name});
+    if (!ended || (ended->exit_status != 0 && ended->exit_status != kNotRunning)) {
+      return complain(ended ? fail(Errc::unavailable,
+                                   formatted("booth {}: {}", verb, last_line(ended->complaints)))
+                            : ended.error());
+    }
+    print(formatted("{}:\n{}\n", heading, ended->output));
+  }
+  return kDone;
+}
+
+int for_arbitrator(const Booth& booth, Words systemctl) {
+  systemctl.insert(systemctl.begin(), "systemctl");
+  systemctl.push_back(booth.unit());
+  const auto conf = booth.conf();  // without it the unit does nothing, and says nothing
+  return conf ? run_program(systemctl) : complain(conf.error());
+}
+int start_arbitrator(const Invocation& /*invocation*/, const Booth& booth) {
+  return for_arbitrator(booth, {"start"});
+}
+int stop_arbitrator(const Invocation& /*invocation*/, const Booth& booth) {
+  return for_arbitrator(booth, {"stop"});
+}
+/// Not by "enable": Booth 1.0's unit has an alias that systemd refuses.
+int enable_arbitrator(const Invocation& /*invocation*/, const Booth& booth) {
+  return for_arbitrator(booth, {"add-wants", "multi-user.target"});
+}
+int disable_arbitrator(const Invocation& /*invocation*/, const Booth& booth) {
+  return for_arbitrator(booth, {"disable"});
+}
+
+}  // namespace
+
+std::span<const NamedBody> booth_bodies() {
+  static constexpr auto kBodies =
+      std::to_array<NamedBody>({{"booth setup", with_booth<set_up_booth>},
+                                {"booth destroy", with_booth<destroy_booth>},
+                                {"booth config", with_booth<show_booth>},
+                                {"booth sync", with_booth<sync_booth>},
+                                {"booth pull", with_booth<pull_booth>},
+                                {"booth ticket add", with_booth<add_ticket>},
+                                {"booth ticket delete", with_booth<remove_ticket>},
+                                {"booth ticket grant", with_booth<grant_ticket>},
+                                {"booth ticket revoke", with_booth<revoke_ticket>},
+                                {"booth create", with_booth<create_site>},
+                                {"booth delete", with_booth<delete_site>},
+                                {"booth restart", with_booth<restart_site>},
+                                {"booth status", with_booth<booth_status>},
+                                {"booth start", with_booth<start_arbitrator>},
+                                {"booth stop", with_booth<stop_arbitrator>},
+                                {"booth enable", with_booth<enable_arbitrator>},
+                                {"booth disable", with_booth<disable_arbitrator>}});
+  return kBodies;
+}
+
+}  // namespace mainstay::ctl

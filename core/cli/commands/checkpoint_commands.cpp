@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: Apache-2.0
+// `mainstay config checkpoint …`: the configurations that were before this one.
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <ctime>
+#include <filesystem>
+
+#include "core/base/write_file.h"
+#include "core/cib_store/cib_store.h"
+#include "core/cli/commands/bodies.h"
+#include "core/cli/commands/commands.h"
+#include "core/cli/context/temporary_directory.h"
+#include "core/cli/nodes/backup.h"
+
+namespace mainstay::ctl {
+namespace {
+
+Result<std::vector<store::Generation>> checkpoints() {
+  const std::string folder = std::filesystem::path(command::kStoredCib).parent_path();
+  if (::access(folder.c_str(), R_OK | X_OK) != 0 && errno != ENOENT) {
+    return fail_errno("read " + folder);
+  }
+  return store::past_generations(folder);
+}
+
+/// A number of the list, or "live".
+Result<cib::Document> checkpoint(const Invocation& invocation, const std::string& word) {
+  if (word == "live") {
+    auto now = invocation.cib().load();
+    return now ? Result<cib::Document>(std::move(now->cib)) : now.error();
+  }
+  const auto all = checkpoints();
+  if (!all) {
+    return all.error();
+  }
+  const auto found = std::ranges::find_if(
+      *all, [&](const store::Generation& each) { return std::to_string(each.number) == word; });
+  auto loaded = found == all->end() ? fail(Errc::not_found, "there is no checkpoint '" + word +
+                                                                "': mainstay config checkpoint")
+                                    : store::load_generation(found->path);
+  return loaded ? Result<cib::Document>(std::move(loaded->document)) : loaded.error();
+}
+
+Result<std::string> checkpoint_text(const Invocation& invocation, const std::string& word) {
+  auto cib = checkpoint(invocation, word);
+  const auto shown = cib ? command::command_at({"config", "show"})
+                               .run({.cib = std::move(*cib), .now = local_now()}, {})
+                         : cib.error();
+  return shown ? Result<std::string>(std::get<std::string>(*shown)) : shown.error();
+}
+
+int list_checkpoints(const Invocation& /*invocation*/) {
+  auto all = checkpoints();
+  if (!all) {
+    return complain(all.error());
+  }
+  std::ranges::reverse(*all);
+  for (const store::Generation& each : *all) {
+    struct stat file {};
+    std::tm parts{};
+    if (::stat(each.path.c_str(), &file) == 0 && ::localtime_r(&file.st_mtime, &parts) != nullptr) {
+      print(formatted("checkpoint {}: date {}\n", each.number,
+                      date_text(parts, "%Y-%m-%d %H:%M:%S")));
+    }
+  }
+  print(all->empty() ? "No checkpoints available\n" : "");
+  return kDone;
+}
+
+int view_checkpoint(const Invocation& invocation) {
+  if (invocation.words.size() != 1) {
+    return print_usage_error("which checkpoint?");
+  }
+  const auto text = checkpoint_text(invocation, invocation.words[0]);
+  print(text.value_or(""));
+  return text ? kDone : complain(text.error());
+}
+
+int compare_checkpoints(const Invocation& invocation) {
+  const Words& words = invocation.words;
+  if (words.size() != 2) {
+    return print_usage_error("config checkpoint diff wants two: numbers, or live");
+  }
+  const TemporaryDirectory folder;
+  Words diff = {"diff", "--unchanged-line-format=  %L", "--old-line-format=- %L",
+                "--new-line-format=+ %L"};
+  Words names;
+  for (const std::string& word : words) {
+    const auto text = folder.path().empty()
+                          ? fail(Errc::unavailable, "there is no room for temporary files")
+                          : checkpoint_text(invocation, word);
+    diff.push_back(formatted("{}/{}", folder.path(), names.size()));
+    if (const Status written = text ? write_file(diff.back(), *text) : text.error(); !written) {
+      return complain(written.error());
+    }
+    names.push_back(word == "live" ? "live configuration" : "checkpoint " + word);
+  }
+  const auto ended = run_captured(diff);
+  if (!ended || ended->exit_status > 1) {
+    return complain(ended ? fail(Errc::internal, last_line(ended->complaints)) : ended.error());
+  }
+  print(formatted("Differences between {} (-) and {} (+):\n{}", names[0], names[1], ended->output));
+  return kDone;
+}
+
+int restore_checkpoint(const Invocation& invocation) {
+  if (invocation.words.size() != 1) {
+    return print_usage_error("which checkpoint?");
+  }
+  auto past = checkpoint(invocation, invocation.words[0]);
+  const auto now = past ? invocation.cib().load() : past.error();
+  if (!now) {
+    return complain(now.error());
+  }
+  past->set_version(now->cib.version());
+  const Status replaced = invocation.cib().overwrite(*past);
+  return replaced ? await_outcome(invocation) : complain(replaced.error());
+}
+
+}  // namespace
+
+std::span<const NamedBody> checkpoint_bodies() {
+  static constexpr auto kBodies =
+      std::to_array<NamedBody>({{"config checkpoint", list_checkpoints},
+                                {"config checkpoint view", view_checkpoint},
+                                {"config checkpoint diff", compare_checkpoints},
+                                {"config checkpoint restore", restore_checkpoint}});
+  return kBodies;
+}
+
+}  // namespace mainstay::ctl

@@ -1,0 +1,273 @@
+// SPDX-License-Identifier: Apache-2.0
+// `mainstay cluster cib`, `cib-push`, `edit` and `verify`.
+#include <utility>
+
+#include <pugixml.hpp>
+
+#include "core/base/format.h"
+#include "core/base/helper_process.h"
+#include "core/base/write_file.h"
+#include "core/cib/node_names.h"
+#include "core/cib/patch.h"
+#include "core/cib/print.h"
+#include "core/cib/value_kind.h"
+#include "core/cib_edit/cib_index.h"
+#include "core/cib_edit/replacement.h"
+#include "core/cli/agents/agent_verdict.h"
+#include "core/cli/commands/bodies.h"
+#include "core/cli/context/cib_file.h"
+#include "core/cli/context/temporary_directory.h"
+#include "core/report/config/verify.h"
+
+namespace mainstay::ctl {
+namespace {
+
+struct FileAndScope {
+  Words files;
+  std::string scope;     ///< "configuration", or a section of it; empty: all
+  std::string original;  ///< the file that a change was made from
+};
+
+Result<FileAndScope> read_scope(const Invocation& invocation) {
+  FileAndScope asked{
+      .files = {}, .scope = invocation.has("config") ? "configuration" : "", .original = ""};
+  for (const std::string& word : invocation.words) {
+    const auto [name, value] = split_option(word).value_or({});
+    if (name == "scope" &&
+        !cib::is_one_of(value, {"acls", "alerts", "configuration", "constraints", "crm_config",
+                                "fencing-topology", "nodes", "op_defaults", "resources",
+                                "rsc_defaults", "tags"})) {
+      return fail(
+          Errc::invalid_input,
+          "invalid CIB scope '" + value + "': configuration, or a section of it such as resources");
+    }
+    if (name == "scope" || name == "diff-against") {
+      (name == "scope" ? asked.scope : asked.original) = value;
+    } else {
+      asked.files.push_back(word);
+    }
+  }
+  return asked.scope.empty() || asked.original.empty()
+             ? Result<FileAndScope>(asked)
+             : fail(Errc::invalid_input, "Cannot use both scope and diff-against");
+}
+
+bool is_older(const cib::Version& one, const cib::Version& other) {
+  return std::pair(one.admin_epoch, one.epoch) < std::pair(other.admin_epoch, other.epoch);
+}
+
+/// What was saved as the configuration or a section alone lacks the lines around it.
+Result<cib::Document> read_saved(const std::string& file, const std::string& scope) {
+  auto text = read_cib_text(file);
+  if (!text) {
+    return text.error();
+  }
+  const auto begins = [&text](const std::string& tag) { return text->find("<" + tag); };
+  if (begins("cib") == std::string::npos && begins("configuration") != std::string::npos) {
+    *text = "<cib>" + text->substr(begins("configuration")) + "</cib>";
+  } else if (begins("cib") == std::string::npos && !scope.empty() &&
+             begins(scope) != std::string::npos) {
+    *text = "<cib><configuration>" + text->substr(begins(scope)) + "</configuration></cib>";
+  }
+  return command::parse_replacement(*text, file, scope);
+}
+
+/// What others have changed since `original` was saved stays.
+Status push_difference(const CibAccess& access, cib::Document changed, const std::string& original,
+                       const std::string& scope) {
+  const auto before = read_saved(original, scope);
+  if (!before) {
+    return before.error();
+  }
+  changed.set_version(before->version());
+  const auto without_status = [](const cib::Document& cib) {
+    return *cib::Document::parse(cib.configuration_text(), "");
+  };
+  const std::string patch = cib::patch_between(without_status(*before), without_status(changed));
+  if (patch.empty()) {
+    tell("The new CIB is the same as the original CIB, nothing to push.");
+  }
+  return patch.empty() ? Done{} : access.patch(patch);
+}
+
+Status push_section(const CibAccess& access, const cib::Document& saved, const std::string& scope) {
+  const std::string xml = command::xml_text(command::section(saved, scope.c_str()));
+  const auto pushed = access.change([&](const Snapshot& at) {
+    const bool is_there = command::section(at.cib, scope.c_str());
+    CibChange change;
+    change.edits = {{.kind = is_there ? cib::Edit::Kind::replace : cib::Edit::Kind::create,
+                     .path = "/cib/configuration" + (is_there ? "/" + scope : ""),
+                     .xml = xml}};
+    return change;
+  });
+  return pushed ? Status(Done{}) : pushed.error();
+}
+
+Status push_whole(const Invocation& invocation, cib::Document saved, const std::string& file,
+                  bool any_version) {
+  Words renamed;
+  if (!invocation.cib().is_file()) {
+    const auto present = invocation.cib().load();
+    if (!present) {
+      return present.error();
+    }
+    const std::vector<model::Member>& hosts = present->cluster->view.members;
+    if (const Words clashes = cib::clashing_names(saved, hosts); !clashes.empty()) {
+      return fail(Errc::conflict, join(clashes, "; "));
+    }
+    renamed = cib::other_names(saved, hosts);
+    if (!any_version && is_older(saved.version(), present->cib.version())) {
+      return fail(
+          Errc::conflict,
+          formatted("{} has version {}, the cluster's configuration has {}: it was changed "
+                    "meanwhile. Repeat your change on a fresh copy, or put the file back as it "
+                    "is: mainstay cluster cib-push {} --config",
+                    file, saved.version().text(), present->cib.version().text(), file));
+    }
+  }
+  Status replaced = any_version ? invocation.cib().overwrite(std::move(saved))
+                                : invocation.cib().replace(saved.text());
+  for (const std::string& sentence : replaced ? renamed : Words{}) {
+    tell("Warning: " + sentence);
+  }
+  return replaced;
+}
+
+int push_file(const Invocation& invocation, const FileAndScope& asked) {
+  auto saved = read_saved(asked.files[0], asked.scope);
+  if (!saved) {
+    return complain(saved.error());
+  }
+  const bool is_whole = asked.scope.empty() || asked.scope == "configuration";
+  const Status pushed =
+      !asked.original.empty()
+          ? push_difference(invocation.cib(), std::move(*saved), asked.original, asked.scope)
+      : is_whole ? push_whole(invocation, std::move(*saved), asked.files[0],
+                              invocation.force || !asked.scope.empty())
+                 : push_section(invocation.cib(), *saved, asked.scope);
+  if (!pushed) {
+    return complain(pushed.error());
+  }
+  tell("CIB updated");
+  return await_outcome(invocation);
+}
+
+int push(const Invocation& invocation) {
+  const auto asked = read_scope(invocation);
+  if (!asked || asked->files.size() != 1) {
+    return asked ? print_usage_error("push wants one file") : complain(asked.error());
+  }
+  return push_file(invocation, *asked);
+}
+
+int save(const Invocation& invocation) {
+  const auto asked = read_scope(invocation);
+  if (!asked || asked->files.size() > 1) {
+    return asked ? print_usage_error("cib wants at most one file") : complain(asked.error());
+  }
+  const auto snapshot = invocation.cib().load();
+  if (!snapshot) {
+    return complain(snapshot.error());
+  }
+  const pugi::xml_node part = asked->scope == "configuration"
+                                  ? snapshot->cib.root().child("configuration")
+                                  : command::section(snapshot->cib, asked->scope.c_str());
+  if (!asked->scope.empty() && !part) {
+    return complain(fail(Errc::not_found, "the configuration has no " + asked->scope));
+  }
+  std::string text = asked->scope.empty() ? snapshot->cib.text() : "";
+  if (!asked->scope.empty()) {
+    cib::print(text, part, 0);
+  }
+  if (asked->files.empty()) {
+    print(text);
+    return kDone;
+  }
+  const Status written = write_file(asked->files[0], text);
+  return written ? kDone : complain(written.error());
+}
+
+/// What an editor leaves is pushed; what cannot be is kept in this file.
+int edit(const Invocation& invocation) {
+  constexpr const char* kKept = "cib.edited.xml";
+  const TemporaryDirectory folder;
+  const std::string path = folder.path() + "/cib.xml";
+  Invocation file = invocation;
+  file.words.insert(file.words.begin(), path);
+  if (const int saved = save(file); saved != kDone) {
+    return saved;
+  }
+  const auto before = read_cib_text(path);
+  const auto edited = run_attached({"sh", "-c", "exec ${EDITOR:-vi} \"$1\"", "sh", path});
+  const auto after = read_cib_text(path);
+  if (!before || !edited || !after) {
+    return complain(!edited ? edited.error() : before ? after.error() : before.error());
+  }
+  if (*edited != 0 || *before == *after) {
+    tell(*edited == 0 ? "CIB not updated, no changes detected" : "Error: the editor has failed");
+    return *edited == 0 ? kDone : kFailed;
+  }
+  // A section has no version that would reveal the changes that others made during the editing, so
+  // only the differences are pushed.
+  FileAndScope asked = *read_scope(file);
+  if (!asked.scope.empty()) {
+    asked.original = folder.path() + "/original.xml";
+    if (const Status written = write_file(asked.original, *before, 0600); !written) {
+      return complain(written.error());
+    }
+  }
+  const int pushed = push_file(file, asked);
+  if (pushed != kDone && write_file(kKept, *after, 0600)) {
+    tell(formatted("What you have written is kept: mend {}, then: mainstay cluster cib-push {}",
+                   kKept, kKept));
+  }
+  return pushed;
+}
+
+Result<Snapshot> snapshot_of(const Invocation& invocation) {
+  if (invocation.words.empty()) {
+    return invocation.cib().load();
+  }
+  auto document = read_cib_file(invocation.words[0]);
+  return document ? Result<Snapshot>(Snapshot{.cib = std::move(*document)})
+                  : Result<Snapshot>(document.error());
+}
+
+int verify(const Invocation& invocation) {
+  const auto snapshot = snapshot_of(invocation);
+  if (!snapshot) {
+    const bool malformed = snapshot.error().code == make_error_code(Errc::invalid_input) ||
+                           snapshot.error().code == make_error_code(Errc::limit_exceeded);
+    complain(snapshot.error());
+    return malformed ? kConfigInvalid : kFailed;
+  }
+  command::Verdict verdict = command::verify_cib(
+      snapshot->cib, invocation.words.empty() ? "cib" : invocation.words[0], local_now(),
+      snapshot->cluster ? snapshot->cluster->view.members : std::vector<model::Member>());
+  for (const std::string& complaint : device_complaints(invocation, snapshot->cib)) {
+    command::add_fencing_fault(verdict, complaint);
+  }
+  for (const std::string& line : verdict.lines) {
+    tell(line);
+  }
+  if (verdict.errors) {
+    tell("Errors found during check: config not valid");
+  } else if (verdict.warnings) {
+    tell("Warnings found during check: config may be valid");
+  }
+  return verdict.errors || verdict.warnings ? kConfigInvalid : kDone;
+}
+
+}  // namespace
+
+std::span<const NamedBody> cib_bodies() {
+  static constexpr auto kBodies = std::to_array<NamedBody>({{"cib push", push},
+                                                            {"cluster cib", save},
+                                                            {"cluster cib-push", push},
+                                                            {"cluster edit", edit},
+                                                            {"cluster verify", verify},
+                                                            {"verify", verify}});
+  return kBodies;
+}
+
+}  // namespace mainstay::ctl

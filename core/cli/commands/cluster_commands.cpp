@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: Apache-2.0
+// `mainstay cluster start`, `stop`, `enable`, `disable`, `destroy`.
+#include <unistd.h>
+
+#include "core/cib_edit/cib_index.h"
+#include "core/cli/commands/bodies.h"
+#include "core/cli/nodes/cluster.h"
+#include "core/cli/nodes/cluster_hosts.h"
+#include "core/cli/nodes/confirmation.h"
+
+namespace mainstay::ctl {
+namespace {
+
+/// Every node of the cluster. Without a nodelist corosync finds its hosts by multicast, and only a
+/// running cluster knows them.
+Result<Words> all_hosts(const Invocation& invocation) {
+  const auto conf = configured_cluster();
+  if (!conf) {
+    return conf.error();
+  }
+  if (!conf->nodes.empty()) {
+    return names_of(*conf);
+  }
+  const auto snapshot = CibAccess(invocation.socket, "").load();
+  Words members = snapshot ? command::node_names(snapshot->cib) : Words();
+  if (members.empty()) {
+    return fail(Errc::not_found,
+                std::string("No nodes found in ") + membership::kCorosyncConfPath +
+                    ", and mainstayd does not run here, which could ask the cluster; name the "
+                    "nodes instead of --all, or add a nodelist");
+  }
+  return members;
+}
+
+/// The nodes named, all of the cluster with --all, else this host.
+Result<Words> hosts_of(const Invocation& invocation) {
+  if (!invocation.has("all")) {
+    return invocation.words.empty() ? Words{host_name()} : invocation.words;
+  }
+  if (!invocation.words.empty()) {
+    return fail(Errc::invalid_input, "Cannot specify both --all and a list of nodes");
+  }
+  return all_hosts(invocation);
+}
+
+bool is_here_alone(const Words& nodes) {
+  return nodes.size() == 1 && is_this_host(nodes[0]);
+}
+
+/// `make` says what is to be done on them, unless `may_proceed` declines.
+int on_hosts(const Invocation& invocation, command::Procedure (*make)(const Words&),
+             bool (*may_proceed)(const Invocation&, const Words&) = nullptr) {
+  const auto nodes = hosts_of(invocation);
+  const auto way = way_of(invocation);
+  if (!nodes || !way) {
+    return complain(nodes ? way.error() : nodes.error());
+  }
+  if (may_proceed != nullptr && !may_proceed(invocation, *nodes)) {
+    return kFailed;
+  }
+  return carry_out(make(*nodes), *way);
+}
+
+int start(const Invocation& invocation) {
+  const auto nodes = hosts_of(invocation);
+  if (nodes && is_here_alone(*nodes) && ::access(membership::kCorosyncConfPath, F_OK) != 0) {
+    return carry_out(command::start_alone(nodes->front()));
+  }
+  if (const auto limit = nodes ? patience(invocation) : std::nullopt) {
+    const auto way = way_of(invocation);
+    command::Procedure steps = command::start_cluster(*nodes);
+    steps.push_back(command::await_start(*nodes, *limit));
+    return way ? carry_out(steps, *way) : complain(way.error());
+  }
+  return on_hosts(invocation, command::start_cluster);
+}
+
+int stop(const Invocation& invocation) {
+  return on_hosts(invocation, command::stop_cluster, confirm_quorum_loss);
+}
+
+int enable(const Invocation& invocation) {
+  return on_hosts(invocation, command::enable_cluster);
+}
+
+int disable(const Invocation& invocation) {
+  return on_hosts(invocation, command::disable_cluster);
+}
+
+bool confirm_destruction(const Invocation& invocation, const Words& nodes) {
+  return confirm(invocation, "this stops the cluster on " + quoted_list(nodes) +
+                                 " and permanently removes its configuration there");
+}
+
+int destroy(const Invocation& invocation) {
+  return on_hosts(invocation, command::destroy_cluster, confirm_destruction);
+}
+
+int kill_daemons(const Invocation& /*invocation*/) {
+  const Words units = {"mainstayd", "corosync"};
+  for (const Words& verb : {Words{"kill", "--signal=KILL"}, Words{"stop"}}) {
+    Words argv = {"systemctl"};
+    argv.insert(argv.end(), verb.begin(), verb.end());
+    argv.insert(argv.end(), units.begin(), units.end());
+    if (const auto ended = run_attached(argv); !ended) {
+      return complain(ended.error());
+    }
+  }
+  return kDone;
+}
+
+}  // namespace
+
+std::span<const NamedBody> cluster_bodies() {
+  static constexpr auto kBodies = std::to_array<NamedBody>({{"cluster start", start},
+                                                            {"cluster stop", stop},
+                                                            {"cluster enable", enable},
+                                                            {"cluster disable", disable},
+                                                            {"cluster destroy", destroy},
+                                                            {"cluster kill", kill_daemons}});
+  return kBodies;
+}
+
+}  // namespace mainstay::ctl

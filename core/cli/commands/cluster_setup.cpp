@@ -1,0 +1,479 @@
+// SPDX-License-Identifier: Apache-2.0
+// `mainstay cluster setup`, `cluster node add|remove`: what writes corosync.conf.
+#include <unistd.h>
+
+#include <algorithm>
+#include <iterator>
+#include <optional>
+
+#include "core/api/transport/known_hosts.h"
+#include "core/base/read_file.h"
+#include "core/base/write_file.h"
+#include "core/cib_edit/nodes.h"
+#include "core/cli/commands/bodies.h"
+#include "core/cli/nodes/cluster.h"
+#include "core/cli/nodes/cluster_hosts.h"
+#include "core/cli/nodes/confirmation.h"
+#include "core/cli/nodes/gates.h"
+#include "core/cli/nodes/quorum_device.h"
+#include "core/cli/nodes/sbd.h"
+#include "core/corosync_conf/conf_device.h"
+#include "core/corosync_conf/conf_nodes.h"
+#include "core/corosync_conf/conf_profile.h"
+#include "core/corosync_conf/corosync_options.h"
+#include "core/corosync_conf/packaged_conf.h"
+
+namespace mainstay::ctl {
+namespace {
+
+using command::HostFile;
+using membership::ConfNode;
+using membership::ConfSection;
+using membership::CorosyncConf;
+
+constexpr std::size_t kLongestKey = 4096;  // bytes; corosync's own have 128 or 256
+
+HostFile key_file(std::string key) {
+  return {"corosync authkey", membership::kAuthkeyPath, 0400, std::move(key)};
+}
+
+Status resolve(CorosyncConf& conf, bool force) {
+  const std::vector<ConfNode> given = conf.nodes;
+  const auto known = remote::read_known_hosts(remote::kKnownHostsPath).value_or({});
+  for (ConfNode& node : conf.nodes) {
+    const auto gate = remote::parse_endpoint(remote::address_of(known, node.name));
+    node.address = node.address.empty() && gate ? gate->host : node.address;
+  }
+  if (Status found = membership::find_addresses(conf, force); !found) {
+    return found;
+  }
+  for (std::size_t i = 0; i < given.size(); ++i) {
+    if (given[i].address.empty()) {
+      tell("No addresses specified for host '" + given[i].name + "', using '" +
+           conf.nodes[i].address + "'");
+    }
+  }
+  return Done{};
+}
+
+/// Takes all but the first address of each node out of the words: those of link 1, link 2, …
+std::vector<Words> take_more_links(Words& words) {
+  std::vector<Words> links;
+  Words first;
+  std::size_t link = 0;
+  std::string node;
+  for (const std::string& word : words) {
+    if (!word.starts_with("addr=")) {
+      node = word;
+      link = 0;
+    } else if (++link > 1) {
+      links.resize(std::max(links.size(), link - 1));
+      links[link - 2].push_back(node + word.substr(word.find('=')));
+      continue;
+    }
+    first.push_back(word);
+  }
+  words = std::move(first);
+  return links;
+}
+
+/// "knet [NAME=VALUE]…".
+Status put_transport(ConfSection& conf, const Words& words) {
+  const std::string transport = words.empty() ? "" : words.front();
+  if (transport != "knet" && transport != "udp" && transport != "udpu") {
+    return fail(Errc::invalid_input,
+                "'" + transport + "' is not a transport, use 'knet', 'udp', 'udpu'");
+  }
+  ConfSection& totem = conf.section("totem");
+  totem.set("transport", transport);
+  if (transport != "knet") {
+    totem.set("crypto_cipher", "");
+    totem.set("crypto_hash", "");
+  }
+  return put_options(conf, "transport", {words.begin() + 1, words.end()});
+}
+
+/// "[linknumber=N] NAME=VALUE…"; without a number they are for `next`.
+Status put_link(ConfSection& conf, int next, const Words& words) {
+  constexpr std::string_view kNumber = "linknumber=";
+  std::string link = std::to_string(next);
+  Words options = {"options"};
+  for (const std::string& word : words) {
+    if (word.starts_with(kNumber)) {
+      link = word.substr(kNumber.size());
+    } else {
+      options.push_back(word);
+    }
+  }
+  return update_link(conf, link, options);
+}
+
+/// What stands behind the nodes: further links, "transport knet … link … totem …".
+Status put_requested_options(ConfSection& conf, const std::vector<Words>& more_links,
+                             const std::vector<membership::KeywordWords>& parts) {
+  for (const Words& link : more_links) {
+    if (Status added = add_link(conf, link); !added) {
+      return added;
+    }
+  }
+  int next_link = 0;
+  for (auto part = parts.begin() + 1; part != parts.end(); ++part) {
+    Status put = part->keyword == "transport" ? put_transport(conf, part->words)
+                 : part->keyword == "link"    ? put_link(conf, next_link++, part->words)
+                                              : put_options(conf, part->keyword, part->words);
+    if (!put) {
+      return put;
+    }
+  }
+  return Done{};
+}
+
+Result<CorosyncConf> requested_cluster(const Invocation& invocation, Words words) {
+  CorosyncConf conf;
+  conf.cluster_name = invocation.value_of("name");
+  if (conf.cluster_name.empty() && !words.empty()) {
+    conf.cluster_name = words[0];
+    words.erase(words.begin());
+  }
+  if (conf.cluster_name.empty() || words.empty()) {
+    return fail(Errc::invalid_input, "cluster setup wants a cluster name and at least one node");
+  }
+  auto nodes = membership::parse_node_arguments(words);
+  if (!nodes) {
+    return nodes.error();
+  }
+  conf.nodes = *nodes;
+  if (const Status resolved = resolve(conf, invocation.force); !resolved) {
+    return resolved.error();
+  }
+  return conf;
+}
+
+/// Whether there is such a file, and not just the one that came with the package. What cannot be
+/// read is somebody's.
+bool is_of_a_cluster(const std::string& corosync_conf) {
+  if (corosync_conf.find_first_not_of(" \t\r\n") == std::string::npos) {
+    return false;
+  }
+  const Result<CorosyncConf> conf = membership::parse_corosync_conf(corosync_conf);
+  return !conf || !membership::is_packaged_example(*conf);
+}
+
+/// Names of hosts that are in a cluster, or the hosts' errors told.
+std::optional<Words> busy_hosts(const Words& nodes, Way way) {
+  const auto outcomes = do_everywhere(nodes, command::HostOrder{"show-conf"}, {}, way);
+  if (!all_well(outcomes, "unable to communicate")) {
+    return std::nullopt;
+  }
+  Words busy;
+  for (const auto& outcome : outcomes) {
+    if (is_of_a_cluster(outcome.output)) {
+      busy.push_back(outcome.host);
+    }
+  }
+  return busy;
+}
+
+/// False, with the reason told: they are in a cluster, and --force was not given.
+bool are_free(const Words& nodes, bool force, Way way) {
+  const auto busy = busy_hosts(nodes, way);
+  if (!busy) {
+    return false;
+  }
+  for (const std::string& host : *busy) {
+    tell((force ? "Warning: " : "Error: ") + host +
+         ": The host seems to be in a cluster already as cluster configuration files have been "
+         "found on the host" +
+         (force ? "" : ", use --force to override"));
+  }
+  if (!busy->empty() && !force) {
+    tell(
+        "Error: Some nodes are already in a cluster. Enforcing this will destroy existing cluster "
+        "on those nodes. You should remove the nodes from their clusters instead to keep the "
+        "clusters working properly, use --force to override");
+  }
+  return busy->empty() || force;
+}
+
+/// Nothing where the gate of one is not known: then they are reached over ssh.
+std::optional<HostFile> known_hosts_file(const Words& nodes) {
+  const auto known = remote::read_known_hosts(remote::kKnownHostsPath);
+  remote::KnownHosts members;
+  for (const std::string& node : nodes) {
+    const Words keys = known ? remote::keys_of(*known, node) : Words{};
+    if (keys.empty()) {
+      return std::nullopt;
+    }
+    for (const std::string& key : keys) {
+      members.push_back({node, key, remote::address_of(*known, node)});
+    }
+  }
+  return HostFile{"known hosts", remote::kKnownHostsPath, 0600, remote::known_hosts_text(members)};
+}
+
+command::Afterwards afterwards(const Invocation& invocation) {
+  return {.start = invocation.has("start"),
+          .enable = invocation.has("enable"),
+          .wait = patience(invocation)};
+}
+
+int write_conf_alone(const Invocation& invocation, const ConfSection& conf) {
+  const std::string path = invocation.value_of("corosync_conf");
+  const Status written =
+      !invocation.has("overwrite") && ::access(path.c_str(), F_OK) == 0
+          ? fail(Errc::already_exists, path + " already exists, use --overwrite to replace it")
+          : write_file(path, conf.text());
+  return written ? kDone : complain(written.error());
+}
+
+int setup(const Invocation& invocation) {
+  if (patience(invocation) && !invocation.has("start")) {
+    return print_usage_error("Cannot specify '--wait' without specifying '--start'");
+  }
+  const auto parts = membership::by_keyword(
+      invocation.words, {"transport", "link", "compression", "crypto", "totem", "quorum"});
+  Words nodes_typed = parts.front().words;
+  const std::vector<Words> more_links = take_more_links(nodes_typed);
+  const auto conf = requested_cluster(invocation, std::move(nodes_typed));
+  if (!conf) {
+    return complain(conf.error());
+  }
+  const auto text = membership::render_corosync_conf(*conf);
+  auto sections = text ? ConfSection::parse(*text) : text.error();
+  Status put = sections ? Status(Done{}) : sections.error();
+  if (put && invocation.has("profile")) {
+    put = membership::put_profile(*sections, invocation.value_of("profile"));
+  }
+  put = put ? put_requested_options(*sections, more_links, parts) : put;
+  if (!put) {
+    return complain(put.error());
+  }
+  if (!invocation.has("no-cluster-uuid")) {
+    sections->section("totem").set("cluster_uuid", new_cluster_uuid().value_or(""));
+  }
+  if (invocation.has("corosync_conf")) {
+    return write_conf_alone(invocation, *sections);
+  }
+  auto key = membership::make_authkey();
+  if (!key) {
+    return complain(key.error());
+  }
+  const auto way = way_of(invocation);
+  if (!way) {
+    return complain(way.error());
+  }
+  const Words nodes = invocation.has("local") ? Words{host_name()} : names_of(*conf);
+  if (!are_free(nodes, invocation.force, *way)) {
+    return kFailed;
+  }
+  std::vector<HostFile> files = {corosync_conf_file(*sections)};
+  if (!invocation.has("no-keys-sync")) {
+    files.insert(files.begin(), key_file(std::move(*key)));
+  }
+  if (const auto known = known_hosts_file(names_of(*conf))) {
+    files.push_back(*known);
+  }
+  return carry_out(command::set_up_cluster(nodes, files, afterwards(invocation)), *way);
+}
+
+/// The addresses given for the node, or the one that its name has, of the kind that the others use.
+Result<Words> addresses_of(const ConfNode& node, const Words& given, CorosyncConf cluster) {
+  Words addresses;
+  for (const std::string& word : given) {
+    const auto option = split_option(word);
+    if (!option || option->first != "addr" || option->second.empty()) {
+      return fail(Errc::invalid_input,
+                  "'" + word + "' is not addr=ADDRESS, and one node is added at a time");
+    }
+    addresses.push_back(option->second);
+  }
+  if (addresses.empty()) {
+    cluster.nodes.push_back(node);
+    if (const Status found = resolve(cluster, true); !found) {
+      return found.error();
+    }
+    addresses.push_back(cluster.nodes.back().address);
+  }
+  return addresses;
+}
+
+/// Where there is a quorum device, the new host needs what the others have for it.
+Status add_device_files(std::vector<HostFile>& files, command::Afterwards& then,
+                        const ConfSection& corosync_conf) {
+  if (quorum_device(corosync_conf).model.empty()) {
+    return Done{};
+  }
+  const auto shown = run_captured({"sh", "-c", command::show_device_files()});
+  const std::size_t line = shown ? shown->output.find('\n') : std::string::npos;
+  if (!shown || shown->exit_status != 0 || line == std::string::npos) {
+    return fail(Errc::not_found,
+                "this host has no certificates for the quorum device that a new one could use; "
+                "first: mainstay quorum device remove, then add");
+  }
+  std::string key = shown->output.substr(line + 1);
+  std::erase(key, '\n');
+  for (const HostFile& file : command::device_files(shown->output.substr(0, line), key)) {
+    files.push_back(file);
+  }
+  then.first = command::HostOrder{"qdevice-use-files"};
+  return Done{};
+}
+
+/// Takes "device=" and "watchdog=" out of the words: where this host has sbd, the new one needs it.
+Result<command::Procedure> take_sbd_steps(const std::string& host, Words& words) {
+  const auto own = std::stable_partition(words.begin(), words.end(), [](const std::string& word) {
+    return !word.starts_with("device=") && !word.starts_with("watchdog=");
+  });
+  Words of_sbd(own, words.end());
+  words.erase(own, words.end());
+  const auto enabled = run_captured({"systemctl", "is-enabled", "--quiet", "sbd"});
+  if (!enabled || enabled->exit_status != 0) {
+    return of_sbd.empty() ? Result<command::Procedure>(command::Procedure{})
+                          : fail(Errc::invalid_input,
+                                 "this cluster does not use sbd, so a host has no device for it");
+  }
+  return command::join_sbd(host, do_here(command::sbd_settings()).output, of_sbd);
+}
+
+/// The first node reloads corosync.conf for all and edits the CIB. On a stopped node both steps
+/// do nothing, so the nodes that run the cluster come first.
+Words running_first(Words nodes) {
+  Words stopped;
+  for (const auto& outcome : do_everywhere(nodes, command::HostOrder{"check-stopped"})) {
+    if (!outcome.error) {
+      stopped.push_back(outcome.host);
+    }
+  }
+  std::stable_partition(nodes.begin(), nodes.end(), [&stopped](const std::string& node) {
+    return std::ranges::find(stopped, node) == stopped.end();
+  });
+  return nodes;
+}
+
+/// Only a running cluster knows where resources are active.
+Status check_removal(const Invocation& invocation, const Words& nodes) {
+  const auto snapshot = CibAccess(invocation.socket, "").load_now();
+  if (!snapshot || invocation.force) {
+    return Done{};
+  }
+  for (const std::string& node : nodes) {
+    if (Status safe = command::check_node_removal(snapshot->cib, node, snapshot->now); !safe) {
+      return safe;
+    }
+  }
+  return Done{};
+}
+
+int add_node(const Invocation& invocation) {
+  auto changed = corosync_sections_here();
+  const auto conf = configured_cluster();
+  if (!changed || !conf) {
+    return complain(changed ? conf.error() : changed.error());
+  }
+  const std::string name = invocation.words.empty() ? "" : invocation.words.front();
+  if (name.empty()) {
+    return print_usage_error("cluster node add wants the name of a node");
+  }
+  Words given(invocation.words.begin() + 1, invocation.words.end());
+  const auto sbd = take_sbd_steps(name, given);
+  const auto addresses =
+      sbd ? addresses_of({.id = 0, .name = name, .address = {}}, given, *conf) : sbd.error();
+  if (!addresses) {
+    return complain(addresses.error());
+  }
+  if (const Status added = membership::add_node(*changed, name, *addresses); !added) {
+    return complain(added.error());
+  }
+  auto key = read_file(membership::kAuthkeyPath, kLongestKey);
+  if (!key) {
+    return complain(key.error());
+  }
+  if (!are_free({name}, invocation.force, Way::automatic)) {
+    return kFailed;
+  }
+  std::vector<HostFile> files = {key_file(std::move(*key))};
+  command::Afterwards then = afterwards(invocation);
+  if (const Status has_device = add_device_files(files, then, *changed); !has_device) {
+    return complain(has_device.error());
+  }
+  then.before_start = *sbd;
+  const Words others = running_first(those_reached(invocation, names_of(*conf)));
+  Words all = names_of(*conf);
+  all.push_back(name);
+  const auto known = known_hosts_file(all);
+  if (known) {
+    files.push_back(*known);
+  }
+  command::Procedure procedure =
+      command::add_node(name, others, files, corosync_conf_file(*changed), then);
+  if (known) {
+    procedure.insert(procedure.begin(), {.announced = {},
+                                         .hosts = others,
+                                         .action = *known,
+                                         .failure = "unable to tell the others of '" + name + "'"});
+  }
+  return carry_out(procedure);
+}
+
+int remove_nodes(const Invocation& invocation) {
+  auto changed = corosync_sections_here();
+  if (!changed) {
+    return complain(changed.error());
+  }
+  const Words& nodes = invocation.words;
+  if (nodes.empty()) {
+    return print_usage_error("cluster node remove wants the names of nodes");
+  }
+  if (std::any_of(nodes.begin(), nodes.end(), is_this_host)) {
+    return complain(fail(Errc::unsupported,
+                         "this host cannot remove itself; type the command on one that stays"));
+  }
+  if (const Status removed = membership::remove_nodes(*changed, nodes); !removed) {
+    return complain(removed.error());
+  }
+  const auto rest = membership::parse_corosync_conf(changed->text());
+  if (!rest) {
+    return complain(rest.error());
+  }
+  if (const Status safe = check_removal(invocation, nodes); !safe) {
+    return complain(safe.error());
+  }
+  if (!confirm_quorum_loss(invocation, nodes)) {
+    return kFailed;
+  }
+  const Words others = running_first(those_reached(invocation, names_of(*rest)));
+  const bool may_be_away = invocation.force || invocation.has("skip-offline");
+  const int code =
+      carry_out(command::remove_nodes(nodes, others, corosync_conf_file(*changed), may_be_away));
+  if (code == kDone && may_be_away) {
+    warn_of_corosync_key("a host that was not reached");
+  }
+  return code == kDone ? forget_gates(nodes, others) : code;
+}
+
+/// "corosync [FILE]".
+int change_key(const Invocation& invocation) {
+  const Words& words = invocation.words;
+  if (words.empty() || words.front() != "corosync" || words.size() > 2) {
+    return print_usage_error("cluster authkey wants: corosync [FILE]");
+  }
+  auto key = words.size() == 2 ? read_file(words[1], kLongestKey) : membership::make_authkey();
+  if (!key) {
+    return complain(key.error());
+  }
+  const Words hosts = hosts_of_cluster();
+  return carry_out({command::where_nothing_runs(hosts, "unable to change the key"),
+                    command::send_file(hosts, key_file(std::move(*key)))});
+}
+
+}  // namespace
+
+std::span<const NamedBody> cluster_setup_bodies() {
+  static constexpr auto kBodies = std::to_array<NamedBody>({{"cluster setup", setup},
+                                                            {"cluster authkey", change_key},
+                                                            {"cluster node add", add_node},
+                                                            {"cluster node remove", remove_nodes}});
+  return kBodies;
+}
+
+}  // namespace mainstay::ctl

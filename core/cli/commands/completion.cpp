@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cli/commands/completion.h"
+
+#include <algorithm>
+#include <sstream>
+#include <string_view>
+
+#include <pugixml.hpp>
+
+#include "core/cib/options.h"
+#include "core/cib_edit/cib_index.h"
+#include "core/cli/commands/commands.h"
+
+namespace mainstay::command {
+namespace {
+
+/// The command that the words name, or the group where they stand; null: they name none.
+const Command* named_command(std::span<const std::string> words) {
+  const Command* command = nullptr;
+  std::span<const Command> level = commands();
+  for (const std::string& word : words) {
+    const auto next = std::find_if(level.begin(), level.end(),
+                                   [&](const Command& each) { return is_called(each, word); });
+    if (next == level.end()) {
+      break;
+    }
+    command = &*next;
+    level = command->verbs.empty() ? command->commands : command->verbs;
+  }
+  return command;
+}
+
+void add_switches_of(const Command& command, Words& found) {
+  for (const Switch& each : command.switches) {
+    const std::string_view names = each.names;
+    found.emplace_back(names.substr(names.rfind(',') + 1));
+  }
+  found.insert(found.end(), {"--force", "--help"});
+  if (command.can_wait) {
+    found.emplace_back("--wait");
+  }
+}
+
+void add_resources(const pugi::xml_node& parent, Words& found) {
+  for (const pugi::xml_node child : parent.children()) {
+    if (is_resource(child)) {
+      found.push_back(id_of(child));
+      add_resources(child, found);
+    }
+  }
+}
+
+/// "NAME=" of each option, or "NAME=VALUE" of the one whose value is being typed.
+void add_options_of(cib::OptionOwner owner, const std::string& typed, Words& found) {
+  const std::size_t equals = typed.find('=');
+  if (equals == std::string::npos) {
+    for (const cib::Option& option : cib::options_of(owner)) {
+      found.push_back(std::string(option.name) + "=");
+    }
+    return;
+  }
+  const std::string name = typed.substr(0, equals);
+  if (const cib::Option* const option = cib::find_option(owner, name)) {
+    for (const std::string_view value : cib::words_of(option->kind)) {
+      found.push_back(name + "=" + std::string(value));
+    }
+    if (option->kind == cib::ValueKind::boolean) {
+      found.insert(found.end(), {name + "=true", name + "=false"});
+    }
+  }
+}
+
+/// By what the help says may follow.
+void add_arguments_of(const Command& command, const Snapshot& at, const std::string& typed,
+                      Words& found) {
+  const std::string_view may_follow = command.words;
+  const auto mentions = [&](const char* word) {
+    return may_follow.find(word) != std::string_view::npos;
+  };
+  if (mentions("ID") || mentions("RESOURCE") || mentions("GROUP")) {
+    add_resources(section(at.cib, "resources"), found);
+  }
+  if (mentions("NODE")) {
+    const Words nodes = node_names(at.cib);
+    found.insert(found.end(), nodes.begin(), nodes.end());
+  }
+  if (command.sets) {
+    add_options_of(*command.sets, typed, found);
+  }
+}
+
+}  // namespace
+
+Words completions(const Snapshot& at, const std::string& line) {
+  std::istringstream text(line);
+  std::string typed;
+  text >> typed;  // the program
+  Words words;
+  while (text >> typed) {
+    words.push_back(typed);
+  }
+  if (words.empty() || line.ends_with(' ')) {
+    typed.clear();
+  } else {
+    words.pop_back();
+  }
+  while (words.size() >= 2 && words.front().starts_with('-')) {  // "-f FILE", "--socket PATH"
+    words.erase(words.begin(), words.begin() + 2);
+  }
+  if (!words.empty() && words.front() == "help") {
+    words.erase(words.begin());
+  }
+  const Command* const command = named_command(words);
+  Words found;
+  if (command == nullptr && !words.empty() && !words.front().starts_with('-')) {
+    return found;  // nobody knows what that is
+  }
+  const auto offer = [&](std::span<const Command> level) {
+    for (const Command& each : level) {
+      const Words names = each.unlisted ? Words() : names_of(each);
+      found.insert(found.end(), names.begin(), names.end());
+    }
+  };
+  if (command == nullptr) {
+    offer(commands());
+  } else {
+    offer(command->commands);
+    offer(command->verbs);
+  }
+  if (command != nullptr && typed.starts_with('-')) {
+    add_switches_of(*command, found);
+  } else if (command != nullptr) {
+    add_arguments_of(*command, at, typed, found);
+  }
+  std::erase_if(found, [&](const std::string& word) { return !word.starts_with(typed); });
+  std::sort(found.begin(), found.end());
+  found.erase(std::unique(found.begin(), found.end()), found.end());
+  return found;
+}
+
+}  // namespace mainstay::command

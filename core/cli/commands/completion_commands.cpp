@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+// `mainstay completion`: the functions by which shells complete, and the answers to them.
+#include "core/cli/commands/bodies.h"
+#include "core/cli/commands/completion.h"
+
+namespace mainstay::ctl {
+namespace {
+
+/// Bash replaces only what stands behind the last "=" or ":" of a word.
+constexpr const char* kBash = R"(_mainstay() {
+    local line="${COMP_LINE:0:COMP_POINT}" IFS=$'\n'
+    local typed="${line##*[[:space:]]}"
+    COMPREPLY=($("${COMP_WORDS[0]}" completion "$line" 2>/dev/null))
+    COMPREPLY=("${COMPREPLY[@]#"${typed%"${typed##*[=:]}"}"}")
+    [[ ${COMPREPLY[*]} == *= ]] && compopt -o nospace
+}
+complete -F _mainstay mainstay
+)";
+
+constexpr const char* kZsh = R"(_mainstay() {
+    local -a found
+    found=("${(@f)$("${words[1]}" completion "${(j: :)words[1,CURRENT-1]} $PREFIX" 2>/dev/null)}")
+    compadd -S '' -- ${(M)found:#*=}
+    compadd -- ${found:#*=}
+}
+(( $+functions[compdef] )) && compdef _mainstay mainstay
+)";
+
+constexpr const char* kFish =
+    "complete -c mainstay -f -a '(mainstay completion (commandline -cp) 2>/dev/null)'\n";
+
+/// Bash where none is named.
+const char* script_for(const std::string& shell) {
+  return shell.empty() || shell == "bash" ? kBash
+         : shell == "zsh"                 ? kZsh
+         : shell == "fish"                ? kFish
+                                          : nullptr;
+}
+
+int complete(const Invocation& invocation) {
+  const std::string asked = invocation.words.empty() ? "" : invocation.words.front();
+  if (const char* const script = script_for(asked)) {
+    print(script);
+    return kDone;
+  }
+  const auto known =
+      invocation.cib().load_now();  // nothing of the cluster where it cannot be asked
+  for (const std::string& word :
+       command::completions(known ? *known : command::Snapshot{.cib = {}}, asked)) {
+    print(word + "\n");
+  }
+  return kDone;
+}
+
+}  // namespace
+
+std::span<const NamedBody> completion_bodies() {
+  static constexpr auto kBodies = std::to_array<NamedBody>({{"completion", complete}});
+  return kBodies;
+}
+
+}  // namespace mainstay::ctl

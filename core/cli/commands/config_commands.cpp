@@ -1,0 +1,210 @@
+// SPDX-License-Identifier: Apache-2.0
+// `mainstay config backup` and `restore`, in pcs's archives, and `cluster report`.
+#include <unistd.h>
+
+#include <algorithm>
+#include <filesystem>
+
+#include "core/base/clock.h"
+#include "core/base/read_file.h"
+#include "core/base/write_file.h"
+#include "core/cib_edit/replacement.h"
+#include "core/cib_store/cib_store.h"
+#include "core/cli/commands/bodies.h"
+#include "core/cli/context/cib_file.h"
+#include "core/cli/nodes/archive.h"
+#include "core/cli/nodes/backup.h"
+#include "core/cli/nodes/cluster_hosts.h"
+#include "core/executor/scripts.h"
+#include "core/report/journal/events.h"
+
+namespace mainstay::ctl {
+namespace {
+
+namespace fs = std::filesystem;
+using command::HostFile;
+
+constexpr const char* kArchiveEnding = ".tar.bz2";
+
+// The names that pcs gives them.
+constexpr const char* kVersion = "version.txt";
+constexpr const char* kCib = "cib.xml";
+constexpr const char* kCorosyncConf = "corosync.conf";
+constexpr const char* kAuthkey = "corosync_authkey";
+constexpr const char* kSecrets = "secrets/";  ///< only ours have them
+
+std::string archive_name(const std::string& word) {
+  return word.ends_with(kArchiveEnding) ? word : word + kArchiveEnding;
+}
+
+/// Of the cluster, or what this host has stored of it.
+Result<std::string> cib_text(const Invocation& invocation) {
+  const auto snapshot = invocation.cib().load_now();
+  if (snapshot) {
+    return snapshot->cib.text();
+  }
+  const auto stored = read_cib_file(command::kStoredCib);
+  return stored ? Result<std::string>(stored->text()) : snapshot.error();
+}
+
+/// Files of secrets are small, and each has its digest beside it.
+void add_secrets(Files& files) {
+  constexpr std::size_t kLongest = 4'096;
+  const fs::path folder = executor::ScriptPlaces{}.secrets_directory();
+  std::error_code failure;
+  for (const auto& entry : fs::recursive_directory_iterator(folder, failure)) {
+    auto text = entry.is_regular_file() ? read_file(entry.path(), kLongest) : Error{};
+    if (text) {
+      files[kSecrets + fs::relative(entry.path(), folder).string()] = std::move(*text);
+    }
+  }
+}
+
+int backup(const Invocation& invocation) {
+  if (invocation.words.size() > 1) {
+    return print_usage_error("config backup wants at most one file");
+  }
+  if (invocation.words.empty() && ::isatty(STDOUT_FILENO) != 0) {
+    return print_usage_error(
+        "into which file? Or send the output somewhere else than to the terminal");
+  }
+  auto cib = cib_text(invocation);
+  if (!cib) {
+    return complain(cib.error());
+  }
+  Files files{{kVersion, "1"}, {kCib, std::move(*cib)}};
+  if (auto conf = corosync_conf_here()) {
+    files[kCorosyncConf] = std::move(*conf);
+  }
+  if (auto key = read_file(membership::kAuthkeyPath, membership::kMaxCorosyncConf)) {
+    files[kAuthkey] = std::move(*key);
+  }
+  add_secrets(files);
+  const auto archive = pack(files);
+  if (!archive) {
+    return complain(archive.error());
+  }
+  if (invocation.words.empty()) {
+    print(*archive);
+    return kDone;
+  }
+  const Status written = write_file(archive_name(invocation.words[0]), *archive, 0600);
+  return written ? kDone : complain(written.error());
+}
+
+struct Restored {
+  Words hosts;
+  std::vector<HostFile> files;
+};
+
+/// The configuration is read here, so that a damaged one reaches no host.
+Result<Restored> read_backup(const std::string& path, bool here_only) {
+  const auto archive = read_file(path, kMaxArchive);
+  const auto files = archive ? unpack(*archive) : archive.error();
+  if (!files) {
+    return within(path, files.error());
+  }
+  const auto cib_file = files->find(kCib);
+  if (cib_file == files->end()) {
+    return fail(Errc::invalid_input, path + ": no backup of a cluster; it has no cib.xml");
+  }
+  const auto cib = command::parse_replacement(cib_file->second, path + ": cib.xml");
+  if (!cib) {
+    return cib.error();
+  }
+  Restored restored{.hosts = {host_name()}, .files = {}};
+  if (const auto conf = files->find(kCorosyncConf); conf != files->end()) {
+    const auto cluster = membership::parse_corosync_conf(conf->second);
+    if (!cluster) {
+      return within(path + ": corosync.conf", cluster.error());
+    }
+    if (!here_only && !cluster->nodes.empty()) {
+      restored.hosts = names_of(*cluster);
+    }
+    restored.files.push_back({kCorosyncConf, membership::kCorosyncConfPath, 0644, conf->second});
+  }
+  if (const auto key = files->find(kAuthkey); key != files->end()) {
+    restored.files.push_back({"corosync authkey", membership::kAuthkeyPath, 0400, key->second});
+  }
+  for (const auto& [name, content] : *files) {
+    if (name.starts_with(kSecrets)) {
+      restored.files.push_back({name,
+                                executor::ScriptPlaces{}.secrets_directory() +
+                                    name.substr(std::string(kSecrets).size() - 1),
+                                0600, content});
+    }
+  }
+  restored.files.push_back(
+      {kCib, command::kStoredCib, 0600, store::with_digest(cib->configuration_text())});
+  return restored;
+}
+
+int restore(const Invocation& invocation) {
+  if (invocation.words.size() > 1) {
+    return print_usage_error("config restore wants at most one file");
+  }
+  const auto restored =
+      read_backup(invocation.words.empty() ? "-" : invocation.words[0], invocation.has("local"));
+  return restored ? carry_out(command::restore_cluster(restored->hosts, restored->files))
+                  : complain(restored.error());
+}
+
+/// The configuration, and those before it that this host has kept.
+void add_configurations(const Invocation& invocation, Files& files) {
+  if (const auto cib = cib_text(invocation)) {
+    const auto document = cib::Document::parse(*cib, kCib);
+    files[kCib] = document ? command::without_secrets(*document) : document.error().context;
+  }
+  for (const store::Generation& past :
+       store::past_generations(fs::path(command::kStoredCib).parent_path())) {
+    const auto loaded = store::load_generation(past.path);
+    files[formatted("checkpoints/{}.xml", past.number)] =
+        loaded ? command::without_secrets(loaded->document) : loaded.error().context;
+  }
+}
+
+int report(const Invocation& invocation) {
+  if (invocation.words.size() != 1) {
+    return print_usage_error("cluster report wants the name of the archive");
+  }
+  const std::string path = archive_name(invocation.words[0]);
+  if (fs::exists(path) && !invocation.has("overwrite")) {
+    return complain(
+        fail(Errc::already_exists, path + " is there already; --overwrite replaces it"));
+  }
+  const std::string since = invocation.has("from") ? invocation.value_of("from") : "-1day";
+  const LocalTime now = local_now();
+  const Words period = {command::journal_moment(since, now),
+                        command::journal_moment(invocation.value_of("to"), now)};
+  const auto outcomes = do_everywhere(hosts_of_cluster(), command::HostOrder{"report", period},
+                                      {.max_output = kMaxArchive});
+  Files files;
+  for (const auto& outcome : outcomes) {
+    const auto told = outcome.error ? Result<Files>(*outcome.error) : unpack(outcome.output);
+    if (!told) {  // the others' reports are what tells why
+      tell("Warning: " + told.error().context);
+      files[outcome.host + "/unreachable.txt"] = told.error().context + "\n";
+      continue;
+    }
+    for (const auto& [name, content] : *told) {
+      files[outcome.host + "/" + name] = content;
+    }
+  }
+  add_configurations(invocation, files);
+  const auto archive = pack(files);
+  const Status written = archive ? write_file(path, *archive, 0600) : archive.error();
+  if (written) {
+    tell("Written to " + path + "; passwords of the configuration are left out");
+  }
+  return written ? kDone : complain(written.error());
+}
+
+}  // namespace
+
+std::span<const NamedBody> config_bodies() {
+  static constexpr auto kBodies = std::to_array<NamedBody>(
+      {{"config backup", backup}, {"config restore", restore}, {"cluster report", report}});
+  return kBodies;
+}
+
+}  // namespace mainstay::ctl

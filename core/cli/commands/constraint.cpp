@@ -1,0 +1,210 @@
+// SPDX-License-Identifier: Apache-2.0
+// `mainstay constraint …`.
+#include <array>
+
+#include "core/cib_edit/constraints.h"
+#include "core/cib_edit/locations.h"
+#include "core/cib_edit/resource_sets.h"
+#include "core/cli/commands/formats.h"
+#include "core/cli/commands/groups.h"
+#include "core/report/config/config_json.h"
+#include "core/report/config/constraint_commands.h"
+#include "core/report/config/constraint_text.h"
+
+namespace mainstay::command {
+namespace {
+
+using Answered = Result<Answer>;
+
+/// Those with the tag, or all, where `text` is what people read.
+Answered show(const Snapshot& at, const Asked& asked, const char* tag, const Formats::Text& text) {
+  return in_format(asked, {.text = text,
+                           .commands = [&] { return constraint_commands_text(at.cib, tag); },
+                           .json = [&] { return constraints_json(at, tag); }});
+}
+
+Shown shown(const Snapshot& at, const Asked& asked) {
+  return {.full = asked.has("full"), .expired = asked.has("all"), .now = at.now};
+}
+Answered show_constraints(const Snapshot& at, const Asked& asked) {
+  return show(at, asked, "", [&] { return constraint_text(at.cib, shown(at, asked)); });
+}
+Answered show_references(const Snapshot& at, const Asked& asked) {
+  return asked.words.empty() ? usage_error("constraint ref wants resource ids")
+                             : Answered(references_text(at.cib, asked.words));
+}
+Answered remove_constraints(const Snapshot& at, const Asked& asked) {
+  return asked.words.empty() ? usage_error("constraint delete wants constraint ids")
+                             : answer(delete_constraints(at.cib, asked.words));
+}
+Answered remove_locations(const Snapshot& at, const Asked& asked) {
+  return asked.words.empty() ? usage_error("constraint location delete wants constraint ids")
+                             : answer(delete_constraints(at.cib, asked.words, "rsc_location"));
+}
+
+Answered remove_rules(const Snapshot& at, const Asked& asked) {
+  return asked.words.empty() ? usage_error("constraint rule remove wants ids of rules")
+                             : answer(delete_rules(at.cib, asked.words));
+}
+
+/// "[resources [ID]…]", "nodes [NODE]…".
+Answered show_locations(const Snapshot& at, const Asked& asked) {
+  const bool has_kind =
+      !asked.words.empty() && (asked.words[0] == "nodes" || asked.words[0] == "resources");
+  return show(at, asked, "rsc_location", [&] {
+    return location_text(at.cib, shown(at, asked), has_kind && asked.words[0] == "nodes",
+                         Words(asked.words.begin() + (has_kind ? 1 : 0), asked.words.end()));
+  });
+}
+Answered make_location(const Snapshot& at, const Asked& asked) {
+  if (asked.words.empty()) {
+    return show_locations(at, asked);
+  }
+  const bool is_rule = asked.words.size() > 1 && asked.words[1] == "rule";
+  return answer(is_rule ? add_location_rule(at.cib, asked.words, asked.force)
+                        : add_location(at.cib, asked.words, asked.force));
+}
+Answered make_named_location(const Snapshot& at, const Asked& asked) {
+  return answer(add_location_with_id(at.cib, asked.words, asked.force));
+}
+Answered make_rule(const Snapshot& at, const Asked& asked) {
+  return answer(add_rule_to_location(at.cib, asked.words));
+}
+
+Answered show_orders(const Snapshot& at, const Asked& asked) {
+  return show(at, asked, "rsc_order", [&] { return order_text(at.cib, asked.has("full")); });
+}
+Answered make_order(const Snapshot& at, const Asked& asked) {
+  return asked.words.empty() ? show_orders(at, asked)
+                             : answer(add_order(at.cib, asked.words, asked.force));
+}
+Answered make_order_set(const Snapshot& at, const Asked& asked) {
+  return answer(add_resource_sets(at.cib, "rsc_order", asked.words, asked.force));
+}
+Answered remove_orders(const Snapshot& at, const Asked& asked) {
+  return asked.words.empty() ? usage_error("constraint order remove wants resource ids")
+                             : answer(delete_orders(at.cib, asked.words));
+}
+
+Answered show_colocations(const Snapshot& at, const Asked& asked) {
+  return show(at, asked, "rsc_colocation",
+              [&] { return colocation_text(at.cib, asked.has("full")); });
+}
+Answered make_colocation(const Snapshot& at, const Asked& asked) {
+  return answer(add_colocation(at.cib, asked.words, asked.force));
+}
+Answered show_or_make_colocation(const Snapshot& at, const Asked& asked) {
+  return (asked.words.empty() ? show_colocations : make_colocation)(at, asked);
+}
+Answered make_colocation_set(const Snapshot& at, const Asked& asked) {
+  return answer(add_resource_sets(at.cib, "rsc_colocation", asked.words, asked.force));
+}
+Answered remove_colocations(const Snapshot& at, const Asked& asked) {
+  return asked.words.size() != 2
+             ? usage_error("constraint colocation remove wants two resource ids")
+             : answer(delete_colocations(at.cib, asked.words[0], asked.words[1]));
+}
+
+Answered show_tickets(const Snapshot& at, const Asked& asked) {
+  return show(at, asked, "rsc_ticket", [&] { return ticket_text(at.cib, asked.has("full")); });
+}
+Answered make_ticket(const Snapshot& at, const Asked& asked) {
+  return answer(add_ticket(at.cib, asked.words, asked.force));
+}
+Answered make_ticket_set(const Snapshot& at, const Asked& asked) {
+  return answer(add_resource_sets(at.cib, "rsc_ticket", asked.words, asked.force));
+}
+Answered remove_tickets(const Snapshot& at, const Asked& asked) {
+  return asked.words.size() != 2 ? usage_error("constraint ticket remove wants TICKET RESOURCE")
+                                 : answer(delete_tickets(at.cib, asked.words[0], asked.words[1]));
+}
+
+constexpr auto kFull =
+    std::to_array<Switch>({{"--full", "Show constraint ids", Switch::Kind::flag},
+                           {"--all", "Those whose time is over, too", Switch::Kind::flag},
+                           kOutputFormat});
+
+constexpr const char* kSetWords =
+    "RESOURCE… [sequential=true|false] [require-all=true|false] [action=ACTION] [role=ROLE] "
+    "[set RESOURCE…]… [setoptions NAME=VALUE…]";
+constexpr auto kLocationVerbs = std::to_array<Command>({
+    {"config,show", "Show location constraints", "[resources [ID]…] | nodes [NODE]…",
+     show_locations},
+    {"add", "Create one with an id",
+     "ID RESOURCE NODE SCORE [resource-discovery=always|never|exclusive]", make_named_location},
+    {"remove,delete", "Delete constraints", "ID…", remove_locations},
+});
+constexpr auto kOrderVerbs = std::to_array<Command>({
+    {"config,show", "Show ordering constraints", "", show_orders},
+    {"set", "Order sets of resources", kSetWords, make_order_set},
+    {"remove,delete", "Take resources out of all orderings", "RESOURCE…", remove_orders},
+});
+constexpr auto kColocationVerbs = std::to_array<Command>({
+    {"config,show", "Show colocation constraints", "", show_colocations},
+    {"add", "Create one", "[ROLE] RESOURCE with [ROLE] RESOURCE [SCORE] [id=ID]", make_colocation},
+    {"set", "Colocate sets of resources", kSetWords, make_colocation_set},
+    {"remove,delete", "Delete those between two resources", "RESOURCE RESOURCE",
+     remove_colocations},
+});
+constexpr auto kTicketCommands = std::to_array<Command>({
+    {"config,show", "Show ticket constraints", "", show_tickets, kFull},
+    {"add", "Let a resource run only with a ticket",
+     "TICKET [ROLE] RESOURCE [loss-policy=fence|stop|freeze|demote] [id=ID]", make_ticket},
+    {"set", "The same for sets of resources", kSetWords, make_ticket_set},
+    {"remove,delete", "Take a resource off a ticket", "TICKET RESOURCE", remove_tickets},
+});
+constexpr auto kRuleCommands = std::to_array<Command>({
+    {"add", "Add a rule to a location constraint",
+     "CONSTRAINT [id=ID] [role=ROLE] [score=SCORE|score-attribute=ATTRIBUTE] EXPRESSION, which is: "
+     "defined|not_defined ATTRIBUTE | ATTRIBUTE lt|gt|lte|gte|eq|ne "
+     "[string|integer|number|version] VALUE | date gt|lt DATE | date in_range [DATE] to "
+     "DATE|duration PART=N… | date-spec PART=RANGE… | several joined by and, or, ( )",
+     make_rule},
+    {"remove,delete", "Delete rules; a constraint without any goes, too", "ID…", remove_rules},
+});
+
+constexpr auto kConstraintCommands = std::to_array<Command>({
+    {"config,show,list", "Show all constraints", "", show_constraints, kFull},
+    {.names = "location",
+     .text = "Where a resource may run",
+     .words = "RESOURCE prefers|avoids NODE[=SCORE] [NODE[=SCORE]]… | RESOURCE rule [id=ID] "
+              "[constraint-id=ID] [role=ROLE] [resource-discovery=…] "
+              "[score=SCORE|score-attribute=ATTRIBUTE] EXPRESSION. RESOURCE may be regexp%PATTERN",
+     .run = make_location,
+     .switches = kFull,
+     .verbs = kLocationVerbs},
+    {.names = "order",
+     .text = "Which resource acts first",
+     .words = "[ACTION] RESOURCE then [ACTION] RESOURCE [kind=Optional|Mandatory|Serialize] "
+              "[symmetrical=true|false] [require-all=true|false] [id=ID]; ACTION is start, stop, "
+              "promote or demote",
+     .run = make_order,
+     .switches = kFull,
+     .verbs = kOrderVerbs},
+    {.names = "colocation",
+     .text = "Which resources run together",
+     .words = "[ROLE] RESOURCE with [ROLE] RESOURCE [SCORE] [id=ID]",
+     .run = show_or_make_colocation,
+     .switches = kFull,
+     .verbs = kColocationVerbs},
+    {.names = "ticket",
+     .text = "Which resources need a ticket of a multi-site cluster",
+     .run = show_tickets,
+     .switches = kFull,
+     .commands = kTicketCommands},
+    {.names = "rule", .text = "Rules of location constraints", .commands = kRuleCommands},
+    {"ref", "Show which constraints name resources", "RESOURCE…", show_references},
+    {"delete,remove", "Delete constraints", "ID [ID]…", remove_constraints},
+});
+
+}  // namespace
+
+Command constraint_command() {
+  return {.names = "constraint",
+          .text = "Manage resource constraints",
+          .run = show_constraints,
+          .switches = kFull,
+          .commands = kConstraintCommands};
+}
+
+}  // namespace mainstay::command

@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: Apache-2.0
+// What corosync.conf says, for people, as JSON with the members that pcs's has, and as the command
+// that would set up the same cluster.
+#pragma once
+
+#include <string>
+
+#include "core/corosync_conf/conf_section.h"
+
+namespace mainstay::ctl {
+
+std::string corosync_text(const membership::ConfSection& conf);
+std::string corosync_json(const membership::ConfSection& conf);
+std::string quorum_text(const membership::ConfSection& conf);
+std::string corosync_command(const membership::ConfSection& conf);
+
+}  // namespace mainstay::ctl

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+// --output-format, of commands that show what is configured.
+#pragma once
+
+#include <array>
+#include <functional>
+
+#include "core/cli/context/command.h"
+
+namespace mainstay::command {
+
+inline constexpr Switch kOutputFormat = {
+    "--output-format", "text; json; or cmd: the commands that would make it again"};
+
+/// Where it is the only one.
+inline constexpr std::array kFormatSwitches = {kOutputFormat};
+
+struct Formats {
+  using Text = std::function<Result<std::string>()>;
+  Text text;
+  Text commands;
+  Text json;
+};
+
+/// In the one that was asked for.
+Result<Answer> in_format(const Asked& asked, const Formats& formats);
+
+}  // namespace mainstay::command

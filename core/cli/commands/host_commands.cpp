@@ -1,0 +1,290 @@
+// SPDX-License-Identifier: Apache-2.0
+// `mainstay host …`, `pcsd …` and `status pcsd`: hosts that manage each other by their gates.
+#include <algorithm>
+#include <chrono>
+#include <iterator>
+
+#include "core/api/transport/host_key.h"
+#include "core/api/transport/invitation.h"
+#include "core/api/transport/known_hosts.h"
+#include "core/api/transport/tokens.h"
+#include "core/base/json.h"
+#include "core/base/read_file.h"
+#include "core/cli/commands/bodies.h"
+#include "core/cli/context/hidden_input.h"
+#include "core/cli/nodes/cluster.h"
+#include "core/cli/nodes/cluster_hosts.h"
+#include "core/cli/nodes/gates.h"
+#include "core/cli/nodes/journals.h"
+#include "core/cli/nodes/verbs.h"
+
+namespace mainstay::ctl {
+namespace {
+
+using remote::HostRequest;
+using remote::HostResponse;
+using remote::KnownHosts;
+
+constexpr remote::HostPatience kAuthPatience{.all = std::chrono::seconds(25)};  // PAM's 20 and some
+constexpr std::size_t kLongestPassword = 4096;
+constexpr std::size_t kLongestOrder = 1UL << 20U;
+
+std::string first_line(const std::string& text) {
+  return text.substr(0, text.find('\n'));
+}
+
+Result<std::string> password_for(const Invocation& invocation, const std::string& user) {
+  if (invocation.has("p")) {
+    return invocation.value_of("p");
+  }
+  if (invocation.has("password-file")) {
+    const auto text = read_file(invocation.value_of("password-file"), kLongestPassword);
+    return text ? Result<std::string>(first_line(*text)) : text.error();
+  }
+  return read_hidden("Password of " + user);
+}
+
+/// Tells what is wrong where; true if nothing is.
+bool all_answer(const std::vector<HostResponse>& responses) {
+  bool well = true;
+  for (const HostResponse& response : responses) {
+    if (response.error) {
+      tell("Error: " + response.error->context);
+      well = false;
+    }
+  }
+  return well;
+}
+
+/// "HOST [addr=ADDRESS[:PORT]]…". They ask for the keys that the hosts show now, before anything
+/// is told to them.
+Result<std::vector<HostRequest>> with_keys(const Words& words, const KnownHosts& known,
+                                           bool replace) {
+  constexpr std::string_view kAddress = "addr=";
+  std::vector<HostRequest> requests;
+  for (const std::string& word : words) {
+    if (!word.starts_with(kAddress) || requests.empty()) {
+      requests.push_back(remote::request_to(known, word));
+      requests.back().keys.resize(replace ? 0 : requests.back().keys.size());
+      continue;
+    }
+    requests.back().address = word.substr(kAddress.size());
+    if (const auto endpoint = remote::parse_endpoint(requests.back().address); !endpoint) {
+      return endpoint.error();
+    }
+  }
+  return requests;
+}
+
+/// Each that lets this host manage it is known from now on.
+int log_in_everywhere(const std::vector<HostRequest>& requests, KnownHosts known) {
+  const std::vector<HostResponse> responses = ask_gates(requests, kAuthPatience);
+  bool well = all_answer(responses);
+  for (std::size_t i = 0; i < requests.size(); ++i) {
+    const std::string& host = requests[i].host;
+    if (responses[i].status == 200) {
+      remote::remember(known, {host, responses[i].key, requests[i].address});
+      print(host + ": Authorized\n");
+    } else if (!responses[i].error) {
+      well = false;
+      tell("Error: " + host + ": " + reason_in(responses[i]));
+    }
+  }
+  const Status written = remote::write_known_hosts(remote::kKnownHostsPath, known);
+  return written ? (well ? kDone : kFailed) : complain(written.error());
+}
+
+/// By a user's password. What goes to each host, in JSON.
+Result<std::string> login_for(const Invocation& invocation) {
+  const std::string user = invocation.has("u") ? invocation.value_of("u") : "hacluster";
+  const auto password = password_for(invocation, user);
+  return password ? Result<std::string>(
+                        to_line({{"user", user}, {"password", *password}, {"name", host_name()}}))
+                  : password.error();
+}
+
+/// Keys that the hosts have shown are those that they must have from now on.
+void keep_to(const std::vector<HostResponse>& shown, std::vector<HostRequest>& requests) {
+  for (std::size_t i = 0; i < requests.size(); ++i) {
+    if (requests[i].keys.empty()) {
+      tell(requests[i].host + ": new key " + remote::key_text(shown[i].key));
+    }
+    requests[i].keys = {shown[i].key};
+  }
+}
+
+int auth(const Invocation& invocation) {
+  const auto known = remote::read_known_hosts(remote::kKnownHostsPath);
+  if (!known) {
+    return complain(known.error());
+  }
+  const bool is_invited = invocation.has("code");
+  const auto invitation = is_invited ? remote::parse_invitation(invocation.value_of("code"))
+                                     : Result<remote::Invitation>(remote::Invitation{});
+  // An invitation tells the key: what was known of an earlier installation does not matter then.
+  auto asked = invitation
+                   ? with_keys(invocation.words.empty() ? hosts_of_cluster() : invocation.words,
+                               *known, invocation.has("replace") || is_invited)
+                   : invitation.error();
+  if (!asked || (is_invited && (invocation.words.empty() || asked->size() != 1))) {
+    return print_usage_error(asked ? "a code is for one host" : asked.error().context);
+  }
+  std::vector<HostRequest>& requests = *asked;
+  const std::vector<HostResponse> shown = ask_gates(requests, kAuthPatience);
+  if (!all_answer(shown)) {
+    return kFailed;
+  }
+  if (!shown.front().key.starts_with(invitation->key)) {
+    return complain(fail(Errc::conflict, "the code was not made by the host that answers as '" +
+                                             requests.front().host + "'; nothing was sent to it"));
+  }
+  keep_to(shown, requests);
+  const auto login = is_invited ? to_line({{"code", invitation->secret}, {"name", host_name()}})
+                                : login_for(invocation);
+  if (!login) {
+    return complain(login.error());
+  }
+  for (HostRequest& request : requests) {
+    request.path = "/api/v1/hosts";
+    request.body = *login;
+  }
+  return log_in_everywhere(requests, *known);
+}
+
+int invite(const Invocation& invocation) {
+  if (!invocation.words.empty()) {
+    return print_usage_error("host invite wants no words: it is for the host where it is typed");
+  }
+  const auto own = own_key();
+  if (!own) {
+    return complain(own.error());
+  }
+  // Whoever comes must be let in by this host's gate.
+  if (!all_answer(ask_gates({{.host = "localhost", .keys = {*own}}}))) {
+    return kFailed;
+  }
+  const auto now = std::chrono::steady_clock::now().time_since_epoch();
+  const auto invitation = remote::invite(remote::kInvitationsPath, *own,
+                                         TimePoint(std::chrono::duration_cast<Duration>(now)));
+  if (!invitation) {
+    return complain(invitation.error());
+  }
+  tell("On the host that is to manage this one, within 15 minutes:");
+  print(formatted("mainstay host auth {} --code {}\n", host_name(),
+                  remote::invitation_code(*invitation)));
+  return kDone;
+}
+
+int rekey(const Invocation& /*invocation*/) {
+  const auto known = remote::read_known_hosts(remote::kKnownHostsPath);
+  const auto old_key = own_key();
+  const auto new_key = old_key ? own_key(remote::kNextKey) : old_key;
+  if (!known || !new_key) {
+    return complain(known ? new_key.error() : known.error());
+  }
+  Words hosts = {host_name()};
+  for (const remote::KnownHost& host : *known) {
+    if (!is_this_host(host.name) && host.name != hosts.back()) {
+      hosts.push_back(host.name);
+    }
+  }
+  return carry_out(command::renew_key(hosts, hosts.front(), *old_key, *new_key));
+}
+
+int deauth(const Invocation& invocation) {
+  const auto known = remote::read_known_hosts(remote::kKnownHostsPath);
+  if (!known) {
+    return complain(known.error());
+  }
+  if (invocation.words.empty() && !invocation.force) {
+    return print_usage_error("host deauth wants the names of hosts; with --force it forgets all");
+  }
+  Words hosts = invocation.words;
+  for (const std::string& host : hosts) {
+    if (remote::keys_of(*known, host).empty()) {
+      return complain(fail(Errc::not_found, "'" + host + "' is not known here"));
+    }
+  }
+  if (hosts.empty()) {
+    std::ranges::transform(*known, std::back_inserter(hosts), &remote::KnownHost::name);
+  }
+  for (const std::string& member : hosts_of_cluster()) {
+    if (!is_this_host(member) && std::ranges::find(hosts, member) != hosts.end()) {
+      warn_of_corosync_key(member);
+    }
+  }
+  return forget_gates(hosts, hosts_of_cluster());
+}
+
+constexpr std::size_t kLongestPem = 32UL * 1024;
+
+int show_to_browsers(const Words& hosts, const Result<std::string>& pem) {
+  const Status checked = pem ? check_certificate(*pem) : pem.error();
+  return checked ? carry_out(command::show_certificate(hosts, *pem)) : complain(checked.error());
+}
+
+/// "CERTIFICATE KEY".
+int use_certificate(const Invocation& invocation) {
+  if (invocation.words.size() != 2) {
+    return print_usage_error("pcsd certkey wants the files of a certificate and of its key");
+  }
+  const auto certificate = read_file(invocation.words[0], kLongestPem);
+  const auto key = certificate ? read_file(invocation.words[1], kLongestPem) : certificate;
+  return show_to_browsers({host_name()},
+                          key ? Result<std::string>(*certificate + "\n" + *key) : key);
+}
+
+int send_certificate(const Invocation& /*invocation*/) {
+  const auto pem = read_file(
+      formatted("{}/{}", remote::kGateDirectory, remote::kBrowsersCertificate), 2 * kLongestPem);
+  return show_to_browsers(hosts_of_cluster(),
+                          pem ? pem : within("first: mainstay pcsd certkey", pem.error()));
+}
+
+/// For mainstay-session: another host's order on stdin, what became of it on stdout.
+int obey(const Invocation& /*invocation*/) {
+  const auto text = read_file("-", kLongestOrder);
+  const auto action =
+      text ? command::decode_host_action(*text) : Result<command::HostAction>(text.error());
+  if (!action) {
+    return complain(action.error());
+  }
+  command::HostOutcome outcome = do_here(*action);
+  outcome.did = command::deed_of(*action);
+  print(command::encode(outcome));
+  return kDone;
+}
+
+/// pcs's exit code where one is not online.
+int gate_status(const Invocation& invocation) {
+  constexpr int kSomeAreNot = 2;
+  const auto states =
+      gate_states(invocation.words.empty() ? hosts_of_cluster() : invocation.words,
+                  {.connect = std::chrono::seconds(2), .all = std::chrono::seconds(5)});
+  if (!states) {
+    return complain(states.error());
+  }
+  print(command::gates_text(*states));
+  const bool all = std::all_of(states->begin(), states->end(),
+                               [](const auto& gate) { return gate.state == "Online"; });
+  return all ? kDone : kSomeAreNot;
+}
+
+}  // namespace
+
+std::span<const NamedBody> host_bodies() {
+  static constexpr auto kBodies =
+      std::to_array<NamedBody>({{"cluster auth", auth},
+                                {"host auth", auth},
+                                {"host deauth", deauth},
+                                {"host invite", invite},
+                                {"host journals", serve_journals},
+                                {"host rekey", rekey},
+                                {"host order", obey},
+                                {"pcsd certkey", use_certificate},
+                                {"pcsd sync-certificates", send_certificate},
+                                {"status pcsd", gate_status}});
+  return kBodies;
+}
+
+}  // namespace mainstay::ctl

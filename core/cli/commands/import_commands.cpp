@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: Apache-2.0
+// `mainstay import`: a cluster of Pacemaker becomes one of mainstay.
+#include <algorithm>
+#include <filesystem>
+#include <iterator>
+
+#include <pugixml.hpp>
+
+#include "core/base/read_file.h"
+#include "core/cib_edit/cib_index.h"
+#include "core/cib_edit/settings.h"
+#include "core/cib_store/cib_store.h"
+#include "core/cli/commands/bodies.h"
+#include "core/cli/context/cib_file.h"
+#include "core/cli/nodes/backup.h"
+#include "core/cli/nodes/cluster_hosts.h"
+#include "core/cli/nodes/import.h"
+#include "core/report/config/import_text.h"
+#include "core/report/plan/what_if.h"
+
+namespace mainstay::ctl {
+namespace {
+
+constexpr const char* kPacemakersCib = "/var/lib/pacemaker/cib/cib.xml";
+constexpr const char* kMaintenance = "maintenance-mode";
+constexpr Duration kTakeOverPatience{120'000};
+
+/// Of the running cluster, or what Pacemaker has stored here.
+Result<cib::Document> pacemakers_cib(const Invocation& invocation) {
+  if (invocation.cib().is_file()) {
+    return read_cib_file(invocation.cib_file);
+  }
+  const auto asked = run_captured({"/usr/sbin/cibadmin", "--query"});
+  return asked && asked->exit_status == 0
+             ? cib::Document::parse(asked->output, "the CIB of Pacemaker")
+             : read_cib_file(kPacemakersCib);
+}
+
+std::map<std::string, std::string> unknown_agents(const Invocation& invocation,
+                                                  const cib::Document& cib) {
+  std::map<std::string, std::string> unknown;
+  const AgentDescriptions agents = invocation.agents();
+  for (const pugi::xml_node child : command::section(cib, "resources").children()) {
+    for (const pugi::xml_node primitive : command::primitives_of(child)) {
+      const model::AgentName name{.standard = primitive.attribute("class").value(),
+                                  .provider = primitive.attribute("provider").value(),
+                                  .type = primitive.attribute("type").value()};
+      if (!name.type.empty() && !unknown.contains(name.text())) {
+        const auto described = agents.describe(name);
+        if (!described) {
+          unknown[name.text()] = described.error().context;
+        }
+      }
+    }
+  }
+  return unknown;
+}
+
+command::PacemakerHost this_host() {
+  constexpr std::size_t kMaxSettings = 1UL << 20U;
+  command::PacemakerHost host;
+  std::error_code ignored;
+  for (const auto& entry :
+       std::filesystem::directory_iterator("/etc/systemd/system/pacemaker.service.d", ignored)) {
+    if (entry.path().extension() == ".conf") {
+      host.drop_ins.push_back(entry.path());
+    }
+  }
+  std::ranges::sort(host.drop_ins);
+  for (const char* path : {"/etc/default/pacemaker", "/etc/sysconfig/pacemaker"}) {
+    host.settings += read_file(path, kMaxSettings).value_or("") + "\n";
+  }
+  return host;
+}
+
+/// As it was before, if nothing that runs would be touched by that.
+int end_maintenance(const Invocation& invocation, const std::string& before) {
+  if (const auto idle = invocation.cib().await_idle(kTakeOverPatience); !idle) {
+    return complain(idle.error());
+  }
+  const auto now = invocation.cib().load();
+  const auto build = [&before](const Snapshot& at) {
+    return command::set_properties(at.cib, {{kMaintenance, before}}, false);
+  };
+  const auto change = now ? build(*now) : now.error();
+  const auto disturbed =
+      change ? command::others_disturbed(now->cib, change->edits, {}, now->now) : change.error();
+  if (!disturbed) {
+    return complain(disturbed.error());
+  }
+  if (disturbed->empty()) {
+    return carry_out(invocation, *now, build);
+  }
+  tell("The cluster stays in maintenance mode, since this would happen without it:");
+  print(command::plan_of_change(now->cib, change->edits, now->now).value_or(""));
+  tell("To let it happen: mainstay property set maintenance-mode=" +
+       (before.empty() ? std::string("false") : before));
+  return kFailed;
+}
+
+int take_over(const Invocation& invocation, const cib::Document& cib, const Words& hosts) {
+  const std::string before = command::property(cib, kMaintenance);
+  const auto change = command::set_properties(cib, {{kMaintenance, "true"}}, false);
+  cib::Document resting = cib;
+  const Status applied =
+      change ? resting.apply(change->edits, {.client = "mainstay", .user = user_name(), .node = ""},
+                             local_now().utc)
+             : change.error();
+  if (!applied) {
+    return complain(applied.error());
+  }
+  const int done =
+      carry_out(command::take_over(hosts, {"cib.xml", command::kStoredCib, 0600,
+                                           store::with_digest(resting.configuration_text())}));
+  return done == kDone ? end_maintenance(invocation, before) : done;
+}
+
+int import(const Invocation& invocation) {
+  const auto cib = pacemakers_cib(invocation);
+  const auto conf = configured_cluster();
+  if (!cib || !conf) {
+    return complain(cib ? conf.error() : cib.error());
+  }
+  const Words hosts = names_of(*conf);
+  auto findings = command::judge_import(*cib, unknown_agents(invocation, *cib), local_now());
+  if (!findings) {
+    return complain(findings.error());
+  }
+  std::ranges::copy(command::settings_left_behind(this_host()),
+                    std::back_inserter(findings->differences));
+  print(command::import_text(*cib, hosts, *findings));
+  if (!invocation.has("take-over")) {
+    print(
+        "Nothing was changed. With --take-over mainstay takes Pacemaker's place on all hosts, "
+        "and what runs runs on.\n");
+    return kDone;
+  }
+  if (!findings->obstacles.empty() && !invocation.force) {
+    return complain(fail(Errc::unsupported, "not all would run on; use --force to override"));
+  }
+  return take_over(invocation, *cib, hosts);
+}
+
+}  // namespace
+
+std::span<const NamedBody> import_bodies() {
+  static constexpr auto kBodies = std::to_array<NamedBody>({{"import", import}});
+  return kBodies;
+}
+
+}  // namespace mainstay::ctl

@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: Apache-2.0
+// `mainstay tag …`, `acl …` and `alert …`.
+#include <array>
+
+#include "core/cib_edit/acls.h"
+#include "core/cib_edit/alerts.h"
+#include "core/cib_edit/settings.h"
+#include "core/cib_edit/tags.h"
+#include "core/cli/commands/formats.h"
+#include "core/cli/commands/groups.h"
+#include "core/report/config/config_json.h"
+#include "core/report/config/section_commands.h"
+#include "core/report/config/section_text.h"
+
+namespace mainstay::command {
+namespace {
+
+using Answered = Result<Answer>;
+
+Answered show_tags(const Snapshot& at, const Asked& asked) {
+  return in_format(asked, {.text = [&] { return tag_text(at.cib, asked.words); },
+                           .commands = [&] { return tag_commands_text(at.cib, asked.words); },
+                           .json = [&] { return tags_json(at, asked.words); }});
+}
+Answered make_tag(const Snapshot& at, const Asked& asked) {
+  return answer(create_tag(at.cib, asked.words));
+}
+Answered change_tag(const Snapshot& at, const Asked& asked) {
+  return answer(update_tag(at.cib, asked.words, asked.value_of("before"), asked.value_of("after")));
+}
+Answered remove_tags(const Snapshot& at, const Asked& asked) {
+  return asked.words.empty() ? usage_error("which tags?")
+                             : answer(delete_tags(at.cib, asked.words));
+}
+
+constexpr auto kBeside = std::to_array<Switch>({
+    {"--before", "Those that are added go in front of this member"},
+    {"--after", "Those that are added go behind this member"},
+});
+constexpr auto kTagCommands = std::to_array<Command>({
+    {"config,list", "Show tags", "[TAG]…", show_tags, kFormatSwitches},
+    {"create", "Give resources a common name", "TAG RESOURCE [RESOURCE]…", make_tag},
+    {"update", "Change what has a tag", "TAG [add RESOURCE…] [remove RESOURCE…]", change_tag,
+     kBeside},
+    {"delete,remove", "Delete tags, not the resources", "TAG…", remove_tags},
+});
+
+Answered show_acls(const Snapshot& at, const Asked& /*asked*/) {
+  return Answer(acl_text(at.cib));
+}
+Answered enable_acls(const Snapshot& at, const Asked& /*asked*/) {
+  return answer(set_properties(at.cib, {{"enable-acl", "true"}}, false));
+}
+Answered disable_acls(const Snapshot& at, const Asked& /*asked*/) {
+  return answer(set_properties(at.cib, {{"enable-acl", "false"}}, false));
+}
+Answered make_role(const Snapshot& at, const Asked& asked) {
+  return answer(create_acl_role(at.cib, asked.words));
+}
+Answered add_permissions(const Snapshot& at, const Asked& asked) {
+  return answer(add_acl_permissions(at.cib, asked.words));
+}
+Answered assign_role(const Snapshot& at, const Asked& asked) {
+  return answer(assign_acl_role(at.cib, asked.words));
+}
+Emptied emptied(const Asked& asked) {
+  return asked.has("autodelete") ? Emptied::go : Emptied::stay;
+}
+Answered unassign_role(const Snapshot& at, const Asked& asked) {
+  return answer(unassign_acl_role(at.cib, asked.words, emptied(asked)));
+}
+Answered make_user(const Snapshot& at, const Asked& asked) {
+  return answer(create_acl_holder(at.cib, "acl_target", asked.words));
+}
+Answered make_group(const Snapshot& at, const Asked& asked) {
+  return answer(create_acl_holder(at.cib, "acl_group", asked.words));
+}
+Answered remove_role(const Snapshot& at, const Asked& asked) {
+  return asked.words.size() != 1 ? usage_error("which role?")
+                                 : answer(delete_acl_role(at.cib, asked.words[0], emptied(asked)));
+}
+Answered remove_permission(const Snapshot& at, const Asked& asked) {
+  return asked.words.size() != 1 ? usage_error("the id of which permission?")
+                                 : answer(delete_acl_permission(at.cib, asked.words[0]));
+}
+Answered remove_user(const Snapshot& at, const Asked& asked) {
+  return asked.words.size() != 1 ? usage_error("which user?")
+                                 : answer(delete_acl_holder(at.cib, "acl_target", asked.words[0]));
+}
+Answered remove_group(const Snapshot& at, const Asked& asked) {
+  return asked.words.size() != 1 ? usage_error("which group?")
+                                 : answer(delete_acl_holder(at.cib, "acl_group", asked.words[0]));
+}
+
+constexpr auto kEmptied = std::to_array<Switch>(
+    {{"--autodelete", "Forget users and groups that are left without a role", Switch::Kind::flag}});
+constexpr auto kAclRoleCommands = std::to_array<Command>({
+    {"create", "Create a role", "ROLE [description=TEXT] [read|write|deny xpath|id WHAT]…",
+     make_role},
+    {"delete,remove", "Delete a role, also where it is assigned", "ROLE", remove_role, kEmptied},
+    {"assign", "Give a role to somebody", "ROLE [to] [user|group] NAME", assign_role},
+    {"unassign", "Take a role from somebody", "ROLE [from] [user|group] NAME", unassign_role,
+     kEmptied},
+});
+constexpr auto kAclUserCommands = std::to_array<Command>({
+    {"create", "Name a user", "NAME [ROLE]…", make_user},
+    {"delete,remove", "Forget a user", "NAME", remove_user},
+});
+constexpr auto kAclGroupCommands = std::to_array<Command>({
+    {"create", "Name a group", "NAME [ROLE]…", make_group},
+    {"delete,remove", "Forget a group", "NAME", remove_group},
+});
+constexpr auto kAclPermissionCommands = std::to_array<Command>({
+    {"add", "Add permissions to a role", "ROLE read|write|deny xpath|id WHAT…", add_permissions},
+    {"delete,remove", "Delete a permission", "ID", remove_permission},
+});
+constexpr auto kAclCommands = std::to_array<Command>({
+    {"config,show", "Show roles and who has them", "", show_acls},
+    {"enable", "Have members of haclient do only what their roles let them", "", enable_acls},
+    {"disable", "Let them do everything", "", disable_acls},
+    {.names = "role", .text = "Roles", .commands = kAclRoleCommands},
+    {.names = "user", .text = "Users and their roles", .commands = kAclUserCommands},
+    {.names = "group", .text = "Groups and their roles", .commands = kAclGroupCommands},
+    {.names = "permission", .text = "Permissions of roles", .commands = kAclPermissionCommands},
+});
+
+Answered show_alerts(const Snapshot& at, const Asked& asked) {
+  return in_format(asked, {.text = [&] { return alert_text(at.cib); },
+                           .commands = [&] { return alert_commands_text(at.cib); },
+                           .json = [&] { return alerts_json(at); }});
+}
+Answered make_alert(const Snapshot& at, const Asked& asked) {
+  return answer(create_alert(at.cib, asked.words));
+}
+Answered change_alert(const Snapshot& at, const Asked& asked) {
+  return answer(update_alert_part(at.cib, "alert", asked.words));
+}
+Answered remove_alerts(const Snapshot& at, const Asked& asked) {
+  return asked.words.empty() ? usage_error("which alerts?")
+                             : answer(delete_alert_parts(at.cib, "alert", asked.words));
+}
+Answered make_recipient(const Snapshot& at, const Asked& asked) {
+  return answer(add_recipient(at.cib, asked.words, asked.force));
+}
+Answered change_recipient(const Snapshot& at, const Asked& asked) {
+  return answer(update_alert_part(at.cib, "recipient", asked.words));
+}
+Answered remove_recipients(const Snapshot& at, const Asked& asked) {
+  return asked.words.empty() ? usage_error("which recipients?")
+                             : answer(delete_alert_parts(at.cib, "recipient", asked.words));
+}
+
+constexpr const char* kAlertWords =
+    "path=PATH [id=ID] [description=TEXT] [options NAME=VALUE…] [meta NAME=VALUE…]";
+constexpr const char* kRecipientWords =
+    "ALERT value=VALUE [id=ID] [description=TEXT] [options NAME=VALUE…] [meta NAME=VALUE…]";
+constexpr auto kRecipientCommands = std::to_array<Command>({
+    {"add", "Add a recipient", kRecipientWords, make_recipient},
+    {"update", "Change a recipient", "RECIPIENT NAME=VALUE… [options …] [meta …]",
+     change_recipient},
+    {"delete,remove", "Delete recipients", "RECIPIENT…", remove_recipients},
+});
+constexpr auto kAlertCommands = std::to_array<Command>({
+    {"config,show", "Show alerts", "", show_alerts, kFormatSwitches},
+    {"create", "Have a program told of events", kAlertWords, make_alert},
+    {"update", "Change an alert", "ALERT NAME=VALUE… [options …] [meta …]", change_alert},
+    {"delete,remove", "Delete alerts", "ALERT…", remove_alerts},
+    {.names = "recipient", .text = "Recipients of alerts", .commands = kRecipientCommands},
+});
+
+}  // namespace
+
+Command tag_command() {
+  return {.names = "tag",
+          .text = "Names that stand for several resources",
+          .run = show_tags,
+          .switches = kFormatSwitches,
+          .commands = kTagCommands};
+}
+
+Command acl_command() {
+  return {.names = "acl", .text = "Who may do what", .run = show_acls, .commands = kAclCommands};
+}
+
+Command alert_command() {
+  return {.names = "alert",
+          .text = "Programs that are told of events",
+          .run = show_alerts,
+          .switches = kFormatSwitches,
+          .commands = kAlertCommands};
+}
+
+}  // namespace mainstay::command

@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+// `mainstay node …`.
+#include <array>
+
+#include "core/cib_edit/cib_index.h"
+#include "core/cib_edit/settings.h"
+#include "core/cli/commands/attributes.h"
+#include "core/cli/commands/formats.h"
+#include "core/cli/commands/groups.h"
+#include "core/report/config/config_json.h"
+#include "core/report/config/section_commands.h"
+
+namespace mainstay::command {
+namespace {
+
+/// The words, all with --all, else the node where it was asked.
+Result<Words> chosen_nodes(const Snapshot& at, const Asked& asked) {
+  if (asked.has("all")) {
+    return asked.words.empty()
+               ? Result<Words>(node_names(at.cib))
+               : fail(Errc::invalid_input, "Cannot specify both --all and a list of nodes");
+  }
+  return asked.words.empty() ? Words{local_node(at)} : asked.words;
+}
+
+Result<Answer> set_on_nodes(const Snapshot& at, const Asked& asked, const char* name,
+                            const char* value) {
+  const auto nodes = chosen_nodes(at, asked);
+  return nodes ? answer(set_node_attribute(at.cib, *nodes, name, value)) : nodes.error();
+}
+
+Result<Answer> standby(const Snapshot& at, const Asked& asked) {
+  return set_on_nodes(at, asked, "standby", "on");
+}
+Result<Answer> unstandby(const Snapshot& at, const Asked& asked) {
+  return set_on_nodes(at, asked, "standby", "");
+}
+Result<Answer> maintenance(const Snapshot& at, const Asked& asked) {
+  return set_on_nodes(at, asked, "maintenance", "on");
+}
+Result<Answer> unmaintenance(const Snapshot& at, const Asked& asked) {
+  return set_on_nodes(at, asked, "maintenance", "");
+}
+
+Result<Answer> show_or_set(const Snapshot& at, const Asked& asked, AttributePlace::Section section,
+                           const char* set_tag) {
+  const std::string format = asked.value_of("output-format");
+  if (format.empty() || format == "text") {
+    return show_or_set_attributes(at, asked, section);
+  }
+  return !asked.words.empty()
+             ? usage_error("--output-format=" + format + " tells of all nodes; name none")
+             : in_format(asked, {.text = {},
+                                 .commands = [&] { return node_commands_text(at.cib, set_tag); },
+                                 .json = [&] { return nodes_json(at); }});
+}
+Result<Answer> node_attributes(const Snapshot& at, const Asked& asked) {
+  return show_or_set(at, asked, AttributePlace::Section::nodes, "instance_attributes");
+}
+Result<Answer> node_capacity(const Snapshot& at, const Asked& asked) {
+  return show_or_set(at, asked, AttributePlace::Section::utilization, "utilization");
+}
+
+constexpr auto kAllNodes = std::to_array<Switch>({{"--all", "All nodes", Switch::Kind::flag}});
+constexpr auto kAttributeSwitches =
+    std::to_array<Switch>({kOutputFormat, {"--name", "Show only the attribute of this name"}});
+constexpr const char* kAttributeWords = "[NODE [NAME=VALUE]…]; an empty VALUE removes";
+
+constexpr auto kNodeCommands = std::to_array<Command>({
+    {"standby", "Run no resources on nodes (this one unless named)", "[NODE]…", standby, kAllNodes,
+     true},
+    {"unstandby", "Let nodes run resources again", "[NODE]…", unstandby, kAllNodes, true},
+    {"maintenance", "Leave the resources of nodes alone", "[NODE]…", maintenance, kAllNodes, true},
+    {"unmaintenance", "Manage the resources of nodes again", "[NODE]…", unmaintenance, kAllNodes,
+     true},
+    {.names = "attribute",
+     .text = "Show or set attributes, for rules and locations",
+     .words = kAttributeWords,
+     .run = node_attributes,
+     .switches = kAttributeSwitches,
+     .sets = cib::OptionOwner::node},
+    {"utilization", "Show or set what nodes have to give", kAttributeWords, node_capacity,
+     kAttributeSwitches},
+});
+
+}  // namespace
+
+Command node_command() {
+  return {.names = "node", .text = "Manage cluster nodes", .commands = kNodeCommands};
+}
+
+}  // namespace mainstay::command

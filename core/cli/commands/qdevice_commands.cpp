@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+// `mainstay qdevice …`: corosync-qnetd on this host, the quorum device of clusters.
+#include "core/cli/commands/bodies.h"
+#include "core/cli/nodes/quorum_device.h"
+
+namespace mainstay::ctl {
+namespace {
+
+constexpr const char* kQnetd = "corosync-qnetd";
+
+/// "net", and at most `more` words behind it.
+bool names_model(const Words& words, std::size_t more = 0) {
+  return !words.empty() && words[0] == "net" && words.size() <= 1 + more;
+}
+int no_model() {
+  return print_usage_error("the model of a quorum device is 'net'");
+}
+
+int run_and_tell(const Words& words, const char* done) {
+  const int code = run_program(words);
+  if (code == kDone) {
+    tell(done);
+  }
+  return code;
+}
+
+int for_unit(const Invocation& invocation, const char* verb, const char* done) {
+  return names_model(invocation.words) ? run_and_tell({"systemctl", verb, kQnetd}, done)
+                                       : no_model();
+}
+int start_server(const Invocation& invocation) {
+  return for_unit(invocation, "start", "quorum device started");
+}
+int stop_server(const Invocation& invocation) {
+  return for_unit(invocation, "stop", "quorum device stopped");
+}
+int enable_server(const Invocation& invocation) {
+  return for_unit(invocation, "enable", "quorum device enabled");
+}
+int disable_server(const Invocation& invocation) {
+  return for_unit(invocation, "disable", "quorum device disabled");
+}
+int kill_server(const Invocation& invocation) {
+  return names_model(invocation.words)
+             ? run_and_tell({"systemctl", "kill", "--signal=KILL", kQnetd}, "quorum device killed")
+             : no_model();
+}
+
+int set_up_server(const Invocation& invocation) {
+  if (invocation.words != Words{"model", "net"}) {
+    return print_usage_error("qdevice setup wants: model net");
+  }
+  Invocation server = invocation;
+  server.words = {"net"};
+  int code = run_and_tell({"sh", "-c", command::prepare_quorum_server()},
+                          "Quorum device 'net' initialized");
+  code = code == kDone && invocation.has("enable") ? enable_server(server) : code;
+  return code == kDone && invocation.has("start") ? start_server(server) : code;
+}
+
+int destroy_server(const Invocation& invocation) {
+  if (!names_model(invocation.words)) {
+    return no_model();
+  }
+  const auto clusters = run_captured({"corosync-qnetd-tool", "-l"});
+  if (!invocation.force && clusters && clusters->output.find("Cluster \"") != std::string::npos) {
+    return complain(fail(Errc::conflict,
+                         "clusters use this quorum device just now (mainstay qdevice status net), "
+                         "use --force to override"));
+  }
+  return run_and_tell({"sh", "-c", command::destroy_quorum_server()},
+                      "Quorum device 'net' configuration files removed");
+}
+
+int server_status(const Invocation& invocation) {
+  if (!names_model(invocation.words, 1)) {
+    return no_model();
+  }
+  const std::string more = invocation.has("full") ? "v" : "";
+  Words clusters = {"corosync-qnetd-tool", "-l" + more};
+  if (invocation.words.size() == 2) {
+    clusters.insert(clusters.end(), {"-c", invocation.words[1]});
+  }
+  const int code = run_program({"corosync-qnetd-tool", "-s" + more});
+  return code == kDone ? run_program(clusters) : code;
+}
+
+}  // namespace
+
+std::span<const NamedBody> qdevice_bodies() {
+  static constexpr auto kBodies = std::to_array<NamedBody>({{"qdevice setup", set_up_server},
+                                                            {"qdevice status", server_status},
+                                                            {"qdevice start", start_server},
+                                                            {"qdevice stop", stop_server},
+                                                            {"qdevice kill", kill_server},
+                                                            {"qdevice enable", enable_server},
+                                                            {"qdevice disable", disable_server},
+                                                            {"qdevice destroy", destroy_server}});
+  return kBodies;
+}
+
+}  // namespace mainstay::ctl

@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: Apache-2.0
+// `mainstay quorum device …`: a server outside of the cluster has a vote in it.
+#include "core/cli/nodes/quorum_device.h"
+
+#include <algorithm>
+#include <functional>
+#include <iterator>
+
+#include "core/cli/commands/bodies.h"
+#include "core/cli/nodes/cluster.h"
+#include "core/cli/nodes/cluster_hosts.h"
+#include "core/corosync_conf/conf_device.h"
+
+namespace mainstay::ctl {
+namespace {
+
+using command::Procedure;
+using membership::ConfSection;
+
+/// The certificate or key that the order prints there.
+Result<std::string> answer_of(const std::string& host, const command::HostOrder& order) {
+  const auto outcome = do_everywhere({host}, order).front();
+  return outcome.error ? *outcome.error : command::base64_output(host, outcome.output);
+}
+
+/// All hosts have certificates for the server, and it one for the cluster.
+Status introduce(const Words& hosts, const std::string& server, const std::string& cluster) {
+  const auto certificate = answer_of(server, {"qdevice-serve"});
+  if (!certificate) {
+    return certificate.error();
+  }
+  const std::string& first = hosts.front();
+  for (const command::HostFile& file : command::device_files(*certificate, "")) {
+    if (carry_out(Procedure{command::send_file({first}, file)}) != kDone) {
+      return fail(Errc::internal, "nothing was changed");
+    }
+  }
+  const auto request = answer_of(first, {"qdevice-request", {cluster}});
+  const auto signed_one =
+      request ? answer_of(server, {"qdevice-sign", {cluster, *request}}) : request;
+  const auto key =
+      signed_one ? answer_of(first, {"qdevice-take", {cluster, *signed_one}}) : signed_one;
+  if (!key) {
+    return key.error();
+  }
+  Procedure steps;
+  for (const command::HostFile& file : command::device_files(*certificate, *key)) {
+    steps.push_back(command::send_file(hosts, file));
+  }
+  steps.push_back({.announced = {},
+                   .hosts = {hosts.begin() + 1, hosts.end()},
+                   .action = command::HostOrder{"qdevice-use-files"},
+                   .done = "",
+                   .failure = "unable to use the certificates"});
+  return carry_out(steps) == kDone ? Status(Done{}) : fail(Errc::internal, "nothing was changed");
+}
+
+/// The new file on all hosts, and then what else there is to do.
+int put_conf(const Words& hosts, const ConfSection& conf, bool while_running, Procedure then) {
+  Procedure steps = command::change_corosync_conf(hosts, corosync_conf_file(conf), while_running);
+  std::move(then.begin(), then.end(), std::back_inserter(steps));
+  return carry_out(steps);
+}
+
+/// Whether there are options that go with no device: a running corosync does not give them up.
+bool contradicts_device(const ConfSection& conf) {
+  const auto quorum = conf.sections("quorum");
+  return std::any_of(quorum.begin(), quorum.end(), [](const ConfSection* section) {
+    const auto is_set = [&](const char* name) {
+      const std::string value = section->value_of(name);
+      return !value.empty() && value != "0";
+    };
+    return is_set("auto_tie_breaker") || is_set("last_man_standing");
+  });
+}
+
+int device_status(const Invocation& invocation) {
+  return run_program({"corosync-qdevice-tool", invocation.has("full") ? "-sv" : "-s"});
+}
+
+int device_add(const Invocation& invocation) {
+  auto conf = corosync_sections_here();
+  const auto cluster = configured_cluster();
+  if (!conf || !cluster) {
+    return complain(conf ? cluster.error() : conf.error());
+  }
+  const bool while_running = !contradicts_device(*conf);
+  if (const Status added = add_device(*conf, invocation.words); !added) {
+    return complain(added.error());
+  }
+  const Words hosts = hosts_for(invocation);
+  const std::string server = quorum_device(*conf).of_model.at("host");
+  tell("Setting up certificates of the hosts and of '" + server + "'...");
+  if (const Status known = introduce(hosts, server, cluster->cluster_name); !known) {
+    return complain(known.error());
+  }
+  return put_conf(hosts, *conf, while_running || invocation.force, command::start_device(hosts));
+}
+
+int change_device(const Invocation& invocation, const std::function<Status(ConfSection&)>& change,
+                  Procedure (*then)(const Words&)) {
+  auto conf = corosync_sections_here();
+  if (!conf) {
+    return complain(conf.error());
+  }
+  if (const Status changed = change(*conf); !changed) {
+    return complain(changed.error());
+  }
+  const Words hosts = hosts_for(invocation);
+  return put_conf(hosts, *conf, true, then(hosts));
+}
+
+int device_update(const Invocation& invocation) {
+  return invocation.words.empty()
+             ? print_usage_error("quorum device update wants NAME=VALUE")
+             : change_device(
+                   invocation,
+                   [&](ConfSection& conf) { return update_device(conf, invocation.words); },
+                   command::restart_device);
+}
+
+int device_remove(const Invocation& invocation) {
+  return change_device(invocation, membership::remove_device, command::stop_device);
+}
+
+int heuristics_remove(const Invocation& invocation) {
+  return change_device(invocation, membership::remove_heuristics, command::restart_device);
+}
+
+}  // namespace
+
+std::span<const NamedBody> quorum_device_bodies() {
+  static constexpr auto kBodies =
+      std::to_array<NamedBody>({{"quorum device status", device_status},
+                                {"quorum device add", device_add},
+                                {"quorum device update", device_update},
+                                {"quorum device remove", device_remove},
+                                {"quorum device heuristics remove", heuristics_remove}});
+  return kBodies;
+}
+
+}  // namespace mainstay::ctl

@@ -1,0 +1,364 @@
+// SPDX-License-Identifier: Apache-2.0
+// `resource move`, `restart` and `delete`: changes that wait for the cluster in between.
+#include <signal.h>
+#include <sys/signalfd.h>
+
+#include <algorithm>
+#include <string_view>
+
+#include <pugixml.hpp>
+
+#include "core/base/format.h"
+#include "core/base/unique_fd.h"
+#include "core/cib/value_kind.h"
+#include "core/cib_edit/bans.h"
+#include "core/cib_edit/cib_index.h"
+#include "core/cib_edit/resources.h"
+#include "core/cli/commands/bodies.h"
+#include "core/cli/context/planned.h"
+#include "core/report/plan/moves.h"
+#include "core/report/plan/places.h"
+#include "core/report/plan/what_if.h"
+#include "core/scheduler/read/reader.h"
+
+namespace mainstay::ctl {
+namespace {
+
+using command::Move;
+
+constexpr Duration kRelocationPatience = std::chrono::minutes(5);
+
+/// While it lives, Ctrl-C and its like make a descriptor readable instead of ending the program.
+class HeldSignals {
+ public:
+  HeldSignals() {
+    ::sigemptyset(&signals_);
+    for (const int number : {SIGINT, SIGTERM, SIGHUP}) {
+      ::sigaddset(&signals_, number);
+    }
+    ::sigprocmask(SIG_BLOCK, &signals_, &before_);
+    fd_ = UniqueFd(::signalfd(-1, &signals_, SFD_CLOEXEC | SFD_NONBLOCK));
+  }
+  HeldSignals(const HeldSignals&) = delete;
+  HeldSignals& operator=(const HeldSignals&) = delete;
+  ~HeldSignals() { ::sigprocmask(SIG_SETMASK, &before_, nullptr); }
+  int fd() const { return fd_.get(); }
+
+ private:
+  sigset_t signals_{};
+  sigset_t before_{};
+  UniqueFd fd_;
+};
+
+Result<Words> active_nodes(const CibAccess& access, const std::string& resource,
+                           bool promoted = false) {
+  const auto snapshot = access.load();
+  return snapshot ? command::active_nodes(snapshot->cib, snapshot->now, resource, promoted)
+                  : snapshot.error();
+}
+
+/// Waits until nothing is left to do; then it is where it was to go. `failure` begins the error.
+Result<Words> await_arrival(const CibAccess& access, const Move& move, Duration limit,
+                            int interrupt, const std::string& failure) {
+  tell("Waiting for the cluster to apply configuration changes...");
+  const auto settled = access.await_idle(limit, interrupt);
+  auto active = settled ? active_nodes(access, move.resource, move.promoted) : settled.error();
+  if (!active) {
+    return within(failure, active.error());
+  }
+  return move.has_arrived(*active)
+             ? active
+             : fail(Errc::conflict, formatted("{}: it {}{}{}", failure,
+                                              command::whereabouts_text(*active, move.promoted),
+                                              settled->empty() ? "" : "; ", *settled));
+}
+
+Result<Move> wanted_move(const Invocation& invocation, const Snapshot& at) {
+  const Words& words = invocation.words;
+  if (words.empty() || words.size() > 2) {
+    return fail(Errc::invalid_input, "must specify a resource to move and, at choice, a node");
+  }
+  auto move = command::plan_move(
+      at.cib, at.now, {words[0], words.size() == 2 ? words[1] : "", invocation.has("promoted")});
+  const Status foreseen = move && !invocation.force
+                              ? command::foresee(at.cib, at.now, *move, invocation.has("strict"))
+                              : Done{};
+  return foreseen ? move : foreseen.error();
+}
+
+int move_resource(const Invocation& invocation) {
+  const CibAccess access = invocation.cib();
+  if (access.is_file()) {
+    return complain(
+        fail(Errc::unsupported, "Specified option '-f' is not supported in this command"));
+  }
+  const auto snapshot = access.load();
+  if (!snapshot) {
+    return complain(snapshot.error());
+  }
+  const HeldSignals signals;
+  const Duration limit = patience(invocation).value_or(kRelocationPatience);
+  Result<Move> move = Error{};
+  const AgreedChange constrained = apply_as_agreed(invocation, *snapshot, [&](const Snapshot& at) {
+    move = wanted_move(invocation, at);
+    return move ? command::constraint_for(at.cib, *move) : move.error();
+  });
+  if (constrained.exit_code) {
+    return *constrained.exit_code;
+  }
+  const std::string name = "resource '" + move->resource + "'";
+  tell("Location constraint to move " + name + " has been created");
+  const auto arrived = await_arrival(access, *move, limit, signals.fd(), "Unable to move " + name);
+  // Whatever happened: everything else is worth less.
+  const auto removed =
+      access.change([&](const Snapshot& at) { return command::without_constraint(at.cib, *move); });
+  if (!removed) {
+    return complain(within("the constraint that moves '" + move->resource +
+                               "' is still there, remove it with: mainstay resource clear " +
+                               move->resource,
+                           removed.error()));
+  }
+  tell("Location constraint created to move " + name + " has been removed");
+  const auto stayed =
+      arrived ? await_arrival(access, *move, limit, signals.fd(), name + " was moved but went back")
+              : arrived;
+  if (!stayed) {
+    return complain(stayed.error());
+  }
+  tell(name + " " + command::whereabouts_text(*stayed, move->promoted));
+  return kDone;
+}
+
+/// What `relocate` is about, of all or of those that are named.
+Result<std::map<std::string, std::string>> places_to_go(const Invocation& invocation) {
+  const auto snapshot = invocation.cib().load();
+  const auto state = snapshot ? scheduler::read_cluster_state(snapshot->cib.root(), local_now())
+                              : Result<model::ClusterState>(snapshot.error());
+  if (!state) {
+    return state.error();
+  }
+  Words wanted;
+  for (const std::string& id : invocation.words) {
+    const pugi::xml_node resource = command::find_resource(snapshot->cib, id);
+    if (!resource) {
+      return command::no_such_resource(id);
+    }
+    wanted.push_back(command::id_of(command::outermost(resource)));
+  }
+  auto places = command::better_places(snapshot->cib, *state);
+  std::erase_if(places, [&](const auto& place) {
+    return !wanted.empty() && std::find(wanted.begin(), wanted.end(), place.first) == wanted.end();
+  });
+  return places;
+}
+
+int show_relocation(const Invocation& invocation) {
+  const auto places = places_to_go(invocation);
+  if (!places) {
+    return complain(places.error());
+  }
+  for (const auto& [resource, node] : *places) {
+    print(formatted("{} would move to {}\n", resource, node));
+  }
+  return kDone;
+}
+
+int relocate(const Invocation& invocation) {
+  const auto places = places_to_go(invocation);
+  if (!places) {
+    return complain(places.error());
+  }
+  int result = kDone;
+  for (const auto& [resource, node] : *places) {
+    Invocation move = invocation;
+    move.words = {resource, node};
+    move.force = true;  // some stay only once the others have followed
+    move.switches.erase("once");
+    result = std::max(result, move_resource(move));
+  }
+  if (result == kDone) {
+    record_once(invocation);
+  }
+  return result;
+}
+
+/// What keeps a resource from running for a while, and what lets it again.
+struct Pause {
+  std::string id;
+  std::string node;  ///< empty: everywhere
+  std::string role;  ///< its target-role before
+
+  Result<CibChange> begin(const cib::Document& cib) const {
+    return node.empty() ? command::disable_resources(cib, {id}) : command::pause_on(cib, id, node);
+  }
+  Result<CibChange> end(const cib::Document& cib) const {
+    return node.empty() ? command::set_meta(cib, {id}, {{"target-role", role}})
+                        : command::resume_on(cib, id, node);
+  }
+  std::string way_back() const {
+    return node.empty() ? "mainstay resource enable " + id
+                        : formatted("mainstay resource clear {} {}", id, node);
+  }
+  bool is_among(const Words& active) const {
+    return node.empty() ? !active.empty() : std::ranges::find(active, node) != active.end();
+  }
+};
+
+/// "ID [NODE]". What is in a clone can only be stopped with it, but on one node alone.
+Result<Pause> pause_for(const Snapshot& snapshot, const Words& words) {
+  const pugi::xml_node named = command::find_resource(snapshot.cib, words[0]);
+  if (!named) {
+    return command::no_such_resource(words[0]);
+  }
+  const pugi::xml_node outer = command::outermost(named);
+  const bool is_single = cib::is_one_of(outer.name(), {"primitive", "group"});
+  const pugi::xml_node paused = is_single ? named : outer;
+  Pause pause{command::id_of(paused), words.size() == 2 ? words[1] : "",
+              command::nvpair_value(paused, "meta_attributes", "target-role")};
+  const auto active = command::active_nodes(snapshot.cib, snapshot.now, pause.id);
+  if (!active) {
+    return active.error();
+  }
+  if (!pause.is_among(*active)) {
+    return fail(Errc::conflict,
+                formatted("{} is not running {} and so cannot be restarted", pause.id,
+                          pause.node.empty() ? "anywhere" : "on " + pause.node));
+  }
+  pause.node = is_single ? "" : pause.node;  // a ban would move it
+  return pause;
+}
+
+/// Waits until nothing is left to do; then it runs, or does not.
+Status await_change(const CibAccess& access, const Pause& pause, bool runs, Duration limit,
+                    int interrupt) {
+  const auto settled = access.await_idle(limit, interrupt);
+  const auto active = settled ? active_nodes(access, pause.id) : Result<Words>(settled.error());
+  if (!active) {
+    return active.error();
+  }
+  return pause.is_among(*active) == runs
+             ? Status(Done{})
+             : fail(Errc::conflict, formatted("'{}' {}: mainstay status", pause.id,
+                                              command::whereabouts_text(*active)));
+}
+
+int restart_resource(const Invocation& invocation) {
+  const CibAccess access = invocation.cib();
+  if (invocation.words.empty() || invocation.words.size() > 2 || access.is_file()) {
+    return access.is_file()
+               ? complain(fail(Errc::unsupported,
+                               "Specified option '-f' is not supported in this command"))
+               : print_usage_error("resource restart wants a resource id and, at choice, a node");
+  }
+  const auto snapshot = access.load();
+  if (!snapshot) {
+    return complain(snapshot.error());
+  }
+  const HeldSignals signals;
+  const Duration limit = patience(invocation).value_or(kRelocationPatience);
+  Result<Pause> pause = Error{};
+  const AgreedChange paused = apply_as_agreed(invocation, *snapshot, [&](const Snapshot& at) {
+    pause = pause_for(at, invocation.words);
+    return pause ? pause->begin(at.cib) : pause.error();
+  });
+  if (paused.exit_code) {
+    return *paused.exit_code;
+  }
+  const Status stopped = await_change(access, *pause, false, limit, signals.fd());
+  const auto freed = access.change([&](const Snapshot& at) { return pause->end(at.cib); });
+  if (!freed) {
+    return complain(
+        within(formatted("'{}' is still kept from running; then: {}", pause->id, pause->way_back()),
+               freed.error()));
+  }
+  const Status started =
+      stopped ? await_change(access, *pause, true, limit, signals.fd()) : stopped;
+  if (!started) {
+    return complain(within("restart", started.error()));
+  }
+  tell(pause->id + " successfully restarted");
+  return kDone;
+}
+
+/// Disables the resource and waits until it has stopped. Returns the exit code. The conditions of
+/// the command line are about the deletion, and the disabling is the change that they guard.
+int stop_first(const Invocation& invocation, const Snapshot& read, const std::string& id) {
+  const CibAccess access = invocation.cib();
+  std::optional<int> end;
+  const auto disabled = access.change(read, [&](const Snapshot& at) -> Result<CibChange> {
+    const auto deletion = command::delete_resource(at.cib, id);
+    end = deletion ? look_before(invocation, at, *deletion) : complain(deletion.error());
+    return end ? fail(Errc::conflict, "the deletion is not to be made")
+               : command::disable_resources(at.cib, {id});
+  });
+  if (!disabled) {
+    return end ? *end : complain(disabled.error());
+  }
+  tell("Attempting to stop: " + id + "...");
+  const auto settled = access.await_idle(patience(invocation).value_or(kRelocationPatience));
+  const auto left = active_nodes(access, id);
+  return settled && left && left->empty()
+             ? kDone
+             : complain(fail(Errc::conflict,
+                             "Unable to stop: " + id +
+                                 " before deleting (re-run with --force to force deletion)"));
+}
+
+int delete_one(Invocation invocation, const std::string& id) {
+  const CibAccess access = invocation.cib();
+  auto snapshot = access.load();
+  if (!snapshot) {
+    return complain(snapshot.error());
+  }
+  const bool must_stop = !access.is_file() && !invocation.force && !is_only_planned(invocation) &&
+                         command::find_resource(snapshot->cib, id);
+  const auto active = must_stop ? command::active_nodes(snapshot->cib, snapshot->now, id) : Words{};
+  if (!active) {
+    return complain(active.error());
+  }
+  if (!active->empty()) {
+    if (const int code = stop_first(invocation, *snapshot, id); code != kDone) {
+      return code;
+    }
+    invocation = without_conditions(invocation);  // what follows is our own doing
+    snapshot = access.load();
+  }
+  const auto build = [&id](const Snapshot& at) { return command::delete_resource(at.cib, id); };
+  return snapshot ? carry_out(invocation, *snapshot, build) : complain(snapshot.error());
+}
+
+int delete_resource(const Invocation& invocation) {
+  if (invocation.words.empty()) {
+    tell("Error: must specify a resource to delete; see --help");
+    return kBadUsage;
+  }
+  if (is_only_planned(invocation) && invocation.words.size() > 1) {
+    return complain(fail(Errc::unsupported, "deletions are planned one by one"));
+  }
+  for (const std::string& id : invocation.words) {
+    Invocation removal =
+        &id == &invocation.words.front() ? invocation : without_conditions(invocation);
+    if (&id != &invocation.words.back()) {
+      removal.switches.erase("once");  // the key stands for all of them
+    }
+    const int code = delete_one(removal, id);
+    if (code != kDone) {
+      return code;
+    }
+  }
+  return kDone;
+}
+
+}  // namespace
+
+std::span<const NamedBody> relocation_bodies() {
+  static constexpr auto kBodies =
+      std::to_array<NamedBody>({{"resource move", move_resource},
+                                {"resource relocate show", show_relocation},
+                                {"resource relocate run", relocate},
+                                {"resource restart", restart_resource},
+                                {"resource delete", delete_resource}});
+  return kBodies;
+}
+
+}  // namespace mainstay::ctl

@@ -1,0 +1,572 @@
+// SPDX-License-Identifier: Apache-2.0
+// `mainstay resource …`.
+#include <array>
+#include <cctype>
+#include <optional>
+#include <string_view>
+
+#include <pugixml.hpp>
+
+#include "core/base/format.h"
+#include "core/cib/duration.h"
+#include "core/cib_edit/bans.h"
+#include "core/cib_edit/bundles.h"
+#include "core/cib_edit/cib_index.h"
+#include "core/cib_edit/clones.h"
+#include "core/cib_edit/defaults.h"
+#include "core/cib_edit/groups.h"
+#include "core/cib_edit/history.h"
+#include "core/cib_edit/operations.h"
+#include "core/cib_edit/resources.h"
+#include "core/cli/commands/attributes.h"
+#include "core/cli/commands/formats.h"
+#include "core/cli/commands/groups.h"
+#include "core/report/config/config_json.h"
+#include "core/report/config/relations.h"
+#include "core/report/config/resource_commands.h"
+#include "core/report/config/resource_text.h"
+#include "core/report/config/section_commands.h"
+#include "core/report/plan/places.h"
+#include "core/report/plan/what_if.h"
+
+namespace mainstay::command {
+namespace {
+
+using Answered = Result<Answer>;
+
+Words after(const Words& words, std::size_t count) {
+  return {words.begin() + static_cast<std::ptrdiff_t>(count), words.end()};
+}
+
+Answered enable(const Snapshot& at, const Asked& asked) {
+  return answer(enable_resources(at.cib, asked.words));
+}
+/// With --simulate nothing is done, with --safe only what disturbs no other resource.
+Answered disable(const Snapshot& at, const Asked& asked) {
+  auto change = disable_resources(at.cib, asked.words);
+  if (change && asked.has("simulate") && asked.has("brief")) {
+    const auto affected = others_disturbed(at.cib, change->edits, {}, at.now);
+    return affected ? Answered(join(*affected, "\n") + (affected->empty() ? "" : "\n"))
+                    : affected.error();
+  }
+  if (change && asked.has("simulate")) {
+    return answer(plan_of_change(at.cib, change->edits, at.now));
+  }
+  if (change && asked.has("safe")) {
+    Words meant;
+    for (const std::string& id : asked.words) {
+      for (const pugi::xml_node primitive : primitives_of(find_resource(at.cib, id))) {
+        meant.push_back(id_of(primitive));
+      }
+    }
+    const auto others =
+        others_disturbed(at.cib, change->edits, meant, at.now, !asked.has("no-strict"));
+    if (!others || !others->empty()) {
+      return others
+                 ? fail(Errc::conflict,
+                        "Disabling specified resources would have an effect on other resources: " +
+                            quoted_list(*others))
+                 : others.error();
+    }
+  }
+  return answer(std::move(change));
+}
+Answered disable_safely(const Snapshot& at, const Asked& asked) {
+  Asked safe = asked;
+  safe.switches["safe"] = "true";
+  return disable(at, safe);
+}
+
+Answered meta(const Snapshot& at, const Asked& asked) {
+  if (asked.words.size() < 2) {
+    return usage_error("resource meta wants a resource id and NAME=VALUE");
+  }
+  const auto values = parse_options(after(asked.words, 1));
+  return values ? answer(set_meta(at.cib, {asked.words[0]}, *values))
+                : usage_error(values.error().context);
+}
+
+Answered manage(const Snapshot& at, const Asked& asked) {
+  return answer(manage_resources(at.cib, asked.words, asked.has("monitor")));
+}
+Answered unmanage(const Snapshot& at, const Asked& asked) {
+  return answer(unmanage_resources(at.cib, asked.words, asked.has("monitor")));
+}
+
+/// The uname where a resource runs alone, for `ban` without a node.
+Result<std::string> where_it_runs(const Snapshot& at, const std::string& id, bool promoted) {
+  if (!find_resource(at.cib, id)) {
+    return fail(Errc::not_found, "bundle/clone/group/resource '" + id + "' does not exist");
+  }
+  const auto nodes = active_nodes(at.cib, at.now, id, promoted);
+  if (nodes && nodes->size() != 1) {
+    return fail(Errc::invalid_input,
+                formatted("Resource '{}' {} on {} nodes: you must specify a node", id,
+                          promoted ? "is promoted" : "runs", nodes->size()));
+  }
+  return nodes ? Result<std::string>(nodes->front()) : nodes.error();
+}
+
+/// "ID [NODE] [lifetime=DURATION]".
+Answered place_resource(const Snapshot& at, const Asked& asked, const char* verb,
+                        decltype(ban)& place) {
+  constexpr std::string_view kLifetime = "lifetime=";
+  Words words;
+  std::optional<WallTime> until;
+  for (const std::string& word : asked.words) {
+    if (!word.starts_with(kLifetime)) {
+      words.push_back(word);
+      continue;
+    }
+    std::string lifetime = word.substr(kLifetime.size());
+    lifetime.insert(0, !lifetime.empty() && std::isdigit(lifetime[0]) != 0 ? "P" : "");
+    const auto length = cib::parse_duration(lifetime);
+    if (!length || !lifetime.starts_with('P')) {
+      return usage_error("'" + lifetime + "' is no ISO 8601 duration such as PT5M or P1D");
+    }
+    until = at.now.utc + *length;
+  }
+  if (words.empty() || words.size() > 2) {
+    return usage_error(formatted("resource {} wants a resource id and, at choice, a node", verb));
+  }
+  const auto node = words.size() == 2 ? Result<std::string>(words[1])
+                                      : where_it_runs(at, words[0], asked.has("promoted"));
+  const BannedRole role = asked.has("promoted") ? BannedRole::promoted : BannedRole::any;
+  return node ? answer(place(at.cib, words[0], *node, until, role)) : node.error();
+}
+Answered ban_resource(const Snapshot& at, const Asked& asked) {
+  return place_resource(at, asked, "ban", ban);
+}
+Answered prefer_node(const Snapshot& at, const Asked& asked) {
+  const bool has_node = asked.words.size() > 1 && !asked.words[1].starts_with("lifetime=");
+  auto placed = place_resource(at, asked, "move-with-constraint", has_node ? prefer : ban);
+  if (placed && !has_node) {  // away, and not just down
+    auto& expected = std::get<CibChange>(*placed).expected;
+    expected.push_back({expected.front().resource, Expectation::Kind::runs});
+  }
+  return placed;
+}
+
+Answered clear(const Snapshot& at, const Asked& asked) {
+  const Words& words = asked.words;
+  return words.empty() || words.size() > 2
+             ? usage_error("resource clear wants a resource id and, at choice, a node")
+             : answer(clear_bans(at.cib, words[0], words.size() == 2 ? words[1] : "",
+                                 asked.has("expired") ? std::optional(at.now) : std::nullopt));
+}
+
+Answered forget(const Snapshot& at, const Asked& asked, Forget what) {
+  const auto which = parse_failures(asked.words);
+  return which ? answer(forget_history(at.cib, *which, what, asked.has("strict"))) : which.error();
+}
+Answered cleanup(const Snapshot& at, const Asked& asked) {
+  return forget(at, asked, Forget::failures);
+}
+Answered refresh(const Snapshot& at, const Asked& asked) {
+  return forget(at, asked, Forget::all);
+}
+
+Answered show_resources(const Snapshot& at, const Asked& asked) {
+  const Words all = top_level_ids(at.cib);
+  return in_format(asked,
+                   {.text =
+                        [&] {
+                          return asked.words.empty() && all.empty()
+                                     ? Result<std::string>("")
+                                     : resource_config_text(
+                                           at.cib, asked.words.empty() ? all : asked.words);
+                        },
+                    .commands = [&] { return resource_commands_text(at.cib, asked.words); },
+                    .json = [&] { return resources_json(at, Which::resources, asked.words); }});
+}
+
+Answered show_relations(const Snapshot& at, const Asked& asked) {
+  return asked.words.size() == 1 ? answer(relations_text(at.cib, asked.words[0], asked.has("full")))
+                                 : usage_error("resource relations wants a resource id");
+}
+
+Answered group_add(const Snapshot& at, const Asked& asked) {
+  return asked.words.size() < 2
+             ? usage_error("resource group add wants a group id and resource ids")
+             : answer(add_to_group(at.cib, asked.words[0], after(asked.words, 1),
+                                   asked.value_of("before"), asked.value_of("after")));
+}
+
+Answered group_remove(const Snapshot& at, const Asked& asked) {
+  return asked.words.empty()
+             ? usage_error(
+                   "resource group remove wants a group "
+                   "id and, at choice, resource ids")
+             : answer(remove_from_group(at.cib, asked.words[0], after(asked.words, 1)));
+}
+
+Answered unclone_resource(const Snapshot& at, const Asked& asked) {
+  return asked.words.size() == 1 ? answer(unclone(at.cib, asked.words[0]))
+                                 : usage_error(
+                                       "resource unclone wants the id of "
+                                       "a clone or of what is in it");
+}
+
+/// "RESOURCE OPERATION [NAME=VALUE]…".
+struct NamedOperation {
+  std::string resource;
+  OperationArguments operation;
+};
+
+Result<NamedOperation> read_operation(const Words& words) {
+  if (words.size() < 2) {
+    return usage_error("wants a resource id, an operation and NAME=VALUE");
+  }
+  const auto options = parse_options(after(words, 2));
+  return options ? Result<NamedOperation>(NamedOperation{words[0], {words[1], *options}})
+                 : usage_error(options.error().context);
+}
+Answered operation_add(const Snapshot& at, const Asked& asked) {
+  const auto named = read_operation(asked.words);
+  return named ? answer(add_operation(at.cib, named->resource, named->operation, asked.force))
+               : named.error();
+}
+Answered operation_remove(const Snapshot& at, const Asked& asked) {
+  if (asked.words.size() == 1) {
+    return answer(remove_operation(at.cib, asked.words[0]));
+  }
+  const auto named = read_operation(asked.words);
+  return named ? answer(remove_operation(at.cib, named->resource, named->operation))
+               : named.error();
+}
+
+/// What `resource defaults` and `resource op defaults` do, each for its section.
+template <const char* const& kSection>
+struct Defaults {
+  /// Without values they are shown.
+  static Answered show_or_set(const Snapshot& at, const Asked& asked) {
+    const auto values = parse_options(asked.words);
+    if (!values) {
+      return usage_error(values.error().context);
+    }
+    return values->empty()
+               ? in_format(asked,
+                           {.text =
+                                [&] {
+                                  return defaults_text(
+                                      at, kSection, asked.has("full"),
+                                      asked.has("all") || asked.has("no-expire-check"));
+                                },
+                            .commands = [&] { return default_commands_text(at.cib, kSection); },
+                            .json = [&] { return defaults_json(at, kSection); }})
+               : answer(set_defaults(at.cib, kSection, *values));
+  }
+  static Answered create(const Snapshot& at, const Asked& asked) {
+    return answer(create_default_set(at.cib, kSection, asked.words));
+  }
+  static Answered update(const Snapshot& at, const Asked& asked) {
+    return answer(update_default_set(at.cib, kSection, asked.words));
+  }
+  static Answered remove(const Snapshot& at, const Asked& asked) {
+    return asked.words.empty() ? usage_error("the ids of which sets?")
+                               : answer(delete_default_sets(at.cib, kSection, asked.words));
+  }
+
+  static constexpr auto kSets = std::to_array<Command>({
+      {"create", "Create a set, which may hold for some only",
+       "[id=ID] [score=SCORE] [meta NAME=VALUE…] [rule EXPRESSION]", create},
+      {"update", "Change a set", "ID [meta] NAME=VALUE…; an empty VALUE removes", update},
+      {"delete,remove", "Delete sets", "ID…", remove},
+  });
+  static constexpr auto kVerbs = std::to_array<Command>({
+      {"config", "Show them", "", show_or_set},
+      {"update", "Change the first set", "NAME=VALUE…", show_or_set},
+      {.names = "set",
+       .text = "Sets of defaults",
+       .words = "create|update|delete …",
+       .verbs = kSets},
+  });
+};
+
+constexpr const char* kOfResources = "rsc_defaults";
+constexpr const char* kOfOperations = "op_defaults";
+using ResourceDefaults = Defaults<kOfResources>;
+using OperationDefaults = Defaults<kOfOperations>;
+
+Answered list_groups(const Snapshot& at, const Asked& /*asked*/) {
+  return Answer(group_list_text(at.cib));
+}
+
+Answered show_failcounts(const Snapshot& at, const Asked& asked) {
+  const auto which = parse_failures(asked.words);
+  return which ? answer(failcount_text(at.cib, at.now, *which, asked.has("full"))) : which.error();
+}
+constexpr const char* kFailureWords = "[ID] [node=NODE] [operation=NAME [interval=DURATION]]";
+constexpr auto kFailcountVerbs = std::to_array<Command>({
+    {"show", "Show them", kFailureWords, show_failcounts},
+    {"reset", "The older name of cleanup", "ID [NODE]", cleanup},
+});
+
+Answered utilization(const Snapshot& at, const Asked& asked) {
+  return show_or_set_attributes(at, asked, AttributePlace::Section::capacity);
+}
+
+constexpr auto kCreateSwitches = std::to_array<Switch>({
+    {"--group", "Put it into this group, made if need be"},
+    {"--before", "In the group: in front of this member"},
+    {"--after", "In the group: behind this member"},
+    {"--disabled", "Do not start it", Switch::Kind::flag},
+    {"--no-default-ops", "Only monitor operations of the agent's meta-data", Switch::Kind::flag},
+    kAgentValidation,
+});
+constexpr std::array kUpdateSwitches = {kAgentValidation};
+constexpr auto kGroupSwitches = std::to_array<Switch>({
+    {"--before", "In front of this member"},
+    {"--after", "Behind this member"},
+});
+
+constexpr Switch kSimulate = {"--simulate", "Show what would happen, and do nothing",
+                              Switch::Kind::flag};
+constexpr Switch kBrief = {"--brief", "With --simulate: only names of resources",
+                           Switch::Kind::flag};
+constexpr Switch kNoStrict = {"--no-strict", "Others may be moved, not stopped",
+                              Switch::Kind::flag};
+constexpr std::array kDisableSwitches = {
+    Switch{"--safe", "Only if no other resource is disturbed by it", Switch::Kind::flag}, kSimulate,
+    kBrief, kNoStrict};
+constexpr std::array kSafeSwitches = {kSimulate, kBrief, kNoStrict};
+constexpr Switch kPromotedOnly = {"--master,--promoted", "Only what is promoted",
+                                  Switch::Kind::flag};
+constexpr std::array kPromoted = {kPromotedOnly};
+constexpr std::array kMoveSwitches = {
+    kPromotedOnly,
+    Switch{"--strict", "Only if nothing happens when the constraint goes", Switch::Kind::flag},
+    Switch{"--autodelete", "The constraint always goes", Switch::Kind::flag}};
+constexpr std::array kClearSwitches = {
+    Switch{"--expired", "Only what has outlived its lifetime", Switch::Kind::flag},
+    Switch{"--master,--promoted", "Those of all roles are removed anyhow", Switch::Kind::flag}};
+constexpr auto kMonitorSwitch =
+    std::to_array<Switch>({{"--monitor", "Switch their monitors, too", Switch::Kind::flag}});
+constexpr auto kDefaultsSwitches = std::to_array<Switch>(
+    {kOutputFormat,
+     {"--full", "Show ids of rules", Switch::Kind::flag},
+     {"--all", "Those whose time is over, too", Switch::Kind::flag},
+     {"--no-check-expired,--no-expire-check", "The same, unmarked", Switch::Kind::flag}});
+constexpr auto kShowSwitches =
+    std::to_array<Switch>({{"--full", "All is shown anyhow", Switch::Kind::flag}});
+
+constexpr auto kStrict = std::to_array<Switch>(
+    {{"--full,--strict", "Only what is named, not its group or clone", Switch::Kind::flag}});
+constexpr auto kByOperation =
+    std::to_array<Switch>({{"--full", "For each operation", Switch::Kind::flag}});
+
+constexpr auto kRelationSwitches = std::to_array<Switch>(
+    {{"--full", "With the ids of constraints and the kinds of resources", Switch::Kind::flag}});
+
+constexpr auto kGroupCommands = std::to_array<Command>({
+    {"add", "Put resources into a group", "GROUP RESOURCE [RESOURCE]…", group_add, kGroupSwitches,
+     true},
+    {"list", "Show groups and their members", "", list_groups},
+    {"remove,delete",
+     "Take resources (or all) out of a group",
+     "GROUP [RESOURCE]…",
+     group_remove,
+     {},
+     true},
+});
+
+constexpr auto kOperationCommands = std::to_array<Command>({
+    {.names = "add",
+     .text = "Add an operation",
+     .words = "RESOURCE OPERATION [NAME=VALUE]… (interval=, timeout=, on-fail=, role=)",
+     .run = operation_add,
+     .sets = cib::OptionOwner::operation},
+    {"remove,delete", "Remove an operation", "RESOURCE OPERATION [NAME=VALUE]… | ID",
+     operation_remove},
+    {.names = "defaults",
+     .text = "Show or set defaults of all operations",
+     .words = "[update] [NAME=VALUE]… | set create|update|delete …",
+     .run = OperationDefaults::show_or_set,
+     .switches = kDefaultsSwitches,
+     .sets = cib::OptionOwner::operation,
+     .verbs = OperationDefaults::kVerbs},
+});
+
+Answered make_bundle(const Snapshot& at, const Asked& asked) {
+  return answer(create_bundle(at.cib, asked.words, asked.has("disabled"), asked.force));
+}
+Answered change_bundle(const Snapshot& at, const Asked& asked) {
+  return answer(update_bundle(at.cib, asked.words, asked.force));
+}
+Answered begin_bundle_anew(const Snapshot& at, const Asked& asked) {
+  return answer(reset_bundle(at.cib, asked.words, asked.has("disabled"), asked.force));
+}
+
+constexpr auto kBundleSwitches =
+    std::to_array<Switch>({{"--disabled", "Do not start it", Switch::Kind::flag}});
+constexpr auto kBundleCommands = std::to_array<Command>({
+    {"create", "Configure containers for a resource",
+     "ID container [docker|podman|rkt] image=IMAGE [NAME=VALUE]… [network NAME=VALUE…] "
+     "[port-map NAME=VALUE…]… [storage-map NAME=VALUE…]… [meta NAME=VALUE…]",
+     make_bundle, kBundleSwitches, true},
+    {"update",
+     "Change them; an empty VALUE removes",
+     "ID [container NAME=VALUE…] [network NAME=VALUE…] [port-map add NAME=VALUE… | remove MAP…]… "
+     "[storage-map add NAME=VALUE… | remove MAP…]… [meta NAME=VALUE…]",
+     change_bundle,
+     {},
+     true},
+    {"reset", "Configure them anew", "ID container image=IMAGE …, as of create", begin_bundle_anew,
+     kBundleSwitches, true},
+});
+
+Answered clear_relocations(const Snapshot& at, const Asked& /*asked*/) {
+  CibChange change;
+  for (const pugi::xml_node each : section(at.cib, "constraints").children("rsc_location")) {
+    if (id_of(each).starts_with("pcs-relocate-")) {
+      remove_element(change.edits, each);
+      change.messages.push_back("Removing constraint " + id_of(each));
+    }
+  }
+  return Answer(change);
+}
+
+constexpr auto kRelocateCommands = std::to_array<Command>({
+    {"clear", "Remove the constraints that pcs has left of it", "", clear_relocations},
+    {"show,dry-run", "Show which would move", "[ID]…"},
+    {.names = "run", .text = "Move them, one after the other", .words = "[ID]…", .can_wait = true},
+});
+
+constexpr const char* kCloneWords = "RESOURCE|GROUP [CLONE-ID] [meta] [NAME=VALUE]…";
+
+constexpr const char* kDebugText = "Run that action on this host, past the cluster";
+
+constexpr auto kDescribeAgentSwitches =
+    std::to_array<Switch>({{"--json", "For programs", Switch::Kind::flag},
+                           {"--full", "All is described anyhow", Switch::Kind::flag}});
+
+constexpr auto kCommonCommands = std::to_array<Command>({
+    {"cleanup", "Forget failures", kFailureWords, cleanup, kStrict},
+    {"refresh", "Forget the history and look again", "[ID] [node=NODE]", refresh, kStrict},
+    {.names = "failcount",
+     .text = "Show how often resources have failed",
+     .words = kFailureWords,
+     .run = show_failcounts,
+     .switches = kByOperation,
+     .verbs = kFailcountVerbs},
+    {.names = "meta",
+     .text = "Set meta attributes",
+     .words = "ID NAME=VALUE…; an empty VALUE removes",
+     .run = meta,
+     .can_wait = true,
+     .sets = cib::OptionOwner::resource},
+    {.names = "op", .text = "Operations of a resource", .commands = kOperationCommands},
+    {.names = "defaults",
+     .text = "Show or set meta attributes of all resources",
+     .words = "[update] [NAME=VALUE]… | set create|update|delete …",
+     .run = ResourceDefaults::show_or_set,
+     .switches = kDefaultsSwitches,
+     .sets = cib::OptionOwner::resource,
+     .verbs = ResourceDefaults::kVerbs},
+});
+
+constexpr auto kResourceCommands = std::to_array<Command>({
+    {"status", "Show the resources and where they run", "[ID] [node=NODE]", nullptr, kRunningOnly},
+    {.names = "create",
+     .text = "Create a resource",
+     .words = "ID CLASS:[PROVIDER:]TYPE [NAME=VALUE]… [op OPERATION [NAME=VALUE]…]… "
+              "[meta NAME=VALUE…] [clone|promotable [ID] [NAME=VALUE]… | bundle ID]",
+     .switches = kCreateSwitches,
+     .can_wait = true},
+    {.names = "delete,remove",
+     .text = "Stop and delete resources and what names them",
+     .words = "ID [ID]…",
+     .can_wait = true},
+    {.names = "update",
+     .text = "Change parameters, operations, meta attributes",
+     .words = "ID [NAME=VALUE]… [op OPERATION NAME=VALUE…]… [meta "
+              "NAME=VALUE…]; an empty VALUE "
+              "removes",
+     .switches = kUpdateSwitches,
+     .can_wait = true},
+    {"enable", "Let the cluster start resources", "ID [ID]…", enable, {}, true},
+    {"disable", "Stop resources and keep them stopped", "ID [ID]…", disable, kDisableSwitches,
+     true},
+    {"safe-disable", "The same, if no other resource is disturbed by it", "ID [ID]…",
+     disable_safely, kSafeSwitches, true},
+    {.names = "move",
+     .text = "Move a resource to another node; leaves no constraint behind",
+     .words = "ID [NODE]",
+     .switches = kMoveSwitches,
+     .can_wait = true},
+    {"move-with-constraint", "Move a resource and leave the constraint that does it",
+     "ID [NODE] [lifetime=DURATION]", prefer_node, kPromoted, true},
+    {.names = "relocate",
+     .text = "Move resources where they would be if they did not stay",
+     .commands = kRelocateCommands},
+    {.names = "restart",
+     .text = "Stop a resource and start it again",
+     .words = "ID [NODE]; of a clone only the instance there",
+     .can_wait = true},
+    {"ban", "Keep a resource off a node", "ID [NODE] [lifetime=DURATION]", ban_resource, kPromoted,
+     true},
+    {"clear", "Remove what ban and move left", "ID [NODE]", clear, kClearSwitches, true},
+    {"config", "Show how resources are configured", "[ID]…", show_resources, kFormatSwitches},
+    {"show", "The older name of config", "[ID]…", show_resources, kShowSwitches},
+    {"relations", "Show what a resource waits for, and what waits for it", "ID", show_relations,
+     kRelationSwitches},
+    {"debug-start", kDebugText, "ID", nullptr, kShowSwitches},
+    {"debug-stop", kDebugText, "ID", nullptr, kShowSwitches},
+    {"debug-monitor", kDebugText, "ID", nullptr, kShowSwitches},
+    {"debug-promote", kDebugText, "ID", nullptr, kShowSwitches},
+    {"debug-demote", kDebugText, "ID", nullptr, kShowSwitches},
+    {"latency", "Show how long the monitors of this node take", "[ID]…"},
+    {"secret",
+     "Keep the value of a parameter, which is read from stdin, in files of the hosts and out of "
+     "the "
+     "configuration",
+     "ID PARAMETER"},
+    {"list", "List agents", "[FILTER]", nullptr, kListSwitches},
+    {"agents", "List agents", "[CLASS[:PROVIDER]]"},
+    {"standards", "List the classes of agents"},
+    {"providers", "List the providers of OCF agents"},
+    {"describe", "Describe an agent", "AGENT", nullptr, kDescribeAgentSwitches},
+    {"unmanage", "Leave resources alone, whatever they do", "ID…", unmanage, kMonitorSwitch},
+    {"manage", "Manage resources again", "ID…", manage, kMonitorSwitch},
+    {.names = "group", .text = "Groups of resources", .commands = kGroupCommands},
+    {.names = "bundle", .text = "Resources in containers", .commands = kBundleCommands},
+    {"ungroup",
+     "Take resources (or all) out of a group",
+     "GROUP [RESOURCE]…",
+     group_remove,
+     {},
+     true},
+    {.names = "clone",
+     .text = "Run a resource or group on several nodes",
+     .words = kCloneWords,
+     .can_wait = true},
+    {.names = "promotable",
+     .text = "The same, with instances that can be promoted",
+     .words = kCloneWords,
+     .can_wait = true},
+    {.names = "master",
+     .text = "The older name of promotable",
+     .words = "[CLONE-ID] RESOURCE|GROUP [NAME=VALUE]…",
+     .can_wait = true},
+    {"unclone", "Run it once again", "CLONE|RESOURCE|GROUP", unclone_resource, {}, true},
+    {"utilization", "Show or set what resources take of their node",
+     "[ID [NAME=VALUE]…]; an empty VALUE removes", utilization},
+});
+
+}  // namespace
+
+std::vector<Command> with_common_commands(std::span<const Command> own) {
+  std::vector<Command> all(own.begin(), own.end());
+  all.insert(all.end(), kCommonCommands.begin(), kCommonCommands.end());
+  return all;
+}
+
+Command resource_command() {
+  static const std::vector<Command> all = with_common_commands(kResourceCommands);
+  return {.names = "resource",
+          .text = "Manage cluster resources",
+          .switches = kRunningOnly,
+          .commands = all};
+}
+
+}  // namespace mainstay::command

@@ -1,0 +1,304 @@
+// SPDX-License-Identifier: Apache-2.0
+// `mainstay resource create` and `update`, which ask the agent; `status` and `latency`.
+
+#include <iterator>
+#include <sstream>
+#include <string_view>
+#include <utility>
+
+#include <pugixml.hpp>
+
+#include "core/base/format.h"
+#include "core/cib/value_kind.h"
+#include "core/cib_edit/cib_index.h"
+#include "core/cib_edit/clones.h"
+#include "core/cib_edit/nodes.h"
+#include "core/cib_edit/resources.h"
+#include "core/cib_edit/unit_triggers.h"
+#include "core/cli/agents/agent_verdict.h"
+#include "core/cli/commands/bodies.h"
+#include "core/cli/commands/resource_status.h"
+#include "core/model/operation_codes.h"
+#include "core/report/config/resource_text.h"
+
+namespace mainstay::ctl {
+namespace {
+
+/// The description, or nothing with a warning when --force allows to go on without.
+Result<std::optional<agent::AgentInfo>> described(const Invocation& invocation,
+                                                  const model::AgentName& name) {
+  auto info = invocation.agents().describe(name);
+  if (info) {
+    return std::optional(*info);
+  }
+  if (!invocation.force) {
+    Error error = info.error();
+    error.context += ", use --force to override";
+    return error;
+  }
+  tell("Warning: " + info.error().context);
+  return std::optional<agent::AgentInfo>();
+}
+
+/// carry_out() for a change of the resource `id`, which its agent validates. The agent runs once:
+/// a slow validation on every rebuild would lose every race against other writers.
+int carry_out_validated(const Invocation& invocation, const Snapshot& read, const std::string& id,
+                        const std::optional<agent::AgentInfo>& info, const ChangeBuilder& build) {
+  std::optional<Result<Words>> validation;
+  return carry_out(invocation, read, [&](const Snapshot& at) -> Result<CibChange> {
+    auto change = build(at);
+    if (!change || !info || !agent::has_action(*info, "validate-all")) {
+      return change;
+    }
+    if (!validation) {
+      validation = judged_by_agent(invocation, at.cib, change->edits, id);
+    }
+    const Result<Words>& warnings = *validation;
+    if (!warnings) {
+      return warnings.error();
+    }
+    change->warnings.insert(change->warnings.end(), warnings->begin(), warnings->end());
+    return change;
+  });
+}
+
+/// The units that trigger a systemd resource on this node. Empty if systemd does not answer.
+Words triggers_of(const Invocation& invocation, const model::AgentName& name) {
+  if (invocation.cib().is_file() || !cib::is_one_of(name.standard, {"systemd", "service"})) {
+    return {};
+  }
+  const auto shown = run_captured(
+      {"timeout", "5", "systemctl", "show", "--property=TriggeredBy", "--value", "--", name.type});
+  std::istringstream units(shown && shown->exit_status == 0 ? shown->output : "");
+  return {std::istream_iterator<std::string>(units), std::istream_iterator<std::string>()};
+}
+
+int create(const Invocation& invocation) {
+  auto arguments = command::parse_create(invocation.words);
+  if (!arguments) {
+    return print_usage_error(arguments.error().context);
+  }
+  arguments->group = invocation.value_of("group");
+  arguments->before = invocation.value_of("before");
+  arguments->after = invocation.value_of("after");
+  arguments->disabled = invocation.has("disabled");
+  arguments->no_default_ops = invocation.has("no-default-ops");
+  arguments->force = invocation.force;
+  const auto snapshot = invocation.cib().load();
+  if (!snapshot) {
+    return complain(snapshot.error());
+  }
+  const auto name = invocation.agents().complete(arguments->agent);
+  if (!name) {
+    return complain(name.error());
+  }
+  if (name->text() != arguments->agent) {
+    tell("Assumed agent name '" + name->text() + "' (deduced from '" + arguments->agent + "')");
+  }
+  const auto info = described(invocation, *name);
+  if (!info) {
+    return complain(info.error());
+  }
+  const Words triggers = triggers_of(invocation, *name);
+  return carry_out_validated(invocation, *snapshot, arguments->id, *info, [&](const Snapshot& at) {
+    auto change = command::create_resource(at.cib, *arguments, *name, *info);
+    if (change) {
+      const Words warnings = command::unmanaged_triggers(at.cib, name->type, triggers);
+      change->warnings.insert(change->warnings.end(), warnings.begin(), warnings.end());
+    }
+    return change;
+  });
+}
+
+int add_remote_node(const Invocation& invocation) {
+  const auto snapshot = invocation.cib().load();
+  const auto words = snapshot ? command::remote_node_as_resource(snapshot->cib, invocation.words)
+                              : snapshot.error();
+  if (!words) {
+    return is_usage_error(words.error()) ? print_usage_error(words.error().context)
+                                         : complain(words.error());
+  }
+  Invocation connection = invocation;
+  connection.words = *words;
+  return create(connection);
+}
+
+int update(const Invocation& invocation) {
+  Words words = invocation.words;
+  if (words.size() < 2) {
+    return print_usage_error("resource update wants a resource id and what is to change");
+  }
+  words.insert(words.begin() + 1, "-");
+  auto arguments = command::parse_create(words);
+  if (!arguments) {
+    return print_usage_error(arguments.error().context);
+  }
+  if (arguments->clone) {
+    return print_usage_error("resource update takes parameters, op and meta");
+  }
+  arguments->force = invocation.force;
+  const auto snapshot = invocation.cib().load();
+  if (!snapshot) {
+    return complain(snapshot.error());
+  }
+  std::optional<agent::AgentInfo> info;
+  const pugi::xml_node primitive = command::find_resource(snapshot->cib, arguments->id);
+  if (const std::string_view kind = primitive.name(); kind == "clone" || kind == "master") {
+    if (!arguments->operations.empty()) {
+      return print_usage_error("op settings must be changed on base resource, not the clone");
+    }
+    Options meta = arguments->meta;  // a clone has no parameters
+    meta.merge(arguments->parameters);
+    return carry_out(invocation, *snapshot, [&](const Snapshot& at) {
+      return command::set_meta(at.cib, {arguments->id}, meta);
+    });
+  }
+  if (primitive && !arguments->parameters.empty()) {
+    auto found = described(
+        invocation, {primitive.attribute("class").value(), primitive.attribute("provider").value(),
+                     primitive.attribute("type").value()});
+    if (!found) {
+      return complain(found.error());
+    }
+    info = *found;
+  }
+  return carry_out_validated(invocation, *snapshot, arguments->id, info, [&](const Snapshot& at) {
+    return command::update_resource(at.cib, *arguments, info);
+  });
+}
+
+/// Nothing, or what is wrong with instances of it that could be promoted.
+std::string promotion_complaint(const Invocation& invocation, const cib::Document& cib,
+                                const std::string& id) {
+  std::string complaint;
+  for (const pugi::xml_node primitive : command::primitives_of(command::find_resource(cib, id))) {
+    const model::AgentName name{primitive.attribute("class").value(),
+                                primitive.attribute("provider").value(),
+                                primitive.attribute("type").value()};
+    const auto info = invocation.agents().describe(name);
+    if (!info || agent::has_action(*info, "promote")) {
+      return {};
+    }
+    complaint = command::cannot_promote(name.text(), command::id_of(primitive));
+  }
+  return complaint;
+}
+
+int make_clone(const Invocation& invocation, const Words& words, bool promotable) {
+  const auto arguments = command::parse_clone(words, promotable);
+  if (!arguments) {
+    return print_usage_error(arguments.error().context);
+  }
+  const auto snapshot = invocation.cib().load();
+  if (!snapshot) {
+    return complain(snapshot.error());
+  }
+  const auto said = arguments->meta.find("promotable");
+  const bool promotes = promotable || (said != arguments->meta.end() &&
+                                       cib::parse_boolean(said->second).value_or(false));
+  const std::string complaint =
+      promotes ? promotion_complaint(invocation, snapshot->cib, arguments->resource) : "";
+  return carry_out(invocation, *snapshot, [&](const Snapshot& at) -> Result<CibChange> {
+    auto change = command::clone_resource(at.cib, *arguments);
+    if (!change || complaint.empty()) {
+      return change;
+    }
+    if (!invocation.force) {
+      return fail(Errc::invalid_input, complaint + ", use --force to override");
+    }
+    change->warnings.push_back(complaint);
+    return change;
+  });
+}
+
+int clone(const Invocation& invocation) {
+  return make_clone(invocation, invocation.words, false);
+}
+int promotable(const Invocation& invocation) {
+  return make_clone(invocation, invocation.words, true);
+}
+
+/// The older word, behind which a clone's id stood first: "master ms_db db master-max=1".
+int master(const Invocation& invocation) {
+  Words words = invocation.words;
+  if (words.size() > 1 && words[1].find('=') == std::string::npos) {
+    std::swap(words[0], words[1]);
+  }
+  return make_clone(invocation, words, true);
+}
+
+/// "debug-start" and its like.
+template <const char* const& kAction>
+int debug(const Invocation& invocation) {
+  if (invocation.words.size() != 1) {
+    return print_usage_error("wants one resource id");
+  }
+  if (invocation.cib().is_file()) {
+    return complain(
+        fail(Errc::unsupported, "Specified option '-f' is not supported in this command"));
+  }
+  const auto snapshot = invocation.cib().load();
+  if (!snapshot) {
+    return complain(snapshot.error());
+  }
+  const auto answer = act_here(invocation, snapshot->cib, invocation.words[0], kAction);
+  if (!answer) {
+    return complain(answer.error());
+  }
+  if (answer->timed_out || !answer->fault.empty()) {
+    return complain(fail(
+        Errc::unavailable,
+        std::string(kAction) + ": " + (answer->timed_out ? "no answer in time" : answer->fault)));
+  }
+  print(formatted("Operation {} of {} returned {} ({}){}\n", kAction, invocation.words[0],
+                  answer->exit_code, model::exit_code_text(answer->exit_code),
+                  answer->reason.empty() ? "" : ": " + answer->reason));
+  return answer->exit_code == model::kOcfOk ? kDone : kFailed;
+}
+constexpr const char* kDebugStart = "start";
+constexpr const char* kDebugStop = "stop";
+constexpr const char* kDebugMonitor = "monitor";
+constexpr const char* kDebugPromote = "promote";
+constexpr const char* kDebugDemote = "demote";
+
+int latency(const Invocation& invocation) {
+  const auto times = invocation.cib().monitor_times();
+  if (!times) {
+    return complain(times.error());
+  }
+  print(command::latency_text(*times, invocation.words));
+  return kDone;
+}
+
+int resource_status(const Invocation& invocation) {
+  const auto snapshot = invocation.cib().load_now();
+  const auto text =
+      snapshot ? command::resource_status_text(*snapshot, invocation, command::Which::resources)
+               : snapshot.error();
+  print(text.value_or(""));
+  return text ? kDone : complain(text.error());
+}
+
+}  // namespace
+
+std::span<const NamedBody> resource_bodies() {
+  static constexpr auto kBodies =
+      std::to_array<NamedBody>({{"resource", resource_status},
+                                {"resource status", resource_status},
+                                {"status resources", resource_status},
+                                {"resource create", create},
+                                {"cluster node add-remote", add_remote_node},
+                                {"resource update", update},
+                                {"resource clone", clone},
+                                {"resource promotable", promotable},
+                                {"resource master", master},
+                                {"resource debug-start", debug<kDebugStart>},
+                                {"resource debug-stop", debug<kDebugStop>},
+                                {"resource debug-monitor", debug<kDebugMonitor>},
+                                {"resource debug-promote", debug<kDebugPromote>},
+                                {"resource debug-demote", debug<kDebugDemote>},
+                                {"resource latency", latency}});
+  return kBodies;
+}
+
+}  // namespace mainstay::ctl

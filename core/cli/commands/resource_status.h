@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: Apache-2.0
+// `resource status` and `stonith status`.
+#pragma once
+
+#include "core/cli/context/command.h"
+#include "core/report/config/config_json.h"
+
+namespace mainstay::command {
+
+/// "[ID|TAG] [node=NODE]", and --hide-inactive. What is named is shown, whatever its kind.
+Result<std::string> resource_status_text(const Snapshot& at, const Asked& asked, Which which);
+
+}  // namespace mainstay::command

@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: Apache-2.0
+// `mainstay stonith sbd …`: hosts that switch each other off by a shared disk. See docs/fencing.md.
+#include <map>
+#include <sstream>
+
+#include "core/cli/commands/bodies.h"
+#include "core/cli/nodes/cluster_hosts.h"
+#include "core/cli/nodes/sbd.h"
+
+namespace mainstay::ctl {
+namespace {
+
+int run_sbd(std::vector<std::string> words) {
+  words.insert(words.begin(), "sbd");
+  return run_program(words);
+}
+
+int enable_sbd(const Invocation& invocation) {
+  const auto procedure = command::enable_sbd(hosts_for(invocation), invocation.words);
+  return procedure ? carry_out(*procedure) : complain(procedure.error());
+}
+
+int disable_sbd(const Invocation& invocation) {
+  return carry_out(command::disable_sbd(hosts_for(invocation)));
+}
+
+/// Of the hosts that have any.
+std::map<std::string, Options> sbd_settings_of(const Words& hosts) {
+  std::map<std::string, Options> settings;
+  for (const auto& outcome : do_everywhere(hosts, command::HostOrder{"show-sbd-settings"})) {
+    if (!outcome.error) {
+      settings[outcome.host] = command::sbd_settings_in(outcome.output);
+    }
+  }
+  return settings;
+}
+
+void show_disk(const char* heading, const std::string& device, const char* verb) {
+  const auto shown = run_captured({"sbd", "-d", device, verb});
+  print(formatted("\n{} on device '{}':\n{}", heading, device,
+                  shown && shown->exit_status == 0 ? shown->output : "<unknown>\n"));
+}
+
+int show_sbd_state(const Invocation& invocation) {
+  const Words hosts = hosts_of_cluster();
+  const auto outcomes = do_everywhere(hosts, command::HostOrder{"show-sbd-state"});
+  print("SBD STATUS\n<node name>: <installed> | <enabled> | <running>\n");
+  for (const auto& outcome : outcomes) {
+    print(outcome.host + ": " + (outcome.error ? "N/A | N/A | N/A\n" : outcome.output));
+  }
+  for (const auto& [host, settings] : sbd_settings_of(hosts)) {
+    const auto devices = settings.find("SBD_DEVICE");
+    if (!is_this_host(host) || devices == settings.end()) {
+      continue;
+    }
+    std::istringstream list(devices->second);
+    for (std::string device; std::getline(list, device, ';');) {
+      show_disk("Messages list", device, "list");
+      if (invocation.has("full")) {
+        show_disk("SBD header", device, "dump");
+      }
+    }
+  }
+  return all_well(outcomes, "unable to ask") ? kDone : kFailed;
+}
+
+int show_sbd_settings(const Invocation& /*invocation*/) {
+  const auto settings = sbd_settings_of(hosts_of_cluster());
+  if (settings.empty()) {
+    return complain(fail(Errc::not_found, "no host has settings of sbd"));
+  }
+  for (const auto& [name, value] : settings.begin()->second) {
+    if (name != "SBD_DEVICE" && name != "SBD_WATCHDOG_DEV") {
+      print(formatted("{}={}\n", name, value));
+    }
+  }
+  for (const auto& [heading, name] :
+       {std::pair("Watchdogs", "SBD_WATCHDOG_DEV"), std::pair("Devices", "SBD_DEVICE")}) {
+    print(std::string("\n") + heading + ":\n");
+    for (const auto& [host, own] : settings) {
+      const auto found = own.find(name);
+      print("  " + host + ": " + (found == own.end() ? "<unknown>" : found->second) + "\n");
+    }
+  }
+  return kDone;
+}
+
+int set_up_sbd_device(const Invocation& invocation) {
+  static const std::map<std::string, std::string> switches = {{"watchdog-timeout", "-1"},
+                                                              {"allocate-timeout", "-2"},
+                                                              {"loop-timeout", "-3"},
+                                                              {"msgwait-timeout", "-4"}};
+  std::vector<std::string> words;
+  Words devices;
+  for (const std::string& word : invocation.words) {
+    const auto option = split_option(word);
+    const auto known = option ? switches.find(option->first) : switches.end();
+    if (option && option->first == "device") {
+      devices.push_back(option->second);
+      words.insert(words.end(), {"-d", option->second});
+    } else if (known != switches.end()) {
+      words.insert(words.end(), {known->second, option->second});
+    } else {
+      return print_usage_error("'" + word + "' is not understood");
+    }
+  }
+  if (devices.empty()) {
+    return print_usage_error("No device defined");
+  }
+  if (!invocation.force) {
+    return complain(fail(Errc::conflict, "All current content on device(s) " +
+                                             quoted_list(devices) +
+                                             " will be overwritten, use --force to override"));
+  }
+  words.emplace_back("create");
+  return run_sbd(words);
+}
+
+int send_sbd_message(const Invocation& invocation) {
+  const Words& words = invocation.words;
+  return words.size() == 3 ? run_sbd({"-d", words[0], "message", words[1], words[2]})
+                           : print_usage_error("sbd device message wants DEVICE NODE MESSAGE");
+}
+
+int list_watchdogs(const Invocation& /*invocation*/) {
+  return run_sbd({"query-watchdog"});
+}
+
+int test_watchdog(const Invocation& invocation) {
+  if (!invocation.force) {
+    return complain(fail(Errc::conflict,
+                         "a watchdog that works resets this host at once, without stopping "
+                         "anything, use --force to override"));
+  }
+  return run_sbd(invocation.words.empty() ? Words{"test-watchdog"}
+                                          : Words{"-w", invocation.words[0], "test-watchdog"});
+}
+
+}  // namespace
+
+std::span<const NamedBody> sbd_bodies() {
+  static constexpr auto kBodies =
+      std::to_array<NamedBody>({{"stonith sbd enable", enable_sbd},
+                                {"stonith sbd disable", disable_sbd},
+                                {"stonith sbd status", show_sbd_state},
+                                {"stonith sbd config", show_sbd_settings},
+                                {"stonith sbd device setup", set_up_sbd_device},
+                                {"stonith sbd device message", send_sbd_message},
+                                {"stonith sbd watchdog list", list_watchdogs},
+                                {"stonith sbd watchdog test", test_watchdog}});
+  return kBodies;
+}
+
+}  // namespace mainstay::ctl

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+// `mainstay resource secret`: a parameter's value that is in files of the nodes instead of the
+// configuration. It is read from stdin, since others see the words of a command.
+#include <pugixml.hpp>
+
+#include "core/cib_edit/cib_index.h"
+#include "core/cli/commands/bodies.h"
+#include "core/cli/context/hidden_input.h"
+#include "core/cli/nodes/cluster_hosts.h"
+#include "core/cli/nodes/secrets.h"
+
+namespace mainstay::ctl {
+namespace {
+
+int keep_secret(const Invocation& invocation) {
+  if (invocation.words.size() != 2) {
+    return print_usage_error(
+        "which parameter of which resource? ID PARAMETER; its value is read from stdin");
+  }
+  if (invocation.cib().is_file()) {
+    return complain(fail(Errc::unsupported, "a file has no hosts that could keep a secret"));
+  }
+  const std::string& id = invocation.words[0];
+  const std::string& name = invocation.words[1];
+  const auto snapshot = invocation.cib().load();
+  if (!snapshot) {
+    return complain(snapshot.error());
+  }
+  if (!command::find_resource(snapshot->cib, id) || name.find('/') != std::string::npos) {
+    return complain(
+        fail(Errc::not_found, "there is no resource " + id + " with a parameter " + name));
+  }
+  const std::string value = read_hidden(name);
+  if (value.empty()) {
+    return complain(fail(Errc::invalid_input, "stdin has no value for " + name));
+  }
+  if (const int failed = carry_out(write_secret(id, name, value)); failed != kDone) {
+    return failed;
+  }
+  Invocation update = invocation;
+  update.words = {id, name + "=" + kSecretMark};
+  update.force = true;  // its agent could not judge this value
+  return find_body("resource update")(update);
+}
+
+}  // namespace
+
+std::span<const NamedBody> secret_bodies() {
+  static constexpr auto kBodies = std::to_array<NamedBody>({{"resource secret", keep_secret}});
+  return kBodies;
+}
+
+}  // namespace mainstay::ctl

@@ -1,0 +1,242 @@
+// SPDX-License-Identifier: Apache-2.0
+// `mainstay status …` and `mainstay quorum status`.
+#include <unistd.h>
+
+#include <algorithm>
+#include <cstdlib>
+#include <ctime>
+#include <sstream>
+
+#include "core/base/clock.h"
+#include "core/base/helper_process.h"
+#include "core/base/read_file.h"
+#include "core/cib/value_kind.h"
+#include "core/cib_edit/cib_index.h"
+#include "core/cli/commands/bodies.h"
+#include "core/cli/nodes/cluster_hosts.h"
+#include "core/cli/nodes/gates.h"
+#include "core/cli/nodes/journals.h"
+#include "core/cli/nodes/unit_state.h"
+#include "core/corosync_conf/corosync_conf.h"
+#include "core/report/journal/audit.h"
+#include "core/report/journal/events.h"
+#include "core/report/status/status_view.h"
+
+namespace mainstay::ctl {
+namespace {
+
+/// One systemctl for all units.
+std::vector<command::DaemonState> ask_systemctl(const Words& units) {
+  Words argv = {"systemctl", "show", "--property=Id,ActiveState,UnitFileState"};
+  for (const std::string& unit : units) {
+    argv.push_back(unit + ".service");
+  }
+  const auto ended = run_captured(argv);
+  std::vector<command::DaemonState> states;
+  if (!ended || ended->exit_status != 0) {
+    return states;
+  }
+  std::istringstream lines(ended->output);
+  for (std::string line; std::getline(lines, line);) {
+    const std::size_t equals = line.find('=');
+    const std::string key = line.substr(0, equals);
+    const std::string value = equals == std::string::npos ? "" : line.substr(equals + 1);
+    if (line.empty() || states.empty()) {
+      states.emplace_back();
+    }
+    if (key == "Id") {
+      states.back().name = value.substr(0, value.rfind('.'));
+    } else if (key == "ActiveState") {
+      states.back().active = value;
+    } else if (key == "UnitFileState") {
+      states.back().enabled = value.empty() ? "disabled" : value;
+    }
+  }
+  return states;
+}
+
+/// Nothing where systemd does not run.
+std::vector<command::DaemonState> daemon_states(bool corosync) {
+  std::vector<command::DaemonState> states;
+  if (::access("/run/systemd/system", F_OK) != 0) {
+    return states;
+  }
+  const Words units = corosync ? Words{"corosync", "mainstayd"} : Words{"mainstayd"};
+  for (const std::string& unit : units) {
+    const auto state = state_of_running_unit(unit);
+    if (!state) {
+      return ask_systemctl(units);
+    }
+    states.push_back(*state);
+  }
+  return states;
+}
+
+int show_corosync_conf(const Invocation& invocation) {
+  if (!invocation.words.empty()) {
+    // Only theirs: who asks from afar must not choose where this host's root goes.
+    const Words hosts = hosts_of_cluster();
+    const auto host = std::find(hosts.begin(), hosts.end(), invocation.words.front());
+    if (host == hosts.end()) {
+      return complain(command::no_such_node(invocation.words.front()));
+    }
+    const auto there = do_everywhere({*host}, command::HostOrder{"show-conf"}).front();
+    print(there.output);
+    return there.error ? complain(*there.error) : kDone;
+  }
+  const auto text = read_file(membership::kCorosyncConfPath, membership::kMaxCorosyncConf);
+  if (!text) {
+    return complain(text.error());
+  }
+  print(*text);
+  return kDone;
+}
+
+std::string configured_cluster_name() {
+  const auto text = read_file(membership::kCorosyncConfPath, membership::kMaxCorosyncConf);
+  const auto conf = text ? membership::parse_corosync_conf(*text)
+                         : Result<membership::CorosyncConf>(text.error());
+  return conf ? conf->cluster_name : "";
+}
+
+Result<command::StatusView> current_view(const Invocation& invocation) {
+  const auto snapshot = invocation.cib().load_now();
+  if (!snapshot) {
+    return snapshot.error();
+  }
+  control::ClusterStatus cluster;
+  if (snapshot->cluster) {
+    cluster = *snapshot->cluster;
+  } else {
+    cluster.membership = "file " + invocation.cib_file;
+    cluster.connected = cluster.synced = true;
+    cluster.view.quorate = snapshot->cib.attribute("have-quorum") != "0";
+  }
+  auto view = command::make_status_view(snapshot->cib, cluster, local_now());
+  if (view && snapshot->cluster && cluster.membership == "corosync") {
+    const std::string name = configured_cluster_name();
+    view->cluster_name = name.empty() ? view->cluster_name : name;
+  }
+  return view;
+}
+
+bool wants_color() {
+  const char* refused = std::getenv("NO_COLOR");  // NOLINT(concurrency-mt-unsafe): one thread
+  return (refused == nullptr || *refused == '\0') && ::isatty(STDOUT_FILENO) == 1;
+}
+
+int status(const Invocation& invocation) {
+  auto view = current_view(invocation);
+  if (!view) {
+    return complain(view.error());
+  }
+  if (invocation.cib_file.empty()) {
+    view->daemons = daemon_states(view->cluster.membership == "corosync");
+  }
+  if (invocation.cib_file.empty() && !invocation.has("json")) {
+    view->gates = gate_states_soon(invocation.has("full"));
+  }
+  print(invocation.has("json") ? command::status_json(*view)
+                               : command::status_text(*view, invocation.has("full"), wants_color(),
+                                                      !invocation.has("hide-inactive")));
+  return kDone;
+}
+
+int status_nodes(const Invocation& invocation) {
+  const std::string which = join(invocation.words, " ");
+  if (!cib::is_one_of(which, {"", "corosync", "both", "config"})) {
+    return print_usage_error("status nodes takes corosync, both or config");
+  }
+  const auto view = current_view(invocation);
+  if (!view) {
+    return complain(view.error());
+  }
+  print(which == "config" ? command::configured_nodes_text(*view) : "");
+  print(which == "corosync" || which == "both" ? command::hosts_text(*view) : "");
+  print(which.empty() || which == "both" ? command::nodes_text(*view) : "");
+  return kDone;
+}
+
+int cluster_status(const Invocation& invocation) {
+  const auto view = current_view(invocation);
+  if (!view) {
+    return complain(view.error());
+  }
+  print("Cluster Status:\n Cluster Summary:\n");
+  std::istringstream lines(command::summary_text(*view));
+  for (std::string line; std::getline(lines, line);) {
+    print(" " + line + "\n");
+  }
+  print(command::nodes_text(*view));
+  return kDone;
+}
+
+/// `table`: a word that mainstay-quorum knows.
+int show_quorum(const Invocation& invocation, const char* table) {
+  const auto ended = run_captured({libexec_program("mainstay-quorum"), table});
+  if (!ended) {
+    return complain(ended.error());
+  }
+  if (ended->exit_status == 0) {
+    print(ended->output);
+    return kDone;
+  }
+  const auto view = current_view(invocation);
+  if (view && view->cluster.membership == "standalone") {
+    print("This node runs alone (standalone membership): it is always quorate.\n");
+    return kDone;
+  }
+  tell("Error: Unable to get quorum status: " + last_line(ended->complaints));
+  return kFailed;
+}
+
+int quorum_status(const Invocation& invocation) {
+  return show_quorum(invocation, "status");
+}
+
+int membership_status(const Invocation& invocation) {
+  return show_quorum(invocation, "members");
+}
+
+/// Of those hosts that answer. `verb`: what they are asked for, of the period that was typed.
+std::map<std::string, std::string> journals_for(const Invocation& invocation,
+                                                const std::string& verb) {
+  const std::string since = invocation.has("since") ? invocation.value_of("since") : "-1day";
+  const LocalTime now = local_now();
+  return journals_of_cluster({verb,
+                              {command::journal_moment(since, now),
+                               command::journal_moment(invocation.value_of("until"), now)}});
+}
+
+int audit(const Invocation& invocation) {
+  const auto journals = journals_for(invocation, "audit");
+  print(invocation.has("json") ? command::audit_json(journals) : command::audit_text(journals));
+  return kDone;
+}
+
+int events(const Invocation& invocation) {
+  const auto journals = journals_for(invocation, "journal");
+  print(invocation.has("json") ? command::events_json(journals, invocation.words)
+                               : command::events_text(journals, invocation.words));
+  return journals.empty() ? kFailed : kDone;
+}
+
+}  // namespace
+
+std::span<const NamedBody> status_bodies() {
+  static constexpr auto kBodies =
+      std::to_array<NamedBody>({{"status", status},
+                                {"cluster corosync", show_corosync_conf},
+                                {"status cluster", cluster_status},
+                                {"cluster status", cluster_status},
+                                {"status nodes", status_nodes},
+                                {"audit", audit},
+                                {"events", events},
+                                {"status corosync", membership_status},
+                                {"status quorum", quorum_status},
+                                {"quorum", quorum_status},
+                                {"quorum status", quorum_status}});
+  return kBodies;
+}
+
+}  // namespace mainstay::ctl

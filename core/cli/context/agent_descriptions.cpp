@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cli/context/agent_descriptions.h"
+
+#include <algorithm>
+#include <sstream>
+
+#include "core/base/helper_process.h"
+#include "core/base/words.h"
+#include "core/cib_edit/fencing_levels.h"
+#include "core/executor/catalog.h"
+#include "ocf-compat/metadata_parser.h"
+#include "ocf-compat/shell_agent.h"
+
+namespace mainstay::ctl {
+namespace {
+
+std::string blame(const model::AgentName& name) {
+  return "Agent '" + name.text() + "' is not installed or does not provide valid metadata";
+}
+
+}  // namespace
+
+Result<std::vector<std::string>> AgentDescriptions::list() const {
+  auto ended = run_captured({program_, "--list"});
+  if (!ended) {
+    return ended.error();
+  }
+  if (ended->exit_status != 0) {
+    return fail(Errc::unavailable, "cannot list the agents: " + last_line(ended->complaints));
+  }
+  std::vector<std::string> names;
+  std::istringstream lines(ended->output);
+  for (std::string line; std::getline(lines, line);) {
+    if (!line.empty()) {
+      names.push_back(line);
+    }
+  }
+  return names;
+}
+
+Result<agent::AgentInfo> AgentDescriptions::metadata(const model::AgentName& name) const {
+  auto ended = run_captured({program_, "--describe", name.text()});
+  if (!ended) {
+    return within(blame(name), ended.error());
+  }
+  if (ended->exit_status != 0) {
+    return fail(Errc::not_found, blame(name) + ": " + last_line(ended->complaints));
+  }
+  auto info = ocf::parse_metadata(ended->output);
+  return info ? info : within(blame(name), info.error());
+}
+
+Result<agent::AgentInfo> AgentDescriptions::describe(const model::AgentName& name) const {
+  auto info = metadata(name);
+  return info && name.standard == "stonith" ? command::as_device(std::move(*info)) : info;
+}
+
+Result<std::string> AgentDescriptions::plugin_for(const model::AgentName& name,
+                                                  const Options& parameters, bool script) const {
+  const auto ended = run_captured({program_, "--catalog"});
+  if (!ended) {
+    return ended.error();
+  }
+  const auto catalog = executor::parse_catalog(ended->output);
+  if (!catalog) {
+    return catalog.error();
+  }
+  model::ActionRequest request;
+  request.agent = executor::resolved(*catalog, name);
+  request.parameters = {parameters.begin(), parameters.end()};
+  request.force_shell = script;
+  const executor::Route route =
+      executor::route(*catalog, request, [](const model::AgentName& wanted) {
+        return ocf::script_exists({}, wanted.provider, wanted.type);
+      });
+  if (!route.missing.empty()) {
+    return fail(Errc::not_found, route.missing);
+  }
+  return route.host;
+}
+
+Result<model::AgentName> AgentDescriptions::complete(const std::string& name) const {
+  if (name.find(':') != std::string::npos) {
+    return model::AgentName::parse(name);
+  }
+  auto known = list();
+  if (!known) {
+    return known.error();
+  }
+  for (const char* prefix : {"ocf:heartbeat:", "ocf:pacemaker:"}) {
+    if (std::find(known->begin(), known->end(), prefix + name) != known->end()) {
+      return model::AgentName::parse(prefix + name);
+    }
+  }
+  std::vector<std::string> fitting;
+  for (const std::string& candidate : *known) {
+    const std::size_t colon = candidate.rfind(':');
+    if (colon != std::string::npos && candidate.substr(colon + 1) == name) {
+      fitting.push_back(candidate);
+    }
+  }
+  if (fitting.size() == 1) {
+    return model::AgentName::parse(fitting[0]);
+  }
+  if (fitting.empty()) {
+    return fail(Errc::not_found, "Unable to find agent '" + name +
+                                     "', try specifying its full name (CLASS:[PROVIDER:]TYPE); "
+                                     "mainstay agents lists them");
+  }
+  return fail(Errc::invalid_input, "Multiple agents match '" + name +
+                                       "', please specify full name: " + quoted_list(fitting));
+}
+
+}  // namespace mainstay::ctl

@@ -1,0 +1,327 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cli/context/cib_access.h"
+
+#include <pwd.h>
+#include <sys/utsname.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <random>
+#include <thread>
+#include <utility>
+
+#include "core/base/format.h"
+#include "core/base/write_file.h"
+#include "core/cib/patch.h"
+#include "core/cib_edit/attributes.h"
+#include "core/cib_edit/cib_index.h"
+#include "core/cib_edit/instance_limits.h"
+#include "core/cib_edit/replacement.h"
+#include "core/cli/context/cib_file.h"
+#include "core/cli/context/invocation.h"
+#include "core/ipc/daemon_client.h"
+
+namespace mainstay::ctl {
+namespace {
+
+cib::Origin origin() {
+  return {CibAccess::kClient, user_name(), host_name()};
+}
+
+/// The pause is random so that writers that collided do not collide again.
+void pause_before_retry(int attempt) {
+  std::random_device random;
+  std::uniform_int_distribution<Duration::rep> delay(0, command::max_retry_delay(attempt).count());
+  std::this_thread::sleep_for(Duration(delay(random)));
+}
+
+}  // namespace
+
+/// An edit made from what this host knew before it joined could undo or miss what others did.
+Result<Snapshot> CibAccess::load() const {
+  Result<Snapshot> snapshot = load_now();
+  if (snapshot && snapshot->cluster && snapshot->cluster->connected && !snapshot->cluster->synced) {
+    // A change of nothing is answered when the node has joined.
+    if (const Status joined = tell(control::ChangeCib{{}, origin()}); !joined) {
+      return joined.error();
+    }
+    return load_now();
+  }
+  return snapshot;
+}
+
+Result<Snapshot> CibAccess::load_now() const {
+  if (is_file()) {
+    auto read = read_cib_file(file_);
+    if (!read) {
+      return read.error();
+    }
+    return Snapshot{std::move(*read), std::nullopt, host_name(), local_now()};
+  }
+  auto reply = ask(control::QueryStatus{});
+  if (!reply) {
+    return reply.error();
+  }
+  auto parsed = cib::Document::parse(reply->cib, "the cluster's CIB");
+  if (!parsed) {
+    return parsed.error();
+  }
+  return Snapshot{std::move(*parsed), reply->status, host_name(), local_now()};
+}
+
+Status CibAccess::write(const std::string& xml) const {
+  if (file_.ends_with(".bz2")) {
+    return fail(Errc::unsupported, file_ + " is compressed: decompress it to change it");
+  }
+  return writing_ == Writing::anew ? write_file(file_, xml) : overwrite_file(file_, xml);
+}
+
+/// Of the cluster alone: a file has no such thing.
+Result<control::Reply> CibAccess::ask(const control::Request& request,
+                                      std::optional<Duration> patience, int interrupt) const {
+  if (is_file()) {
+    return fail(Errc::unsupported, "Specified option '-f' is not supported in this command");
+  }
+  auto client = DaemonClient::connect(socket_);
+  return client ? client->call(request, patience, interrupt) : client.error();
+}
+
+Status CibAccess::tell(const control::Request& request) const {
+  const auto reply = ask(request);
+  if (!reply) {
+    return reply.error();
+  }
+  // "0.7.1; this partition has no quorum: ...": the new version, and what it is worth.
+  if (const auto caveat = reply->detail.find("; "); caveat != std::string::npos) {
+    ctl::tell("Warning: " + reply->detail.substr(caveat + 2));
+  }
+  return Done{};
+}
+
+Status CibAccess::retry_if_overtaken(const Snapshot& read,
+                                     const std::function<Status(const Snapshot&)>& attempt) const {
+  std::optional<Snapshot> reread;
+  for (int number = 1; number <= command::kMaxChangeAttempts; ++number) {
+    const Snapshot& used = reread ? *reread : read;
+    Status done = attempt(used);
+    if (done || is_file() || !command::may_be_overtaken(done.error())) {
+      return done;
+    }
+    pause_before_retry(number);
+    auto current = load();
+    if (!current || !command::is_overtaken(used.cib, current->cib)) {
+      return current ? done : current.error();
+    }
+    reread = std::move(*current);
+  }
+  return fail(Errc::conflict,
+              formatted("cannot change the configuration: other changes came first {} times, so "
+                        "nothing was changed. Run the command again",
+                        command::kMaxChangeAttempts));
+}
+
+Status CibAccess::apply(const Snapshot& read, const cib::Change& edits,
+                        const std::string& once) const {
+  if (edits.empty()) {
+    return record_done(once);
+  }
+  if (Status within_limits = command::check_instance_limits(read.cib, edits); !within_limits) {
+    return within_limits;
+  }
+  if (!is_file()) {
+    return tell(control::ChangeCib{command::conditional_on(read.cib, edits), origin(), once});
+  }
+  cib::Document changed = read.cib;
+  const Status applied = changed.apply(edits, origin(), wall_now());
+  return applied ? write(changed.text()) : applied;
+}
+
+Result<command::CibChange> CibAccess::change(const Snapshot& read, const ChangeBuilder& build,
+                                             const std::string& once) const {
+  Result<command::CibChange> built = command::CibChange{};
+  const Status done = retry_if_overtaken(read, [&](const Snapshot& at) {
+    built = build(at);
+    return built ? apply(at, built->edits, once) : Done{};  // The builder's error is final.
+  });
+  return done ? built : done.error();
+}
+
+Result<command::CibChange> CibAccess::change(const ChangeBuilder& build) const {
+  const auto read = load();
+  return read ? change(*read, build) : read.error();
+}
+
+Status CibAccess::record_done(const std::string& once) const {
+  return once.empty() || is_file() ? Done{} : tell(control::ChangeCib{{}, origin(), once});
+}
+
+Result<bool> CibAccess::has_done(const std::string& once) const {
+  const auto joined = load();
+  const auto reply = joined ? ask(control::QueryDone{once}) : joined.error();
+  return reply ? Result<bool>(!reply->detail.empty()) : reply.error();
+}
+
+Status CibAccess::replace(const std::string& xml) const {
+  const auto replacement = command::parse_replacement(xml, "the given CIB");
+  if (!replacement) {
+    return replacement.error();
+  }
+  const auto read = load();
+  if (!is_file()) {
+    return read ? replace_with(*read, *replacement) : read.error();
+  }
+  // The file may be new or damaged.
+  const Status within_limits =
+      command::check_instance_limits(read ? read->cib : cib::Document(), *replacement);
+  return within_limits ? write(xml) : within_limits;
+}
+
+/// The daemon refuses a replacement that is older than its configuration.
+Status CibAccess::replace_with(const Snapshot& read, const cib::Document& replacement) const {
+  const Status within_limits = command::check_instance_limits(read.cib, replacement);
+  return within_limits ? tell(control::ReplaceCib{replacement.configuration_text(), origin()})
+                       : within_limits;
+}
+
+Status CibAccess::overwrite(cib::Document replacement) const {
+  if (is_file()) {
+    return replace(replacement.text());
+  }
+  const auto read = load();
+  if (!read) {
+    return read.error();
+  }
+  return retry_if_overtaken(*read, [&](const Snapshot& at) {
+    replacement.set_version(std::max(replacement.version(), at.cib.version()));
+    return replace_with(at, replacement);
+  });
+}
+
+/// Attributes that last as long as their node's membership are no part of the configuration.
+Status CibAccess::set_transient_attributes(const cib::Document& before,
+                                           const cib::Document& after) const {
+  for (const std::string& node : command::node_names(after)) {
+    const command::AttributePlace place{command::AttributePlace::Section::status, node, ""};
+    const auto old = command::attributes_at(before, place, "");
+    const auto wanted = command::attributes_at(after, place, "");
+    std::vector<model::AttributeUpdate> updates;
+    for (const auto& [name, value] : old) {
+      if (command::attributes_at(after, place, name).empty()) {
+        updates.push_back({.name = name, .value = std::nullopt});
+      }
+    }
+    for (const command::NameAndValue& each : wanted) {
+      if (std::find(old.begin(), old.end(), each) == old.end()) {
+        updates.push_back({.name = each.first, .value = each.second});
+      }
+    }
+    for (const model::AttributeUpdate& update : updates) {
+      if (Status done = set_attribute(node, update); !done) {
+        return done;
+      }
+    }
+  }
+  return Done{};
+}
+
+/// The replacement carries the version that was read. With the patch's target version it would
+/// also pass over one change that came in between.
+Status CibAccess::apply_patch(const Snapshot& read, cib::Document result) const {
+  if (is_file()) {
+    cib::Document changed = read.cib;
+    const Status replaced = changed.replace_configuration(result, origin(), wall_now());
+    return replaced ? replace(changed.text()) : replaced;
+  }
+  result.set_version(read.cib.version());
+  return result.configuration_text() == read.cib.configuration_text() ? Done{}
+                                                                      : replace_with(read, result);
+}
+
+/// Raises admin_epoch and epoch to those of `target`, unless the CIB has reached them.
+Status CibAccess::raise_version(const cib::Version& target) const {
+  const auto raised = change([&target](const Snapshot& at) {
+    command::CibChange raise;
+    if (at.cib.version() < cib::Version{target.admin_epoch, target.epoch, 0}) {
+      raise.edits.push_back({.kind = cib::Edit::Kind::set_attributes,
+                             .path = "/cib",
+                             .attributes = {{"admin_epoch", std::to_string(target.admin_epoch)},
+                                            {"epoch", std::to_string(target.epoch)}}});
+    }
+    return raise;
+  });
+  return raised ? Status(Done{}) : raised.error();
+}
+
+Status CibAccess::patch(const std::string& diff) const {
+  const auto read = load();
+  if (!read) {
+    return read.error();
+  }
+  cib::Document before;
+  Result<cib::Document> after = cib::Document();
+  Status done = retry_if_overtaken(*read, [&](const Snapshot& at) {
+    before = at.cib;
+    after = cib::patched(at.cib, diff);
+    return after ? apply_patch(at, *after) : after.error();
+  });
+  if (!done || is_file()) {
+    return done;
+  }
+  if (command::is_overtaken(before, *after)) {
+    done = raise_version(after->version());
+  }
+  return done ? set_transient_attributes(before, *after) : done;
+}
+
+Status CibAccess::set_attribute(const std::string& node,
+                                const model::AttributeUpdate& update) const {
+  return tell(control::ChangeAttribute{node, update});
+}
+
+Status CibAccess::fence(const control::FenceNode& request) const {
+  return tell(request);
+}
+
+Status CibAccess::confirm_fenced(const std::string& node, const char* client) const {
+  return tell(control::ConfirmFenced{node, client});
+}
+
+Status CibAccess::forget_fencings(const std::string& node) const {
+  return tell(control::ForgetFencings{node});
+}
+
+Result<std::vector<model::MonitorTimes>> CibAccess::monitor_times() const {
+  auto reply = ask(control::QueryTimes{});
+  if (!reply) {
+    return reply.error();
+  }
+  return std::move(reply->times);
+}
+
+Result<std::string> CibAccess::await_idle(std::optional<Duration> patience, int interrupt) const {
+  auto reply = ask(control::AwaitIdle{}, patience, interrupt);
+  if (!reply) {
+    return reply.error();
+  }
+  return std::move(reply->detail);
+}
+
+std::string user_name() {
+  const uid_t uid = ::geteuid();
+  if (uid == 0) {
+    return "root";
+  }
+  std::array<char, 4096> buffer{};
+  passwd entry{};
+  passwd* found = nullptr;
+  ::getpwuid_r(uid, &entry, buffer.data(), buffer.size(), &found);
+  return found != nullptr ? entry.pw_name : std::to_string(uid);
+}
+
+std::string host_name() {
+  utsname names{};
+  return ::uname(&names) == 0 ? names.nodename : "localhost";
+}
+
+}  // namespace mainstay::ctl

@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+// Where commands read and change the CIB: the running cluster, or the file given with -f.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <string>
+
+#include "core/base/clock.h"
+#include "core/cib/document.h"
+#include "core/cib_edit/snapshot.h"
+#include "core/cli/context/conditional_change.h"
+#include "core/ipc/protocol.h"
+
+namespace mainstay::ctl {
+
+using command::ChangeBuilder;
+using command::Snapshot;
+
+class CibAccess {
+ public:
+  /// How a file is written: as a new one, or into the old one, which clients of Pacemaker keep
+  /// open.
+  enum class Writing { anew, in_place };
+
+  /// A non-empty `file` stands for the cluster.
+  CibAccess(std::string socket_path, std::string file, Writing writing = Writing::anew)
+      : socket_(std::move(socket_path)), file_(std::move(file)), writing_(writing) {}
+
+  static constexpr const char* kClient = "mainstay";
+
+  bool is_file() const { return !file_.empty(); }
+  /// Of the cluster: while its node is joining, this waits for some seconds.
+  Result<Snapshot> load() const;
+  /// What there is at this moment.
+  Result<Snapshot> load_now() const;
+  /// The only way to send edits. Applies the change that `build` makes from `read`, on the
+  /// condition that the configuration is still the one that was read. If another change came first,
+  /// reads again and rebuilds, after a short random pause. Returns the change that was applied.
+  /// `once`: as control::ChangeCib's; a file knows no such keys.
+  /// Errors: those of `build`, of check_instance_limits() and of the daemon; Errc::conflict after
+  /// kMaxChangeAttempts lost races.
+  Result<command::CibChange> change(const Snapshot& read, const ChangeBuilder& build,
+                                    const std::string& once = {}) const;
+  /// The same, starting from the current CIB.
+  Result<command::CibChange> change(const ChangeBuilder& build) const;
+  /// Records the key of a command that is complete and has no edits to carry it.
+  Status record_done(const std::string& once) const;
+  /// Whether a change with that key was applied.
+  Result<bool> has_done(const std::string& once) const;
+  /// Replaces the configuration. Errors: those of parse_replacement() and check_instance_limits();
+  /// Errc::conflict if the cluster's configuration is newer than the version in `xml`.
+  Status replace(const std::string& xml) const;
+  /// The same, however old `replacement` is.
+  Status overwrite(cib::Document replacement) const;
+  /// Of the configuration and of attributes of nodes, by a patch in Pacemaker's form
+  /// (core/cib/patch.h).
+  Status patch(const std::string& diff) const;
+  /// A transient attribute of a node of the cluster; empty: of this one.
+  Status set_attribute(const std::string& node, const model::AttributeUpdate& update) const;
+  /// Returns when the operation has succeeded or failed.
+  Status fence(const control::FenceNode& request) const;
+  Status confirm_fenced(const std::string& node, const char* client = kClient) const;
+  /// Past fencings of a node; empty: of all.
+  Status forget_fencings(const std::string& node) const;
+  /// How long the monitors of this node take.
+  Result<std::vector<model::MonitorTimes>> monitor_times() const;
+  /// Returns when nothing is planned or in flight any more; the text says what is blocked.
+  Result<std::string> await_idle(std::optional<Duration> patience, int interrupt = -1) const;
+
+ private:
+  Result<control::Reply> ask(const control::Request& request, std::optional<Duration> patience = {},
+                             int interrupt = -1) const;
+  Status tell(const control::Request& request) const;
+  Status set_transient_attributes(const cib::Document& before, const cib::Document& after) const;
+  Status retry_if_overtaken(const Snapshot& read,
+                            const std::function<Status(const Snapshot&)>& attempt) const;
+  Status apply(const Snapshot& read, const cib::Change& edits, const std::string& once) const;
+  Status replace_with(const Snapshot& read, const cib::Document& replacement) const;
+  Status apply_patch(const Snapshot& read, cib::Document result) const;
+  Status raise_version(const cib::Version& target) const;
+  Status write(const std::string& xml) const;
+
+  std::string socket_;
+  std::string file_;
+  Writing writing_;
+};
+
+/// This process's user, as the CIB's update-user.
+std::string user_name();
+std::string host_name();
+
+}  // namespace mainstay::ctl

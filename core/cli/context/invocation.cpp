@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cli/context/invocation.h"
+
+#include <algorithm>
+
+#include "core/base/format.h"
+#include "core/cib/duration.h"
+#include "core/cli/context/from_afar.h"
+#include "core/cli/context/planned.h"
+#include "core/report/plan/change_plan.h"
+#include "core/report/plan/places.h"
+
+namespace mainstay::ctl {
+
+void print(const std::string& text) {
+  print_to(stdout, "{}", text);
+}
+void tell(const std::string& line) {
+  std::fflush(stdout);  // what was printed before stands before it
+  print_to(stderr, "{}\n", line);
+}
+
+int complain(const Error& error) {
+  const bool ours = error.code.category() == make_error_code(Errc::internal).category();
+  tell((is_from_afar() && ours ? formatted("Error {}: ", error.code.value()) : "Error: ") +
+       error.context);
+  return kFailed;
+}
+
+int print_usage_error(const std::string& message) {
+  tell("Error: " + message + "; see --help");
+  return kBadUsage;
+}
+
+int run_program(const Words& words) {
+  std::fflush(stdout);
+  const auto status = run_attached(words);
+  return status ? (*status == 0 ? kDone : kFailed) : complain(status.error());
+}
+
+std::optional<Duration> patience(const Invocation& invocation) {
+  if (invocation.wait.empty()) {
+    return std::nullopt;
+  }
+  return std::clamp<Duration>(cib::parse_duration(invocation.wait).value_or(Duration(0)),
+                              std::chrono::seconds(1), std::chrono::hours(24));
+}
+
+int carry_out(const Invocation& invocation, const Snapshot& read, const ChangeBuilder& build) {
+  const auto [end, change] = apply_as_agreed(invocation, read, build);
+  if (end) {
+    return *end;
+  }
+  for (const std::string& warning : change.warnings) {
+    tell("Warning: " + warning);
+  }
+  for (const std::string& message : change.messages) {
+    tell(message);
+  }
+  const CibAccess cib = invocation.cib();
+  if (const auto now = is_from_afar() ? cib.load_now() : Result<Snapshot>(Error{}); now) {
+    tell("Version: " + command::configuration_version(now->cib));
+  }
+  return await_outcome(invocation, change.expected);
+}
+
+int await_outcome(const Invocation& invocation, const std::vector<command::Expectation>& expected) {
+  const auto limit = patience(invocation);
+  if (!limit) {
+    return kDone;
+  }
+  const auto idle = invocation.cib().await_idle(limit);
+  if (idle && !idle->empty()) {
+    tell(*idle);
+  }
+  const auto after = idle ? invocation.cib().load() : idle.error();
+  const auto sentences =
+      after ? command::outcomes(after->cib, after->now, expected) : after.error();
+  if (!sentences) {
+    return complain(sentences.error());
+  }
+  std::ranges::for_each(*sentences, tell);
+  return kDone;
+}
+
+}  // namespace mainstay::ctl

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+// One run of the program: what was typed, and the small things that all commands do.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "core/base/helper_process.h"
+#include "core/cli/context/agent_descriptions.h"
+#include "core/cli/context/cib_access.h"
+#include "core/cli/context/command.h"
+
+namespace mainstay::ctl {
+
+using command::CibChange;
+
+inline constexpr int kDone = 0;
+inline constexpr int kFailed = 1;
+inline constexpr int kBadUsage = 2;
+inline constexpr int kConfigInvalid = 78;  ///< crm_verify's
+
+/// Filled by the command line.
+struct Invocation : command::Asked {
+  std::string socket = control::kDefaultSocket;
+  std::string cib_file;
+  std::string wait;  ///< seconds; empty: do not wait
+
+  CibAccess cib() const { return {socket, cib_file}; }
+  AgentDescriptions agents() const {
+    return AgentDescriptions(libexec_program("mainstay-agent-host"));
+  }
+};
+
+/// "Error: …" on stderr; kFailed.
+int complain(const Error& error);
+/// The same for words that make no sense together; kBadUsage.
+int print_usage_error(const std::string& message);
+void print(const std::string& text);
+void tell(const std::string& line);  ///< one line on stderr
+
+/// Runs a program that says itself what it did and what went wrong; kDone or kFailed.
+int run_program(const Words& words);
+
+/// Applies the change that `build` makes (see CibAccess::change), then prints its warnings and
+/// messages. Waits for the cluster if --wait was given. Returns the exit code.
+int carry_out(const Invocation& invocation, const Snapshot& read, const ChangeBuilder& build);
+
+/// With --wait: waits until the cluster has nothing left to do, and tells what became of the
+/// resources; kFailed where that is not what was expected.
+int await_outcome(const Invocation& invocation,
+                  const std::vector<command::Expectation>& expected = {});
+
+/// --wait's seconds, or nothing.
+std::optional<Duration> patience(const Invocation& invocation);
+
+/// The program.
+int run_command_line(int argc, char** argv);
+
+}  // namespace mainstay::ctl

@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cli/context/planned.h"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "core/cib_edit/instance_limits.h"
+#include "core/report/plan/change_plan.h"
+
+namespace mainstay::ctl {
+namespace {
+
+constexpr auto kPlanned =
+    std::to_array<std::string_view>({"resource create", "resource delete", "resource master",
+                                     "resource move", "resource promotable", "resource update",
+                                     "stonith create", "stonith delete", "stonith update"});
+
+constexpr const char* kPlanFlag = "plan";
+constexpr const char* kIfVersion = "if-version";
+constexpr const char* kIfPlan = "if-plan";
+constexpr const char* kOnce = "once";
+
+}  // namespace
+
+void add_conditions(Grammar grammar, Invocation& invocation) {
+  const auto keep = [&invocation](const char* key) {
+    return [&invocation, key](const std::string& value) { invocation.switches[key] = value; };
+  };
+  grammar.add_flag(
+      "--plan{text}", invocation.switches[kPlanFlag],
+      "Show what the command would lead to (--plan=json: for programs), and do nothing");
+  grammar.add_option(
+      "--if-version", keep(kIfVersion),
+      "Change the configuration only if it has this version (0.42); else exit with 3");
+  grammar.add_option("--if-plan", keep(kIfPlan),
+                     "Do it only if --plan=json has this plan still; else show the new one, and "
+                     "exit with 4");
+  grammar.add_option(
+      "--once", keep(kOnce),
+      "Do nothing if you have made a change with this key lately, on whichever host");
+}
+
+bool can_be_planned(std::string_view path) {
+  return std::find(kPlanned.begin(), kPlanned.end(), path) != kPlanned.end();
+}
+
+bool is_only_planned(const Invocation& invocation) {
+  return !invocation.value_of(kPlanFlag).empty();
+}
+
+std::optional<int> look_for_repetition(const Invocation& invocation) {
+  if (invocation.value_of(kOnce).empty()) {
+    return std::nullopt;
+  }
+  const auto done = invocation.cib().has_done(invocation.value_of(kOnce));
+  if (done && *done) {
+    tell("This was done before; it is not done again");
+    return kDone;
+  }
+  return done ? std::nullopt : std::optional(complain(done.error()));
+}
+
+AgreedChange apply_as_agreed(const Invocation& invocation, const Snapshot& read,
+                             const ChangeBuilder& build) {
+  std::optional<int> end;
+  const auto checked = [&](const Snapshot& at) -> Result<CibChange> {
+    auto change = build(at);
+    end = change ? look_before(invocation, at, *change) : std::nullopt;
+    return end ? fail(Errc::conflict, "the change is not to be made") : std::move(change);
+  };
+  auto applied = invocation.cib().change(read, checked, invocation.value_of(kOnce));
+  if (!applied) {
+    return {.exit_code = end ? *end : complain(applied.error())};
+  }
+  return {.exit_code = std::nullopt, .change = std::move(*applied)};
+}
+
+void record_once(const Invocation& invocation) {
+  if (const Status done = invocation.cib().record_done(invocation.value_of(kOnce)); !done) {
+    tell("Warning: cannot record the key of --once: " + done.error().context);
+  }
+}
+
+Invocation without_conditions(Invocation invocation) {
+  for (const char* key : {kPlanFlag, kIfVersion, kIfPlan}) {
+    invocation.switches.erase(key);
+  }
+  return invocation;
+}
+
+std::optional<int> look_before(const Invocation& invocation, const Snapshot& at,
+                               const CibChange& change) {
+  const std::string version = invocation.value_of(kIfVersion);
+  const std::string digest = invocation.value_of(kIfPlan);
+  if (!version.empty() && version != command::configuration_version(at.cib)) {
+    complain(fail(Errc::conflict, command::what_changed(at.cib)));
+    return kOtherVersion;
+  }
+  if (!is_only_planned(invocation) && digest.empty()) {
+    return std::nullopt;
+  }
+  const Status within_limits = command::check_instance_limits(at.cib, change.edits);
+  const auto plan =
+      within_limits ? command::plan_change(at.cib, change, at.now) : within_limits.error();
+  if (!plan) {
+    return complain(plan.error());
+  }
+  if (is_only_planned(invocation)) {
+    print(invocation.value_of(kPlanFlag) == "json" ? plan->json : plan->text);
+    return kDone;
+  }
+  if (plan->digest == digest) {
+    return std::nullopt;
+  }
+  print(plan->json);
+  complain(fail(Errc::conflict, "the cluster would now do something else"));
+  return kOtherPlan;
+}
+
+}  // namespace mainstay::ctl

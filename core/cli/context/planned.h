@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+// Changes that are only planned, or done only if they still are what was agreed to, and only once.
+#pragma once
+
+#include <optional>
+#include <string_view>
+
+#include "core/base/command_line.h"
+#include "core/cli/context/invocation.h"
+
+namespace mainstay::ctl {
+
+inline constexpr int kOtherVersion = 3;  ///< exit code: than --if-version wants
+inline constexpr int kOtherPlan = 4;     ///< exit code: than --if-plan wants
+
+/// --plan, --if-version, --if-plan and --once, in front of the command.
+void add_conditions(Grammar grammar, Invocation& invocation);
+
+/// Whether a command with a body of its own (core/cli) comes to one change.
+bool can_be_planned(std::string_view path);
+bool is_only_planned(const Invocation& invocation);
+
+/// The exit code, all being told, if `change`, built from `at`, is not to be made.
+/// apply_as_agreed() checks this; so does a command that changes something else first.
+std::optional<int> look_before(const Invocation& invocation, const Snapshot& at,
+                               const CibChange& change);
+
+/// The exit code, all being told, if the key of --once has been used.
+std::optional<int> look_for_repetition(const Invocation& invocation);
+
+struct AgreedChange {
+  std::optional<int> exit_code;  ///< set if nothing was applied; the reason has been printed
+  CibChange change = {};         ///< the change that was applied
+};
+
+/// CibAccess::change() under --plan, --if-version, --if-plan and --once. The conditions are checked
+/// again whenever the change is rebuilt.
+AgreedChange apply_as_agreed(const Invocation& invocation, const Snapshot& read,
+                             const ChangeBuilder& build);
+
+/// Records the key of --once for a command that has succeeded without a change that carried it.
+void record_once(const Invocation& invocation);
+
+/// Once they are met; the key of --once stays.
+Invocation without_conditions(Invocation invocation);
+
+}  // namespace mainstay::ctl

@@ -1,0 +1,213 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cli/crm/answer.h"
+
+#include <cstdlib>
+
+#include <pugixml.hpp>
+
+#include "core/base/format.h"
+#include "core/base/write_file.h"
+#include "core/cli/commands/commands.h"
+#include "core/report/status/crm_result.h"
+#include "core/scheduler/read/reader.h"
+
+namespace mainstay::ctl::crm {
+
+std::string environment(const char* variable) {
+  const char* value = std::getenv(variable);  // NOLINT(concurrency-mt-unsafe): one thread
+  return value == nullptr ? "" : value;
+}
+
+std::string shadow_file(const std::string& name) {
+  const std::string folder = environment("CIB_shadow_dir");
+  return (folder.empty() ? "/var/lib/pacemaker/cib" : folder) + "/shadow." + name;
+}
+
+Run::Run(const char* name) : command_line_(name, "As Pacemaker's; asks mainstayd.") {
+  grammar().set_help_flag("-h,-?,--help,--help-all");
+  grammar()
+      .add_option("--socket", socket, "Control socket of mainstayd")
+      .from_environment("MAINSTAY_SOCKET");
+  grammar().add_flag("-V,--verbose", verbose_, "Tell more, where there is more");
+}
+
+void Run::offer_forms(std::initializer_list<const char*> forms) {
+  grammar().add_option("--output-as", form_, "The form of the answer").one_of(forms);
+  grammar().add_option("--output-to", page_, "A file for the answer; '-': stdout");
+  grammar().add_flag(
+      "--text-fancy", [] {}, "Of no effect");
+}
+
+void Run::print(std::string_view text) {
+  if (as_xml()) {
+    return;
+  }
+  if (page_.empty() || page_ == "-") {
+    print_to(stdout, "{}", text);
+  } else {
+    text_ += text;
+  }
+}
+
+void Run::tell_list(const char* list, const char* item, const Words& words) {
+  if (as_xml()) {
+    xml_.open("list", {{"name", list}, {"count", std::to_string(words.size())}});
+  }
+  for (const std::string& word : words) {
+    if (as_xml()) {
+      xml_.add_text("item", word,
+                    item == nullptr ? report::XmlLines::Attributes{}
+                                    : report::XmlLines::Attributes{{"name", item}});
+    } else {
+      print(word + "\n");
+    }
+  }
+  if (as_xml()) {
+    xml_.close();
+  }
+}
+
+int Run::end(int code) {
+  if (as_xml()) {
+    command::crm::end_result(xml_, code, errors_);
+    text_ = xml_.text();
+  }
+  if (page_.empty() || page_ == "-") {
+    print_to(stdout, "{}", text_);
+    return code;
+  }
+  if (const Status written = write_file(page_, text_); !written) {
+    print_to(stderr, "{}: {}\n", program(), written.error().context);
+    return kCannotCreate;
+  }
+  return code;
+}
+
+std::optional<int> Run::parse(int argc, char** argv) {
+  // Clients read these two to know what they may expect.
+  const std::string_view first = argc > 1 ? argv[1] : "";  // NOLINT(*-pointer-arithmetic)
+  if (first == "-$" || first == "--version") {
+    print_to(stdout, "Pacemaker {}\n", kPacemakerVersion);
+    return kOk;
+  }
+  if (first == "-!") {
+    print_to(stdout, "Pacemaker {} (Build: mainstay): corosync-ge-2 systemd\n", kPacemakerVersion);
+    return kOk;
+  }
+  request_ = join({argv, argv + argc}, " ");
+  const auto stop = command_line_.read({argv + 1, argv + argc});
+  if (!stop) {
+    if (as_xml()) {
+      command::crm::begin_result(xml_, request_);
+    }
+    return std::nullopt;
+  }
+  if (stop->served) {
+    return kOk;
+  }
+  print_to(stderr, "{}: {}\n", program(), stop->fault);
+  return kUsage;
+}
+
+CibAccess Run::cib() const {
+  std::string file = environment("CIB_file");
+  if (const std::string shadow = environment("CIB_shadow"); !shadow.empty()) {
+    file = shadow_file(shadow);
+  }
+  return {socket, file, CibAccess::Writing::in_place};
+}
+
+Result<KnownState> Run::state() const {
+  auto snapshot = cib().load();
+  if (!snapshot) {
+    return snapshot.error();
+  }
+  auto state = scheduler::read_cluster_state(snapshot->cib.root(), local_now());
+  if (!state) {
+    return state.error();
+  }
+  return KnownState{std::move(*snapshot), std::move(*state)};
+}
+
+int Run::complain(int code, const std::string& sentence) {
+  if (as_xml()) {
+    errors_.push_back(formatted("{}: {}", program(), sentence));
+  } else {
+    print_to(stderr, "{}: {}\n", program(), sentence);
+  }
+  return code;
+}
+
+int Run::complain(const Error& error) {
+  return complain(code_of(error), error.context);
+}
+
+int Run::nothing_there() {
+  return complain(kNoSuch, "Error performing operation: No such device or address");
+}
+
+int code_of(const Error& error) {
+  if (error.code == make_error_code(Errc::unavailable)) {
+    return kDisconnected;
+  }
+  if (error.code == make_error_code(Errc::not_found)) {
+    return kNoSuch;
+  }
+  if (error.code == make_error_code(Errc::timed_out)) {
+    return kTimedOut;
+  }
+  const bool is_usage = error.code == make_error_code(Errc::invalid_input) || is_usage_error(error);
+  return is_usage ? kUsage : kError;
+}
+
+int Run::carry_out(const Snapshot& read, const ChangeBuilder& build) {
+  bool is_built = false;
+  const auto done = cib().change(read, [&](const Snapshot& at) {
+    auto change = build(at);
+    is_built = change.has_value();
+    return change;
+  });
+  if (done) {
+    return kOk;
+  }
+  const int code = code_of(done.error());
+  // Valid arguments that the CIB refuses are a fault of the configuration.
+  return complain(is_built && code == kUsage ? kConfig : code, done.error().context);
+}
+
+int Run::serve(const Words& command, const command::Asked& asked) {
+  const auto snapshot = cib().load();
+  const auto answer =
+      snapshot ? command::command_at(command).run(*snapshot, asked) : snapshot.error();
+  if (!answer) {
+    return complain(answer.error());
+  }
+  if (const auto* const text = std::get_if<std::string>(&*answer)) {
+    print(*text);
+    return kOk;
+  }
+  const ChangeBuilder build = command::builder_for(command::command_at(command), asked, *snapshot,
+                                                   std::get<CibChange>(*answer));
+  Result<CibChange> change = CibChange{};
+  const int code = carry_out(*snapshot, [&](const Snapshot& at) { return change = build(at); });
+  if (code != kOk) {
+    return code;
+  }
+  for (const std::string& warning : change->warnings) {
+    print(formatted("WARNING: {}\n", warning));
+  }
+  for (const std::string& message : change->messages) {
+    print(message + "\n");
+  }
+  return kOk;
+}
+
+int Run::set_transient(const std::string& node, const model::AttributeUpdate& update) {
+  if (const std::string wrong = model::defect(update); !wrong.empty()) {
+    return complain(fail(Errc::invalid_input, wrong));
+  }
+  const Status done = cluster().set_attribute(node, update);
+  return done ? kOk : complain(done.error());
+}
+
+}  // namespace mainstay::ctl::crm

@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0
+// What Pacemaker's tools have in common: exit codes, complaints, the cluster that they ask.
+#pragma once
+
+#include <initializer_list>
+#include <string>
+#include <string_view>
+
+#include "core/base/command_line.h"
+#include "core/cli/context/cib_access.h"
+#include "core/cli/context/command.h"
+#include "core/model/cluster_state.h"
+#include "core/report/xml_lines.h"
+
+namespace mainstay::ctl::crm {
+
+using command::CibChange;
+using command::local_node;
+
+// Pacemaker's crm_exit_t (include/crm/common/results.h).
+inline constexpr int kOk = 0;
+inline constexpr int kError = 1;
+inline constexpr int kUsage = 64;
+inline constexpr int kDataError = 65;
+inline constexpr int kDisconnected = 102;
+inline constexpr int kOld = 103;
+inline constexpr int kCannotCreate = 73;
+inline constexpr int kConfig = 78;
+inline constexpr int kNoSuch = 105;
+inline constexpr int kUnsafe = 107;
+inline constexpr int kExists = 108;
+inline constexpr int kExpired = 110;
+inline constexpr int kNotYetInEffect = 111;
+inline constexpr int kIndeterminate = 112;
+inline constexpr int kTimedOut = 124;
+
+/// Whose words and options these tools have.
+inline constexpr const char* kPacemakerVersion = "2.1.5";
+
+int code_of(const Error& error);
+
+/// Empty where it is not set.
+std::string environment(const char* variable);
+
+/// Where crm_shadow keeps a copy of the CIB.
+std::string shadow_file(const std::string& name);
+
+/// The state's histories are views into the CIB.
+struct KnownState {
+  Snapshot snapshot;
+  model::ClusterState state;
+};
+
+/// One run of a tool. Options of its own are added to its grammar before parse().
+struct Run {
+  explicit Run(const char* name);
+
+  Grammar grammar() const { return command_line_.grammar(); }
+  /// The tool's name.
+  const char* program() const { return command_line_.program(); }
+
+  /// Of tools that answer as XML, too: --output-as, --output-to.
+  void offer_xml() { offer_forms({"text", "xml"}); }
+  void offer_forms(std::initializer_list<const char*> forms);
+  const std::string& form() const { return form_; }
+  bool as_xml() const { return form_ == "xml"; }
+  /// The file that the answer is for; empty: stdout.
+  const std::string& page() const { return page_; }
+  /// The words of the command.
+  const std::string& request() const { return request_; }
+  bool verbose() const { return verbose_; }
+
+  /// Of an answer as text; as XML it says nothing.
+  void print(std::string_view text);
+  /// One a line; as XML <list name=`list`> with an <item name=`item`> each (nullptr: without name).
+  void tell_list(const char* list, const char* item, const Words& words);
+  /// Where a tool adds its elements to an answer as XML.
+  report::XmlLines& xml() { return xml_; }
+  /// How it ended; an answer as XML is printed now. The exit code.
+  int end(int code);
+
+  /// Nothing: go on. Else the exit code; what is to be said has been said.
+  std::optional<int> parse(int argc, char** argv);
+
+  /// The cluster's, or the file that the environment names by CIB_file or CIB_shadow.
+  CibAccess cib() const;
+  /// What no file knows.
+  CibAccess cluster() const { return {socket, ""}; }
+  /// What cib() means.
+  Result<KnownState> state() const;
+  /// "crm_node: …" on stderr, or among the errors of an answer as XML; the code that fits the
+  /// error.
+  int complain(const Error& error);
+  /// The same with another code.
+  int complain(int code, const std::string& sentence);
+  /// The same for what is not there, in Pacemaker's words.
+  int nothing_there();
+  /// Without a word: warnings of a change are for operators.
+  int carry_out(const Snapshot& read, const ChangeBuilder& build);
+  /// Does what mainstay's own command does, {"resource", "ban"}, and tells what that tells.
+  int serve(const Words& command, const command::Asked& asked);
+  int set_transient(const std::string& node, const model::AttributeUpdate& update);
+
+  std::string socket = control::kDefaultSocket;
+  bool quiet = false;
+
+ private:
+  CommandLine command_line_;
+  bool verbose_ = false;
+  std::string form_ = "text";
+  std::string page_;
+  std::string request_;
+  std::string text_;  ///< for the page
+  report::XmlLines xml_;
+  std::vector<std::string> errors_;
+};
+
+}  // namespace mainstay::ctl::crm

@@ -1,0 +1,324 @@
+// SPDX-License-Identifier: Apache-2.0
+// cibadmin: shows the CIB or a part of it, and changes the configuration.
+
+#include <algorithm>
+#include <optional>
+#include <sstream>
+#include <string>
+
+#include <pugixml.hpp>
+
+#include "core/base/format.h"
+#include "core/cib/digest.h"
+#include "core/cib/print.h"
+#include "core/cib_edit/cib_changes.h"
+#include "core/cib_edit/cib_index.h"
+#include "core/cib_edit/replacement.h"
+#include "core/cli/context/cib_file.h"
+#include "core/cli/crm/answer.h"
+#include "core/cli/crm/tool.h"
+
+namespace mainstay::ctl::crm {
+namespace {
+
+struct CibadminOptions {
+  std::optional<command::crm::CibTask::Kind> change;
+  command::crm::CibTask task;
+  std::string file;
+  std::string ignored;
+  bool query = false;
+  bool patch = false;
+  std::optional<OptionRule> empty;
+  std::string empty_for;  ///< the schema that an empty CIB names
+  bool digest = false;
+  bool versioned_digest = false;
+  bool piped = false;
+  bool alone = false;
+  bool paths = false;
+  bool force = false;
+  bool of_no_effect = false;
+};
+
+void add_options(Run& run, CibadminOptions& asked) {
+  const Grammar app = run.grammar();
+  const auto change = [&](const char* names, command::crm::CibTask::Kind kind, const char* text) {
+    app.add_flag(
+        names, [&asked, kind] { asked.change = kind; }, text);
+  };
+  app.set_help_flag("-?,--help,--help-all");
+  app.add_flag("-Q,--query", asked.query, "Show the CIB or a part of it");
+  change("-C,--create", command::crm::CibTask::Kind::create, "Add an object");
+  change("-M,--modify", command::crm::CibTask::Kind::modify, "Change an object");
+  change("-R,--replace", command::crm::CibTask::Kind::replace,
+         "Put an object in the place of another");
+  change("-D,--delete", command::crm::CibTask::Kind::remove, "Remove the first such object");
+  change("-d,--delete-all", command::crm::CibTask::Kind::remove_all,
+         "Remove all objects of an XPath");
+  change("-E,--erase", command::crm::CibTask::Kind::erase, "Remove everything but the nodes");
+  change("-u,--upgrade", command::crm::CibTask::Kind::upgrade, "Name the newest schema");
+  change("-B,--bump", command::crm::CibTask::Kind::bump, "Increase the epoch by 1");
+  app.add_flag("-P,--patch", asked.patch, "Change what a patch says, see crm_diff");
+  asked.empty = app.add_option("-a,--empty", asked.empty_for,
+                               "Show an empty CIB, of this schema if one is given")
+                    .value_is_optional();
+  app.add_flag("-5,--md5-sum", asked.digest, "Show the digest of a CIB as it is stored");
+  app.add_flag("-6,--md5-sum-versioned", asked.versioned_digest,
+               "Show the digest of a CIB as it is sent");
+  app.add_option("-S,--show-access", asked.ignored, "Of no effect").value_is_optional();
+  app.add_option("-o,--scope", asked.task.scope, "A section");
+  app.add_option("-A,--xpath", asked.task.xpath, "An XPath instead of a section");
+  app.add_option("-X,--xml-text", asked.task.xml, "The object");
+  app.add_option("-x,--xml-file", asked.file, "A file with the object");
+  app.add_flag("-p,--xml-pipe", asked.piped, "The object comes by stdin");
+  app.add_flag("-c,--allow-create", asked.task.allow_create, "--modify: what is not there");
+  app.add_flag("-n,--no-children", asked.alone, "Without what it holds");
+  app.add_flag("-e,--node-path", asked.paths, "--xpath: where it was found");
+  app.add_flag("-f,--force", asked.force, "Do what may destroy much");
+  app.add_flag("-l,--local,-s,--sync-call", asked.of_no_effect, "Of no effect");
+  app.add_option("-t,--timeout,-N,--node,-U,--user", asked.ignored, "Of no effect");
+}
+
+/// "/cib/configuration/resources/primitive[@id='VIP']"
+std::string address(const pugi::xml_node& node) {
+  std::string path;
+  for (pugi::xml_node at = node; at.type() == pugi::node_element; at = at.parent()) {
+    const std::string id = at.attribute("id").value();
+    path.insert(
+        0, id.empty() ? formatted("/{}", at.name()) : formatted("/{}[@id='{}']", at.name(), id));
+  }
+  return path;
+}
+
+void append(std::string& text, const pugi::xml_node& node, bool alone, int level) {
+  if (!alone) {
+    cib::print(text, node, level);
+    return;
+  }
+  text += std::string(static_cast<std::size_t>(level) * 2, ' ') + "<" + node.name();
+  cib::print_attributes(text, node);
+  text += "/>\n";
+}
+
+pugi::xml_node section_named(const pugi::xml_node& root, const std::string& name) {
+  if (name.empty() || name == "cib" || name == "all") {
+    return root;
+  }
+  return name == "configuration" || name == "status"
+             ? root.child(name.c_str())
+             : root.child("configuration").child(name.c_str());
+}
+
+/// In the words of cibadmin, which clients look for.
+int refused(int code, const std::string& why) {
+  print_to(stderr, "Call failed: {}\n", why);
+  return code;
+}
+
+int show(Run& run, const CibadminOptions& asked, const cib::Document& cib) {
+  std::vector<pugi::xml_node> found;
+  if (asked.task.xpath.empty()) {
+    found.push_back(section_named(cib.root(), asked.task.scope));
+  } else {
+    auto matches = command::crm::find_by_xpath(cib, asked.task.xpath);
+    if (!matches) {
+      return run.complain(matches.error());
+    }
+    found = std::move(*matches);
+  }
+  if (found.empty() || !found.front()) {
+    return refused(kNoSuch, "No such device or address");
+  }
+  std::string text;
+  const bool several = found.size() > 1 && !asked.paths;
+  for (const pugi::xml_node& node : found) {
+    if (asked.paths) {
+      text += address(node) + "\n";
+    } else {
+      append(text, node, asked.alone, several ? 1 : 0);
+    }
+  }
+  print_to(stdout, "{}", several ? "<xpath-query>\n" + text + "</xpath-query>\n" : text);
+  return kOk;
+}
+
+/// As it is stored, or, if it says by which rules, as it is sent: without what each copy says of
+/// itself.
+std::string digest_of(const pugi::xml_node& given, bool sent) {
+  pugi::xml_document copy;
+  pugi::xml_node root = copy.append_copy(given);
+  sent = sent && root.attribute("crm_feature_set");
+  if (sent) {
+    for (const char* name : {"cib-last-written", "update-origin", "update-client", "update-user"}) {
+      root.remove_attribute(name);
+    }
+    for (const pugi::xpath_node& each : root.select_nodes(".//*[@crm-debug-origin]")) {
+      each.node().remove_attribute("crm-debug-origin");
+    }
+  }
+  std::ostringstream text;
+  copy.save(text, "", pugi::format_raw | pugi::format_no_declaration);
+  return cib::md5_hex(sent ? text.str() : " " + text.str() + "\n");
+}
+
+int tell_digest(Run& run, const CibadminOptions& asked) {
+  pugi::xml_document given;
+  if (asked.task.xml.empty()) {
+    return run.complain(kUsage, "Please supply XML to process with -X, -x or -p");
+  }
+  if (!given.load_string(asked.task.xml.c_str())) {
+    return run.complain(kDataError, "Couldn't parse input");
+  }
+  print_to(stderr, "Digest: ");
+  run.print(digest_of(given.document_element(), asked.versioned_digest) + "\n");
+  return kOk;
+}
+
+int show_empty(Run& run, const std::string& schema) {
+  pugi::xml_document empty;
+  empty.load_string(cib::Document().text().c_str());
+  empty.document_element().attribute("epoch") = "1";
+  if (!schema.empty()) {
+    empty.document_element().attribute("validate-with") = schema.c_str();
+  }
+  std::string text;
+  cib::print(text, empty.document_element(), 0);
+  run.print(text);
+  return kOk;
+}
+
+/// The object that the command is about, from wherever it was to be read.
+Status read_object(CibadminOptions& asked) {
+  if (!asked.piped && asked.file.empty()) {
+    return Done{};
+  }
+  auto text = read_cib_text(asked.piped ? "-" : asked.file);
+  if (!text) {
+    return text.error();
+  }
+  asked.task.xml = std::move(*text);
+  return Done{};
+}
+
+bool is_whole_cib(const std::string& xml) {
+  pugi::xml_document given;
+  return given.load_string(xml.c_str()) && given.child("cib");
+}
+
+bool is_dangerous(command::crm::CibTask::Kind kind) {
+  using Kind = command::crm::CibTask::Kind;
+  return kind == Kind::erase || kind == Kind::remove_all || kind == Kind::upgrade;
+}
+
+/// Clients give advice where what they have is older than the cluster's.
+int answer_to(Run& run, const Status& done) {
+  if (done) {
+    return kOk;
+  }
+  const int code = run.complain(done.error());
+  return done.error().code == make_error_code(Errc::conflict) ? kOld
+         : code == kUsage                                     ? kConfig
+                                                              : code;
+}
+
+/// A file has nobody who would refuse an older one.
+bool is_older(const Run& run, const std::string& xml) {
+  const auto present =
+      run.cib().is_file() ? run.cib().load() : Result<Snapshot>(Snapshot{.cib = {}});
+  const auto given = cib::Document::parse(xml, "the given XML");
+  return present && given && given->version() < present->cib.version();
+}
+
+/// Whether what is to be created is there.
+bool is_taken(const cib::Document& cib, const std::string& xml) {
+  pugi::xml_document given;
+  given.load_string(xml.c_str());
+  const std::string id = given.document_element().attribute("id").value();
+  return !id.empty() && command::find_by_id(cib, id);
+}
+
+/// A whole CIB that is given with the scope of one section stands for that section alone.
+std::string section_text(const std::string& xml, const std::string& scope) {
+  pugi::xml_document given;
+  given.load_string(xml.c_str());
+  return command::xml_text(given.child("cib").child("configuration").child(scope.c_str()));
+}
+
+/// The exit code, or nothing if `task` is now the replacement of one element.
+std::optional<int> replace_configuration(Run& run, command::crm::CibTask& task) {
+  const bool is_whole = is_whole_cib(task.xml);
+  const bool is_section = !task.scope.empty() && task.scope != "configuration";
+  if (is_whole && !is_section && is_older(run, task.xml)) {
+    return refused(kOld, "Update was older than existing configuration");
+  }
+  if (const Status complete = command::require_sections(task.xml, "the given XML", task.scope);
+      !complete) {
+    return run.complain(kError, complete.error().context);
+  }
+  if (is_whole && !is_section) {
+    return answer_to(run, run.cib().replace(task.xml));
+  }
+  if (is_whole) {
+    task.xml = section_text(task.xml, task.scope);
+  }
+  return std::nullopt;
+}
+
+int change(Run& run, CibadminOptions& asked) {
+  if (asked.patch) {
+    return answer_to(run, run.cib().patch(asked.task.xml));
+  }
+  asked.task.kind = *asked.change;
+  if (is_dangerous(asked.task.kind) && !asked.force) {
+    print_to(stderr,
+             "The supplied command is considered dangerous.  To prevent accidental destruction of "
+             "the cluster, the --force flag is required in order to proceed.\n");
+    return kUnsafe;
+  }
+  if (asked.task.kind == command::crm::CibTask::Kind::replace) {
+    if (const auto end = replace_configuration(run, asked.task)) {
+      return *end;
+    }
+  }
+  const auto snapshot = run.cib().load();
+  if (!snapshot) {
+    return run.complain(snapshot.error());
+  }
+  if (asked.task.kind == command::crm::CibTask::Kind::create &&
+      is_taken(snapshot->cib, asked.task.xml)) {
+    return refused(kExists, "File exists");
+  }
+  return run.carry_out(*snapshot, [&asked](const Snapshot& at) {
+    return command::crm::change_for(at.cib, asked.task);
+  });
+}
+
+}  // namespace
+
+int cibadmin(int argc, char** argv) {
+  Run run("cibadmin");
+  CibadminOptions asked;
+  add_options(run, asked);
+  if (const auto ended = run.parse(argc, argv)) {
+    return *ended;
+  }
+  if (asked.empty->was_given()) {
+    return show_empty(run, asked.empty_for);
+  }
+  // All of stdin is read before anything is refused: who writes it would end by a signal.
+  if (const Status read = read_object(asked); !read) {
+    return run.complain(kConfig, "Couldn't parse input: " + read.error().context);
+  }
+  if (asked.digest || asked.versioned_digest) {
+    return tell_digest(run, asked);
+  }
+  if (asked.change || asked.patch) {
+    return change(run, asked);
+  }
+  if (!asked.query) {
+    return run.complain(fail(Errc::invalid_input, "no command is given"));
+  }
+  const auto snapshot = run.cib().load();
+  return snapshot ? show(run, asked, snapshot->cib) : run.complain(snapshot.error());
+}
+
+}  // namespace mainstay::ctl::crm

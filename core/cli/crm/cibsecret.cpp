@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: Apache-2.0
+// cibsecret: parameters of resources whose values are in files of the hosts.
+#include <array>
+#include <string>
+
+#include "core/base/format.h"
+#include "core/cib_edit/attributes.h"
+#include "core/cli/context/invocation.h"
+#include "core/cli/crm/answer.h"
+#include "core/cli/crm/tool.h"
+#include "core/cli/nodes/cluster_hosts.h"
+#include "core/cli/nodes/secrets.h"
+
+namespace mainstay::ctl::crm {
+namespace {
+
+struct Secret {
+  std::string resource;
+  std::string parameter;
+  std::string value;      ///< of `set`
+  bool in_files = false;  ///< the configuration is left alone
+};
+
+command::AttributePlace place_of(const Secret& secret) {
+  return {command::AttributePlace::Section::parameters, secret.resource, ""};
+}
+
+/// What the configuration says; empty: nothing.
+Result<std::string> configured(const Run& run, const Secret& secret) {
+  const auto snapshot = run.cib().load();
+  if (!snapshot) {
+    return snapshot.error();
+  }
+  const auto found = command::attributes_at(snapshot->cib, place_of(secret), secret.parameter);
+  return found.empty() ? std::string() : found.front().second;
+}
+
+int configure(Run& run, const Secret& secret, const std::string& value) {
+  const auto snapshot = run.cib().load();
+  const auto build = [&](const Snapshot& at) {
+    return command::set_attributes(at.cib, place_of(secret), {{secret.parameter, value}});
+  };
+  return snapshot ? run.carry_out(*snapshot, build) : run.complain(snapshot.error());
+}
+
+int write(const Secret& secret, const std::string& value) {
+  return carry_out(write_secret(secret.resource, secret.parameter, value)) == kDone ? kOk : kError;
+}
+
+int set(Run& run, const Secret& secret) {
+  if (secret.value.empty()) {
+    return run.complain(kUsage, "set wants a value");
+  }
+  const int written = write(secret, secret.value);
+  return written != kOk || secret.in_files ? written : configure(run, secret, kSecretMark);
+}
+
+int get(Run& run, const Secret& secret) {
+  const auto value = read_secret(secret.resource, secret.parameter);
+  if (value) {
+    run.print(*value + "\n");
+  }
+  return value ? kOk : run.complain(value.error());
+}
+
+int check(Run& run, const Secret& secret) {
+  const auto value = read_secret(secret.resource, secret.parameter);
+  return value ? kOk : run.complain(value.error());
+}
+
+int stash(Run& run, const Secret& secret) {
+  const auto value = configured(run, secret);
+  if (!value) {
+    return run.complain(value.error());
+  }
+  if (value->empty() || *value == kSecretMark) {
+    return run.complain(kError, formatted("nothing to stash for resource {} parameter {}",
+                                          secret.resource, secret.parameter));
+  }
+  const int written = write(secret, *value);
+  return written == kOk ? configure(run, secret, kSecretMark) : written;
+}
+
+int unstash(Run& run, const Secret& secret) {
+  const auto value = read_secret(secret.resource, secret.parameter);
+  if (!value) {
+    return run.complain(value.error());
+  }
+  const int done = configure(run, secret, *value);
+  return done == kOk ? write(secret, "") : done;
+}
+
+int remove(Run& run, const Secret& secret) {
+  const int done = secret.in_files ? kOk : configure(run, secret, "");
+  return done == kOk ? write(secret, "") : done;
+}
+
+int sync(Run& run, const Secret& /*secret*/) {
+  for (const auto& [resource, parameter] : known_secrets()) {
+    const auto value = read_secret(resource, parameter);
+    if (!value) {
+      return run.complain(value.error());
+    }
+    if (const int written = write({resource, parameter, "", false}, *value); written != kOk) {
+      return written;
+    }
+  }
+  return kOk;
+}
+
+struct Verb {
+  const char* name;
+  int (*run)(Run&, const Secret&);
+  bool is_of_all = false;
+};
+
+constexpr auto kVerbs = std::to_array<Verb>({{"set", set},
+                                             {"get", get},
+                                             {"check", check},
+                                             {"stash", stash},
+                                             {"unstash", unstash},
+                                             {"delete", remove},
+                                             {"sync", sync, true}});
+
+}  // namespace
+
+int cibsecret(int argc, char** argv) {
+  Run run("cibsecret");
+  Secret secret;
+  Words words;
+  run.grammar().add_flag("-C", secret.in_files, "Leave the configuration alone");
+  run.grammar().add_words(words,
+                          "set|get|check|stash|unstash|delete RESOURCE PARAMETER [VALUE], or sync");
+  if (const auto ended = run.parse(argc, argv)) {
+    return *ended;
+  }
+  words.resize(4);
+  secret.resource = words[1];
+  secret.parameter = words[2];
+  secret.value = words[3];
+  const bool is_path = (secret.resource + secret.parameter).find('/') != std::string::npos;
+  for (const Verb& verb : kVerbs) {
+    if (words[0] == verb.name && !is_path && (verb.is_of_all || !secret.parameter.empty())) {
+      return verb.run(run, secret);
+    }
+  }
+  return run.complain(kUsage,
+                      "wanted: set|get|check|stash|unstash|delete RESOURCE PARAMETER, or sync");
+}
+
+}  // namespace mainstay::ctl::crm

@@ -1,0 +1,247 @@
+// SPDX-License-Identifier: Apache-2.0
+// crm_attribute and crm_master: attributes of nodes, options of the cluster, scores for promotion.
+
+#include <cstdlib>
+#include <optional>
+#include <regex>
+#include <string>
+
+#include "core/base/format.h"
+#include "core/cib_edit/attributes.h"
+#include "core/cli/crm/answer.h"
+#include "core/cli/crm/tool.h"
+
+namespace mainstay::ctl::crm {
+namespace {
+
+using Section = command::AttributePlace::Section;
+
+struct AttributeOptions {
+  std::string name;
+  std::string pattern;
+  std::optional<std::string> promotion;  ///< a resource; empty: the agent's own
+  std::optional<std::string> value;
+  std::optional<std::string> fallback;
+  std::string type;
+  std::string lifetime;
+  std::string node;
+  std::string set_id;
+  std::string id;
+  bool remove = false;
+  bool query = false;
+  bool utilization = false;
+};
+
+void add_options(Run& run, AttributeOptions& asked) {
+  const Grammar app = run.grammar();
+  app.add_option("-n,--name,--attr-name", asked.name, "Name of the attribute or option");
+  app.add_option("-v,--update,--attr-value", asked.value, "Set it");
+  app.add_flag("-D,--delete,--delete-attr", asked.remove, "Delete it");
+  app.add_flag("-G,--query,--get-value", asked.query, "Show it");
+  app.add_flag("-q,-Q,--quiet", run.quiet, "Print the value alone");
+  app.add_option("-N,-U,--node,--uname", asked.node, "The node");
+  app.add_option("-l,--lifetime", asked.lifetime, "reboot or forever");
+  app.add_option("-d,--default", asked.fallback, "What to show if it is not set");
+  app.add_option("-s,--set-name", asked.set_id, "The set with this id");
+  app.add_option("-i,--id", asked.id, "The one with this id");
+}
+
+/// The one of this agent's resource; empty: there is none.
+std::string own_resource() {
+  const char* resource = std::getenv("OCF_RESOURCE_INSTANCE");  // NOLINT(concurrency-mt-unsafe)
+  return resource == nullptr ? "" : resource;
+}
+
+/// Nothing: there is no such section.
+std::optional<Section> section_of(const AttributeOptions& asked) {
+  if (asked.utilization) {
+    return Section::utilization;
+  }
+  if (asked.lifetime == "reboot" || asked.type == "status") {
+    return Section::status;
+  }
+  if (asked.lifetime == "forever" || asked.type == "nodes") {
+    return Section::nodes;
+  }
+  if (!asked.lifetime.empty()) {
+    return std::nullopt;
+  }
+  if (asked.type.empty()) {
+    return asked.promotion ? Section::status
+                           : (asked.node.empty() ? Section::crm_config : Section::nodes);
+  }
+  for (const Section section : {Section::crm_config, Section::rsc_defaults, Section::op_defaults}) {
+    if (asked.type == command::section_name(section)) {
+      return section;
+    }
+  }
+  return std::nullopt;
+}
+
+void tell(Run& run, const char* scope, const command::StoredAttribute& found, bool with_id) {
+  if (run.as_xml()) {
+    report::XmlLines::Attributes attributes = {
+        {"scope", scope}, {"name", found.name}, {"value", found.value}};
+    if (with_id) {
+      attributes.emplace_back("id", found.id);
+    }
+    run.xml().add("attribute", attributes);
+  } else if (run.quiet) {
+    run.print(found.value + "\n");
+  } else {
+    run.print(formatted("scope={} {} name={} value={}\n", scope,
+                        with_id ? "id=" + found.id : std::string(), found.name, found.value));
+  }
+}
+
+/// Those that the options name: by an id, or by names like a pattern.
+Result<std::vector<command::StoredAttribute>> find(const AttributeOptions& asked,
+                                                   const Snapshot& snapshot,
+                                                   const command::AttributePlace& place) {
+  auto found = command::stored_attributes(snapshot.cib, place, asked.name);
+  std::erase_if(found, [&](const auto& each) { return !asked.id.empty() && each.id != asked.id; });
+  if (asked.pattern.empty()) {
+    return found;
+  }
+  try {
+    const std::regex pattern(asked.pattern, std::regex::extended);
+    std::erase_if(found, [&](const auto& each) { return !std::regex_search(each.name, pattern); });
+  } catch (const std::regex_error&) {
+    return fail(Errc::invalid_input, "--pattern: '" + asked.pattern + "' is none");
+  }
+  return found;
+}
+
+int show(Run& run, const AttributeOptions& asked, const Snapshot& snapshot,
+         const command::AttributePlace& place) {
+  auto found = find(asked, snapshot, place);
+  if (!found) {
+    return run.complain(found.error());
+  }
+  if (found->empty() && asked.fallback) {
+    found->push_back({"", "", asked.name, *asked.fallback});
+  }
+  if (found->empty()) {
+    return run.nothing_there();
+  }
+  for (const auto& each : *found) {
+    tell(run, command::section_name(place.section), each, !asked.id.empty());
+  }
+  return kOk;
+}
+
+int change_transient(Run& run, const AttributeOptions& asked, const Words& names,
+                     const std::string& node) {
+  for (const std::string& name : names) {
+    const int code =
+        run.set_transient(node, {.name = name, .value = asked.remove ? std::nullopt : asked.value});
+    if (code != kOk) {
+      return code;
+    }
+  }
+  return kOk;
+}
+
+int change(Run& run, const AttributeOptions& asked, const Snapshot& snapshot,
+           const command::AttributePlace& place) {
+  const auto found = find(asked, snapshot, place);
+  if (!found) {
+    return run.complain(found.error());
+  }
+  Words names;
+  Options values;
+  for (const auto& each : *found) {
+    names.push_back(each.name);
+  }
+  if (!asked.name.empty()) {
+    names = {asked.name};
+  }
+  if (place.section == Section::status) {
+    return change_transient(run, asked, names, place.owner);
+  }
+  for (const std::string& name : names) {
+    values[name] = asked.remove ? "" : *asked.value;
+  }
+  const int code = run.carry_out(
+      snapshot, [&](const Snapshot& at) { return command::set_attributes(at.cib, place, values); });
+  const bool is_of_node = !place.owner.empty();
+  for (const auto& each : *found) {
+    if (code == kOk && asked.remove) {
+      run.print(formatted("Deleted {} {}: id={} name={}\n", command::section_name(place.section),
+                          is_of_node ? "attribute" : "option", each.id, each.name));
+    }
+  }
+  return code;
+}
+
+int serve(Run& run, AttributeOptions& asked) {
+  if (asked.promotion) {
+    const std::string resource = asked.promotion->empty() ? own_resource() : *asked.promotion;
+    if (resource.empty()) {
+      return run.complain(
+          fail(Errc::invalid_input, "no resource: neither given nor in OCF_RESOURCE_INSTANCE"));
+    }
+    asked.name = "master-" + resource;
+  }
+  const auto section = section_of(asked);
+  if (!section) {
+    return run.complain(fail(Errc::invalid_input, "there are no attributes of type '" + asked.type +
+                                                      "' and lifetime '" + asked.lifetime + "'"));
+  }
+  const bool changes = asked.remove || asked.value;
+  if (changes && asked.name.empty() && asked.id.empty() && asked.pattern.empty()) {
+    return run.complain(fail(Errc::invalid_input, "no name is given: use --name"));
+  }
+  const auto snapshot = run.cib().load();
+  if (!snapshot) {
+    return run.complain(snapshot.error());
+  }
+  command::AttributePlace place{*section, "", asked.set_id, asked.id};
+  if (*section == Section::status || *section == Section::nodes ||
+      *section == Section::utilization) {
+    place.owner = asked.node.empty() ? local_node(*snapshot) : asked.node;
+  }
+  return changes ? change(run, asked, *snapshot, place) : show(run, asked, *snapshot, place);
+}
+
+}  // namespace
+
+int crm_attribute(int argc, char** argv) {
+  Run run("crm_attribute");
+  AttributeOptions asked;
+  add_options(run, asked);
+  run.grammar().add_option("-t,--type", asked.type,
+                           "crm_config, nodes, status, rsc_defaults, op_defaults");
+  run.grammar().add_flag("-z,--utilization", asked.utilization, "A capacity of the node");
+  run.grammar().add_option("-P,--pattern", asked.pattern, "All whose names match");
+  run.offer_xml();
+  const OptionRule promotion =
+      run.grammar()
+          .add_option("-p,--promotion", asked.promotion, "The promotion score of a resource")
+          .value_is_optional();
+  if (const auto ended = run.parse(argc, argv)) {
+    return *ended;
+  }
+  if (promotion.was_given() && !asked.promotion) {
+    asked.promotion.emplace();
+  }
+  return run.end(serve(run, asked));
+}
+
+int crm_master(int argc, char** argv) {
+  Run run("crm_master");
+  AttributeOptions asked;
+  asked.promotion.emplace();
+  add_options(run, asked);
+  run.grammar().add_option("-r,--resource", *asked.promotion,
+                           "The resource, if not the agent's own");
+  if (const auto ended = run.parse(argc, argv)) {
+    return *ended;
+  }
+  if (asked.lifetime.empty()) {
+    asked.lifetime = "forever";  // unlike crm_attribute --promotion
+  }
+  return serve(run, asked);
+}
+
+}  // namespace mainstay::ctl::crm

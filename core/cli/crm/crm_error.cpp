@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+// crm_error: what an exit code of these commands means, or an error number.
+#include <charconv>
+#include <string>
+
+#include "core/base/format.h"
+#include "core/cli/crm/answer.h"
+#include "core/cli/crm/tool.h"
+#include "core/report/status/crm_codes.h"
+
+namespace mainstay::ctl::crm {
+namespace {
+
+using command::crm::CodeKind;
+using command::crm::CodeMeaning;
+
+CodeMeaning unknown(CodeKind kind, int number) {
+  return kind == CodeKind::exit_status
+             ? CodeMeaning{number, "CRM_EX_UNKNOWN", command::crm::exit_text(number)}
+             : CodeMeaning{number, "Unknown", number < 0 ? "Error" : "Unknown error"};
+}
+
+void tell(Run& run, const CodeMeaning& code, bool names, bool listed) {
+  if (run.as_xml()) {
+    report::XmlLines::Attributes attributes = {{"code", std::to_string(code.number)}};
+    if (names) {
+      attributes.emplace_back("name", code.name);
+    }
+    attributes.emplace_back("description", code.text);
+    run.xml().add("result-code", attributes);
+  } else if (listed) {
+    run.print(formatted("{:5}: {}{}\n", code.number, names ? formatted("{:<26}  ", code.name) : "",
+                        code.text));
+  } else {
+    run.print(formatted("{}{}\n", names ? std::string(code.name) + " - " : "", code.text));
+  }
+}
+
+int tell_all(Run& run, CodeKind kind, const Words& numbers, bool names) {
+  for (const std::string& word : numbers) {
+    int number = 0;
+    const auto [end, error] = std::from_chars(word.data(), word.data() + word.size(), number);
+    if (error != std::errc() || end != word.data() + word.size()) {
+      return run.complain(fail(Errc::invalid_input, "'" + word + "' is no number"));
+    }
+    if (kind == CodeKind::older && number < 0) {
+      number = -number;
+    }
+    tell(run, command::crm::meaning_of(kind, number).value_or(unknown(kind, number)), names, false);
+  }
+  return kOk;
+}
+
+int list(Run& run, CodeKind kind, bool names) {
+  const auto [first, last] = command::crm::range_of(kind);
+  for (int number = first; number <= last; ++number) {
+    if (const auto known = command::crm::meaning_of(kind, number)) {
+      tell(run, *known, names, true);
+    }
+  }
+  return kOk;
+}
+
+}  // namespace
+
+int crm_error(int argc, char** argv) {
+  Run run("crm_error");
+  bool exits = false;
+  bool returned = false;
+  bool names = false;
+  bool all = false;
+  Words numbers;
+  const Grammar app = run.grammar();
+  run.offer_xml();
+  app.add_flag("-X,--exit", exits, "They are exit codes of Pacemaker's commands");
+  app.add_flag("-r,--rc", returned, "They are what Pacemaker's functions return");
+  app.add_flag("-n,--name", names, "Their names, too");
+  app.add_flag("-l,--list", all, "All that are known");
+  app.add_words(numbers, "Numbers");
+  if (const auto ended = run.parse(argc, argv)) {
+    return *ended;
+  }
+  const CodeKind kind = exits      ? CodeKind::exit_status
+                        : returned ? CodeKind::returned
+                                   : CodeKind::older;
+  return run.end(all || numbers.empty() ? list(run, kind, names)
+                                        : tell_all(run, kind, numbers, names));
+}
+
+}  // namespace mainstay::ctl::crm

@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+// crm_report: what `mainstay cluster report` collects.
+#include "core/cli/commands/bodies.h"
+#include "core/cli/crm/answer.h"
+#include "core/cli/crm/tool.h"
+
+namespace mainstay::ctl::crm {
+
+int crm_report(int argc, char** argv) {
+  Run run("crm_report");
+  Invocation invocation;
+  const auto pass_on = [&](const char* names, const char* key, const char* text) {
+    run.grammar().add_option(
+        names, [&invocation, key](const std::string& value) { invocation.switches[key] = value; },
+        text);
+  };
+  pass_on("-f,--from", "from", "Since when: '2026-01-31 12:00'");
+  pass_on("-t,--to", "to", "Until when");
+  run.grammar().add_words(invocation.words, "The archive's name");
+  if (const auto ended = run.parse(argc, argv)) {
+    return *ended;
+  }
+  invocation.socket = run.socket;
+  return find_body("cluster report")(invocation);
+}
+
+}  // namespace mainstay::ctl::crm

@@ -1,0 +1,240 @@
+// SPDX-License-Identifier: Apache-2.0
+// crm_simulate: what the cluster would do next, or if something happened.
+#include <sysexits.h>
+
+#include <iostream>
+#include <sstream>
+#include <string>
+
+#include <pugixml.hpp>
+
+#include "core/base/format.h"
+#include "core/cli/commands/simulate.h"
+#include "core/cli/context/cib_file.h"
+#include "core/cli/crm/answer.h"
+#include "core/cli/crm/injections.h"
+#include "core/cli/crm/simulation_xml.h"
+#include "core/cli/crm/tool.h"
+#include "core/report/plan/score_text.h"
+#include "core/report/status/mon_view.h"
+
+namespace mainstay::ctl::crm {
+namespace {
+
+struct SimulationOptions {
+  SimulateOptions how;
+  command::crm::Injections injections;
+  bool live = false;
+  bool piped = false;
+  bool in_place = false;
+  bool attributes = false;
+  bool fail_counts = false;
+  bool utilization = false;
+  bool run = false;
+  bool of_no_effect = false;
+};
+
+class XmlTeller : public SimulationTeller {
+ public:
+  XmlTeller(Run& run, const SimulationOptions& asked) : run_(run), asked_(asked) {}
+
+  void current(const model::ClusterState& state) override { add_status("cluster_status", state); }
+  void planned(const model::ClusterState& state, const scheduler::PlacementTrace& trace,
+               const model::TransitionGraph& graph) override {
+    command::crm::add_assignment(run_.xml(), state, trace, asked_.how.scores, asked_.utilization);
+    command::crm::add_decisions(run_.xml(), graph.decisions);
+  }
+  void carried_out(const model::TransitionGraph& graph, const std::vector<int>& fired) override {
+    command::crm::add_transition(run_.xml(), graph, fired);
+  }
+  void revised(const model::ClusterState& state) override {
+    add_status("revised_cluster_status", state);
+  }
+
+ private:
+  void add_status(const char* name, const model::ClusterState& state) {
+    command::crm::add_cluster_status(run_.xml(), name, state, asked_.attributes,
+                                     asked_.fail_counts);
+  }
+
+  Run& run_;
+  const SimulationOptions& asked_;
+};
+
+/// Scores and nothing else.
+class ScoreTeller : public SimulationTeller {
+ public:
+  ScoreTeller(std::ostream& out, const SimulationOptions& asked) : out_(out), asked_(asked) {}
+
+  void current(const model::ClusterState& /*state*/) override {}
+  void planned(const model::ClusterState& state, const scheduler::PlacementTrace& trace,
+               const model::TransitionGraph& /*graph*/) override {
+    out_ << (asked_.how.scores ? report::scores_text(state, trace) : "")
+         << (asked_.utilization ? command::crm::utilization_text(state, trace) : "");
+  }
+  void carried_out(const model::TransitionGraph& /*graph*/,
+                   const std::vector<int>& /*fired*/) override {}
+  void revised(const model::ClusterState& /*state*/) override {}
+
+ private:
+  std::ostream& out_;
+  const SimulationOptions& asked_;
+};
+
+void tell_injected(Run& run, std::ostream& out, const command::crm::Injections& injections,
+                   const std::vector<command::crm::Injected>& injected) {
+  report::XmlLines::Attributes attributes;
+  if (!injections.quorum.empty()) {
+    attributes.emplace_back("quorum", injections.quorum);
+  }
+  if (!injections.watchdog.empty()) {
+    attributes.emplace_back("watchdog", injections.watchdog);
+  }
+  if (run.as_xml()) {
+    run.xml().open("modifications", attributes);
+  }
+  out << "\nPerforming Requested Modifications:\n";
+  for (const command::crm::Injected& each : injected) {
+    out << "  * " << each.text << '\n';
+    if (run.as_xml() && !each.element.empty()) {
+      run.xml().add(each.element, each.attributes);
+    }
+  }
+  if (run.as_xml()) {
+    run.xml().close();
+  }
+}
+
+/// The sections that --show-attrs and --show-failcounts add to a status.
+std::string details_text(const SimulationOptions& asked, const model::ClusterState& state) {
+  using command::crm::Section;
+  command::crm::MonOptions shown{.sections = {}, .detail = true};
+  if (asked.attributes) {
+    shown.sections.add(Section::attributes);
+  }
+  if (asked.fail_counts) {
+    shown.sections.add(Section::fail_counts);
+    shown.sections.add(Section::failures);
+  }
+  command::StatusView view;
+  view.state = state;
+  std::istringstream sections(command::crm::mon_text(view, shown));
+  std::string text;
+  for (std::string line; std::getline(sections, line);) {
+    const bool is_heading = !line.empty() && line.front() != ' ';
+    text += (text.empty() ? "\n" : "") + (line.empty() ? "" : (is_heading ? "  * " : "  ") + line) +
+            "\n";
+  }
+  return text;
+}
+
+Result<cib::Document> present_cib(const Run& run) {
+  auto snapshot = run.cib().load();
+  return snapshot ? Result<cib::Document>(std::move(snapshot->cib)) : snapshot.error();
+}
+
+int simulate_for(Run& run, SimulationOptions& asked, cib::Document cib) {
+  std::ostringstream text;
+  XmlTeller as_xml(run, asked);
+  ScoreTeller as_scores(text, asked);
+  if (run.as_xml()) {
+    asked.how.teller = &as_xml;
+  } else if (run.quiet) {
+    asked.how.teller = &as_scores;
+  }
+  if (asked.attributes || asked.fail_counts) {
+    asked.how.details = [&](const model::ClusterState& state) {
+      return details_text(asked, state);
+    };
+  }
+  if (asked.utilization) {
+    asked.how.assignment = [](const auto& state, const auto& trace) {
+      return "\nUtilization Information:\n" + command::crm::utilization_text(state, trace);
+    };
+  }
+  if (asked.injections.any()) {
+    asked.how.modify = [&](pugi::xml_node root, const model::ClusterState& state, WallTime now) {
+      const auto injected = command::crm::inject(root, asked.injections, state, now);
+      if (!injected) {
+        return Status(injected.error());
+      }
+      tell_injected(run, text, asked.injections, *injected);
+      return Status(Done{});
+    };
+  }
+  const int code = simulate(std::move(cib), asked.how, text, std::cerr);
+  run.print(text.str());
+  return code;
+}
+
+void add_events(Grammar app, command::crm::Injections& injections) {
+  const auto add = [&](const char* names, Words& words, const char* text) {
+    app.add_option(
+           names, [&words](const std::string& word) { words.push_back(word); }, text)
+        .may_repeat();
+  };
+  add("-u,--node-up", injections.nodes_up, "This node comes");
+  add("-d,--node-down", injections.nodes_down, "This node leaves");
+  add("-f,--node-fail", injections.nodes_failed, "This node is lost");
+  add("-g,--ticket-grant", injections.granted, "This ticket is granted");
+  add("-r,--ticket-revoke", injections.revoked, "This ticket is revoked");
+  add("-b,--ticket-standby", injections.standby, "This ticket goes to standby");
+  add("-e,--ticket-activate", injections.activated, "This ticket leaves standby");
+  add("-i,--op-inject", injections.operations,
+      "This ended so: VIP_monitor_10000@node1=7, with an exit code of OCF");
+  app.add_option("-q,--quorum", injections.quorum, "1: there is quorum; 0: there is none");
+  app.add_option("-w,--watchdog", injections.watchdog, "1: there is a watchdog; 0: there is none");
+}
+
+void add_options(Run& run, SimulationOptions& asked) {
+  const Grammar app = run.grammar();
+  run.offer_xml();
+  app.add_flag("-L,--live-check", asked.live, "The cluster as it is");
+  app.add_option("-x,--xml-file", asked.how.file, "A CIB instead");
+  app.add_flag("-p,--xml-pipe", asked.piped, "A CIB that comes by stdin");
+  app.add_flag("-s,--show-scores", asked.how.scores, "Scores, too");
+  app.add_flag("-U,--show-utilization", asked.utilization, "What resources use of their nodes");
+  app.add_flag("-A,--show-attrs", asked.attributes, "Attributes of nodes");
+  app.add_flag("-c,--show-failcounts", asked.fail_counts, "Fail counts and failures");
+  app.add_flag("-S,--simulate", asked.how.execute, "Carry it out on a copy");
+  app.add_flag("-X,--in-place", asked.in_place, "Carry it out and keep the result in --xml-file");
+  app.add_option("-t,--set-datetime", asked.how.time, "When it is to be");
+  app.add_option("-I,--save-input", asked.how.input_file,
+                 "Write the CIB to this file, with what is assumed");
+  app.add_option("-O,--save-output", asked.how.output_file,
+                 "Write the CIB to this file as it is afterwards");
+  app.add_option("-G,--save-graph", asked.how.graph_file, "Write the transition to this file");
+  app.add_option("-D,--save-dotfile", asked.how.dot_file, "The same for dot(1)");
+  app.add_flag("-Q,--quiet", run.quiet, "Print scores alone");
+  app.add_flag("-R,--run", asked.run, "What would be done");
+  app.add_flag("-j,--pending,-a,--all-actions", asked.of_no_effect, "Of no effect");
+  add_events(app, asked.injections);
+}
+
+}  // namespace
+
+int crm_simulate(int argc, char** argv) {
+  Run run("crm_simulate");
+  SimulationOptions asked;
+  add_options(run, asked);
+  if (const auto ended = run.parse(argc, argv)) {
+    return *ended;
+  }
+  if (asked.piped) {
+    asked.how.file = "-";
+  }
+  if (asked.in_place) {
+    asked.how.execute = true;
+    asked.how.output_file = asked.how.file;
+  }
+  asked.how.plan = asked.run || asked.how.execute || asked.how.scores || asked.utilization ||
+                   !asked.how.graph_file.empty() || !asked.how.dot_file.empty();
+  auto cib = asked.how.file.empty() ? present_cib(run) : read_cib_file(asked.how.file);
+  if (!cib) {
+    const int code = run.complain(cib.error());
+    return run.end(asked.how.file.empty() ? code : (code == kUsage ? kDataError : EX_NOINPUT));
+  }
+  return run.end(simulate_for(run, asked, std::move(*cib)));
+}
+
+}  // namespace mainstay::ctl::crm

@@ -1,0 +1,232 @@
+// SPDX-License-Identifier: Apache-2.0
+// crm_ticket: what is known of tickets, which constraints they have, and their change, which is
+// mostly Booth's.
+#include <string>
+
+#include <pugixml.hpp>
+
+#include "core/base/format.h"
+#include "core/base/unix_time.h"
+#include "core/cib/print.h"
+#include "core/cib/value_kind.h"
+#include "core/cib_edit/cib_index.h"
+#include "core/cib_edit/tickets.h"
+#include "core/cli/crm/answer.h"
+#include "core/cli/crm/tool.h"
+#include "core/report/status/history_view.h"
+
+namespace mainstay::ctl::crm {
+namespace {
+
+struct TicketOptions {
+  std::string ticket;
+  std::string attribute;
+  std::string fallback;
+  bool info = false;
+  bool details = false;
+  bool ids = false;
+  bool xml = false;
+  bool constraints = false;
+  bool forget = false;
+  bool force = false;
+  Options values;  ///< empty: removed
+  Words names;     ///< of -S, each with its -v
+  Words given;
+
+  bool changes() const { return forget || !values.empty() || !names.empty(); }
+};
+
+pugi::xml_node states_of(const Snapshot& snapshot) {
+  return snapshot.cib.root().child("status").child("tickets");
+}
+
+pugi::xml_node state_of(const Snapshot& snapshot, const std::string& ticket) {
+  return states_of(snapshot).find_child_by_attribute("ticket_state", "id", ticket.c_str());
+}
+
+int no_such_ticket(Run& run, const std::string& ticket) {
+  return run.complain(kNoSuch, "No such ticket '" + ticket + "'");
+}
+
+int tell_attribute(Run& run, const TicketOptions& asked, const Snapshot& snapshot) {
+  const pugi::xml_attribute found =
+      state_of(snapshot, asked.ticket).attribute(asked.attribute.c_str());
+  const std::string value = found ? found.value() : asked.fallback;
+  if (value.empty()) {
+    return run.nothing_there();
+  }
+  run.print(value + "\n");
+  return kOk;
+}
+
+/// "siteA\tgranted (granted=true, last-granted='…')".
+std::string details_text(const model::Ticket& ticket, const pugi::xml_node& state) {
+  std::string text = formatted("{}\t{}{:10} ", ticket.id, ticket.granted ? "granted" : "revoked",
+                               ticket.standby ? " [standby]" : "");
+  std::string separator = "(";
+  for (const pugi::xml_attribute& each : state.attributes()) {
+    const std::string name = each.name();
+    if (name != "id") {
+      const bool is_date = name == "last-granted" || name == "expires";
+      text += formatted(
+          "{}{}={}", separator, name,
+          is_date ? "'" + report::clock_text(each.as_llong()) + "'" : std::string(each.value()));
+      separator = ", ";
+    }
+  }
+  return text + (separator == "(" ? "" : ")");
+}
+
+int list(Run& run, const TicketOptions& asked, const KnownState& known) {
+  const auto& tickets = known.state.tickets;
+  if (!asked.ticket.empty() && !tickets.contains(asked.ticket)) {
+    return no_such_ticket(run, asked.ticket);
+  }
+  for (const auto& [id, ticket] : tickets) {
+    if (asked.ticket.empty() || asked.ticket == id) {
+      run.print((asked.ids       ? id
+                 : asked.details ? details_text(ticket, state_of(known.snapshot, id))
+                                 : report::ticket_text(ticket)) +
+                "\n");
+    }
+  }
+  return kOk;
+}
+
+int show_xml(Run& run, const TicketOptions& asked, const Snapshot& snapshot) {
+  const pugi::xml_node found =
+      asked.ticket.empty() ? states_of(snapshot) : state_of(snapshot, asked.ticket);
+  if (!found) {
+    return run.complain(kNoSuch, "Could not query ticket XML: No such device or address");
+  }
+  std::string text = "State XML:\n\n";
+  cib::print(text, found, 0);
+  run.print(text);
+  return kOk;
+}
+
+int show_constraints(Run& run, const TicketOptions& asked, const Snapshot& snapshot) {
+  std::string text = "Constraints XML:\n\n";
+  for (const pugi::xml_node& each :
+       command::section(snapshot.cib, "constraints").children("rsc_ticket")) {
+    if (asked.ticket.empty() || asked.ticket == each.attribute("ticket").value()) {
+      cib::print(text, each, 0);
+    }
+  }
+  run.print(text);
+  return kOk;
+}
+
+/// Who gives a ticket by hand is not asked whether another site has it.
+int refuse_without_force(Run& run, const std::string& ticket, bool grants) {
+  constexpr int kNotAllowed = 4;
+  run.print(
+      grants ? formatted("Nothing here knows whether another site has '{0}'. To grant it all the "
+                         "same: --force\n",
+                         ticket)
+             : formatted("What needs '{0}' is stopped, demoted or fenced when it is revoked: "
+                         "crm_ticket --ticket {0} --constraints\nTo stop it in order first: "
+                         "crm_ticket --ticket {0} --standby\nTo revoke it now: --force\n",
+                         ticket));
+  return run.complain(kNotAllowed, "Ticket modification not allowed");
+}
+
+int change(Run& run, const TicketOptions& asked) {
+  if (asked.ticket.empty() || asked.names.size() != asked.given.size()) {
+    return run.complain(kUsage, asked.ticket.empty() ? "Must supply ticket ID with -t"
+                                                     : "Each -S wants its value with -v");
+  }
+  const auto snapshot = run.cib().load();
+  if (!snapshot) {
+    return run.complain(snapshot.error());
+  }
+  Options values = asked.values;
+  for (std::size_t i = 0; i < asked.names.size(); ++i) {
+    values[asked.names[i]] = asked.given[i];
+  }
+  const bool was_granted = command::is_granted(snapshot->cib, asked.ticket);
+  const bool is_decided = values.contains("granted");
+  const bool grants = is_decided && cib::parse_boolean(values["granted"]).value_or(false);
+  if (!asked.force && (is_decided || (asked.forget && was_granted))) {
+    return refuse_without_force(run, asked.ticket, grants);
+  }
+  if (grants && !was_granted) {
+    values["last-granted"] = std::to_string(to_unix_seconds(snapshot->now.utc));
+  }
+  const int code = run.carry_out(*snapshot, [&](const Snapshot& /*at*/) {
+    return asked.forget ? command::forget_ticket(asked.ticket)
+                        : command::change_ticket(asked.ticket, values);
+  });
+  if (code == kOk && asked.forget) {
+    run.print("Cleaned up " + asked.ticket + "\n");
+  }
+  return code;
+}
+
+void add_changes(Grammar app, TicketOptions& asked) {
+  const auto sets = [&](const char* names, const char* name, const char* value, const char* text) {
+    app.add_flag(
+        names, [&asked, name, value] { asked.values[name] = value; }, text);
+  };
+  const auto collect = [](Words& words) {
+    return [&words](const std::string& word) { words.push_back(word); };
+  };
+  sets("-g,--grant", "granted", "true", "Give it to this site");
+  sets("-r,--revoke", "granted", "false", "Take it from this site");
+  sets("-s,--standby", "standby", "true", "Stop in order what needs it");
+  sets("-a,--activate", "standby", "false", "Use it again");
+  app.add_flag("-C,--cleanup", asked.forget, "Forget all that is known of it");
+  app.add_option("-S,--set-attr", collect(asked.names), "Set an attribute").may_repeat();
+  app.add_option("-v,--attr-value", collect(asked.given), "To this value").may_repeat();
+  app.add_option(
+         "-D,--delete-attr", [&asked](const std::string& name) { asked.values[name].clear(); },
+         "Remove an attribute")
+      .may_repeat();
+  app.add_flag("-f,--force", asked.force, "Grant or revoke, whatever other sites have");
+}
+
+int serve(Run& run, const TicketOptions& asked) {
+  if (asked.changes()) {
+    return change(run, asked);
+  }
+  const auto known = run.state();
+  if (!known) {
+    return run.complain(known.error());
+  }
+  if (!asked.attribute.empty()) {
+    return tell_attribute(run, asked, known->snapshot);
+  }
+  if (asked.xml) {
+    return show_xml(run, asked, known->snapshot);
+  }
+  return asked.constraints ? show_constraints(run, asked, known->snapshot)
+                           : list(run, asked, *known);
+}
+
+}  // namespace
+
+int crm_ticket(int argc, char** argv) {
+  Run run("crm_ticket");
+  TicketOptions asked;
+  std::string value;
+  const Grammar app = run.grammar();
+  app.add_flag("-l,--info", asked.info, "All tickets, or the one given");
+  app.add_flag("-L,--details", asked.details, "The same with all that is known of them");
+  app.add_flag("-w,--raw", asked.ids, "Their ids");
+  app.add_flag("-q,--query-xml", asked.xml, "Their XML");
+  app.add_flag("-c,--constraints", asked.constraints, "Constraints that depend on them");
+  app.add_option("-t,--ticket", asked.ticket, "The ticket");
+  app.add_option("-G,--get-attr", asked.attribute, "One attribute of a ticket");
+  app.add_option("-d,--default", asked.fallback, "What to show if it is not set");
+  app.add_flag("-Q,--quiet", run.quiet, "Of no effect");
+  add_changes(app, asked);
+  app.add_option("-n,--set-name,-i,--nvpair", value, "Of no effect");
+  if (const auto ended = run.parse(argc, argv)) {
+    return *ended;
+  }
+  const bool is_asked = asked.info || asked.details || asked.ids || asked.xml ||
+                        asked.constraints || asked.changes() || !asked.attribute.empty();
+  return run.end(is_asked ? serve(run, asked) : run.complain(kUsage, "Must supply a command"));
+}
+
+}  // namespace mainstay::ctl::crm

@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+// crm_verify: what is wrong with a configuration.
+#include <string>
+
+#include "core/base/format.h"
+#include "core/cli/context/cib_file.h"
+#include "core/cli/context/invocation.h"
+#include "core/cli/crm/answer.h"
+#include "core/cli/crm/tool.h"
+#include "core/report/config/verify.h"
+
+namespace mainstay::ctl::crm {
+namespace {
+
+struct VerifyOptions {
+  std::string file;
+  std::string xml;
+  std::string saved;
+  bool live = false;
+};
+
+Result<Snapshot> given_cib(const Run& run, const VerifyOptions& asked) {
+  if (asked.live) {
+    return run.cib().load();
+  }
+  auto text = asked.xml.empty() ? read_cib_text(asked.file) : Result<std::string>(asked.xml);
+  auto parsed = text ? cib::Document::parse(std::move(*text), "cib") : text.error();
+  return parsed ? Result<Snapshot>(Snapshot{.cib = std::move(*parsed)}) : parsed.error();
+}
+
+/// Lines on stderr; the exit code.
+int verify(Run& run, const VerifyOptions& asked) {
+  const auto snapshot = given_cib(run, asked);
+  if (!snapshot) {
+    const int code = code_of(snapshot.error());
+    print_to(stderr, "crm_verify: {}\n", snapshot.error().context);
+    return asked.live ? code : (code == kUsage ? kConfig : kError);
+  }
+  if (!asked.saved.empty()) {
+    if (const Status saved = overwrite_file(asked.saved, snapshot->cib.text()); !saved) {
+      run.complain(saved.error());
+      return kCannotCreate;
+    }
+  }
+  const command::Verdict verdict = command::verify_cib(
+      snapshot->cib, "cib", local_now(),
+      snapshot->cluster ? snapshot->cluster->view.members : std::vector<model::Member>());
+  for (const std::string& line : verdict.lines) {
+    print_to(stderr, "{}\n", line);
+  }
+  if (verdict.errors) {
+    print_to(stderr, "Errors found during check: config not valid\n");
+  } else if (verdict.warnings) {
+    print_to(stderr, "Warnings found during check: config may not be valid\n");
+  }
+  return verdict.errors || verdict.warnings ? kConfig : kOk;
+}
+
+}  // namespace
+
+int crm_verify(int argc, char** argv) {
+  Run run("crm_verify");
+  VerifyOptions asked;
+  bool piped = false;
+  const Grammar app = run.grammar();
+  run.offer_xml();
+  app.add_flag("-L,--live-check", asked.live, "The configuration of the cluster");
+  app.add_option("-x,--xml-file", asked.file, "The configuration in this file");
+  app.add_flag("-p,--xml-pipe", piped, "The configuration that comes by stdin");
+  app.add_option("-X,--xml-text", asked.xml, "This configuration");
+  app.add_option("-S,--save-xml", asked.saved, "Write what was verified to this file");
+  if (const auto ended = run.parse(argc, argv)) {
+    return *ended;
+  }
+  if (piped) {
+    asked.file = "-";
+  }
+  if (!asked.live && asked.file.empty() && asked.xml.empty()) {
+    return run.end(run.complain(
+        kError, "No configuration source specified.  Use --help for usage information."));
+  }
+  return run.end(verify(run, asked));
+}
+
+}  // namespace mainstay::ctl::crm

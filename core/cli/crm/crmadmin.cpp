@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: Apache-2.0
+// crmadmin: which node decides, what a node does, and who the members are.
+#include <string>
+
+#include "core/base/format.h"
+#include "core/cli/crm/answer.h"
+#include "core/cli/crm/tool.h"
+
+namespace mainstay::ctl::crm {
+namespace {
+
+struct AdminOptions {
+  std::string node;
+  std::string kinds;
+  bool dc = false;
+  bool daemon = false;
+  bool nodes = false;
+  bool as_shell = false;
+};
+
+/// "cluster", "guest" or "remote".
+const char* kind_of(const model::ClusterState& state, const model::NodeState& node) {
+  if (node.type == model::NodeType::member) {
+    return "cluster";
+  }
+  const int connection = node.remote_resource;
+  const bool is_guest =
+      connection >= 0 && state.resources[static_cast<std::size_t>(connection)].container_index >= 0;
+  return is_guest ? "guest" : "remote";
+}
+
+int list_nodes(Run& run, const AdminOptions& asked) {
+  const auto known = run.state();
+  if (!known) {
+    return run.complain(known.error());
+  }
+  if (run.as_xml()) {
+    run.xml().open("nodes");
+  }
+  bool any = false;
+  for (const model::NodeState& node : known->state.nodes) {
+    const std::string kind = kind_of(known->state, node);
+    if (!asked.kinds.empty() && asked.kinds != "all" &&
+        ("," + asked.kinds + ",").find("," + kind + ",") == std::string::npos) {
+      continue;
+    }
+    any = true;
+    if (run.as_xml()) {
+      run.xml().add("node", {{"type", kind}, {"name", node.name}, {"id", node.id}});
+    } else if (asked.as_shell) {
+      run.print(formatted("export {}={}\n", node.name, node.id));
+    } else {
+      run.print(run.quiet ? node.name + "\n"
+                          : formatted("{} node: {} ({})\n", kind, node.name, node.id));
+    }
+  }
+  if (run.as_xml()) {
+    run.xml().close();
+  } else if (!any) {
+    run.print("No nodes configured\n");
+  }
+  return kOk;
+}
+
+int tell_dc(Run& run, const control::ClusterStatus& cluster) {
+  if (cluster.dc.empty()) {
+    return run.complain(fail(Errc::not_found, "No messages received: there is no DC now"));
+  }
+  if (run.as_xml()) {
+    run.xml().add("dc", {{"node_name", cluster.dc}});
+  }
+  run.print(formatted("{}{}\n", run.quiet ? "" : "Designated Controller is: ", cluster.dc));
+  return kOk;
+}
+
+int tell_state(Run& run, const control::ClusterStatus& cluster, const std::string& node) {
+  const char* state = node != cluster.dc ? "S_NOT_DC"
+                      : cluster.idle     ? "S_IDLE"
+                                         : "S_TRANSITION_ENGINE";
+  if (run.as_xml()) {
+    run.xml().add("crmd", {{"node_name", node}, {"state", state}, {"result", "ok"}});
+  }
+  run.print(run.quiet ? formatted("{}\n", state)
+                      : formatted("Controller on {} in state {}: ok\n", node, state));
+  return kOk;
+}
+
+/// One daemon does the work of Pacemaker's, so it runs if it answers.
+int tell_daemon(Run& run, const control::ClusterStatus& cluster) {
+  const char* state = cluster.synced ? "running" : "starting_daemons";
+  if (run.as_xml()) {
+    run.xml().add("pacemakerd", {{"sys_from", "pacemakerd"}, {"state", state}});
+  }
+  run.print(run.quiet ? formatted("{}\n", state)
+                      : formatted("Status of pacemakerd: '{}'\n",
+                                  cluster.synced ? "Pacemaker is running"
+                                                 : "Pacemaker daemons are starting"));
+  return kOk;
+}
+
+int serve(Run& run, const AdminOptions& asked) {
+  if (asked.nodes) {
+    return list_nodes(run, asked);
+  }
+  if (!asked.dc && !asked.daemon && asked.node.empty()) {
+    return run.complain(kUsage, "Must specify a command option");
+  }
+  const auto snapshot = run.cluster().load_now();
+  if (!snapshot) {
+    return run.complain(snapshot.error());
+  }
+  return asked.dc       ? tell_dc(run, *snapshot->cluster)
+         : asked.daemon ? tell_daemon(run, *snapshot->cluster)
+                        : tell_state(run, *snapshot->cluster, asked.node);
+}
+
+}  // namespace
+
+int crmadmin(int argc, char** argv) {
+  Run run("crmadmin");
+  AdminOptions asked;
+  std::string ignored;
+  const Grammar app = run.grammar();
+  run.offer_xml();
+  app.add_flag("-D,--dc_lookup", asked.dc, "The node that decides");
+  app.add_option("-S,--status", asked.node, "What this node does");
+  app.add_flag("-P,--pacemakerd", asked.daemon, "Whether the daemon of this host runs");
+  const OptionRule nodes =
+      app.add_option("-N,--nodes", asked.kinds, "The nodes: all, cluster, guest, remote")
+          .value_is_optional();
+  app.add_flag("-B,--bash-export", asked.as_shell, "--nodes as commands of a shell");
+  app.add_option("-t,--timeout,-i,--ipc-name", ignored, "Of no effect");
+  app.add_flag("-q,--quiet", run.quiet, "Print the value alone");
+  if (const auto ended = run.parse(argc, argv)) {
+    return *ended;
+  }
+  asked.nodes = nodes.was_given();
+  return run.end(serve(run, asked));
+}
+
+}  // namespace mainstay::ctl::crm

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cli/crm/daemon_metadata.h"
+
+#include "core/agent/agent_info.h"
+#include "core/cib/options.h"
+#include "core/cib_edit/fencing_levels.h"
+
+namespace mainstay::command::crm {
+namespace {
+
+agent::ParameterInfo parameter(const cib::Option& option, std::string_view name) {
+  using cib::ValueKind;
+  const auto words = cib::words_of(option.kind);
+  const bool is_number = option.kind == ValueKind::count || option.kind == ValueKind::score;
+  return {.name = std::string(name),
+          .type = is_number ? "integer" : cib::name_of(option.kind),  // which INFINITY is, too
+          .default_value = std::string(option.fallback),
+          .shortdesc = std::string(option.text),
+          .longdesc = std::string(option.text) +
+                      (option.reader == cib::ReadBy::nobody ? " (of no effect here)" : ""),
+          .options = {words.begin(), words.end()}};
+}
+
+}  // namespace
+
+std::string daemon_metadata(const std::string& daemon) {
+  if (daemon == "pacemaker-fenced") {
+    agent::AgentInfo info =
+        as_device({.type = daemon,
+                   .version = "1.0",
+                   .shortdesc = "Parameters of all fencing devices",
+                   .longdesc = "Parameters of all fencing devices, as mainstayd reads them"});
+    for (agent::ParameterInfo& parameter : info.parameters) {
+      parameter.type = "string";
+    }
+    return agent::metadata_xml(info);
+  }
+  const cib::ReadBy reader = daemon == "pacemaker-schedulerd" ? cib::ReadBy::scheduler
+                             : daemon == "pacemaker-controld" ? cib::ReadBy::controller
+                                                              : cib::ReadBy::nobody;
+  agent::AgentInfo info{.type = daemon,
+                        .version = "1.0",
+                        .shortdesc = "Cluster options",
+                        .longdesc = "Cluster options, as mainstayd reads them"};
+  for (const cib::Option& option : cib::options_of(cib::OptionOwner::cluster)) {
+    if (option.reader != reader) {
+      continue;
+    }
+    for (const std::string_view name : {option.name, option.older}) {
+      if (!name.empty()) {
+        info.parameters.push_back(parameter(option, name));
+      }
+    }
+  }
+  return agent::metadata_xml(info);
+}
+
+}  // namespace mainstay::command::crm

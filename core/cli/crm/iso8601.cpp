@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+// iso8601: reads dates, durations and periods, and says what they mean.
+#include <optional>
+#include <string>
+
+#include "core/base/clock.h"
+#include "core/base/format.h"
+#include "core/cli/crm/answer.h"
+#include "core/cli/crm/dates.h"
+#include "core/cli/crm/tool.h"
+#include "core/scheduler/read/date.h"
+
+namespace mainstay::ctl::crm {
+namespace {
+
+using command::crm::DateForm;
+using command::crm::IsoDuration;
+
+struct DateOptions {
+  std::string date;
+  std::string duration;
+  std::string period;
+  std::string expected;
+  DateForm form = DateForm::utc;
+  bool now = false;
+};
+
+int is_none(Run& run, const char* kind, const std::string& text) {
+  constexpr int kInvalidParameter = 2;
+  return run.complain(kInvalidParameter, formatted("Invalid {} specified: {}", kind, text));
+}
+
+int tell(Run& run, const DateOptions& asked) {
+  const LocalTime now = local_now();
+  std::optional<LocalTime> moment;
+  if (asked.now) {
+    moment = now;
+    run.print(formatted("Current date/time: {}\n", command::crm::date_text(now, asked.form)));
+  }
+  if (!asked.date.empty()) {
+    moment = scheduler::parse_date(asked.date, now);
+    if (!moment) {
+      return is_none(run, "date/time", asked.date);
+    }
+    run.print(formatted("Date: {}\n", command::crm::date_text(*moment, asked.form)));
+  }
+  if (!asked.duration.empty()) {
+    const auto duration = IsoDuration::parse(asked.duration);
+    if (!duration) {
+      return is_none(run, "duration", asked.duration);
+    }
+    run.print(formatted("Duration: {}\n", duration->text()));
+    if (moment) {
+      moment = duration->after(*moment);
+      run.print(formatted("Duration ends at: {}\n", command::crm::date_text(*moment, asked.form)));
+    }
+  }
+  if (!asked.period.empty()) {
+    const auto period = command::crm::parse_period(asked.period, now);
+    if (!period) {
+      return is_none(run, "interval", asked.period);
+    }
+    run.print(formatted("Period: {} to {}\n", command::crm::date_text(period->first, asked.form),
+                        command::crm::date_text(period->second, asked.form)));
+  }
+  const bool is_other = !asked.expected.empty() && moment &&
+                        command::crm::date_text(*moment, asked.form) != asked.expected;
+  return is_other ? kError : kOk;
+}
+
+}  // namespace
+
+int iso8601(int argc, char** argv) {
+  Run run("iso8601");
+  DateOptions asked;
+  const Grammar app = run.grammar();
+  const auto form = [&](const char* names, DateForm wanted, const char* text) {
+    app.add_flag(
+        names, [&asked, wanted] { asked.form = wanted; }, text);
+  };
+  app.add_flag("-n,--now", asked.now, "The date and time now");
+  app.add_option("-d,--date", asked.date, "A date: 2026-01-31, '2026-01-31 12:00:00 +01:00'");
+  app.add_option("-D,--duration", asked.duration, "A duration: P1M, PT5M");
+  app.add_option("-p,--period", asked.period, "A period: START/END");
+  app.add_option("-E,--expected", asked.expected, "Exit with 1 if the date is not this");
+  form("-s,--seconds", DateForm::seconds, "Seconds since the year 0");
+  form("-S,--epoch", DateForm::epoch, "Seconds since 1970");
+  form("-L,--local", DateForm::local, "In this machine's zone");
+  form("-O,--ordinal", DateForm::ordinal, "With the day of the year");
+  form("-W,--week", DateForm::week, "With the week of the year");
+  if (const auto ended = run.parse(argc, argv)) {
+    return *ended;
+  }
+  return tell(run, asked);
+}
+
+}  // namespace mainstay::ctl::crm

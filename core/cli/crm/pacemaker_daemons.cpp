@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+// pacemaker-based, -controld, -fenced, -schedulerd: what other tools ask them for, the
+// description of the cluster's options.
+#include <string>
+#include <string_view>
+
+#include "core/base/format.h"
+#include "core/cli/crm/answer.h"
+#include "core/cli/crm/daemon_metadata.h"
+#include "core/cli/crm/tool.h"
+
+namespace mainstay::ctl::crm {
+
+int pacemaker_daemon(int argc, char** argv) {
+  const std::string_view path = argv[0];
+  const std::string name(path.substr(path.rfind('/') + 1));
+  const std::string_view word = argc == 2 ? argv[1] : "";  // NOLINT(*-pointer-arithmetic)
+  if (word == "metadata") {
+    print_to(stdout, "{}", command::crm::daemon_metadata(name));
+    return kOk;
+  }
+  if (word == "version") {
+    print_to(stdout, "CRM Version: {}\n", kPacemakerVersion);
+    return kOk;
+  }
+  print_to(stderr, "{}: mainstayd does its work here; it only tells its metadata and version\n",
+           name);
+  return kUsage;
+}
+
+}  // namespace mainstay::ctl::crm

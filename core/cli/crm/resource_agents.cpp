@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: Apache-2.0
+// crm_resource: the agents of this host.
+#include <algorithm>
+#include <array>
+#include <set>
+
+#include "core/base/format.h"
+#include "core/base/helper_process.h"
+#include "core/cli/context/agent_descriptions.h"
+#include "core/cli/crm/crm_resource.h"
+
+namespace mainstay::ctl::crm {
+namespace {
+
+AgentDescriptions agents_here() {
+  return AgentDescriptions(libexec_program("mainstay-agent-host"));
+}
+
+/// Without those that other clusters do not have: a type alone is to name one agent.
+Result<std::vector<model::AgentName>> known_agents() {
+  const auto texts = agents_here().list();
+  if (!texts) {
+    return texts.error();
+  }
+  std::vector<model::AgentName> names;
+  for (const std::string& text : *texts) {
+    auto name = model::AgentName::parse(text);
+    if (name && name->provider != "mainstay") {
+      names.push_back(std::move(*name));
+    }
+  }
+  return names;
+}
+
+/// What `part` makes of each agent, each once; empty ones are left out.
+template <class Part>
+Result<Words> parts_of_agents(Part part) {
+  const auto names = known_agents();
+  if (!names) {
+    return names.error();
+  }
+  std::set<std::string> parts;
+  for (const model::AgentName& name : *names) {
+    parts.insert(part(name));
+  }
+  parts.erase("");
+  return Words(parts.begin(), parts.end());
+}
+
+/// As XML an element `list` with one `item` for each; if there are none, a complaint.
+int tell(Run& run, const Result<Words>& words, const char* list,
+         const report::XmlLines::Attributes& attributes, const char* item, int code_of_none,
+         const std::string& complaint) {
+  if (!words) {
+    return run.complain(words.error());
+  }
+  if (words->empty()) {
+    return run.complain(code_of_none, complaint);
+  }
+  if (run.as_xml()) {
+    run.xml().open(list, attributes);
+  }
+  for (const std::string& word : *words) {
+    run.print(word + "\n");
+    if (run.as_xml()) {
+      run.xml().add_text(item, word);
+    }
+  }
+  if (run.as_xml()) {
+    run.xml().close();
+  }
+  return kOk;
+}
+
+int list_standards(Run& run, const ResourceRequest& /*asked*/) {
+  const auto words = parts_of_agents([](const model::AgentName& name) { return name.standard; });
+  const std::string count = std::to_string(words ? words->size() : 0);
+  return tell(run, words, "list", {{"name", "standards"}, {"count", count}}, "item", kNoSuch,
+              "No standards found");
+}
+
+int list_ocf_providers(Run& run, const ResourceRequest& /*asked*/) {
+  return tell(run, parts_of_agents([](const model::AgentName& name) { return name.provider; }),
+              "providers", {{"standard", "ocf"}}, "provider", kNoSuch, "No OCF providers found");
+}
+
+int list_ocf_alternatives(Run& run, const ResourceRequest& asked) {
+  const auto words = parts_of_agents([&](const model::AgentName& name) {
+    return name.type == asked.subject ? name.provider : std::string();
+  });
+  return tell(run, words, "providers", {{"for", asked.subject}}, "provider", kNoSuch,
+              "No OCF providers found for " + asked.subject);
+}
+
+/// Of a class, or of a class and a provider.
+int list_agents_of(Run& run, const ResourceRequest& asked) {
+  const std::size_t colon = std::min(asked.subject.find(':'), asked.subject.size());
+  const std::string standard = asked.subject.substr(0, colon);
+  const std::string provider = asked.subject.substr(std::min(colon + 1, asked.subject.size()));
+  const auto words = parts_of_agents([&](const model::AgentName& name) {
+    const bool fits = name.standard == standard && (provider.empty() || name.provider == provider);
+    return fits ? name.type : std::string();
+  });
+  report::XmlLines::Attributes attributes = {{"standard", standard}};
+  if (!provider.empty()) {
+    attributes.emplace_back("provider", provider);
+  }
+  return tell(run, words, "agents", attributes, "agent", kError,
+              formatted("No agents found for standard '{}'{}", standard,
+                        provider.empty() ? "" : formatted(" and provider '{}'", provider)));
+}
+
+/// Clients hold the description against a schema that has no other types.
+std::string known_type(const std::string& type) {
+  constexpr std::array<std::string_view, 6> kKnown = {"boolean", "integer", "percentage",
+                                                      "select",  "string",  "time"};
+  if (std::find(kKnown.begin(), kKnown.end(), type) != kKnown.end()) {
+    return type;
+  }
+  return type == "second" ? "time" : "string";
+}
+
+int show_metadata(Run& run, const ResourceRequest& asked) {
+  const auto name = model::AgentName::parse(asked.subject);
+  auto info = name ? agents_here().metadata(*name) : name.error();
+  if (!info) {
+    return run.complain(kNoSuch, info.error().context);
+  }
+  for (agent::ParameterInfo& parameter : info->parameters) {
+    parameter.type = known_type(parameter.type);
+  }
+  const std::string xml = agent::metadata_xml(*info);
+  if (run.as_xml()) {
+    run.xml().add_text("metadata", xml);
+  }
+  run.print(xml);
+  return kOk;
+}
+
+}  // namespace
+
+std::span<const ResourceAction> agent_actions() {
+  static constexpr auto kActions = std::to_array<ResourceAction>(
+      {{"--list-standards", "The classes of agents", list_standards},
+       {"--list-ocf-providers", "The providers of OCF agents", list_ocf_providers},
+       {"--list-ocf-alternatives", "The providers of an OCF agent", list_ocf_alternatives, true},
+       {"--list-agents", "The agents of a CLASS[:PROVIDER]", list_agents_of, true},
+       {"--show-metadata", "What CLASS[:PROVIDER]:AGENT says of itself", show_metadata, true}});
+  return kActions;
+}
+
+}  // namespace mainstay::ctl::crm

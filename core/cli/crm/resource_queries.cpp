@@ -1,0 +1,408 @@
+// SPDX-License-Identifier: Apache-2.0
+// crm_resource: what is known of resources.
+#include <algorithm>
+#include <array>
+#include <sstream>
+
+#include <pugixml.hpp>
+
+#include "core/base/format.h"
+#include "core/cib/digest.h"
+#include "core/cib/print.h"
+#include "core/cib_edit/cib_index.h"
+#include "core/cli/crm/crm_resource.h"
+#include "core/cli/crm/resource_text.h"
+#include "core/model/operation_codes.h"
+#include "core/report/status/history_view.h"
+#include "core/report/status/status_text.h"
+#include "core/report/status/status_xml.h"
+
+namespace mainstay::ctl::crm {
+namespace {
+
+using Attributes = report::XmlLines::Attributes;
+using model::ClusterState;
+
+Error no_resource(const std::string& id) {
+  return fail(Errc::not_found, "Resource '" + id + "' not found");
+}
+
+const model::Resource& resource_at(const ClusterState& state, int index) {
+  return state.resources[static_cast<std::size_t>(index)];
+}
+
+int list_resources(Run& run, const ResourceRequest& /*asked*/) {
+  const auto known = run.state();
+  if (!known) {
+    return run.complain(known.error());
+  }
+  if (run.as_xml()) {
+    report::add_resources(run.xml(), known->state, false);
+    return kOk;
+  }
+  report::StatusOptions options;
+  options.show_nodes = false;
+  run.print("Full List of Resources:\n");
+  const auto lines = report::resource_lines(known->state, options);
+  for (const std::string& line : lines) {
+    run.print(formatted("  {}\n", line));
+  }
+  if (lines.empty()) {
+    run.print("  * No resources\n");
+  }
+  return kOk;
+}
+
+int list_instances(Run& run, const ResourceRequest& /*asked*/) {
+  const auto known = run.state();
+  if (!known) {
+    return run.complain(known.error());
+  }
+  Words names;
+  for (const model::Resource& resource : known->state.resources) {
+    if (resource.variant == model::Variant::primitive) {
+      names.push_back(resource.id);
+    }
+  }
+  run.tell_list("resource names", "resource", names);
+  return kOk;
+}
+
+int locate(Run& run, const ResourceRequest& asked) {
+  const auto known = run.state();
+  if (!known) {
+    return run.complain(known.error());
+  }
+  const auto primitives = command::crm::primitives_in(known->state, asked.resource);
+  if (primitives.empty()) {
+    return run.complain(no_resource(asked.resource));
+  }
+  const auto places = command::crm::whereabouts(known->state, primitives);
+  if (run.as_xml()) {
+    run.xml().open("nodes", {{"resource", asked.resource}});
+    for (const command::crm::Whereabouts& place : places) {
+      run.xml().add_text("node", place.node,
+                         place.promoted ? Attributes{{"state", "promoted"}} : Attributes{});
+    }
+    run.xml().close();
+    return kOk;
+  }
+  for (const command::crm::Whereabouts& place : places) {
+    run.print(run.quiet ? place.node + "\n"
+                        : formatted("resource {} is running on: {}{}\n", asked.resource, place.node,
+                                    place.promoted ? " Promoted" : ""));
+  }
+  if (places.empty() && !run.quiet) {
+    print_to(stderr, "resource {} is NOT running\n", asked.resource);
+  }
+  return kOk;
+}
+
+/// What runs where, without headings; if nothing does, that.
+std::string state_text(const ClusterState& state, const std::string& id) {
+  report::StatusOptions options;
+  options.only.resources = {id};
+  options.show_inactive = false;
+  Words lines = report::resource_lines(state, options);
+  if (lines.empty()) {
+    options.show_inactive = true;
+    lines = report::resource_lines(state, options);
+  }
+  std::string text;
+  for (const std::string& line : lines) {
+    if (!line.ends_with(':')) {
+      text += line.substr(line.find("* ") + 2) + "\n";
+    }
+  }
+  return text;
+}
+
+int show_xml(Run& run, const ResourceRequest& asked) {
+  const auto known = run.state();
+  if (!known) {
+    return run.complain(known.error());
+  }
+  const std::string base = asked.resource.substr(0, asked.resource.find(':'));
+  const pugi::xml_node found = command::find_resource(known->snapshot.cib, base);
+  if (!found) {
+    return run.complain(no_resource(asked.resource));
+  }
+  std::string xml;
+  cib::print(xml, found, 0);
+  if (run.as_xml()) {
+    run.xml().open("resource_config");
+    const auto& all = known->state.resources;
+    for (std::size_t index = 0; index < all.size(); ++index) {
+      if (all[index].id == asked.resource) {
+        report::add_resource(run.xml(), known->state, static_cast<int>(index));
+      }
+    }
+    run.xml().add_text("xml", xml);
+    run.xml().close();
+  }
+  run.print(state_text(known->state, asked.resource) + "Resource XML:\n" + xml);
+  return kOk;
+}
+
+int show_constraints_of(Run& run, const ResourceRequest& asked, bool recursive) {
+  const auto known = run.state();
+  if (!known) {
+    return run.complain(known.error());
+  }
+  const ClusterState& state = known->state;
+  const auto found = std::find_if(
+      state.resources.begin(), state.resources.end(),
+      [&](const auto& each) { return each.id == asked.resource || each.base == asked.resource; });
+  if (found == state.resources.end()) {
+    return run.complain(no_resource(asked.resource));
+  }
+  const int named = static_cast<int>(found - state.resources.begin());
+  const int resource = asked.force ? named : command::crm::outermost(state, named);
+  if (run.as_xml()) {
+    command::crm::add_constraints(run.xml(), state, resource, recursive);
+  }
+  run.print(command::crm::constraints_text(state, resource, recursive));
+  return kOk;
+}
+int show_constraints(Run& run, const ResourceRequest& asked) {
+  return show_constraints_of(run, asked, asked.recursive);
+}
+int show_stack(Run& run, const ResourceRequest& asked) {
+  return show_constraints_of(run, asked, true);
+}
+
+void tell_operation(Run& run, const ClusterState& state, const model::NodeState& node,
+                    const model::HistoryResource& history, const model::HistoryEntry& entry) {
+  const int index = history.resources.front();
+  if (!run.as_xml()) {
+    run.print(formatted("{}: {}\n", report::primitive_text(state, index),
+                        report::operation_text(entry, node.name)));
+    return;
+  }
+  const model::AgentName& agent = resource_at(state, index).agent;
+  Attributes attributes = {
+      {"op", std::string(entry.key.empty() ? entry.id : entry.key)},
+      {"node", node.name},
+      {"call", std::to_string(entry.call_id)},
+      {"rc", std::to_string(entry.rc)},
+      {"status", model::status_code_text(entry.status)},
+      {"rsc", std::string(history.id)},
+      {"agent", formatted("{}:{}:{}", agent.standard, agent.provider, agent.type)}};
+  if (entry.last_change > 0) {
+    attributes.emplace_back("last-rc-change", report::clock_text(entry.last_change));
+  }
+  if (entry.exec_time >= 0) {
+    attributes.emplace_back("exec-time", std::to_string(entry.exec_time));
+  }
+  run.xml().add("operation", attributes);
+}
+
+/// Where the node that is asked for is one of it.
+Result<KnownState> state_for(const Run& run, const ResourceRequest& asked) {
+  auto known = run.state();
+  if (known && !asked.node.empty() && known->state.find_node(asked.node) < 0) {
+    return fail(Errc::not_found, "Node '" + asked.node + "' not found");
+  }
+  return known;
+}
+
+int list_operations(Run& run, const ResourceRequest& asked) {
+  const auto known = state_for(run, asked);
+  if (!known) {
+    return run.complain(known.error());
+  }
+  const ClusterState& state = known->state;
+  if (run.as_xml()) {
+    run.xml().open("operations");
+  }
+  for (const model::NodeState& node : state.nodes) {
+    for (const model::HistoryResource& history : node.history) {
+      const bool is_wanted = (asked.node.empty() || asked.node == node.name) &&
+                             (asked.resource.empty() || asked.resource == history.id);
+      for (const model::HistoryEntry& entry : history.entries) {
+        if (is_wanted && !history.resources.empty()) {
+          tell_operation(run, state, node, history, entry);
+        }
+      }
+    }
+  }
+  if (run.as_xml()) {
+    run.xml().close();
+  }
+  return kOk;
+}
+
+/// Whether a resource runs, and on a node that is asked for, there.
+struct Question {
+  int resource = -1;
+  std::string node;
+  bool runs = false;
+};
+
+void answer(Run& run, const ClusterState& state, const Question& question) {
+  const std::string& id = resource_at(state, question.resource).id;
+  const std::string where = question.node.empty() ? "" : " on host " + question.node;
+  run.print(formatted("Resource {} is {}running{}\n", id, question.runs ? "" : "not ", where));
+  for (const std::string& line : command::crm::obstacles(state, question.resource)) {
+    run.print(line + "\n");
+  }
+}
+
+/// Of one resource, or of all: those of a node are the primitives that run there.
+std::vector<Question> questions(const ClusterState& state, const ResourceRequest& asked) {
+  std::vector<Question> all;
+  const int node = asked.node.empty() ? -1 : state.find_node(asked.node);
+  if (node >= 0 && asked.resource.empty()) {
+    for (const int index : state.nodes[static_cast<std::size_t>(node)].running) {
+      all.push_back({index, asked.node, true});
+    }
+    return all;
+  }
+  for (int index = 0; index < static_cast<int>(state.resources.size()); ++index) {
+    const model::Resource& resource = resource_at(state, index);
+    const bool is_named = resource.id == asked.resource || resource.base == asked.resource;
+    if (asked.resource.empty() ? resource.parent >= 0 : !is_named) {
+      continue;
+    }
+    const auto places =
+        command::crm::whereabouts(state, command::crm::primitives_in(state, resource.id));
+    const bool runs = std::any_of(places.begin(), places.end(), [&](const auto& place) {
+      return asked.node.empty() || place.node == asked.node;
+    });
+    all.push_back({index, asked.node, runs});
+    if (!asked.resource.empty()) {
+      break;
+    }
+  }
+  return all;
+}
+
+int explain(Run& run, const ResourceRequest& asked) {
+  const auto known = state_for(run, asked);
+  if (!known) {
+    return run.complain(known.error());
+  }
+  const ClusterState& state = known->state;
+  const auto all = questions(state, asked);
+  if (all.empty() && !asked.resource.empty()) {
+    return run.complain(no_resource(asked.resource));
+  }
+  if (!run.as_xml()) {
+    for (const Question& each : all) {
+      answer(run, state, each);
+    }
+    return kOk;
+  }
+  report::XmlLines& xml = run.xml();
+  if (!asked.resource.empty()) {
+    const Question& one = all.front();
+    xml.open("reason", asked.node.empty() ? Attributes{{"running", report::yes_no(one.runs)}}
+                       : one.runs         ? Attributes{{"running_on", asked.node}}
+                                          : Attributes{});
+    command::crm::add_check(xml, state, one.resource);
+    xml.close();
+    return kOk;
+  }
+  xml.open("reason");
+  xml.open("resources");
+  for (const Question& each : all) {
+    Attributes attributes = {{"id", resource_at(state, each.resource).id},
+                             {"running", report::yes_no(each.runs)}};
+    if (!each.node.empty()) {
+      attributes.emplace_back("host", each.node);
+    }
+    xml.open("resource", attributes);
+    command::crm::add_check(xml, state, each.resource);
+    xml.close();
+  }
+  xml.close();
+  xml.close();
+  return kOk;
+}
+
+void tell_digest(Run& run, const char* type, const char* text, const model::Values& parameters) {
+  const std::string digest = cib::parameters_digest(parameters, Duration{0}, Duration{0});
+  run.print(formatted("{} ({} parameters)\n", digest, text));
+  if (run.as_xml()) {
+    run.xml().open("digest", {{"type", type}, {"hash", digest}});
+    Attributes attributes;
+    for (const auto& [name, value] : parameters) {
+      attributes.emplace_back(name, value);
+    }
+    run.xml().add("parameters", attributes);
+    run.xml().close();
+  }
+}
+
+/// Names of parameters that the history of the resource there keeps secret.
+Words secret_names(const model::NodeState& node, const std::string& id) {
+  for (const model::HistoryResource& history : node.history) {
+    for (const model::HistoryEntry& entry : history.entries) {
+      if (history.id == id && !entry.secure_parameters.empty()) {
+        std::istringstream names{std::string(entry.secure_parameters)};
+        return {std::istream_iterator<std::string>(names), {}};
+      }
+    }
+  }
+  return {};
+}
+
+/// By which the cluster knows that parameters have changed.
+int tell_digests(Run& run, const ResourceRequest& asked) {
+  const auto known = run.state();
+  if (!known) {
+    return run.complain(known.error());
+  }
+  const ClusterState& state = known->state;
+  const int node = state.find_node(asked.node);
+  const auto primitives = command::crm::primitives_in(state, asked.resource);
+  if (node < 0 || primitives.size() != 1) {
+    return run.complain(fail(Errc::invalid_input, "--digests wants a primitive and its --node"));
+  }
+  const model::Resource& resource = resource_at(state, primitives.front());
+  model::Values parameters = resource.parameters.on(node);
+  for (const std::string& word : asked.words) {
+    const std::size_t equals = word.find('=');
+    if (equals == std::string::npos) {
+      return run.complain(fail(Errc::invalid_input, "'" + word + "' is not NAME=VALUE"));
+    }
+    parameters[word.substr(0, equals)] = word.substr(equals + 1);
+  }
+  model::Values open = parameters;
+  for (const std::string& name :
+       secret_names(state.nodes[static_cast<std::size_t>(node)], resource.id)) {
+    open.erase(name);
+  }
+  if (run.as_xml()) {
+    run.xml().open(
+        "digests",
+        {{"resource", resource.id}, {"node", asked.node}, {"task", "start"}, {"interval", "0ms"}});
+  }
+  tell_digest(run, "all", "all", parameters);
+  tell_digest(run, "nonprivate", "non-private", open);
+  if (run.as_xml()) {
+    run.xml().close();
+  }
+  return kOk;
+}
+
+}  // namespace
+
+std::span<const ResourceAction> query_actions() {
+  static constexpr auto kActions = std::to_array<ResourceAction>(
+      {{"-L,--list", "All resources and their state", list_resources},
+       {"-l,--list-raw", "The ids of all instances", list_instances},
+       {"-O,-o,--list-operations,--list-all-operations",
+        "What was done, and what is not done yet; of --resource, on --node", list_operations},
+       {"-W,--locate", "Where a resource runs", locate, false, true},
+       {"-q,-w,--query-xml,--query-xml-raw", "The XML of a resource", show_xml, false, true},
+       {"-a,--constraints", "Locations and colocations of a resource", show_constraints, false,
+        true},
+       {"-A,--stack", "The same of all that is colocated with it, too", show_stack, false, true},
+       {"-Y,--why", "Whether resources run, and what their configuration has against it", explain},
+       {"--digests", "By which the cluster knows that parameters have changed", tell_digests, false,
+        true}});
+  return kActions;
+}
+
+}  // namespace mainstay::ctl::crm

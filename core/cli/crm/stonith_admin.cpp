@@ -1,0 +1,447 @@
+// SPDX-License-Identifier: Apache-2.0
+// stonith_admin: fences a node, confirms that one is off, tells who was fenced and what there is to
+// fence with, and registers devices and levels.
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <string>
+
+#include "core/base/format.h"
+#include "core/cib/duration.h"
+#include "core/cib_edit/fence_registration.h"
+#include "core/cib_edit/fencing_levels.h"
+#include "core/cli/agents/agent_verdict.h"
+#include "core/cli/crm/answer.h"
+#include "core/cli/crm/tool.h"
+#include "core/fencing/choice.h"
+#include "core/fencing/means.h"
+#include "core/report/status/fence_history.h"
+#include "core/report/status/fencing_text.h"
+#include "ocf-compat/fence_agent.h"
+
+namespace mainstay::ctl::crm {
+namespace {
+
+struct StonithOptions {
+  std::string reboot;
+  std::string off;
+  std::string on;
+  std::string confirm;
+  std::string history;
+  std::string last;
+  std::string devices_for;
+  std::string targets_of;
+  std::string query;
+  std::string agent;
+  std::string register_device;
+  std::string deregister_device;
+  std::string register_level;
+  std::string deregister_level;
+  int index = 0;
+  Words level_devices;
+  bool as_node_id = false;
+  bool devices = false;
+  bool installed = false;
+  bool metadata = false;
+  bool cleanup = false;
+  bool broadcast = false;
+  bool validate = false;
+  std::map<std::string, std::string> parameters;  ///< for the agent
+  std::string tolerance;
+  std::string tag;
+  int timeout = 0;  ///< in seconds; 0: the cluster's fencing-timeout
+  int delay = 0;    ///< in seconds; negative: no delay at all
+  Words missing_variables;
+  Words ignored;
+};
+
+Duration timeout_of(const StonithOptions& asked, const fencing::Means& means) {
+  return asked.timeout > 0 ? std::chrono::seconds(asked.timeout) : means.timeout;
+}
+
+std::string client_of(const Run& run, const StonithOptions& asked) {
+  return run.program() + (asked.tag.empty() ? "" : "." + asked.tag);
+}
+
+/// "registered fence devices", each of which is a "device".
+int print_list(Run& run, const Words& names, const char* list, const char* what) {
+  run.tell_list(list, what, names);
+  run.print(formatted("{} fence {}{} found\n", names.size(), what, names.size() == 1 ? "" : "s"));
+  return kOk;
+}
+
+bool was_done(Run& run, const std::string& node, const std::string& action,
+              const std::string& tolerance) {
+  const auto age = cib::parse_duration(tolerance);
+  if (!age) {
+    return false;
+  }
+  const auto known = run.cluster().load();
+  if (!known || !known->cluster) {
+    return false;
+  }
+  const WallTime since = wall_now() - *age;
+  const auto& past = known->cluster->past_fencings;
+  return std::any_of(past.begin(), past.end(), [&](const fencing::PastFencing& each) {
+    return each.succeeded && each.target == node && each.action == action && each.ended >= since;
+  });
+}
+
+/// Success says that the node has nothing any more: who asks goes on as if it were so.
+int fence(Run& run, const StonithOptions& asked, const std::string& node,
+          const std::string& action) {
+  if (was_done(run, node, action, asked.tolerance)) {
+    return kOk;
+  }
+  fencing::Timing timing{.delay = std::chrono::seconds(std::max(asked.delay, 0)),
+                         .skips_device_delays = asked.delay < 0};
+  if (asked.timeout > 0) {
+    timing.timeout = std::chrono::seconds(asked.timeout);
+  }
+  const Status done = run.cluster().fence({.node = node,
+                                           .action = action,
+                                           .client = client_of(run, asked),
+                                           .timing = timing,
+                                           .allows_any_host = true});
+  if (done) {
+    return kOk;
+  }
+  const auto& [code, reason] = done.error();
+  const bool is_unknown = code == Errc::not_found || code == std::errc::no_such_device;
+  const int failure = action == "on" ? kError : kTimedOut;
+  return run.complain(
+      is_unknown ? kNoSuch : failure,
+      formatted("Couldn't {} {}: {}", action == "on" ? "unfence" : "fence", node, reason));
+}
+
+int reboot(Run& run, const StonithOptions& asked) {
+  return fence(run, asked, asked.reboot, "reboot");
+}
+int switch_off(Run& run, const StonithOptions& asked) {
+  return fence(run, asked, asked.off, "off");
+}
+int unfence(Run& run, const StonithOptions& asked) {
+  return fence(run, asked, asked.on, "on");
+}
+int confirm(Run& run, const StonithOptions& asked) {
+  const Status done = run.cluster().confirm_fenced(asked.confirm, client_of(run, asked).c_str());
+  return done ? kOk : run.complain(done.error());
+}
+
+int change_registration(Run& run, const StonithOptions& asked) {
+  if (!asked.register_device.empty() && asked.agent.empty()) {
+    return run.complain(kUsage, "Please specify an agent to query using -a,--agent [value]");
+  }
+  const auto snapshot = run.cib().load();
+  if (!snapshot) {
+    return run.complain(snapshot.error());
+  }
+  return run.carry_out(*snapshot, [&](const Snapshot& at) {
+    if (!asked.register_device.empty()) {
+      return command::crm::register_device(at.cib, asked.register_device, asked.agent,
+                                           {asked.parameters.begin(), asked.parameters.end()});
+    }
+    if (!asked.register_level.empty()) {
+      return command::crm::register_level(at.cib, asked.register_level, asked.index,
+                                          asked.level_devices);
+    }
+    return asked.deregister_device.empty()
+               ? command::crm::deregister_level(at.cib, asked.deregister_level, asked.index)
+               : command::crm::deregister_device(at.cib, asked.deregister_device);
+  });
+}
+
+/// A device whose parameters do not name its targets is queried from this host.
+bool can_fence(const fencing::Device& device, const std::string& target, Duration timeout) {
+  const std::string question = fencing::question_of(device);
+  if (question.empty()) {
+    return fencing::can_fence(device, target);
+  }
+  const auto answer = query_device_here(device, question, target, timeout);
+  return answer && !answer->timed_out && answer->fault.empty() && answer->exit_code == 0;
+}
+
+int list_devices(Run& run, const StonithOptions& asked) {
+  const auto known = run.state();
+  if (!known) {
+    return run.complain(known.error());
+  }
+  Words names = command::device_ids(known->snapshot.cib);
+  if (!asked.devices_for.empty()) {
+    const std::string& node = asked.devices_for;
+    names.clear();
+    const fencing::Means means = fencing::means_of(known->snapshot.cib, known->state, node);
+    for (const fencing::Device& device : means.devices) {
+      if (can_fence(device, node, timeout_of(asked, means))) {
+        names.push_back(device.id);
+      }
+    }
+  }
+  return print_list(run, names, "registered fence devices", "device");
+}
+
+int list_installed(Run& run, const StonithOptions& /*asked*/) {
+  return print_list(run, ocf::list_fence_agents({}), "installed fence devices", "device");
+}
+
+/// Only nodes of the cluster are listed.
+int list_targets(Run& run, const StonithOptions& asked) {
+  const auto known = run.state();
+  if (!known) {
+    return run.complain(known.error());
+  }
+  const fencing::Means means = fencing::means_of(known->snapshot.cib, known->state, "");
+  const auto device = std::ranges::find(means.devices, asked.targets_of, &fencing::Device::id);
+  if (device == means.devices.end()) {
+    return run.nothing_there();
+  }
+  Words targets;
+  for (const model::NodeState& node : known->state.nodes) {
+    if (can_fence(*device, node.name, timeout_of(asked, means))) {
+      targets.push_back(node.name);
+    }
+  }
+  return print_list(run, targets, "fence targets", "target");
+}
+
+/// Whether the device answers, asked from this host.
+int query_device(Run& run, const StonithOptions& asked) {
+  const auto known = run.state();
+  if (!known) {
+    return run.complain(known.error());
+  }
+  const fencing::Means means = fencing::means_of(known->snapshot.cib, known->state, "");
+  const auto device = std::ranges::find(means.devices, asked.query, &fencing::Device::id);
+  // A disabled device is not among the means, but it can be tested.
+  const auto answer = device == means.devices.end()
+                          ? act_here(Invocation{}, known->snapshot.cib, asked.query, "monitor")
+                          : query_device_here(*device, "monitor", "", timeout_of(asked, means));
+  if (!answer) {
+    return run.complain(answer.error());
+  }
+  if (answer->timed_out) {
+    return run.complain(kTimedOut, asked.query + ": the device did not answer in time");
+  }
+  return answer->exit_code == 0 && answer->fault.empty()
+             ? kOk
+             : run.complain(kError, asked.query + ": " + answer->reason + answer->fault);
+}
+
+int tell_last(Run& run, const StonithOptions& asked) {
+  const auto snapshot = run.cluster().load();
+  if (!snapshot) {
+    return run.complain(snapshot.error());
+  }
+  const control::ClusterStatus cluster = snapshot->cluster.value_or(control::ClusterStatus{});
+  std::string target = asked.last;
+  for (const model::Node& node : cluster.view.configured) {
+    if (asked.as_node_id && std::to_string(node.id) == asked.last) {
+      target = node.name;
+    }
+  }
+  const auto& past = cluster.past_fencings;
+  const auto last = std::find_if(past.rbegin(), past.rend(), [&](const auto& it) {
+    return it.target == target && it.succeeded && it.action != "on";
+  });
+  const std::string when = last == past.rend() ? "" : command::local_time(last->ended);
+  if (run.as_xml()) {
+    run.xml().add("last-fenced", {{"target", asked.last}, {"when", when}});
+  }
+  run.print(when.empty() ? formatted("Node {} has never been fenced\n", asked.last)
+                         : formatted("Node {} last fenced at: {}\n", asked.last, when));
+  return kOk;
+}
+
+int tell_metadata(Run& run, const StonithOptions& asked) {
+  const std::string path = ocf::fence_agent_path({}, asked.agent);
+  if (path.empty()) {
+    return asked.agent.empty()
+               ? run.complain(kUsage, "Please specify an agent to query using -a,--agent [value]")
+               : run.complain(kNoSuch, "Can't get fence agent meta-data: No such device");
+  }
+  const auto ended = run_captured({path, "-o", "metadata"});
+  if (!ended || ended->exit_status != 0) {
+    return run.complain(
+        fail(Errc::not_found, "agent " + asked.agent + " is not installed or does not answer"));
+  }
+  if (run.as_xml()) {
+    run.xml().add_cdata("metadata", ended->output);
+  }
+  run.print(ended->output);
+  return kOk;
+}
+
+/// The agent's opinion of parameters; no device is asked.
+int validate(Run& run, const StonithOptions& asked) {
+  const auto info = ocf::describe_fence_agent({}, asked.agent);
+  if (!info) {
+    return run.complain(info.error());
+  }
+  agent::AgentCall call;
+  call.action = "validate-all";
+  call.standard = "stonith";
+  call.type = asked.agent;
+  call.parameters = asked.parameters;
+  call.meta = {{agent::kTargetMeta, host_name()}};  // agents want to be told some plug
+  const ocf::ShellOutcome ended = ocf::run_fence_agent(call, *info, {}, {}, {});
+  const bool valid = !ended.timed_out && ended.result.code == agent::OcfExitCode::success;
+  if (!ended.result.reason.empty() && run.as_xml()) {
+    run.complain(kError, ended.result.reason);
+  } else if (!ended.result.reason.empty()) {
+    print_to(stderr, "{}\n", ended.result.reason);
+  }
+  if (run.as_xml()) {
+    run.xml().add("validate", {{"agent", asked.agent}, {"valid", report::yes_no(valid)}});
+  }
+  run.print(formatted("Validation of {} {}\n", asked.agent, valid ? "succeeded" : "failed"));
+  return valid ? kOk : kError;
+}
+
+int tell_history(Run& run, const StonithOptions& asked) {
+  const std::string node = asked.history == "*" ? "" : asked.history;
+  if (asked.cleanup) {
+    const Status done = run.cluster().forget_fencings(node);
+    return done ? kOk : run.complain(done.error());
+  }
+  const auto known = run.state();
+  if (!known) {
+    return run.complain(known.error());
+  }
+  const control::ClusterStatus cluster = known->snapshot.cluster.value_or(control::ClusterStatus{});
+  if (run.as_xml()) {
+    report::XmlLines& xml = run.xml();
+    const std::size_t count = command::crm::count_fence_events(cluster, known->state, node);
+    xml.open("list", {{"name", "fencing history"}, {"count", std::to_string(count)}});
+    command::crm::add_fence_events(xml, cluster, known->state, node);
+    xml.close();
+    return kOk;
+  }
+  for (const fencing::Fencing& each : cluster.fencings) {
+    if (node.empty() || each.target == node) {
+      run.print(command::fencing_text(each) + "\n");
+    }
+  }
+  for (const std::string& each : command::crm::fencings_to_begin(cluster, known->state)) {
+    if (node.empty() || each == node) {
+      run.print(formatted("{} of {} pending\n", known->state.options.fencing_action, each));
+    }
+  }
+  for (const std::string& line : command::fencing_history(cluster.past_fencings, node)) {
+    run.print(line + "\n");
+  }
+  return kOk;
+}
+
+/// The first that was asked for counts.
+int act(Run& run, const StonithOptions& asked) {
+  if (!asked.missing_variables.empty()) {
+    return run.complain(kUsage, "Invalid option: -e " + asked.missing_variables.front());
+  }
+  using Act = int (*)(Run&, const StonithOptions&);
+  const bool registers = !(asked.register_device + asked.deregister_device + asked.register_level +
+                           asked.deregister_level)
+                              .empty();
+  const std::array<std::pair<bool, Act>, 14> acts{{{registers, change_registration},
+                                                   {!asked.history.empty(), tell_history},
+                                                   {!asked.last.empty(), tell_last},
+                                                   {!asked.confirm.empty(), confirm},
+                                                   {!asked.on.empty(), unfence},
+                                                   {!asked.off.empty(), switch_off},
+                                                   {!asked.reboot.empty(), reboot},
+                                                   {asked.metadata, tell_metadata},
+                                                   {asked.validate, validate},
+                                                   {!asked.devices_for.empty(), list_devices},
+                                                   {!asked.targets_of.empty(), list_targets},
+                                                   {!asked.query.empty(), query_device},
+                                                   {asked.devices, list_devices},
+                                                   {asked.installed, list_installed}}};
+  for (const auto& [is_wanted, function] : acts) {
+    if (is_wanted) {
+      return function(run, asked);
+    }
+  }
+  return run.complain(fail(Errc::invalid_input, "no command is given"));
+}
+
+/// 0.2.0 accepted any value, so a unit is allowed and other text stands for the default.
+void add_seconds(const Grammar& app, const char* names, int& seconds, const char* text) {
+  const auto read = [&seconds](const std::string& value) {
+    const auto given = std::chrono::ceil<std::chrono::seconds>(std::min<Duration>(
+        cib::parse_duration(value).value_or(Duration{0}), std::chrono::hours(24)));
+    seconds = value.starts_with('-') ? -1 : static_cast<int>(given.count());
+  };
+  app.add_option(names, read, text).last_counts();
+}
+
+}  // namespace
+
+int stonith_admin(int argc, char** argv) {
+  Run run("stonith_admin");
+  StonithOptions asked;
+  const Grammar app = run.grammar();
+  app.set_help_flag("-?,--help,--help-all");
+  app.add_option("-B,--reboot", asked.reboot, "Reboot this node by its fencing device");
+  app.add_option("-F,--fence", asked.off, "Switch this node off");
+  app.add_option("-U,--unfence", asked.on, "Unfence this node");
+  app.add_option("-C,--confirm", asked.confirm, "This node is off: somebody has seen to it");
+  app.add_option("-H,--history", asked.history, "Who was fenced: a node, or '*'");
+  app.add_flag("-c,--cleanup", asked.cleanup, "With --history: forget it");
+  app.add_flag("-b,--broadcast", asked.broadcast, "Of no effect: all nodes know the same");
+  app.add_option("-h,--last", asked.last, "When this node was fenced last");
+  app.add_flag("-L,--list-registered", asked.devices, "List the devices");
+  app.add_option("-l,--list", asked.devices_for, "List the devices that can fence this node");
+  app.add_flag("-I,--list-installed", asked.installed, "List the agents of this host");
+  app.add_option("-s,--list-targets", asked.targets_of,
+                 "List the nodes that this device can fence");
+  app.add_option("-Q,--query", asked.query, "Whether this device answers");
+  app.add_flag("-M,--metadata", asked.metadata, "Show what an agent (-a) says of itself");
+  app.add_flag("-K,--validate", asked.validate, "Ask an agent (-a) what it thinks of options (-o)");
+  app.add_option(
+         "-o,--option",
+         [&](const std::string& pair) {
+           const std::size_t equals = pair.find('=');
+           asked.parameters[pair.substr(0, equals)] =
+               equals == std::string::npos ? "" : pair.substr(equals + 1);
+         },
+         "NAME=VALUE, for --register and --validate")
+      .may_repeat();
+  app.add_option(
+         "-e,--env-option",
+         [&](const std::string& name) {
+           asked.parameters[name] = environment(("OCF_RESKEY_" + name).c_str());
+           if (asked.parameters[name].empty()) {
+             asked.missing_variables.push_back(name);
+           }
+         },
+         "As --option, with the value of the variable OCF_RESKEY_NAME")
+      .may_repeat();
+  app.add_option("-R,--register", asked.register_device,
+                 "Add a device with an agent (-a) and options (-o)");
+  app.add_option("-D,--deregister", asked.deregister_device, "Remove a device that -R added");
+  app.add_option("-r,--register-level", asked.register_level,
+                 "Add devices (-v) to a level (-i) of NAME, @PATTERN or ATTRIBUTE=VALUE");
+  app.add_option("-d,--deregister-level", asked.deregister_level,
+                 "Remove a level (-i) that -r added");
+  app.add_option("-i,--index", asked.index, "The level, from 1 to 9");
+  app.add_option(
+         "-v,--device", [&](const std::string& id) { asked.level_devices.push_back(id); },
+         "A device of the level")
+      .may_repeat();
+  app.add_flag("-n,--as-node-id", asked.as_node_id, "With --last: the node is a corosync node id");
+  app.add_option("--tolerance", asked.tolerance, "Enough if it was done so short a time ago");
+  app.add_option("-a,--agent", asked.agent, "An agent, as fence_ipmilan");
+  run.offer_forms({"text", "xml", "html"});
+  app.add_option("-T,--tag", asked.tag, "Appended to the client's name in the history")
+      .last_counts();
+  add_seconds(app, "-t,--timeout", asked.timeout,
+              "Seconds for each device, instead of stonith-timeout");
+  add_seconds(app, "-y,--delay", asked.delay,
+              "Seconds to wait before the first device; -1 skips all delays");
+  app.add_words(asked.ignored, "Ignored, as by Pacemaker");
+  app.add_flag("-q,--quiet", run.quiet, "Print less");
+  const auto ended = run.parse(argc, argv);
+  return ended ? *ended : run.end(act(run, asked));
+}
+
+}  // namespace mainstay::ctl::crm

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+// The command `mainstay`.
+#include <algorithm>
+#include <cstdio>
+#include <exception>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/base/secrets.h"
+#include "core/cli/context/invocation.h"
+#include "core/cli/crm/tool.h"
+
+namespace {
+
+/// "-p PASSWORD" and "--code CODE" of `host auth`, as hide_secrets() does it with "password=…".
+void hide_login(std::span<char*> arguments) {
+  bool authorizes = false;
+  bool is_secret = false;
+  for (char* const argument : arguments) {
+    const std::string_view text(argument);
+    const std::string_view option = text.starts_with("--code") ? "--code" : "-p";
+    if (is_secret || (authorizes && text.starts_with(option))) {
+      std::ranges::fill(std::span(argument, text.size()).subspan(is_secret ? 0 : option.size()),
+                        '*');
+    }
+    is_secret = authorizes && !is_secret && text == option;
+    authorizes = authorizes || text == "auth" || text == "local-auth";
+  }
+}
+
+}  // namespace
+
+int main(int argc, char** argv) {
+  const std::span arguments(argv, static_cast<std::size_t>(argc));
+  std::vector<std::string> typed(arguments.begin(), arguments.end());
+  mainstay::hide_secrets(arguments);
+  hide_login(arguments);
+  mainstay::leave_no_core();
+  std::vector<char*> copies;
+  copies.reserve(typed.size() + 1);
+  for (std::string& each : typed) {
+    copies.push_back(each.data());
+  }
+  copies.push_back(nullptr);
+  try {
+    if (const auto tool = argc > 0 ? mainstay::ctl::crm::tool_named(copies[0]) : nullptr) {
+      return tool(argc, copies.data());
+    }
+    return mainstay::ctl::run_command_line(argc, copies.data());
+  } catch (const std::exception& error) {
+    std::fprintf(stderr, "Error: %s\n", error.what());
+    return mainstay::ctl::kFailed;
+  }
+}

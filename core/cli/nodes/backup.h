@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+// `config restore`: a cluster becomes what it was; and what a support engineer wants to see of it.
+#pragma once
+
+#include "core/cib/document.h"
+#include "core/cli/nodes/procedure.h"
+
+namespace mainstay::command {
+
+/// Where mainstayd keeps the configuration.
+inline constexpr const char* kStoredCib = "/var/lib/mainstay/cib/cib.xml";
+
+/// The files take the place of what the hosts have; a configuration that was there is kept aside.
+/// Refused on hosts where a cluster runs.
+Procedure restore_cluster(const Words& hosts, const std::vector<HostFile>& files);
+
+/// Writes an archive of that host's logs, versions and state to its standard output. `since`,
+/// `until`: as journalctl takes them; empty: all.
+std::string report_of_host(const std::string& since, const std::string& until);
+
+/// The CIB's text, with stars for the values of passwords and the like.
+std::string without_secrets(const cib::Document& cib);
+
+}  // namespace mainstay::command

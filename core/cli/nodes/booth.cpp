@@ -1,0 +1,195 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cli/nodes/booth.h"
+
+#include <algorithm>
+#include <cctype>
+#include <set>
+#include <string_view>
+
+#include <pugixml.hpp>
+
+#include "core/cib/value_kind.h"
+#include "core/cib_edit/cib_index.h"
+#include "core/cli/nodes/cluster.h"
+#include "core/cli/nodes/verbs.h"
+
+namespace mainstay::command {
+namespace {
+
+bool consists_of(std::string_view text, std::string_view beside_letters_and_digits) {
+  return !text.empty() && std::ranges::all_of(text, [&](char each) {
+    return std::isalnum(static_cast<unsigned char>(each)) != 0 ||
+           beside_letters_and_digits.find(each) != std::string_view::npos;
+  });
+}
+
+std::string_view bare(std::string_view text) {
+  constexpr std::string_view kAround = " \t\r\"";
+  text.remove_prefix(std::min(text.find_first_not_of(kAround), text.size()));
+  return text.substr(0, text.find_last_not_of(kAround) + 1);
+}
+
+struct BoothLine {
+  std::string_view text;
+  std::string_view name;  ///< empty: it says nothing
+  std::string_view value;
+};
+
+std::vector<BoothLine> booth_lines(std::string_view conf) {
+  std::vector<BoothLine> lines;
+  while (!conf.empty()) {
+    const std::string_view text = take_until(conf, '\n');
+    std::string_view said = text.substr(0, text.find('#'));
+    const std::string_view name = bare(take_until(said, '='));
+    lines.push_back({text, name, bare(said)});
+  }
+  return lines;
+}
+
+/// Of the whole, and not of the ticket above it.
+bool is_of_all_tickets(std::string_view name) {
+  return cib::is_one_of(name, {"transport", "port", "name", "authfile", "enable-authfile",
+                               "maxtimeskew", "site", "arbitrator", "site-user", "site-group",
+                               "arbitrator-user", "arbitrator-group", "debug", "ticket"});
+}
+
+Status check_ticket_option(const std::string& name, const std::string& value, bool force) {
+  static const Words known = {"acquire-after", "attr-prereq", "before-acquire-handler",
+                              "expire",        "mode",        "renewal-freq",
+                              "retries",       "timeout",     "weights"};
+  if (is_of_all_tickets(name) || !consists_of(name, "-_") ||
+      (!force && std::ranges::find(known, name) == known.end())) {
+    return fail(Errc::invalid_input, "invalid booth ticket option '" + name +
+                                         "', allowed options are: " + quoted_list(known));
+  }
+  if (value.empty() || value.find_first_of("\n\r\"#") != std::string::npos ||
+      (name == "mode" && !cib::is_one_of(value, {"automatic", "manual", "AUTOMATIC", "MANUAL"}))) {
+    return fail(Errc::invalid_input, "'" + value + "' is not a valid " + name + " value");
+  }
+  return Done{};
+}
+
+}  // namespace
+
+Status check_booth_file(const std::string& name) {
+  return consists_of(name, "._-") && !name.starts_with('.') && !name.starts_with('-')
+             ? Status(Done{})
+             : fail(Errc::invalid_input, "'" + name + "' is no name of a file of Booth");
+}
+
+Result<std::string> new_booth_conf(const std::string& key_path, const Words& words) {
+  std::string conf = "authfile = " + key_path + "\n";
+  std::string kind;
+  std::set<std::string> peers;
+  std::size_t sites = 0;
+  for (const std::string& word : words) {
+    if (word == "sites" || word == "arbitrators") {
+      kind = word.substr(0, word.size() - 1);
+    } else if (kind.empty() || !consists_of(word, ".:-_%")) {
+      return fail(Errc::invalid_input, "'" + word + "' is no address behind sites or arbitrators");
+    } else if (!peers.insert(word).second) {
+      return fail(Errc::invalid_input, "duplicate address for booth configuration: '" + word + "'");
+    } else {
+      sites += kind == "site" ? 1 : 0;
+      conf += formatted("{} = {}\n", kind, word);
+    }
+  }
+  if (sites < 2) {
+    return fail(Errc::invalid_input, "lack of sites for booth configuration (need 2 at least)");
+  }
+  return peers.size() % 2 == 1
+             ? Result<std::string>(conf)
+             : fail(Errc::invalid_input,
+                    formatted(
+                        "odd number of peers is required (entered {} peers): add an arbitrator",
+                        peers.size()));
+}
+
+std::string booth_key_path(const std::string& conf) {
+  std::string path;
+  for (const BoothLine& line : booth_lines(conf)) {
+    path = line.name == "authfile" ? std::string(line.value) : path;
+  }
+  return path;
+}
+
+Words booth_tickets(const std::string& conf) {
+  Words tickets;
+  for (const BoothLine& line : booth_lines(conf)) {
+    if (line.name == "ticket") {
+      tickets.emplace_back(line.value);
+    }
+  }
+  return tickets;
+}
+
+Result<std::string> with_booth_ticket(const std::string& conf, const Words& words, bool force) {
+  constexpr std::size_t kLongestName = 63;
+  const std::string ticket = words.empty() ? "" : words.front();
+  if (!consists_of(ticket, "-") || ticket.size() > kLongestName) {
+    return fail(Errc::invalid_input, "booth ticket name '" + ticket +
+                                         "' is not valid, use up to 63 letters, digits or dashes");
+  }
+  if (const Words known = booth_tickets(conf); std::ranges::find(known, ticket) != known.end()) {
+    return fail(Errc::already_exists, "booth ticket name '" + ticket + "' already exists");
+  }
+  const auto options = parse_options({words.begin() + 1, words.end()});
+  if (!options) {
+    return options.error();
+  }
+  std::string text = formatted("{}{}ticket = \"{}\"\n", conf,
+                               conf.empty() || conf.ends_with('\n') ? "" : "\n", ticket);
+  for (const auto& [name, value] : *options) {
+    if (const Status usable = check_ticket_option(name, value, force); !usable) {
+      return usable.error();
+    }
+    text += formatted("  {} = {}\n", name, value);
+  }
+  return text;
+}
+
+Result<std::string> without_booth_ticket(const std::string& conf, const std::string& ticket) {
+  std::string text;
+  bool found = false;
+  bool inside = false;
+  for (const BoothLine& line : booth_lines(conf)) {
+    inside = is_of_all_tickets(line.name) ? line.name == "ticket" && line.value == ticket : inside;
+    found = found || inside;
+    if (!inside || line.name.empty()) {
+      text.append(line.text).append("\n");
+    }
+  }
+  return found ? Result<std::string>(text)
+               : fail(Errc::not_found, "booth ticket name '" + ticket + "' does not exist");
+}
+
+BoothSite find_booth_site(const cib::Document& cib, const std::string& conf_path) {
+  const auto is_of_type = [](const pugi::xml_node& node, std::string_view type) {
+    return node.attribute("type").value() == type;
+  };
+  const pugi::xml_node service =
+      section(cib, "resources").find_node([&](const pugi::xml_node& node) {
+        return is_of_type(node, "booth-site") &&
+               nvpair_value(node, "instance_attributes", "config") == conf_path;
+      });
+  BoothSite site{.service = id_of(service), .address_resource = "", .address = ""};
+  const bool is_grouped = service.parent().name() == std::string_view("group");
+  const auto members = primitives_of(is_grouped ? service.parent() : pugi::xml_node());
+  for (const pugi::xml_node& member : members) {
+    if (is_of_type(member, "IPaddr2")) {
+      site.address = nvpair_value(member, "instance_attributes", "ip");
+      site.address_resource = members.size() == 2 ? id_of(member) : "";
+    }
+  }
+  return site;
+}
+
+Procedure send_booth_files(const Words& hosts, const Options& files) {
+  Procedure procedure;
+  for (const auto& [name, content] : files) {
+    procedure.push_back(send_file(hosts, *cluster_file("booth/" + name, content)));
+  }
+  return procedure;
+}
+
+}  // namespace mainstay::command

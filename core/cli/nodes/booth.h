@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+// Booth, which gives each ticket to one site: its configuration as text, and the resources by which
+// a cluster runs it.
+#pragma once
+
+#include <string>
+
+#include "core/base/result.h"
+#include "core/cib/document.h"
+#include "core/cli/nodes/procedure.h"
+
+namespace mainstay::command {
+
+inline constexpr const char* kBoothDirectory = "/etc/booth/";
+
+/// Errors: Errc::invalid_input, it is no plain name of a file in kBoothDirectory.
+Status check_booth_file(const std::string& name);
+
+/// "sites ADDRESS… [arbitrators ADDRESS…]". Errors: they could not vote.
+Result<std::string> new_booth_conf(const std::string& key_path, const Words& words);
+
+/// The file of its key; empty: it has none.
+std::string booth_key_path(const std::string& conf);
+Words booth_tickets(const std::string& conf);
+
+/// "TICKET [NAME=VALUE]…"; `force`: with options that are not known here. All other lines stay.
+Result<std::string> with_booth_ticket(const std::string& conf, const Words& words, bool force);
+Result<std::string> without_booth_ticket(const std::string& conf, const std::string& ticket);
+
+/// What runs Booth with that configuration in a cluster; empty: there is none.
+struct BoothSite {
+  std::string service;
+  std::string address_resource;  ///< where the two are alone in their group
+  std::string address;
+};
+BoothSite find_booth_site(const cib::Document& cib, const std::string& conf_path);
+
+/// Files by their names in kBoothDirectory.
+Procedure send_booth_files(const Words& hosts, const Options& files);
+
+}  // namespace mainstay::command

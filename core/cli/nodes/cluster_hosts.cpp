@@ -1,0 +1,341 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cli/nodes/cluster_hosts.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <iterator>
+#include <optional>
+
+#include "core/api/transport/known_hosts.h"
+#include "core/base/helper_process.h"
+#include "core/base/read_file.h"
+#include "core/base/write_file.h"
+#include "core/cli/context/cib_access.h"
+#include "core/cli/nodes/gates.h"
+#include "core/cli/nodes/this_host.h"
+#include "core/corosync_conf/packaged_conf.h"
+#include "core/ipc/json_fields.h"
+
+namespace mainstay::ctl {
+namespace {
+
+using membership::ConfSection;
+using membership::RemoteCommand;
+using membership::RemoteOutcome;
+
+/// What became of it, as whoever asks several hosts tells it.
+RemoteOutcome outcome_of(const std::string& node, const command::HostOutcome& told) {
+  RemoteOutcome outcome;
+  outcome.host = node;
+  outcome.exit_status = told.exit_status;
+  outcome.output = told.output;
+  outcome.complaints = told.complaints;
+  if (told.exit_status != 0) {
+    const std::string said = last_line(told.complaints);
+    outcome.error = fail(
+        Errc::internal,
+        node + ": " + (said.empty() ? "exit status " + std::to_string(told.exit_status) : said));
+  }
+  return outcome;
+}
+
+std::string read_reason(const Json& json) {
+  return control::text(control::member(json, "error"), "message");
+}
+
+RemoteOutcome outcome_of(const std::string& node, const remote::HostResponse& response) {
+  RemoteOutcome outcome;
+  outcome.host = node;
+  if (response.error) {
+    outcome.error = response.error;
+    return outcome;
+  }
+  const auto told = command::decode_host_outcome(response.body);
+  if (response.status != 200 || !told) {
+    outcome.error = fail(Errc::permission_denied, node + ": " + reason_in(response));
+    return outcome;
+  }
+  return outcome_of(node, *told);
+}
+
+Status write_with_folder(const command::HostFile& file) {
+  const std::filesystem::path folder = std::filesystem::path(file.path).parent_path();
+  std::error_code failure;
+  std::filesystem::create_directories(folder, failure);
+  return failure ? Status(Error{failure, "create folder " + folder.string()})
+                 : write_file(file.path, file.content, file.mode);
+}
+
+/// Of all but files.
+Result<std::string> script_for(const command::HostAction& action) {
+  const auto* const order = std::get_if<command::HostOrder>(&action);
+  return order != nullptr ? command::script_of(*order)
+                          : Result<std::string>(std::get<command::Script>(action));
+}
+
+Result<Running> begin_here(const command::HostAction& action) {
+  const auto script = script_for(action);
+  return script ? start_captured({"sh", "-c", *script}) : Result<Running>(script.error());
+}
+
+command::HostOutcome end_here(Result<Running> running) {
+  if (!running) {
+    return {.exit_status = 1, .complaints = running.error().context};
+  }
+  Ended ended = finish(std::move(*running));
+  return {ended.exit_status, std::move(ended.output), std::move(ended.complaints)};
+}
+
+/// corosync.conf knows the address of a node whose name does not resolve.
+bool leads_here(const std::string& name) {
+  if (const auto conf = configured_cluster()) {
+    for (const membership::ConfNode& node : conf->nodes) {
+      if (node.name == name && !node.address.empty()) {
+        return resolves_here(node.address);
+      }
+    }
+  }
+  return resolves_here(name);
+}
+
+}  // namespace
+
+bool is_this_host(const std::string& node) {
+  return is_own_address(node) || names_host(node, host_name(), leads_here);
+}
+
+Result<std::string> corosync_conf_here() {
+  auto text = read_file(membership::kCorosyncConfPath, membership::kMaxCorosyncConf);
+  if (!text) {
+    return fail(Errc::not_found, "cluster is not configured on this node: " + text.error().context);
+  }
+  return text;
+}
+
+Result<membership::CorosyncConf> configured_cluster() {
+  const auto text = corosync_conf_here();
+  if (!text) {
+    return text.error();
+  }
+  auto conf = membership::parse_corosync_conf(*text);
+  return conf ? conf : within(membership::kCorosyncConfPath, conf.error());
+}
+
+Result<ConfSection> corosync_sections_here() {
+  const auto text = corosync_conf_here();
+  return text ? ConfSection::parse(*text) : text.error();
+}
+
+command::HostFile corosync_conf_file(std::string text) {
+  return {"corosync.conf", membership::kCorosyncConfPath, 0644, std::move(text)};
+}
+
+command::HostFile corosync_conf_file(const ConfSection& conf) {
+  return corosync_conf_file(conf.text());
+}
+
+Words names_of(const membership::CorosyncConf& conf) {
+  Words names;
+  for (const membership::ConfNode& node : conf.nodes) {
+    names.push_back(node.name);
+  }
+  return names;
+}
+
+Words hosts_of_cluster() {
+  const auto conf = configured_cluster();
+  const bool is_alone = !conf || conf->nodes.empty() || membership::is_packaged_example(*conf);
+  return is_alone ? Words{host_name()} : names_of(*conf);
+}
+
+Words those_reached(const Invocation& invocation, Words hosts) {
+  if (invocation.has("skip-offline")) {
+    for (const RemoteOutcome& outcome : do_everywhere(hosts, command::HostOrder{"show-conf"})) {
+      if (outcome.error) {
+        tell("Warning: " + outcome.error->context + "; it is left out, and keeps what it has");
+        std::erase(hosts, outcome.host);
+      }
+    }
+  }
+  return hosts;
+}
+
+Words hosts_for(const Invocation& invocation) {
+  return those_reached(invocation, hosts_of_cluster());
+}
+
+Result<std::string> new_cluster_uuid() {
+  auto uuid = read_file("/proc/sys/kernel/random/uuid", 64);
+  if (uuid) {
+    std::erase_if(*uuid, [](char each) { return each == '-' || each == '\n'; });
+  }
+  return uuid;
+}
+
+std::string reason_in(const remote::HostResponse& response) {
+  return control::decode(response.body, "response", read_reason)
+      .value_or("no mainstay-gate answers");
+}
+
+Result<Way> way_of(const Invocation& invocation) {
+  const std::string said = invocation.value_of("via");
+  if (said.empty()) {
+    return Way::automatic;
+  }
+  return said == "gate"  ? Result<Way>(Way::gate)
+         : said == "ssh" ? Result<Way>(Way::ssh)
+                         : fail(Errc::invalid_input, "--via wants gate or ssh, not '" + said + "'");
+}
+
+command::HostOutcome do_here(const command::HostAction& action) {
+  if (const auto* const file = std::get_if<command::HostFile>(&action)) {
+    const Status written = write_with_folder(*file);
+    return {.exit_status = written ? 0 : 1, .complaints = written ? "" : written.error().context};
+  }
+  return end_here(begin_here(action));
+}
+
+namespace {
+
+RemoteCommand over_ssh(const std::string& node, const command::HostAction& action) {
+  if (const auto* const file = std::get_if<command::HostFile>(&action)) {
+    return membership::remote_file(node, file->path, file->mode, file->content);
+  }
+  const auto script = script_for(action);
+  return {node, {"sh", "-c", script.value_or("false")}, ""};
+}
+
+/// Those whose gate's key is known, and what they are asked.
+std::vector<remote::HostRequest> requests_to_gates(const Words& nodes,
+                                                   const command::HostAction& action, Way way) {
+  const auto known = remote::read_known_hosts(remote::kKnownHostsPath);
+  const auto body = command::encode(action);
+  std::vector<remote::HostRequest> requests;
+  for (const std::string& node : nodes) {
+    if (way != Way::ssh && body && known && !remote::keys_of(*known, node).empty() &&
+        !is_this_host(node)) {
+      requests.push_back(remote::request_to(*known, node, "/api/v1/hosts/self", *body));
+    }
+  }
+  return requests;
+}
+
+std::vector<RemoteOutcome> by_gates(const std::vector<remote::HostRequest>& requests,
+                                    const membership::RemoteOptions& options) {
+  const std::vector<remote::HostResponse> responses = ask_gates(
+      requests,
+      {.connect = std::min<Duration>(options.connect_timeout, remote::HostPatience{}.connect),
+       .all = options.timeout});
+  std::vector<RemoteOutcome> outcomes;
+  for (std::size_t i = 0; i < requests.size(); ++i) {
+    outcomes.push_back(outcome_of(requests[i].host, responses[i]));
+  }
+  return outcomes;
+}
+
+/// 0.2.0 sent these over ssh, and its gate refuses them. Each can be repeated without harm.
+bool is_new_to_gates(const command::HostAction& action) {
+  if (const auto* const file = std::get_if<command::HostFile>(&action)) {
+    return file->label.starts_with("secrets/") || file->label.ends_with("quorum device");
+  }
+  const auto* const order = std::get_if<command::HostOrder>(&action);
+  return order != nullptr &&
+         (order->verb.find("-sbd") != std::string::npos || order->verb.starts_with("qdevice-"));
+}
+
+/// Keeps the gate's error unless ssh succeeds.
+void retry_over_ssh(RemoteOutcome& outcome, const command::HostAction& action,
+                    const membership::RemoteOptions& options) {
+  if (outcome.error && is_new_to_gates(action)) {
+    std::vector<RemoteOutcome> again =
+        membership::run_remote({over_ssh(outcome.host, action)}, options);
+    if (!again.front().error) {
+      outcome = std::move(again.front());
+    }
+  }
+}
+
+/// ssh's own failure says nothing of the other way.
+void explain_ssh(RemoteOutcome& outcome) {
+  constexpr int kFailureOfSsh = 255;
+  if (outcome.exit_status == kFailureOfSsh && outcome.error) {
+    outcome.error->context += "; or let this host manage it: mainstay host auth " + outcome.host;
+  }
+}
+
+}  // namespace
+
+std::vector<RemoteOutcome> do_everywhere(const Words& nodes, const command::HostAction& action,
+                                         const membership::RemoteOptions& options, Way way) {
+  const std::vector<remote::HostRequest> requests = requests_to_gates(nodes, action, way);
+  std::vector<RemoteCommand> commands;
+  for (const std::string& node : nodes) {
+    const bool by_gate = std::any_of(requests.begin(), requests.end(),
+                                     [&](const auto& request) { return request.host == node; });
+    if (!by_gate && !is_this_host(node) && way != Way::gate) {
+      commands.push_back(over_ssh(node, action));
+    }
+  }
+  // This host's own is begun first: it may take as long as the others'.
+  std::optional<Result<Running>> here;
+  if (!std::holds_alternative<command::HostFile>(action) &&
+      std::any_of(nodes.begin(), nodes.end(), is_this_host)) {
+    here = begin_here(action);
+  }
+  std::vector<RemoteOutcome> outcomes = membership::run_remote(commands, options);
+  std::for_each(outcomes.begin(), outcomes.end(), explain_ssh);
+  for (RemoteOutcome& outcome : by_gates(requests, options)) {
+    if (way == Way::automatic) {
+      retry_over_ssh(outcome, action, options);
+    }
+    outcomes.push_back(std::move(outcome));
+  }
+  std::vector<RemoteOutcome> ordered;
+  for (const std::string& node : nodes) {
+    const auto found = std::find_if(outcomes.begin(), outcomes.end(),
+                                    [&](const auto& outcome) { return outcome.host == node; });
+    if (found != outcomes.end()) {
+      ordered.push_back(*found);
+    } else if (!is_this_host(node)) {
+      ordered.emplace_back().error =
+          fail(Errc::not_found,
+               formatted("{0}: its gate is not known here; first: mainstay host auth {0}", node));
+    } else {
+      ordered.push_back(outcome_of(node, here ? end_here(std::move(*here)) : do_here(action)));
+      here.reset();
+    }
+    ordered.back().host = node;
+  }
+  return ordered;
+}
+
+bool all_well(const std::vector<RemoteOutcome>& outcomes, const std::string& what) {
+  bool well = true;
+  for (const RemoteOutcome& outcome : outcomes) {
+    if (outcome.error) {
+      tell("Error: " + what + ": " + outcome.error->context);
+      well = false;
+    }
+  }
+  return well;
+}
+
+int carry_out(const command::Procedure& procedure, Way way) {
+  for (const command::HostStep& step : procedure) {
+    for (const std::string& line : step.announced) {
+      tell(line);
+    }
+    const auto outcomes = do_everywhere(step.hosts, step.action, {}, way);
+    for (const RemoteOutcome& outcome : outcomes) {
+      if (!outcome.error && !step.done.empty()) {
+        tell(outcome.host + ": " + step.done);
+      }
+    }
+    if (!all_well(outcomes, step.failure) && !step.may_fail) {
+      return kFailed;
+    }
+  }
+  return kDone;
+}
+
+}  // namespace mainstay::ctl

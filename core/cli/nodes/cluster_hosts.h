@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+// The hosts of the cluster as a whole: an order or a file for each, here directly and elsewhere by
+// their gates or over ssh, all at the same time.
+#pragma once
+
+#include "core/api/transport/host_request.h"
+#include "core/cli/context/invocation.h"
+#include "core/cli/nodes/ssh.h"
+#include "core/cli/nodes/verbs.h"
+#include "core/corosync_conf/conf_section.h"
+#include "core/corosync_conf/corosync_conf.h"
+
+namespace mainstay::ctl {
+
+/// Whether a node's name, or the address that stands for one, is this host's.
+bool is_this_host(const std::string& node);
+
+/// /etc/corosync/corosync.conf. Errors: there is none; configured_cluster(): it makes no sense.
+Result<std::string> corosync_conf_here();
+Result<membership::CorosyncConf> configured_cluster();
+Result<membership::ConfSection> corosync_sections_here();
+command::HostFile corosync_conf_file(std::string text);
+command::HostFile corosync_conf_file(const membership::ConfSection& conf);
+Words names_of(const membership::CorosyncConf& conf);
+/// Those that corosync.conf names; a host without a cluster is alone.
+Words hosts_of_cluster();
+
+/// The same; with --skip-offline without those that do not answer, which are told.
+Words hosts_for(const Invocation& invocation);
+Words those_reached(const Invocation& invocation, Words hosts);
+
+/// 32 hexadecimal digits.
+Result<std::string> new_cluster_uuid();
+
+/// How other hosts are reached.
+enum class Way {
+  automatic,  ///< by their gates, where those are known (`mainstay host auth`), else over ssh
+  gate,
+  ssh,
+};
+/// --via. Errors: bad words.
+Result<Way> way_of(const Invocation& invocation);
+
+/// Does and tells each step in turn; the program's exit code. Ends at the first step that fails.
+int carry_out(const command::Procedure& procedure, Way way = Way::automatic);
+
+/// Outcomes stand in the order of the nodes.
+std::vector<membership::RemoteOutcome> do_everywhere(const Words& nodes,
+                                                     const command::HostAction& action,
+                                                     const membership::RemoteOptions& options = {},
+                                                     Way way = Way::automatic);
+
+/// Why a gate refuses, in its words.
+std::string reason_in(const remote::HostResponse& response);
+
+/// What an order came to here.
+command::HostOutcome do_here(const command::HostAction& action);
+
+/// Tells what went wrong where; true if nothing did.
+bool all_well(const std::vector<membership::RemoteOutcome>& outcomes, const std::string& what);
+
+}  // namespace mainstay::ctl

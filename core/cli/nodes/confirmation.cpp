@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cli/nodes/confirmation.h"
+
+#include <unistd.h>
+
+#include <iostream>
+
+#include "core/cib/value_kind.h"
+#include "core/cli/nodes/cluster_hosts.h"
+#include "core/membership/quorum_forecast.h"
+
+namespace mainstay::ctl {
+
+bool confirm(const Invocation& invocation, const std::string& consequence) {
+  tell("Warning: " + consequence);
+  const bool is_terminal = ::isatty(STDIN_FILENO) != 0 && ::isatty(STDERR_FILENO) != 0;
+  if (!is_terminal || invocation.force || invocation.has("yes")) {
+    return true;
+  }
+  tell("Are you sure you want to continue? [y/N]");
+  std::string reply;
+  std::getline(std::cin, reply);
+  if (cib::is_one_of(reply, {"y", "Y", "yes"})) {
+    return true;
+  }
+  tell("Error: not confirmed, so nothing was changed. Use --yes to skip this question");
+  return false;
+}
+
+bool confirm_quorum_loss(const Invocation& invocation, const Words& nodes) {
+  // A corosync that hangs must not keep the administrator from stopping it.
+  Words query = {"timeout", "5", libexec_program("mainstay-quorum"), "without"};
+  for (const std::string& node : nodes) {
+    query.push_back(is_this_host(node) ? membership::kLocalNode : node);
+  }
+  const auto ended = run_captured(query);
+  return !ended || ended->exit_status != membership::kExitLosesQuorum ||
+         confirm(invocation, "stopping " + quoted_list(nodes) +
+                                 " causes a loss of quorum: the remaining nodes then follow "
+                                 "no-quorum-policy, which by default stops all resources");
+}
+
+}  // namespace mainstay::ctl

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+// Confirmation of commands that take a cluster out of service.
+#pragma once
+
+#include <string>
+
+#include "core/cli/context/invocation.h"
+
+namespace mainstay::ctl {
+
+/// Prints `consequence` as a warning. On a terminal it then prompts, unless --force or --yes was
+/// given; scripts always proceed. Returns whether to proceed; a refusal has been printed.
+bool confirm(const Invocation& invocation, const std::string& consequence);
+
+/// confirm(), if the local corosync reports that the nodes that remain after `nodes` have stopped
+/// lose quorum. True in every other case, including a local corosync that does not run.
+bool confirm_quorum_loss(const Invocation& invocation, const Words& nodes);
+
+}  // namespace mainstay::ctl

@@ -1,0 +1,147 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cli/nodes/gates.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/api/transport/connections.h"
+#include "core/cli/nodes/cluster_hosts.h"
+
+namespace mainstay::ctl {
+namespace {
+
+using command::GateState;
+using remote::HostRequest;
+using remote::HostResponse;
+
+constexpr std::size_t kLongestResponses = 512UL << 20U;  // reports of 32 hosts
+
+Result<std::string> by_tls_program(Words words, const std::string& input = {}) {
+  words.insert(words.begin(), libexec_program("mainstay-tls"));
+  auto running = start_captured(words, input);
+  if (!running) {
+    return running.error();
+  }
+  Ended ended = finish(std::move(*running), kLongestResponses);
+  const std::string said = last_line(ended.complaints);
+  return ended.exit_status == 0
+             ? Result<std::string>(std::move(ended.output))
+             : fail(Errc::internal, said.empty() ? "mainstay-tls has failed" : said);
+}
+
+Result<std::vector<HostResponse>> responses_to(const std::vector<HostRequest>& requests,
+                                               const remote::HostPatience& patience) {
+  if (requests.empty()) {
+    return std::vector<HostResponse>();
+  }
+  const auto answer = by_tls_program(
+      {"ask", std::to_string(patience.connect.count()), std::to_string(patience.all.count())},
+      remote::encode(requests));
+  auto responses = answer ? remote::decode_responses(*answer) : answer.error();
+  return !responses || responses->size() == requests.size()
+             ? responses
+             : fail(Errc::internal, "mainstay-tls did not answer for each host");
+}
+
+std::vector<HostRequest> questions_to(const Words& hosts, const remote::KnownHosts& known) {
+  const std::string question = command::encode(command::HostOrder{"show-conf"}).value_or("");
+  std::vector<HostRequest> requests;
+  for (const std::string& host : hosts) {
+    requests.push_back(remote::request_to(known, host, "/api/v1/hosts/self", question));
+    if (requests.back().keys.empty()) {
+      requests.back().body.clear();  // whoever answers under that name is asked nothing
+    }
+  }
+  return requests;
+}
+
+GateState gate_state(const std::string& host, bool answers, bool lets_in) {
+  return {host, !answers ? "Offline" : lets_in ? "Online" : "Unable to authenticate"};
+}
+
+}  // namespace
+
+Result<std::string> own_key(const char* file) {
+  return by_tls_program({"key", file});
+}
+
+Status check_certificate(const std::string& pem) {
+  const auto checked = by_tls_program({"check"}, pem);
+  return checked ? Status(Done{}) : checked.error();
+}
+
+std::vector<HostResponse> ask_gates(const std::vector<HostRequest>& requests,
+                                    const remote::HostPatience& patience) {
+  auto responses = responses_to(requests, patience);
+  return responses ? std::move(*responses)
+                   : std::vector(requests.size(), HostResponse{.error = responses.error()});
+}
+
+int forget_gates(const Words& hosts, const Words& cluster) {
+  auto known = remote::read_known_hosts(remote::kKnownHostsPath);
+  if (!known) {
+    return complain(known.error());
+  }
+  const auto is_gone = [&hosts](const remote::KnownHost& each) {
+    return std::ranges::find(hosts, each.name) != hosts.end();
+  };
+  if (std::erase_if(*known, is_gone) == 0) {
+    return kDone;
+  }
+  Words others = cluster;
+  std::erase_if(others, [&known](const std::string& host) {
+    return is_this_host(host) || remote::keys_of(*known, host).empty();
+  });
+  const int told =
+      carry_out({{.announced = {},
+                  .hosts = others,
+                  .action = *command::cluster_file("known hosts", remote::known_hosts_text(*known)),
+                  .failure = "unable to tell the other hosts"}});
+  const Status written = remote::write_known_hosts(remote::kKnownHostsPath, *known);
+  return written ? told : complain(written.error());
+}
+
+void warn_of_corosync_key(const std::string& host) {
+  tell("Warning: with corosync's key " + host +
+       " can still join the cluster, and change all in it. If it is not to be trusted: mainstay "
+       "cluster stop --all, then mainstay cluster authkey corosync, once it is no node any more");
+}
+
+Result<std::vector<GateState>> gate_states(const Words& hosts,
+                                           const remote::HostPatience& patience) {
+  const auto known = remote::read_known_hosts(remote::kKnownHostsPath);
+  const auto responses =
+      known ? responses_to(questions_to(hosts, *known), patience) : known.error();
+  if (!responses) {
+    return responses.error();
+  }
+  std::vector<GateState> states;
+  for (std::size_t i = 0; i < hosts.size(); ++i) {
+    const HostResponse& response = (*responses)[i];
+    states.push_back(gate_state(hosts[i], !response.key.empty(), response.status == 200));
+  }
+  return states;
+}
+
+std::vector<GateState> gate_states_soon(bool thoroughly) {
+  // A host that is off says nothing; one whose gate hangs lets others connect.
+  constexpr remote::HostPatience kHurry{.connect = std::chrono::milliseconds(250),
+                                        .all = std::chrono::milliseconds(750)};
+  const auto known = remote::read_known_hosts(remote::kKnownHostsPath);
+  if (!known || known->empty()) {
+    return {};
+  }
+  if (thoroughly) {
+    return gate_states(hosts_of_cluster(), kHurry).value_or({});
+  }
+  const std::vector<HostRequest> requests = questions_to(hosts_of_cluster(), *known);
+  const auto sockets = remote::connect_to(requests, kHurry.connect);
+  std::vector<GateState> states;
+  for (std::size_t i = 0; i < requests.size(); ++i) {
+    states.push_back(
+        gate_state(requests[i].host, sockets[i].has_value(), !requests[i].keys.empty()));
+  }
+  return states;
+}
+
+}  // namespace mainstay::ctl

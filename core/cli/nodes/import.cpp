@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cli/nodes/import.h"
+
+namespace mainstay::command {
+Procedure take_over(const Words& hosts, const HostFile& cib) {
+  return {{.announced = {},
+           .hosts = hosts,
+           .action = HostOrder{"check-takeover"},
+           .failure = "nothing was changed"},
+          {.announced = {"Pacemaker leaves the resources alone..."},
+           .hosts = {hosts.front()},
+           .action = HostOrder{"calm-pacemaker"},
+           .failure = "Pacemaker does not go into maintenance mode"},
+          {.announced = {"Stopping Pacemaker, whose resources run on..."},
+           .hosts = hosts,
+           .action = HostOrder{"stop-pacemaker"},
+           .failure = "unable to stop Pacemaker"},
+          {.announced = {"Starting mainstay..."},
+           .hosts = hosts,
+           .action = cib,
+           .failure = "unable to write '" + cib.label + "'"},
+          {.announced = {},
+           .hosts = hosts,
+           .action = HostOrder{"start-for-good"},
+           .done = "mainstay has taken over",
+           .failure = "unable to start mainstayd"}};
+}
+
+}  // namespace mainstay::command

@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cli/nodes/journals.h"
+
+#include <sys/socket.h>
+#include <sys/time.h>
+#include <sys/un.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cstring>
+#include <optional>
+#include <sstream>
+#include <string_view>
+
+#include "core/base/helper_process.h"
+#include "core/base/read_file.h"
+#include "core/base/unique_fd.h"
+#include "core/cli/context/from_afar.h"
+#include "core/cli/nodes/cluster_hosts.h"
+#include "core/report/journal/journal.h"
+
+namespace mainstay::ctl {
+
+using membership::RemoteOutcome;
+
+namespace {
+
+constexpr std::string_view kJournalSocket = "/run/mainstay-gate/journals.sock";
+constexpr timeval kJournalPatience{.tv_sec = 20, .tv_usec = 0};
+constexpr std::size_t kLongestPeriod = 4096;
+constexpr std::size_t kMaxJournals = 64UL << 20U;
+
+/// People wait for it: a host that is off must not hold up what the others tell.
+std::vector<RemoteOutcome> ask_hosts_directly(const Words& hosts, const command::HostOrder& order) {
+  return do_everywhere(hosts, order,
+                       {.connect_timeout = std::chrono::seconds(2),
+                        .timeout = std::chrono::seconds(15),
+                        .max_output = kMaxCaptured});
+}
+
+/// Nothing: there is no such service, or not for this user.
+std::optional<std::string> ask_journal_service(const std::string& order) {
+  sockaddr_un address{};
+  address.sun_family = AF_UNIX;
+  std::memcpy(address.sun_path, kJournalSocket.data(), kJournalSocket.size());
+  const UniqueFd socket(::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0));
+  // NOLINTNEXTLINE(cppcoreguidelines-pro-type-reinterpret-cast): the socket API's own idiom.
+  const auto* const where = reinterpret_cast<const sockaddr*>(&address);
+  if (!socket || ::connect(socket.get(), where, sizeof address) != 0 ||
+      ::setsockopt(socket.get(), SOL_SOCKET, SO_RCVTIMEO, &kJournalPatience,
+                   sizeof kJournalPatience) != 0 ||
+      ::send(socket.get(), order.data(), order.size(), MSG_NOSIGNAL) !=
+          static_cast<ssize_t>(order.size()) ||
+      ::shutdown(socket.get(), SHUT_WR) != 0) {
+    return std::nullopt;
+  }
+  std::string answer;
+  std::array<char, 65536> piece{};
+  while (answer.size() < kMaxJournals) {
+    const ssize_t got = ::recv(socket.get(), piece.data(), piece.size(), 0);
+    if (got <= 0) {
+      break;
+    }
+    answer.append(piece.data(), static_cast<std::size_t>(got));
+  }
+  if (answer.size() >= kMaxJournals) {
+    tell(
+        "Warning: the journals are too large together, so some nodes are left out. Choose a "
+        "shorter period with --since and --until");
+  }
+  return answer.empty() ? std::nullopt : std::optional(answer);
+}
+
+/// Lines of serve_journals().
+std::vector<RemoteOutcome> outcomes_in(const std::string& answer) {
+  std::vector<RemoteOutcome> outcomes;
+  std::istringstream lines(answer);
+  for (std::string line; std::getline(lines, line);) {
+    const std::size_t space = std::min(line.find(' '), line.size());
+    const auto outcome = command::decode_host_outcome(std::string_view(line).substr(space));
+    if (outcome) {
+      outcomes.push_back(
+          {.host = line.substr(0, space),
+           .error = outcome->complaints.empty()
+                        ? std::nullopt
+                        : std::optional(fail(Errc::unavailable, outcome->complaints)),
+           .output = outcome->output,
+           .complaints = {}});
+    }
+  }
+  return outcomes;
+}
+
+std::vector<RemoteOutcome> outcomes_of(const command::HostOrder& order) {
+  const bool is_root = ::geteuid() == 0;
+  const auto answer =
+      is_root ? std::nullopt : ask_journal_service(command::encode(order).value_or(""));
+  if (answer) {
+    return outcomes_in(*answer);
+  }
+  // At a terminal, a user's own ssh may lead to the others.
+  return ask_hosts_directly(is_root || !is_from_afar() ? hosts_of_cluster() : Words{host_name()},
+                            order);
+}
+
+}  // namespace
+
+std::map<std::string, std::string> journals_of_cluster(const command::HostOrder& order) {
+  std::map<std::string, std::string> journals;
+  for (RemoteOutcome& outcome : outcomes_of(order)) {
+    if (outcome.error) {
+      tell("Warning: " + outcome.error->context);
+    }
+    if (const std::string cut = command::note_truncation(outcome.host, outcome.output);
+        !cut.empty()) {
+      tell("Warning: " + cut);
+    }
+    if (!outcome.error || !outcome.output.empty()) {
+      journals[outcome.host] = std::move(outcome.output);
+    }
+  }
+  return journals;
+}
+
+int serve_journals(const Invocation& /*invocation*/) {
+  const auto text = read_file("-", kLongestPeriod);
+  const auto action =
+      text ? command::decode_host_action(*text) : Result<command::HostAction>(text.error());
+  const auto* const order = action ? std::get_if<command::HostOrder>(&*action) : nullptr;
+  if (order == nullptr || (order->verb != "journal" && order->verb != "audit")) {
+    return complain(action ? fail(Errc::permission_denied, "only journals are shown here")
+                           : action.error());
+  }
+  for (const RemoteOutcome& outcome : ask_hosts_directly(hosts_of_cluster(), *order)) {
+    print(outcome.host + " " +
+          command::encode(command::HostOutcome{0, outcome.output,
+                                               outcome.error ? outcome.error->context : ""}) +
+          "\n");
+  }
+  return kDone;
+}
+
+}  // namespace mainstay::ctl

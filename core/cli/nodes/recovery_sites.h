@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+// `dr`: two clusters that know of each other, so that each shows the status of both.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "core/base/result.h"
+#include "core/cli/nodes/procedure.h"
+
+namespace mainstay::command {
+
+inline constexpr const char* kRecoverySitesPath = "/var/lib/mainstay/disaster-recovery";
+
+struct Site {
+  std::string role;  ///< "Primary" or "Recovery"
+  Words hosts;
+};
+/// As a host of `local` has them.
+struct Sites {
+  Site local;
+  Site remote;
+};
+
+/// Of the file. Errors: Errc::corrupt.
+Result<Sites> parse_sites(std::string_view text);
+/// `dr config`.
+std::string sites_text(const Sites& sites);
+
+/// Errors: Errc::invalid_input, a host is of both.
+Result<Procedure> introduce_sites(const Words& primary, const Words& recovery);
+Procedure forget_sites(const Words& hosts);
+
+}  // namespace mainstay::command

@@ -1,0 +1,219 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cli/nodes/sbd.h"
+
+#include <algorithm>
+#include <array>
+#include <cctype>
+#include <map>
+#include <sstream>
+#include <string_view>
+
+#include "core/base/format.h"
+
+namespace mainstay::command {
+namespace {
+
+/// Debian has it in one place, others in the other.
+constexpr std::string_view kFile =
+    "file=/etc/default/sbd; [ ! -e /etc/sysconfig/sbd ] || file=/etc/sysconfig/sbd; ";
+
+constexpr std::array<std::string_view, 4> kOptions = {"SBD_DELAY_START", "SBD_STARTMODE",
+                                                      "SBD_TIMEOUT_ACTION", "SBD_WATCHDOG_TIMEOUT"};
+
+/// systemd and sh read the file, each in its way.
+bool is_plain(std::string_view value) {
+  return !value.empty() && std::ranges::all_of(value, [](unsigned char c) {
+    return std::isalnum(c) != 0 ||
+           std::string_view("/._:,+=@-").find(static_cast<char>(c)) != std::string_view::npos;
+  });
+}
+
+/// What one host or all are given, by host; "": all that have none of their own.
+using Paths = std::map<std::string, Words>;
+
+Words paths_for(const Paths& paths, const std::string& host) {
+  const auto own = paths.find(host);
+  const auto found = own == paths.end() ? paths.find("") : own;
+  return found == paths.end() ? Words() : found->second;
+}
+
+/// sbd with an unusable disk would keep the cluster from starting.
+std::string disk_checks(std::string_view disks) {
+  std::string script;
+  while (!disks.empty()) {
+    script += formatted(
+        "sbd -d '{0}' dump >/dev/null 2>&1 || {{ echo '{0} is not an sbd device; create it with: "
+        "mainstay stonith sbd device setup' >&2; exit 1; }}; ",
+        take_until(disks, ';'));
+  }
+  return script;
+}
+
+Script enabling_script(const Options& settings) {
+  std::string names;
+  std::string lines;
+  for (const auto& [name, value] : settings) {
+    names += (names.empty() ? "" : "|") + name;
+    lines += formatted(" '{}=\"{}\"'", name, value);
+  }
+  return formatted(
+      "command -v sbd >/dev/null || {{ echo 'the package sbd is not installed' >&2; exit 1; }}; "
+      "{}{}{{ grep -vE '^({})=' \"$file\" 2>/dev/null; printf '%s\\n'{}; }} >\"$file.new\" && "
+      "mv \"$file.new\" \"$file\" && systemctl enable --quiet sbd",
+      disk_checks(settings.at("SBD_DEVICE")), kFile, names, lines);
+}
+
+struct SbdWishes {
+  Paths devices;
+  Paths watchdogs;
+  Options common;
+};
+
+Result<SbdWishes> read_wishes(const Words& hosts, const Words& words) {
+  Paths devices;
+  Paths watchdogs;
+  Options common = {{"SBD_PACEMAKER", "no"}, {"SBD_SYNC_RESOURCE_STARTUP", "no"}};
+  for (const std::string& word : words) {
+    const auto option = split_option(word);
+    if (!option) {
+      return option.error();
+    }
+    const auto& [name, value] = *option;
+    if (!is_plain(value)) {
+      return fail(Errc::invalid_input, formatted("sbd cannot read '{}'", word));
+    }
+    if (name == "device" || name == "watchdog") {
+      const std::size_t at = value.rfind('@');
+      const std::string host = at == std::string::npos ? "" : value.substr(at + 1);
+      if (!host.empty() && std::ranges::find(hosts, host) == hosts.end()) {
+        return fail(Errc::not_found, formatted("'{}' is no host of the cluster", host));
+      }
+      (name == "device" ? devices : watchdogs)[host].push_back(value.substr(0, at));
+    } else if (std::ranges::find(kOptions, name) != kOptions.end()) {
+      common[name] = value;
+    } else {
+      return fail(
+          Errc::invalid_input,
+          formatted("invalid sbd option '{}', allowed options are: 'device', {}, 'watchdog'", name,
+                    quoted_list(Words(kOptions.begin(), kOptions.end()))));
+    }
+  }
+  return SbdWishes{devices, watchdogs, common};
+}
+
+HostStep needs_a_start() {
+  return {.announced = {"Warning: Cluster restart is required in order to apply these changes."},
+          .hosts = {}};
+}
+
+}  // namespace
+
+Result<Procedure> enable_sbd(const Words& hosts, const Words& words) {
+  const auto wanted = read_wishes(hosts, words);
+  if (!wanted) {
+    return wanted.error();
+  }
+  const auto& [devices, watchdogs, common] = *wanted;
+  std::map<std::string, Words> orders;
+  for (const std::string& host : hosts) {
+    const Words disks = paths_for(devices, host);
+    const Words own_watchdog = paths_for(watchdogs, host);
+    if (disks.empty()) {
+      return fail(
+          Errc::unsupported,
+          formatted("no device for {}: sbd without a shared disk needs Pacemaker; 'watchdog' "
+                    "in /etc/mainstay/mainstay.conf does its job",
+                    host));
+    }
+    if (disks.size() > 3 || own_watchdog.size() > 1) {
+      return fail(Errc::invalid_input, host + " may have three devices and one watchdog");
+    }
+    Options settings = common;
+    settings["SBD_DEVICE"] = join(disks, ";");
+    if (!own_watchdog.empty()) {
+      settings["SBD_WATCHDOG_DEV"] = own_watchdog.front();
+    }
+    std::string lines;
+    for (const auto& [name, value] : settings) {
+      lines += formatted("{}={}\n", name, value);
+    }
+    orders[lines].push_back(host);
+  }
+  Procedure procedure;
+  for (const auto& [lines, those] : orders) {
+    procedure.push_back({.announced = {},
+                         .hosts = those,
+                         .action = HostOrder{"enable-sbd", {lines}},
+                         .done = "sbd enabled",
+                         .failure = "unable to enable sbd"});
+  }
+  procedure.push_back(needs_a_start());
+  return procedure;
+}
+
+Options sbd_settings_in(const std::string& text) {
+  Options settings;
+  std::istringstream lines(text);
+  for (std::string line; std::getline(lines, line);) {
+    std::erase(line, '"');
+    const auto option = split_option(line);
+    if (option && !line.starts_with('#')) {
+      settings.insert_or_assign(option->first, option->second);
+    }
+  }
+  return settings;
+}
+
+Result<Procedure> join_sbd(const std::string& host, const std::string& settings, Words words) {
+  const auto lacks = [&words](std::string_view name) {
+    return std::ranges::none_of(words,
+                                [&](const std::string& word) { return word.starts_with(name); });
+  };
+  const bool lacks_devices = lacks("device=");
+  for (const auto& [name, value] : sbd_settings_in(settings)) {
+    if (std::ranges::find(kOptions, name) != kOptions.end() && !value.empty()) {
+      words.push_back(formatted("{}={}", name, value));
+    }
+    for (std::string_view rest = value; name == "SBD_DEVICE" && lacks_devices && !rest.empty();) {
+      words.push_back(formatted("device={}", take_until(rest, ';')));
+    }
+  }
+  auto procedure = enable_sbd({host}, words);
+  if (procedure) {
+    procedure->pop_back();  // the others need no start
+  }
+  return procedure;
+}
+
+Procedure disable_sbd(const Words& hosts) {
+  return {{.announced = {},
+           .hosts = hosts,
+           .action = HostOrder{"disable-sbd"},
+           .done = "sbd disabled",
+           .failure = "unable to disable sbd"},
+          needs_a_start()};
+}
+
+Script sbd_enabling(const std::string& lines) {
+  const Options settings = sbd_settings_in(lines);
+  const auto is_safe = [](const auto& setting) {
+    std::string paths = setting.second;
+    std::erase(paths, ';');
+    return setting.first.starts_with("SBD_") && is_plain(setting.first) && is_plain(paths);
+  };
+  return settings.contains("SBD_DEVICE") && std::ranges::all_of(settings, is_safe)
+             ? enabling_script(settings)
+             : "echo 'these are not valid settings for sbd' >&2; exit 1";
+}
+
+Script sbd_state() {
+  return "say() { \"$@\" >/dev/null 2>&1 && echo YES || echo ' NO'; }; "
+         "echo \"$(say command -v sbd) | $(say systemctl is-enabled sbd) | "
+         "$(say systemctl is-active sbd)\"";
+}
+
+Script sbd_settings() {
+  return std::string(kFile) + "cat \"$file\"";
+}
+
+}  // namespace mainstay::command

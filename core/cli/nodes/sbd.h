@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+// sbd, by which hosts that see one disk switch each other off: its settings on each host. It reads
+// them when it starts, with corosync.
+#pragma once
+
+#include "core/base/result.h"
+#include "core/cli/nodes/procedure.h"
+
+namespace mainstay::command {
+
+/// "device=PATH[@HOST]… [watchdog=PATH[@HOST]]… [SBD_NAME=VALUE]…". Errors: a host without a disk,
+/// one that is not of the cluster, settings that sbd does not have or cannot read.
+Result<Procedure> enable_sbd(const Words& hosts, const Words& words);
+/// For a new host: the `settings` of one that is there, with its disks unless the words name
+/// others.
+Result<Procedure> join_sbd(const std::string& host, const std::string& settings, Words words);
+Procedure disable_sbd(const Words& hosts);
+
+/// The scripts of the verbs (verbs.h). `lines` are NAME=VALUE, and may come from another host: the
+/// script only fails unless all are plain settings of sbd.
+Script sbd_enabling(const std::string& lines);
+/// Prints "YES |  NO |  NO": installed, enabled, running.
+Script sbd_state();
+/// Prints the file.
+Script sbd_settings();
+/// NAME=VALUE of that file, without quotes.
+Options sbd_settings_in(const std::string& text);
+
+}  // namespace mainstay::command

@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cli/nodes/secrets.h"
+
+#include <filesystem>
+
+#include "core/base/read_file.h"
+#include "core/cib/digest.h"
+#include "core/cli/nodes/cluster_hosts.h"
+#include "core/executor/scripts.h"
+
+namespace mainstay::ctl {
+namespace {
+
+constexpr std::size_t kLongest = 65'536;
+constexpr const char* kDigestEnding = ".sign";  // Pacemaker's tools look for it
+
+std::string path_of(const std::string& resource, const std::string& parameter) {
+  return executor::ScriptPlaces{}.secrets_directory() + "/" + resource + "/" + parameter;
+}
+
+std::string without_line_end(std::string text) {
+  if (text.ends_with('\n')) {
+    text.pop_back();
+  }
+  return text;
+}
+
+}  // namespace
+
+command::Procedure write_secret(const std::string& resource, const std::string& parameter,
+                                const std::string& value) {
+  const std::string path = path_of(resource, parameter);
+  const std::string label = "secrets/" + resource + "/" + parameter;
+  const Words hosts = hosts_of_cluster();
+  const std::string failure = "unable to write the secret";
+  const bool is_wiped = value.empty();
+  return {{.announced = {},
+           .hosts = hosts,
+           .action = command::HostFile{label, path, 0600, is_wiped ? "" : value + "\n"},
+           .failure = failure},
+          {.announced = {},
+           .hosts = hosts,
+           .action = command::HostFile{label + kDigestEnding, path + kDigestEnding, 0600,
+                                       is_wiped ? "" : cib::md5_hex(value) + "\n"},
+           .failure = failure}};
+}
+
+Result<std::string> read_secret(const std::string& resource, const std::string& parameter) {
+  const std::string path = path_of(resource, parameter);
+  const auto value = read_file(path, kLongest);
+  if (!value || value->empty()) {
+    return fail(Errc::not_found, "there is no secret " + parameter + " of " + resource);
+  }
+  std::string secret = without_line_end(*value);
+  const auto digest = read_file(path + kDigestEnding, kLongest);
+  if (!digest || without_line_end(*digest) != cib::md5_hex(secret)) {
+    return fail(Errc::corrupt, path + " is not what was written");
+  }
+  return secret;
+}
+
+std::vector<std::pair<std::string, std::string>> known_secrets() {
+  std::vector<std::pair<std::string, std::string>> known;
+  std::error_code ignored;
+  for (const auto& entry : std::filesystem::recursive_directory_iterator(
+           executor::ScriptPlaces{}.secrets_directory(), ignored)) {
+    const std::filesystem::path& path = entry.path();
+    if (entry.is_regular_file(ignored) && path.extension() != kDigestEnding &&
+        entry.file_size(ignored) > 0) {
+      known.emplace_back(path.parent_path().filename(), path.filename());
+    }
+  }
+  return known;
+}
+
+}  // namespace mainstay::ctl

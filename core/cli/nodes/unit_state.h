@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+// How systemd's units are, by what lies in files: to start systemctl costs more than all the rest
+// of `status`.
+#pragma once
+
+#include <filesystem>
+#include <optional>
+#include <string>
+
+#include "core/report/status/status_view.h"
+
+namespace mainstay::ctl {
+
+/// Nothing where files do not tell, as of a unit that does not run: systemctl knows more. `unit`:
+/// "corosync"; it can be enabled. `root`: of the file system.
+std::optional<command::DaemonState> state_of_running_unit(const std::string& unit,
+                                                          const std::filesystem::path& root = "/");
+
+}  // namespace mainstay::ctl

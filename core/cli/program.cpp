@@ -1,0 +1,252 @@
+// SPDX-License-Identifier: Apache-2.0
+// The command line: made of the commands as values, read, and carried out.
+#include <algorithm>
+#include <iterator>
+#include <span>
+#include <string_view>
+
+#include "core/base/check.h"
+#include "core/base/command_line.h"
+#include "core/base/format.h"
+#include "core/cib/value_kind.h"
+#include "core/cli/commands/bodies.h"
+#include "core/cli/commands/commands.h"
+#include "core/cli/context/from_afar.h"
+#include "core/cli/context/planned.h"
+
+namespace mainstay::ctl {
+namespace {
+
+using command::Command;
+using command::Switch;
+
+/// What was chosen, and with what.
+struct Choice {
+  Invocation invocation;
+  const Command* command = nullptr;
+  std::string path;  ///< "resource create"
+};
+
+/// In front of a word, it keeps the library from taking that for an option.
+constexpr char kShield = '\x1f';
+
+/// "-10" and "-INFINITY" are scores here, never options.
+std::string protect_score(const std::string& argument) {
+  const bool is_score =
+      argument.size() > 1 && argument[0] == '-' && cib::fits(cib::ValueKind::count, argument);
+  return is_score ? kShield + argument : argument;
+}
+
+void uncover(std::string& word) {
+  if (word.starts_with(kShield)) {
+    word.erase(0, 1);
+  }
+}
+
+/// As with pcs, the file may be named anywhere on the command line.
+void add_cib_file(Grammar grammar, Invocation& invocation) {
+  grammar.add_option("-f", invocation.cib_file, "Work on this CIB file instead of the cluster");
+}
+
+/// "xml-file" of "-x,--xml-file".
+std::string key_of(std::string_view names) {
+  const std::string_view last = names.substr(names.rfind(',') + 1);
+  return std::string(last.substr(last.find_first_not_of('-')));
+}
+
+void add_switches(Grammar grammar, Invocation& invocation, const Command& command) {
+  for (const Switch& one : command.switches) {
+    const auto keep = [&invocation, key = key_of(one.names)](const std::string& value) {
+      invocation.switches[key] = value;
+    };
+    if (one.kind == Switch::Kind::flag) {
+      grammar.add_flag(
+          one.names, [keep] { keep("true"); }, one.text);
+    } else {
+      const OptionRule rule = grammar.add_option(one.names, keep, one.text);
+      if (one.kind == Switch::Kind::required_value) {
+        rule.required();
+      }
+    }
+  }
+}
+
+/// What may follow a command, a line for each of its verbs.
+std::string words_of(const Command& command) {
+  std::string text = command.words;
+  for (const Command& verb : command.verbs) {
+    text += formatted("\n| {} {}", join(command::names_of(verb), ", "), verb.words);
+  }
+  return text;
+}
+
+/// The words that are still to be read.
+using Rest = std::span<const std::string>;
+
+void add(Grammar parent, Choice& choice, const Command& command, const std::string& above,
+         Rest rest);
+
+/// The one that the next word calls, else all: to build all of them takes longer than most run.
+void add_some(Grammar parent, Choice& choice, std::span<const Command> all,
+              const std::string& above, Rest rest) {
+  static const Words unknown = {""};  // whichever is chosen then has all its commands
+  const auto named = std::ranges::find_if(all, [&](const Command& command) {
+    return !rest.empty() && command::is_called(command, rest.front());
+  });
+  for (const Command& each : named == all.end() ? all : std::span(named, 1)) {
+    add(parent, choice, each, above, named == all.end() ? Rest(unknown) : rest.subspan(1));
+  }
+}
+
+void add(Grammar parent, Choice& choice, const Command& command, const std::string& above,
+         Rest rest) {
+  const std::string path = above + command::names_of(command).front();
+  const auto choose = [&choice, &command, path] {
+    choice.command = &command;
+    choice.path = path;
+  };
+  const bool can_run = command.run != nullptr || find_body(path) != nullptr;
+  if (!command.commands.empty()) {
+    const auto fill = [&choice, &command, path, rest, can_run](Grammar group) {
+      add_cib_file(group, choice.invocation);
+      add_switches(group, choice.invocation, command);
+      if (!can_run || !rest.empty()) {
+        add_some(group, choice, command.commands, path + " ", rest);
+      }
+    };
+    parent.add_group(command.names, command.text, fill,
+                     can_run ? std::function<void()>(choose) : nullptr);
+    return;
+  }
+  MAINSTAY_CHECK(can_run);
+  const Grammar added = parent.add_command(command.names, command.text, choose);
+  if (command.unlisted) {
+    added.leave_out_of_help();
+  }
+  if (const std::string words = words_of(command); !words.empty()) {
+    added.add_words(choice.invocation.words, words.c_str());
+  }
+  add_cib_file(added, choice.invocation);
+  added.add_flag("--force", choice.invocation.force, "Override checks and errors");
+  add_switches(added, choice.invocation, command);
+  if (command.can_wait) {
+    added.add_flag("--wait{3600}", choice.invocation.wait,
+                   "Wait for the cluster to settle, at most N seconds (3600)");
+  }
+}
+
+/// Without "-f FILE" and the like, which stand in front.
+Rest command_in(const Words& arguments) {
+  Rest rest = arguments;
+  while (rest.size() > 1 && rest.front().starts_with('-')) {
+    const bool is_whole = rest.front().find('=') != std::string::npos || rest.front() == "--plan";
+    rest = rest.subspan(is_whole ? 1 : 2);
+  }
+  return rest;
+}
+
+/// "resource defaults", said with "set create", is "resource defaults set create".
+void choose_verbs(Choice& choice) {
+  const Words said = choice.invocation.words;
+  choice.command = &command::choose_verb(*choice.command, choice.invocation.words);
+  const auto chosen = said.size() - choice.invocation.words.size();
+  for (std::size_t i = 0; i < chosen; ++i) {
+    choice.path += " " + said[i];
+  }
+}
+
+/// Said before anything is done.
+std::string wait_complaint(const Invocation& invocation) {
+  if (invocation.wait.empty()) {
+    return {};
+  }
+  if (!invocation.cib_file.empty()) {
+    return "Only one of '--wait', '-f' can be used";
+  }
+  return cib::is_plain_duration(invocation.wait)
+             ? ""
+             : "'" + invocation.wait + "' is not a valid number of seconds to wait";
+}
+
+/// For commands that need more than values.
+int run_body(const Choice& choice) {
+  const Body body = find_body(choice.path);
+  if (body == nullptr) {
+    return print_usage_error(choice.path + " wants " + choice.command->words);
+  }
+  if (is_only_planned(choice.invocation) && !can_be_planned(choice.path)) {
+    return complain(fail(Errc::unsupported, "'" + choice.path + "' cannot be planned"));
+  }
+  return body(choice.invocation);
+}
+
+int run(const Choice& choice) {
+  const Invocation& invocation = choice.invocation;
+  if (is_from_afar() && !may_come_from_afar(*choice.command, choice.path, invocation)) {
+    return complain(
+        fail(Errc::permission_denied,
+             "'" + choice.path + "' is for who is at a host: it works on files or hosts"));
+  }
+  if (const auto end = look_for_repetition(invocation)) {
+    return *end;
+  }
+  if (choice.command->run == nullptr) {
+    return run_body(choice);
+  }
+  const auto snapshot =
+      choice.command->needs_cib ? invocation.cib().load() : command::Snapshot{.cib = {}};
+  // Words that make no sense are named first, whether or not there is a cluster.
+  const auto answer =
+      choice.command->run(snapshot ? *snapshot : command::Snapshot{.cib = {}}, invocation);
+  if (!answer && is_usage_error(answer.error())) {
+    return print_usage_error(answer.error().context);
+  }
+  if (!snapshot || !answer) {
+    return complain(snapshot ? answer.error() : snapshot.error());
+  }
+  if (const auto* const text = std::get_if<std::string>(&*answer)) {
+    print(*text);
+    return kDone;
+  }
+  MAINSTAY_CHECK(choice.command->needs_cib);  // A change is conditional on the CIB that was read.
+  return carry_out(
+      invocation, *snapshot,
+      command::builder_for(*choice.command, invocation, *snapshot, std::get<CibChange>(*answer)));
+}
+
+}  // namespace
+
+int run_command_line(int argc, char** argv) {
+  const CommandLine command_line("mainstay", "Configures, runs and shows a mainstay cluster.");
+  const Grammar app = command_line.grammar();
+  Choice choice;
+  command_line.require_command();
+  command_line.set_version(MAINSTAY_VERSION);
+  add_cib_file(app, choice.invocation);
+  app.add_option("--socket", choice.invocation.socket, "Control socket of mainstayd")
+      .from_environment("MAINSTAY_SOCKET");
+  add_conditions(app, choice.invocation);
+  Words arguments = command::in_todays_words({argv + std::min(argc, 1), argv + argc});
+  std::transform(arguments.begin(), arguments.end(), arguments.begin(), protect_score);
+  if (arguments != Words{"--version"}) {
+    add_some(app, choice, command::commands(), "", command_in(arguments));
+  }
+  if (const auto stop = command_line.read(arguments)) {
+    if (stop->served) {
+      return kDone;
+    }
+    print_to(stderr, "Error: {}\n\n{}", stop->fault, stop->help);
+    return kBadUsage;
+  }
+  if (choice.command == nullptr) {
+    return kBadUsage;
+  }
+  std::for_each(choice.invocation.words.begin(), choice.invocation.words.end(), uncover);
+  choose_verbs(choice);
+  if (const std::string wrong = wait_complaint(choice.invocation); !wrong.empty()) {
+    return print_usage_error(wrong);
+  }
+  return run(choice);
+}
+
+}  // namespace mainstay::ctl

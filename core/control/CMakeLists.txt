@@ -1,2 +1,0 @@
-# SPDX-License-Identifier: Apache-2.0
-mainstay_library(control SOURCES fencing_json.cpp reply.cpp request.cpp DEPENDS mainstay_base mainstay_model mainstay_cib)

@@ -1,0 +1,380 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/corosync_conf/conf_nodes.h"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <string_view>
+#include <utility>
+
+#include "core/base/format.h"
+#include "core/corosync_conf/conf_profile.h"
+#include "core/corosync_conf/corosync_conf.h"
+#include "core/corosync_conf/corosync_options.h"
+
+namespace mainstay::membership {
+namespace {
+
+constexpr int kMostLinks = 8;
+
+constexpr std::array<std::string_view, 7> kLink = {
+    "link_priority", "mcastport",  "ping_interval", "ping_precision",
+    "ping_timeout",  "pong_count", "transport"};
+
+std::string link_key(std::string_view option) {
+  return option == "mcastport" ? "mcastport" : formatted("knet_{}", option);
+}
+
+std::string address_key(int link) {
+  return formatted("ring{}_addr", link);
+}
+
+std::string name_of(const ConfSection& node) {
+  const std::string name = node.value_of("name");
+  return name.empty() ? node.value_of("ring0_addr") : name;
+}
+
+template <class Conf>
+auto nodes_of(Conf& conf) {
+  decltype(conf.sections("node")) nodes;
+  for (auto* list : conf.sections("nodelist")) {
+    const auto more = list->sections("node");
+    nodes.insert(nodes.end(), more.begin(), more.end());
+  }
+  return nodes;
+}
+
+/// Null if there is none.
+ConfSection* node_called(ConfSection& conf, const std::string& name) {
+  const auto nodes = nodes_of(conf);
+  const auto found = std::find_if(nodes.begin(), nodes.end(),
+                                  [&](const ConfSection* each) { return name_of(*each) == name; });
+  return found == nodes.end() ? nullptr : *found;
+}
+
+Error no_nodelist() {
+  return fail(Errc::unsupported,
+              "corosync.conf has no nodelist: corosync finds its hosts by multicast. A host that "
+              "gets the same corosync.conf and authkey is in the cluster");
+}
+
+/// Of totem, for the link; null if there is none.
+template <class Conf>
+Conf* interface_of(Conf& conf, int link) {
+  for (auto* totem : conf.sections("totem")) {
+    for (auto* each : totem->sections("interface")) {
+      const std::string number = each->value_of("linknumber");
+      if ((number.empty() ? "0" : number) == std::to_string(link)) {
+        return each;
+      }
+    }
+  }
+  return nullptr;
+}
+
+Result<int> link_number(const std::string& word) {
+  int number = 0;
+  const auto [end, failure] = std::from_chars(word.data(), word.data() + word.size(), number);
+  return failure == std::errc() && end == word.data() + word.size() && number >= 0 &&
+                 number < kMostLinks
+             ? Result<int>(number)
+             : fail(Errc::invalid_input, "'" + word + "' is no link number, use 0 to 7");
+}
+
+Status check_links(const ConfSection& conf) {
+  std::string transport;
+  for (const ConfSection* totem : conf.sections("totem")) {
+    transport = totem->value_of("transport");
+  }
+  return transport.empty() || transport == "knet"
+             ? Status(Done{})
+             : fail(Errc::unsupported, "Cluster is using " + transport +
+                                           " transport which does not support more than one link");
+}
+
+/// Who else has the address, at any link; `given` are about to be there.
+std::string other_owner(const ConfSection& conf, int link, const Options& given,
+                        const std::string& node, const std::string& address) {
+  for (const auto& [owner, taken] : given) {
+    if (taken == address && owner != node) {
+      return owner;
+    }
+  }
+  for (const int other : links_of(conf)) {
+    for (const auto& [owner, taken] : addresses_at(conf, other)) {
+      const bool is_replaced = other == link && given.contains(owner);
+      if (taken == address && !is_replaced) {
+        return owner;
+      }
+    }
+  }
+  return {};
+}
+
+/// All or none.
+Status put_addresses(ConfSection& conf, int link, const Options& addresses) {
+  for (const auto& [name, address] : addresses) {
+    if (node_called(conf, name) == nullptr) {
+      return fail(Errc::not_found, "Node '" + name + "' does not appear to exist in configuration");
+    }
+    if (Status fits = check_node({.id = 1, .name = name, .address = address}); !fits) {
+      return fits;
+    }
+    if (const std::string owner = other_owner(conf, link, addresses, name, address);
+        !owner.empty()) {
+      return fail(Errc::already_exists,
+                  formatted("address '{}' is already used by node '{}'", address, owner));
+    }
+  }
+  std::vector<std::pair<ConfSection*, std::string>> changes;  // a node may go by its address
+  for (const auto& [name, address] : addresses) {
+    changes.emplace_back(node_called(conf, name), address);
+  }
+  for (const auto& [node, address] : changes) {
+    node->set(address_key(link), address);
+  }
+  return Done{};
+}
+
+void put_link_options(ConfSection& conf, int link, const Options& options) {
+  if (options.empty()) {
+    return;
+  }
+  ConfSection* interface = interface_of(conf, link);
+  if (interface == nullptr) {
+    interface = &conf.section("totem").add_section("interface");
+    interface->set("linknumber", std::to_string(link));
+  }
+  for (const auto& [name, value] : options) {
+    interface->set(link_key(name), value);
+  }
+}
+
+struct LinkWords {
+  Options addresses;
+  Options options;
+};
+
+/// `with_number`: "linknumber" is an option, too.
+Result<LinkWords> link_words(const Words& words, bool with_number) {
+  LinkWords read;
+  for (const KeywordWords& part : by_keyword(words, {"options"})) {
+    if (part.keyword.empty()) {
+      const auto addresses = parse_options(part.words);
+      if (!addresses) {
+        return addresses.error();
+      }
+      read.addresses = *addresses;
+      continue;
+    }
+    std::vector<std::string_view> known(kLink.begin(), kLink.end());
+    if (with_number) {
+      known.insert(known.begin() + 1, "linknumber");
+    }
+    const auto options = known_options(part.words, "link", known);
+    if (!options) {
+      return options.error();
+    }
+    read.options = *options;
+  }
+  return read;
+}
+
+}  // namespace
+
+std::vector<int> links_of(const ConfSection& conf) {
+  std::vector<int> links;
+  for (int link = 0; link < kMostLinks; ++link) {
+    if (!addresses_at(conf, link).empty()) {
+      links.push_back(link);
+    }
+  }
+  return links;
+}
+
+Options addresses_at(const ConfSection& conf, int link) {
+  Options addresses;
+  for (const ConfSection* node : nodes_of(conf)) {
+    const std::string address = node->value_of(address_key(link));
+    if (!address.empty()) {
+      addresses[name_of(*node)] = address;
+    }
+  }
+  return addresses;
+}
+
+Options link_options(const ConfSection& conf, int link) {
+  Options options;
+  const ConfSection* const interface = interface_of(conf, link);
+  for (const std::string_view name : kLink) {
+    const std::string value = interface == nullptr ? "" : interface->value_of(link_key(name));
+    if (!value.empty()) {
+      options[std::string(name)] = value;
+    }
+  }
+  return options;
+}
+
+Status add_link(ConfSection& conf, const Words& words) {
+  if (Status fits = check_links(conf); !fits) {
+    return fits;
+  }
+  auto link = link_words(words, true);
+  if (!link) {
+    return link.error();
+  }
+  const std::vector<int> used = links_of(conf);
+  const auto is_used = [&](int number) {
+    return std::find(used.begin(), used.end(), number) != used.end();
+  };
+  int number = 0;
+  if (const auto given = link->options.extract("linknumber")) {
+    const auto read = link_number(given.mapped());
+    if (!read) {
+      return read.error();
+    }
+    number = *read;
+  } else {
+    while (is_used(number)) {
+      ++number;
+    }
+  }
+  if (number >= kMostLinks || is_used(number)) {
+    return number < kMostLinks
+               ? fail(Errc::already_exists, formatted("Cannot add link '{}': it exists", number))
+               : fail(Errc::limit_exceeded, "a cluster has at most 8 links");
+  }
+  for (const ConfSection* node : nodes_of(std::as_const(conf))) {
+    if (!link->addresses.contains(name_of(*node))) {
+      return fail(Errc::invalid_input,
+                  "No address specified for node '" + name_of(*node) + "'; write NODE=ADDRESS");
+    }
+  }
+  if (Status put = put_addresses(conf, number, link->addresses); !put) {
+    return put;
+  }
+  put_link_options(conf, number, link->options);
+  return Done{};
+}
+
+Status update_link(ConfSection& conf, const std::string& link, const Words& words) {
+  const auto number = link_number(link);
+  const auto changes = link_words(words, false);
+  if (!number || !changes) {
+    return number ? changes.error() : number.error();
+  }
+  if (addresses_at(conf, *number).empty()) {
+    return fail(Errc::not_found, "Link '" + link + "' does not exist");
+  }
+  if (Status put = put_addresses(conf, *number, changes->addresses); !put) {
+    return put;
+  }
+  put_link_options(conf, *number, changes->options);
+  return Done{};
+}
+
+Status remove_links(ConfSection& conf, const Words& links) {
+  if (Status fits = check_links(conf); !fits) {
+    return fits;
+  }
+  for (const std::string& link : links) {
+    const auto number = link_number(link);
+    if (!number) {
+      return number.error();
+    }
+    if (addresses_at(conf, *number).empty()) {
+      return fail(Errc::not_found, "Cannot remove non-existent link '" + link + "'");
+    }
+    if (*number == 0) {
+      return fail(Errc::unsupported,
+                  "link 0 stays: hosts are known by their addresses there. Give it others by "
+                  "cluster link update 0 NODE=ADDRESS…");
+    }
+    for (ConfSection* node : nodes_of(conf)) {
+      node->set(address_key(*number), "");
+    }
+    if (const ConfSection* const interface = interface_of(conf, *number)) {
+      for (ConfSection* totem : conf.sections("totem")) {
+        totem->remove(*interface);
+      }
+    }
+  }
+  return Done{};
+}
+
+Status add_node(ConfSection& conf, const std::string& name, const Words& addresses) {
+  const auto known = parse_corosync_conf(conf.text());
+  if (!known) {
+    return known.error();
+  }
+  if (known->nodes.empty()) {
+    return no_nodelist();
+  }
+  if (const std::size_t links = links_of(conf).size(); links != addresses.size()) {
+    return fail(Errc::invalid_input,
+                formatted("the cluster has {} links, and {} addresses were given for {}; give one "
+                          "for each link as addr=ADDRESS",
+                          links, addresses.size(), name));
+  }
+  std::uint32_t id = 1;
+  for (const ConfNode& node : known->nodes) {
+    id = std::max(id, node.id + 1);
+    if (node.name == name) {
+      return fail(Errc::already_exists, "node '" + name + "' is in the cluster already");
+    }
+  }
+  for (const std::string& address : addresses) {
+    if (Status fits = check_node({.id = id, .name = name, .address = address}); !fits) {
+      return fits;
+    }
+    if (const std::string owner = other_owner(conf, 0, {}, name, address); !owner.empty()) {
+      return fail(Errc::already_exists,
+                  formatted("address {} belongs to node '{}'", address, owner));
+    }
+  }
+  ConfSection& node = conf.sections("nodelist").front()->add_section("node");
+  for (std::size_t link = 0; link < addresses.size(); ++link) {
+    node.set(address_key(static_cast<int>(link)), addresses[link]);
+  }
+  node.set("name", name);
+  node.set("nodeid", std::to_string(id));
+  settle_two_node(conf);
+  settle_consensus(conf);
+  return Done{};
+}
+
+Status remove_nodes(ConfSection& conf, const Words& names) {
+  if (nodes_of(conf).empty()) {
+    return no_nodelist();
+  }
+  for (const std::string& name : names) {
+    const ConfSection* const node = node_called(conf, name);
+    if (node == nullptr) {
+      return fail(Errc::not_found, "Node '" + name + "' does not appear to exist in configuration");
+    }
+    for (ConfSection* list : conf.sections("nodelist")) {
+      list->remove(*node);
+    }
+  }
+  if (nodes_of(conf).empty()) {
+    return fail(
+        Errc::invalid_input,
+        "No nodes would be left in the cluster; to destroy it use 'mainstay cluster destroy "
+        "--all'");
+  }
+  settle_two_node(conf);
+  return Done{};
+}
+
+void settle_two_node(ConfSection& conf) {
+  if (conf.sections("quorum").empty()) {
+    return;
+  }
+  ConfSection& quorum = conf.section("quorum");
+  const std::string tie_breaker = quorum.value_of("auto_tie_breaker");
+  const bool alone = nodes_of(conf).size() == 2 && quorum.sections("device").empty() &&
+                     (tie_breaker.empty() || tie_breaker == "0");
+  quorum.set("two_node", alone ? "1" : "");
+}
+
+}  // namespace mainstay::membership

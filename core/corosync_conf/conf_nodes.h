@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+// The nodes of a corosync.conf, and the links between them.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "core/corosync_conf/conf_section.h"
+
+namespace mainstay::membership {
+
+/// A node more, which gets an id of its own. Errors: its name or an address is taken; the nodes
+/// have another number of addresses; Errc::unsupported without a nodelist.
+Status add_node(ConfSection& conf, const std::string& name, const Words& addresses);
+/// Errors: there is no such node, or would be none.
+Status remove_nodes(ConfSection& conf, const Words& names);
+
+/// The links that nodes have addresses for, by their number, and the nodes' addresses there.
+std::vector<int> links_of(const ConfSection& conf);
+Options addresses_at(const ConfSection& conf, int link);
+Options link_options(const ConfSection& conf, int link);
+
+/// `words`: "NODE=ADDRESS… [options NAME=VALUE…]". Errors: a node without an address or that is not
+/// there, an address that is taken, an unknown option.
+Status add_link(ConfSection& conf, const Words& words);
+Status update_link(ConfSection& conf, const std::string& link, const Words& words);
+Status remove_links(ConfSection& conf, const Words& links);
+
+/// After a change of nodes or quorum: two nodes alone must get on without each other; a device, or
+/// a tie breaker, decides for them.
+void settle_two_node(ConfSection& conf);
+
+}  // namespace mainstay::membership

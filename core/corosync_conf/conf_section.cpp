@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/corosync_conf/conf_section.h"
+
+#include <algorithm>
+
+#include "core/corosync_conf/corosync_conf.h"
+#include "core/corosync_conf/corosync_conf_line.h"
+
+namespace mainstay::membership {
+
+Result<ConfSection> ConfSection::parse(std::string_view text) {
+  if (const auto fits = parse_corosync_conf(text); !fits) {
+    return fits.error();
+  }
+  ConfSection root;
+  std::vector<ConfSection*> open{&root};
+  while (!text.empty()) {
+    const std::string line(take_until(text, '\n'));
+    const auto read = read_conf_line(line);
+    if (!read) {
+      return read.error();
+    }
+    if (read->kind == ConfLine::Kind::closes) {
+      open.back()->end_ = line;
+      open.pop_back();
+      continue;
+    }
+    Entry& entry = open.back()->entries_.emplace_back(
+        Entry{.line = line, .name = std::string(read->name), .value = std::string(read->value)});
+    if (read->kind == ConfLine::Kind::opens) {
+      entry.inner.emplace_back().depth_ = open.size();
+      open.push_back(&entry.inner.front());
+    }
+  }
+  return root;
+}
+
+std::string ConfSection::text() const {
+  std::string text;
+  for (const Entry& entry : entries_) {
+    text += entry.line + "\n";
+    for (const ConfSection& inner : entry.inner) {
+      text += inner.text() + inner.end_ + "\n";
+    }
+  }
+  return text;
+}
+
+std::string ConfSection::ending() const {
+  return (entries_.empty() ? end_ : entries_.front().line).ends_with('\r') ? "\r" : "";
+}
+
+Options ConfSection::settings() const {
+  Options settings;
+  for (const Entry& entry : entries_) {
+    if (entry.inner.empty() && !entry.name.empty()) {
+      settings[entry.name] = entry.value;
+    }
+  }
+  return settings;
+}
+
+std::string ConfSection::value_of(const std::string& name) const {
+  const Options all = settings();
+  const auto found = all.find(name);
+  return found == all.end() ? std::string() : found->second;
+}
+
+void ConfSection::set(const std::string& name, const std::string& value) {
+  const auto is_meant = [&](const Entry& entry) {
+    return entry.inner.empty() && entry.name == name;
+  };
+  const Entry written{
+      .line = indent() + name + ": " + value + ending(), .name = name, .value = value};
+  const auto first = std::find_if(entries_.begin(), entries_.end(), is_meant);
+  if (first == entries_.end()) {
+    if (!value.empty()) {
+      // Behind its own settings, before the sections in it.
+      const auto place = std::find_if(entries_.begin(), entries_.end(),
+                                      [](const Entry& entry) { return !entry.inner.empty(); });
+      entries_.insert(place, written);
+    }
+    return;
+  }
+  const auto rest = value.empty() ? first : first + 1;
+  if (!value.empty()) {
+    *first = written;
+  }
+  entries_.erase(std::remove_if(rest, entries_.end(), is_meant), entries_.end());
+}
+
+std::vector<const ConfSection*> ConfSection::sections(std::string_view name) const {
+  std::vector<const ConfSection*> found;
+  for (const Entry& entry : entries_) {
+    if (!entry.inner.empty() && entry.name == name) {
+      found.push_back(&entry.inner.front());
+    }
+  }
+  return found;
+}
+
+std::vector<ConfSection*> ConfSection::sections(std::string_view name) {
+  std::vector<ConfSection*> found;
+  for (Entry& entry : entries_) {
+    if (!entry.inner.empty() && entry.name == name) {
+      found.push_back(&entry.inner.front());
+    }
+  }
+  return found;
+}
+
+ConfSection& ConfSection::section(const std::string& name) {
+  const auto known = sections(name);
+  return known.empty() ? add_section(name) : *known.back();
+}
+
+ConfSection& ConfSection::add_section(const std::string& name) {
+  const std::string end = ending();
+  Entry& entry = entries_.emplace_back(Entry{.line = indent() + name + " {" + end, .name = name});
+  ConfSection& added = entry.inner.emplace_back();
+  added.depth_ = depth_ + 1;
+  added.end_ = indent() + "}" + end;
+  return added;
+}
+
+void ConfSection::remove_sections(std::string_view name) {
+  std::erase_if(entries_,
+                [&](const Entry& entry) { return !entry.inner.empty() && entry.name == name; });
+}
+
+void ConfSection::remove(const ConfSection& inner) {
+  std::erase_if(entries_, [&](const Entry& entry) {
+    return !entry.inner.empty() && &entry.inner.front() == &inner;
+  });
+}
+
+}  // namespace mainstay::membership

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/corosync_conf/corosync_conf_line.h"
+
+#include "core/base/format.h"
+
+namespace mainstay::membership {
+namespace {
+
+constexpr std::size_t kLongestLine = 510;  // bytes, without its end
+constexpr std::string_view kBlanks = " \t";
+
+std::string_view trim(std::string_view text, std::string_view behind = kBlanks) {
+  const std::size_t first = text.find_first_not_of(kBlanks);
+  if (first == std::string_view::npos) {
+    return {};
+  }
+  const std::size_t last = text.find_last_not_of(behind);
+  return last == std::string_view::npos || last < first ? std::string_view()
+                                                        : text.substr(first, last - first + 1);
+}
+
+/// The name of a section or a key: corosync drops colons and braces behind it, as in "nodelist: {".
+std::string_view name_in(std::string_view text) {
+  return trim(text, " \t:{");
+}
+
+Result<ConfLine> opening(std::string_view name, std::string_view behind) {
+  if (name.empty()) {
+    return fail(Errc::invalid_input, "there is no name before '{'");
+  }
+  if (!behind.empty()) {
+    return fail(Errc::invalid_input,
+                formatted("'{}' stands behind '{{'; write it on a line of its own", behind));
+  }
+  return ConfLine{.kind = ConfLine::Kind::opens, .name = name};
+}
+
+}  // namespace
+
+Result<ConfLine> read_conf_line(std::string_view line) {
+  if (line.size() > kLongestLine) {
+    return fail(Errc::invalid_input, formatted("the line is longer than the {} characters that "
+                                               "corosync reads",
+                                               kLongestLine));
+  }
+  line = trim(line.ends_with('\r') ? line.substr(0, line.size() - 1) : line);
+  if (line.empty() || line.front() == '#') {
+    return ConfLine{};
+  }
+  if (const std::size_t brace = line.find('{'); brace != std::string_view::npos) {
+    return opening(name_in(line.substr(0, brace)), trim(line.substr(brace + 1)));
+  }
+  if (const std::size_t colon = line.find(':'); colon != std::string_view::npos) {
+    const std::string_view name = name_in(line.substr(0, colon));
+    if (name.empty()) {
+      return fail(Errc::invalid_input, "there is no name before ':'");
+    }
+    return ConfLine{
+        .kind = ConfLine::Kind::sets, .name = name, .value = trim(line.substr(colon + 1))};
+  }
+  if (line == "}") {
+    return ConfLine{.kind = ConfLine::Kind::closes};
+  }
+  return fail(
+      Errc::invalid_input,
+      line.find('}') != std::string_view::npos
+          ? formatted("'{}' has more than the '}}' that closes a section", line)
+          : formatted("'{}' neither opens nor closes a section nor is a 'key: value'", line));
+}
+
+}  // namespace mainstay::membership

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+// Runs alert agents beside the loop: nothing waits for them, and none outlives its time.
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <list>
+#include <string>
+#include <utility>
+
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/posix/stream_descriptor.hpp>
+
+#include "core/base/result.h"
+#include "core/base/while_alive.h"
+#include "core/daemon/alerts/calls.h"
+
+namespace mainstay::alerts {
+
+/// Threading: reactor only. Destroying it starts nothing more; what runs ends by itself, within its
+/// time.
+class AlertAgents {
+ public:
+  static constexpr std::size_t kMostRunning = 32;
+  static constexpr std::size_t kMostWaiting = 1000;
+
+  /// `starter`: mainstay-alert.
+  AlertAgents(boost::asio::io_context& io, std::string starter)
+      : io_(io), starter_(std::move(starter)) {}
+
+  /// At once, or when there is a place. Of more than kMostWaiting the oldest are dropped.
+  void call(Call call);
+
+  /// How many have been.
+  std::uint64_t dropped() const { return dropped_; }
+
+ private:
+  struct Running {
+    Running(boost::asio::io_context& io, Call made) : call(std::move(made)), exited(io) {}
+    Call call;
+    pid_t pid = 0;
+    boost::asio::posix::stream_descriptor exited;
+  };
+
+  void start_waiting();
+  Status start(Running& running);
+  void on_exit(std::list<Running>::iterator running);
+
+  boost::asio::io_context& io_;
+  std::string starter_;
+  std::deque<Call> waiting_;
+  std::list<Running> running_;
+  std::uint64_t dropped_ = 0;
+  WhileAlive while_alive_;
+};
+
+}  // namespace mainstay::alerts

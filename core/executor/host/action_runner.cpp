@@ -1,0 +1,232 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/executor/host/action_runner.h"
+
+#include <chrono>
+#include <utility>
+
+#include "core/agent/fence_call.h"
+#include "core/base/log.h"
+#include "core/executor/host/parameter_kinds.h"
+#include "ocf-compat/fence_agent.h"
+#include "ocf-compat/init_script.h"
+
+namespace mainstay::agenthost {
+namespace {
+
+/// Within what the daemon waits for a script beyond its action's timeout.
+constexpr std::chrono::milliseconds kDescriptionTimeout{1'000};
+
+/// Route has the script's "reload", which only starts: by that the old route would stay. A plugin
+/// that can take up new values has "reload-agent".
+model::ParameterKinds kinds_of(const agent::AgentInfo& plugin) {
+  model::ParameterKinds kinds = parameter_kinds(plugin);
+  if (!agent::has_action(plugin, "reload-agent")) {
+    kinds.restart.reset();
+  }
+  return kinds;
+}
+
+agent::AgentCall call_of(executor::RunFrame&& frame, const std::string& state_directory) {
+  agent::AgentCall call;
+  call.action = std::move(frame.action);
+  call.resource = std::move(frame.resource);
+  call.standard = std::move(frame.standard);
+  call.provider = std::move(frame.provider);
+  call.type = std::move(frame.type);
+  call.parameters = std::move(frame.parameters);
+  call.meta = std::move(frame.meta);
+  call.timeout = frame.timeout;
+  call.interval = frame.interval;
+  call.deadline = std::chrono::steady_clock::now() + frame.timeout;
+  call.state_directory = state_directory;
+  return call;
+}
+
+agent::LogSink log_for(const agent::AgentCall& call) {
+  return [&call](agent::LogSeverity severity, const std::string& line) {
+    log(static_cast<LogLevel>(severity), line.substr(0, 4096),
+        {{"resource", call.resource}, {"action", call.action}});
+  };
+}
+
+executor::EndedFrame ended(std::uint64_t id, agent::ActionResult result) {
+  executor::EndedFrame frame;
+  frame.id = id;
+  frame.reason = std::move(result.reason);
+  if (result.code == agent::OcfExitCode::declined) {
+    frame.ending = executor::Ending::declined;
+  } else {
+    frame.exit_code = static_cast<std::int32_t>(result.code);
+  }
+  // A plugin's answer is data of a stranger.
+  if (frame.exit_code < 0 || frame.exit_code > 255) {
+    frame.reason = "the agent returned " + std::to_string(frame.exit_code) +
+                   ", which is no exit code of OCF's";
+    frame.exit_code = static_cast<std::int32_t>(agent::OcfExitCode::err_generic);
+  }
+  return frame;
+}
+
+/// The resource is inactive: its agent object has nothing left to know.
+bool is_over(const agent::AgentCall& call, agent::OcfExitCode code) {
+  return (call.action == "stop" && code == agent::OcfExitCode::success) ||
+         (call.action == "monitor" && code == agent::OcfExitCode::not_running);
+}
+
+/// A plugin switches and reports the power; all other actions are the script's.
+agent::ActionResult run_fence_plugin(agent::PluginInstance& plugin, const agent::AgentCall& call,
+                                     const agent::AgentInfo& info) {
+  if (call.action == "list") {  // Only the script's metadata shows whether it has targets to list.
+    return agent::ActionResult::decline("the plugin does not run the action list");
+  }
+  if (auto result = agent::result_without_agent(call, info)) {
+    return std::move(*result);
+  }
+  agent::AgentCall own = call;
+  own.action = agent::renamed_fence_action(call, info);
+  const bool is_native = own.action == "off" || own.action == "on" || own.action == "status" ||
+                         own.action == "monitor";
+  if (!is_native || own.action != agent::fence_action(call, info)) {
+    return agent::ActionResult::decline("the plugin does not run the action " + own.action);
+  }
+  agent::ActionResult result = plugin.run(own, log_for(own), {});
+  const bool is_off = result.code == agent::OcfExitCode::not_running;
+  if (own.action == "status" && (is_off || result.code == agent::OcfExitCode::success)) {
+    return agent::result_of_status(call, is_off);
+  }
+  return result;
+}
+
+}  // namespace
+
+NativeRunner::NativeRunner(PluginLibrary library, std::string state_directory,
+                           Watches::Tell changed, agent::AttributeSink attributes)
+    : library_(std::move(library)),
+      kinds_(kinds_of(agent::describe(library_.table()))),
+      state_directory_(std::move(state_directory)),
+      attributes_(std::move(attributes)),
+      watches_(std::move(changed)) {}
+
+executor::EndedFrame NativeRunner::run(executor::RunFrame&& frame,
+                                       const std::function<void(int)>&) {
+  const std::uint64_t id = frame.id;
+  const agent::AgentCall call = call_of(std::move(frame), state_directory_);
+  const std::shared_ptr<agent::PluginInstance> agent = instance(call.resource);
+  if (call.standard == "stonith") {
+    forget(call.resource);
+    return ended(id, run_fence_plugin(*agent, call, agent::describe(library_.table())));
+  }
+  const agent::LogSink log = log_for(call);
+  // Before the monitor looks: what changes between the two must not be missed.
+  const bool watched =
+      call.action == "monitor" && !call.is_probe() && watches_.keep(call, agent, log);
+  agent::ActionResult result = agent->run(call, log, attributes_);
+  if (is_over(call, result.code)) {
+    forget(call.resource);
+  }
+  executor::EndedFrame answer = ended(id, std::move(result));
+  answer.watched = watched;
+  if (call.interval.count() == 0 && shows_parameters(call.standard, call.action)) {
+    answer.kinds = kinds_;
+  }
+  return answer;
+}
+
+void NativeRunner::unwatch(const std::string& resource) {
+  watches_.end(resource);
+}
+
+std::shared_ptr<agent::PluginInstance> NativeRunner::instance(const std::string& key) {
+  const std::lock_guard lock(mutex_);
+  std::shared_ptr<agent::PluginInstance>& found = instances_[key];
+  if (!found) {
+    found = std::make_shared<agent::PluginInstance>(library_.table());
+  }
+  return found;
+}
+
+void NativeRunner::forget(const std::string& key) {
+  const std::lock_guard lock(mutex_);
+  instances_.erase(key);
+}
+
+ShellRunner::ShellRunner(ocf::Installation installation, std::string state_directory)
+    : installation_(std::move(installation)), state_directory_(std::move(state_directory)) {}
+
+executor::EndedFrame ShellRunner::run(executor::RunFrame&& frame,
+                                      const std::function<void(int)>& on_group) {
+  const std::uint64_t id = frame.id;
+  agent::AgentCall call = call_of(std::move(frame), state_directory_);
+  Description description;
+  if (call.interval.count() == 0 && shows_parameters(call.standard, call.action)) {
+    description = description_of(ocf::script_path(installation_, call.provider, call.type), [&] {
+      return ocf::describe_script(installation_, call.provider, call.type, kDescriptionTimeout);
+    });
+  }
+  if (description && call.action == "reload-agent" &&
+      !agent::has_action(*description, call.action)) {
+    call.action = "reload";  // as it was called before OCF 1.1
+  }
+  const ocf::ShellOutcome outcome =
+      call.standard == "stonith" ? fence(call, on_group)
+      : call.standard == "lsb"
+          ? ocf::run_init_script(call, installation_, on_group, log_for(call))
+          : ocf::run_shell_action(call, installation_, on_group, log_for(call));
+  executor::EndedFrame answer = ended(id, outcome.result);
+  if (outcome.timed_out) {
+    answer.ending = executor::Ending::timed_out;
+  }
+  if (description) {
+    answer.kinds = parameter_kinds(*description);
+  }
+  return answer;
+}
+
+ocf::ShellOutcome ShellRunner::fence(const agent::AgentCall& call,
+                                     const std::function<void(int)>& on_group) {
+  // An overloaded host must still fence, so the metadata may use the action's whole timeout.
+  const auto begin = std::chrono::steady_clock::now();
+  const Description described = description_of(
+      ocf::fence_agent_path(installation_, call.type),
+      [&] { return ocf::describe_fence_agent(installation_, call.type, call.timeout); });
+  if (!described) {
+    return {false, agent::ActionResult::failed("the metadata of agent stonith:" + call.type +
+                                               " could not be read")};
+  }
+  agent::AgentCall rest = call;
+  rest.timeout -= std::chrono::duration_cast<std::chrono::milliseconds>(
+      std::chrono::steady_clock::now() - begin);
+  return ocf::run_fence_agent(rest, *described, installation_, on_group, log_for(call));
+}
+
+ShellRunner::Description ShellRunner::description_of(
+    const std::string& path, const std::function<Result<agent::AgentInfo>()>& read) {
+  std::error_code failure;
+  const auto changed = std::filesystem::last_write_time(path, failure);
+  if (failure) {
+    return nullptr;
+  }
+  std::promise<Description> promise;
+  std::shared_future<Description> known;
+  bool is_ours = false;
+  {
+    const std::lock_guard lock(mutex_);
+    Known& entry = known_[path];
+    is_ours = !entry.description.valid() || entry.changed != changed;
+    if (is_ours) {
+      entry = {changed, promise.get_future().share()};
+    }
+    known = entry.description;
+  }
+  if (is_ours) {
+    auto info = read();
+    if (!info) {  // it may have been in a hurry
+      const std::lock_guard lock(mutex_);
+      known_.erase(path);
+    }
+    promise.set_value(info ? std::make_shared<const agent::AgentInfo>(std::move(*info)) : nullptr);
+  }
+  return known.get();
+}
+
+}  // namespace mainstay::agenthost

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/executor/host/parameter_kinds.h"
+
+#include <algorithm>
+#include <array>
+
+namespace mainstay::agenthost {
+namespace {
+
+void add(std::string& list, const std::string& name) {
+  list += list.empty() ? " " + name + " " : name + " ";
+}
+
+template <std::size_t N>
+bool is_one_of(const std::array<std::string_view, N>& words, std::string_view word) {
+  return std::find(words.begin(), words.end(), word) != words.end();
+}
+
+}  // namespace
+
+bool shows_parameters(std::string_view standard, std::string_view action) {
+  constexpr std::array<std::string_view, 7> kActions = {
+      "start", "monitor", "promote", "reload", "reload-agent", "migrate_to", "migrate_from"};
+  return standard == "ocf" && is_one_of(kActions, action);
+}
+
+model::ParameterKinds parameter_kinds(const agent::AgentInfo& info) {
+  constexpr std::array<std::string_view, 3> kSecrets = {"password", "passwd", "user"};
+  const bool reloads = agent::has_action(info, "reload-agent");
+  model::ParameterKinds kinds;
+  if (reloads || agent::has_action(info, "reload")) {
+    kinds.restart.emplace();
+  }
+  for (const agent::ParameterInfo& parameter : info.parameters) {
+    if (kinds.restart && (reloads ? !parameter.reloadable : parameter.unique)) {
+      add(*kinds.restart, parameter.name);
+    }
+    if (is_one_of(kSecrets, parameter.name)) {
+      add(kinds.secret, parameter.name);
+    }
+  }
+  return kinds;
+}
+
+}  // namespace mainstay::agenthost

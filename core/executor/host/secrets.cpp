@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/executor/host/secrets.h"
+
+#include <string_view>
+#include <utility>
+
+#include "core/base/read_file.h"
+#include "core/base/secrets.h"
+
+namespace mainstay::agenthost {
+namespace {
+
+constexpr std::string_view kElsewhere = "lrm://";
+constexpr std::size_t kLongestSecret = 4'096;
+
+/// A device that fences runs under another name than its resource's, which its meta attributes say.
+std::string owner_of(const executor::RunFrame& frame) {
+  const auto device = frame.meta.find("fence_device");
+  return device == frame.meta.end() || frame.standard != "stonith"
+             ? frame.resource.substr(0, frame.resource.find(':'))
+             : device->second;
+}
+
+/// Both names are text of the configuration, and root reads the file.
+Result<std::string> read_secret_file(const std::string& directory, const std::string& owner,
+                                     const std::string& name) {
+  if (!is_secret_file_name(owner) || !is_secret_file_name(name)) {
+    return fail(Errc::invalid_input, "'" + owner + "/" + name + "' is not a valid secret name");
+  }
+  return read_file(directory + "/" + owner + "/" + name, kLongestSecret);
+}
+
+}  // namespace
+
+executor::EndedFrame SecretsRunner::run(executor::RunFrame&& frame,
+                                        const std::function<void(int)>& on_group) {
+  for (auto& [name, value] : frame.parameters) {
+    if (value != kElsewhere) {
+      continue;
+    }
+    Result<std::string> secret = read_secret_file(directory_, owner_of(frame), name);
+    if (secret) {
+      secret->erase(secret->find_last_not_of(" \t\r\n") + 1);
+      value = std::move(*secret);
+    } else if (frame.action != "stop") {
+      executor::EndedFrame ended;
+      ended.id = frame.id;
+      ended.exit_code = static_cast<std::int32_t>(agent::OcfExitCode::err_configured);
+      ended.reason = "this node does not have the secret " + name + ": " + secret.error().context;
+      return ended;
+    }
+  }
+  return runner_.run(std::move(frame), on_group);
+}
+
+}  // namespace mainstay::agenthost

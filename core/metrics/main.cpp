@@ -1,0 +1,166 @@
+// SPDX-License-Identifier: Apache-2.0
+// mainstay-metrics: standard input and output are one HTTP connection. What the cluster says is
+// gathered first, with root's rights; what comes from the network is read without any.
+#include <fcntl.h>
+#include <grp.h>
+#include <poll.h>
+#include <unistd.h>
+
+#include <array>
+#include <chrono>
+#include <cstdlib>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include <boost/beast/http/empty_body.hpp>
+#include <boost/beast/http/parser.hpp>
+
+#include "core/base/clock.h"
+#include "core/base/format.h"
+#include "core/base/helper_process.h"
+#include "core/ipc/daemon_client.h"
+#include "core/metrics/families.h"
+#include "core/report/status/mon_view.h"
+#include "core/report/status/status_view.h"
+
+namespace mainstay::ctl {
+namespace {
+
+namespace http = boost::beast::http;
+using Clock = std::chrono::steady_clock;
+
+constexpr Duration kDaemonPatience{5'000};
+constexpr const char* kCorosyncPatience = "3";  // seconds
+constexpr std::chrono::seconds kRequestPatience{10};
+constexpr std::uint32_t kMostHeader = 8192;
+constexpr unsigned kNobody = 65534;
+
+Status add_cluster(metrics::Exposition& to) {
+  const char* given = std::getenv("MAINSTAY_SOCKET");  // NOLINT(concurrency-mt-unsafe)
+  auto daemon = DaemonClient::connect(given == nullptr ? control::kDefaultSocket : given);
+  if (!daemon) {
+    return daemon.error();
+  }
+  const auto status = daemon->call(control::QueryStatus{}, kDaemonPatience);
+  const auto times = status ? daemon->call(control::QueryTimes{}, kDaemonPatience) : status;
+  const auto counters = times ? daemon->call(control::QueryCounters{}, kDaemonPatience) : times;
+  if (!counters) {
+    return counters.error();
+  }
+  const auto cib = cib::Document::parse(status->cib, "the cluster's CIB");
+  if (!cib || !status->status) {
+    return cib ? fail(Errc::corrupt, "no status") : cib.error();
+  }
+  const auto view = command::make_status_view(*cib, *status->status, local_now());
+  if (!view) {
+    return view.error();
+  }
+  metrics::add_mainstay(to, view->cluster, times->times);
+  to.append(counters->detail);
+  return metrics::add_pacemaker(to, command::crm::mon_legacy_xml(*view, {}), *cib);
+}
+
+Status add_corosync(metrics::Exposition& to) {
+  auto quorum = start_captured({"timeout", kCorosyncPatience, "corosync-quorumtool", "-s"});
+  auto links = start_captured({"timeout", kCorosyncPatience, "corosync-cfgtool", "-s"});
+  const Ended of_quorum = quorum ? finish(std::move(*quorum)) : Ended{};
+  const Ended of_links = links ? finish(std::move(*links)) : Ended{};
+  return metrics::add_corosync(to, of_quorum.output, of_links.output);
+}
+
+std::string gather() {
+  metrics::Exposition out;
+  const auto collect = [&out](const char* name, Status (*add)(metrics::Exposition&)) {
+    const Clock::time_point begin = Clock::now();
+    const Status done = add(out);
+    if (!done && done.error().code != make_error_code(Errc::unavailable)) {
+      print_to(stderr, "mainstay-metrics: {}: {}\n", name, done.error().context);
+    }
+    return metrics::Collector{name, done.has_value(),
+                              std::chrono::duration<double>(Clock::now() - begin).count()};
+  };
+  // The last two are there as the exporter has them on a host without SBD and DRBD.
+  metrics::add_collectors(
+      out,
+      {collect("pacemaker", add_cluster), collect("corosync", add_corosync), {"drbd"}, {"sbd"}});
+  return out.text();
+}
+
+/// For good.
+bool give_up_rights() {
+  return ::geteuid() != 0 ||
+         (::setgroups(0, nullptr) == 0 && ::setgid(kNobody) == 0 && ::setuid(kNobody) == 0);
+}
+
+struct Answer {
+  const char* status;
+  std::string body;
+  const char* type = "text/plain; charset=utf-8";
+};
+
+/// Nothing: the other end is gone, or too slow.
+std::optional<Answer> refusal_of_request() {
+  http::request_parser<http::empty_body> parser;
+  parser.header_limit(kMostHeader);
+  const Clock::time_point end = Clock::now() + kRequestPatience;
+  std::string text;
+  while (!parser.is_header_done()) {
+    const auto left = std::chrono::duration_cast<std::chrono::milliseconds>(end - Clock::now());
+    pollfd input{STDIN_FILENO, POLLIN, 0};
+    if (left.count() <= 0 || ::poll(&input, 1, static_cast<int>(left.count())) <= 0) {
+      return Answer{"408 Request Timeout", "no request within 10 seconds\n"};
+    }
+    std::array<char, 4096> block{};
+    const ssize_t size = ::read(STDIN_FILENO, block.data(), block.size());
+    if (size <= 0) {
+      return Answer{"400 Bad Request", "the request ends too early\n"};
+    }
+    text.append(block.data(), static_cast<std::size_t>(size));
+    boost::system::error_code error;
+    const std::size_t used = parser.put(boost::asio::buffer(text), error);
+    if (error && error != http::error::need_more) {
+      return error == http::error::header_limit
+                 ? Answer{"431 Request Header Fields Too Large", "at most 8192 bytes\n"}
+                 : Answer{"400 Bad Request", "this is not HTTP\n"};
+    }
+    text.erase(0, used);
+  }
+  if (parser.get().method() != http::verb::get) {
+    return Answer{"405 Method Not Allowed", "only GET is understood\n"};
+  }
+  const std::string_view target(parser.get().target().data(), parser.get().target().size());
+  if (target.substr(0, target.find('?')) != "/metrics") {
+    return Answer{"404 Not Found", "metrics are at /metrics\n"};
+  }
+  return std::nullopt;
+}
+
+void send(const Answer& answer) {
+  const std::string text = formatted(
+      "HTTP/1.1 {}\r\nContent-Type: {}\r\nContent-Length: {}\r\nConnection: close\r\n\r\n{}",
+      answer.status, answer.type, answer.body.size(), answer.body);
+  for (std::size_t sent = 0; sent < text.size();) {
+    const ssize_t size = ::write(STDOUT_FILENO, text.data() + sent, text.size() - sent);
+    if (size <= 0) {
+      return;
+    }
+    sent += static_cast<std::size_t>(size);
+  }
+}
+
+}  // namespace
+}  // namespace mainstay::ctl
+
+int main() {
+  using namespace mainstay::ctl;
+  std::string text = gather();
+  if (!give_up_rights()) {
+    mainstay::print_to(stderr, "mainstay-metrics: cannot give up root's rights\n");
+    return 1;
+  }
+  const auto refusal = refusal_of_request();
+  send(refusal ? *refusal : Answer{"200 OK", std::move(text), mainstay::metrics::kContentType});
+  // Nobody's process may not look into itself, which sanitizers want to at a normal end.
+  std::_Exit(0);
+}

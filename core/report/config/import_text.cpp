@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/report/config/import_text.h"
+
+#include <algorithm>
+#include <sstream>
+#include <string_view>
+
+#include <pugixml.hpp>
+
+#include "core/base/format.h"
+#include "core/cib_edit/cib_index.h"
+#include "core/cib_edit/option_check.h"
+#include "core/cib_edit/unsupported.h"
+#include "core/report/config/verify.h"
+#include "core/report/plan/fencing_faults.h"
+#include "core/scheduler/read/reader.h"
+
+namespace mainstay::command {
+namespace {
+
+void add_new(Words& sentences, const Words& more) {
+  for (const std::string& sentence : more) {
+    if (std::find(sentences.begin(), sentences.end(), sentence) == sentences.end()) {
+      sentences.push_back(sentence);
+    }
+  }
+}
+
+/// Each thing once, however many resources say it.
+Words doubts_about_options(const cib::Document& cib) {
+  Words doubts;
+  cib.root().child("configuration").find_node([&](const pugi::xml_node& node) {
+    const std::string_view set = node.name();
+    const bool of_cluster = set == "cluster_property_set";
+    if (of_cluster || set == "meta_attributes") {
+      Options values;
+      for (const pugi::xml_node pair : node.children("nvpair")) {
+        values[pair.attribute("name").value()] = pair.attribute("value").value();
+      }
+      add_new(doubts,
+              doubts_about(of_cluster ? cib::OptionOwner::cluster : cib::OptionOwner::resource,
+                           values));
+    }
+    return false;
+  });
+  return doubts;
+}
+
+std::string bullets(const char* heading, const Words& sentences) {
+  std::string text = sentences.empty() ? "" : std::string(heading) + "\n";
+  for (const std::string& sentence : sentences) {
+    text += "  * " + sentence + "\n";
+  }
+  return text;
+}
+
+}  // namespace
+
+Words settings_left_behind(const PacemakerHost& host) {
+  Words sentences;
+  for (const std::string& path : host.drop_ins) {
+    sentences.push_back(path +
+                        " does not apply to mainstayd. Copy what it must keep to "
+                        "/etc/systemd/system/mainstayd.service.d/ on each host");
+  }
+  std::istringstream lines(host.settings);
+  for (std::string line; std::getline(lines, line);) {
+    std::istringstream words(line);
+    std::string word;
+    if (words >> word && word == "export") {
+      words >> word;
+    }
+    if (word.starts_with("PCMK_")) {
+      sentences.push_back(word.substr(0, word.find('=')) +
+                          " in Pacemaker's environment file has no effect here");
+    }
+  }
+  return sentences;
+}
+
+Result<ImportFindings> judge_import(const cib::Document& cib,
+                                    const std::map<std::string, std::string>& unknown_agents,
+                                    LocalTime now) {
+  const auto state = scheduler::read_cluster_state(cib.root(), now);
+  if (!state) {
+    return state.error();
+  }
+  ImportFindings findings{.differences = doubts_about_options(cib),
+                          .obstacles = unsupported(*state)};
+  for (const auto& [agent, why] : unknown_agents) {
+    findings.obstacles.push_back(why);
+  }
+  if (std::ranges::any_of(state->resources, [](const model::Resource& resource) {
+        return resource.agent.type == "controld";
+      })) {
+    findings.differences.emplace_back(
+        "a dlm_controld that Pacemaker started cannot learn of fencing, so its locks hang when a "
+        "node "
+        "is lost. After the takeover, put one node after the other in standby to restart it");
+  }
+  // Without a watchdog, Pacemaker could not fence such a node either.
+  add_new(state->options.have_watchdog ? findings.obstacles : findings.differences,
+          unfenceable_nodes(cib, *state));
+  for (const std::string& line : verify_cib(cib, "cib", now).lines) {
+    if (line.find("\terror: ") != std::string::npos) {
+      add_new(findings.differences, {line.substr(line.find("\terror: ") + 8)});
+    }
+  }
+  return findings;
+}
+
+std::string import_text(const cib::Document& cib, const Words& hosts,
+                        const ImportFindings& findings) {
+  std::size_t resources = 0;
+  for (const pugi::xml_node child : section(cib, "resources").children()) {
+    resources += primitives_of(child).size();
+  }
+  const auto constraints = section(cib, "constraints").children();
+  return formatted("A cluster of Pacemaker; hosts: {}; resources: {}; constraints: {}\n",
+                   join(hosts, " "), resources,
+                   std::distance(constraints.begin(), constraints.end())) +
+         bullets("Different here:", findings.differences) +
+         bullets("In the way:", findings.obstacles);
+}
+
+}  // namespace mainstay::command

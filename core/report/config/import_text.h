@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+// `mainstay import`: what a cluster of Pacemaker will be like here.
+#pragma once
+
+#include <map>
+#include <string>
+
+#include "core/cib/document.h"
+#include "core/cib_edit/words.h"
+
+namespace mainstay::command {
+
+struct ImportFindings {
+  Words differences;  ///< sentences about what has no effect here, or another one
+  Words obstacles;    ///< what would not run on
+};
+
+/// What Pacemaker was given outside the CIB on one host.
+struct PacemakerHost {
+  Words drop_ins;        ///< paths of the files that change pacemaker.service
+  std::string settings;  ///< the text of /etc/default/pacemaker
+};
+
+/// Sentences for ImportFindings::differences.
+Words settings_left_behind(const PacemakerHost& host);
+
+/// `unknown_agents`: what is wrong with an agent that this host cannot describe, by its name.
+Result<ImportFindings> judge_import(const cib::Document& cib,
+                                    const std::map<std::string, std::string>& unknown_agents,
+                                    LocalTime now);
+
+std::string import_text(const cib::Document& cib, const Words& hosts,
+                        const ImportFindings& findings);
+
+}  // namespace mainstay::command

@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/report/config/properties.h"
+
+#include <algorithm>
+
+#include <pugixml.hpp>
+
+#include "core/base/format.h"
+#include "core/base/json.h"
+#include "core/cib/options.h"
+#include "core/cib_edit/cib_index.h"
+
+namespace mainstay::command {
+namespace {
+
+using Properties = std::vector<const cib::Option*>;
+
+/// Errors begin with `what` it is that there is none of.
+Result<Properties> named_properties(const Words& names, const std::string& what) {
+  Properties found;
+  Words unknown;
+  for (const std::string& name : names) {
+    const cib::Option* const option = cib::find_option(cib::OptionOwner::cluster, name);
+    (option == nullptr ? unknown.push_back(name) : found.push_back(option));
+  }
+  if (!unknown.empty()) {
+    return fail(Errc::not_found,
+                formatted("No {} for propert{}: {}", what, unknown.size() == 1 ? "y" : "ies",
+                          quoted_list(unknown)));
+  }
+  if (names.empty()) {
+    for (const cib::Option& option : cib::options_of(cib::OptionOwner::cluster)) {
+      found.push_back(&option);
+    }
+  }
+  return found;
+}
+
+Words words_of(const cib::Option& option) {
+  const auto words = cib::words_of(option.kind);
+  return {words.begin(), words.end()};
+}
+
+std::string description(const cib::Option& option) {
+  std::string text = formatted("{}\n  Description: {}\n", option.name, option.text);
+  const Words words = words_of(option);
+  text += words.empty() ? formatted("  Type: {}\n", cib::name_of(option.kind))
+                        : formatted("  Allowed values: {}\n", quoted_list(words));
+  text += option.fallback.empty() ? "" : formatted("  Default: {}\n", option.fallback);
+  text += option.older.empty() ? "" : formatted("  Older name: {}\n", option.older);
+  return text + (option.reader == cib::ReadBy::nobody ? "  Of no effect here\n" : "");
+}
+
+}  // namespace
+
+std::string property_text(const cib::Document& cib, const Words& names, DefaultValues defaults) {
+  Options shown;
+  for (const pugi::xml_node group : section(cib, "crm_config").children("cluster_property_set")) {
+    for (const pugi::xml_node pair : defaults == DefaultValues::alone
+                                         ? pugi::xml_node().children("nvpair")
+                                         : group.children("nvpair")) {
+      shown.emplace(pair.attribute("name").value(), pair.attribute("value").value());
+    }
+  }
+  for (const cib::Option& option : cib::options_of(cib::OptionOwner::cluster)) {
+    if (defaults != DefaultValues::no && !shown.contains(std::string(option.name))) {
+      shown.emplace(option.older.empty() ? option.name : option.older, option.fallback);
+    }
+  }
+  std::string text = "Cluster Properties:\n";
+  for (const auto& [name, value] : shown) {
+    if (names.empty() || std::find(names.begin(), names.end(), name) != names.end()) {
+      text += formatted(" {}: {}\n", name, value);
+    }
+  }
+  return text;
+}
+
+Result<std::string> property_defaults_text(const Words& names) {
+  const auto properties = named_properties(names, "default value");
+  if (!properties) {
+    return properties.error();
+  }
+  std::string text;
+  for (const cib::Option* option : *properties) {
+    text += option->fallback.empty() ? "" : formatted("{}={}\n", option->name, option->fallback);
+  }
+  return text;
+}
+
+Result<std::string> property_descriptions_text(const Words& names) {
+  const auto properties = named_properties(names, "description");
+  if (!properties) {
+    return properties.error();
+  }
+  std::string text;
+  for (const cib::Option* option : *properties) {
+    text += description(*option);
+  }
+  return text;
+}
+
+Result<std::string> property_descriptions_json(const Words& names) {
+  const auto properties = named_properties(names, "description");
+  if (!properties) {
+    return properties.error();
+  }
+  OrderedJson json = OrderedJson::array();
+  for (const cib::Option* option : *properties) {
+    json.push_back({{"name", option->name},
+                    {"older_name", option->older},
+                    {"type", cib::name_of(option->kind)},
+                    {"values", words_of(*option)},
+                    {"default", option->fallback},
+                    {"description", option->text},
+                    {"since", option->since},
+                    {"used", option->reader != cib::ReadBy::nobody}});
+  }
+  return to_document(json);
+}
+
+}  // namespace mainstay::command

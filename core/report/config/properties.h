@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+// `property config`, `defaults` and `describe`.
+#pragma once
+
+#include <string>
+
+#include "core/cib/document.h"
+#include "core/cib_edit/words.h"
+
+namespace mainstay::command {
+
+/// Whether defaults are shown, of what is not set, or they alone.
+enum class DefaultValues { no, too, alone };
+
+/// " stonith-enabled: false" under "Cluster Properties:", for the named ones or all; by the names
+/// that pcs has.
+std::string property_text(const cib::Document& cib, const Words& names,
+                          DefaultValues defaults = DefaultValues::no);
+
+/// Of the named ones, or of all. Errors: one that is not known.
+Result<std::string> property_defaults_text(const Words& names);
+Result<std::string> property_descriptions_text(const Words& names);
+Result<std::string> property_descriptions_json(const Words& names);
+
+}  // namespace mainstay::command

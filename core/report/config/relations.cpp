@@ -1,0 +1,230 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/report/config/relations.h"
+
+#include <algorithm>
+#include <array>
+#include <deque>
+#include <memory>
+#include <set>
+#include <string_view>
+#include <tuple>
+
+#include <pugixml.hpp>
+
+#include "core/base/format.h"
+#include "core/cib_edit/cib_index.h"
+
+namespace mainstay::command {
+namespace {
+
+/// In the order in which those of one resource are shown.
+enum class Kind { inner, outer, order, order_set };
+
+/// Between resources, by an element: an ordering, or what is around some of them.
+struct Relation {
+  Kind kind;
+  pugi::xml_node element;
+  Words members;
+};
+
+/// Resources and relations in turn.
+struct Branch {
+  pugi::xml_node resource;  ///< null: it is the relation
+  Relation relation{};
+  const Branch* parent = nullptr;
+  std::vector<std::unique_ptr<Branch>> members{};
+  bool shown_elsewhere = false;
+
+  std::string id() const { return id_of(resource ? resource : relation.element); }
+  /// Distinct among all branches: something around others is a resource, and two relations.
+  auto key() const { return std::tuple(!resource, resource ? Kind::inner : relation.kind, id()); }
+};
+
+Words inner_resources(const pugi::xml_node& around) {
+  Words ids;
+  for (const pugi::xml_node& child : around.children()) {
+    if (is_resource(child)) {
+      ids.push_back(id_of(child));
+    }
+  }
+  return ids;
+}
+
+Words members_of_sets(const pugi::xml_node& order) {
+  std::set<std::string> ids;
+  for (const pugi::xml_node& set : order.children("resource_set")) {
+    for (const pugi::xml_node& member : set.children("resource_ref")) {
+      ids.insert(id_of(member));
+    }
+  }
+  return {ids.begin(), ids.end()};
+}
+
+std::vector<Relation> relations_of(const cib::Document& cib, const pugi::xml_node& resource) {
+  const std::string id = id_of(resource);
+  std::vector<Relation> orders;
+  std::vector<Relation> sets;
+  for (const pugi::xml_node& order : section(cib, "constraints").children("rsc_order")) {
+    if (order.child("resource_set")) {
+      Words members = members_of_sets(order);
+      if (std::find(members.begin(), members.end(), id) != members.end()) {
+        sets.push_back({Kind::order_set, order, std::move(members)});
+      }
+      continue;
+    }
+    const std::string first = order.attribute("first").value();
+    const std::string then = order.attribute("then").value();
+    if (id == first || id == then) {
+      orders.push_back({Kind::order, order, {first, then}});
+    }
+  }
+  std::vector<Relation> all = std::move(orders);
+  all.insert(all.end(), sets.begin(), sets.end());
+  if (Words inner = inner_resources(resource); !inner.empty()) {
+    all.push_back({Kind::inner, resource, std::move(inner)});
+  }
+  if (const pugi::xml_node around = resource.parent(); is_resource(around)) {
+    all.push_back({Kind::outer, around, {id_of(around)}});
+  }
+  return all;
+}
+
+/// Whether the way down to `branch` has been at `next` before, or comes from where it leads: from a
+/// group to a lone member, and from that back to the group.
+bool leads_back(const Branch& branch, const Branch& next) {
+  const bool around = !next.resource && next.relation.kind <= Kind::outer;
+  const Kind opposite = next.relation.kind == Kind::inner ? Kind::outer : Kind::inner;
+  for (const Branch* above = branch.parent; above != nullptr; above = above->parent) {
+    const bool turns = around && next.relation.members.size() < 2 &&
+                       above->key() == std::tuple(true, opposite, next.id());
+    if (above->key() == next.key() || turns) {
+      return true;
+    }
+  }
+  return false;
+}
+
+/// Level by level, so that each thing is told where it is nearest to the root.
+void grow(const cib::Document& cib, Branch& root) {
+  std::set<decltype(root.key())> grown;
+  std::deque<Branch*> open{&root};
+  while (!open.empty()) {
+    Branch& branch = *open.front();
+    open.pop_front();
+    if (!grown.insert(branch.key()).second) {
+      branch.shown_elsewhere = true;
+      continue;
+    }
+    std::vector<Branch> next;
+    if (branch.resource) {
+      for (Relation& relation : relations_of(cib, branch.resource)) {
+        next.push_back({.resource = {}, .relation = std::move(relation), .parent = &branch});
+      }
+    } else {
+      for (const std::string& member : branch.relation.members) {
+        next.push_back({.resource = find_resource(cib, member), .parent = &branch});
+      }
+    }
+    for (Branch& member : next) {
+      if ((member.resource || !member.relation.members.empty()) && !leads_back(branch, member)) {
+        branch.members.push_back(std::make_unique<Branch>(std::move(member)));
+        open.push_back(branch.members.back().get());
+      }
+    }
+  }
+}
+
+std::string options_text(const pugi::xml_node& element, std::initializer_list<const char*> names) {
+  Words options;
+  for (const char* name : names) {
+    if (const pugi::xml_attribute option = element.attribute(name)) {
+      options.push_back(formatted("{}={}", name, option.value()));
+    }
+  }
+  return join(options, " ");
+}
+
+std::string kind_text(const pugi::xml_node& resource) {
+  const std::string_view name = resource.name();
+  if (name != "primitive") {
+    return std::string(name);
+  }
+  const std::string provider = resource.attribute("provider").value();
+  return formatted("{}:{}{}", resource.attribute("class").value(),
+                   provider.empty() ? "" : provider + ":", resource.attribute("type").value());
+}
+
+std::string title(const Branch& branch, bool full) {
+  if (branch.resource) {
+    return branch.id() + (full ? " (resource: " + kind_text(branch.resource) + ")" : "");
+  }
+  static constexpr std::array kNames = {"inner resource(s)", "outer resource", "order",
+                                        "order set"};
+  const char* const name = kNames.at(static_cast<std::size_t>(branch.relation.kind));
+  return full ? formatted("{} ({})", name, branch.id()) : name;
+}
+
+Words details(const Branch& branch) {
+  const auto& [kind, element, members] = branch.relation;
+  if (branch.resource || kind == Kind::outer || (kind == Kind::inner && members.size() < 2)) {
+    return {};
+  }
+  if (kind == Kind::inner) {
+    return {"members: " + join(members, " ")};
+  }
+  Words lines;
+  if (kind == Kind::order) {
+    const std::string first = element.attribute("first-action").as_string("start");
+    lines.push_back(formatted("{} {} then {} {}", first, members[0],
+                              element.attribute("then-action").as_string(first.c_str()),
+                              members[1]));
+  }
+  if (std::string options = options_text(element, {"kind", "require-all", "score", "symmetrical"});
+      !options.empty()) {
+    lines.push_back(std::move(options));
+  }
+  for (const pugi::xml_node& set : element.children("resource_set")) {
+    Words ids;
+    for (const pugi::xml_node& member : set.children("resource_ref")) {
+      ids.push_back(id_of(member));
+    }
+    const std::string options = options_text(
+        set, {"action", "kind", "ordering", "require-all", "role", "score", "sequential"});
+    lines.push_back("   set " + join(ids, " ") + (options.empty() ? "" : " (" + options + ")"));
+  }
+  return lines;
+}
+
+void print(std::string& out, Branch& branch, bool full, const std::string& before,
+           const std::string& below) {
+  out += before + title(branch, full) + (branch.shown_elsewhere ? " [displayed elsewhere]" : "");
+  out += "\n";
+  if (branch.shown_elsewhere) {
+    return;
+  }
+  for (const std::string& line : details(branch)) {
+    out += formatted("{}{}{}\n", below, branch.members.empty() ? "   " : "|  ", line);
+  }
+  std::sort(branch.members.begin(), branch.members.end(),
+            [](const auto& a, const auto& b) { return a->key() < b->key(); });
+  for (const std::unique_ptr<Branch>& member : branch.members) {
+    const bool last = member == branch.members.back();
+    print(out, *member, full, below + (last ? "`- " : "|- "), below + (last ? "   " : "|  "));
+  }
+}
+
+}  // namespace
+
+Result<std::string> relations_text(const cib::Document& cib, const std::string& resource,
+                                   bool full) {
+  Branch root{.resource = find_resource(cib, resource)};
+  if (!root.resource) {
+    return no_such_resource(resource);
+  }
+  grow(cib, root);
+  std::string text;
+  print(text, root, full, "", "");
+  return text;
+}
+
+}  // namespace mainstay::command

@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/report/config/resource_commands.h"
+
+#include <string_view>
+
+#include <pugixml.hpp>
+
+#include "core/base/format.h"
+#include "core/cib_edit/cib_index.h"
+#include "core/report/config/typed_words.h"
+
+namespace mainstay::command {
+namespace {
+
+std::string operations_of(const pugi::xml_node& primitive) {
+  std::string text;
+  for (const pugi::xml_node op : primitive.child("operations").children("op")) {
+    text += typed_part("  " + typed(op.attribute("name").value()),
+                       typed_attributes(op, {"name"}) + typed_pairs(op, "instance_attributes"));
+  }
+  return typed_part("op", text);
+}
+
+std::string commands_for(const pugi::xml_node& resource);
+
+std::string bundle_commands(const pugi::xml_node& bundle) {
+  std::string text = "mainstay resource bundle create " + typed(id_of(bundle));
+  for (const pugi::xml_node part : bundle.children()) {
+    const std::string_view kind = part.name();
+    if (kind == "network") {
+      text += typed_part("network", typed_attributes(part));
+      for (const pugi::xml_node port : part.children("port-mapping")) {
+        text += typed_part("port-map", typed_attributes(port));
+      }
+    } else if (kind == "storage") {
+      for (const pugi::xml_node place : part.children("storage-mapping")) {
+        text += typed_part("storage-map", typed_attributes(place));
+      }
+    } else if (kind != "primitive" && !kind.ends_with("_attributes")) {
+      text += typed_part("container " + std::string(kind), typed_attributes(part));
+    }
+  }
+  text += typed_part("meta", typed_pairs(bundle, "meta_attributes")) + "\n";
+  const pugi::xml_node inside = bundle.child("primitive");
+  return inside ? text + commands_for(inside) : text;
+}
+
+std::string primitive_commands(const pugi::xml_node& primitive) {
+  const std::string id = typed(id_of(primitive));
+  const std::string kind = primitive.attribute("class").value();
+  const std::string provider = primitive.attribute("provider").value();
+  const std::string type = primitive.attribute("type").value();
+  const bool is_device = kind == "stonith";
+  const std::string agent =
+      is_device ? type : formatted("{}:{}{}", kind, provider.empty() ? "" : provider + ":", type);
+  const pugi::xml_node around = primitive.parent();
+  const std::string bundle =
+      std::string_view(around.name()) == "bundle" ? " " + typed(id_of(around)) : "";
+  const std::string capacity = typed_pairs(primitive, "utilization");
+  return formatted(
+      "mainstay {} create --no-default-ops --force {} {}{}{}{}{}\n{}",
+      is_device ? "stonith" : "resource", id, typed(agent),
+      typed_part("", typed_pairs(primitive, "instance_attributes")), operations_of(primitive),
+      typed_part("meta", typed_pairs(primitive, "meta_attributes")), typed_part("bundle", bundle),
+      capacity.empty() ? "" : formatted("mainstay resource utilization {}{}\n", id, capacity));
+}
+
+std::string commands_for(const pugi::xml_node& resource) {
+  const std::string_view kind = resource.name();
+  if (kind == "primitive" || kind == "bundle") {
+    return kind == "bundle" ? bundle_commands(resource) : primitive_commands(resource);
+  }
+  const std::string id = typed(id_of(resource));
+  std::string text;
+  std::string members;
+  for (const pugi::xml_node child : resource.children()) {
+    if (is_resource(child)) {
+      text += commands_for(child);
+      members += " " + typed(id_of(child));
+    }
+  }
+  const std::string meta = typed_pairs(resource, "meta_attributes");
+  if (kind == "group") {
+    return formatted("{}mainstay resource group add {}{}\n{}", text, id, members,
+                     meta.empty() ? "" : formatted("mainstay resource meta {}{}\n", id, meta));
+  }
+  return formatted("{}mainstay resource clone{} {}{}\n", text, members, id,
+                   typed_part("meta", meta));
+}
+
+}  // namespace
+
+Result<std::string> resource_commands_text(const cib::Document& cib, const Words& ids) {
+  std::string text;
+  for (const std::string& id : ids) {
+    const pugi::xml_node found = find_resource(cib, id);
+    if (!found) {
+      return fail(Errc::not_found, "Unable to find resource '" + id + "'");
+    }
+    text += commands_for(found);
+  }
+  if (ids.empty()) {
+    for (const pugi::xml_node element : section(cib, "resources").children()) {
+      text += is_resource(element) && !is_device(element) ? commands_for(element) : "";
+    }
+  }
+  return text;
+}
+
+}  // namespace mainstay::command

@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/report/config/rule_state.h"
+
+#include <string_view>
+
+#include <pugixml.hpp>
+
+#include "core/cib_edit/cib_index.h"
+#include "core/scheduler/read/date.h"
+
+namespace mainstay::command {
+
+RuleState rule_state(const pugi::xml_node& rule, LocalTime now) {
+  if (std::string_view(rule.name()) != "rule") {
+    return RuleState::unknown_rule;
+  }
+  const auto dates = rule.select_nodes(".//date_expression");
+  if (dates.size() != 1) {
+    return RuleState::too_complex;
+  }
+  const pugi::xml_node expression = dates.first().node();
+  if (const pugi::xml_node spec = expression.child("date_spec")) {
+    return scheduler::matches_date_spec(spec, now) ? RuleState::in_effect
+                                                   : RuleState::not_in_effect;
+  }
+  const auto start = scheduler::parse_date(expression.attribute("start").value(), now);
+  auto end = scheduler::parse_date(expression.attribute("end").value(), now);
+  if (const pugi::xml_node duration = expression.child("duration"); start && !end && duration) {
+    end = scheduler::add_duration(*start, duration);
+  }
+  if (start && now.utc < start->utc) {
+    return RuleState::not_yet;
+  }
+  return end && now.utc > end->utc ? RuleState::expired : RuleState::in_effect;
+}
+
+RuleState rule_state(const cib::Document& cib, const std::string& id, LocalTime now) {
+  return rule_state(find_by_id(cib, id), now);
+}
+
+}  // namespace mainstay::command

@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/report/config/verify.h"
+
+#include <array>
+
+#include <pugixml.hpp>
+
+#include "core/base/format.h"
+#include "core/cib/node_names.h"
+#include "core/cib/validate.h"
+#include "core/cib_edit/shared_addresses.h"
+#include "core/cib_edit/unsupported.h"
+#include "core/report/plan/fencing_faults.h"
+#include "core/scheduler/act/contradictions.h"
+#include "core/scheduler/read/reader.h"
+
+namespace mainstay::command {
+namespace {
+
+constexpr std::array kNoFencing{
+    "Resource start-up disabled since no STONITH resources have been defined",
+    "Either configure some or disable STONITH with the stonith-enabled option",
+    "NOTE: Clusters with shared data need STONITH to ensure data integrity",
+    "`mainstay stonith create` makes a device; where two active copies of a service can do no "
+    "harm, "
+    "`mainstay property set stonith-enabled=false` goes without"};
+
+void add(Verdict& verdict, const char* origin, const char* severity, const std::string& message) {
+  (severity[0] == 'e' ? verdict.errors : verdict.warnings) = true;
+  verdict.lines.push_back(formatted("({}) \t{}: {}", origin, severity, message));
+}
+
+}  // namespace
+
+void add_fencing_fault(Verdict& verdict, const std::string& fault) {
+  add(verdict, "fencing", "warning", fault);
+}
+
+Verdict verify_cib(const cib::Document& cib, const std::string& source, LocalTime now,
+                   const std::vector<model::Member>& hosts) {
+  Verdict verdict;
+  for (const cib::Complaint& complaint : cib::validate(cib)) {
+    const bool error = complaint.severity == cib::Complaint::Severity::error;
+    const std::string place =
+        complaint.line > 0 ? formatted("{}:{}: ", source, complaint.line) : std::string();
+    add(verdict, "validate", error ? "error" : "warning", place + complaint.message);
+  }
+  for (const std::string& sentence : cib::node_conflicts(cib, hosts)) {
+    add(verdict, "unpack_nodes", "error", sentence);
+  }
+  const auto state = scheduler::read_cluster_state(cib.root(), now);
+  if (!state) {
+    add(verdict, "unpack_config", "error", state.error().context);
+    return verdict;
+  }
+  if (state->options.lacks_fencing()) {
+    for (const char* line : kNoFencing) {
+      add(verdict, "unpack_resources", "error", line);
+    }
+  }
+  for (const std::string& fault : fencing_faults(cib, *state)) {
+    add_fencing_fault(verdict, fault);
+  }
+  for (const std::string& problem : state->problems) {
+    add(verdict, "unpack_constraints", "error", problem);
+  }
+  for (const scheduler::Contradiction& each : scheduler::find_contradictions(*state)) {
+    add(verdict, "unpack_constraints", "error", each.text() + "; " + each.remedy);
+  }
+  for (const std::string& sentence : shared_addresses(*state)) {
+    add(verdict, "unpack_resources", "warning", sentence);
+  }
+  for (const std::string& sentence : unsupported(*state)) {
+    add(verdict, "unpack_resources", "warning", sentence);
+  }
+  return verdict;
+}
+
+}  // namespace mainstay::command

@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+// `verify`: what is wrong with a configuration, in crm_verify's words.
+#pragma once
+
+#include "core/cib/document.h"
+#include "core/cib_edit/words.h"
+#include "core/model/view.h"
+
+namespace mainstay::command {
+
+struct Verdict {
+  Words lines;
+  bool errors = false;
+  bool warnings = false;
+};
+
+/// For what only the devices' agents know.
+void add_fencing_fault(Verdict& verdict, const std::string& fault);
+
+/// `source` names the text in complaints with a line. `hosts`: of the cluster that is to have it,
+/// if there is one.
+Verdict verify_cib(const cib::Document& cib, const std::string& source, LocalTime now,
+                   const std::vector<model::Member>& hosts = {});
+
+}  // namespace mainstay::command

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/report/journal/journal.h"
+
+#include <charconv>
+#include <cstdint>
+#include <sstream>
+#include <string_view>
+#include <utility>
+
+#include "core/base/format.h"
+#include "core/base/printable.h"
+#include "core/base/shell_quote.h"
+#include "core/base/unix_time.h"
+
+namespace mainstay::command {
+
+std::string journal_script(const std::string& units, const std::string& since,
+                           const std::string& until, const std::string& filter) {
+  // Without --all, a message that an older release logged with invalid UTF-8 is "blob data".
+  std::string script =
+      "journalctl " + units + " --all --priority=notice --output=short-unix --no-pager";
+  for (const auto& [option, moment] : {std::pair("--since", since), std::pair("--until", until)}) {
+    script += moment.empty() ? "" : std::string(" ") + option + " " + shell_quote(moment);
+  }
+  // sh has no pipefail, so descriptor 3 carries journalctl's exit status past the pipe.
+  return formatted(
+      "{{ code=$({{ {{ {}; echo $? >&3; }} | {} | tail -c {} >&4; }} 3>&1); }} 4>&1; exit $code",
+      script, filter, kMaxJournalBytes);
+}
+
+std::string note_truncation(const std::string& host, std::string& journal) {
+  if (journal.size() < kMaxJournalBytes) {
+    return {};
+  }
+  // A node of a release before 0.3.0 does not apply the limit, and its transport cuts the end.
+  const bool is_newest_kept = journal.size() == kMaxJournalBytes;
+  if (is_newest_kept) {
+    journal.erase(0, journal.find('\n') + 1);
+  }
+  return formatted(
+      "the journal of {} has more than {} MiB in this period, so {}. Choose a shorter period with "
+      "--since and --until",
+      host, kMaxJournalBytes >> 20U,
+      is_newest_kept ? "its oldest entries are left out" : "its newest entries may be missing");
+}
+
+/// "1766584800.123456 node1 mainstayd[123]: planned action=…"; other lines are journalctl's own.
+std::vector<JournalLine> read_journal(const std::string& journal) {
+  std::vector<JournalLine> read;
+  std::istringstream lines(journal);
+  for (std::string line; std::getline(lines, line);) {
+    std::int64_t seconds = 0;
+    std::uint32_t micros = 0;
+    const char* const end = line.data() + line.size();
+    const auto [dot, bad] = std::from_chars(line.data(), end, seconds);
+    const std::size_t message = line.find("]: ");
+    if (bad != std::errc() || dot == end || *dot != '.' || message == std::string::npos ||
+        std::from_chars(dot + 1, end, micros).ec != std::errc()) {
+      continue;
+    }
+    read.push_back({.at = from_unix_seconds(seconds) + Duration(micros / 1000),
+                    .told = parse_log_line(printable(std::string_view(line).substr(message + 3)))});
+  }
+  return read;
+}
+
+}  // namespace mainstay::command

@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+// What a change of the configuration would lead to, and whether it still is what was agreed to.
+#pragma once
+
+#include <string>
+
+#include "core/cib_edit/cib_change.h"
+
+namespace mainstay::command {
+
+struct ChangePlan {
+  std::string digest;  ///< equal for equal decisions, whatever their scores
+  std::string text;    ///< for people
+  /// {"version","plan","sentences","actions","warnings"}, `plan` being the digest.
+  std::string json;
+};
+
+Result<ChangePlan> plan_change(const cib::Document& cib, const CibChange& change, LocalTime now);
+
+/// "0.42" of 0.42.7: the status does not count.
+std::string configuration_version(const cib::Document& cib);
+/// Who changed the configuration last, and to which version.
+std::string what_changed(const cib::Document& cib);
+
+}  // namespace mainstay::command

@@ -1,0 +1,202 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/report/plan/decision_text.h"
+
+#include "core/base/format.h"
+#include "core/model/operation_codes.h"
+#include "core/report/plan/reason_text.h"
+#include "core/report/plan/score_text.h"
+#include "core/report/status/status_text.h"
+
+namespace mainstay::command {
+namespace {
+
+using model::Decision;
+using model::Resource;
+using model::Role;
+using report::score_text;
+using scheduler::at;
+using scheduler::ScoreReason;
+using Verb = Decision::Verb;
+
+const char* past_participle(Verb verb) {
+  switch (verb) {
+    case Verb::start:
+      return "started";
+    case Verb::stop:
+      return "stopped";
+    case Verb::move:
+      return "moved";
+    case Verb::migrate:
+      return "migrated";
+    case Verb::recover:
+      return "recovered";
+    case Verb::restart:
+      return "restarted";
+    case Verb::reload:
+      return "reloaded";
+    case Verb::promote:
+      return "promoted";
+    case Verb::demote:
+      return "demoted";
+    case Verb::repromote:
+      return "demoted and promoted again";
+    case Verb::fence:
+      return "fenced";
+    case Verb::shutdown:
+      return "shut down";
+  }
+  return "";
+}
+
+}  // namespace
+
+std::string DecisionText::sentence(const Decision& decision) const {
+  if (decision.verb == Verb::fence) {
+    const bool for_want_of_quorum = decision.blocked && !state_.options.have_quorum;
+    return formatted("Node {} {} be fenced ({}): {}{}.", decision.subject,
+                     decision.blocked ? "should, but cannot," : "would", decision.fence_action,
+                     model::summary_text(decision.reason),
+                     for_want_of_quorum ? "; there is no quorum" : "");
+  }
+  if (decision.verb == Verb::shutdown) {
+    return formatted("Node {} would shut down.", decision.subject);
+  }
+  const std::string text = formatted("{} {} be {} ({})", decision.subject,
+                                     decision.blocked ? "should, but cannot," : "would",
+                                     past_participle(decision.verb), details_text(decision));
+  std::string reason;
+  if (!decision.reason || decision.reason.kind == model::Reason::Kind::no_node) {
+    reason = why(decision);  // that it has no node says nothing
+  }
+  if (reason.empty() && decision.reason) {
+    reason = cause(decision.reason);
+  }
+  return text + (reason.empty() ? "" : ", " + reason) + ".";
+}
+
+std::string DecisionText::why(const Decision& decision) const {
+  const int resource = state_.find_resource(decision.subject);
+  if (resource < 0) {
+    return "";
+  }
+  switch (decision.verb) {
+    case Verb::start:
+      return why_started(decision.subject);
+    case Verb::move:
+    case Verb::migrate:
+      return why_moved(resource);
+    case Verb::stop:
+      return why_stopped(resource);
+    case Verb::recover:
+    case Verb::restart:
+    case Verb::repromote:
+      return why_recovered(resource);
+    case Verb::reload:
+      return "because its parameters have changed";
+    case Verb::promote:
+    case Verb::demote:
+      return why_role(resource);
+    default:
+      return "";
+  }
+}
+
+std::string DecisionText::why_started(const std::string& id) const {
+  const int known = before_.find_resource(id);
+  if (known >= 0 && !before_.resources[at(known)].running_on.empty()) {
+    const std::string& name =
+        before_.nodes[at(before_.resources[at(known)].running_on.front())].name;
+    const int node = state_.find_node(name);
+    const std::string trouble = node < 0 ? "is gone" : condition(state_.nodes[at(node)]);
+    if (!trouble.empty()) {
+      return formatted("because {}, where it runs, {}", name, trouble);
+    }
+  }
+  return "because it is not running";
+}
+
+std::string DecisionText::worst_reason(int resource, int node) const {
+  const ScoreReason* worst = nullptr;
+  for (const ScoreReason& reason : trace_.reasons) {
+    const bool concerns = reason.resource == resource && reason.node == node;
+    worst = concerns && (worst == nullptr || reason.score < worst->score) ? &reason : worst;
+  }
+  return worst == nullptr || worst->score >= 0 ? "" : phrase(state_, *worst);
+}
+
+std::string DecisionText::why_moved(int resource) const {
+  const Resource& r = state_.resources[at(resource)];
+  const int to = placement_.node[at(resource)];
+  if (r.running_on.empty() || to < 0) {
+    return "";
+  }
+  const model::NodeState& from = state_.nodes[at(r.running_on.front())];
+  if (const std::string trouble = condition(from); !trouble.empty()) {
+    return formatted("because {} {}", from.name, trouble);
+  }
+  const scheduler::Weights& weights = placement_.weights[at(resource)];
+  const int before = weights.score[at(r.running_on.front())];
+  if (before < 0) {
+    const std::string ban = worst_reason(resource, r.running_on.front());
+    return formatted("because its score on {} is {}{}", from.name, score_text(before),
+                     ban.empty() ? "" : " (" + ban + ")");
+  }
+  const std::string& there = state_.nodes[at(to)].name;
+  const int after = weights.score[at(to)];
+  if (after == before) {
+    return formatted("because {} and {} are as good for it and resources are spread", there,
+                     from.name);
+  }
+  return after < before ? ""
+                        : formatted("because {} is better for it (score {} against {})", there,
+                                    score_text(after), score_text(before));
+}
+
+std::string DecisionText::why_stopped(int resource) const {
+  const Resource& r = state_.resources[at(resource)];
+  if (r.target_role == Role::stopped) {
+    return "because its target-role is Stopped";
+  }
+  if (placement_.node[at(resource)] >= 0) {
+    return "";
+  }
+  constexpr const char* kNoNodeLeft = "because no node is left for it";
+  if (r.running_on.empty()) {
+    return kNoNodeLeft;
+  }
+  const model::NodeState& from = state_.nodes[at(r.running_on.front())];
+  if (const std::string trouble = condition(from); !trouble.empty()) {
+    return formatted("because {} {} and no other node is left for it", from.name, trouble);
+  }
+  const bool banned = placement_.weights[at(resource)].score[at(r.running_on.front())] < 0;
+  const std::string ban = banned ? worst_reason(resource, r.running_on.front()) : "";
+  return ban.empty() ? kNoNodeLeft
+                     : formatted("{} ({} is ruled out {})", kNoNodeLeft, from.name, ban);
+}
+
+std::string DecisionText::why_recovered(int resource) const {
+  for (const model::FailedOperation& failed : state_.failed_operations) {
+    if (failed.resource == resource) {
+      return formatted(
+          "because its {} failed on {} ({})", failed.task, state_.nodes[at(failed.node)].name,
+          failed.status == 0 || failed.status == 4 ? model::exit_code_text(failed.rc)
+                                                   : model::status_code_text(failed.status));
+    }
+  }
+  const Resource& r = state_.resources[at(resource)];
+  return r.failed                   ? "because it has failed"
+         : r.running_on.size() > 1U ? "because it runs on several nodes"
+                                    : "";
+}
+
+std::string DecisionText::why_role(int resource) const {
+  if (state_.resources[at(resource)].target_role == Role::unpromoted) {
+    return "because its target-role is Unpromoted";
+  }
+  const int instance = promotable_instance(state_, resource);
+  return instance < 0
+             ? ""
+             : "because its promotion score is " + score_text(placement_.promotion[at(instance)]);
+}
+
+}  // namespace mainstay::command

@@ -1,0 +1,212 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/report/plan/explain.h"
+
+#include <algorithm>
+
+#include "core/base/format.h"
+#include "core/base/json.h"
+#include "core/report/plan/decision_text.h"
+#include "core/report/plan/reason_text.h"
+#include "core/report/plan/score_text.h"
+#include "core/scheduler/schedule.h"
+
+namespace mainstay::command {
+namespace {
+
+using model::ClusterState;
+using model::Resource;
+using report::score_text;
+using scheduler::at;
+using scheduler::Placement;
+using scheduler::ScoreReason;
+using Json = OrderedJson;
+
+std::string signed_score(int score) {
+  return (score > 0 ? "+" : "") + score_text(score);
+}
+
+std::string sentence(const ClusterState& state, const ScoreReason& reason) {
+  return signed_score(reason.score) + " " + phrase(state, reason) + ".";
+}
+
+std::string names(const ClusterState& state, const std::vector<int>& nodes) {
+  std::string text;
+  for (const int node : nodes) {
+    text += (text.empty() ? "" : " and ") + state.nodes[at(node)].name;
+  }
+  return text;
+}
+
+/// What is so where the cluster does nothing, to be read after where the resource is.
+std::string decide(const ClusterState& state, const Resource& resource, const Explanation& e,
+                   bool managed) {
+  if (!managed) {
+    return " and is left alone, " + obstacle(state, resource) + ".";
+  }
+  if (!e.now.empty() && !e.then.empty()) {
+    return e.now == e.then ? ", which is the best node for it." : ".";
+  }
+  if (!e.then.empty()) {
+    return ". It could run on " + e.then + ", but something that has to be started before is not.";
+  }
+  return resource.target_role == model::Role::stopped ? ", because its target-role is Stopped."
+                                                      : ", and no node may run it.";
+}
+
+void collect_primitives(const ClusterState& state, int index, std::vector<int>& into) {
+  const Resource& resource = state.resources[at(index)];
+  if (resource.variant == model::Variant::primitive) {
+    into.push_back(index);
+  }
+  for (const int child : resource.children) {
+    collect_primitives(state, child, into);
+  }
+}
+
+/// "It stays promoted. Its promotion score is 10."
+std::string decide_role(const Explanation& e) {
+  const std::string stays = e.role_now != e.role_then ? ""
+                            : e.role_now == model::role_text(model::Role::promoted)
+                                ? "It stays promoted. "
+                                : "It stays unpromoted. ";
+  return stays + "Its promotion score is " + e.promotion_score + ".";
+}
+
+/// What bans a clone from a node bans its instances, and what they hold.
+bool is_banned_by(const ClusterState& state, const Placement& placement, int index,
+                  const ScoreReason& reason) {
+  if (reason.score > -model::kInfinity ||
+      state.resources[at(reason.resource)].variant != model::Variant::clone ||
+      placement.weights[at(reason.resource)].score[at(reason.node)] >= 0) {
+    return false;
+  }
+  int parent = state.resources[at(index)].parent;
+  while (parent >= 0 && parent != reason.resource) {
+    parent = state.resources[at(parent)].parent;
+  }
+  return parent >= 0;
+}
+
+Explanation explain_one(const ClusterState& state, int index,
+                        const scheduler::PlacementTrace& trace, const std::string& changes) {
+  const Placement& placement = trace.placement;
+  const Resource& resource = state.resources[at(index)];
+  Explanation out;
+  out.resource = resource.id;
+  out.now = names(state, resource.running_on);
+  const int node = placement.node[at(index)];
+  out.then = node < 0 ? "" : state.nodes[at(node)].name;
+  const bool managed = placement.managed[at(index)] != 0;
+  out.decision =
+      out.resource + (out.now.empty() ? " is stopped" : " runs on " + out.now) +
+      (managed && !changes.empty() ? "." + changes : decide(state, resource, out, managed));
+  if (const int instance = promotable_instance(state, index); instance >= 0 && node >= 0) {
+    out.role_now = model::role_text(resource.role);
+    out.role_then = model::role_text(placement.role[at(index)]);
+    out.promotion_score = score_text(placement.promotion[at(instance)]);
+  }
+  const scheduler::Weights& weights = placement.weights[at(index)];
+  for (std::size_t i = 0; i < state.nodes.size(); ++i) {
+    if (state.nodes[i].of_bundle && weights.allowed[i] == 0) {
+      continue;
+    }
+    NodeVerdict verdict;
+    verdict.node = state.nodes[i].name;
+    verdict.score = weights.score[i];
+    verdict.allowed = weights.allowed[i] != 0;
+    if (const std::string trouble = condition(state.nodes[i]); !trouble.empty()) {
+      verdict.condition = "It " + trouble + ".";
+    }
+    for (const ScoreReason& reason : trace.reasons) {
+      if (at(reason.node) == i &&
+          (reason.resource == index || is_banned_by(state, placement, index, reason))) {
+        const std::string text = sentence(state, reason);
+        auto& known = verdict.reasons;
+        if (std::find(known.begin(), known.end(), text) == known.end()) {
+          known.push_back(text);
+        }
+      }
+    }
+    out.nodes.push_back(std::move(verdict));
+  }
+  std::stable_sort(out.nodes.begin(), out.nodes.end(),
+                   [](const NodeVerdict& a, const NodeVerdict& b) { return a.score > b.score; });
+  return out;
+}
+
+}  // namespace
+
+Result<std::vector<Explanation>> explain(const ClusterState& state, const std::string& id) {
+  std::vector<int> primitives;
+  for (std::size_t i = 0; i < state.resources.size(); ++i) {
+    const Resource& resource = state.resources[i];
+    if (resource.id == id ||
+        (resource.base == id && resource.variant == model::Variant::primitive)) {
+      collect_primitives(state, static_cast<int>(i), primitives);
+    }
+  }
+  if (primitives.empty()) {
+    return fail(Errc::not_found, "bundle/clone/group/resource '" + id + "' does not exist");
+  }
+  scheduler::PlacementTrace trace;
+  const model::TransitionGraph graph = scheduler::schedule_possible(state, &trace);
+  const DecisionText words(state, state, trace);
+  std::vector<Explanation> out;
+  out.reserve(primitives.size());
+  for (const int index : primitives) {
+    std::string changes;
+    for (const model::Decision& decision : graph.decisions) {
+      const bool concerns = decision.subject == state.resources[at(index)].id;
+      changes += concerns ? " " + words.sentence(decision) : "";
+    }
+    out.push_back(explain_one(state, index, trace, changes));
+  }
+  return out;
+}
+
+std::string explanation_text(const std::vector<Explanation>& explanations) {
+  std::string text;
+  for (const Explanation& one : explanations) {
+    text += one.decision + "\n";
+    if (!one.promotion_score.empty()) {
+      text += "  " + decide_role(one) + "\n";
+    }
+    for (const NodeVerdict& node : one.nodes) {
+      text += formatted(
+          "  {}: {}\n", node.node,
+          node.allowed ? "score " + score_text(node.score) : "not allowed, no constraint names it");
+      if (!node.condition.empty()) {
+        text += "    " + node.condition + "\n";
+      }
+      for (const std::string& reason : node.reasons) {
+        text += "    " + reason + "\n";
+      }
+    }
+  }
+  return text;
+}
+
+std::string explanation_json(const std::vector<Explanation>& explanations) {
+  Json json = Json::array();
+  for (const Explanation& one : explanations) {
+    Json nodes = Json::array();
+    for (const NodeVerdict& node : one.nodes) {
+      nodes.push_back({{"node", node.node},
+                       {"allowed", node.allowed},
+                       {"score", score_text(node.score)},
+                       {"condition", node.condition},
+                       {"reasons", node.reasons}});
+    }
+    json.push_back({{"resource", one.resource},
+                    {"now", one.now},
+                    {"then", one.then},
+                    {"role_now", one.role_now},
+                    {"role_then", one.role_then},
+                    {"promotion_score", one.promotion_score},
+                    {"decision", one.decision},
+                    {"nodes", nodes}});
+  }
+  return to_document(json);
+}
+
+}  // namespace mainstay::command

@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/report/plan/fencing_forecast.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+#include <variant>
+#include <vector>
+
+#include <pugixml.hpp>
+
+#include "core/base/format.h"
+#include "core/cib_edit/cib_index.h"
+#include "core/fencing/choice.h"
+
+namespace mainstay::command {
+namespace {
+
+/// Why the attempt's device has failed on the attempt's node; empty if it has not, or runs again.
+std::string last_device_failure(const model::ClusterState& state, const fencing::Attempt& attempt) {
+  const int node = state.find_node(attempt.executor);
+  for (const model::FailedOperation& failed : state.failed_operations) {
+    if (failed.resource < 0 || failed.node != node || attempt.kind != fencing::DeviceKind::agent) {
+      continue;
+    }
+    const model::Resource& device = state.resources[static_cast<std::size_t>(failed.resource)];
+    const bool has_recovered =
+        !device.failed && std::ranges::find(device.running_on, node) != device.running_on.end();
+    if (device.base == attempt.device && !has_recovered) {
+      return formatted("its last {} failed{}", failed.task,
+                       failed.exit_reason.empty() ? "" : " (" + failed.exit_reason + ")");
+    }
+  }
+  return {};
+}
+
+/// Why a fencing operation fails; empty if it succeeds. fencing::next limits the attempts.
+std::string play_fencing(const model::ClusterState& state, const fencing::Means& means,
+                         const std::string& node, bool with_known_failures) {
+  fencing::Fencing trial{.id = {}, .target = node, .action = state.options.fencing_action};
+  for (;;) {
+    fencing::Next next = fencing::next(trial, means, 0);
+    auto* const attempt = std::get_if<fencing::Attempt>(&next);
+    if (attempt == nullptr) {
+      const auto* const failed = std::get_if<fencing::Failed>(&next);
+      return failed == nullptr ? "" : failed->reason;
+    }
+    attempt->reason = with_known_failures ? last_device_failure(state, *attempt) : "";
+    attempt->outcome =
+        attempt->reason.empty() ? fencing::Outcome::succeeded : fencing::Outcome::failed;
+    trial.attempts.push_back(std::move(*attempt));
+  }
+}
+
+/// The ids of the action `first` and of all actions that wait for it, directly or not.
+std::set<int> with_dependents(const model::TransitionGraph& graph, int first) {
+  std::multimap<int, int> followers;
+  for (const model::GraphAction& action : graph.actions) {
+    for (const int input : action.inputs) {
+      followers.emplace(input, action.id);
+    }
+  }
+  std::set<int> reached = {first};
+  for (std::vector<int> open = {first}; !open.empty();) {
+    const auto [begin, end] = followers.equal_range(open.back());
+    open.pop_back();
+    for (auto follower = begin; follower != end; ++follower) {
+      if (reached.insert(follower->second).second) {
+        open.push_back(follower->second);
+      }
+    }
+  }
+  return reached;
+}
+
+void block_behind(model::TransitionGraph& graph, const model::GraphAction& fence) {
+  const std::set<int> blocked = with_dependents(graph, fence.id);
+  std::set<std::string> resources;
+  for (model::GraphAction& action : graph.actions) {
+    if (blocked.contains(action.id)) {
+      action.runnable = false;
+      resources.insert({action.resource, action.label});
+    }
+  }
+  for (model::Decision& decision : graph.decisions) {
+    const bool is_fencing = decision.verb == model::Decision::Verb::fence;
+    decision.blocked = decision.blocked || (is_fencing ? decision.subject == fence.node
+                                                       : resources.contains(decision.subject));
+  }
+}
+
+/// Unfencing has the same kind of action, for a node that is a clean member.
+std::vector<model::GraphAction> fencing_actions(const model::TransitionGraph& graph,
+                                                const model::ClusterState& state) {
+  std::vector<model::GraphAction> actions;
+  for (const model::GraphAction& action : graph.actions) {
+    const int node = action.kind == model::ActionKind::fence ? state.find_node(action.node) : -1;
+    if (node >= 0 && action.runnable && state.nodes[static_cast<std::size_t>(node)].unclean) {
+      actions.push_back(action);
+    }
+  }
+  return actions;
+}
+
+}  // namespace
+
+FencingForecast forecast_fencing(const cib::Document& cib, const model::ClusterState& state,
+                                 const std::string& node, fencing::Places places) {
+  const fencing::Means means = fencing::means_of(cib, state, node, places);
+  std::string impossible = play_fencing(state, means, node, false);
+  if (impossible.empty()) {
+    const std::string failures = play_fencing(state, means, node, true);
+    return {.impossible = {},
+            .doubtful = failures.empty()
+                            ? ""
+                            : formatted("fencing {} is likely to fail: {}", node, failures)};
+  }
+  if (state.options.have_watchdog && fencing::watchdog_in(means) == nullptr) {
+    impossible +=
+        ". Watchdog fencing requires `watchdog` in the node's mainstay.conf, and a "
+        "stonith-watchdog-timeout of at least twice its watchdog-timeout";
+  }
+  return {.impossible = std::move(impossible), .doubtful = {}};
+}
+
+Words apply_fencing_forecast(model::TransitionGraph& graph, const pugi::xml_node& cib,
+                             const model::ClusterState& state) {
+  const std::vector<model::GraphAction> fences = fencing_actions(graph, state);
+  if (fences.empty()) {
+    return {};
+  }
+  const auto document = cib::Document::parse(xml_text(cib), "the planned CIB");
+  if (!document) {
+    return {"cannot check whether fencing is possible: " + document.error().context};
+  }
+  Words warnings;
+  for (const model::GraphAction& fence : fences) {
+    const auto [impossible, doubtful] =
+        forecast_fencing(*document, state, fence.node, fencing::Places::online);
+    if (!impossible.empty()) {
+      block_behind(graph, fence);
+    }
+    if (!impossible.empty() || !doubtful.empty()) {
+      warnings.push_back(formatted(
+          "{0}{1}. Without fencing, the resources of {2} wait until you power it off and run: "
+          "mainstay stonith confirm {2}",
+          impossible, doubtful, fence.node));
+    }
+  }
+  return warnings;
+}
+
+}  // namespace mainstay::command

@@ -1,0 +1,313 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/report/plan/what_if.h"
+
+#include <array>
+
+#include <pugixml.hpp>
+
+#include "core/base/format.h"
+#include "core/base/json.h"
+#include "core/cib_edit/cib_index.h"
+#include "core/report/plan/decision_text.h"
+#include "core/report/plan/fencing_forecast.h"
+#include "core/report/plan/reason_text.h"
+#include "core/report/plan/score_text.h"
+#include "core/scheduler/read/reader.h"
+#include "core/scheduler/schedule.h"
+
+namespace mainstay::command {
+namespace {
+
+using Json = OrderedJson;
+using scheduler::at;
+
+void set(pugi::xml_node element, const char* name, const std::string& value) {
+  if (!element.attribute(name)) {
+    element.append_attribute(name);
+  }
+  element.attribute(name) = value.c_str();
+}
+
+pugi::xml_node child(pugi::xml_node parent, const char* name) {
+  const pugi::xml_node found = parent.child(name);
+  return found ? found : parent.append_child(name);
+}
+
+void set_pair(pugi::xml_node block, const std::string& name, const std::string& value) {
+  pugi::xml_node pair = block.find_child_by_attribute("nvpair", "name", name.c_str());
+  if (!pair) {
+    pair = block.append_child("nvpair");
+    set(pair, "id", "plan-" + name);
+    set(pair, "name", name);
+  }
+  set(pair, "value", value);
+}
+
+pugi::xml_node node_named(pugi::xml_node cib, const std::string& name) {
+  return cib.child("configuration")
+      .child("nodes")
+      .find_child_by_attribute("node", "uname", name.c_str());
+}
+
+Result<pugi::xml_node> state_of(pugi::xml_node cib, const std::string& name) {
+  const pugi::xml_node state =
+      cib.child("status").find_child_by_attribute("node_state", "uname", name.c_str());
+  if (!state) {
+    return fail(Errc::not_found, "node '" + name + "' has no status: it never was in the cluster");
+  }
+  return state;
+}
+
+Status assume_standby(pugi::xml_node cib, const std::string& name) {
+  pugi::xml_node node = node_named(cib, name);
+  if (!node) {
+    return fail(Errc::not_found, "node '" + name + "' does not exist");
+  }
+  set_pair(child(node, "instance_attributes"), "standby", "on");
+  return Done{};
+}
+
+Status assume_down(pugi::xml_node cib, const std::string& name) {
+  auto state = state_of(cib, name);
+  if (!state) {
+    return state.error();
+  }
+  set(*state, "in_ccm", "false");
+  set(*state, "crmd", "offline");
+  set(*state, "join", "down");
+  return Done{};
+}
+
+/// The interval of the resource's recurring monitor, in milliseconds; 0: it has none.
+std::string monitor_interval(pugi::xml_node history) {
+  for (const pugi::xml_node op : history.children("lrm_rsc_op")) {
+    std::string interval = op.attribute("interval").value();
+    if (std::string(op.attribute("operation").value()) == "monitor" && interval != "0") {
+      return interval;
+    }
+  }
+  return "0";
+}
+
+struct Failure {
+  std::string resource;
+  std::string node;
+  std::string code = "7";
+};
+
+Result<Failure> parse_failure(const std::string& text) {
+  Failure failure;
+  const auto separator = text.find('@');
+  const auto equals = text.find('=', separator == std::string::npos ? 0 : separator);
+  if (separator == std::string::npos || separator == 0) {
+    return fail(Errc::invalid_input, "'" + text + "' is no failure such as Web@node2=7");
+  }
+  failure.resource = text.substr(0, separator);
+  failure.node = text.substr(
+      separator + 1, equals == std::string::npos ? std::string::npos : equals - separator - 1);
+  if (equals != std::string::npos) {
+    failure.code = text.substr(equals + 1);
+  }
+  const bool number = !failure.code.empty() && failure.code.size() < 4 &&
+                      failure.code.find_first_not_of("0123456789") == std::string::npos;
+  if (!number || failure.node.empty()) {
+    return fail(Errc::invalid_input, "'" + text + "' is no failure such as Web@node2=7");
+  }
+  return failure;
+}
+
+void add_failed_monitor(pugi::xml_node history, const Failure& failure,
+                        const std::string& interval) {
+  int newest = 0;
+  for (const pugi::xml_node op : history.children("lrm_rsc_op")) {
+    newest = std::max(newest, op.attribute("call-id").as_int());
+  }
+  pugi::xml_node op = history.append_child("lrm_rsc_op");
+  set(op, "id", failure.resource + "_last_failure_0");
+  set(op, "operation", "monitor");
+  set(op, "interval", interval);
+  set(op, "rc-code", failure.code);
+  set(op, "op-status", "0");
+  set(op, "call-id", std::to_string(newest + 1));
+  set(op, "transition-key", "0:0:0:plan");
+  set(op, "transition-magic", "0:" + failure.code + ";0:0:0:plan");
+}
+
+Status assume_failure(pugi::xml_node cib, const std::string& text) {
+  const auto failure = parse_failure(text);
+  if (!failure) {
+    return failure.error();
+  }
+  auto state = state_of(cib, failure->node);
+  if (!state) {
+    return state.error();
+  }
+  const pugi::xml_node histories = state->child("lrm").child("lrm_resources");
+  const pugi::xml_node history =
+      histories.find_child_by_attribute("lrm_resource", "id", failure->resource.c_str());
+  if (!history) {
+    return fail(Errc::not_found,
+                "resource '" + failure->resource + "' has no history on " + failure->node);
+  }
+  const std::string interval = monitor_interval(history);
+  add_failed_monitor(history, *failure, interval);
+  pugi::xml_node block = child(child(*state, "transient_attributes"), "instance_attributes");
+  const std::string name = "fail-count-" + failure->resource + "#monitor_" + interval;
+  const pugi::xml_node count = block.find_child_by_attribute("nvpair", "name", name.c_str());
+  set_pair(block, name, std::to_string(count.attribute("value").as_int() + 1));
+  return Done{};
+}
+
+Status assume_quorum(pugi::xml_node cib, const std::string& text) {
+  if (text != "yes" && text != "no") {
+    return fail(Errc::invalid_input, "--quorum wants yes or no, not '" + text + "'");
+  }
+  set(cib, "have-quorum", text == "yes" ? "1" : "0");
+  return Done{};
+}
+
+}  // namespace
+
+Status assume(pugi::xml_node cib, const Assumptions& assumptions) {
+  using Step = std::pair<const std::string&, Status (*)(pugi::xml_node, const std::string&)>;
+  const std::array<Step, 4> steps = {Step{assumptions.standby, assume_standby},
+                                     {assumptions.node_down, assume_down},
+                                     {assumptions.failure, assume_failure},
+                                     {assumptions.quorum, assume_quorum}};
+  for (const auto& [value, step] : steps) {
+    if (!value.empty()) {
+      if (Status done = step(cib, value); !done) {
+        return done;
+      }
+    }
+  }
+  return Done{};
+}
+
+Result<std::string> plan_text(const model::ClusterState& before, pugi::xml_node cib,
+                              LocalTime now) {
+  const auto state = scheduler::read_cluster_state(cib, now);
+  if (!state) {
+    return state.error();
+  }
+  scheduler::PlacementTrace trace;
+  model::TransitionGraph graph = scheduler::schedule_possible(*state, &trace);
+  const Words warnings = apply_fencing_forecast(graph, cib, *state);
+  const DecisionText words(before, *state, trace);
+  std::string text;
+  for (const model::Decision& decision : graph.decisions) {
+    text += words.sentence(decision) + "\n";
+  }
+  for (const std::string& warning : warnings) {
+    text += "Warning: " + warning + "\n";
+  }
+  if (!text.empty()) {
+    return text;
+  }
+  const std::string why = obstacle(state->options);
+  return "Nothing would happen" + (why.empty() ? "" : ", " + why) + ".\n";
+}
+
+Result<std::string> plan_json(const model::ClusterState& before, pugi::xml_node cib,
+                              LocalTime now) {
+  const auto state = scheduler::read_cluster_state(cib, now);
+  if (!state) {
+    return state.error();
+  }
+  scheduler::PlacementTrace trace;
+  model::TransitionGraph graph = scheduler::schedule_possible(*state, &trace);
+  const Words warnings = apply_fencing_forecast(graph, cib, *state);
+  graph.warnings.insert(graph.warnings.end(), warnings.begin(), warnings.end());
+  return graph_json(before, *state, graph, trace, false);
+}
+
+Result<std::string> plan_of_change(const cib::Document& cib, const cib::Change& change,
+                                   LocalTime now) {
+  const auto before = scheduler::read_cluster_state(cib.root(), now);
+  cib::Document changed = cib;
+  if (const Status applied = changed.apply(change, {}, now.utc); !applied || !before) {
+    return applied ? before.error() : applied.error();
+  }
+  pugi::xml_document copy;
+  return plan_text(*before, copy.append_copy(changed.root()), now);
+}
+
+Result<Words> others_disturbed(const cib::Document& cib, const cib::Change& change,
+                               const Words& meant, LocalTime now, bool also_moved) {
+  cib::Document changed = cib;
+  if (const Status applied = changed.apply(change, {}, now.utc); !applied) {
+    return applied.error();
+  }
+  const auto state = scheduler::read_cluster_state(changed.root(), now);
+  if (!state) {
+    return state.error();
+  }
+  using Verb = model::Decision::Verb;
+  Words others;
+  for (const model::Decision& decision : scheduler::schedule_possible(*state, nullptr).decisions) {
+    const std::string id = decision.subject.substr(0, decision.subject.find(':'));
+    const bool is_moved = decision.verb == Verb::move || decision.verb == Verb::migrate;
+    if (decision.verb != Verb::start && decision.verb != Verb::promote &&
+        (also_moved || !is_moved) && std::find(meant.begin(), meant.end(), id) == meant.end() &&
+        std::find(others.begin(), others.end(), id) == others.end()) {
+      others.push_back(id);
+    }
+  }
+  return others;
+}
+
+std::map<std::string, std::string> better_places(const cib::Document& cib,
+                                                 model::ClusterState state) {
+  for (model::Resource& resource : state.resources) {
+    resource.stickiness = 0;
+  }
+  std::map<std::string, std::string> places;
+  for (const model::Decision& decision : scheduler::schedule_possible(state, nullptr).decisions) {
+    const bool moves =
+        !decision.from.empty() && !decision.to.empty() && decision.from != decision.to;
+    const pugi::xml_node resource = find_resource(cib, decision.subject);
+    if (moves && !decision.blocked && resource) {
+      places[id_of(outermost(resource))] = decision.to;
+    }
+  }
+  return places;
+}
+
+std::string graph_json(const model::ClusterState& before, const model::ClusterState& state,
+                       const model::TransitionGraph& graph, const scheduler::PlacementTrace& trace,
+                       bool with_scores) {
+  const DecisionText words(before, state, trace);
+  Json decisions = Json::array();
+  for (const model::Decision& decision : graph.decisions) {
+    decisions.push_back({{"resource", decision.subject},
+                         {"verb", verb_text(decision.verb)},
+                         {"details", details_text(decision)},
+                         {"reason", model::summary_text(decision.reason)},
+                         {"blocked", decision.blocked},
+                         {"text", words.sentence(decision)}});
+  }
+  Json actions = Json::array();
+  for (const model::GraphAction& action : graph.actions) {
+    actions.push_back({{"id", action.id},
+                       {"task", action.task},
+                       {"resource", action.resource},
+                       {"node", action.node},
+                       {"interval_ms", action.interval.count()},
+                       {"runnable", action.runnable},
+                       {"reason", model::summary_text(action.reason)},
+                       {"inputs", action.inputs}});
+  }
+  Json json = {{"decisions", decisions}, {"actions", actions}, {"warnings", graph.warnings}};
+  if (with_scores) {
+    Json& scores = json["scores"] = Json::array();
+    for (const scheduler::ScoreLine& line : trace.lines) {
+      scores.push_back({{"resource", state.resources[at(line.resource)].id},
+                        {"node", line.node < 0 ? "" : state.nodes[at(line.node)].name},
+                        {"promotion", line.stage == scheduler::ScoreLine::Stage::promotion},
+                        {"score", report::score_text(line.score)}});
+    }
+  }
+  return to_document(json);
+}
+
+}  // namespace mainstay::command

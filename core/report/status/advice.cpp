@@ -1,0 +1,264 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/report/status/advice.h"
+
+#include <algorithm>
+#include <set>
+
+#include "core/base/format.h"
+#include "core/model/operation_codes.h"
+
+namespace mainstay::command {
+namespace {
+
+/// In the order of the nodes: those that are gone without having said farewell, or are not there.
+Words missing_nodes(const model::ClusterState& state, bool only_lost) {
+  Words names;
+  for (const model::NodeState& node : state.nodes) {
+    if (!node.online && node.type == model::NodeType::member && (node.expected_up || !only_lost)) {
+      names.push_back(node.name);
+    }
+  }
+  return names;
+}
+
+const model::Resource& resource_at(const model::ClusterState& state, int index) {
+  return state.resources[static_cast<std::size_t>(index)];
+}
+
+/// Of the last of its failures, what its agent said: " (no space left on device)".
+std::string reason_text(const model::ClusterState& state, const std::string& base) {
+  const model::FailedOperation* last = nullptr;
+  for (const model::FailedOperation& failed : state.failed_operations) {
+    if (!failed.exit_reason.empty() && resource_at(state, failed.resource).base == base &&
+        (last == nullptr || failed.last_change >= last->last_change)) {
+      last = &failed;
+    }
+  }
+  return last == nullptr ? "" : " (" + last->exit_reason + ")";
+}
+
+/// An error that trying again does not mend: wrong parameters keep a resource off all nodes, what a
+/// node lacks off that one.
+bool is_hopeless(const model::FailedOperation& failed, int node) {
+  return failed.rc == model::kOcfErrConfigured ||
+         (failed.node == node && failed.rc >= model::kOcfErrArgs &&
+          failed.rc <= model::kOcfErrInstalled);
+}
+
+/// The nodes that a resource keeps off, since it has failed there too often or for good.
+Words closed_nodes(const model::ClusterState& state, int index) {
+  const model::Resource& resource = resource_at(state, index);
+  Words closed;
+  for (std::size_t node = 0; node < state.nodes.size(); ++node) {
+    const bool too_often = resource.migration_threshold > 0 &&
+                           state.nodes[node].failures_of(index) >= resource.migration_threshold;
+    if (too_often || std::any_of(state.failed_operations.begin(), state.failed_operations.end(),
+                                 [&](const model::FailedOperation& failed) {
+                                   return is_hopeless(failed, static_cast<int>(node)) &&
+                                          resource_at(state, failed.resource).base == resource.base;
+                                 })) {
+      closed.push_back(state.nodes[node].name);
+    }
+  }
+  return closed;
+}
+
+/// A clone runs where one of its instances does.
+bool runs(const model::ClusterState& state, const std::string& base) {
+  return std::any_of(state.resources.begin(), state.resources.end(), [&](const auto& each) {
+    return each.base == base && !each.running_on.empty();
+  });
+}
+
+std::string blocked_text(const model::ClusterState& state, int index) {
+  const model::Resource& resource = resource_at(state, index);
+  if (!resource.blocked || !resource.failed || resource.running_on.empty()) {
+    return "";
+  }
+  const auto node = static_cast<std::size_t>(resource.running_on.front());
+  return formatted("{} has failed on {}{} and is left as it is there; it starts nowhere else",
+                   resource.base, state.nodes[node].name, reason_text(state, resource.base));
+}
+
+std::string closed_text(const model::ClusterState& state, int index) {
+  const std::string& base = resource_at(state, index).base;
+  const Words closed = closed_nodes(state, index);
+  return closed.empty()
+             ? ""
+             : formatted("{} {}, since it has failed there: {}{}", base,
+                         runs(state, base) ? "may not go back" : "is stopped and may not start",
+                         join(closed, ", "), reason_text(state, base));
+}
+
+std::set<int> failed_resources(const model::ClusterState& state) {
+  std::set<int> failed;
+  for (const model::FailedOperation& operation : state.failed_operations) {
+    failed.insert(operation.resource);
+  }
+  for (const model::NodeState& node : state.nodes) {
+    for (const auto& [resource, count] : node.failures) {
+      failed.insert(resource);
+    }
+  }
+  return failed;
+}
+
+/// What has failed stays away, or as it is, until somebody says that this is mended. Once for all
+/// instances of a clone.
+void add_failures(const model::ClusterState& state, std::vector<Advice>& all) {
+  const std::set<int> failed = failed_resources(state);
+  for (const auto& text_of : {blocked_text, closed_text}) {
+    for (const int index : failed) {
+      const model::Resource& resource = resource_at(state, index);
+      if (resource.variant != model::Variant::primitive || resource.removed ||
+          resource.failure_ignored) {
+        continue;
+      }
+      const std::string text = text_of(state, index);
+      const Words cleanup = {"resource", "cleanup", resource.base};
+      if (!text.empty() && std::none_of(all.begin(), all.end(), [&](const Advice& known) {
+            return known.command == cleanup;
+          })) {
+        all.push_back({text + ". Once the cause is gone", cleanup});
+      }
+    }
+  }
+}
+
+/// What somebody has switched off, and may have forgotten.
+void add_switched_off(const model::ClusterState& state, std::vector<Advice>& all) {
+  if (state.options.maintenance_mode) {
+    all.push_back({"The cluster is in maintenance, and mends nothing. When the work is done",
+                   {"property", "set", "maintenance-mode=false"}});
+  } else if (state.options.stop_all_resources) {
+    all.push_back({"Everything is kept stopped. To have it started",
+                   {"property", "set", "stop-all-resources=false"}});
+  }
+  const auto members = [&](bool in_standby) {
+    return std::count_if(state.nodes.begin(), state.nodes.end(), [&](const model::NodeState& node) {
+      return node.type == model::NodeType::member && node.online && node.standby == in_standby;
+    });
+  };
+  if (members(true) > 0 && members(false) == 0) {
+    all.push_back({"All nodes that are there are in standby, so nothing runs. To use them again",
+                   {"node", "unstandby", "--all"}});
+  }
+}
+
+Advice without_quorum(const StatusView& view) {
+  const Words missing = missing_nodes(view.state, false);
+  const std::size_t here = view.state.nodes.size() - missing.size();
+  return {formatted(
+              "There is no quorum, so {}. Missing: {}. If {} off and {} off",
+              view.state.options.quorum_policy == model::QuorumPolicy::freeze ? "nothing new starts"
+                                                                              : "nothing runs",
+              missing.empty() ? "nobody, in a moment this is over" : join(missing, ", "),
+              missing.size() == 1 ? "it is" : "they are", missing.size() == 1 ? "stays" : "stay"),
+          view.state.nodes.size() == 2 ? Words{"quorum", "unblock", "--force"}
+                                       : Words{"quorum", "expected-votes", std::to_string(here)}};
+}
+
+int top_of(const model::ClusterState& state, int resource) {
+  const int parent = state.resources[static_cast<std::size_t>(resource)].parent;
+  return parent < 0 ? resource : top_of(state, parent);
+}
+
+/// All that stops where `first` does, by mandatory orders; by their outermost resources.
+std::set<int> ordered_after(const model::ClusterState& state, int first) {
+  std::set<int> all = {top_of(state, first)};
+  const auto follow = [&](const std::vector<int>& chain) {
+    bool is_after = false;
+    for (const int each : chain) {
+      is_after = is_after || all.contains(top_of(state, each));
+      all.insert(top_of(state, is_after ? each : first));
+    }
+  };
+  for (std::size_t known = 0; known != all.size();) {
+    known = all.size();
+    for (const model::OrderingConstraint& ordering : state.orderings) {
+      const auto* const pair = std::get_if<model::OrderConstraint>(&ordering);
+      const auto* const sets = std::get_if<model::OrderSetConstraint>(&ordering);
+      std::vector<int> chain;
+      if (pair != nullptr && pair->kind == model::OrderKind::mandatory) {
+        chain = {pair->first, pair->then};
+      } else if (sets != nullptr && sets->kind == model::OrderKind::mandatory) {
+        for (const model::OrderSet& set : sets->sets) {
+          chain.insert(chain.end(), set.resources.begin(), set.resources.end());
+        }
+      }
+      follow(chain);
+    }
+  }
+  return all;
+}
+
+/// Where Booth stops, nothing takes its tickets back from this site, and another site gets them.
+void add_unguarded_tickets(const model::ClusterState& state, std::vector<Advice>& all) {
+  const auto booth = std::ranges::find_if(
+      state.resources, [](const model::Resource& each) { return each.agent.type == "booth-site"; });
+  if (booth == state.resources.end()) {
+    return;
+  }
+  const int index = static_cast<int>(booth - state.resources.begin());
+  std::set<int> guarded = ordered_after(state, index);
+  for (const model::TicketConstraint& needs : state.ticket_constraints) {
+    if (guarded.insert(top_of(state, needs.resource)).second) {
+      const std::string& id =
+          state.resources[static_cast<std::size_t>(top_of(state, needs.resource))].id;
+      all.push_back(
+          {formatted("{0} needs the ticket {1}, and would run on here if Booth stopped, while "
+                     "another site gets {1}. To have it stop with Booth: mainstay constraint "
+                     "order {2} then {3}{0}",
+                     id, needs.ticket, booth->id,
+                     needs.role == model::Role::promoted ? "promote " : ""),
+           {}});
+    }
+  }
+}
+
+}  // namespace
+
+std::string Advice::sentence() const {
+  return text + (command.empty() ? "" : ": mainstay " + join(command, " "));
+}
+
+std::vector<Advice> advice(const StatusView& view) {
+  std::vector<Advice> all;
+  if (view.state.options.lacks_fencing()) {
+    all.push_back(
+        {"No stonith devices and stonith-enabled is not false, so nothing starts. Make a "
+         "device (mainstay help stonith), or, if hosts share no data",
+         {"property", "set", "stonith-enabled=false"}});
+  }
+  if (!view.cluster.connected) {
+    all.push_back(
+        {"mainstayd is not connected to corosync: what is shown may be old. Why: systemctl status "
+         "corosync",
+         {}});
+    return all;
+  }
+  if (view.is_joining()) {
+    all.push_back(
+        {"this node is joining the cluster: how nodes and resources are is known when it has", {}});
+    return all;
+  }
+  const Words lost = missing_nodes(view.state, true);
+  if (!view.cluster.view.quorate) {
+    if (view.state.options.quorum_policy != model::QuorumPolicy::ignore) {
+      all.push_back(without_quorum(view));
+    }
+  } else if (!lost.empty() && !view.state.options.fencing_enabled) {
+    all.push_back(
+        {formatted("{} went away without a word. If it still runs, so does what it ran, "
+                   "here and there: look at the host and at the cluster's network "
+                   "(corosync-cfgtool -s). Fencing would have switched it off (stonith-enabled)",
+                   join(lost, ", ")),
+         {}});
+  }
+  add_unguarded_tickets(view.state, all);
+  add_switched_off(view.state, all);
+  add_failures(view.state, all);
+  return all;
+}
+
+}  // namespace mainstay::command

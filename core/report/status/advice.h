@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+// What `status` says first: what is wrong, why, and what mends it.
+#pragma once
+
+#include <vector>
+
+#include "core/report/status/status_view.h"
+
+namespace mainstay::command {
+
+struct Advice {
+  std::string text;
+  Words command;  ///< that mends it, without "mainstay"; empty: no command alone does
+
+  /// "… Once the cause is gone: mainstay resource cleanup VIP"
+  std::string sentence() const;
+};
+
+std::vector<Advice> advice(const StatusView& view);
+
+}  // namespace mainstay::command

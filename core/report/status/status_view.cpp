@@ -1,0 +1,339 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/report/status/status_view.h"
+
+#include <string_view>
+
+#include <pugixml.hpp>
+
+#include "core/base/format.h"
+#include "core/base/unix_time.h"
+#include "core/cib/node_names.h"
+#include "core/cib/value_kind.h"
+#include "core/cib_edit/cib_index.h"
+#include "core/cib_edit/shared_addresses.h"
+#include "core/cib_edit/unsupported.h"
+#include "core/report/status/advice.h"
+#include "core/report/status/fencing_text.h"
+#include "core/report/status/history_view.h"
+#include "core/report/status/status_text.h"
+#include "core/scheduler/act/contradictions.h"
+#include "core/scheduler/read/reader.h"
+
+namespace mainstay::command {
+namespace {
+
+constexpr const char* kRed = "\033[31m";
+constexpr const char* kGreen = "\033[32m";
+constexpr const char* kYellow = "\033[33m";
+constexpr const char* kPlain = "\033[0m";
+
+std::string painted(const std::string& line, bool color) {
+  if (!color) {
+    return line;
+  }
+  const auto has = [&](std::string_view word) { return line.find(word) != std::string::npos; };
+  const char* paint = nullptr;
+  if (has("FAILED") || has("UNCLEAN") || has("OFFLINE") || has("WITHOUT quorum")) {
+    paint = kRed;
+  } else if (has("standby") || has("maintenance") || has("Stopped") || has("pending") ||
+             has("joining")) {
+    paint = kYellow;
+  } else if (has("* Online:") || has("Started")) {
+    paint = kGreen;
+  }
+  return paint == nullptr ? line : paint + line + kPlain;
+}
+
+std::string indented(const std::vector<std::string>& lines, bool color) {
+  std::string text;
+  for (const std::string& line : lines) {
+    text += "  " + painted(line, color) + "\n";
+  }
+  return text;
+}
+
+std::string heading(const std::string& name, const std::vector<std::string>& lines, bool color) {
+  return lines.empty() ? std::string() : "\n" + name + ":\n" + indented(lines, color);
+}
+
+std::string counts(const StatusView& view) {
+  const std::size_t nodes = view.state.nodes.size();
+  const report::InstanceCounts count = report::count_instances(view.state);
+  std::string text = formatted("  * {} node{} configured\n", nodes, nodes == 1 ? "" : "s");
+  text += formatted("  * {} resource instance{} configured", count.all, count.all == 1 ? "" : "s");
+  Words parts;
+  if (count.disabled > 0) {
+    parts.push_back(formatted("{} DISABLED", count.disabled));
+  }
+  if (count.blocked > 0) {
+    parts.push_back(formatted("{} BLOCKED from further action due to failure", count.blocked));
+  }
+  text += parts.empty() ? "" : " (" + join(parts, ", ") + ")";
+  text += "\n";
+  if (view.state.options.maintenance_mode) {
+    text +=
+        "\n              *** Resource management is DISABLED ***\n"
+        "  The cluster will not attempt to start, stop or recover services\n";
+  } else if (view.state.options.stop_all_resources) {
+    text +=
+        "\n    *** Resource management is DISABLED ***\n"
+        "  The cluster will keep all resources stopped\n";
+  }
+  return text;
+}
+
+std::vector<std::string> migration_lines(const StatusView& view) {
+  std::vector<std::string> lines;
+  for (const model::NodeState& node : view.state.nodes) {
+    if (node.fail_counts.empty()) {
+      continue;
+    }
+    lines.push_back(formatted("* Node: {}:", node.name));
+    std::map<std::string, std::pair<std::int64_t, std::int64_t>> sums;
+    for (const auto& [key, count] : node.fail_counts) {
+      auto& [sum, last] = sums[key.substr(0, key.find('#'))];
+      sum += count;
+      const auto failure = node.last_failures.find(key);
+      last = std::max(last, failure == node.last_failures.end() ? 0 : failure->second);
+    }
+    for (const auto& [id, sum] : sums) {
+      const int found = view.state.find_resource(id);
+      const int threshold =
+          found < 0 ? model::kInfinity
+                    : view.state.resources[static_cast<std::size_t>(found)].migration_threshold;
+      std::string line = formatted(
+          "  * {}: migration-threshold={} fail-count={}", id, threshold,
+          sum.first >= model::kInfinity ? std::string("INFINITY") : std::to_string(sum.first));
+      if (sum.second > 0) {
+        line += formatted(" last-failure='{}'", local_time(from_unix_seconds(sum.second)));
+      }
+      lines.push_back(line);
+    }
+  }
+  return lines;
+}
+
+std::vector<std::string> bullets(const std::vector<std::string>& sentences) {
+  std::vector<std::string> lines;
+  lines.reserve(sentences.size());
+  for (const std::string& sentence : sentences) {
+    lines.push_back("* " + sentence);
+  }
+  return lines;
+}
+
+std::string daemons_text(const StatusView& view) {
+  std::string text;
+  for (const DaemonState& daemon : view.daemons) {
+    text += formatted("  {}: {}/{}\n", daemon.name, daemon.active, daemon.enabled);
+  }
+  return text.empty() ? text : "\nDaemon Status:\n" + text;
+}
+
+/// What is on this host's disk says nothing of the others.
+void forget_state(model::ClusterState& state) {
+  for (model::NodeState& node : state.nodes) {
+    node.online = node.unclean = node.pending = false;
+    node.running.clear();
+  }
+  for (model::Resource& resource : state.resources) {
+    resource.role = model::Role::unknown;
+    resource.failed = resource.blocked = false;
+    resource.running_on.clear();
+  }
+  state.failed_operations.clear();
+}
+
+/// What agents say of resources that work (ActionContext::set_notice).
+void add_agents_notices(StatusView& view) {
+  constexpr std::string_view kPrefix = "notice-";
+  for (const model::NodeState& node : view.state.nodes) {
+    for (const auto& [name, text] : node.attributes) {
+      if (name.starts_with(kPrefix)) {
+        view.cluster.notices.push_back(
+            formatted("{} on {}: {}", name.substr(kPrefix.size()), node.name, text));
+      }
+    }
+  }
+}
+
+std::vector<std::string> node_lines(const StatusView& view) {
+  return view.is_joining()
+             ? std::vector<std::string>{"* Node " + view.cluster.self.name + ": joining"}
+             : report::node_lines(view.state);
+}
+
+std::vector<std::string> resource_lines(const StatusView& view,
+                                        const report::StatusOptions& options = {}) {
+  if (view.is_joining()) {
+    return {"* Not known while this node is joining"};
+  }
+  auto lines = report::resource_lines(view.state, options);
+  if (lines.empty()) {
+    lines.emplace_back(options.show_inactive ? "* No resources" : "* No active resources");
+  }
+  return lines;
+}
+
+}  // namespace
+
+Result<StatusView> make_status_view(const cib::Document& cib, const control::ClusterStatus& cluster,
+                                    LocalTime now) {
+  auto state = scheduler::read_cluster_state(cib.root(), now);
+  if (!state) {
+    return state.error();
+  }
+  StatusView view;
+  view.cluster = cluster;
+  view.state = std::move(*state);
+  view.now = now.utc;
+  if (view.is_joining()) {
+    forget_state(view.state);
+  }
+  for (model::NodeState& node : view.state.nodes) {
+    // A running cluster never connects to a remote node, and does not fence it.
+    if (node.type == model::NodeType::remote && !cluster.dc.empty() && cluster.connected) {
+      node.online = node.unclean = false;
+    }
+  }
+  view.cluster_name = property(cib, "cluster-name");
+  view.version = cib.version().text();
+  view.last_change = {.at = cib.attribute("cib-last-written"),
+                      .by = cib.attribute("update-user"),
+                      .via = cib.attribute("update-client"),
+                      .on = cib.attribute("update-origin")};
+  for (std::string& sentence : cib::node_conflicts(cib, cluster.view.members)) {
+    view.cluster.notices.push_back(std::move(sentence));
+  }
+  for (const scheduler::Contradiction& each : scheduler::find_contradictions(view.state)) {
+    view.cluster.notices.push_back(each.text());
+  }
+  for (std::string& sentence : shared_addresses(view.state)) {
+    view.cluster.notices.push_back(std::move(sentence));
+  }
+  for (std::string& sentence : unsupported(view.state)) {
+    view.cluster.notices.push_back(std::move(sentence));
+  }
+  add_agents_notices(view);
+  return view;
+}
+
+std::string gates_text(const std::vector<GateState>& gates) {
+  std::string text;
+  for (const GateState& gate : gates) {
+    text += formatted("  {}: {}\n", gate.host, gate.state);
+  }
+  return text;
+}
+
+std::string LastChange::text() const {
+  const auto part = [](const char* word, const std::string& value) {
+    return value.empty() ? "" : word + value;
+  };
+  return at + part(" by ", by) + part(" via ", via) + part(" on ", on);
+}
+
+std::string summary_text(const StatusView& view) {
+  const bool quorate = view.cluster.view.quorate;
+  std::string text = formatted("  * Stack: {}\n", view.cluster.membership);
+  text +=
+      view.cluster.dc.empty()
+          ? std::string("  * Current DC: NONE\n")
+          : formatted("  * Current DC: {} (version {}) - partition {} quorum\n", view.cluster.dc,
+                      view.cluster.daemon_version, quorate ? "with" : "WITHOUT");
+  text += "  * Last updated: " + local_time(view.now) + "\n";
+  if (const std::string change = view.last_change.text(); !change.empty()) {
+    text += "  * Last change:  " + change + "\n";
+  }
+  return text + counts(view);
+}
+
+std::string resource_list_text(const StatusView& view, const report::StatusOptions& options) {
+  return indented(resource_lines(view, options), false);
+}
+
+std::string status_text(const StatusView& view, bool full, bool color, bool inactive) {
+  std::string text =
+      view.cluster_name.empty() ? std::string() : "Cluster name: " + view.cluster_name + "\n";
+  const std::vector<Advice> warnings = advice(view);
+  std::string trouble = warnings.empty() ? "" : "\nWARNINGS:\n";
+  for (const Advice& warning : warnings) {
+    trouble += warning.sentence() + "\n";
+  }
+  trouble += heading("Notices", bullets(view.cluster.notices), color);
+  text += trouble.empty() ? trouble : trouble + "\n";
+  text += "Cluster Summary:\n" + summary_text(view);
+  text += heading("Node List", node_lines(view), color);
+  text += heading(inactive ? "Full List of Resources" : "Active Resources",
+                  resource_lines(view, {.show_inactive = inactive}), color);
+  if (full) {
+    text += heading("Node Attributes", report::attribute_lines(view.state), color);
+    text += heading("Migration Summary", migration_lines(view), color);
+    text += heading("Tickets", report::ticket_lines(view.state), color);
+  }
+  text += heading("Failed Resource Actions", report::failed_operation_lines(view.state), color);
+  text += heading("Failed Fencing Actions", bullets(failed_fencings(view.cluster.past_fencings)),
+                  color);
+  text +=
+      heading("Pending Fencing Actions", bullets(pending_fencings(view.cluster.fencings)), color);
+  if (full) {
+    text +=
+        heading("Fencing History", bullets(fencing_history(view.cluster.past_fencings, "")), color);
+  }
+  text += heading("Blocked Actions", bullets(view.cluster.blocked), color);
+  if (full) {
+    text += heading("Actions In Progress", bullets(view.cluster.in_flight), color);
+  }
+  text += view.gates.empty() ? "" : "\nPCSD Status:\n" + gates_text(view.gates);
+  return text + daemons_text(view);
+}
+
+std::string hosts_text(const StatusView& view) {
+  std::string online;
+  std::string offline;
+  const std::vector<model::Node>& there = view.cluster.view.hosts;
+  for (const model::Node& node : view.cluster.view.configured) {
+    (std::ranges::find(there, node.id, &model::Node::id) != there.end() ? online : offline) +=
+        " " + node.name;
+  }
+  return formatted("Corosync Nodes:\n Online:{}\n Offline:{}\n", online, offline);
+}
+
+std::string configured_nodes_text(const StatusView& view) {
+  std::string text = "Corosync Nodes:\n";
+  for (const model::Node& node : view.cluster.view.configured) {
+    text += " " + node.name;
+  }
+  text += "\nPacemaker Nodes:\n";
+  for (const model::NodeState& node : view.state.nodes) {
+    text += " " + node.name;
+  }
+  return text + "\n";
+}
+
+std::string nodes_text(const StatusView& view) {
+  std::map<std::string, std::string> lists;
+  const Words kinds = {"Online", "Standby", "Standby with resource(s) running", "Maintenance",
+                       "Offline"};
+  if (view.is_joining()) {
+    return "Mainstay Nodes:\n Joining: " + view.cluster.self.name + "\n";
+  }
+  for (const model::NodeState& node : view.state.nodes) {
+    const char* kind = "Online";
+    if (!node.online) {
+      kind = "Offline";
+    } else if (node.standby) {
+      kind = node.running.empty() ? "Standby" : "Standby with resource(s) running";
+    } else if (node.maintenance) {
+      kind = "Maintenance";
+    }
+    lists[kind] += " " + node.name;
+  }
+  std::string text = "Mainstay Nodes:\n";
+  for (const std::string& kind : kinds) {
+    text += " " + kind + ":" + lists[kind] + "\n";
+  }
+  return text;
+}
+
+}  // namespace mainstay::command

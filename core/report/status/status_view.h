@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+// What `status` shows, as text in Pacemaker's layout and as JSON.
+#pragma once
+
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/cib/document.h"
+#include "core/cib_edit/words.h"
+#include "core/ipc/protocol.h"
+#include "core/model/cluster_state.h"
+#include "core/report/status/status_text.h"
+
+namespace mainstay::command {
+
+struct DaemonState {
+  std::string name;
+  std::string active;   ///< "active", "inactive", "failed"
+  std::string enabled;  ///< "enabled", "disabled", …
+};
+
+/// Of a host's mainstay-gate, in pcs's words.
+struct GateState {
+  std::string host;
+  std::string state;  ///< "Online", "Offline", "Unable to authenticate"
+};
+/// "  node1: Online", a line for each.
+std::string gates_text(const std::vector<GateState>& gates);
+
+/// Who last changed the configuration; words of the cib element.
+struct LastChange {
+  std::string at;
+  std::string by;
+  std::string via;
+  std::string on;
+  /// "Tue Nov 24 00:18:10 2026 by root via mainstay on node1"
+  std::string text() const;
+};
+
+struct StatusView {
+  std::string cluster_name;
+  control::ClusterStatus cluster;
+  model::ClusterState state;
+  WallTime now;
+  LastChange last_change;
+  std::string version;           ///< of the CIB
+  std::vector<GateState> gates;  ///< none: no hosts are known
+  std::vector<DaemonState> daemons;
+  /// How nodes and resources are is not known here yet.
+  bool is_joining() const { return cluster.connected && !cluster.synced; }
+};
+
+/// `now` is shown as "Last updated".
+Result<StatusView> make_status_view(const cib::Document& cib, const control::ClusterStatus& cluster,
+                                    LocalTime now);
+
+/// `inactive`: with resources that run nowhere.
+std::string status_text(const StatusView& view, bool full, bool color, bool inactive = true);
+/// The part under "Cluster Summary:", as `cluster status` shows it.
+std::string summary_text(const StatusView& view);
+/// The resource list alone, as `resource status` shows it.
+std::string resource_list_text(const StatusView& view, const report::StatusOptions& options = {});
+/// `status nodes`.
+std::string nodes_text(const StatusView& view);
+/// `status nodes corosync`, and `status nodes config`.
+std::string hosts_text(const StatusView& view);
+std::string configured_nodes_text(const StatusView& view);
+/// Every name in it is documented in docs of `status --json` and stays.
+std::string status_json(const StatusView& view);
+
+}  // namespace mainstay::command

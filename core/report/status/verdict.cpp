@@ -1,0 +1,219 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/report/status/verdict.h"
+
+#include <algorithm>
+
+#include "core/base/format.h"
+#include "core/report/status/advice.h"
+
+namespace mainstay::command {
+namespace {
+
+using model::ClusterState;
+using model::Resource;
+using model::Variant;
+
+constexpr std::size_t kNamed = 3;
+
+/// "VIP", "VIP and Web", "VIP, Web, DB and 4 more"
+std::string listed(const Words& names) {
+  const std::size_t shown = std::min(names.size(), kNamed);
+  std::string text;
+  for (std::size_t i = 0; i < shown; ++i) {
+    const bool last = i + 1 == names.size();
+    text += (i == 0 ? "" : last ? " and " : ", ") + names[i];
+  }
+  return names.size() <= kNamed ? text : formatted("{} and {} more", text, names.size() - shown);
+}
+
+const char* is_or_are(const Words& names) {
+  return names.size() == 1 ? "is" : "are";
+}
+
+const Resource& resource_at(const ClusterState& state, int index) {
+  return state.resources[static_cast<std::size_t>(index)];
+}
+
+/// A clone or bundle serves as long as one instance does.
+bool serves(const ClusterState& state, const Resource& resource) {
+  return resource.children.empty()
+             ? !resource.running_on.empty() && (!resource.failed || resource.failure_ignored)
+             : std::any_of(resource.children.begin(), resource.children.end(),
+                           [&](int child) { return serves(state, resource_at(state, child)); });
+}
+
+/// What people would miss: each member of a group, a clone or bundle as one.
+struct Services {
+  std::size_t wanted = 0;
+  std::size_t disabled = 0;
+  Words down;
+};
+
+void add_services(const ClusterState& state, int index, Services& services) {
+  const Resource& resource = resource_at(state, index);
+  if (resource.removed) {
+    return;
+  }
+  if (resource.variant == Variant::group) {
+    for (const int child : resource.children) {
+      add_services(state, child, services);
+    }
+  } else if (resource.target_role == model::Role::stopped) {
+    ++services.disabled;
+  } else {
+    ++services.wanted;
+    if (!serves(state, resource)) {
+      services.down.push_back(resource.base);
+    }
+  }
+}
+
+std::string services_text(const Services& services) {
+  const std::string disabled =
+      services.disabled == 0 ? "" : formatted(", {} disabled", services.disabled);
+  if (!services.down.empty()) {
+    return formatted("{} {} down.", listed(services.down), is_or_are(services.down));
+  }
+  if (services.wanted == 0) {
+    return services.disabled == 0 ? "There are no services yet." : "Every service is disabled.";
+  }
+  return services.wanted == 1 ? formatted("The one service runs{}.", disabled)
+                              : formatted("All {} services run{}.", services.wanted, disabled);
+}
+
+/// "2 of 3 hosts are there: node3 is missing."
+std::string hosts_text(const StatusView& view, Words& missing) {
+  Words fenced;
+  for (const fencing::Fencing& fencing : view.cluster.fencings) {
+    fenced.push_back(fencing.target);
+  }
+  Words standby;
+  std::size_t all = 0;
+  for (const model::NodeState& node : view.state.nodes) {
+    if (node.type != model::NodeType::member) {
+      continue;
+    }
+    ++all;
+    if (!node.online) {
+      missing.push_back(node.name);
+    } else if (node.standby) {
+      standby.push_back(node.name);
+    }
+  }
+  std::string text = formatted("{} of {} hosts {} there", all - missing.size(), all,
+                               all - missing.size() == 1 ? "is" : "are");
+  if (!fenced.empty()) {
+    text += formatted(", {} {} being switched off", listed(fenced), is_or_are(fenced));
+  } else if (!missing.empty()) {
+    text += formatted(", {} {} missing", listed(missing), is_or_are(missing));
+  }
+  if (!standby.empty()) {
+    text += formatted(", {} {} in standby", listed(standby), is_or_are(standby));
+  }
+  return text + ".";
+}
+
+/// Of the services that are down, or of all.
+std::int64_t last_failure(const ClusterState& state, const Words& down) {
+  std::int64_t last = 0;
+  for (const model::FailedOperation& failed : state.failed_operations) {
+    const std::string& base = resource_at(state, failed.resource).base;
+    if (std::find(down.begin(), down.end(), base) != down.end()) {
+      last = std::max(last, failed.last_change);
+    }
+  }
+  return last;
+}
+
+/// What has failed and runs again.
+Words recovered(const ClusterState& state) {
+  Words names;
+  for (const model::FailedOperation& failed : state.failed_operations) {
+    const std::string& base = resource_at(state, failed.resource).base;
+    if (std::find(names.begin(), names.end(), base) == names.end()) {
+      names.push_back(base);
+    }
+  }
+  return names;
+}
+
+/// Why the cluster leaves what is down alone, where it does so with all; else what it does.
+std::string doing(const StatusView& view, bool down) {
+  if (view.state.options.maintenance_mode) {
+    return " The cluster is in maintenance and leaves everything alone.";
+  }
+  if (!down) {
+    return "";
+  }
+  if (view.state.options.stop_all_resources) {
+    return " The cluster keeps everything stopped (stop-all-resources).";
+  }
+  if (view.state.options.lacks_fencing()) {
+    return " Nothing starts without a fencing device, unless stonith-enabled is false.";
+  }
+  return "";
+}
+
+}  // namespace
+
+const char* state_text(ClusterVerdict::State state) {
+  switch (state) {
+    case ClusterVerdict::State::fine:
+      return "fine";
+    case ClusterVerdict::State::noted:
+      return "noted";
+    case ClusterVerdict::State::busy:
+      return "busy";
+    case ClusterVerdict::State::down:
+      return "down";
+    case ClusterVerdict::State::unknown:
+      return "unknown";
+  }
+  return "unknown";
+}
+
+ClusterVerdict cluster_verdict(const StatusView& view) {
+  using State = ClusterVerdict::State;
+  if (!view.cluster.connected || view.is_joining()) {
+    return {State::unknown,
+            formatted("{} {}.", view.cluster.self.name,
+                      view.cluster.connected ? "is joining the cluster"
+                                             : "has no connection to the other hosts")};
+  }
+  if (view.cluster.stale) {
+    return {State::unknown, "corosync delivers no messages, so the status may be out of date."};
+  }
+  Services services;
+  for (const int index : view.state.top_level) {
+    add_services(view.state, index, services);
+  }
+  Words missing;
+  const std::string hosts = hosts_text(view, missing);
+  const bool down = !services.down.empty();
+  ClusterVerdict verdict{State::fine, services_text(services),
+                         last_failure(view.state, services.down)};
+  const bool no_quorum =
+      !view.cluster.view.quorate && view.state.options.quorum_policy != model::QuorumPolicy::ignore;
+  if (no_quorum && !missing.empty() && down) {
+    return {State::unknown,
+            formatted("{} does not see {}, nor what runs there. There is no quorum here.",
+                      view.cluster.self.name, listed(missing))};
+  }
+  const std::string why = doing(view, down);
+  if (!view.cluster.in_flight.empty() || !view.cluster.fencings.empty()) {
+    verdict.state = State::busy;
+    verdict.text += down ? " The cluster is at it." : " The cluster is at work.";
+  } else if (down) {
+    verdict.state = State::down;
+  } else if (no_quorum || !missing.empty() || !why.empty() || !advice(view).empty()) {
+    verdict.state = State::noted;
+  } else if (const Words again = recovered(view.state); !again.empty()) {
+    verdict.state = State::noted;
+    verdict.text +=
+        formatted(" {} {} failed before.", listed(again), again.size() == 1 ? "has" : "have");
+  }
+  verdict.text += why + (no_quorum ? " There is no quorum: " : " ") + hosts;
+  return verdict;
+}
+
+}  // namespace mainstay::command

@@ -1,5 +1,0 @@
-# SPDX-License-Identifier: Apache-2.0
-mainstay_library(store SOURCES cib_store.cpp DEPENDS mainstay_cib)
-
-mainstay_program(mainstay-cib-writer DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/mainstay
-  SOURCES cib_writer_main.cpp DEPENDS mainstay_store)

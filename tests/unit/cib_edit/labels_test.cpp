@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+// Tags, ACLs and alerts.
+#include <gmock/gmock.h>
+
+#include "core/cib_edit/acls.h"
+#include "core/cib_edit/alerts.h"
+#include "core/cib_edit/resources.h"
+#include "core/cib_edit/tags.h"
+#include "core/report/config/section_text.h"
+#include "tests/unit/cib_edit/small_cluster.h"
+
+namespace mainstay::command {
+namespace {
+
+using testing::HasSubstr;
+using testing::Not;
+
+cib::Document three_services() {
+  auto cib = two_nodes();
+  for (const char* name : {"A", "B", "C"}) {
+    must_apply(cib, create(cib, std::string(name) + " systemd:" + name, false));
+  }
+  return cib;
+}
+
+TEST(Tags, StandForTheirResources) {
+  auto cib = three_services();
+  must_apply(cib, create_tag(cib, words("day A B")));
+  EXPECT_EQ(*tag_text(cib, {}), "day\n  A\n  B\n");
+  must_apply(cib, update_tag(cib, words("day add C remove B"), "A", ""));
+  EXPECT_EQ(*tag_text(cib, {"day"}), "day\n  C\n  A\n");
+  must_apply(cib, disable_resources(cib, {"day"}));
+  EXPECT_THAT(part(cib, "resources"), HasSubstr("id=\"A-meta_attributes-target-role\""));
+  EXPECT_THAT(part(cib, "resources"), HasSubstr("id=\"C-meta_attributes-target-role\""));
+  EXPECT_FALSE(create_tag(cib, words("night Nope")));
+  EXPECT_THAT(update_tag(cib, words("day remove A C"), "", "").error().context,
+              HasSubstr("mainstay tag delete day"));
+}
+
+TEST(Tags, KeepTheirResourcesFromBeingDeleted) {
+  auto cib = three_services();
+  must_apply(cib, create_tag(cib, words("day A")));
+  EXPECT_THAT(delete_resource(cib, "A").error().context,
+              HasSubstr("referenced in the tag: 'day'; take it out: mainstay tag update day"));
+  must_apply(cib, delete_tags(cib, {"day"}));
+  must_apply(cib, delete_resource(cib, "A"));
+}
+
+TEST(Acls, AreKept) {
+  auto cib = three_services();
+  must_apply(cib, create_acl_role(cib, {"ops", "description=may do much", "read", "xpath", "/cib",
+                                        "write", "id", "A"}));
+  must_apply(cib, create_acl_holder(cib, "acl_target", words("alice ops")));
+  EXPECT_FALSE(assign_acl_role(cib, words("ops to group admins")));
+  must_apply(cib, create_acl_holder(cib, "acl_group", words("admins")));
+  must_apply(cib, assign_acl_role(cib, words("ops to group admins")));
+  EXPECT_EQ(acl_text(cib),
+            "ACLs are disabled, run 'mainstay acl enable' to enable\n\n"
+            "User: alice\n  Roles: ops\nGroup: admins\n  Roles: ops\n"
+            "Role: ops\n  Description: may do much\n"
+            "  Permission: read xpath /cib (ops-read)\n  Permission: write id A (ops-write)\n");
+  EXPECT_FALSE(assign_acl_role(cib, words("ops alice")));
+  must_apply(cib, unassign_acl_role(cib, words("ops from alice")));
+  must_apply(cib, delete_acl_permission(cib, "ops-write"));
+  must_apply(cib, delete_acl_role(cib, "ops"));
+  EXPECT_THAT(acl_text(cib), Not(HasSubstr("ops")));
+}
+
+TEST(Alerts, AreMadeChangedAndDeleted) {
+  auto cib = two_nodes();
+  const auto change =
+      create_alert(cib, words("id=mail path=/bin/true options to=ops meta timeout=50s"));
+  ASSERT_TRUE(change);
+  EXPECT_THAT(change->warnings, testing::IsEmpty());
+  must_apply(cib, change);
+  must_apply(cib, add_recipient(cib, words("mail value=me")));
+  must_apply(cib, update_alert_part(cib, "alert", words("mail options to=all")));
+  EXPECT_EQ(
+      alert_text(cib),
+      "Alerts:\n Alert: mail (path=/bin/true)\n  Options: to=all\n"
+      "  Meta options: timeout=50s\n  Recipients:\n   Recipient: mail-recipient (value=me)\n");
+  must_apply(cib, delete_alert_parts(cib, "recipient", {"mail-recipient"}));
+  must_apply(cib, delete_alert_parts(cib, "alert", {"mail"}));
+  EXPECT_EQ(alert_text(cib), "Alerts:\n No alerts defined\n");
+}
+
+}  // namespace
+}  // namespace mainstay::command

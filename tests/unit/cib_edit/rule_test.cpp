@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cib_edit/rule.h"
+
+#include <gmock/gmock.h>
+
+#include <pugixml.hpp>
+
+#include "core/cib_edit/defaults.h"
+#include "core/report/config/resource_text.h"
+#include "tests/unit/cib_edit/small_cluster.h"
+
+namespace mainstay::command {
+namespace {
+
+using testing::HasSubstr;
+
+/// What is read, written as XML and told again.
+std::string told(const std::string& line) {
+  const auto rule = parse_rule(words(line), {.nodes = true, .agents = true, .operations = true});
+  if (!rule) {
+    return rule.error().context;
+  }
+  const cib::Document cib = two_nodes();
+  FreshIds ids(cib);
+  pugi::xml_document scratch;
+  append_rule(scratch.root(), *rule, "r", {}, ids);
+  return rule_text(scratch.first_child());
+}
+
+TEST(Rule, IsToldAsItIsTyped) {
+  for (const char* line : {
+           "pingd gt 0",
+           "rack eq integer 2",
+           "defined cpu and rack ne 3 and #uname eq node1",
+           "(rack eq 2 or rack eq 3) and defined cpu",
+           "date-spec hours=9-16 weekdays=1-5",
+           "date gt 2026-01-01",
+           "date in_range 2026-01-01 to 2026-12-31",
+           "date in_range to 2026-12-31",
+           "date in_range 2026-01-01 to duration months=3",
+           "resource ocf::Dummy and op monitor interval=10s",
+       }) {
+    EXPECT_EQ(told(line), line);
+  }
+  EXPECT_EQ(told("a eq 1 or b eq 2 and c eq 3"), "(a eq 1 or b eq 2) and c eq 3");
+}
+
+TEST(Rule, SaysWhatIsWrong) {
+  EXPECT_EQ(told("pingd gt"), "'pingd gt' is not a valid rule expression: unexpected end of rule");
+  EXPECT_THAT(told("pingd gt 1 2"), HasSubstr("unexpected '2'"));
+  EXPECT_THAT(told("(pingd gt 1"), HasSubstr("missing ')'"));
+  EXPECT_THAT(told("date gt tomorrow"), HasSubstr("'tomorrow' is not an ISO 8601 date"));
+  EXPECT_THAT(told(""), HasSubstr("no rule expression"));
+  EXPECT_THAT(told(std::string(100, '(')), HasSubstr("too many parentheses"));
+  EXPECT_FALSE(parse_rule(words("pingd gt 0"), {.agents = true}));
+}
+
+TEST(DefaultSets, HoldAtTheirTime) {
+  auto cib = two_nodes();
+  must_apply(cib, create_default_set(cib, "rsc_defaults",
+                                     words("id=core score=2 meta resource-stickiness=INFINITY rule "
+                                           "date-spec hours=9-16")));
+  EXPECT_THAT(part(cib, "rsc_defaults"),
+              HasSubstr("<meta_attributes id=\"core\" score=\"2\"><rule id=\"core-rule\" "
+                        "score=\"INFINITY\" boolean-op=\"and\"><date_expression "
+                        "id=\"core-rule-expr\" operation=\"date_spec\"><date_spec "
+                        "id=\"core-rule-expr-datespec\" hours=\"9-16\"/></date_expression></rule>"
+                        "<nvpair id=\"core-resource-stickiness\""));
+  EXPECT_THAT(defaults_text({.cib = cib}, "rsc_defaults"),
+              HasSubstr("  Rule: boolean-op=and score=INFINITY\n"
+                        "    Expression: date-spec hours=9-16\n"));
+  must_apply(cib, update_default_set(cib, "rsc_defaults", words("core resource-stickiness=5")));
+  EXPECT_THAT(defaults_text({.cib = cib}, "rsc_defaults"), HasSubstr("resource-stickiness=5"));
+  must_apply(cib, delete_default_sets(cib, "rsc_defaults", {"core"}));
+  EXPECT_FALSE(delete_default_sets(cib, "rsc_defaults", {"core"}));
+}
+
+}  // namespace
+}  // namespace mainstay::command

@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: Apache-2.0
+// `plan`, `verify` and `import` promise no fencing that the cluster could not carry out.
+#include <gmock/gmock.h>
+
+#include <pugixml.hpp>
+
+#include "core/base/format.h"
+#include "core/cib_edit/unit_triggers.h"
+#include "core/report/config/import_text.h"
+#include "core/report/config/verify.h"
+#include "core/report/plan/change_plan.h"
+#include "core/report/plan/what_if.h"
+#include "core/scheduler/read/reader.h"
+#include "tests/unit/cib_edit/small_cluster.h"
+#include "tests/unit/cli/typed.h"
+
+namespace mainstay::command {
+namespace {
+
+using testing::AllOf;
+using testing::Contains;
+using testing::ElementsAre;
+using testing::HasSubstr;
+using testing::IsEmpty;
+using testing::Not;
+
+class Forecast : public testing::Test {
+ protected:
+  /// VIP runs on node2.
+  Forecast() {
+    cib_.set_attribute("have-quorum", "1");
+    must_apply(cib_, create(cib_, "VIP ocf:heartbeat:Dummy", false));
+    for (const std::string id : {"1", "2"}) {
+      add("/cib/status",
+          formatted(
+              "<node_state id='{0}' uname='node{0}' in_ccm='true' crmd='online' join='member' "
+              "expected='member'><lrm id='{0}'><lrm_resources/></lrm></node_state>",
+              id));
+    }
+    record_start("2", "VIP", "class='ocf' provider='heartbeat' type='Dummy'", "0");
+  }
+
+  void add(const std::string& path, const std::string& xml) {
+    must_apply(cib_,
+               CibChange{.edits = {{.path = path, .xml = xml}}, .warnings = {}, .messages = {}});
+  }
+
+  void record_start(const std::string& node, const std::string& id, const std::string& agent,
+                    const std::string& rc) {
+    add("/cib/status//lrm[@id='" + node + "']/lrm_resources",
+        "<lrm_resource id='" + id + "' " + agent + "><lrm_rsc_op id='" + id +
+            "_last_0' operation='start' interval='0' call-id='2' op-status='0' rc-code='" + rc +
+            "' transition-key='1:1:0:x' transition-magic='0:" + rc + ";1:1:0:x'/></lrm_resource>");
+  }
+
+  void add_device(const std::string& node, const std::string& more = {}) {
+    must_apply(
+        cib_,
+        create(cib_, "f-" + node + " stonith:fence_x pcmk_host_list=" + node + " " + more, false));
+  }
+
+  Result<CibChange> change(const std::string& line) const {
+    const auto result = answer_to({.cib = cib_}, words(line));
+    return result ? Result<CibChange>(std::get<CibChange>(*result)) : result.error();
+  }
+
+  std::string plan_without_node2() const {
+    pugi::xml_document copy;
+    const pugi::xml_node root = copy.append_copy(cib_.root());
+    EXPECT_TRUE(assume(root, {.node_down = "node2"}));
+    return plan_text(*scheduler::read_cluster_state(cib_.root(), {}), root, {}).value_or("");
+  }
+
+  Words verified() const { return verify_cib(cib_, "cib", {}).lines; }
+
+  cib::Document cib_ = two_nodes();
+};
+
+TEST_F(Forecast, PromisesAFailoverOnlyIfADeviceCanFence) {
+  add_device("node1");
+  EXPECT_THAT(plan_without_node2(), AllOf(HasSubstr("Node node2 should, but cannot, be fenced"),
+                                          HasSubstr("VIP should, but cannot, be moved"),
+                                          HasSubstr("Warning: no device can fence node2"),
+                                          HasSubstr("mainstay stonith confirm node2")));
+  add_device("node2");
+  EXPECT_THAT(plan_without_node2(), AllOf(HasSubstr("VIP would be moved"), Not(HasSubstr("Warn"))));
+}
+
+TEST_F(Forecast, NamesADeviceThatFailedToStart) {
+  add_device("node1", "delay=15");
+  add_device("node2");
+  EXPECT_THAT(verified(), IsEmpty());
+  record_start("1", "f-node2", "class='stonith' type='fence_x'", "1");
+  const auto doubt =
+      HasSubstr("fencing node2 is likely to fail: f-node2 from node1: its last start failed");
+  EXPECT_THAT(plan_without_node2(), doubt);
+  EXPECT_THAT(verified(), ElementsAre(doubt));
+}
+
+TEST_F(Forecast, NeedsEveryDeviceOfALevel) {
+  add_device("node1", "pcmk_delay_base=5");
+  add_device("node2");
+  must_apply(cib_, change("stonith level add 1 node2 f-node2 f-node1"));
+  EXPECT_THAT(verified(), ElementsAre(HasSubstr("no device can fence node2")));
+}
+
+TEST_F(Forecast, ReliesOnAWatchdogOnlyIfTheClusterWaitsForIt) {
+  for (const std::string id : {"1", "2"}) {
+    add(formatted("/cib/status/node_state[@id='{}']", id),
+        formatted("<transient_attributes id='{0}'><instance_attributes id='s{0}'><nvpair id='w{0}' "
+                  "name='#watchdog' value='5'/></instance_attributes></transient_attributes>",
+                  id));
+  }
+  must_apply(cib_, change("property set stonith-watchdog-timeout=9s"));
+  EXPECT_THAT(verified(), Contains(HasSubstr("no device can fence node1. Watchdog fencing")));
+  must_apply(cib_, change("property set stonith-watchdog-timeout=10s"));
+  EXPECT_THAT(verified(), IsEmpty());
+}
+
+TEST_F(Forecast, MakesDisklessSbdAnObstacleOfAnImport) {
+  add("/cib/configuration/crm_config",
+      "<cluster_property_set id='o'><nvpair id='a' name='have-watchdog' value='true'/><nvpair "
+      "id='b' name='stonith-watchdog-timeout' value='10'/></cluster_property_set>");
+  EXPECT_THAT(judge_import(cib_, {}, {})->obstacles, Contains(HasSubstr("no device can fence")));
+}
+
+TEST_F(Forecast, OfAChangeNamesTheFaultsThatItAdds) {
+  add_device("node1", "pcmk_delay_base=5");
+  add_device("node2");
+  const auto planned = [this](const std::string& line) {
+    return plan_change(cib_, *change(line), {})->text;
+  };
+  EXPECT_THAT(planned("resource meta f-node2 target-role=Stopped"),
+              HasSubstr("Warning: no device can fence node2"));
+  EXPECT_THAT(planned("property set stonith-enabled=false"), HasSubstr("fencing is disabled"));
+  EXPECT_THAT(planned("node standby node1"), Not(HasSubstr("Warning")));
+}
+
+TEST_F(Forecast, CountsThePriorityDelayOnlyWithAPriority) {
+  add_device("node1");
+  add_device("node2");
+  must_apply(cib_, change("property set priority-fencing-delay=8s"));
+  EXPECT_THAT(verified(), ElementsAre(HasSubstr("give a resource a priority")));
+  must_apply(cib_, change("resource meta VIP priority=1"));
+  EXPECT_THAT(verified(), IsEmpty());
+}
+
+TEST_F(Forecast, NamesTriggersThatAreNotResources) {
+  must_apply(cib_, create(cib_, "S systemd:web.socket", false));
+  EXPECT_THAT(unmanaged_triggers(cib_, "web", {"web.socket", "web.timer"}),
+              ElementsAre(HasSubstr("web.timer can start web on any node")));
+}
+
+}  // namespace
+}  // namespace mainstay::command

@@ -1,0 +1,242 @@
+// SPDX-License-Identifier: Apache-2.0
+// Command lines and how they end: what the configuration holds afterwards, or why they are refused.
+#include <gmock/gmock.h>
+
+#include <optional>
+
+#include "core/cib_edit/resources.h"
+#include "core/cli/nodes/sbd.h"
+#include "core/cli/nodes/verbs.h"
+#include "tests/unit/cib_edit/small_cluster.h"
+#include "tests/unit/cli/typed.h"
+
+namespace mainstay::command {
+namespace {
+
+using testing::HasSubstr;
+using testing::Not;
+
+/// Resources A, B and C, the group g of G1 and G2, devices f1 and f2 for node1, a tag, a role.
+Snapshot cluster() {
+  const std::string monitor = "<operations><op name='monitor' interval='10s' id='";
+  std::string resources;
+  const auto primitive = [&](const std::string& id, const std::string& kind) {
+    return "<primitive id='" + id + "' " + kind + ">" + monitor + id + "-monitor'/></operations>" +
+           "</primitive>";
+  };
+  const std::string dummy = "class='ocf' provider='pacemaker' type='Dummy'";
+  for (const char* id : {"A", "B", "C"}) {
+    resources += primitive(id, dummy);
+  }
+  resources += "<group id='g'>" + primitive("G1", dummy) + primitive("G2", dummy) + "</group>" +
+               primitive("f1", "class='stonith' type='fence_ipmilan'") +
+               primitive("f2", "class='stonith' type='fence_ipmilan'");
+  auto cib = cib::Document::parse(
+      "<cib crm_feature_set='3.16.2' validate-with='pacemaker-3.9' epoch='1' num_updates='0' "
+      "admin_epoch='0'><configuration><crm_config><cluster_property_set "
+      "id='cib-bootstrap-options'/>"
+      "</crm_config><nodes><node id='1' uname='node1'/><node id='2' uname='node2'/></nodes>"
+      "<resources>" +
+          resources +
+          "</resources><constraints><rsc_location id='c1' rsc='C'><rule id='r1' score='1'>"
+          "<expression id='e1' attribute='rack' operation='eq' value='1'/></rule></rsc_location>"
+          "<rsc_order id='o1' first='A' then='B'/></constraints>"
+          "<tags><tag id='t'><obj_ref id='A'/><obj_ref id='g'/></tag></tags>"
+          "<acls><acl_role id='r'><acl_permission id='p' kind='read' reference='B'/></acl_role>"
+          "<acl_target id='u'><role id='r'/></acl_target></acls><fencing-topology>"
+          "<fencing-level id='l1' index='1' target='node1' devices='f1,f2'/>"
+          "<fencing-level id='l2' index='2' target='node1' devices='f1'/></fencing-topology>"
+          "<alerts><alert id='al' path='/x'><recipient id='al-r' value='v'/></alert></alerts>"
+          "</configuration><status/></cib>",
+      "test");
+  EXPECT_TRUE(cib) << cib.error().context;
+  return {.cib = *cib};
+}
+
+struct Line {
+  const char* typed;
+  const char* is_there = "";
+  const char* is_gone = "no such text";
+  const char* refusal = "";  ///< of a line that is refused
+};
+
+class Grammar : public testing::TestWithParam<Line> {};
+
+TEST_P(Grammar, EndsAsWithPcs) {
+  const Line& line = GetParam();
+  Snapshot at = cluster();
+  const auto answer = answer_to(at, words(line.typed));
+  const std::string refusal = answer ? "" : answer.error().context;
+  EXPECT_EQ(refusal.empty(), std::string_view(line.refusal).empty()) << line.typed << refusal;
+  EXPECT_THAT(refusal, HasSubstr(line.refusal)) << line.typed;
+  if (answer) {
+    must_apply(at.cib, std::get<CibChange>(*answer));
+    const std::string text = at.cib.compact_text();
+    EXPECT_THAT(text, HasSubstr(line.is_there)) << line.typed;
+    EXPECT_THAT(text, Not(HasSubstr(line.is_gone))) << line.typed;
+  }
+}
+
+Line refused(const char* typed, const char* why) {
+  return {.typed = typed, .refusal = why};
+}
+
+INSTANTIATE_TEST_SUITE_P(
+    Operations, Grammar,
+    testing::Values(refused("resource op add A monitr interval=9s", "'monitr' is not a valid"),
+                    refused("resource op add A monitor interval=9 s", "missing value of 's'"),
+                    refused("resource op add A monitor intervall=9s", "'intervall'"),
+                    refused("resource op add A monitor interval=9s interval-origin=1 start-delay=2",
+                            "Only one of"),
+                    Line{"resource op add A monitr interval=9s --force", "name=\"monitr\""},
+                    Line{"resource op add A monitor interval=9s OCF_CHECK_LEVEL=10",
+                         "\"A-monitor-interval-9s-OCF_CHECK_LEVEL-10\""}));
+
+INSTANTIATE_TEST_SUITE_P(
+    Constraints, Grammar,
+    testing::Values(
+        Line{"constraint location %A prefers node1=5", "id=\"location-A-node1-5\" rsc=\"A\""},
+        Line{"constraint location A prefers node1 node1", "location-A-node1-INFINITY"},
+        refused("constraint location add B A node1 5", "'B' is already in use"),
+        refused("constraint location add x A node1 5 resource-discovery=maybe", "'maybe'"),
+        refused("constraint location remove o1", "Unable to find constraint - 'o1'"),
+        refused("constraint location A rule rack gt integer x", "invalid integer value 'x'"),
+        refused("constraint location A rule rack gt version x", "invalid version value 'x'"),
+        refused("constraint location A rule date-spec hours=25", "invalid hours '25'"),
+        refused("constraint location A rule date-spec hours=16-9", "invalid hours '16-9'"),
+        refused("constraint location A rule date in_range 2027-01-01 to duration weeks=x",
+                "invalid weeks 'x'"),
+        refused("constraint location A rule date in_range 2027-01-01 to 2026-01-01",
+                "not sooner than"),
+        Line{"constraint location A rule date-spec hours=9-16 weekdays=1-5",
+             "hours=\"9-16\" weekdays=\"1-5\""},
+        Line{"constraint rule add c1 id=r2 rack eq 2", "</rsc_location><rsc_order id=\"o1\""},
+        Line{"constraint colocation add A with B influence=false", "influence=\"false\""},
+        refused("constraint colocation add", "write constraint colocation add")));
+
+INSTANTIATE_TEST_SUITE_P(
+    Groups, Grammar,
+    testing::Values(refused("resource group add g G1", "already present in group 'g'"),
+                    refused("resource group add g A --before=G1 --after=G2", "both --before"),
+                    Line{"resource group add h G1", "<group id=\"h\"><primitive id=\"G1\""},
+                    refused("resource group add h G1 G2", "run resource ungroup g first"),
+                    Line{"resource ungroup g", "<tag id=\"t\"><obj_ref id=\"A\"/></tag>",
+                         "<group"}));
+
+INSTANTIATE_TEST_SUITE_P(
+    FencingLevels, Grammar,
+    testing::Values(Line{"stonith level add 3 attrib%rack=2 f1 f2", "id=\"fl-rack-3\""},
+                    Line{"stonith level add 3 regexp%node[12] f1,f2", "id=\"fl-node12-3\""},
+                    Line{"stonith level add 3 %node1 f1",
+                         "id=\"fl-node1-3\" index=\"3\" target=\"node1\""},
+                    refused("stonith level add 3 rack%node1 f1", "'rack' is not an allowed type"),
+                    Line{"stonith level remove 1 target node1 stonith f1 f2", "l2", "l1"},
+                    Line{"stonith level remove 1 node1 f1,f2", "l2", "l1"},
+                    refused("stonith level remove 1 stonith f1", "no such fencing level"),
+                    Line{"stonith level clear stonith f1", "l1", "l2"},
+                    Line{"stonith level clear f1", "l1", "l2"},
+                    Line{"stonith level clear node1", "", "l1"}));
+
+INSTANTIATE_TEST_SUITE_P(
+    Labels, Grammar,
+    testing::Values(refused("tag update t add A", "already in the tag 't'"),
+                    refused("tag update t", "Specify at least one id"),
+                    refused("tag update t remove A --before=g", "without ids to add"),
+                    Line{"tag update t add A --after=g", "<obj_ref id=\"g\"/><obj_ref id=\"A\"/>"},
+                    refused("acl user create v r r", "named twice"),
+                    Line{"acl role unassign r from user u", "<acl_target id=\"u\""},
+                    Line{"acl role delete r --autodelete", "", "acl_target"},
+                    refused("alert update al path=", "'path' cannot be empty"),
+                    refused("alert update al id=x", "Unexpected parameter 'id=x'"),
+                    refused("alert recipient add al value=v", "already exists"),
+                    Line{"alert recipient add al value=v --force", "al-recipient"}));
+
+INSTANTIATE_TEST_SUITE_P(
+    OtherNodes, Grammar,
+    testing::Values(
+        Line{"cluster node add-guest vm A remote-port=3122", R"(name="remote-node" value="vm")"},
+        refused("cluster node add-guest node1 A", "'node1' already exists"),
+        refused("cluster node add-guest vm g", "Unable to find resource"),
+        refused("cluster node add-guest vm A port=1", "invalid guest option 'port'"),
+        refused("cluster node remove-guest A", "guest node 'A' does not exist"),
+        refused("cluster node remove-remote far", "remote node 'far' does not exist"),
+        Line{"cluster node clear node2", "uname=\"node1\"", "uname=\"node2\""},
+        refused("stonith update-scsi-devices f1 add /dev/b /dev/a", "f1 devices=/dev/a,/dev/b"),
+        refused("client local-auth", "nothing to log in to")));
+
+INSTANTIATE_TEST_SUITE_P(
+    RolesAsOptions, Grammar,
+    testing::Values(Line{"constraint colocation add A with B INFINITY with-rsc-role=Master",
+                         R"(with-rsc-role="Promoted")", " rsc-role"},
+                    refused("constraint colocation add A with B rsc-role=Boss",
+                            "invalid role value")));
+
+INSTANTIATE_TEST_SUITE_P(
+    Tickets, Grammar,
+    testing::Values(Line{"booth ticket standby db", R"(<ticket_state id="db" standby="true"/>)"},
+                    Line{"booth ticket cleanup db", "", "ticket_state"},
+                    refused("booth ticket standby d'b", "no name of a ticket")));
+
+TEST(GrammarOfUpdate, ChangesTheOperationThatIsMeant) {
+  const Snapshot at = cluster();
+  const auto after = [&](const std::string& typed) -> std::string {
+    const auto arguments = parse_create(words("A - " + typed));
+    const auto change = arguments ? update_resource(at.cib, *arguments, std::nullopt)
+                                  : Result<CibChange>(arguments.error());
+    cib::Document cib = at.cib;
+    return !change                                    ? "refused: " + change.error().context
+           : cib.apply(change->edits, {}, WallTime{}) ? part(cib, "operations")
+                                                      : "refused by the CIB";
+  };
+  EXPECT_THAT(after("op monitor timeout=9s"), HasSubstr("interval=\"10s\" timeout=\"9s\""));
+  EXPECT_THAT(after("op monitor interval=20s"), Not(HasSubstr("10s")));
+  EXPECT_THAT(after("op monitor interval=20s monitor interval=30s"),
+              testing::AllOf(HasSubstr("20s"), HasSubstr("30s"), Not(HasSubstr("10s"))));
+  EXPECT_THAT(after("op monitor interval=10s role=Promoted"), HasSubstr("already specified"));
+  for (const char* const mistyped :
+       {"op monitr interval=10s", "op monitor interval=10 s", "op monitor intervall=10s", "op"}) {
+    EXPECT_THAT(after(mistyped), HasSubstr("refused: ")) << mistyped;
+  }
+}
+
+TEST(GrammarOfDelete, TakesAwayWhatNamesTheResource) {
+  Snapshot at = cluster();
+  must_apply(at.cib, delete_resource(at.cib, "f1"));
+  must_apply(at.cib, delete_resource(at.cib, "B"));
+  const std::string text = at.cib.compact_text();
+  EXPECT_THAT(text, HasSubstr("devices=\"f2\""));
+  for (const char* const gone : {"l2", "o1", "acl_permission"}) {
+    EXPECT_THAT(text, Not(HasSubstr(gone)));
+  }
+}
+
+TEST(GrammarOfSbd, GivesEachHostItsDisks) {
+  const auto steps = enable_sbd({"n1", "n2"}, words("device=/dev/b@n2 device=/dev/a device=/dev/c "
+                                                    "SBD_WATCHDOG_TIMEOUT=7"));
+  ASSERT_TRUE(steps) << steps.error().context;
+  ASSERT_EQ(steps->size(), 3U);
+  EXPECT_THAT(*script_of(std::get<HostOrder>(steps->front().action)),
+              HasSubstr("'SBD_DEVICE=\"/dev/a;/dev/c\"'"));
+  EXPECT_THAT(steps->front().hosts, testing::ElementsAre("n1"));
+  EXPECT_THAT(*script_of(std::get<HostOrder>((*steps)[1].action)),
+              HasSubstr("'SBD_WATCHDOG_TIMEOUT=\"7\"'"));
+  for (const char* const wrong : {"", "device=/dev/a@n3", "device=$(x)", "SBD_OPTS=-v"}) {
+    EXPECT_FALSE(enable_sbd({"n1", "n2"}, words(wrong))) << wrong;
+  }
+}
+
+TEST(GrammarOfSbd, ANewHostTakesTheSettingsOfAnOldOne) {
+  const auto script = [](const char* given) {
+    const auto steps =
+        join_sbd("n3", "SBD_DEVICE=\"/dev/a;/dev/b\"\nSBD_WATCHDOG_TIMEOUT=7\n", words(given));
+    return steps && steps->size() == 1 ? *script_of(std::get<HostOrder>(steps->front().action))
+                                       : "";
+  };
+  EXPECT_THAT(script(""), HasSubstr("'SBD_DEVICE=\"/dev/a;/dev/b\"'"));
+  EXPECT_THAT(script(""), HasSubstr("'SBD_WATCHDOG_TIMEOUT=\"7\"'"));
+  EXPECT_THAT(script("device=/dev/c"), HasSubstr("'SBD_DEVICE=\"/dev/c\"'"));
+  EXPECT_THAT(script("watchdog=/dev/w"), HasSubstr("'SBD_WATCHDOG_DEV=\"/dev/w\"'"));
+}
+
+}  // namespace
+}  // namespace mainstay::command

@@ -1,0 +1,161 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <gmock/gmock.h>
+
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
+#include <numeric>
+#include <sstream>
+
+#include "core/cli/nodes/backup.h"
+#include "core/cli/nodes/cluster.h"
+#include "core/cli/nodes/import.h"
+#include "core/cli/nodes/verbs.h"
+#include "tests/unit/cib_edit/small_cluster.h"
+
+namespace mainstay::command {
+namespace {
+
+using testing::ElementsAre;
+
+std::string text_of(const HostOrder& order) {
+  return order.verb + (order.arguments.empty() ? "" : " " + join(order.arguments, " "));
+}
+
+std::string text_of(const HostAction& action) {
+  if (const auto* const file = std::get_if<HostFile>(&action)) {
+    return "write " + file->label;
+  }
+  const auto* const order = std::get_if<HostOrder>(&action);
+  return order != nullptr ? text_of(*order) : std::get<Script>(action);
+}
+
+/// "node3: what is done there", a line for each step.
+Words story(const Procedure& procedure) {
+  Words lines;
+  for (const HostStep& step : procedure) {
+    lines.push_back(join(step.hosts, " ") + ": " + text_of(step.action));
+  }
+  return lines;
+}
+
+const HostFile kConf{"corosync.conf", "/etc/corosync/corosync.conf", 0644, "totem {\n}\n"};
+
+TEST(Hosts, OneThatComesHasTheKeyBeforeTheOthersHearOfIt) {
+  Words steps = story(add_node("node3", {"node1", "node2"}, {{"key", "/key", 0400, "secret"}},
+                               kConf, {.start = true}));
+  steps.erase(steps.begin());  // what it had of another cluster
+  EXPECT_THAT(steps, ElementsAre("node3: write key", "node1 node2 node3: write corosync.conf",
+                                 "node1: reload-corosync", ": ", "node3: start"));
+}
+
+TEST(Hosts, OneThatLeavesIsStoppedBeforeItIsForgotten) {
+  const Procedure procedure = remove_nodes({"it's 3"}, {"node1", "node2"}, kConf, true);
+  EXPECT_THAT(procedure.front().hosts, ElementsAre("it's 3"));
+  EXPECT_TRUE(procedure.front().may_fail);
+  EXPECT_THAT(procedure.back().hosts, ElementsAre("node1"));
+  const auto script = script_of(std::get<HostOrder>(procedure.back().action));
+  ASSERT_TRUE(script);
+  EXPECT_THAT(*script, testing::EndsWith("--force --remove 'it'\\''s 3'"));
+}
+
+TEST(Hosts, AreRestoredOnlyWhereNothingRuns) {
+  const Words steps = story(restore_cluster({"node1", "node2"}, {kConf}));
+  ASSERT_EQ(steps.size(), 4U);
+  EXPECT_THAT(steps[0], "node1 node2: check-stopped");
+  EXPECT_EQ(steps[2], "node1 node2: write corosync.conf");
+}
+
+/// Everything that procedures ask for can be done, and asked for from another host.
+TEST(Hosts, KnowAllOrders) {
+  const Words hosts = {"node1", "node2"};
+  for (const Procedure& procedure :
+       {set_up_cluster(hosts, {}, {.start = true, .enable = true}), stop_cluster(hosts),
+        disable_cluster(hosts), start_alone("node1"), restore_cluster(hosts, {}),
+        remove_nodes({"node3"}, hosts, kConf, true), take_over(hosts, kConf)}) {
+    for (const HostStep& step : procedure) {
+      const auto* const order = std::get_if<HostOrder>(&step.action);
+      if (order == nullptr || step.hosts.empty()) {
+        continue;
+      }
+      EXPECT_TRUE(script_of(*order)) << order->verb;
+      const auto text = encode(step.action);
+      ASSERT_TRUE(text);
+      const auto read = decode_host_action(*text);
+      ASSERT_TRUE(read);
+      EXPECT_EQ(text_of(std::get<HostOrder>(*read)), text_of(*order));
+    }
+  }
+}
+
+TEST(Hosts, TakeTheFilesOfAClusterAndNoOthers) {
+  std::string key(256, ' ');
+  std::iota(key.begin(), key.end(), '\0');
+  const auto text = encode(HostFile{"corosync authkey", "/etc/corosync/authkey", 0400, key});
+  ASSERT_TRUE(text);
+  const auto read = decode_host_action(*text);
+  ASSERT_TRUE(read) << read.error().context;
+  EXPECT_EQ(std::get<HostFile>(*read).content, key);
+  EXPECT_EQ(std::get<HostFile>(*read).path, "/etc/corosync/authkey");
+  EXPECT_FALSE(encode(HostFile{"corosync authkey", "/etc/shadow", 0400, key}));
+  for (const char* wrong :
+       {"", "{}", R"({"verb":"start"})", R"({"file":"/etc/shadow","content":""})",
+        "{\"file\":\"cib.xml\",\"content\":\"\u20ac\"}"}) {
+    EXPECT_FALSE(decode_host_action(wrong)) << wrong;
+  }
+  EXPECT_FALSE(script_of({"rm -rf /"}));
+  EXPECT_FALSE(script_of({"start", {"too", "much"}}));
+}
+
+TEST(Hosts, TellWhatBecameOfAnOrder) {
+  const auto read = decode_host_outcome(encode(HostOutcome{3, "\xff\n", "no"}));
+  ASSERT_TRUE(read);
+  EXPECT_EQ(read->exit_status, 3);
+  EXPECT_EQ(read->output, "\xff\n");
+}
+
+/// The list of known hosts after an order, which is done in a directory of the test's.
+std::string list_after(const HostOrder& order, const std::string& list) {
+  std::string directory = (std::filesystem::temp_directory_path() / "hosts-XXXXXX").string();
+  EXPECT_NE(::mkdtemp(directory.data()), nullptr);
+  std::ofstream(directory + "/known-hosts") << list;
+  std::string script = script_of(order).value_or("false");
+  const std::string usual = "/var/lib/mainstay";
+  script.replace(script.find(usual), usual.size(), directory);
+  EXPECT_EQ(std::system(script.c_str()), 0) << script;  // NOLINT(concurrency-mt-unsafe)
+  std::ostringstream after;
+  after << std::ifstream(directory + "/known-hosts").rdbuf();
+  std::filesystem::remove_all(directory);
+  return after.str();
+}
+
+TEST(Hosts, OneGetsANewKeyWithoutAGap) {
+  const Words steps = story(renew_key({"node1", "node2"}, "node1", "old", "new"));
+  EXPECT_THAT(steps, ElementsAre("node1 node2: accept-second-key old new", "node1: use-next-key",
+                                 "node1 node2: accept-only-key new"));
+  const std::string both = "# Hosts\nnode1 old\nnode1 new\nnode2 other\n";
+  const HostOrder second{"accept-second-key", {"old", "new"}};
+  EXPECT_EQ(list_after(second, "# Hosts\nnode1 old\nnode2 other\n"), both);
+  EXPECT_EQ(list_after(second, both), both);
+  EXPECT_EQ(list_after({"accept-only-key", {"new"}}, both), "# Hosts\nnode1 new\nnode2 other\n");
+}
+
+TEST(Hosts, LogWhatAnOrderChanges) {
+  EXPECT_EQ(deed_of(HostOrder{"stop-manager"}), "stop-manager");
+  EXPECT_EQ(deed_of(kConf), "write corosync.conf");
+  EXPECT_EQ(deed_of(HostOrder{"show-conf"}), "");
+}
+
+TEST(Hosts, AReportHasNoPasswords) {
+  auto cib = two_nodes();
+  must_apply(cib,
+             create(cib, "ipmi stonith:fence_ipmilan ip=10.0.0.3 passwd=one Password=two", false));
+  const std::string text = without_secrets(cib);
+  EXPECT_THAT(text, testing::HasSubstr("name=\"ip\" value=\"10.0.0.3\""));
+  EXPECT_THAT(text, testing::Not(testing::ContainsRegex("\"(one|two)\"")));
+  EXPECT_EQ(report_of_host("1 o'clock", "").find("--until"), std::string::npos);
+  EXPECT_THAT(report_of_host("1 o'clock", ""), testing::HasSubstr("--since '1 o'\\''clock'"));
+}
+
+}  // namespace
+}  // namespace mainstay::command

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cli/crm/injections.h"
+
+#include <gmock/gmock.h>
+
+#include <pugixml.hpp>
+
+#include "core/scheduler/read/reader.h"
+
+namespace mainstay::command::crm {
+namespace {
+
+using testing::HasSubstr;
+
+constexpr const char* kCluster =
+    "<cib have-quorum='1'><configuration><crm_config/><nodes><node id='1' uname='node1'/>"
+    "<node id='2' uname='node2'/></nodes><resources><primitive id='My_VIP' class='ocf' "
+    "provider='heartbeat' type='IPaddr2'/></resources><constraints/></configuration><status>"
+    "<node_state id='1' uname='node1' in_ccm='true' crmd='online' join='member' "
+    "expected='member'/></status></cib>";
+
+/// The sentences and what became of the status, or the error.
+std::string after(const Injections& injections) {
+  pugi::xml_document document;
+  document.load_string(kCluster);
+  const auto state = scheduler::read_cluster_state(document.child("cib"), LocalTime{});
+  EXPECT_TRUE(state);
+  const auto told = inject(document.child("cib"), injections, *state, WallTime{});
+  if (!told) {
+    return told.error().context;
+  }
+  std::ostringstream text;
+  for (const Injected& each : *told) {
+    text << each.text << '\n';
+  }
+  document.child("cib").child("status").print(text, "", pugi::format_raw);
+  return text.str();
+}
+
+TEST(Injections, ChangeNodes) {
+  EXPECT_THAT(after({.nodes_down = {"node1"}}),
+              HasSubstr("Taking node node1 offline\n<status><node_state id=\"1\" "
+                        "uname=\"node1\" in_ccm=\"false\" crmd=\"offline\" join=\"down\" "
+                        "expected=\"down\""));
+  EXPECT_THAT(after({.nodes_up = {"node2"}}), HasSubstr("uname=\"node2\" in_ccm=\"true\""));
+  EXPECT_THAT(after({.nodes_failed = {"node1"}}),
+              HasSubstr("in_ccm=\"false\" crmd=\"online\" join=\"member\""));
+  EXPECT_EQ(after({.nodes_up = {"node9"}}), "Node 'node9' not found");
+}
+
+TEST(Injections, CountAFailedOperation) {
+  const std::string text = after({.operations = {"My_VIP_monitor_10000@node1=7"}});
+  EXPECT_THAT(text, HasSubstr("Injecting My_VIP_monitor_10000@node1=7 into the configuration\n"
+                              "Injecting attribute fail-count-My_VIP#monitor_10000=value++"));
+  EXPECT_THAT(text, HasSubstr("name=\"fail-count-My_VIP#monitor_10000\" value=\"1\""));
+  EXPECT_THAT(text, HasSubstr("operation_key=\"My_VIP_monitor_10000\""));
+  EXPECT_THAT(after({.operations = {"My_VIP_monitor_0@node1=7"}}),
+              testing::Not(HasSubstr("fail-count")));  // a probe that found nothing
+}
+
+TEST(Injections, RefuseWhatIsNoOperation) {
+  for (const char* text : {"bogus", "VIP_monitor_0@node1", "VIP@node1=7", "_monitor_0@node1=7",
+                           "VIP_monitor_x@node1=7", "VIP_monitor_0@node1=x"}) {
+    EXPECT_THAT(after({.operations = {text}}), HasSubstr("is no operation such as")) << text;
+  }
+  EXPECT_EQ(after({.operations = {"Nix_start_0@node1=1"}}), "Invalid resource name: Nix");
+}
+
+TEST(Injections, ChangeTicketsAndQuorum) {
+  const std::string text = after({.quorum = "0", .granted = {"a"}, .standby = {"b"}});
+  EXPECT_THAT(text, HasSubstr("Setting quorum: 0\nGranting ticket a\nMaking ticket b standby\n"));
+  EXPECT_THAT(text, HasSubstr("<ticket_state id=\"a\" granted=\"true\"/>"
+                              "<ticket_state id=\"b\" standby=\"true\"/>"));
+}
+
+}  // namespace
+}  // namespace mainstay::command::crm

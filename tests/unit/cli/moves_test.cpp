@@ -1,0 +1,158 @@
+// SPDX-License-Identifier: Apache-2.0
+// Moves, what --wait finds and what is forgotten, on the cluster of the small commands' comparison:
+// the group Shop and Mail on node1, Db promoted there, node3 in standby.
+#include "core/report/plan/moves.h"
+
+#include <gmock/gmock.h>
+
+#include <pugixml.hpp>
+
+#include "core/base/read_file.h"
+#include "core/report/plan/places.h"
+#include "core/report/status/advice.h"
+#include "tests/unit/cib_edit/small_cluster.h"
+#include "tests/unit/cli/typed.h"
+
+namespace mainstay::command {
+namespace {
+
+using testing::ElementsAre;
+using testing::HasSubstr;
+using testing::Not;
+using Kind = Expectation::Kind;
+
+class Shop : public testing::Test {
+ protected:
+  void change(const std::string& line) {
+    const auto answer = answer_to(at_, words(line));
+    ASSERT_TRUE(answer) << line << ": " << answer.error().context;
+    must_apply(at_.cib, std::get<CibChange>(*answer));
+  }
+
+  std::string text(const std::string& line) const {
+    const auto answer = answer_to(at_, words(line));
+    return answer ? std::get<std::string>(*answer) : answer.error().context;
+  }
+
+  /// Empty: it may be done.
+  std::string objection(const Move& wanted, bool strict = false) const {
+    const auto move = plan_move(at_.cib, at_.now, wanted);
+    const Status foreseen = move ? foresee(at_.cib, at_.now, *move, strict) : move.error();
+    return foreseen ? "" : foreseen.error().context;
+  }
+
+  std::string outcome(const Expectation& expected) const {
+    const auto said = outcomes(at_.cib, at_.now, {expected});
+    return said ? "met: " + said->front() : said.error().context;
+  }
+
+  Snapshot at_{.cib = *cib::Document::parse(*read_file(MAINSTAY_SHOP, 1UL << 20U), "shop.xml"),
+               .now = in_local_zone(WallTime(std::chrono::seconds(1'798'200'000)))};
+};
+
+TEST_F(Shop, AMemberMovesWithItsGroup) {
+  const auto move = plan_move(at_.cib, at_.now, {"Web", "node2"});
+  ASSERT_TRUE(move) << move.error().context;
+  EXPECT_EQ(move->resource, "Shop");
+  EXPECT_EQ(move->from, "node1");
+}
+
+TEST_F(Shop, WhatWasToldToStayIsNoFailureOfWaiting) {
+  const Expectation stopped{.resource = "Web", .kind = Kind::stopped};
+  EXPECT_THAT(outcome(stopped), Not(HasSubstr("met: ")));
+  change("property set maintenance-mode=true");
+  EXPECT_THAT(outcome(stopped), HasSubstr("met: resource 'Web' is running on node 'node1': the"));
+  change("property unset maintenance-mode");
+  change("resource unmanage Web");
+  EXPECT_THAT(outcome(stopped), HasSubstr("told to leave it so"));
+}
+
+TEST_F(Shop, WhatCannotBeMovedIsNamed) {
+  EXPECT_THAT(objection({"Off", ""}), HasSubstr("is stopped"));
+  EXPECT_THAT(objection({"Mail", "node1"}), HasSubstr("already running on node 'node1'"));
+  EXPECT_THAT(objection({"Mail", "node3"}), HasSubstr("cannot run resources now"));
+  EXPECT_THAT(objection({"Db", ""}), HasSubstr("--promoted moves the promoted role"));
+  EXPECT_THAT(objection({"Ping", "", true}), HasSubstr("is for promotable clones"));
+}
+
+class Free : public Shop {
+ protected:
+  void SetUp() override {
+    ASSERT_TRUE(at_.cib.apply(
+        {{.kind = cib::Edit::Kind::remove_all, .path = "/cib/configuration/constraints/*"}}, {},
+        {}));
+    change("resource meta Shop resource-stickiness=100");
+  }
+};
+
+TEST_F(Free, WhatWouldNotArriveIsNotStopped) {
+  EXPECT_EQ(objection({"Shop", "node2"}), "");
+  change("constraint location Shop avoids node2");
+  EXPECT_THAT(objection({"Shop", ""}), HasSubstr("then it is not running on any node"));
+}
+
+TEST_F(Free, WhatWouldComeBackIsNotStopped) {
+  change("constraint location Shop prefers node1");
+  EXPECT_THAT(objection({"Shop", ""}), HasSubstr("would take it away again"));
+}
+
+TEST_F(Shop, WhoWaitsHearsWhatIsNotAsMeant) {
+  EXPECT_EQ(outcome({"Shop", Kind::runs}), "met: resource 'Shop' is running on node 'node1'");
+  EXPECT_EQ(outcome({"Off", Kind::stopped}), "met: resource 'Off' is not running on any node");
+  EXPECT_THAT(outcome({"Db-clone", Kind::on_node, "node1", true}), HasSubstr("met: "));
+  for (const Expectation& missed :
+       {Expectation{"Shop", Kind::stopped}, Expectation{"Off", Kind::runs},
+        Expectation{"Mail", Kind::runs}, Expectation{"Shop", Kind::off_node, "node1"},
+        Expectation{"Db-clone", Kind::on_node, "node2", true}}) {
+    EXPECT_THAT(outcome(missed), HasSubstr("mainstay explain " + missed.resource));
+  }
+}
+
+TEST_F(Free, WhatNeedsATicketIsToStopWithBooth) {
+  const auto advised = [this] {
+    std::string all;
+    for (const Advice& each : advice(*make_status_view(at_.cib, cluster_of(at_), at_.now))) {
+      all += each.sentence();
+    }
+    return all;
+  };
+  change("constraint ticket add siteA Web");
+  EXPECT_THAT(advised(), Not(HasSubstr("Booth")));
+  must_apply(at_.cib, create(at_.cib, "Booth ocf:pacemaker:booth-site", false));
+  EXPECT_THAT(advised(), HasSubstr("mainstay constraint order Booth then Shop"));
+  change("constraint order Mail then Shop");
+  change("constraint order set Booth Mail");
+  EXPECT_THAT(advised(), Not(HasSubstr("Booth")));
+}
+
+TEST_F(Shop, ABanWithoutANodeIsFromWhereItIs) {
+  change("resource ban Db-clone --promoted");
+  change("resource ban Shop");
+  EXPECT_THAT(at_.cib.text(), HasSubstr("cli-ban-Db-clone-on-node1"));
+  EXPECT_THAT(at_.cib.text(), HasSubstr("cli-ban-Shop-on-node1"));
+}
+
+TEST_F(Shop, FailuresAreShownAndForgottenByOperation) {
+  EXPECT_THAT(text("resource failcount show Mail --full"), HasSubstr("    monitor 10000ms: "));
+  EXPECT_THAT(text("resource failcount show Mail operation=start"), HasSubstr("No failcounts"));
+  change("resource cleanup Mail operation=start");
+  change("resource cleanup Mail operation=monitor interval=20s");
+  EXPECT_THAT(text("resource failcount Mail"), HasSubstr("  node1: "));
+  change("resource cleanup Mail operation=monitor interval=10s");
+  EXPECT_THAT(text("resource failcount Mail"), HasSubstr("No failcounts"));
+  EXPECT_THAT(text("resource cleanup Mail interval=10s"), HasSubstr("operation=NAME"));
+  change("resource failcount reset Db node2");
+  EXPECT_THAT(text("resource failcount"), Not(HasSubstr("Db")));
+}
+
+TEST_F(Shop, StrictlyOnlyWhatIsNamedIsLookedAtAgain) {
+  const auto told = [this](const std::string& line) {
+    return std::get<CibChange>(*answer_to(at_, words(line))).messages;
+  };
+  EXPECT_THAT(told("resource refresh Web node=node1 --strict"),
+              ElementsAre("Cleaned up Web on node1"));
+  EXPECT_EQ(told("resource refresh Web node=node1").size(), 2U);
+}
+
+}  // namespace
+}  // namespace mainstay::command

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <gmock/gmock.h>
+
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/cli/commands/commands.h"
+#include "tests/unit/cib_edit/small_cluster.h"
+
+namespace mainstay::command {
+namespace {
+
+void expect_today(const std::vector<std::pair<std::string, std::string>>& lines) {
+  for (const auto& [typed, today] : lines) {
+    EXPECT_EQ(join(in_todays_words(words(typed)), " "), today);
+  }
+}
+
+TEST(OlderWords, AreTodays) {
+  expect_today(
+      {{"cluster standby node1", "node standby node1"},
+       {"cluster quorum", "quorum"},
+       {"cluster", "cluster"},
+       {"-f x.xml stonith show f1", "-f x.xml stonith config f1"},
+       {"resource show", "resource status"},
+       {"resource show VIP", "resource show VIP"},
+       {"resource show --groups", "resource group list"},
+       {"resource create A Dummy --clone clone-max=2", "resource create A Dummy clone clone-max=2"},
+       {"resource ban A --master", "resource ban A --master"},
+       {"cluster remote-node add vm A", "cluster node add-guest vm A"}});
+}
+
+TEST(OlderWords, OfSetupBecomeItsSections) {
+  expect_today(
+      {{"cluster setup --start --name c a b --token 9000 --transport=udpu --wait_for_all=1",
+        "cluster setup --name c a b --start quorum wait_for_all=1 totem token=9000 transport udpu"},
+       {"cluster setup --name c a,a2", "cluster setup --name c a addr=a addr=a2"}});
+}
+
+TEST(OlderWords, OfHelpAreItsOption) {
+  expect_today({{"help", "--help"},
+                {"help resource create", "resource create --help"},
+                {"resource help", "resource --help"},
+                {"tag create help A", "tag create help A"}});
+}
+
+TEST(Options, MayStandAnywhere) {
+  expect_today({{"--force resource --wait=5 delete A", "resource delete A --force --wait=5"},
+                {"resource --group g create A Dummy", "resource create A Dummy --group g"},
+                {"resource -f x.xml show", "-f x.xml resource status"},
+                {"--plan=json --once k cluster standby", "--plan=json --once k node standby"},
+                {"resource config -f", "resource config -f"}});
+}
+
+}  // namespace
+}  // namespace mainstay::command

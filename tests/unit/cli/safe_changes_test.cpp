@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: Apache-2.0
+// The guards that every change passes: its condition, its limits, and the evidence it must keep.
+#include <gmock/gmock.h>
+
+#include "core/cib_edit/instance_limits.h"
+#include "core/cib_edit/nodes.h"
+#include "core/cib_edit/replacement.h"
+#include "core/cli/context/conditional_change.h"
+#include "tests/unit/cib_edit/small_cluster.h"
+#include "tests/unit/cli/typed.h"
+
+namespace mainstay::command {
+namespace {
+
+using testing::Contains;
+using testing::ElementsAre;
+using testing::HasSubstr;
+using testing::Not;
+
+CibChange typed_change(const cib::Document& cib, const std::string& line) {
+  const auto result = answer_to({.cib = cib}, words(line));
+  EXPECT_TRUE(result) << line << ": " << result.error().context;
+  return result ? std::get<CibChange>(*result) : CibChange{};
+}
+
+cib::Document with_resources() {
+  cib::Document cib = two_nodes();
+  for (const std::string id : {"A", "B", "C"}) {
+    must_apply(cib, create(cib, id + " ocf:heartbeat:Dummy", false));
+  }
+  return cib;
+}
+
+TEST(ConditionalChange, IsRefusedAfterAnotherChange) {
+  cib::Document cib = with_resources();
+  must_apply(cib, typed_change(cib, "tag create T A"));
+  const cib::Document read = cib;
+  const auto first = conditional_on(read, typed_change(read, "tag update T add B").edits);
+  const auto second = conditional_on(read, typed_change(read, "tag update T add C").edits);
+  cib.count_status_update();
+  EXPECT_FALSE(is_overtaken(read, cib));
+  ASSERT_TRUE(cib.apply(first, {}, {}));
+  const Status late = cib.apply(second, {}, {});
+  ASSERT_FALSE(late);
+  EXPECT_TRUE(may_be_overtaken(late.error()));
+  EXPECT_TRUE(is_overtaken(read, cib));
+}
+
+TEST(ConditionalChange, IsNotRepeatedIfItsOutcomeIsUnknown) {
+  EXPECT_FALSE(may_be_overtaken(fail(Errc::unavailable, "connection lost")));
+  EXPECT_FALSE(may_be_overtaken(fail(Errc::timed_out, "no reply")));
+}
+
+TEST(ConditionalChange, HasABoundedRetryDelay) {
+  EXPECT_LT(max_retry_delay(1), max_retry_delay(2));
+  EXPECT_LT(max_retry_delay(kMaxChangeAttempts), std::chrono::seconds(1));
+}
+
+TEST(Replacement, NeedsTheSectionsThatItReplaces) {
+  EXPECT_FALSE(parse_replacement("<cib/>", "f"));
+  EXPECT_FALSE(parse_replacement("<cib><configuration><nodes/></configuration></cib>", "f"));
+  EXPECT_FALSE(parse_replacement("<cib><status/></cib>", "f", "resources"));
+  EXPECT_FALSE(require_sections("<configuration/>", "f"));
+  EXPECT_TRUE(parse_replacement("<cib><configuration><resources/></configuration></cib>", "f",
+                                "resources"));
+  EXPECT_TRUE(parse_replacement(two_nodes().text(), "f"));
+}
+
+TEST(InstanceLimits, RefuseOnlyNewCountsOverTheLimit) {
+  cib::Document cib = two_nodes();
+  must_apply(cib, create(cib, "C ocf:heartbeat:Dummy replicas=5000 clone", false));
+  EXPECT_TRUE(check_instance_limits(two_nodes(), cib));
+  const auto check = [&cib](const std::string& line) {
+    return check_instance_limits(cib, typed_change(cib, line).edits);
+  };
+  EXPECT_TRUE(check("resource meta C-clone clone-max=1024"));
+  for (const std::string name : {"clone-max", "clone-node-max", "promoted-max"}) {
+    const Status refused = check("resource meta C-clone " + name + "=1025");
+    ASSERT_FALSE(refused) << name;
+    EXPECT_THAT(refused.error().context, HasSubstr(name + "=1025 of 'C-clone': the limit is 1024"));
+  }
+  EXPECT_FALSE(check("resource defaults update clone-max=1000000"));
+  EXPECT_FALSE(check("resource bundle create B container podman image=i replicas=257"));
+  must_apply(cib, typed_change(cib, "resource meta C-clone clone-max=5000"));
+  EXPECT_TRUE(check("resource disable C-clone"));
+}
+
+/// A is active on node1, and B was stopped there.
+cib::Document with_history(const std::string& crmd) {
+  const auto history = [](const std::string& id, const std::string& operation) {
+    return "<lrm_resource id='" + id + "' class='ocf' provider='heartbeat' type='Dummy'>" +
+           "<lrm_rsc_op id='" + id + "_last_0' operation='" + operation +
+           "' call-id='2' rc-code='0' op-status='0' interval='0' transition-key='1:1:0:u'/>" +
+           "</lrm_resource>";
+  };
+  cib::Document cib = with_resources();
+  const std::string state = "<node_state id='1' uname='node1' in_ccm='true' join='member' " +
+                            std::string("expected='member' crmd='") + crmd +
+                            "'><lrm id='1'><lrm_resources>" + history("A", "start") +
+                            history("B", "stop") + "</lrm_resources></lrm></node_state>";
+  EXPECT_TRUE(cib.apply({{.path = "/cib/status", .xml = state}}, {}, {}));
+  return cib;
+}
+
+TEST(ActiveHistory, OfAnOfflineNodeSurvivesRefresh) {
+  for (const char* line : {"resource refresh", "resource refresh A", "resource refresh A node1"}) {
+    cib::Document cib = with_history("offline");
+    const CibChange change = typed_change(cib, line);
+    EXPECT_THAT(change.warnings, ElementsAre(HasSubstr("node1 is offline and 'A' may still be")));
+    EXPECT_THAT(change.messages, Not(Contains("Cleaned up A on node1")));
+    must_apply(cib, change);
+    EXPECT_THAT(cib.text(), HasSubstr("A_last_0")) << line;
+  }
+}
+
+TEST(ActiveHistory, DoesNotIncludeStoppedResourcesOrOnlineNodes) {
+  cib::Document offline = with_history("offline");
+  must_apply(offline, typed_change(offline, "resource refresh"));
+  EXPECT_THAT(offline.text(), Not(HasSubstr("B_last_0")));
+  cib::Document online = with_history("online");
+  must_apply(online, typed_change(online, "resource refresh"));
+  EXPECT_THAT(online.text(), Not(HasSubstr("A_last_0")));
+}
+
+TEST(ActiveHistory, SurvivesIfTheNodeLeavesBeforeTheChangeIsApplied) {
+  cib::Document cib = with_history("offline");
+  must_apply(cib, typed_change(with_history("online"), "resource refresh A"));
+  EXPECT_THAT(cib.text(), HasSubstr("A_last_0"));
+}
+
+TEST(ActiveHistory, KeepsANodeFromBeingRemoved) {
+  const cib::Document offline = with_history("offline");
+  const auto cleared = answer_to({.cib = offline}, words("cluster node clear node1"));
+  ASSERT_FALSE(cleared);
+  EXPECT_THAT(cleared.error().context, HasSubstr("node1 is offline and 'A' may still be active"));
+  EXPECT_THAT(typed_change(offline, "cluster node clear node1 --force").warnings,
+              ElementsAre(HasSubstr("second instance")));
+
+  cib::Document online = with_history("online");
+  EXPECT_TRUE(check_node_removal(online, "node1", {}));
+  must_apply(online, typed_change(online, "node maintenance node1"));
+  EXPECT_FALSE(check_node_removal(online, "node1", {}));
+}
+
+TEST(UnsupportedNodes, AreConfiguredWithAWarning) {
+  const cib::Document cib = with_resources();
+  EXPECT_THAT(typed_change(cib, "cluster node add-guest guest1 A").warnings,
+              ElementsAre(HasSubstr("this version does not run remote or guest nodes")));
+  EXPECT_THAT(typed_change(cib, "resource bundle create X container podman image=i").warnings,
+              Contains(HasSubstr("this version does not run bundles")));
+}
+
+}  // namespace
+}  // namespace mainstay::command

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+// Commands from the words that are typed to the answer.
+#pragma once
+
+#include <algorithm>
+#include <string>
+
+#include "core/cli/commands/commands.h"
+
+namespace mainstay::command {
+
+/// Words before the first that names no command any more; "--all" and "--after=VIP" are switches.
+inline Result<Answer> answer_to(const Snapshot& at, const Words& typed) {
+  std::span<const Command> level = commands();
+  const Command* command = nullptr;
+  Asked asked;
+  for (const std::string& word : typed) {
+    const auto next = std::find_if(level.begin(), level.end(),
+                                   [&](const Command& each) { return is_called(each, word); });
+    if (next != level.end() && asked.words.empty()) {
+      command = &*next;
+      level = command->commands;
+    } else if (word.starts_with("--")) {
+      const std::size_t equals = word.find('=');
+      asked.force = asked.force || word == "--force";
+      asked.switches[word.substr(2, equals - 2)] =
+          equals == std::string::npos ? "true" : word.substr(equals + 1);
+    } else {
+      asked.words.push_back(word);
+    }
+  }
+  return command == nullptr ? usage_error("no command: " + typed.front())
+                            : choose_verb(*command, asked.words).run(at, asked);
+}
+
+}  // namespace mainstay::command

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+// Text from users, agents and other hosts must stay text, and secrets must stay out of reports.
+#include <gmock/gmock.h>
+
+#include "core/cli/nodes/backup.h"
+#include "core/cli/nodes/quorum_device.h"
+#include "core/report/journal/audit.h"
+#include "core/report/journal/events.h"
+#include "core/report/journal/journal.h"
+#include "tests/unit/cib_edit/small_cluster.h"
+
+namespace mainstay::command {
+namespace {
+
+using testing::AllOf;
+using testing::HasSubstr;
+using testing::Not;
+
+TEST(UntrustedText, MakesNoSecondLineInAuditOrEvents) {
+  const std::string journal =
+      "1766584800.000000 node1 mainstayd[1]: audit user=\"a\\nb\" did=x purpose=\"c\\nd\xE4\"\n";
+  for (const std::string& text :
+       {audit_text({{"node1", journal}}), events_text({{"node1", journal}}, {})}) {
+    EXPECT_EQ(std::ranges::count(text, '\n'), 1) << text;
+    EXPECT_THAT(text, HasSubstr("c\\nd?"));
+  }
+}
+
+TEST(UntrustedText, IsQuotedForTheShell) {
+  for (const Script& script : {sign_certificate("a b", "c d"), take_certificate("a b", "c d")}) {
+    EXPECT_THAT(script, AllOf(HasSubstr("printf %s 'c d'"), HasSubstr("cluster-'a b'.crt")));
+  }
+  EXPECT_THAT(request_certificate("a b"), HasSubstr("-n 'a b'"));
+  EXPECT_EQ(base64_output("node1", "QUI=\n").value_or(""), "QUI=");
+  EXPECT_FALSE(base64_output("node1", "Welcome\nQUI="));
+}
+
+TEST(Report, HasNoCredentialsOfAWebhook) {
+  cib::Document cib = two_nodes();
+  ASSERT_TRUE(cib.apply(
+      {{.path = "/cib/configuration",
+        .xml = "<alerts><alert id='a' path='/p'><instance_attributes id='i'><nvpair id='n' "
+               "name='webhook_header' value='Authorization: Bearer XYZ'/></instance_attributes>"
+               "<recipient id='r' value='https://chat/hooks/XYZ'/></alert></alerts>"}},
+      {}, {}));
+  EXPECT_THAT(without_secrets(cib), AllOf(Not(HasSubstr("XYZ")), HasSubstr("https://chat/")));
+}
+
+TEST(Journal, ThatWasCutSaysSo) {
+  std::string whole = "1.0 n d[1]: a\n";
+  EXPECT_EQ(note_truncation("node1", whole), "");
+  std::string cut = "800.0 n d[1]: partial\n";
+  cut.resize(kMaxJournalBytes, '\n');
+  EXPECT_THAT(note_truncation("node1", cut), HasSubstr("its oldest entries are left out"));
+  EXPECT_EQ(cut.front(), '\n');
+}
+
+}  // namespace
+}  // namespace mainstay::command

@@ -1,2 +1,0 @@
-# SPDX-License-Identifier: Apache-2.0
-mainstay_test(unit_control LABEL unit SOURCES protocol_test.cpp DEPENDS mainstay_control)

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/report/config/import_text.h"
+
+#include <gmock/gmock.h>
+
+#include "core/cib_edit/bundles.h"
+#include "core/cib_edit/settings.h"
+#include "core/cli/nodes/import.h"
+#include "tests/unit/cib_edit/small_cluster.h"
+
+namespace mainstay::command {
+namespace {
+
+using testing::Contains;
+using testing::ElementsAre;
+using testing::HasSubstr;
+using testing::IsEmpty;
+
+TEST(Import, SaysWhatWillBeOtherwise) {
+  auto cib = two_nodes();
+  must_apply(cib, set_properties(cib, {{"stonith-enabled", "false"}}, false));
+  must_apply(cib, create(cib, "VIP ocf:heartbeat:IPaddr2 ip=10.0.0.1"));
+  const auto findings = judge_import(cib, {}, LocalTime{});
+  EXPECT_THAT(findings->differences, IsEmpty());
+  EXPECT_THAT(findings->obstacles, IsEmpty());
+  must_apply(cib, set_properties(cib, {{"cluster-delay", "5s"}}, true));
+  must_apply(cib, create_bundle(cib, words("web container image=i"), false, false));
+  const auto more = judge_import(cib, {{"ocf:x:y", "Agent 'ocf:x:y' is missing"}}, LocalTime{});
+  EXPECT_THAT(more->differences, Contains(HasSubstr("'cluster-delay' is accepted and of")));
+  EXPECT_THAT(more->obstacles,
+              ElementsAre(HasSubstr("'web' is a bundle"), "Agent 'ocf:x:y' is missing"));
+  EXPECT_THAT(import_text(cib, {"a", "b"}, *more),
+              HasSubstr("hosts: a b; resources: 1; constraints: 0\nDifferent here:\n  * "));
+}
+
+TEST(Import, NamesSettingsOutsideTheCib) {
+  EXPECT_THAT(
+      settings_left_behind({.drop_ins = {"/d/00-db.conf"},
+                            .settings = "# PCMK_debug=yes\r\n\n PCMK_node_start_state=standby\r\n"
+                                        "export PCMK_fail_fast=yes\nVALGRIND_OPTS=x\n"}),
+      ElementsAre(HasSubstr("/d/00-db.conf does not apply"), HasSubstr("PCMK_node_start_state in"),
+                  HasSubstr("PCMK_fail_fast in")));
+}
+
+TEST(Import, StopsPacemakerOnlyInMaintenance) {
+  const Procedure steps = take_over({"a", "b"}, {"cib.xml", "/cib", 0600, "<cib/>"});
+  EXPECT_EQ(std::get<HostOrder>(steps[1].action).verb, "calm-pacemaker");
+  EXPECT_EQ(std::get<HostOrder>(steps[2].action).verb, "stop-pacemaker");
+}
+
+}  // namespace
+}  // namespace mainstay::command

@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/report/status/status_view.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+namespace mainstay::command {
+namespace {
+
+/// What is on the disk of a host that starts: no status section to speak of.
+StatusView view_of(bool synced) {
+  const auto cib = cib::Document::parse(
+      "<cib admin_epoch='0' epoch='1' num_updates='0'><configuration><crm_config/><nodes>"
+      "<node id='1' uname='node1'/><node id='2' uname='node2'/></nodes><resources><primitive "
+      "id='VIP' class='ocf' provider='heartbeat' type='IPaddr2'/></resources><constraints/>"
+      "</configuration><status/></cib>",
+      "test");
+  EXPECT_TRUE(cib);
+  control::ClusterStatus cluster;
+  cluster.self = {1, "node1"};
+  cluster.connected = true;
+  cluster.synced = synced;
+  auto view = make_status_view(*cib, cluster, LocalTime{});
+  EXPECT_TRUE(view);
+  return std::move(*view);
+}
+
+TEST(StatusView, AJoiningNodeClaimsNothingOfTheOthers) {
+  const StatusView view = view_of(false);
+  const std::string text = status_text(view, true, false);
+  EXPECT_NE(text.find("* Node node1: joining"), std::string::npos) << text;
+  for (const std::string& shown : {text, nodes_text(view), resource_list_text(view)}) {
+    for (const char* claim : {"OFFLINE", "Offline", "offline", "Stopped"}) {
+      EXPECT_EQ(shown.find(claim), std::string::npos) << shown;
+    }
+  }
+  const std::string json = status_json(view);
+  EXPECT_NE(json.find("\"joining\": true"), std::string::npos) << json;
+  EXPECT_NE(json.find("\"role\": \"Unknown\""), std::string::npos) << json;
+}
+
+TEST(StatusView, AMemberSaysWhatItKnows) {
+  const std::string text = status_text(view_of(true), false, false);
+  EXPECT_NE(text.find("* Node node2: UNCLEAN (offline)"), std::string::npos) << text;
+  EXPECT_NE(text.find("Stopped"), std::string::npos) << text;
+}
+
+TEST(StatusView, ShowsWhoseGatesAnswerWhereHostsAreKnown) {
+  StatusView view = view_of(true);
+  EXPECT_EQ(status_text(view, false, false).find("PCSD"), std::string::npos);
+  view.gates = {{"node1", "Online"}, {"node2", "Offline"}};
+  view.daemons = {{"mainstayd", "active", "enabled"}};
+  EXPECT_NE(status_text(view, false, false)
+                .find("\nPCSD Status:\n  node1: Online\n  node2: Offline\n\nDaemon Status:\n"),
+            std::string::npos);
+}
+
+/// Of one node that is online and has these nvpairs among its transient attributes.
+std::string status_with(const std::string& pairs, bool full) {
+  const auto cib = cib::Document::parse(
+      "<cib><configuration><crm_config/><nodes><node id='1' uname='node1'/></nodes><resources/>"
+      "<constraints/></configuration><status><node_state id='1' uname='node1' crmd='online' "
+      "in_ccm='true' join='member'><transient_attributes id='1'><instance_attributes id='s'>" +
+          pairs + "</instance_attributes></transient_attributes></node_state></status></cib>",
+      "test");
+  if (!cib) {
+    return cib.error().context;
+  }
+  control::ClusterStatus cluster;
+  cluster.connected = cluster.synced = true;
+  const auto view = make_status_view(*cib, cluster, LocalTime{});
+  return view ? status_text(*view, full, false) : view.error().context;
+}
+
+TEST(StatusView, ShowsWhatAnAgentSaysOfAResourceThatWorks) {
+  const std::string notice = "<nvpair id='n' name='notice-VIP' value='another machine has it'/>";
+  EXPECT_THAT(status_with(notice, false),
+              testing::HasSubstr("Notices:\n  * VIP on node1: another machine has it"));
+  EXPECT_THAT(status_with(notice, true),
+              testing::HasSubstr("Node Attributes:\n  * Node: node1:\n    * notice-VIP "));
+}
+
+TEST(StatusView, ShowsMomentsBeyondAllCalendarsAsTheLastOne) {
+  const std::string failure =
+      "<nvpair id='c' name='fail-count-VIP#start_0' value='1'/>"
+      "<nvpair id='l' name='last-failure-VIP#start_0' value='9223372036854775807'/>";
+  // East of Greenwich it is the next year.
+  EXPECT_THAT(status_with(failure, true), testing::ContainsRegex("last-failure='.* (9999|10000)'"));
+}
+
+}  // namespace
+}  // namespace mainstay::command

@@ -1,0 +1,316 @@
+// SPDX-License-Identifier: Apache-2.0
+// `mainstay plan` and `mainstay explain` on a cluster of two nodes where Web goes with VIP.
+#include "core/report/plan/what_if.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <pugixml.hpp>
+
+#include "core/report/plan/explain.h"
+#include "core/scheduler/read/reader.h"
+
+namespace mainstay::command {
+namespace {
+
+std::string operation(const std::string& resource, const std::string& task, int rc, int call) {
+  const std::string code = std::to_string(rc);
+  return "<lrm_rsc_op id='" + resource + "_" + task + "' operation='" + task +
+         "' interval='0' rc-code='" + code + "' op-status='0' call-id='" + std::to_string(call) +
+         "' transition-key='1:1:" + code + ":x' transition-magic='0:" + code + ";1:1:" + code +
+         ":x' op-digest='f2317cad3d54cec5d7d7aa7d0bf35cf8'/>";  // no parameters
+}
+
+std::string history(const std::string& resource, const std::string& task, int rc) {
+  return "<lrm_resource id='" + resource + "' class='ocf' provider='heartbeat' type='Dummy'>" +
+         operation(resource, task, rc, 5) + "</lrm_resource>";
+}
+
+std::string member(const std::string& id, const std::string& histories) {
+  return "<node_state id='" + id + "' uname='node" + id +
+         "' in_ccm='true' crmd='online' join='member' expected='member'><lrm id='" + id +
+         "'><lrm_resources>" + histories + "</lrm_resources></lrm></node_state>";
+}
+
+std::string primitive(const std::string& id) {
+  return "<primitive id='" + id +
+         "' class='ocf' provider='heartbeat' type='Dummy'><meta_attributes id='" + id +
+         "-m'><nvpair id='" + id + "-s' name='resource-stickiness' value='50'/>" +
+         "</meta_attributes></primitive>";
+}
+
+class WhatIf : public testing::Test {
+ protected:
+  WhatIf() {
+    const std::string text =
+        "<cib have-quorum='1'><configuration><crm_config><cluster_property_set id='o'><nvpair "
+        "id='o1' name='stonith-enabled' value='false'/></cluster_property_set></crm_config>"
+        "<nodes><node id='1' uname='node1'/><node id='2' uname='node2'/></nodes><resources>" +
+        primitive("VIP") + primitive("Web") +
+        "</resources><constraints><rsc_colocation id='web-with-vip' rsc='Web' with-rsc='VIP' "
+        "score='INFINITY'/><rsc_location id='likes-node2' rsc='VIP' node='node2' score='20'/>"
+        "</constraints></configuration><status>" +
+        member("1", history("VIP", "start", 0) + history("Web", "start", 0)) +
+        member("2", history("VIP", "monitor", 7) + history("Web", "monitor", 7)) +
+        "</status></cib>";
+    EXPECT_TRUE(document_.load_string(text.c_str()));
+  }
+
+  std::string plan(const Assumptions& assumptions) {
+    const pugi::xml_node cib = document_.child("cib");
+    const auto before = scheduler::read_cluster_state(cib, LocalTime{});
+    EXPECT_TRUE(before);
+    const Status assumed = assume(cib, assumptions);
+    if (!assumed) {
+      return "Error: " + assumed.error().context;
+    }
+    const auto text = plan_text(*before, cib, LocalTime{});
+    return text ? *text : text.error().context;
+  }
+
+  std::vector<Explanation> explained(const std::string& resource) {
+    const auto state = scheduler::read_cluster_state(document_.child("cib"), LocalTime{});
+    EXPECT_TRUE(state);
+    auto result = explain(*state, resource);
+    return result ? *result : std::vector<Explanation>();
+  }
+
+  void constrain(const std::string& constraint) {
+    document_.child("cib")
+        .child("configuration")
+        .child("constraints")
+        .append_buffer(constraint.c_str(), constraint.size());
+  }
+
+  void set_meta(const std::string& resource, const char* name, const char* value) {
+    pugi::xml_node pair = document_.child("cib")
+                              .child("configuration")
+                              .child("resources")
+                              .find_child_by_attribute("primitive", "id", resource.c_str())
+                              .child("meta_attributes")
+                              .append_child("nvpair");
+    pair.append_attribute("id") = (resource + name).c_str();
+    pair.append_attribute("name") = name;
+    pair.append_attribute("value") = value;
+  }
+
+  pugi::xml_document document_;
+};
+
+TEST_F(WhatIf, ChangesNothingWithoutAnAssumption) {
+  EXPECT_EQ(plan({}), "Nothing would happen.\n");
+}
+
+TEST_F(WhatIf, MovesEverythingAwayFromAStandbyNode) {
+  EXPECT_EQ(plan({.standby = "node1"}),
+            "VIP would be moved (node1 -> node2), because node1 is in standby.\n"
+            "Web would be moved (node1 -> node2), because node1 is in standby.\n");
+}
+
+TEST_F(WhatIf, KnowsWhatOnlyStaysSinceItIsThere) {
+  std::ostringstream text;
+  document_.save(text);
+  const auto cib = cib::Document::parse(text.str(), "test");
+  ASSERT_TRUE(cib);
+  const auto state = scheduler::read_cluster_state(cib->root(), LocalTime{});
+  EXPECT_THAT(better_places(*cib, *state),
+              testing::ElementsAre(testing::Pair("VIP", "node2"), testing::Pair("Web", "node2")));
+}
+
+TEST_F(WhatIf, LeavesOutWhatNobodyManagesAnyMore) {
+  const std::string_view old = "<primitive id='proxy' class='upstart' type='haproxy'/>";
+  document_.child("cib")
+      .child("configuration")
+      .child("resources")
+      .append_buffer(old.data(), old.size());
+  EXPECT_EQ(plan({}), "Nothing would happen.\n");
+}
+
+TEST_F(WhatIf, SaysThatNobodyIsFencedWithoutQuorum) {
+  const pugi::xml_node configuration = document_.child("cib").child("configuration");
+  configuration.child("crm_config").first_child().first_child().attribute("value") = "true";
+  const std::string_view device = "<primitive id='F' class='stonith' type='fence_x'/>";
+  configuration.child("resources").append_buffer(device.data(), device.size());
+  EXPECT_THAT(plan({.node_down = "node1", .quorum = "no"}),
+              testing::StartsWith("Node node1 should, but cannot, be fenced (reboot): peer is no "
+                                  "longer part of the cluster; there is no quorum.\n"));
+}
+
+TEST_F(WhatIf, StartsElsewhereWhatANodeLoses) {
+  EXPECT_EQ(plan({.node_down = "node1"}),
+            "VIP would be started (node2), because node1, where it runs, is offline.\n"
+            "Web would be started (node2), because node1, where it runs, is offline.\n");
+}
+
+TEST_F(WhatIf, RecoversAFailedMonitorInPlace) {
+  EXPECT_EQ(plan({.failure = "Web@node1=1"}),
+            "Web would be recovered (node1), because its monitor failed on node1 (error).\n");
+}
+
+TEST_F(WhatIf, StopsWithoutQuorumAndSaysWhy) {
+  EXPECT_EQ(plan({.quorum = "no"}),
+            "VIP would be stopped (node1), because there is no quorum.\n"
+            "Web would be stopped (node1), because there is no quorum.\n");
+}
+
+TEST_F(WhatIf, NamesTheConstraintThatBansAResourceFromItsNode) {
+  constrain("<rsc_location id='not-on-node1' rsc='VIP' node='node1' score='-INFINITY'/>");
+  EXPECT_EQ(plan({}),
+            "VIP would be moved (node1 -> node2), because its score on node1 is -INFINITY (by the "
+            "location constraint not-on-node1).\n"
+            "Web would be moved (node1 -> node2), because its score on node1 is -INFINITY (by the "
+            "colocation web-with-vip with VIP).\n");
+}
+
+TEST_F(WhatIf, NamesTheScoresOfABetterNode) {
+  constrain("<rsc_location id='loves-node2' rsc='VIP' node='node2' score='500'/>");
+  EXPECT_EQ(plan({}).substr(0, plan({}).find('\n')),
+            "VIP would be moved (node1 -> node2), because node2 is better for it (score 520 "
+            "against 100).");
+}
+
+TEST_F(WhatIf, NamesTheRoleThatStopsAResource) {
+  set_meta("Web", "target-role", "Stopped");
+  EXPECT_EQ(plan({}), "Web would be stopped (node1), because its target-role is Stopped.\n");
+}
+
+TEST_F(WhatIf, NamesTheConditionThatLeavesNoNode) {
+  ASSERT_TRUE(assume(document_.child("cib"), {.standby = "node2"}));
+  EXPECT_EQ(plan({.standby = "node1"}),
+            "VIP would be stopped (node1), because node1 is in standby and no other node is left "
+            "for it.\n"
+            "Web would be stopped (node1), because node1 is in standby and no other node is left "
+            "for it.\n");
+}
+
+TEST_F(WhatIf, NamesWhatIsWrongWithAnAssumption) {
+  EXPECT_EQ(plan({.standby = "node9"}), "Error: node 'node9' does not exist");
+  EXPECT_EQ(plan({.node_down = "node9"}),
+            "Error: node 'node9' has no status: it never was in the cluster");
+  EXPECT_EQ(plan({.failure = "Web"}), "Error: 'Web' is no failure such as Web@node2=7");
+  EXPECT_EQ(plan({.failure = "Web@node1=x"}),
+            "Error: 'Web@node1=x' is no failure such as Web@node2=7");
+  EXPECT_EQ(plan({.failure = "DB@node1"}), "Error: resource 'DB' has no history on node1");
+  EXPECT_EQ(plan({.quorum = "maybe"}), "Error: --quorum wants yes or no, not 'maybe'");
+}
+
+TEST_F(WhatIf, ExplainsEachScoreByItsConstraint) {
+  EXPECT_EQ(explanation_text(explained("VIP")),
+            "VIP runs on node1, which is the best node for it.\n"
+            "  node1: score 100\n"
+            "    +50 because it runs there (resource-stickiness).\n"
+            "    +50 by the wishes of Web, which goes with it by the colocation web-with-vip.\n"
+            "  node2: score 20\n"
+            "    +20 by the location constraint likes-node2.\n");
+}
+
+TEST_F(WhatIf, ExplainsThatALostTicketLeavesNoNode) {
+  constrain("<rsc_ticket id='t' rsc='VIP' ticket='Site' loss-policy='stop'/>");
+  EXPECT_EQ(explanation_text(explained("VIP")),
+            "VIP runs on node1. VIP would be stopped (node1), because no node is left for it "
+            "(node1 is ruled out because its ticket Site is not granted, or in standby).\n"
+            "  node1: score -INFINITY\n"
+            "    -INFINITY because its ticket Site is not granted, or in standby.\n"
+            "    +50 because it runs there (resource-stickiness).\n"
+            "  node2: score -INFINITY\n"
+            "    -INFINITY because its ticket Site is not granted, or in standby.\n"
+            "    +20 by the location constraint likes-node2.\n");
+}
+
+TEST_F(WhatIf, ExplainsWhatAnOrderHoldsBack) {
+  constrain("<rsc_order id='after' first='Web' then='DB'/>");
+  document_.child("cib")
+      .child("configuration")
+      .child("resources")
+      .append_buffer(primitive("DB").data(), primitive("DB").size());
+  set_meta("Web", "target-role", "Stopped");
+  const std::string said = explanation_text(explained("DB"));
+  EXPECT_EQ(said.substr(0, said.find('\n')),
+            "DB is stopped. DB should, but cannot, be started (node2), because Web cannot be "
+            "started.");
+}
+
+TEST_F(WhatIf, SaysWhyNothingIsDone) {
+  const auto first_line = [this] {
+    const std::string said = explanation_text(explained("VIP"));
+    return said.substr(0, said.find('\n'));
+  };
+  set_meta("VIP", "is-managed", "false");
+  EXPECT_EQ(first_line(),
+            "VIP runs on node1 and is left alone, because it is not managed (is-managed).");
+  document_.select_node("//nvpair[@name='stonith-enabled']").node().attribute("value") = "true";
+  const std::string why =
+      ", because fencing is enabled (stonith-enabled), but no fencing device is configured.";
+  EXPECT_EQ(first_line(), "VIP runs on node1 and is left alone" + why);
+  EXPECT_EQ(plan({}), "Nothing would happen" + why + "\n");
+}
+
+TEST_F(WhatIf, ExplainsThatAResourceIsDisabled) {
+  const std::string disabled =
+      "<primitive id='DB' class='ocf' provider='heartbeat' type='Dummy'>"
+      "<meta_attributes id='d'><nvpair id='d1' name='target-role' value='Stopped'/>"
+      "</meta_attributes></primitive>";
+  document_.child("cib")
+      .child("configuration")
+      .child("resources")
+      .append_buffer(disabled.data(), disabled.size());
+  const std::string said = explanation_text(explained("DB"));
+  EXPECT_EQ(said.substr(0, said.find('\n')), "DB is stopped, because its target-role is Stopped.");
+}
+
+TEST_F(WhatIf, ExplainsABanByAColocation) {
+  const auto web = explained("Web");
+  ASSERT_EQ(web.size(), 1U);
+  ASSERT_EQ(web[0].nodes.size(), 2U);
+  EXPECT_EQ(web[0].nodes[1].node, "node2");
+  EXPECT_EQ(web[0].nodes[1].reasons,
+            (std::vector<std::string>{"-INFINITY by the colocation web-with-vip with VIP."}));
+}
+
+TEST(WhatIfOfAClone, SaysWhichInstanceIsPromotedAndWhy) {
+  pugi::xml_document document;
+  const auto unpromoted = [](const std::string& node, const std::string& score) {
+    return "<node_state id='" + node + "' uname='node" + node +
+           "' in_ccm='true' crmd='online' join='member' expected='member'><transient_attributes "
+           "id='" +
+           node + "'><instance_attributes id='a" + node + "'><nvpair id='m" + node +
+           "' name='master-DB' value='" + score +
+           "'/></instance_attributes></transient_attributes>" + "<lrm id='" + node +
+           "'><lrm_resources>" + history("DB", "start", 0) + "</lrm_resources></lrm></node_state>";
+  };
+  const std::string text =
+      "<cib have-quorum='1'><configuration><crm_config><cluster_property_set id='o'><nvpair "
+      "id='o1' name='stonith-enabled' value='false'/></cluster_property_set></crm_config>"
+      "<nodes><node id='1' uname='node1'/><node id='2' uname='node2'/></nodes><resources>"
+      "<clone id='Databases'><meta_attributes id='c'><nvpair id='c1' name='promotable' "
+      "value='true'/></meta_attributes>" +
+      primitive("DB") + "</clone></resources><constraints/></configuration><status>" +
+      unpromoted("1", "5") + unpromoted("2", "10") + "</status></cib>";
+  ASSERT_TRUE(document.load_string(text.c_str()));
+  const auto state = scheduler::read_cluster_state(document.child("cib"), LocalTime{});
+  ASSERT_TRUE(state);
+  const auto planned = plan_text(*state, document.child("cib"), LocalTime{});
+  ASSERT_TRUE(planned);
+  EXPECT_EQ(*planned,
+            "DB:1 would be promoted (Unpromoted -> Promoted node2), because its promotion score is "
+            "10.\n");
+  const auto explained = explain(*state, "Databases");
+  ASSERT_TRUE(explained);
+  const std::string said = explanation_text(*explained);
+  EXPECT_NE(said.find("DB:0 runs on node1, which is the best node for it.\n"
+                      "  It stays unpromoted. Its promotion score is 5.\n"),
+            std::string::npos)
+      << said;
+  EXPECT_NE(said.find("DB:1 runs on node2. " + *planned), std::string::npos) << said;
+}
+
+TEST_F(WhatIf, ExplainsNothingThatDoesNotExist) {
+  const auto state = scheduler::read_cluster_state(document_.child("cib"), LocalTime{});
+  ASSERT_TRUE(state);
+  const auto result = explain(*state, "Nothing");
+  ASSERT_FALSE(result);
+  EXPECT_EQ(result.error().context, "bundle/clone/group/resource 'Nothing' does not exist");
+}
+
+}  // namespace
+}  // namespace mainstay::command

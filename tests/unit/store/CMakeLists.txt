@@ -1,2 +1,0 @@
-# SPDX-License-Identifier: Apache-2.0
-mainstay_test(unit_store LABEL unit SOURCES cib_store_test.cpp DEPENDS mainstay_store)
