@@ -6,7 +6,7 @@
 
 #include "core/base/time.h"
 
-namespace mainstay::ctl {
+namespace mainstay {
 
 inline WallTime wall_now() {
   return std::chrono::time_point_cast<Duration>(std::chrono::system_clock::now());
@@ -16,4 +16,4 @@ inline LocalTime local_now() {
   return in_local_zone(wall_now());
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay

@@ -11,7 +11,7 @@
 
 #include "core/base/child_process.h"
 
-namespace mainstay::ctl {
+namespace mainstay {
 namespace {
 
 int exit_status_of(pid_t child) {
@@ -116,4 +116,4 @@ Result<int> run_attached(const std::vector<std::string>& argv) {
   return exit_status_of(*child);
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay

@@ -9,7 +9,7 @@
 #include "core/base/result.h"
 #include "core/base/unique_fd.h"
 
-namespace mainstay::ctl {
+namespace mainstay {
 
 struct Ended {
   int exit_status = -1;  ///< 128 + signal when it was killed
@@ -42,4 +42,4 @@ Result<Ended> run_captured(const std::vector<std::string>& argv);
 /// The program inherits this one's output. Gives its exit status.
 Result<int> run_attached(const std::vector<std::string>& argv);
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay

@@ -10,7 +10,7 @@
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 namespace {
 
 pugi::xml_node find_in_acls(const cib::Document& cib, const char* tag, const std::string& id) {
@@ -263,4 +263,4 @@ Result<CibChange> unassign_acl_role(const cib::Document& cib, const Words& words
   return change;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

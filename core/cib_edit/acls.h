@@ -4,7 +4,7 @@
 
 #include "core/cib_edit/cib_change.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 
 /// What becomes of users and groups who lose their last role.
 enum class Emptied { stay, go };
@@ -29,4 +29,4 @@ Result<CibChange> unassign_acl_role(const cib::Document& cib, const Words& words
 /// Adds to `change` what removes the permissions for elements that go.
 void release_acl_permissions(CibChange& change, const cib::Document& cib, const Words& ids);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

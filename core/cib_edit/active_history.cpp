@@ -10,7 +10,7 @@
 #include "core/cib/value_kind.h"
 #include "core/model/operation_codes.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 namespace {
 
 bool proves_stopped(const pugi::xml_node& op) {
@@ -74,4 +74,4 @@ std::string offline_active_remedy(const std::string& node) {
       "Start the cluster on {0}, or power it off and run: mainstay stonith confirm {0}", node);
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

@@ -8,7 +8,7 @@
 #include "core/cib/document.h"
 #include "core/cib_edit/words.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 
 /// Whether a <node_state> says that the node or its daemon has left the cluster.
 bool is_offline(const pugi::xml_node& node_state);
@@ -26,4 +26,4 @@ std::string offline_active_text(const std::string& node, const Words& resources)
 /// The sentence that tells how to prove that an offline node runs nothing.
 std::string offline_active_remedy(const std::string& node);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

@@ -8,7 +8,7 @@
 
 #include "core/cib_edit/cib_index.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 namespace {
 
 struct Parts {
@@ -159,4 +159,4 @@ Result<CibChange> delete_alert_parts(const cib::Document& cib, const char* tag, 
   return change;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

@@ -4,7 +4,7 @@
 
 #include "core/cib_edit/cib_change.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 
 /// "path=PATH [id=ID] [description=TEXT] [options NAME=VALUE…] [meta NAME=VALUE…]".
 Result<CibChange> create_alert(const cib::Document& cib, const Words& words);
@@ -15,4 +15,4 @@ Result<CibChange> add_recipient(const cib::Document& cib, const Words& words, bo
 Result<CibChange> update_alert_part(const cib::Document& cib, const char* tag, const Words& words);
 Result<CibChange> delete_alert_parts(const cib::Document& cib, const char* tag, const Words& ids);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

@@ -10,7 +10,7 @@
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/defaults.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 namespace {
 
 using Section = AttributePlace::Section;
@@ -135,4 +135,4 @@ Result<CibChange> set_attributes(const cib::Document& cib, const AttributePlace&
   return change;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

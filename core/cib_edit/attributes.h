@@ -9,7 +9,7 @@
 #include "core/cib/document.h"
 #include "core/cib_edit/cib_change.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 
 struct AttributePlace {
   enum class Section {
@@ -52,4 +52,4 @@ std::vector<NameAndValue> attributes_at(const cib::Document& cib, const Attribut
 Result<CibChange> set_attributes(const cib::Document& cib, const AttributePlace& place,
                                  const Options& values);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

@@ -10,7 +10,7 @@
 #include "core/cib_edit/constraint_parts.h"
 #include "core/scheduler/read/date.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 namespace {
 
 struct Place {
@@ -175,4 +175,4 @@ Result<CibChange> clear_bans(const cib::Document& cib, const std::string& resour
   return change;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

@@ -7,7 +7,7 @@
 #include "core/base/time.h"
 #include "core/cib_edit/cib_change.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 
 /// What a constraint of this kind keeps away or attracts.
 enum class BannedRole { any, promoted };
@@ -30,4 +30,4 @@ Result<CibChange> clear_bans(const cib::Document& cib, const std::string& resour
                              const std::string& node,
                              const std::optional<LocalTime>& expired_at = {});
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

@@ -13,7 +13,7 @@
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/new_problems.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 namespace {
 
 enum class Value { text, count, positive, port, port_range, netmask };
@@ -373,4 +373,4 @@ Result<CibChange> reset_bundle(const cib::Document& cib, const Words& words, boo
                      {.kind = cib::Edit::Kind::replace, .path = path_of(*bundle)});
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

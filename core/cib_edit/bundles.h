@@ -5,7 +5,7 @@
 
 #include "core/cib_edit/cib_change.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 
 /// ID [container [TYPE] NAME=VALUE…] [network NAME=VALUE…] [port-map NAME=VALUE…]…
 /// [storage-map NAME=VALUE…]… [meta NAME=VALUE…]. `force`: names that nobody knows are warnings.
@@ -20,4 +20,4 @@ Result<CibChange> update_bundle(const cib::Document& cib, const Words& words, bo
 Result<CibChange> reset_bundle(const cib::Document& cib, const Words& words, bool disabled,
                                bool force);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

@@ -8,7 +8,7 @@
 #include "core/cib/document.h"
 #include "core/cib_edit/words.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 
 /// What is to be true of a resource once the cluster has done all that a change leads to.
 struct Expectation {
@@ -27,4 +27,4 @@ struct CibChange {
   std::vector<Expectation> expected = {};  ///< for who waits
 };
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

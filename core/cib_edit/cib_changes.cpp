@@ -10,7 +10,7 @@
 
 #include "core/cib_edit/cib_index.h"
 
-namespace mainstay::command::crm {
+namespace mainstay::cib_edit {
 namespace {
 
 Error nothing_there() {
@@ -203,4 +203,4 @@ Result<CibChange> change_for(const cib::Document& cib, const CibTask& task) {
   return change;
 }
 
-}  // namespace mainstay::command::crm
+}  // namespace mainstay::cib_edit

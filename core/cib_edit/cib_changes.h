@@ -11,7 +11,7 @@ namespace pugi {
 class xml_node;
 }
 
-namespace mainstay::command::crm {
+namespace mainstay::cib_edit {
 
 struct CibTask {
   enum class Kind { create, modify, replace, remove, remove_all, erase, upgrade, bump };
@@ -30,4 +30,4 @@ Result<CibChange> change_for(const cib::Document& cib, const CibTask& task);
 Result<std::vector<pugi::xml_node>> find_by_xpath(const cib::Document& cib,
                                                   const std::string& xpath);
 
-}  // namespace mainstay::command::crm
+}  // namespace mainstay::cib_edit

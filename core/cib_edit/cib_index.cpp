@@ -9,7 +9,7 @@
 
 #include "core/base/format.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 namespace {
 
 void collect_primitives(const pugi::xml_node& element, std::vector<pugi::xml_node>& found) {
@@ -301,4 +301,4 @@ std::string property(const cib::Document& cib, const std::string& name) {
   return nvpair_value(section(cib, "crm_config"), "cluster_property_set", name);
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

@@ -14,7 +14,7 @@ class xml_document;
 class xml_node;
 }  // namespace pugi
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 
 std::string id_of(const pugi::xml_node& element);
 
@@ -97,4 +97,4 @@ Words node_names(const cib::Document& cib);
 /// A value of crm_config, or "".
 std::string property(const cib::Document& cib, const std::string& name);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

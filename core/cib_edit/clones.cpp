@@ -10,7 +10,7 @@
 #include "core/cib_edit/option_check.h"
 #include "core/cib_edit/resource_sets.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 namespace {
 
 bool is_clone(const pugi::xml_node& element) {
@@ -171,4 +171,4 @@ Result<CibChange> unclone(const cib::Document& cib, const std::string& id) {
   return change;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

@@ -9,7 +9,7 @@ namespace pugi {
 class xml_node;
 }
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 
 struct CloneArguments {
   std::string resource;
@@ -38,4 +38,4 @@ Result<CibChange> clone_resource(const cib::Document& cib, const CloneArguments&
 /// `id` is the clone's or its content's. Constraints on the clone go with it.
 Result<CibChange> unclone(const cib::Document& cib, const std::string& id);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

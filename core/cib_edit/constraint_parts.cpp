@@ -9,7 +9,7 @@
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 
 Status check_constrained(const cib::Document& cib, const std::string& id, bool force) {
   const pugi::xml_node resource = find_resource(cib, id);
@@ -86,4 +86,4 @@ Error duplicate(const std::string& described, const pugi::xml_node& existing) {
                   " (id:" + id_of(existing) + ")");
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

@@ -12,7 +12,7 @@ namespace pugi {
 class xml_node;
 }
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 
 using Attributes = std::vector<std::pair<std::string, std::string>>;
 
@@ -36,4 +36,4 @@ void create_constraint(CibChange& change, const pugi::xml_node& constraint);
 
 Error duplicate(const std::string& described, const pugi::xml_node& existing);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

@@ -13,7 +13,7 @@
 #include "core/cib_edit/new_problems.h"
 #include "core/cib_edit/resource_sets.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 namespace {
 
 bool is_action(std::string_view word) {
@@ -391,4 +391,4 @@ Result<CibChange> delete_rules(const cib::Document& cib, const Words& ids) {
   return delete_constraints(cib, ids);
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

@@ -6,7 +6,7 @@
 
 #include "core/cib_edit/cib_change.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 
 /// "[start] VIP then [start] Web [kind=…] [symmetrical=…] [require-all=…] [id=…]".
 Result<CibChange> add_order(const cib::Document& cib, const Words& words, bool force);
@@ -31,4 +31,4 @@ Result<CibChange> delete_constraints(const cib::Document& cib, const Words& ids,
 /// A constraint whose last rule goes, goes, too.
 Result<CibChange> delete_rules(const cib::Document& cib, const Words& ids);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

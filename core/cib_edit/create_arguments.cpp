@@ -6,7 +6,7 @@
 
 #include "core/cib_edit/create_resource.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 namespace {
 
 bool is_keyword(std::string_view word) {
@@ -113,4 +113,4 @@ Result<CreateArguments> parse_create(const Words& words) {
   }
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

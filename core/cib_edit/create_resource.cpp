@@ -15,7 +15,7 @@
 #include "core/cib_edit/new_problems.h"
 #include "core/cib_edit/option_check.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 namespace {
 
 std::string seconds_text(Duration duration) {
@@ -425,4 +425,4 @@ Result<CibChange> create_resource(const cib::Document& cib, const CreateArgument
   return change;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

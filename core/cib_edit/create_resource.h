@@ -11,7 +11,7 @@
 #include "core/cib_edit/operations.h"
 #include "core/model/agent_name.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 
 struct CreateArguments {
   std::string id;
@@ -45,4 +45,4 @@ Result<CibChange> create_resource(const cib::Document& cib, const CreateArgument
 Words parameter_complaints(const agent::AgentInfo& metadata, const Options& parameters,
                            bool complete);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

@@ -10,7 +10,7 @@
 #include "core/cib_edit/option_check.h"
 #include "core/cib_edit/rule.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 namespace {
 
 pugi::xml_node find_set(const cib::Document& cib, const std::string& section_name,
@@ -141,4 +141,4 @@ Result<CibChange> delete_default_sets(const cib::Document& cib, const std::strin
   return change;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

@@ -5,7 +5,7 @@
 
 #include "core/cib_edit/cib_change.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 
 /// An empty value removes; changes the first set.
 Result<CibChange> set_defaults(const cib::Document& cib, const std::string& section,
@@ -20,4 +20,4 @@ Result<CibChange> update_default_set(const cib::Document& cib, const std::string
 Result<CibChange> delete_default_sets(const cib::Document& cib, const std::string& section,
                                       const Words& ids);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

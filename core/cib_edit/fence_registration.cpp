@@ -9,7 +9,7 @@
 #include "core/base/format.h"
 #include "core/cib_edit/cib_index.h"
 
-namespace mainstay::command::crm {
+namespace mainstay::cib_edit {
 namespace {
 
 constexpr const char* kDeviceMark = "registered by stonith_admin";  ///< the description
@@ -124,4 +124,4 @@ Result<CibChange> deregister_level(const cib::Document& cib, const std::string& 
   return change;
 }
 
-}  // namespace mainstay::command::crm
+}  // namespace mainstay::cib_edit

@@ -9,7 +9,7 @@
 #include "core/cib/document.h"
 #include "core/cib_edit/cib_change.h"
 
-namespace mainstay::command::crm {
+namespace mainstay::cib_edit {
 
 /// Adds the device, or replaces the one that was registered with that id.
 /// Errors: Errc::already_exists if the id belongs to another element.
@@ -26,4 +26,4 @@ Result<CibChange> register_level(const cib::Document& cib, const std::string& ta
 /// Index 0 stands for all levels of the target. Errors: Errc::already_exists as above.
 Result<CibChange> deregister_level(const cib::Document& cib, const std::string& target, int index);
 
-}  // namespace mainstay::command::crm
+}  // namespace mainstay::cib_edit

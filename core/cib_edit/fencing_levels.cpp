@@ -10,7 +10,7 @@
 
 #include "core/cib_edit/cib_index.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 namespace {
 
 constexpr int kMostLevels = 9;
@@ -341,4 +341,4 @@ Words device_ids(const cib::Document& cib) {
   return ids;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

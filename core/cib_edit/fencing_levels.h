@@ -5,7 +5,7 @@
 #include "core/agent/agent_info.h"
 #include "core/cib_edit/cib_change.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 
 /// What a device of that agent may be given: without what the cluster says itself, with pcmk_*.
 agent::AgentInfo as_device(agent::AgentInfo info);
@@ -30,4 +30,4 @@ bool is_in_fencing_level(const cib::Document& cib, const std::string& device);
 /// Ids of all devices, in the CIB's order.
 Words device_ids(const cib::Document& cib);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

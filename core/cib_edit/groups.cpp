@@ -12,7 +12,7 @@
 #include "core/cib_edit/new_problems.h"
 #include "core/cib_edit/tags.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 namespace {
 
 bool is_group(const pugi::xml_node& element) {
@@ -193,4 +193,4 @@ Result<CibChange> remove_from_group(const cib::Document& cib, const std::string&
   return change;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

@@ -4,7 +4,7 @@
 
 #include "core/cib_edit/cib_change.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 
 /// Puts resources at the end of a group (or beside `before`/`after`), made if need be.
 Result<CibChange> add_to_group(const cib::Document& cib, const std::string& group, const Words& ids,
@@ -12,4 +12,4 @@ Result<CibChange> add_to_group(const cib::Document& cib, const std::string& grou
 Result<CibChange> remove_from_group(const cib::Document& cib, const std::string& group,
                                     const Words& ids);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

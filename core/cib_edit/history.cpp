@@ -14,7 +14,7 @@
 #include "core/cib_edit/cib_index.h"
 #include "core/model/operation_codes.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 namespace {
 
 using Names = std::set<std::string>;
@@ -246,4 +246,4 @@ Result<CibChange> forget_history(const cib::Document& cib, const Failures& which
   return change;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

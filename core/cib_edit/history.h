@@ -6,7 +6,7 @@
 
 #include "core/cib_edit/cib_change.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 
 /// Which failures are meant; what is empty means all.
 struct Failures {
@@ -34,4 +34,4 @@ enum class Forget {
 Result<CibChange> forget_history(const cib::Document& cib, const Failures& which, Forget what,
                                  bool strict = false);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

@@ -11,7 +11,7 @@
 #include "core/base/format.h"
 #include "core/cib/value_kind.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 namespace {
 
 bool is_count(std::string_view name) {
@@ -75,4 +75,4 @@ Status check_instance_limits(const cib::Document& before, const cib::Change& edi
   return after.apply(edits, {}, WallTime{}) ? check_instance_limits(before, after) : Done{};
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

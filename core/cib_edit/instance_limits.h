@@ -4,7 +4,7 @@
 
 #include "core/cib/document.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 
 /// The scheduler needs a few kilobytes for each instance, in the daemon of every node.
 inline constexpr int kMaxInstanceCount = 1024;
@@ -19,4 +19,4 @@ Status check_instance_limits(const cib::Document& before, const cib::Document& a
 /// The same for the result of `edits`. Edits that cannot be applied pass: applying them fails.
 Status check_instance_limits(const cib::Document& before, const cib::Change& edits);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

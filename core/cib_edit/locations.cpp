@@ -12,7 +12,7 @@
 #include "core/cib_edit/constraint_parts.h"
 #include "core/cib_edit/rule.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 namespace {
 
 /// Which resources a constraint is for.
@@ -280,4 +280,4 @@ Result<CibChange> add_rule_to_location(const cib::Document& cib, const Words& wo
   return change;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

@@ -4,7 +4,7 @@
 
 #include "core/cib_edit/cib_change.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 
 /// "VIP prefers node1=50 node2", "Web avoids node2".
 Result<CibChange> add_location(const cib::Document& cib, const Words& words, bool force);
@@ -19,4 +19,4 @@ Result<CibChange> add_location_rule(const cib::Document& cib, const Words& words
 /// "CONSTRAINT [id=…] [role=…] [score=…|score-attribute=…] EXPRESSION": one more rule.
 Result<CibChange> add_rule_to_location(const cib::Document& cib, const Words& words);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

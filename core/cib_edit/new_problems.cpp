@@ -11,7 +11,7 @@
 #include "core/scheduler/act/contradictions.h"
 #include "core/scheduler/read/reader.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 namespace {
 
 using Finder = Words(const model::ClusterState&);
@@ -58,4 +58,4 @@ Words newly_unsupported(const cib::Document& cib, const cib::Change& change) {
   return new_sentences(cib, change, unsupported);
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

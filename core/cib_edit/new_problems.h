@@ -5,7 +5,7 @@
 #include "core/cib/document.h"
 #include "core/cib_edit/words.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 
 /// Sentences about orderings that would contradict each other, or a group.
 Words new_contradictions(const cib::Document& cib, const cib::Change& change);
@@ -16,4 +16,4 @@ Words newly_shared_addresses(const cib::Document& cib, const cib::Change& change
 /// Sentences about what this release does not run.
 Words newly_unsupported(const cib::Document& cib, const cib::Change& change);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

@@ -12,7 +12,7 @@
 #include "core/cib_edit/resources.h"
 #include "core/scheduler/read/reader.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 namespace {
 
 std::string guest_of(const pugi::xml_node& resource, const char* name = "remote-node") {
@@ -149,4 +149,4 @@ Result<CibChange> remove_guest_node(const cib::Document& cib, const std::string&
                : fail(Errc::not_found, "guest node '" + which + "' does not exist");
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

@@ -5,7 +5,7 @@
 #include "core/base/time.h"
 #include "core/cib_edit/cib_change.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 
 /// Takes a node out of <nodes>, with what happened on it. Nothing to change if it is not there.
 /// Warns if resources may still be active on it.
@@ -25,4 +25,4 @@ Result<CibChange> add_guest_node(const cib::Document& cib, const Words& words);
 /// By its name, address or resource.
 Result<CibChange> remove_guest_node(const cib::Document& cib, const std::string& which);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

@@ -15,7 +15,7 @@
 #include "core/cib_edit/constraint_parts.h"
 #include "core/cib_edit/option_check.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 namespace {
 
 constexpr const char* kCheckLevel = "OCF_CHECK_LEVEL";
@@ -226,4 +226,4 @@ Result<CibChange> remove_operation(const cib::Document& cib, const std::string& 
   return change;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

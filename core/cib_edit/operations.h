@@ -11,7 +11,7 @@ namespace pugi {
 class xml_node;
 }
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 
 struct OperationArguments {
   std::string name;
@@ -43,4 +43,4 @@ Status update_operations(CibChange& change, const cib::Document& cib,
                          const pugi::xml_node& primitive,
                          const std::vector<OperationArguments>& operations, bool force);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

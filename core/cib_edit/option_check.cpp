@@ -6,7 +6,7 @@
 #include "core/base/format.h"
 #include "core/base/nearest_word.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 namespace {
 
 /// In pcs's words.
@@ -84,4 +84,4 @@ Words doubts_about(cib::OptionOwner owner, const Options& values) {
   return doubts;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

@@ -7,7 +7,7 @@
 #include "core/cib/options.h"
 #include "core/cib_edit/words.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 
 /// "'x' is not a valid batch-limit value, use an integer"; empty: nothing is wrong. `name`: the one
 /// that was used.
@@ -21,4 +21,4 @@ std::string known_names(cib::OptionOwner owner);
 /// those of others, values that will not be understood.
 Words doubts_about(cib::OptionOwner owner, const Options& values);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

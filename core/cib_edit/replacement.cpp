@@ -8,7 +8,7 @@
 #include "core/base/format.h"
 #include "core/cib_edit/words.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 
 Status require_sections(const std::string& xml, const std::string& source,
                         const std::string& scope) {
@@ -40,4 +40,4 @@ Result<cib::Document> parse_replacement(const std::string& xml, const std::strin
   return complete ? std::move(parsed) : complete.error();
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

@@ -6,7 +6,7 @@
 
 #include "core/cib/document.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 
 /// Checks that `xml`, a <cib> or a <configuration>, contains the section `scope`. An empty scope
 /// and "configuration" require every mandatory section. Document::parse() adds missing sections,
@@ -20,4 +20,4 @@ Status require_sections(const std::string& xml, const std::string& source,
 Result<cib::Document> parse_replacement(const std::string& xml, const std::string& source,
                                         const std::string& scope = {});
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

@@ -12,7 +12,7 @@
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/constraint_parts.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 namespace {
 
 using cib::fits;
@@ -210,4 +210,4 @@ void release_constraints(CibChange& change, const cib::Document& cib, const Word
   }
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

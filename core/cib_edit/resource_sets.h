@@ -10,7 +10,7 @@ namespace pugi {
 class xml_node;
 }
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 
 /// "A B [sequential=…] [require-all=…] [action=…] [role=…] [set C D …]… [setoptions NAME=VALUE…]".
 /// `tag`: "rsc_order", "rsc_colocation" or "rsc_ticket".
@@ -22,4 +22,4 @@ Result<CibChange> add_resource_sets(const cib::Document& cib, const char* tag, c
 void release_constraints(CibChange& change, const cib::Document& cib, const Words& resources,
                          const std::function<bool(const pugi::xml_node&)>& is_meant = nullptr);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

@@ -14,7 +14,7 @@
 #include "core/cib_edit/option_check.h"
 #include "core/cib_edit/resource_sets.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 namespace {
 
 Words ids_below(const pugi::xml_node& element) {
@@ -308,4 +308,4 @@ Result<CibChange> delete_resource(const cib::Document& cib, const std::string& i
   return change;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

@@ -4,7 +4,7 @@
 
 #include "core/cib_edit/create_resource.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 
 /// ID [k=v…] [op NAME k=v…]… [meta k=v…]; an empty value removes. `metadata` as for create.
 Result<CibChange> update_resource(const cib::Document& cib, const CreateArguments& arguments,
@@ -26,4 +26,4 @@ Result<CibChange> unmanage_resources(const cib::Document& cib, const Words& ids,
 /// tag.
 Result<CibChange> delete_resource(const cib::Document& cib, const std::string& id);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

@@ -16,7 +16,7 @@
 #include "core/cib/value_kind.h"
 #include "core/scheduler/read/date.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 namespace {
 
 using cib::is_one_of;
@@ -414,4 +414,4 @@ std::string rule_text(const pugi::xml_node& rule) {
   return text;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

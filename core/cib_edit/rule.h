@@ -9,7 +9,7 @@
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/words.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 
 /// What an expression may be about, besides times.
 struct RuleSubjects {
@@ -41,4 +41,4 @@ void append_rule(pugi::xml_node parent, const Rule& rule, const std::string& id,
 std::string rule_text(const pugi::xml_node& rule);
 std::string expression_text(const pugi::xml_node& part);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

@@ -10,7 +10,7 @@
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/option_check.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 Result<CibChange> set_properties(const cib::Document& cib, const Options& values, bool force) {
   if (values.empty()) {
     return fail(Errc::invalid_input, "property set wants NAME=VALUE [NAME=VALUE]…");
@@ -81,4 +81,4 @@ Result<CibChange> set_node_attribute(const cib::Document& cib, const Words& node
   return change;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

@@ -4,7 +4,7 @@
 
 #include "core/cib_edit/cib_change.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 
 /// An empty value removes. Unknown names and values that do not fit are refused unless `force`.
 Result<CibChange> set_properties(const cib::Document& cib, const Options& values, bool force);
@@ -14,4 +14,4 @@ Result<CibChange> unset_properties(const cib::Document& cib, const Words& names,
 Result<CibChange> set_node_attribute(const cib::Document& cib, const Words& nodes,
                                      const std::string& name, const std::string& value);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

@@ -11,7 +11,7 @@
 
 #include "core/base/format.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 namespace {
 
 /// The parameter that holds the address which an agent brings up; null: it brings up none.
@@ -78,4 +78,4 @@ Words shared_addresses(const model::ClusterState& state) {
   return sentences;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

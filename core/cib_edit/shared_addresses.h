@@ -5,10 +5,10 @@
 #include "core/cib_edit/words.h"
 #include "core/model/cluster_state.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 
 /// A sentence for each address that several resources would bring up. Not where at most one of them
 /// may run, nor for the instances of a clone.
 Words shared_addresses(const model::ClusterState& state);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

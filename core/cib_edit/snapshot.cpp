@@ -6,7 +6,7 @@
 #include "core/cib_edit/cib_index.h"
 #include "core/scheduler/read/reader.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 
 LocalTime moment_of(const Snapshot& snapshot) {
   const auto written =
@@ -14,11 +14,11 @@ LocalTime moment_of(const Snapshot& snapshot) {
   return written ? in_local_zone(*written) : snapshot.now;
 }
 
-control::ClusterStatus cluster_of(const Snapshot& snapshot) {
+ipc::ClusterStatus cluster_of(const Snapshot& snapshot) {
   if (snapshot.cluster) {
     return *snapshot.cluster;
   }
-  control::ClusterStatus told;
+  ipc::ClusterStatus told;
   const std::string stack = property(snapshot.cib, "cluster-infrastructure");
   told.membership = stack.empty() ? "unknown" : stack;
   told.daemon_version = property(snapshot.cib, "dc-version");
@@ -27,4 +27,4 @@ control::ClusterStatus cluster_of(const Snapshot& snapshot) {
   return told;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

@@ -9,12 +9,12 @@
 #include "core/cib/document.h"
 #include "core/ipc/protocol.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 
 struct Snapshot {
   cib::Document cib;
-  std::optional<control::ClusterStatus> cluster = {};  ///< nothing: the CIB is a file's
-  std::string host = {};                               ///< where it was asked
+  std::optional<ipc::ClusterStatus> cluster = {};  ///< nothing: the CIB is a file's
+  std::string host = {};                           ///< where it was asked
   LocalTime now = {};
 };
 
@@ -23,11 +23,11 @@ struct Snapshot {
 LocalTime moment_of(const Snapshot& snapshot);
 
 /// A file says itself what the daemon says of a cluster.
-control::ClusterStatus cluster_of(const Snapshot& snapshot);
+ipc::ClusterStatus cluster_of(const Snapshot& snapshot);
 
 /// The node that is meant where none is named.
 inline const std::string& local_node(const Snapshot& snapshot) {
   return snapshot.cluster ? snapshot.cluster->self.name : snapshot.host;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

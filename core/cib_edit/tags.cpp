@@ -7,7 +7,7 @@
 
 #include "core/cib_edit/cib_index.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 namespace {
 
 pugi::xml_node find_tag(const cib::Document& cib, const std::string& id) {
@@ -169,4 +169,4 @@ Result<CibChange> delete_tags(const cib::Document& cib, const Words& ids) {
   return change;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

@@ -8,7 +8,7 @@ namespace pugi {
 class xml_node;
 }
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 
 /// "TAG RESOURCE [RESOURCE]…".
 Result<CibChange> create_tag(const cib::Document& cib, const Words& words);
@@ -24,4 +24,4 @@ Result<CibChange> delete_tags(const cib::Document& cib, const Words& ids);
 /// Tags that a resource has.
 std::vector<pugi::xml_node> tags_of(const cib::Document& cib, const std::string& resource);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

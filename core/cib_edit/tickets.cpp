@@ -6,7 +6,7 @@
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 namespace {
 
 Result<std::string> path_of_ticket(const std::string& ticket) {
@@ -56,4 +56,4 @@ Result<CibChange> forget_ticket(const std::string& ticket) {
   return change;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

@@ -4,7 +4,7 @@
 
 #include "core/cib_edit/cib_change.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 
 bool is_granted(const cib::Document& cib, const std::string& ticket);
 
@@ -13,4 +13,4 @@ bool is_granted(const cib::Document& cib, const std::string& ticket);
 Result<CibChange> change_ticket(const std::string& ticket, const Options& values);
 Result<CibChange> forget_ticket(const std::string& ticket);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

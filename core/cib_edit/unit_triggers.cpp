@@ -6,7 +6,7 @@
 #include "core/base/format.h"
 #include "core/cib_edit/cib_index.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 
 Words unmanaged_triggers(const cib::Document& cib, const std::string& unit, const Words& triggers) {
   Words warnings;
@@ -24,4 +24,4 @@ Words unmanaged_triggers(const cib::Document& cib, const std::string& unit, cons
   return warnings;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

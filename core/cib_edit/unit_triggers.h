@@ -7,10 +7,10 @@
 #include "core/cib/document.h"
 #include "core/cib_edit/words.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 
 /// A warning for each of `triggers`, the TriggeredBy units of `unit`, that is not a resource
 /// itself.
 Words unmanaged_triggers(const cib::Document& cib, const std::string& unit, const Words& triggers);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

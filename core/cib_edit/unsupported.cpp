@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/cib_edit/unsupported.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 
 Words unsupported(const model::ClusterState& state) {
   Words sentences;
@@ -22,4 +22,4 @@ Words unsupported(const model::ClusterState& state) {
   return sentences;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

@@ -5,9 +5,9 @@
 #include "core/cib_edit/words.h"
 #include "core/model/cluster_state.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 
 /// A sentence for each bundle, remote node and guest node.
 Words unsupported(const model::ClusterState& state);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

@@ -6,7 +6,7 @@
 
 #include "core/base/unix_time.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 
 Status check_id(const std::string& id, const std::string& what) {
   if (id.empty()) {
@@ -37,4 +37,4 @@ std::string local_time(WallTime time) {
   return date_text(parts, "%a %b %e %H:%M:%S %Y");
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

@@ -9,7 +9,7 @@
 #include "core/base/time.h"
 #include "core/base/words.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 
 /// An XML id as the CIB's schema wants it. `what` names it in the message ("resource name").
 Status check_id(const std::string& id, const std::string& what);
@@ -17,4 +17,4 @@ Status check_id(const std::string& id, const std::string& what);
 /// "Tue Nov 24 00:18:15 2026", local time.
 std::string local_time(WallTime time);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

@@ -21,7 +21,7 @@
 #include "core/cib/digest.h"
 #include "core/cib/query.h"
 
-namespace mainstay::store {
+namespace mainstay::cib_store {
 namespace {
 
 namespace fs = std::filesystem;
@@ -236,4 +236,4 @@ Result<std::string> keep_aside(const std::string& directory, std::string_view te
   return path;
 }
 
-}  // namespace mainstay::store
+}  // namespace mainstay::cib_store

@@ -13,7 +13,7 @@
 #include "core/cib/accepted.h"
 #include "core/cib/document.h"
 
-namespace mainstay::store {
+namespace mainstay::cib_store {
 
 /// The right to write in `directory`, as long as a copy of the descriptor is open anywhere: the
 /// daemon holds it and its writers inherit it. Waits until a writer that outlived its daemon has
@@ -61,4 +61,4 @@ Result<Loaded> load_generation(const std::string& path);
 inline constexpr int kAsideKept = 10;
 Result<std::string> keep_aside(const std::string& directory, std::string_view text);
 
-}  // namespace mainstay::store
+}  // namespace mainstay::cib_store

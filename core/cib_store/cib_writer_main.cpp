@@ -29,12 +29,12 @@ int main(int argc, char** argv) {
     return 1;
   }
   if (std::string_view(argv[2]) == "aside") {
-    const auto kept = mainstay::store::keep_aside(argv[1], text);
+    const auto kept = mainstay::cib_store::keep_aside(argv[1], text);
     std::fprintf(kept ? stdout : stderr, "%s\n",
                  kept ? kept->c_str() : kept.error().context.c_str());
     return kept ? 0 : 1;
   }
-  const auto written = mainstay::store::write_generation(argv[1], text, std::atoi(argv[2]));
+  const auto written = mainstay::cib_store::write_generation(argv[1], text, std::atoi(argv[2]));
   if (!written) {
     std::fprintf(stderr, "%s\n", written.error().context.c_str());
     return 1;

@@ -45,12 +45,12 @@ int main(int argc, char** argv) {
   }
   copies.push_back(nullptr);
   try {
-    if (const auto tool = argc > 0 ? mainstay::ctl::crm::tool_named(copies[0]) : nullptr) {
+    if (const auto tool = argc > 0 ? mainstay::cli::crm::tool_named(copies[0]) : nullptr) {
       return tool(argc, copies.data());
     }
-    return mainstay::ctl::run_command_line(argc, copies.data());
+    return mainstay::cli::run_command_line(argc, copies.data());
   } catch (const std::exception& error) {
     std::fprintf(stderr, "Error: %s\n", error.what());
-    return mainstay::ctl::kFailed;
+    return mainstay::cli::kFailed;
   }
 }

@@ -14,11 +14,8 @@
 #include "core/cli/context/from_afar.h"
 #include "core/cli/context/planned.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 namespace {
-
-using command::Command;
-using command::Switch;
 
 /// What was chosen, and with what.
 struct Choice {
@@ -55,16 +52,16 @@ std::string key_of(std::string_view names) {
 }
 
 void add_switches(Grammar grammar, Invocation& invocation, const Command& command) {
-  for (const Switch& one : command.switches) {
+  for (const OptionSpec& one : command.switches) {
     const auto keep = [&invocation, key = key_of(one.names)](const std::string& value) {
       invocation.switches[key] = value;
     };
-    if (one.kind == Switch::Kind::flag) {
+    if (one.kind == OptionSpec::Kind::flag) {
       grammar.add_flag(
           one.names, [keep] { keep("true"); }, one.text);
     } else {
       const OptionRule rule = grammar.add_option(one.names, keep, one.text);
-      if (one.kind == Switch::Kind::required_value) {
+      if (one.kind == OptionSpec::Kind::required_value) {
         rule.required();
       }
     }
@@ -75,7 +72,7 @@ void add_switches(Grammar grammar, Invocation& invocation, const Command& comman
 std::string words_of(const Command& command) {
   std::string text = command.words;
   for (const Command& verb : command.verbs) {
-    text += formatted("\n| {} {}", join(command::names_of(verb), ", "), verb.words);
+    text += formatted("\n| {} {}", join(names_of(verb), ", "), verb.words);
   }
   return text;
 }
@@ -91,7 +88,7 @@ void add_some(Grammar parent, Choice& choice, std::span<const Command> all,
               const std::string& above, Rest rest) {
   static const Words unknown = {""};  // whichever is chosen then has all its commands
   const auto named = std::ranges::find_if(all, [&](const Command& command) {
-    return !rest.empty() && command::is_called(command, rest.front());
+    return !rest.empty() && is_called(command, rest.front());
   });
   for (const Command& each : named == all.end() ? all : std::span(named, 1)) {
     add(parent, choice, each, above, named == all.end() ? Rest(unknown) : rest.subspan(1));
@@ -100,7 +97,7 @@ void add_some(Grammar parent, Choice& choice, std::span<const Command> all,
 
 void add(Grammar parent, Choice& choice, const Command& command, const std::string& above,
          Rest rest) {
-  const std::string path = above + command::names_of(command).front();
+  const std::string path = above + names_of(command).front();
   const auto choose = [&choice, &command, path] {
     choice.command = &command;
     choice.path = path;
@@ -148,7 +145,7 @@ Rest command_in(const Words& arguments) {
 /// "resource defaults", said with "set create", is "resource defaults set create".
 void choose_verbs(Choice& choice) {
   const Words said = choice.invocation.words;
-  choice.command = &command::choose_verb(*choice.command, choice.invocation.words);
+  choice.command = &choose_verb(*choice.command, choice.invocation.words);
   const auto chosen = said.size() - choice.invocation.words.size();
   for (std::size_t i = 0; i < chosen; ++i) {
     choice.path += " " + said[i];
@@ -175,7 +172,7 @@ int run_body(const Choice& choice) {
     return print_usage_error(choice.path + " wants " + choice.command->words);
   }
   if (is_only_planned(choice.invocation) && !can_be_planned(choice.path)) {
-    return complain(fail(Errc::unsupported, "'" + choice.path + "' cannot be planned"));
+    return print_error(fail(Errc::unsupported, "'" + choice.path + "' cannot be planned"));
   }
   return body(choice.invocation);
 }
@@ -183,7 +180,7 @@ int run_body(const Choice& choice) {
 int run(const Choice& choice) {
   const Invocation& invocation = choice.invocation;
   if (is_from_afar() && !may_come_from_afar(*choice.command, choice.path, invocation)) {
-    return complain(
+    return print_error(
         fail(Errc::permission_denied,
              "'" + choice.path + "' is for who is at a host: it works on files or hosts"));
   }
@@ -193,16 +190,14 @@ int run(const Choice& choice) {
   if (choice.command->run == nullptr) {
     return run_body(choice);
   }
-  const auto snapshot =
-      choice.command->needs_cib ? invocation.cib().load() : command::Snapshot{.cib = {}};
+  const auto snapshot = choice.command->needs_cib ? invocation.cib().load() : Snapshot{.cib = {}};
   // Words that make no sense are named first, whether or not there is a cluster.
-  const auto answer =
-      choice.command->run(snapshot ? *snapshot : command::Snapshot{.cib = {}}, invocation);
+  const auto answer = choice.command->run(snapshot ? *snapshot : Snapshot{.cib = {}}, invocation);
   if (!answer && is_usage_error(answer.error())) {
     return print_usage_error(answer.error().context);
   }
   if (!snapshot || !answer) {
-    return complain(snapshot ? answer.error() : snapshot.error());
+    return print_error(snapshot ? answer.error() : snapshot.error());
   }
   if (const auto* const text = std::get_if<std::string>(&*answer)) {
     print(*text);
@@ -211,7 +206,7 @@ int run(const Choice& choice) {
   MAINSTAY_CHECK(choice.command->needs_cib);  // A change is conditional on the CIB that was read.
   return carry_out(
       invocation, *snapshot,
-      command::builder_for(*choice.command, invocation, *snapshot, std::get<CibChange>(*answer)));
+      builder_for(*choice.command, invocation, *snapshot, std::get<CibChange>(*answer)));
 }
 
 }  // namespace
@@ -226,10 +221,10 @@ int run_command_line(int argc, char** argv) {
   app.add_option("--socket", choice.invocation.socket, "Control socket of mainstayd")
       .from_environment("MAINSTAY_SOCKET");
   add_conditions(app, choice.invocation);
-  Words arguments = command::in_todays_words({argv + std::min(argc, 1), argv + argc});
+  Words arguments = in_todays_words({argv + std::min(argc, 1), argv + argc});
   std::transform(arguments.begin(), arguments.end(), arguments.begin(), protect_score);
   if (arguments != Words{"--version"}) {
-    add_some(app, choice, command::commands(), "", command_in(arguments));
+    add_some(app, choice, commands(), "", command_in(arguments));
   }
   if (const auto stop = command_line.read(arguments)) {
     if (stop->served) {
@@ -249,4 +244,4 @@ int run_command_line(int argc, char** argv) {
   return run(choice);
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

@@ -9,7 +9,7 @@
 #include "core/corosync_conf/conf_nodes.h"
 #include "core/corosync_conf/corosync_options.h"
 
-namespace mainstay::membership {
+namespace mainstay::corosync_conf {
 namespace {
 
 using Names = std::span<const std::string_view>;
@@ -193,4 +193,4 @@ Status remove_heuristics(ConfSection& conf) {
   return Done{};
 }
 
-}  // namespace mainstay::membership
+}  // namespace mainstay::corosync_conf

@@ -6,7 +6,7 @@
 
 #include "core/corosync_conf/conf_section.h"
 
-namespace mainstay::membership {
+namespace mainstay::corosync_conf {
 
 /// The device that has a vote where the nodes do not agree.
 struct QuorumDevice {
@@ -24,4 +24,4 @@ Status update_device(ConfSection& conf, const Words& words);
 Status remove_device(ConfSection& conf);
 Status remove_heuristics(ConfSection& conf);
 
-}  // namespace mainstay::membership
+}  // namespace mainstay::corosync_conf

@@ -12,7 +12,7 @@
 #include "core/corosync_conf/corosync_conf.h"
 #include "core/corosync_conf/corosync_options.h"
 
-namespace mainstay::membership {
+namespace mainstay::corosync_conf {
 namespace {
 
 constexpr int kMostLinks = 8;
@@ -377,4 +377,4 @@ void settle_two_node(ConfSection& conf) {
   quorum.set("two_node", alone ? "1" : "");
 }
 
-}  // namespace mainstay::membership
+}  // namespace mainstay::corosync_conf

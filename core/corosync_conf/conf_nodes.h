@@ -7,7 +7,7 @@
 
 #include "core/corosync_conf/conf_section.h"
 
-namespace mainstay::membership {
+namespace mainstay::corosync_conf {
 
 /// A node more, which gets an id of its own. Errors: its name or an address is taken; the nodes
 /// have another number of addresses; Errc::unsupported without a nodelist.
@@ -30,4 +30,4 @@ Status remove_links(ConfSection& conf, const Words& links);
 /// a tie breaker, decides for them.
 void settle_two_node(ConfSection& conf);
 
-}  // namespace mainstay::membership
+}  // namespace mainstay::corosync_conf

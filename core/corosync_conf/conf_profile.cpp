@@ -3,7 +3,7 @@
 
 #include <charconv>
 
-namespace mainstay::membership {
+namespace mainstay::corosync_conf {
 namespace {
 
 unsigned number_of(const ConfSection& totem, const char* name, unsigned otherwise) {
@@ -44,4 +44,4 @@ void settle_consensus(ConfSection& conf) {
   }
 }
 
-}  // namespace mainstay::membership
+}  // namespace mainstay::corosync_conf

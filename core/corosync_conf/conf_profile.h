@@ -7,7 +7,7 @@
 #include "core/base/result.h"
 #include "core/corosync_conf/conf_section.h"
 
-namespace mainstay::membership {
+namespace mainstay::corosync_conf {
 
 /// Sets totem's token and consensus for "fast", and removes both for "default". Other names are an
 /// error.
@@ -17,4 +17,4 @@ Status put_profile(ConfSection& conf, const std::string& name);
 /// corosync.conf(5) allows it only for two.
 void settle_consensus(ConfSection& conf);
 
-}  // namespace mainstay::membership
+}  // namespace mainstay::corosync_conf

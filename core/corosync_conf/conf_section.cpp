@@ -6,7 +6,7 @@
 #include "core/corosync_conf/corosync_conf.h"
 #include "core/corosync_conf/corosync_conf_line.h"
 
-namespace mainstay::membership {
+namespace mainstay::corosync_conf {
 
 Result<ConfSection> ConfSection::parse(std::string_view text) {
   if (const auto fits = parse_corosync_conf(text); !fits) {
@@ -134,4 +134,4 @@ void ConfSection::remove(const ConfSection& inner) {
   });
 }
 
-}  // namespace mainstay::membership
+}  // namespace mainstay::corosync_conf

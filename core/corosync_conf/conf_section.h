@@ -10,7 +10,7 @@
 #include "core/base/result.h"
 #include "core/base/words.h"
 
-namespace mainstay::membership {
+namespace mainstay::corosync_conf {
 
 class ConfSection {
  public:
@@ -50,4 +50,4 @@ class ConfSection {
   std::string end_;  ///< the line that closes it
 };
 
-}  // namespace mainstay::membership
+}  // namespace mainstay::corosync_conf

@@ -6,7 +6,7 @@
 
 #include "core/base/format.h"
 
-namespace mainstay::membership {
+namespace mainstay::corosync_conf {
 namespace {
 
 bool is_one_of(char c, std::string_view others) {
@@ -187,4 +187,4 @@ Result<std::string> render_corosync_conf(const CorosyncConf& conf) {
   return text;
 }
 
-}  // namespace mainstay::membership
+}  // namespace mainstay::corosync_conf

@@ -9,7 +9,7 @@
 
 #include "core/base/result.h"
 
-namespace mainstay::membership {
+namespace mainstay::corosync_conf {
 
 inline constexpr const char* kCorosyncConfPath = "/etc/corosync/corosync.conf";
 inline constexpr std::size_t kMaxCorosyncConf = std::size_t{1} << 20U;  // bytes
@@ -66,4 +66,4 @@ Result<CorosyncConf> parse_corosync_conf(std::string_view text);
 /// 256 random bytes for kAuthkeyPath (mode 0400).
 Result<std::string> make_authkey();
 
-}  // namespace mainstay::membership
+}  // namespace mainstay::corosync_conf

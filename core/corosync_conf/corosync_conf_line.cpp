@@ -3,7 +3,7 @@
 
 #include "core/base/format.h"
 
-namespace mainstay::membership {
+namespace mainstay::corosync_conf {
 namespace {
 
 constexpr std::size_t kLongestLine = 510;  // bytes, without its end
@@ -68,4 +68,4 @@ Result<ConfLine> read_conf_line(std::string_view line) {
           : formatted("'{}' neither opens nor closes a section nor is a 'key: value'", line));
 }
 
-}  // namespace mainstay::membership
+}  // namespace mainstay::corosync_conf

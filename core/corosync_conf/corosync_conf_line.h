@@ -7,7 +7,7 @@
 
 #include "core/base/result.h"
 
-namespace mainstay::membership {
+namespace mainstay::corosync_conf {
 
 struct ConfLine {
   enum class Kind : std::uint8_t { nothing, opens, closes, sets };
@@ -19,4 +19,4 @@ struct ConfLine {
 /// Errors: what corosync refuses.
 Result<ConfLine> read_conf_line(std::string_view line);
 
-}  // namespace mainstay::membership
+}  // namespace mainstay::corosync_conf

@@ -7,7 +7,7 @@
 #include "core/corosync_conf/corosync_conf.h"
 #include "core/corosync_conf/corosync_conf_line.h"
 
-namespace mainstay::membership {
+namespace mainstay::corosync_conf {
 namespace {
 
 constexpr std::size_t kLongestPath = 254;  // "totem.interface.bindnetaddr"
@@ -149,4 +149,4 @@ Result<CorosyncConf> parse_corosync_conf(std::string_view text) {
   return conf;
 }
 
-}  // namespace mainstay::membership
+}  // namespace mainstay::corosync_conf

@@ -9,7 +9,7 @@
 #include "core/corosync_conf/corosync_conf_line.h"
 #include "core/corosync_conf/option_values.h"
 
-namespace mainstay::membership {
+namespace mainstay::corosync_conf {
 namespace {
 
 constexpr std::array<std::string_view, 4> kTransport = {"ip_version", "knet_pmtud_interval",
@@ -139,4 +139,4 @@ bool need_a_start(const std::string& keyword, const Words& words) {
           }));
 }
 
-}  // namespace mainstay::membership
+}  // namespace mainstay::corosync_conf

@@ -11,7 +11,7 @@
 
 #include "core/corosync_conf/conf_section.h"
 
-namespace mainstay::membership {
+namespace mainstay::corosync_conf {
 
 /// "totem token=10000 crypto cipher=aes128": keywords and what follows each; without one first.
 struct KeywordWords {
@@ -43,4 +43,4 @@ Result<Options> known_options(const Words& words, const std::string& what,
 Status check_option(const std::string& name, const std::string& value, const std::string& what,
                     std::span<const std::string_view> known);
 
-}  // namespace mainstay::membership
+}  // namespace mainstay::corosync_conf

@@ -12,7 +12,7 @@
 #include "core/base/format.h"
 #include "core/base/words.h"
 
-namespace mainstay::membership {
+namespace mainstay::corosync_conf {
 namespace {
 
 struct IntegerRange {
@@ -101,4 +101,4 @@ Status check_option_value(const std::string& group, const std::string& name,
               formatted("'{}' is not a valid {} value, use {}", value, name, join(valid, ", ")));
 }
 
-}  // namespace mainstay::membership
+}  // namespace mainstay::corosync_conf

@@ -7,11 +7,11 @@
 
 #include "core/base/result.h"
 
-namespace mainstay::membership {
+namespace mainstay::corosync_conf {
 
 /// Checks the option `name` of `group` ("totem", "link", "quorum device model", …). An empty value
 /// removes an option and is always valid. Errors: Errc::invalid_input, naming the valid values.
 Status check_option_value(const std::string& group, const std::string& name,
                           const std::string& value);
 
-}  // namespace mainstay::membership
+}  // namespace mainstay::corosync_conf

@@ -6,7 +6,7 @@
 
 #include "core/corosync_conf/corosync_conf.h"
 
-namespace mainstay::membership {
+namespace mainstay::corosync_conf {
 
 /// Debian's package and corosync's own example name one node, on the loopback interface: no other
 /// host can ever be in that cluster. The cluster's name says nothing: many keep the "debian" of the
@@ -18,4 +18,4 @@ inline bool is_packaged_example(const CorosyncConf& conf) {
   return conf.nodes.size() == 1 && is_loopback(conf.nodes.front().address);
 }
 
-}  // namespace mainstay::membership
+}  // namespace mainstay::corosync_conf

@@ -11,7 +11,7 @@
 
 #include "core/corosync_conf/corosync_conf.h"
 
-namespace mainstay::membership {
+namespace mainstay::corosync_conf {
 namespace {
 
 /// Whether other hosts, and corosync, can use the address.
@@ -81,4 +81,4 @@ Result<std::string> make_authkey() {
   return key;
 }
 
-}  // namespace mainstay::membership
+}  // namespace mainstay::corosync_conf

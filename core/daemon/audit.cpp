@@ -15,24 +15,24 @@ struct Deed {
   std::string client;  ///< the program, as it calls itself
 };
 
-Deed deed_of(const control::ChangeCib& asked) {
+Deed deed_of(const ipc::ChangeCib& asked) {
   return {cib::change_text(asked.change), asked.origin.client};
 }
-Deed deed_of(const control::ReplaceCib& asked) {
+Deed deed_of(const ipc::ReplaceCib& asked) {
   return {"replace the configuration", asked.origin.client};
 }
-Deed deed_of(const control::ChangeAttribute& asked) {
+Deed deed_of(const ipc::ChangeAttribute& asked) {
   return {formatted("{} the attribute {} of {}", asked.update.value ? "set" : "delete",
                     asked.update.name, asked.node.empty() ? "this node" : asked.node),
           ""};
 }
-Deed deed_of(const control::FenceNode& asked) {
+Deed deed_of(const ipc::FenceNode& asked) {
   return {asked.action + " " + asked.node, asked.client};
 }
-Deed deed_of(const control::ConfirmFenced& asked) {
+Deed deed_of(const ipc::ConfirmFenced& asked) {
   return {"confirm that " + asked.node + " is off", asked.client};
 }
-Deed deed_of(const control::ForgetFencings& asked) {
+Deed deed_of(const ipc::ForgetFencings& asked) {
   return {"forget past fencings" + (asked.node.empty() ? "" : " of " + asked.node), ""};
 }
 template <class Question>
@@ -42,9 +42,9 @@ Deed deed_of(const Question& /*changes nothing*/) {
 
 }  // namespace
 
-void Audit::asked(std::uint64_t id, const control::Request& request, const Peer& peer) {
+void Audit::asked(std::uint64_t id, const ipc::Request& request, const Peer& peer) {
   // Agents, which are root's, set attributes with every monitor; changed ones are logged anyhow.
-  if (std::holds_alternative<control::ChangeAttribute>(request) && peer.user.privileged) {
+  if (std::holds_alternative<ipc::ChangeAttribute>(request) && peer.user.privileged) {
     return;
   }
   Deed deed = std::visit([](const auto& asked) { return deed_of(asked); }, request);
@@ -60,7 +60,7 @@ void Audit::asked(std::uint64_t id, const control::Request& request, const Peer&
   open_[id] = std::move(entry);
 }
 
-void Audit::answered(std::uint64_t id, const control::Reply& reply) {
+void Audit::answered(std::uint64_t id, const ipc::Reply& reply) {
   if (reply.error) {
     const bool denied = reply.error->code == make_error_code(Errc::permission_denied);
     finish(id, denied ? "denied" : "refused", reply.error->context);

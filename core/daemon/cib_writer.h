@@ -36,7 +36,7 @@ class CibWriter {
   struct Place {
     std::string program;  ///< mainstay-cib-writer
     std::string directory;
-    UniqueFd lock;  ///< store::lock_directory()
+    UniqueFd lock;  ///< cib_store::lock_directory()
   };
 
   CibWriter(boost::asio::io_context& io, Place place, Stored stored);

@@ -25,12 +25,12 @@ bool uses_corosync(MembershipKind kind, const std::string& corosync_conf) {
   if (kind != MembershipKind::automatic) {
     return kind == MembershipKind::corosync;
   }
-  const auto text = read_file(corosync_conf, membership::kMaxCorosyncConf);
+  const auto text = read_file(corosync_conf, corosync_conf::kMaxCorosyncConf);
   if (!text) {
     return text.error().code != std::errc::no_such_file_or_directory;
   }
-  const auto conf = membership::parse_corosync_conf(*text);
-  return !conf || !membership::is_packaged_example(*conf);
+  const auto conf = corosync_conf::parse_corosync_conf(*text);
+  return !conf || !corosync_conf::is_packaged_example(*conf);
 }
 
 void ClusterEngine::bind(bool corosync) {

@@ -54,9 +54,9 @@ bool may_connect(int fd) {
 }
 
 /// Whether the reply can take as long as an action of the cluster, or longer.
-bool is_long_wait(const control::Request& request) {
-  return std::holds_alternative<control::AwaitIdle>(request) ||
-         std::holds_alternative<control::AwaitChange>(request);
+bool is_long_wait(const ipc::Request& request) {
+  return std::holds_alternative<ipc::AwaitIdle>(request) ||
+         std::holds_alternative<ipc::AwaitChange>(request);
 }
 
 }  // namespace
@@ -95,8 +95,8 @@ class ControlSocket::Session : public std::enable_shared_from_this<Session> {
   }
 
   /// Writes a reply, then reads the next request, or ends the connection.
-  void write(const control::Reply& reply, bool then_close) {
-    out_ = control::frame(control::encode(reply));
+  void write(const ipc::Reply& reply, bool then_close) {
+    out_ = ipc::frame(ipc::encode(reply));
     boost::asio::async_write(socket_, boost::asio::buffer(out_),
                              [self = shared_from_this(), then_close](
                                  const boost::system::error_code& error, std::size_t) {
@@ -141,10 +141,10 @@ class ControlSocket::Session : public std::enable_shared_from_this<Session> {
     for (const unsigned char byte : header_) {
       size = (size << 8U) | byte;
     }
-    if (size == 0 || size > control::kMaxFrame) {
+    if (size == 0 || size > ipc::kMaxFrame) {
       write({.error = fail(Errc::limit_exceeded, "request of " + std::to_string(size) +
                                                      " bytes; the limit is " +
-                                                     std::to_string(control::kMaxFrame))},
+                                                     std::to_string(ipc::kMaxFrame))},
             true);
       return;
     }
@@ -159,7 +159,7 @@ class ControlSocket::Session : public std::enable_shared_from_this<Session> {
       end();
       return;
     }
-    Result<control::Request> request = control::decode_request(in_);
+    Result<ipc::Request> request = ipc::decode_request(in_);
     in_.clear();
     in_.shrink_to_fit();
     if (!request) {
@@ -279,7 +279,7 @@ void ControlSocket::accept_next() {
       }));
 }
 
-void ControlSocket::answer(std::uint64_t id, const control::Reply& reply) {
+void ControlSocket::answer(std::uint64_t id, const ipc::Reply& reply) {
   const auto request = requests_.find(id);
   if (request == requests_.end()) {
     return;

@@ -22,7 +22,7 @@
 namespace mainstay::daemon {
 
 /// Threading: reactor only. Lifetime: the handlers outlive the socket.
-/// Limits: kMaxClients connections, one request at a time on each, frames up to control::kMaxFrame.
+/// Limits: kMaxClients connections, one request at a time on each, frames up to ipc::kMaxFrame.
 class ControlSocket {
  public:
   static constexpr std::size_t kMaxClients = 192;
@@ -33,7 +33,7 @@ class ControlSocket {
   struct Handlers {
     /// Each request is answered by exactly one call of answer() with this id, or the client goes
     /// away first.
-    std::function<void(std::uint64_t id, control::Request request, const Peer& peer)> on_request;
+    std::function<void(std::uint64_t id, ipc::Request request, const Peer& peer)> on_request;
     std::function<void(std::uint64_t id)> on_client_gone;
   };
 
@@ -45,7 +45,7 @@ class ControlSocket {
   /// Replaces a stale socket file; the caller holds the daemon's lock, so nobody else listens
   /// there.
   Status listen(const std::string& path);
-  void answer(std::uint64_t id, const control::Reply& reply);
+  void answer(std::uint64_t id, const ipc::Reply& reply);
   /// Stops accepting; replies under way are still written.
   void close();
 

@@ -47,7 +47,7 @@ Daemon::Daemon(const Parts& parts, Store store, bool corosync)
       corosync_(corosync),
       store_lost_(store.lost),
       awaits_corosync_conf_(!corosync && parts.options.membership == MembershipKind::automatic &&
-                            store::belongs_to_cluster(store.loaded)),
+                            cib_store::belongs_to_cluster(store.loaded)),
       notices_(std::move(store.loaded.notices)),
       stored_(std::move(store.loaded.document)),
       accepted_(store.loaded.accepted),
@@ -59,7 +59,7 @@ Daemon::Daemon(const Parts& parts, Store store, bool corosync)
                 handle(controller::CibStored{version, std::move(error)});
               }),
       socket_(parts_.io,
-              {.on_request = [this](std::uint64_t id, control::Request&& request,
+              {.on_request = [this](std::uint64_t id, ipc::Request&& request,
                                     const Peer& peer) { on_request(id, std::move(request), peer); },
                .on_client_gone =
                    [this](std::uint64_t id) {
@@ -381,7 +381,7 @@ std::string key_of(const cib::User& user, const std::string& key) {
 }  // namespace
 
 /// What the kernel says of a client counts; root may speak for others.
-void Daemon::on_request(std::uint64_t id, control::Request&& request, const Peer& peer) {
+void Daemon::on_request(std::uint64_t id, ipc::Request&& request, const Peer& peer) {
   audit_.asked(id, request, peer);
   const cib::User& user = peer.user;
   const auto origin = [&user](cib::Origin told) {
@@ -391,37 +391,37 @@ void Daemon::on_request(std::uint64_t id, control::Request&& request, const Peer
   std::visit(
       [&](auto& asked) {
         using Asked = std::decay_t<decltype(asked)>;
-        if constexpr (std::is_same_v<Asked, control::QueryStatus>) {
+        if constexpr (std::is_same_v<Asked, ipc::QueryStatus>) {
           const cib::Document& cib = controller_ ? controller_->cib() : stored_;
           answer(id, {.status = status(), .cib = cib::readable_text(cib, user)});
-        } else if constexpr (std::is_same_v<Asked, control::QueryTimes>) {
-          control::Reply reply;
+        } else if constexpr (std::is_same_v<Asked, ipc::QueryTimes>) {
+          ipc::Reply reply;
           reply.times = controller_ ? controller_->monitor_times() : reply.times;
           answer(id, reply);
-        } else if constexpr (std::is_same_v<Asked, control::QueryCounters>) {
+        } else if constexpr (std::is_same_v<Asked, ipc::QueryCounters>) {
           answer(id, {.detail = counters_.text()});
-        } else if constexpr (std::is_same_v<Asked, control::QueryDone>) {
+        } else if constexpr (std::is_same_v<Asked, ipc::QueryDone>) {
           answer(id,
                  {.detail =
                       controller_ && controller_->has_done(key_of(user, asked.once)) ? "yes" : ""});
-        } else if constexpr (std::is_same_v<Asked, control::ChangeCib>) {
+        } else if constexpr (std::is_same_v<Asked, ipc::ChangeCib>) {
           handle(controller::ChangeCib{id, std::move(asked.change), origin(asked.origin), user,
                                        key_of(user, asked.once)});
-        } else if constexpr (std::is_same_v<Asked, control::ReplaceCib>) {
+        } else if constexpr (std::is_same_v<Asked, ipc::ReplaceCib>) {
           handle(controller::ReplaceCib{id, std::move(asked.xml), origin(asked.origin), user});
-        } else if constexpr (std::is_same_v<Asked, control::ChangeAttribute>) {
+        } else if constexpr (std::is_same_v<Asked, ipc::ChangeAttribute>) {
           handle(controller::ChangeAttribute{id, std::move(asked.node), std::move(asked.update),
                                              user});
-        } else if constexpr (std::is_same_v<Asked, control::FenceNode>) {
+        } else if constexpr (std::is_same_v<Asked, ipc::FenceNode>) {
           handle(controller::RequestFencing{id, std::move(asked.node), std::move(asked.action),
                                             std::move(asked.client), user, asked.timing,
                                             asked.allows_any_host});
-        } else if constexpr (std::is_same_v<Asked, control::ConfirmFenced>) {
+        } else if constexpr (std::is_same_v<Asked, ipc::ConfirmFenced>) {
           handle(
               controller::ConfirmFencing{id, std::move(asked.node), std::move(asked.client), user});
-        } else if constexpr (std::is_same_v<Asked, control::ForgetFencings>) {
+        } else if constexpr (std::is_same_v<Asked, ipc::ForgetFencings>) {
           handle(controller::ForgetFencings{id, std::move(asked.node), user});
-        } else if constexpr (std::is_same_v<Asked, control::AwaitChange>) {
+        } else if constexpr (std::is_same_v<Asked, ipc::AwaitChange>) {
           onlookers_[id] = std::move(asked.seen);
           tell_onlookers();
         } else {
@@ -431,12 +431,12 @@ void Daemon::on_request(std::uint64_t id, control::Request&& request, const Peer
       request);
 }
 
-void Daemon::answer(std::uint64_t id, const control::Reply& reply) {
+void Daemon::answer(std::uint64_t id, const ipc::Reply& reply) {
   audit_.answered(id, reply);
   socket_.answer(id, reply);
 }
 
-control::ClusterStatus Daemon::status() {
+ipc::ClusterStatus Daemon::status() {
   controller::ClusterInfo info;
   if (controller_) {
     info = controller_->info();
@@ -447,7 +447,7 @@ control::ClusterStatus Daemon::status() {
     }
     info.connected = !engine_.is_refused() && !awaits_corosync_conf_;  // joining
   }
-  control::ClusterStatus status;
+  ipc::ClusterStatus status;
   static_cast<model::ClusterStatus&>(status) = static_cast<const model::ClusterStatus&>(info);
   status.membership = corosync_ || awaits_corosync_conf_ ? "corosync" : "standalone";
   status.notices = notices_;
@@ -489,7 +489,7 @@ void Daemon::tell_onlookers() {
                       onlookers_due_ = false;
                       const cib::Document& cib = controller_ ? controller_->cib() : stored_;
                       const std::size_t rest =
-                          std::hash<std::string>()(control::encode({.status = status()}));
+                          std::hash<std::string>()(ipc::encode({.status = status()}));
                       const std::string now = formatted("{}-{:x}", cib.version().text(), rest);
                       std::vector<std::uint64_t> told;
                       for (const auto& [id, seen] : onlookers_) {

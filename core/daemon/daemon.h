@@ -46,7 +46,7 @@ class Daemon final : public membership::Listener {
   /// What is on disk, and the right to write there.
   struct Store {
     UniqueFd lock;
-    store::Loaded loaded;
+    cib_store::Loaded loaded;
     bool lost = false;  ///< no stored configuration was readable, so `loaded` is empty
   };
 
@@ -73,8 +73,8 @@ class Daemon final : public membership::Listener {
   void await_corosync_conf();
   std::string restart_record_path() const { return parts_.options.run_dir + "/restart-record"; }
   void refuse(const controller::Event& event);
-  void on_request(std::uint64_t id, control::Request&& request, const Peer& peer);
-  void answer(std::uint64_t id, const control::Reply& reply);
+  void on_request(std::uint64_t id, ipc::Request&& request, const Peer& peer);
+  void answer(std::uint64_t id, const ipc::Reply& reply);
   void run(controller::RunAction&& action);
   void on_finished(const std::string& resource, model::ActionOutcome outcome);
   void await_signal();
@@ -88,7 +88,7 @@ class Daemon final : public membership::Listener {
   bool stood_still();
   void notice(std::string text);
   void leave();
-  control::ClusterStatus status();
+  ipc::ClusterStatus status();
   void tell_onlookers();
   void notice_agent_note(const std::string& resource, const std::string& note);
 

@@ -122,7 +122,7 @@ void Daemon::beat() {
 
 /// The membership is chosen at the start, so the service manager must start the daemon again.
 void Daemon::await_corosync_conf() {
-  if (uses_corosync(parts_.options.membership, membership::kCorosyncConfPath)) {
+  if (uses_corosync(parts_.options.membership, corosync_conf::kCorosyncConfPath)) {
     log(LogLevel::notice, "corosync.conf is back; mainstayd exits to be restarted with it");
     exit_code_ = 1;
     leave();

@@ -37,7 +37,7 @@ int main(int argc, char** argv) {
   }
   const auto options = mainstay::daemon::parse_options({argv, 1}).options;
   if (!mainstay::daemon::uses_corosync(options.membership,
-                                       mainstay::membership::kCorosyncConfPath)) {
+                                       mainstay::corosync_conf::kCorosyncConfPath)) {
     return 0;
   }
   for (const auto& [name, text] : drop_ins()) {

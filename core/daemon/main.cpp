@@ -94,7 +94,7 @@ Result<int> serve(boost::asio::io_context& io, const Options& options,
 
 /// A cluster node gets the configuration from the other nodes.
 Daemon::Store without_configuration(const std::string& directory, UniqueFd lock, const Error& why) {
-  const Result<std::string> copy = store::copy_damaged(directory);
+  const Result<std::string> copy = cib_store::copy_damaged(directory);
   std::string notice =
       "the stored configuration was damaged, so this node takes it from the cluster. " +
       (copy ? "The damaged files are in " + *copy
@@ -104,11 +104,11 @@ Daemon::Store without_configuration(const std::string& directory, UniqueFd lock,
 }
 
 Result<Daemon::Store> open_store(const std::string& directory, bool corosync) {
-  auto lock = store::lock_directory(directory);
+  auto lock = cib_store::lock_directory(directory);
   if (!lock) {
     return lock.error();
   }
-  auto loaded = store::load_newest(directory);
+  auto loaded = cib_store::load_newest(directory);
   if (!loaded && corosync && loaded.error().code == Errc::corrupt) {
     return without_configuration(directory, std::move(*lock), loaded.error());
   }
@@ -138,7 +138,7 @@ Result<int> run(const Options& options) {
   if (!lock) {
     return lock.error();
   }
-  const bool corosync = uses_corosync(options.membership, membership::kCorosyncConfPath);
+  const bool corosync = uses_corosync(options.membership, corosync_conf::kCorosyncConfPath);
   auto store = open_store(options.cib_dir(), corosync);
   if (!store) {
     return store.error();

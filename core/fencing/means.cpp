@@ -29,13 +29,9 @@ using model::Resource;
 
 constexpr int kMostLevels = 9;
 
-const Resource& resource_at(const ClusterState& state, int index) {
-  return state.resources[static_cast<std::size_t>(index)];
-}
-
 bool is_disabled(const ClusterState& state, int resource) {
-  for (int at = resource; at >= 0; at = resource_at(state, at).parent) {
-    if (resource_at(state, at).target_role == model::Role::stopped) {
+  for (int at = resource; at >= 0; at = state.resource(at).parent) {
+    if (state.resource(at).target_role == model::Role::stopped) {
       return true;
     }
   }
@@ -46,7 +42,7 @@ bool is_disabled(const ClusterState& state, int resource) {
 bool may_run(const ClusterState& state, int resource, int node) {
   int score = 0;
   bool named = state.options.symmetric;
-  for (int at = resource; at >= 0; at = resource_at(state, at).parent) {
+  for (int at = resource; at >= 0; at = state.resource(at).parent) {
     for (const model::LocationConstraint& location : state.locations) {
       for (const auto& [where, worth] : location.nodes) {
         if (location.resource == at && where == node) {
@@ -63,7 +59,7 @@ std::vector<std::string> places_of(const ClusterState& state, int resource,
                                    const std::string& target, Places places) {
   std::vector<std::string> proven;
   std::vector<std::string> others;
-  const Resource& device = resource_at(state, resource);
+  const Resource& device = state.resource(resource);
   for (int node = 0; node < static_cast<int>(state.nodes.size()); ++node) {
     const model::NodeState& place = state.nodes[static_cast<std::size_t>(node)];
     if (place.type != model::NodeType::member || (!place.online && places == Places::online) ||
@@ -88,7 +84,7 @@ bool limits_watchdog(const Resource& resource) {
 
 bool watchdog_covers(const ClusterState& state, const std::string& target) {
   for (int index = 0; index < static_cast<int>(state.resources.size()); ++index) {
-    const Resource& resource = resource_at(state, index);
+    const Resource& resource = state.resource(index);
     if (limits_watchdog(resource)) {
       const Device limit{.parameters = resource.parameters.common};
       return !is_disabled(state, index) &&
@@ -103,7 +99,7 @@ std::vector<Device> devices_of(const ClusterState& state, const std::string& tar
   std::vector<Device> devices;
   std::set<std::string> known;  // a clone has several instances of one device
   for (int index = 0; index < static_cast<int>(state.resources.size()); ++index) {
-    const Resource& resource = resource_at(state, index);
+    const Resource& resource = state.resource(index);
     if (resource.variant != model::Variant::primitive || resource.agent.standard != "stonith" ||
         resource.removed || limits_watchdog(resource) || is_disabled(state, index) ||
         !known.insert(resource.base).second) {
@@ -161,7 +157,7 @@ std::optional<Device> watchdog_of(const cib::Document& document, const ClusterSt
 int importance(const ClusterState& state, const model::NodeState& node) {
   int sum = 0;
   for (const int index : node.running) {
-    const Resource& resource = resource_at(state, index);
+    const Resource& resource = state.resource(index);
     if (resource.priority != 0 && !resource.failed) {
       sum = model::add_scores(sum,
                               resource.priority + (resource.role == model::Role::promoted ? 1 : 0));

@@ -12,7 +12,7 @@
 #include <cstring>
 #include <limits>
 
-namespace mainstay::ctl {
+namespace mainstay::ipc {
 namespace {
 
 constexpr std::int64_t kForever = std::numeric_limits<std::int64_t>::max();
@@ -112,9 +112,9 @@ Status DaemonClient::receive(std::string& bytes, std::size_t wanted, std::int64_
   return Done{};
 }
 
-Result<control::Reply> DaemonClient::call(const control::Request& request,
-                                          std::optional<Duration> patience, int interrupt) {
-  auto sent = send_all(control::frame(control::encode(request)));
+Result<Reply> DaemonClient::call(const Request& request, std::optional<Duration> patience,
+                                 int interrupt) {
+  auto sent = send_all(frame(encode(request)));
   if (!sent) {
     // A refusal may have been written before the daemon closed its end: read on.
     if (sent.error().code != make_error_code(Errc::unavailable)) {
@@ -128,7 +128,7 @@ Result<control::Reply> DaemonClient::call(const control::Request& request,
     return received.error();
   }
   const std::size_t length = frame_length(header);
-  if (length > control::kMaxFrame) {
+  if (length > kMaxFrame) {
     return fail(Errc::limit_exceeded, "mainstayd's answer is too long");
   }
   std::string body;
@@ -136,11 +136,11 @@ Result<control::Reply> DaemonClient::call(const control::Request& request,
   if (!received) {
     return received.error();
   }
-  auto reply = control::decode_reply(body);
+  auto reply = decode_reply(body);
   if (reply && reply->error) {
     return *reply->error;
   }
   return reply;
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::ipc

@@ -10,7 +10,7 @@
 #include "core/base/unique_fd.h"
 #include "core/ipc/protocol.h"
 
-namespace mainstay::ctl {
+namespace mainstay::ipc {
 
 /// Threading: none. Lifetime: one connection; a call that fails ends it.
 class DaemonClient {
@@ -21,8 +21,8 @@ class DaemonClient {
 
   /// Waits for the reply. Errors: the daemon's own, Errc::timed_out after `patience`, std::errc
   /// interrupted when `interrupt` (a descriptor, or -1) became readable first.
-  Result<control::Reply> call(const control::Request& request,
-                              std::optional<Duration> patience = {}, int interrupt = -1);
+  Result<Reply> call(const Request& request, std::optional<Duration> patience = {},
+                     int interrupt = -1);
 
  private:
   explicit DaemonClient(UniqueFd socket) : socket_(std::move(socket)) {}
@@ -32,4 +32,4 @@ class DaemonClient {
   UniqueFd socket_;
 };
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::ipc

@@ -4,7 +4,7 @@
 #include <array>
 #include <utility>
 
-namespace mainstay::control {
+namespace mainstay::ipc {
 namespace {
 
 using fencing::Outcome;
@@ -88,4 +88,4 @@ fencing::PastFencing past_fencing_from(const Json& json) {
           .ended = WallTime{milliseconds(json, "ended_ms")}};
 }
 
-}  // namespace mainstay::control
+}  // namespace mainstay::ipc

@@ -5,11 +5,11 @@
 #include "core/fencing/record.h"
 #include "core/ipc/json_fields.h"
 
-namespace mainstay::control {
+namespace mainstay::ipc {
 
 Json to_json(const fencing::Fencing& fencing);
 fencing::Fencing fencing_from(const Json& json);
 Json to_json(const fencing::PastFencing& past);
 fencing::PastFencing past_fencing_from(const Json& json);
 
-}  // namespace mainstay::control
+}  // namespace mainstay::ipc

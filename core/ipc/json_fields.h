@@ -11,7 +11,7 @@
 #include "core/base/result.h"
 #include "core/base/time.h"
 
-namespace mainstay::control {
+namespace mainstay::ipc {
 
 /// Thrown inside decode() only: nlohmann's own access throws as well, and one catch turns both
 /// into an Error.
@@ -88,4 +88,4 @@ Result<T> decode(std::string_view body, const char* what, T (*read)(const Json&)
   }
 }
 
-}  // namespace mainstay::control
+}  // namespace mainstay::ipc

@@ -19,7 +19,7 @@
 #include "core/model/monitor_times.h"
 #include "core/model/view.h"
 
-namespace mainstay::control {
+namespace mainstay::ipc {
 
 inline constexpr const char* kDefaultSocket = "/run/mainstay/mainstayd.sock";
 inline constexpr std::size_t kMaxFrame = 320UL << 20U;
@@ -108,4 +108,4 @@ Result<Reply> decode_reply(std::string_view json);
 /// Prefixes the frame's length.
 std::string frame(std::string_view body);
 
-}  // namespace mainstay::control
+}  // namespace mainstay::ipc

@@ -7,7 +7,7 @@
 #include "core/ipc/json_fields.h"
 #include "core/ipc/protocol.h"
 
-namespace mainstay::control {
+namespace mainstay::ipc {
 namespace {
 
 constexpr int kFirstErrc = static_cast<int>(Errc::invalid_input);
@@ -46,7 +46,7 @@ template <class Fencing>
 Json fencings_to_json(const std::vector<Fencing>& fencings) {
   Json out = Json::array();
   for (const Fencing& fencing : fencings) {
-    out.push_back(control::to_json(fencing));
+    out.push_back(ipc::to_json(fencing));
   }
   return out;
 }
@@ -207,4 +207,4 @@ std::string frame(std::string_view body) {
   return out;
 }
 
-}  // namespace mainstay::control
+}  // namespace mainstay::ipc

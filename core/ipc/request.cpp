@@ -8,7 +8,7 @@
 #include "core/ipc/json_fields.h"
 #include "core/ipc/protocol.h"
 
-namespace mainstay::control {
+namespace mainstay::ipc {
 namespace {
 
 constexpr std::size_t kMaxEdits = 100'000;
@@ -240,4 +240,4 @@ Result<Request> decode_request(std::string_view json) {
   return decode<Request>(json, "request", request_from);
 }
 
-}  // namespace mainstay::control
+}  // namespace mainstay::ipc

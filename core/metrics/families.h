@@ -18,7 +18,7 @@ Status add_pacemaker(Exposition& to, const std::string& crm_mon, const cib::Docu
 Status add_corosync(Exposition& to, const std::string& quorumtool, const std::string& cfgtool);
 
 /// Our own: what waits for a person, and how long this host's monitors take.
-void add_mainstay(Exposition& to, const control::ClusterStatus& cluster,
+void add_mainstay(Exposition& to, const ipc::ClusterStatus& cluster,
                   const std::vector<model::MonitorTimes>& times);
 
 /// How the parts of one answer went.

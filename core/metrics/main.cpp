@@ -24,7 +24,7 @@
 #include "core/report/status/mon_view.h"
 #include "core/report/status/status_view.h"
 
-namespace mainstay::ctl {
+namespace mainstay::metrics {
 namespace {
 
 namespace http = boost::beast::http;
@@ -38,13 +38,13 @@ constexpr unsigned kNobody = 65534;
 
 Status add_cluster(metrics::Exposition& to) {
   const char* given = std::getenv("MAINSTAY_SOCKET");  // NOLINT(concurrency-mt-unsafe)
-  auto daemon = DaemonClient::connect(given == nullptr ? control::kDefaultSocket : given);
+  auto daemon = ipc::DaemonClient::connect(given == nullptr ? ipc::kDefaultSocket : given);
   if (!daemon) {
     return daemon.error();
   }
-  const auto status = daemon->call(control::QueryStatus{}, kDaemonPatience);
-  const auto times = status ? daemon->call(control::QueryTimes{}, kDaemonPatience) : status;
-  const auto counters = times ? daemon->call(control::QueryCounters{}, kDaemonPatience) : times;
+  const auto status = daemon->call(ipc::QueryStatus{}, kDaemonPatience);
+  const auto times = status ? daemon->call(ipc::QueryTimes{}, kDaemonPatience) : status;
+  const auto counters = times ? daemon->call(ipc::QueryCounters{}, kDaemonPatience) : times;
   if (!counters) {
     return counters.error();
   }
@@ -52,13 +52,13 @@ Status add_cluster(metrics::Exposition& to) {
   if (!cib || !status->status) {
     return cib ? fail(Errc::corrupt, "no status") : cib.error();
   }
-  const auto view = command::make_status_view(*cib, *status->status, local_now());
+  const auto view = report::make_status_view(*cib, *status->status, local_now());
   if (!view) {
     return view.error();
   }
   metrics::add_mainstay(to, view->cluster, times->times);
   to.append(counters->detail);
-  return metrics::add_pacemaker(to, command::crm::mon_legacy_xml(*view, {}), *cib);
+  return metrics::add_pacemaker(to, report::mon_legacy_xml(*view, {}), *cib);
 }
 
 Status add_corosync(metrics::Exposition& to) {
@@ -150,10 +150,10 @@ void send(const Answer& answer) {
 }
 
 }  // namespace
-}  // namespace mainstay::ctl
+}  // namespace mainstay::metrics
 
 int main() {
-  using namespace mainstay::ctl;
+  using namespace mainstay::metrics;
   std::string text = gather();
   if (!give_up_rights()) {
     mainstay::print_to(stderr, "mainstay-metrics: cannot give up root's rights\n");

@@ -36,7 +36,7 @@ void add_times(Exposition& to, const std::vector<model::MonitorTimes>& times) {
 
 }  // namespace
 
-void add_mainstay(Exposition& to, const control::ClusterStatus& cluster,
+void add_mainstay(Exposition& to, const ipc::ClusterStatus& cluster,
                   const std::vector<model::MonitorTimes>& times) {
   to.begin("mainstay_build_info", "gauge", "The release of this host's mainstayd");
   to.add({{"version", cluster.daemon_version}}, 1);

@@ -317,6 +317,7 @@ struct ClusterState {
   std::optional<WallTime> recheck_at;
   std::map<std::string, std::vector<std::string>> tags;
 
+  const Resource& resource(int index) const { return resources[static_cast<std::size_t>(index)]; }
   int find_resource(const std::string& id) const;
   int find_node(std::string_view name_or_id) const;
   /// The outermost resource that holds this one.

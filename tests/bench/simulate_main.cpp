@@ -6,7 +6,7 @@
 #include "core/cli/commands/simulate.h"
 
 int main(int argc, char** argv) {
-  mainstay::ctl::SimulateOptions options;
+  mainstay::cli::SimulateOptions options;
   for (int i = 1; i < argc; ++i) {
     const std::string word = argv[i];
     if (word == "-S") {
@@ -20,5 +20,5 @@ int main(int argc, char** argv) {
       return 64;
     }
   }
-  return mainstay::ctl::run_simulate(options, std::cout, std::cerr);
+  return mainstay::cli::run_simulate(options, std::cout, std::cerr);
 }

@@ -221,19 +221,19 @@ int told(const mainstay::Result<std::string>& text) {
 }
 
 mainstay::Result<std::string> conf_of(const std::vector<std::string>& words) {
-  auto nodes = mainstay::membership::parse_node_arguments({words.begin() + 1, words.end()});
+  auto nodes = mainstay::corosync_conf::parse_node_arguments({words.begin() + 1, words.end()});
   if (!nodes) {
     return nodes.error();
   }
-  mainstay::membership::CorosyncConf conf{words.front(), std::move(*nodes)};
-  if (const auto found = mainstay::membership::find_addresses(conf, false); !found) {
+  mainstay::corosync_conf::CorosyncConf conf{words.front(), std::move(*nodes)};
+  if (const auto found = mainstay::corosync_conf::find_addresses(conf, false); !found) {
     return found.error();
   }
-  return mainstay::membership::render_corosync_conf(conf);
+  return mainstay::corosync_conf::render_corosync_conf(conf);
 }
 
 mainstay::Result<std::string> nodes_of(const std::string& text) {
-  const auto conf = mainstay::membership::parse_corosync_conf(text);
+  const auto conf = mainstay::corosync_conf::parse_corosync_conf(text);
   if (!conf) {
     return conf.error();
   }

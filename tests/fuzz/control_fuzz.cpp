@@ -7,17 +7,17 @@
 #include "core/ipc/protocol.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-  namespace control = mainstay::control;
+  namespace control = mainstay::ipc;
   const std::string_view input(reinterpret_cast<const char*>(data), size);  // NOLINT
-  if (const auto request = control::decode_request(input)) {
-    const std::string text = control::encode(*request);
-    const auto again = control::decode_request(text);
-    MAINSTAY_CHECK(again.has_value() && control::encode(*again) == text);
+  if (const auto request = ipc::decode_request(input)) {
+    const std::string text = ipc::encode(*request);
+    const auto again = ipc::decode_request(text);
+    MAINSTAY_CHECK(again.has_value() && ipc::encode(*again) == text);
   }
-  if (const auto reply = control::decode_reply(input)) {
-    const std::string text = control::encode(*reply);
-    const auto again = control::decode_reply(text);
-    MAINSTAY_CHECK(again.has_value() && control::encode(*again) == text);
+  if (const auto reply = ipc::decode_reply(input)) {
+    const std::string text = ipc::encode(*reply);
+    const auto again = ipc::decode_reply(text);
+    MAINSTAY_CHECK(again.has_value() && ipc::encode(*again) == text);
   }
   return 0;
 }

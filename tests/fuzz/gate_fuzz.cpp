@@ -12,20 +12,20 @@
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace mainstay;
   const std::string_view input(reinterpret_cast<const char*>(data), size);  // NOLINT
-  if (const auto message = gate::decode_to_session(input)) {
-    const std::string text = gate::encode(*message);
-    const auto again = gate::decode_to_session(text);
-    MAINSTAY_CHECK(again.has_value() && gate::encode(*again) == text);
-    if (const auto* const request = std::get_if<gate::ApiRequest>(&*message)) {
-      const auto call = gate::call_for(*request);
+  if (const auto message = api::decode_to_session(input)) {
+    const std::string text = api::encode(*message);
+    const auto again = api::decode_to_session(text);
+    MAINSTAY_CHECK(again.has_value() && api::encode(*again) == text);
+    if (const auto* const request = std::get_if<api::ApiRequest>(&*message)) {
+      const auto call = api::call_for(*request);
       MAINSTAY_CHECK(!call || !call->words.empty());
     }
   }
-  if (const auto message = gate::decode_to_gate(input)) {
-    const std::string text = gate::encode(*message);
-    const auto again = gate::decode_to_gate(text);
-    MAINSTAY_CHECK(again.has_value() && gate::encode(*again) == text);
+  if (const auto message = api::decode_to_gate(input)) {
+    const std::string text = api::encode(*message);
+    const auto again = api::decode_to_gate(text);
+    MAINSTAY_CHECK(again.has_value() && api::encode(*again) == text);
   }
-  static_cast<void>(gate::is_known(input, gate::login_cookie(input)));
+  static_cast<void>(api::is_known(input, api::login_cookie(input)));
   return 0;
 }

@@ -17,7 +17,7 @@
 
 namespace {
 
-using namespace mainstay::remote;
+using namespace mainstay::api;
 
 /// In two pieces, as the network may bring it.
 void read_request(std::string_view input) {

@@ -7,7 +7,7 @@
 #include "core/api/server/logins.h"
 #include "core/base/format.h"
 
-namespace mainstay::gate {
+namespace mainstay::api {
 namespace {
 
 constexpr std::string_view kCookie = "__Host-mainstay=";
@@ -58,7 +58,7 @@ std::string set_cookie(const std::string& token) {
                    token, life.count());
 }
 
-std::optional<ApiResponse> refusal_of_foreign(const remote::HttpRequest& request) {
+std::optional<ApiResponse> refusal_of_foreign(const HttpRequest& request) {
   if (request.method == "GET" || request.method == "HEAD") {
     return std::nullopt;
   }
@@ -83,12 +83,12 @@ bool is_known(std::string_view if_none_match, const std::string& tag) {
   });
 }
 
-remote::HttpResponse http_response(const ApiResponse& response, const std::string& if_none_match) {
-  remote::HttpResponse http{.status = response.status,
-                            .fields = {{"Content-Type", response.type},
-                                       {"Content-Security-Policy", kPolicy},
-                                       {"X-Content-Type-Options", "nosniff"},
-                                       {"Referrer-Policy", "no-referrer"}}};
+HttpResponse http_response(const ApiResponse& response, const std::string& if_none_match) {
+  HttpResponse http{.status = response.status,
+                    .fields = {{"Content-Type", response.type},
+                               {"Content-Security-Policy", kPolicy},
+                               {"X-Content-Type-Options", "nosniff"},
+                               {"Referrer-Policy", "no-referrer"}}};
   if (response.tag.empty()) {
     http.fields.emplace_back("Cache-Control", "no-store");
   } else {
@@ -103,4 +103,4 @@ remote::HttpResponse http_response(const ApiResponse& response, const std::strin
   return http;
 }
 
-}  // namespace mainstay::gate
+}  // namespace mainstay::api

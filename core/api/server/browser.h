@@ -9,7 +9,7 @@
 #include "core/api/session/messages.h"
 #include "core/api/transport/http.h"
 
-namespace mainstay::gate {
+namespace mainstay::api {
 
 inline constexpr std::string_view kApi = "/api/v1";
 
@@ -20,12 +20,12 @@ std::string set_cookie(const std::string& token);
 
 /// A request that changes something must come from our own page (Origin) and be JSON: neither can
 /// be had from a form or a link elsewhere.
-std::optional<ApiResponse> refusal_of_foreign(const remote::HttpRequest& request);
+std::optional<ApiResponse> refusal_of_foreign(const HttpRequest& request);
 
 /// "W/"…", "…"" names the tag, or "*" does.
 bool is_known(std::string_view if_none_match, const std::string& tag);
 
 /// A response with all that browsers are to know of it; 304 where they have it already.
-remote::HttpResponse http_response(const ApiResponse& response, const std::string& if_none_match);
+HttpResponse http_response(const ApiResponse& response, const std::string& if_none_match);
 
-}  // namespace mainstay::gate
+}  // namespace mainstay::api

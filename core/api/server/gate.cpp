@@ -14,7 +14,7 @@
 #include "core/base/read_file.h"
 #include "core/ipc/json_fields.h"
 
-namespace mainstay::gate {
+namespace mainstay::api {
 namespace {
 
 constexpr std::size_t kLongestFile = 1UL << 20U;
@@ -37,22 +37,21 @@ std::string type_of(const std::string& name) {
 }
 
 Login read_login(const Json& json) {
-  return {
-      .user = control::text(json, "user"), .password = control::text(json, "password"), .from = {}};
+  return {.user = ipc::text(json, "user"), .password = ipc::text(json, "password"), .from = {}};
 }
 
 /// A host that wants to be known tells its name, and may have been invited.
 Login read_host_login(const Json& json) {
   const bool is_invited = json.is_object() && json.contains("code");
   Login login = is_invited ? Login{} : read_login(json);
-  login.code = is_invited ? control::text(json, "code") : "";
-  login.host_name = control::text(json, "name");
+  login.code = is_invited ? ipc::text(json, "code") : "";
+  login.host_name = ipc::text(json, "name");
   return login;
 }
 
 }  // namespace
 
-void Gate::on_request(const remote::HttpRequest& request, const Exchange& exchange) {
+void Gate::on_request(const HttpRequest& request, const Exchange& exchange) {
   const std::string known = request.field("if-none-match");
   if (!request.path.starts_with("/api/")) {
     answer(exchange,
@@ -87,7 +86,7 @@ void Gate::on_request(const remote::HttpRequest& request, const Exchange& exchan
   }
   const std::string cookie = login_cookie(request.field("cookie"));
   Logins::Entry* const login =
-      cookie.empty() ? nullptr : logins_.find(remote::digest_of(cookie), settings_.clock());
+      cookie.empty() ? nullptr : logins_.find(digest_of(cookie), settings_.clock());
   if (login == nullptr) {
     answer(exchange, refusal(401, "nobody is logged in here", "log in"));
     return;
@@ -95,15 +94,13 @@ void Gate::on_request(const remote::HttpRequest& request, const Exchange& exchan
   serve(*login, request, exchange);
 }
 
-void Gate::serve(Logins::Entry& login, const remote::HttpRequest& request,
-                 const Exchange& exchange) {
+void Gate::serve(Logins::Entry& login, const HttpRequest& request, const Exchange& exchange) {
   const std::string what = request.path.substr(kApi.size());
   if (what == "/session") {
-    remote::HttpResponse response =
-        http_response({.body = to_line({{"user", login.user}})}, std::string());
+    HttpResponse response = http_response({.body = to_line({{"user", login.user}})}, std::string());
     if (request.method == "DELETE") {
       response.fields.emplace_back("Set-Cookie", set_cookie(""));
-      logins_.remove(remote::digest_of(login_cookie(request.field("cookie"))));
+      logins_.remove(digest_of(login_cookie(request.field("cookie"))));
     }
     exchange->answer(response);
     return;
@@ -123,7 +120,7 @@ void Gate::serve(Logins::Entry& login, const remote::HttpRequest& request,
 }
 
 /// Its key is its login: each request has a session of its own, and nothing stays open.
-void Gate::serve_host(const remote::HttpRequest& request, const Exchange& exchange) {
+void Gate::serve_host(const HttpRequest& request, const Exchange& exchange) {
   const std::string what = request.path.substr(kApi.size());
   if (what == "/hosts" && request.method == "POST") {
     log_in(request, exchange);
@@ -147,9 +144,9 @@ void Gate::serve_host(const remote::HttpRequest& request, const Exchange& exchan
       nullptr);
 }
 
-void Gate::log_in(const remote::HttpRequest& request, const Exchange& exchange) {
+void Gate::log_in(const HttpRequest& request, const Exchange& exchange) {
   const bool is_host = !request.host_key.empty();
-  auto login = control::decode(request.body, "login", is_host ? read_host_login : read_login);
+  auto login = ipc::decode(request.body, "login", is_host ? read_host_login : read_login);
   if (!login) {
     answer(exchange, refusal(login.error()));
     return;
@@ -157,7 +154,7 @@ void Gate::log_in(const remote::HttpRequest& request, const Exchange& exchange) 
   const TimePoint now = settings_.clock();
   if (const Duration delay = pace_.delay(request.from, now); delay > Duration::zero()) {
     const auto seconds = std::chrono::ceil<std::chrono::seconds>(delay).count();
-    remote::HttpResponse later = http_response(
+    HttpResponse later = http_response(
         refusal(429, formatted("too many failed logins; try again in {} s", seconds)), "");
     later.fields.emplace_back("Retry-After", std::to_string(seconds));
     exchange->answer(later);
@@ -183,13 +180,13 @@ void Gate::log_in(const remote::HttpRequest& request, const Exchange& exchange) 
 void Gate::on_login(const ApiResponse& response, const Login& login,
                     const std::shared_ptr<SessionLink>& session, const Exchange& exchange) {
   --checks_;
-  remote::HttpResponse http = http_response(response, "");
+  HttpResponse http = http_response(response, "");
   if (response.status == 200) {
     pace_.succeeded(login.from);
   }
   if (response.status == 200 && login.host_key.empty()) {
-    const std::string cookie = remote::random_token();
-    logins_.add(remote::digest_of(cookie), login.user, session, settings_.clock());
+    const std::string cookie = random_token();
+    logins_.add(digest_of(cookie), login.user, session, settings_.clock());
     http.fields.emplace_back("Set-Cookie", set_cookie(cookie));
   }
   exchange->answer(http);
@@ -210,7 +207,7 @@ ApiResponse Gate::page(const std::string& path) const {
   const std::string name =
       path == "/" ? "index.html" : path.substr(std::min<std::size_t>(1, path.size()));
   const auto found = [&name](std::string content) {
-    std::string tag = remote::digest_of(content).substr(0, 16);
+    std::string tag = digest_of(content).substr(0, 16);
     return ApiResponse{.body = std::move(content), .type = type_of(name), .tag = std::move(tag)};
   };
   if (!settings_.page_directory.empty() && !name.starts_with('.') &&
@@ -229,4 +226,4 @@ ApiResponse Gate::page(const std::string& path) const {
           .type = "text/plain; charset=utf-8"};
 }
 
-}  // namespace mainstay::gate
+}  // namespace mainstay::api

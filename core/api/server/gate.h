@@ -14,12 +14,12 @@
 #include "core/api/session/messages.h"
 #include "core/api/transport/https_server.h"
 
-namespace mainstay::gate {
+namespace mainstay::api {
 
 /// Threading: reactor only. Lifetime: the io_context outlives it.
 class Gate {
  public:
-  using Exchange = std::shared_ptr<remote::HttpsServer::Exchange>;
+  using Exchange = std::shared_ptr<HttpsServer::Exchange>;
   static constexpr int kMostChecks = 4;  ///< of passwords, at once
 
   struct Settings {
@@ -30,7 +30,7 @@ class Gate {
 
   Gate(boost::asio::io_context& io, Settings settings) : io_(io), settings_(std::move(settings)) {}
 
-  void on_request(const remote::HttpRequest& request, const Exchange& exchange);
+  void on_request(const HttpRequest& request, const Exchange& exchange);
   /// To be called every 15 s.
   void beat();
   /// Nobody is logged in, or about to be.
@@ -39,11 +39,11 @@ class Gate {
   }
 
  private:
-  void log_in(const remote::HttpRequest& request, const Exchange& exchange);
+  void log_in(const HttpRequest& request, const Exchange& exchange);
   void on_login(const ApiResponse& response, const Login& login,
                 const std::shared_ptr<SessionLink>& session, const Exchange& exchange);
-  void serve_host(const remote::HttpRequest& request, const Exchange& exchange);
-  void serve(Logins::Entry& login, const remote::HttpRequest& request, const Exchange& exchange);
+  void serve_host(const HttpRequest& request, const Exchange& exchange);
+  void serve(Logins::Entry& login, const HttpRequest& request, const Exchange& exchange);
   ApiResponse page(const std::string& path) const;
 
   boost::asio::io_context& io_;
@@ -53,4 +53,4 @@ class Gate {
   int checks_ = 0;
 };
 
-}  // namespace mainstay::gate
+}  // namespace mainstay::api

@@ -21,14 +21,14 @@
 #include "core/base/secrets.h"
 #include "core/base/unique_fd.h"
 
-namespace mainstay::gate {
+namespace mainstay::api {
 namespace {
 
 constexpr std::chrono::seconds kBeat{15};
 constexpr int kIdleBeats = 6;
 
 struct Options {
-  std::string state = remote::kGateDirectory;
+  std::string state = kGateDirectory;
   std::string session = "/run/mainstay-gate/session.sock";
   std::string page;
 };
@@ -59,7 +59,7 @@ class Program {
         }) {}
 
   Status run(const Options& options) {
-    const auto key = remote::open_host_key(options.state);
+    const auto key = open_host_key(options.state);
     if (!key) {
       return key.error();
     }
@@ -67,7 +67,7 @@ class Program {
     if (!socket) {
       return socket.error();
     }
-    const std::string for_browsers = options.state + "/" + remote::kBrowsersCertificate;
+    const std::string for_browsers = options.state + "/" + kBrowsersCertificate;
     if (Status listens = server_.listen(*key, std::move(*socket), for_browsers); !listens) {
       return listens;
     }
@@ -93,16 +93,16 @@ class Program {
   boost::asio::io_context io_{1};
   boost::asio::steady_timer beat_{io_};
   Gate gate_;
-  remote::HttpsServer server_;
+  HttpsServer server_;
   int idle_beats_ = 0;
 };
 
 }  // namespace
-}  // namespace mainstay::gate
+}  // namespace mainstay::api
 
 int main(int argc, char** argv) try {
   using namespace mainstay;
-  gate::Options options;
+  api::Options options;
   const CommandLine command_line("mainstay-gate", "Answers browsers and other hosts for mainstay.");
   const Grammar grammar = command_line.grammar();
   command_line.set_version(MAINSTAY_VERSION);
@@ -114,7 +114,7 @@ int main(int argc, char** argv) try {
   }
   leave_no_core();
   std::signal(SIGPIPE, SIG_IGN);
-  const Status ended = gate::Program(options).run(options);
+  const Status ended = api::Program(options).run(options);
   if (!ended) {
     log(LogLevel::error, "mainstay-gate cannot run: " + ended.error().context);
   }

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-namespace mainstay::gate {
+namespace mainstay::api {
 
 Duration LoginPace::delay(const std::string& address, TimePoint now) const {
   const auto found = entries_.find(address);
@@ -33,4 +33,4 @@ void LoginPace::tried(const std::string& address, TimePoint now) {
   entry.last = now;
 }
 
-}  // namespace mainstay::gate
+}  // namespace mainstay::api

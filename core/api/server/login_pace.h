@@ -7,7 +7,7 @@
 
 #include "core/base/time.h"
 
-namespace mainstay::gate {
+namespace mainstay::api {
 
 /// It counts addresses, not users: or anybody could keep an operator out by failing in his name.
 class LoginPace {
@@ -34,4 +34,4 @@ class LoginPace {
   std::map<std::string, Entry> entries_;
 };
 
-}  // namespace mainstay::gate
+}  // namespace mainstay::api

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-namespace mainstay::gate {
+namespace mainstay::api {
 
 void Logins::add(const std::string& key, std::string user, std::shared_ptr<SessionLink> session,
                  TimePoint now) {
@@ -35,4 +35,4 @@ void Logins::expire(TimePoint now) {
   });
 }
 
-}  // namespace mainstay::gate
+}  // namespace mainstay::api

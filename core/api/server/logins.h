@@ -10,7 +10,7 @@
 
 #include "core/base/time.h"
 
-namespace mainstay::gate {
+namespace mainstay::api {
 
 class SessionLink;
 
@@ -51,4 +51,4 @@ class Logins {
   std::map<std::string, Entry> entries_;
 };
 
-}  // namespace mainstay::gate
+}  // namespace mainstay::api

@@ -5,7 +5,7 @@
 #include <span>
 #include <string_view>
 
-namespace mainstay::gate {
+namespace mainstay::api {
 
 struct PageFile {
   std::string_view name;  ///< "app.css"
@@ -14,4 +14,4 @@ struct PageFile {
 
 std::span<const PageFile> page_files();
 
-}  // namespace mainstay::gate
+}  // namespace mainstay::api

@@ -7,7 +7,7 @@
 #include "core/api/server/browser.h"
 #include "core/base/json.h"
 
-namespace mainstay::gate {
+namespace mainstay::api {
 
 using boost::system::error_code;
 
@@ -141,4 +141,4 @@ void SessionLink::on_end(const ApiResponse& reason) {
   }
 }
 
-}  // namespace mainstay::gate
+}  // namespace mainstay::api

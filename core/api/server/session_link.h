@@ -16,13 +16,13 @@
 #include "core/api/session/messages.h"
 #include "core/api/transport/https_server.h"
 
-namespace mainstay::gate {
+namespace mainstay::api {
 
 /// Threading: reactor only. The session ends when this is closed or gone.
 class SessionLink : public std::enable_shared_from_this<SessionLink> {
  public:
   using Answered = std::function<void(const ApiResponse& response)>;
-  using Listener = std::shared_ptr<remote::HttpsServer::Exchange>;
+  using Listener = std::shared_ptr<HttpsServer::Exchange>;
   static constexpr std::chrono::seconds kLoginPatience{20};
   static constexpr std::size_t kMostRequests = 32;  ///< at once
   static constexpr std::size_t kMostListeners = 8;
@@ -59,4 +59,4 @@ class SessionLink : public std::enable_shared_from_this<SessionLink> {
   std::string change_;  ///< the last event; empty: none yet
 };
 
-}  // namespace mainstay::gate
+}  // namespace mainstay::api

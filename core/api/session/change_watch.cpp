@@ -3,7 +3,7 @@
 
 #include "core/ipc/protocol.h"
 
-namespace mainstay::gate {
+namespace mainstay::api {
 
 using boost::system::error_code;
 
@@ -43,11 +43,11 @@ void ChangeWatch::connect() {
 }
 
 void ChangeWatch::ask_after(const std::string& version) {
-  socket_->send(control::encode(control::AwaitChange{version}));
+  socket_->send(ipc::encode(ipc::AwaitChange{version}));
 }
 
 void ChangeWatch::on_answer(const std::string& frame) {
-  const auto reply = control::decode_reply(frame);
+  const auto reply = ipc::decode_reply(frame);
   if (!reply || reply->error) {
     socket_->close();
     on_silence();
@@ -81,4 +81,4 @@ void ChangeWatch::tell(const std::string& version) {
   }
 }
 
-}  // namespace mainstay::gate
+}  // namespace mainstay::api

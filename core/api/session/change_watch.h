@@ -11,7 +11,7 @@
 
 #include "core/api/session/frame_socket.h"
 
-namespace mainstay::gate {
+namespace mainstay::api {
 
 /// Threading: reactor only. One question at a time on the control socket, while it is on.
 class ChangeWatch {
@@ -48,4 +48,4 @@ class ChangeWatch {
   bool told_once_ = false;
 };
 
-}  // namespace mainstay::gate
+}  // namespace mainstay::api

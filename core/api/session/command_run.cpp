@@ -6,7 +6,7 @@
 
 #include "core/base/child_process.h"
 
-namespace mainstay::gate {
+namespace mainstay::api {
 namespace {
 
 std::string content_of(int file, std::size_t most) {
@@ -65,4 +65,4 @@ void CommandRun::finish(const Ended& ended) {
          .process = process_});
 }
 
-}  // namespace mainstay::gate
+}  // namespace mainstay::api

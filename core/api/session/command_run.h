@@ -14,7 +14,7 @@
 #include "core/base/result.h"
 #include "core/base/unique_fd.h"
 
-namespace mainstay::gate {
+namespace mainstay::api {
 
 struct CommandResult {
   int exit_status = -1;  ///< -1: it was killed
@@ -44,4 +44,4 @@ class CommandRun {
   UniqueFd complaints_;
 };
 
-}  // namespace mainstay::gate
+}  // namespace mainstay::api

@@ -9,7 +9,7 @@
 
 #include "core/ipc/protocol.h"
 
-namespace mainstay::gate {
+namespace mainstay::api {
 
 using boost::system::error_code;
 
@@ -23,7 +23,7 @@ bool FrameSocket::send(std::string_view body) {
     return false;
   }
   if (open_) {
-    waiting_ += control::frame(body);
+    waiting_ += ipc::frame(body);
     if (out_.empty()) {
       write();
     }
@@ -86,4 +86,4 @@ void FrameSocket::fail() {
   }
 }
 
-}  // namespace mainstay::gate
+}  // namespace mainstay::api

@@ -10,7 +10,7 @@
 
 #include <boost/asio/local/stream_protocol.hpp>
 
-namespace mainstay::gate {
+namespace mainstay::api {
 
 /// Threading: reactor only. Lives as long as it is open or somebody holds it; the callbacks are
 /// never called from inside send() or close(), and not after close().
@@ -46,4 +46,4 @@ class FrameSocket : public std::enable_shared_from_this<FrameSocket> {
   bool open_ = true;
 };
 
-}  // namespace mainstay::gate
+}  // namespace mainstay::api

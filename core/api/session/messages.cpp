@@ -7,7 +7,7 @@
 #include "core/base/json.h"
 #include "core/ipc/json_fields.h"
 
-namespace mainstay::gate {
+namespace mainstay::api {
 namespace {
 
 Json json_of(const Login& login) {
@@ -53,7 +53,7 @@ std::string encoded(const Message& message) {
 }
 
 ToSession read_to_session(const Json& json) {
-  using namespace control;
+  using namespace ipc;
   if (json.is_object() && json.contains("login")) {
     const Json& login = json.at("login");
     return Login{text(login, "user"),     text(login, "password"),  text(login, "from"),
@@ -72,7 +72,7 @@ ToSession read_to_session(const Json& json) {
 }
 
 ToGate read_to_gate(const Json& json) {
-  using namespace control;
+  using namespace ipc;
   if (json.is_object() && json.contains("changed")) {
     return Changed{text(json, "changed")};
   }
@@ -133,10 +133,10 @@ std::string encode(const ToGate& message) {
   return encoded(message);
 }
 Result<ToSession> decode_to_session(std::string_view json) {
-  return control::decode(json, "message", read_to_session);
+  return ipc::decode(json, "message", read_to_session);
 }
 Result<ToGate> decode_to_gate(std::string_view json) {
-  return control::decode(json, "message", read_to_gate);
+  return ipc::decode(json, "message", read_to_gate);
 }
 
 unsigned http_status(std::error_code code) {
@@ -160,4 +160,4 @@ ApiResponse refusal(const Error& error) {
   return refusal(http_status(error.code), error.context);
 }
 
-}  // namespace mainstay::gate
+}  // namespace mainstay::api

@@ -9,7 +9,7 @@
 
 #include "core/base/result.h"
 
-namespace mainstay::gate {
+namespace mainstay::api {
 
 inline constexpr std::size_t kMaxMessage = 64UL << 20U;
 
@@ -73,4 +73,4 @@ unsigned http_status(std::error_code code);
 ApiResponse refusal(unsigned status, const std::string& message, const std::string& fix = {});
 ApiResponse refusal(const Error& error);
 
-}  // namespace mainstay::gate
+}  // namespace mainstay::api

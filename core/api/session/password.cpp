@@ -16,7 +16,7 @@
 
 #include "core/base/unique_fd.h"
 
-namespace mainstay::gate {
+namespace mainstay::api {
 namespace {
 
 constexpr const char* kService = "mainstay";
@@ -153,4 +153,4 @@ Status become(const std::string& name) {
   return Done{};
 }
 
-}  // namespace mainstay::gate
+}  // namespace mainstay::api

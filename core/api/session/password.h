@@ -7,7 +7,7 @@
 #include "core/api/session/messages.h"
 #include "core/base/result.h"
 
-namespace mainstay::gate {
+namespace mainstay::api {
 
 /// The user's name as the system has it. Asks for the account, too: it may be locked or expired.
 /// Waits, some seconds where the password is wrong. `directory`: of PAM's files; empty: the
@@ -22,4 +22,4 @@ Status check_membership(const std::string& name);
 /// Errors: Errc::permission_denied, he is neither root nor a member of haclient.
 Status become(const std::string& name);
 
-}  // namespace mainstay::gate
+}  // namespace mainstay::api

@@ -13,7 +13,7 @@
 #include "core/base/secrets.h"
 #include "core/ipc/json_fields.h"
 
-namespace mainstay::gate {
+namespace mainstay::api {
 namespace {
 
 using Words = std::vector<std::string>;
@@ -164,13 +164,13 @@ struct Order {
 };
 
 Order read_order(const Json& json) {
-  Order order{.words = control::texts(json, "words"), .plan = {}, .reason = {}};
+  Order order{.words = ipc::texts(json, "words"), .plan = {}, .reason = {}};
   if (order.words.empty() || order.words.size() > kMostWords) {
-    throw control::Malformed{R"('words' is a command, such as ["node","standby","node2"])"};
+    throw ipc::Malformed{R"('words' is a command, such as ["node","standby","node2"])"};
   }
   for (auto [name, value] : {std::pair("plan", &order.plan), std::pair("reason", &order.reason)}) {
     if (json.contains(name) && !json.at(name).is_null()) {
-      *value = control::text(json, name);
+      *value = ipc::text(json, name);
     }
   }
   return order;
@@ -203,7 +203,7 @@ Result<Call> order_for(const ApiRequest& request) {
   if (request.method != "POST") {
     return fail(Errc::invalid_input, "/api/v1" + request.path + " wants POST");
   }
-  auto order = control::decode(request.body, "command", read_order);
+  auto order = ipc::decode(request.body, "command", read_order);
   if (!order) {
     return order.error();
   }
@@ -280,4 +280,4 @@ ApiResponse response_of(const Call& call, const CommandResult& result) {
   return result.exit_status == 0 ? call.respond(result) : refusal_of(result);
 }
 
-}  // namespace mainstay::gate
+}  // namespace mainstay::api

@@ -10,7 +10,7 @@
 #include "core/api/session/messages.h"
 #include "core/base/result.h"
 
-namespace mainstay::gate {
+namespace mainstay::api {
 
 struct Call {
   std::vector<std::string> words;                                 ///< for `mainstay`
@@ -26,4 +26,4 @@ Result<Call> call_for(const ApiRequest& request);
 
 ApiResponse response_of(const Call& call, const CommandResult& result);
 
-}  // namespace mainstay::gate
+}  // namespace mainstay::api

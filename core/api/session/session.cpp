@@ -12,17 +12,17 @@
 #include "core/base/json.h"
 #include "core/ipc/json_fields.h"
 
-namespace mainstay::gate {
+namespace mainstay::api {
 namespace {
 
 constexpr const char* kLoginRefused = "user or password is wrong, or this account may not log in";
 
 AuditEntry read_order(const Json& outcome) {
-  const bool well = control::number(outcome, "exit_status") == 0;
+  const bool well = ipc::number(outcome, "exit_status") == 0;
   return {.user = {},
-          .did = control::text(outcome, "did"),
+          .did = ipc::text(outcome, "did"),
           .result = well ? "done" : "refused",
-          .reason = well ? "" : control::text(outcome, "complaints")};
+          .reason = well ? "" : ipc::text(outcome, "complaints")};
 }
 
 }  // namespace
@@ -73,8 +73,7 @@ Result<std::string> Session::identify(const Login& login) const {
   if (login.host_key.empty() || login.code.empty()) {
     return check_password(login, settings_.pam_directory);
   }
-  const Status invited =
-      remote::use_invitation(settings_.invitations, login.code, settings_.clock());
+  const Status invited = use_invitation(settings_.invitations, login.code, settings_.clock());
   return invited ? Result<std::string>("root") : invited.error();
 }
 
@@ -231,7 +230,7 @@ void Session::finish(const Waiting& request, const CommandResult& result) {
 
 /// What only asks is not worth a line.
 void Session::log_order(const ApiResponse& response) const {
-  auto entry = control::decode(response.body, "outcome", read_order);
+  auto entry = ipc::decode(response.body, "outcome", read_order);
   if (entry && !entry->did.empty()) {
     entry->from = host_;
     log_audit(*entry);
@@ -254,4 +253,4 @@ void Session::tell(const ToGate& message) {
   }
 }
 
-}  // namespace mainstay::gate
+}  // namespace mainstay::api

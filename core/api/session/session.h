@@ -19,7 +19,7 @@
 #include "core/api/session/routes.h"
 #include "core/base/time.h"
 
-namespace mainstay::gate {
+namespace mainstay::api {
 
 /// Threading: reactor only. The loop ends with the connection to the gate.
 class Session {
@@ -79,4 +79,4 @@ class Session {
   std::map<std::uint64_t, std::unique_ptr<CommandRun>> running_;
 };
 
-}  // namespace mainstay::gate
+}  // namespace mainstay::api

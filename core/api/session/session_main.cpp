@@ -31,7 +31,7 @@ std::string command() {
 
 std::string control_socket() {
   const char* const given = std::getenv("MAINSTAY_SOCKET");  // NOLINT(concurrency-mt-unsafe)
-  return given == nullptr ? mainstay::control::kDefaultSocket : given;
+  return given == nullptr ? mainstay::ipc::kDefaultSocket : given;
 }
 
 mainstay::TimePoint now() {
@@ -44,8 +44,8 @@ mainstay::TimePoint now() {
 int main(int argc, char** argv) try {
   using namespace mainstay;
   std::string pam_directory;
-  std::string known_hosts = remote::kKnownHostsPath;
-  std::string invitations = remote::kInvitationsPath;
+  std::string known_hosts = api::kKnownHostsPath;
+  std::string invitations = api::kInvitationsPath;
   const CommandLine command_line(
       "mainstay-session", "Does what one user asks of mainstay-gate, with that user's rights.");
   command_line.set_version(MAINSTAY_VERSION);
@@ -61,20 +61,20 @@ int main(int argc, char** argv) try {
   leave_no_core();
   std::signal(SIGPIPE, SIG_IGN);
   boost::asio::io_context io(1);
-  gate::FrameSocket::Socket gate(io);
+  api::FrameSocket::Socket gate(io);
   boost::system::error_code failure;
   gate.assign(boost::asio::local::stream_protocol(), ::dup(STDIN_FILENO), failure);
   if (failure) {
     log(LogLevel::error, "mainstay-session is started by mainstay-session.socket for each login");
     return 2;
   }
-  const gate::Session session(io, std::move(gate),
-                              {.command = command(),
-                               .control_socket = control_socket(),
-                               .pam_directory = pam_directory,
-                               .known_hosts = known_hosts,
-                               .invitations = invitations,
-                               .clock = now});
+  const api::Session session(io, std::move(gate),
+                             {.command = command(),
+                              .control_socket = control_socket(),
+                              .pam_directory = pam_directory,
+                              .known_hosts = known_hosts,
+                              .invitations = invitations,
+                              .clock = now});
   io.run();
   return 0;
 } catch (const std::exception& error) {

@@ -3,32 +3,32 @@
 
 #include "core/api/transport/known_hosts.h"
 
-namespace mainstay::gate {
+namespace mainstay::api {
 
 Status trust_host(const Login& login, const std::string& user, const std::string& known_hosts) {
   if (user != "root" && user != "hacluster") {
     return fail(Errc::permission_denied, "only root and hacluster may let a host manage this one");
   }
-  auto hosts = remote::read_known_hosts(known_hosts);
+  auto hosts = read_known_hosts(known_hosts);
   if (!hosts) {
     return hosts.error();
   }
-  remote::remember(*hosts, {login.host_name, login.host_key});
+  remember(*hosts, {login.host_name, login.host_key});
   // What could not be read back would lock out all.
-  const auto readable = remote::parse_known_hosts(remote::known_hosts_text(*hosts));
-  return readable ? remote::write_known_hosts(known_hosts, *hosts) : Status(readable.error());
+  const auto readable = parse_known_hosts(known_hosts_text(*hosts));
+  return readable ? write_known_hosts(known_hosts, *hosts) : Status(readable.error());
 }
 
 Result<std::string> known_host(const HostLogin& host, const std::string& known_hosts) {
-  const auto hosts = remote::read_known_hosts(known_hosts);
+  const auto hosts = read_known_hosts(known_hosts);
   if (!hosts) {
     return hosts.error();
   }
-  std::string name = remote::name_of(*hosts, host.key);
+  std::string name = name_of(*hosts, host.key);
   if (name.empty()) {
     return fail(Errc::permission_denied, "this host does not know the one that asks");
   }
   return name;
 }
 
-}  // namespace mainstay::gate
+}  // namespace mainstay::api

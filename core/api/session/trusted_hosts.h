@@ -8,7 +8,7 @@
 #include "core/api/session/messages.h"
 #include "core/base/result.h"
 
-namespace mainstay::gate {
+namespace mainstay::api {
 
 /// `user` is who vouches for it. Errors: Errc::permission_denied, he may not.
 Status trust_host(const Login& login, const std::string& user, const std::string& known_hosts);
@@ -16,4 +16,4 @@ Status trust_host(const Login& login, const std::string& user, const std::string
 /// The host's name. Errors: Errc::permission_denied, it is not known.
 Result<std::string> known_host(const HostLogin& host, const std::string& known_hosts);
 
-}  // namespace mainstay::gate
+}  // namespace mainstay::api

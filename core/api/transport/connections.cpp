@@ -14,7 +14,7 @@
 
 #include "core/base/format.h"
 
-namespace mainstay::remote {
+namespace mainstay::api {
 namespace {
 
 using Deadline = std::chrono::steady_clock::time_point;
@@ -91,4 +91,4 @@ std::vector<Result<UniqueFd>> connect_to(const std::vector<HostRequest>& request
   return sockets;
 }
 
-}  // namespace mainstay::remote
+}  // namespace mainstay::api

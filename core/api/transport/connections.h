@@ -7,11 +7,11 @@
 #include "core/api/transport/host_request.h"
 #include "core/base/unique_fd.h"
 
-namespace mainstay::remote {
+namespace mainstay::api {
 
 /// In the order of the requests: a socket that never blocks, or why there is none, with the host's
 /// name. Proxies are never used. Blocks for `patience` at most: for the command line.
 std::vector<Result<UniqueFd>> connect_to(const std::vector<HostRequest>& requests,
                                          Duration patience);
 
-}  // namespace mainstay::remote
+}  // namespace mainstay::api

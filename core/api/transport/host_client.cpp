@@ -21,7 +21,7 @@
 #include "core/api/transport/tokens.h"
 #include "core/base/format.h"
 
-namespace mainstay::remote {
+namespace mainstay::api {
 namespace {
 
 constexpr std::size_t kLongestResponse = 16UL << 20U;
@@ -244,4 +244,4 @@ std::vector<HostResponse> ask_hosts(const std::vector<HostRequest>& requests, co
   return responses;
 }
 
-}  // namespace mainstay::remote
+}  // namespace mainstay::api

@@ -7,10 +7,10 @@
 #include "core/api/transport/host_key.h"
 #include "core/api/transport/host_request.h"
 
-namespace mainstay::remote {
+namespace mainstay::api {
 
 /// POSTs. Responses stand in the order of the requests. Blocks: for the command line.
 std::vector<HostResponse> ask_hosts(const std::vector<HostRequest>& requests, const HostKey& own,
                                     const HostPatience& patience = {});
 
-}  // namespace mainstay::remote
+}  // namespace mainstay::api

@@ -22,7 +22,7 @@
 #include "core/base/read_file.h"
 #include "core/base/write_file.h"
 
-namespace mainstay::remote {
+namespace mainstay::api {
 namespace {
 
 constexpr std::size_t kLongestPem = 64UL * 1024;
@@ -164,4 +164,4 @@ Status check_certificate(std::string_view pem) {
   return context ? Status(Done{}) : context.error();
 }
 
-}  // namespace mainstay::remote
+}  // namespace mainstay::api

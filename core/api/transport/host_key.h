@@ -7,7 +7,7 @@
 
 #include "core/base/result.h"
 
-namespace mainstay::remote {
+namespace mainstay::api {
 
 /// Where the gate keeps it.
 inline constexpr const char* kGateDirectory = "/var/lib/mainstay-gate";
@@ -28,4 +28,4 @@ inline constexpr const char* kBrowsersCertificate = "browser.pem";
 /// Whether the text has a private key and its certificate. Errors: Errc::corrupt says what lacks.
 Status check_certificate(std::string_view pem);
 
-}  // namespace mainstay::remote
+}  // namespace mainstay::api

@@ -8,7 +8,7 @@
 #include "core/base/format.h"
 #include "core/base/words.h"
 
-namespace mainstay::remote {
+namespace mainstay::api {
 namespace {
 
 using Record = std::array<std::string, 5>;
@@ -105,4 +105,4 @@ Result<std::vector<HostResponse>> decode_responses(std::string_view bytes) {
   return decode_records(bytes, response_in);
 }
 
-}  // namespace mainstay::remote
+}  // namespace mainstay::api

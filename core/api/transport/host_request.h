@@ -12,7 +12,7 @@
 #include "core/base/result.h"
 #include "core/base/time.h"
 
-namespace mainstay::remote {
+namespace mainstay::api {
 
 struct HostRequest {
   std::string host;  ///< its name
@@ -48,4 +48,4 @@ std::string encode(const std::vector<HostResponse>& responses);
 Result<std::vector<HostRequest>> decode_requests(std::string_view bytes);
 Result<std::vector<HostResponse>> decode_responses(std::string_view bytes);
 
-}  // namespace mainstay::remote
+}  // namespace mainstay::api

@@ -3,7 +3,7 @@
 
 #include <charconv>
 
-namespace mainstay::remote {
+namespace mainstay::api {
 
 Result<HttpResponse> parse_response(std::string_view text) {
   constexpr std::string_view kProtocol = "HTTP/1.1 ";
@@ -22,4 +22,4 @@ Result<HttpResponse> parse_response(std::string_view text) {
   return response;
 }
 
-}  // namespace mainstay::remote
+}  // namespace mainstay::api

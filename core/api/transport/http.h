@@ -10,7 +10,7 @@
 
 #include "core/base/result.h"
 
-namespace mainstay::remote {
+namespace mainstay::api {
 
 /// What hosts say that they speak (ALPN): who does shows a certificate.
 inline constexpr const char* kHostProtocol = "mainstay-host/1";
@@ -41,4 +41,4 @@ struct HttpResponse {
 /// Errc::invalid_input, it is none.
 Result<HttpResponse> parse_response(std::string_view text);
 
-}  // namespace mainstay::remote
+}  // namespace mainstay::api

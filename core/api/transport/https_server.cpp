@@ -27,7 +27,7 @@
 #include "core/base/log.h"
 #include "core/base/read_file.h"
 
-namespace mainstay::remote {
+namespace mainstay::api {
 namespace {
 
 namespace asio = boost::asio;
@@ -455,4 +455,4 @@ std::size_t HttpsServer::connections() const {
   return state_->connections.size();
 }
 
-}  // namespace mainstay::remote
+}  // namespace mainstay::api

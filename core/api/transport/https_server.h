@@ -17,7 +17,7 @@ namespace boost::asio {
 class io_context;
 }
 
-namespace mainstay::remote {
+namespace mainstay::api {
 
 /// Threading: reactor only. Lifetime: the io_context and the handler outlive it; connections end
 /// with it.
@@ -66,4 +66,4 @@ class HttpsServer {
   std::shared_ptr<State> state_;
 };
 
-}  // namespace mainstay::remote
+}  // namespace mainstay::api

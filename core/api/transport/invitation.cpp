@@ -13,7 +13,7 @@
 #include "core/base/read_file.h"
 #include "core/base/write_file.h"
 
-namespace mainstay::remote {
+namespace mainstay::api {
 namespace {
 
 constexpr std::size_t kSecretDigits = 16;
@@ -84,4 +84,4 @@ Status use_invitation(const std::string& directory, std::string_view secret, Tim
   return Done{};
 }
 
-}  // namespace mainstay::remote
+}  // namespace mainstay::api

@@ -10,7 +10,7 @@
 #include "core/base/result.h"
 #include "core/base/time.h"
 
-namespace mainstay::remote {
+namespace mainstay::api {
 
 /// Where a host keeps those that it has made, until it is restarted at the latest.
 inline constexpr const char* kInvitationsPath = "/run/mainstay/invitations";
@@ -31,4 +31,4 @@ Result<Invitation> invite(const std::string& directory, const std::string& key, 
 /// It cannot be used again then. Errors: Errc::permission_denied, there is none with that secret.
 Status use_invitation(const std::string& directory, std::string_view secret, TimePoint now);
 
-}  // namespace mainstay::remote
+}  // namespace mainstay::api

@@ -11,7 +11,7 @@
 #include "core/base/words.h"
 #include "core/base/write_file.h"
 
-namespace mainstay::remote {
+namespace mainstay::api {
 namespace {
 
 constexpr std::size_t kLongestName = 255;
@@ -133,4 +133,4 @@ void remember(KnownHosts& hosts, const KnownHost& host) {
   hosts.push_back({host.name, host.key, std::move(address)});
 }
 
-}  // namespace mainstay::remote
+}  // namespace mainstay::api

@@ -8,7 +8,7 @@
 
 #include "core/base/result.h"
 
-namespace mainstay::remote {
+namespace mainstay::api {
 
 struct KnownHost {
   std::string name;
@@ -47,4 +47,4 @@ std::string address_of(const KnownHosts& hosts, std::string_view name);
 /// In the place of all keys that it had. Its address stays, unless it comes with one.
 void remember(KnownHosts& hosts, const KnownHost& host);
 
-}  // namespace mainstay::remote
+}  // namespace mainstay::api

@@ -13,7 +13,7 @@
 
 #include "core/base/result.h"
 
-namespace mainstay::remote {
+namespace mainstay::api {
 
 template <auto Free>
 struct Freed {
@@ -33,4 +33,4 @@ Result<Context> context_of(std::string_view pem, const SSL_METHOD* side);
 /// digest_of() the certificate's public key as X.509 writes it; empty: it has none.
 std::string digest_of_key(X509* certificate);
 
-}  // namespace mainstay::remote
+}  // namespace mainstay::api

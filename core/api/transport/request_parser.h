@@ -15,7 +15,7 @@
 
 #include "core/api/transport/http.h"
 
-namespace mainstay::remote {
+namespace mainstay::api {
 
 class RequestParser : public boost::beast::http::request_parser<boost::beast::http::string_body> {
  public:
@@ -66,4 +66,4 @@ inline unsigned status_of(const boost::system::error_code& failure) {
              : 0;
 }
 
-}  // namespace mainstay::remote
+}  // namespace mainstay::api

@@ -11,7 +11,7 @@
 #include "core/base/read_file.h"
 #include "core/base/secrets.h"
 
-namespace mainstay::remote {
+namespace mainstay::api {
 namespace {
 
 constexpr std::size_t kLongestInput = 256UL << 20U;
@@ -43,13 +43,13 @@ Result<std::string> serve(const std::vector<std::string>& words, const std::stri
 }
 
 }  // namespace
-}  // namespace mainstay::remote
+}  // namespace mainstay::api
 
 int main(int argc, char** argv) {
   using namespace mainstay;
   leave_no_core();
-  const auto input = argc > 1 ? read_file("-", remote::kLongestInput) : Result<std::string>("");
-  const auto answer = input ? remote::serve({argv + 1, argv + argc}, *input) : input;
+  const auto input = argc > 1 ? read_file("-", api::kLongestInput) : Result<std::string>("");
+  const auto answer = input ? api::serve({argv + 1, argv + argc}, *input) : input;
   print_to(answer ? stdout : stderr, "{}", answer ? *answer : answer.error().context + "\n");
   return answer ? 0 : 1;
 }

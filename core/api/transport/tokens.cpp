@@ -11,7 +11,7 @@
 
 #include "core/base/check.h"
 
-namespace mainstay::remote {
+namespace mainstay::api {
 namespace {
 
 using Bytes = std::array<std::uint8_t, SHA256_DIGEST_SIZE>;
@@ -53,4 +53,4 @@ std::string random_token() {
   return hexadecimal(bytes);
 }
 
-}  // namespace mainstay::remote
+}  // namespace mainstay::api

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-namespace mainstay::remote {
+namespace mainstay::api {
 
 /// SHA-256 in 64 small hexadecimal digits.
 std::string digest_of(std::string_view bytes);
@@ -18,4 +18,4 @@ std::string key_text(const std::string& digest);
 /// 256 bits that nobody can guess, as hexadecimal digits.
 std::string random_token();
 
-}  // namespace mainstay::remote
+}  // namespace mainstay::api

@@ -20,7 +20,7 @@
 #include "core/scheduler/read/reader.h"
 #include "core/scheduler/read/told_meta.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 namespace {
 
 constexpr Duration kPatience{20'000};
@@ -116,7 +116,7 @@ Result<std::optional<Complaint>> complaint_of(const Invocation& invocation,
 Words device_complaints(const Invocation& invocation, const cib::Document& cib) {
   Words lines;
   const auto state = scheduler::read_cluster_state(cib.root(), local_now());
-  for (const std::string& id : state ? command::untried_devices(*state) : Words()) {
+  for (const std::string& id : state ? report::untried_devices(*state) : Words()) {
     const auto complaint = complaint_of(invocation, cib, id, false, true);
     if (complaint && *complaint) {  // where the agent is not installed it cannot be asked
       lines.push_back("the agent of " + id + " refuses its parameters: " + (*complaint)->text);
@@ -126,7 +126,7 @@ Words device_complaints(const Invocation& invocation, const cib::Document& cib) 
                            ? fencing::means_of(cib, *state, "", fencing::Places::all).devices
                            : std::vector<fencing::Device>();
   for (const fencing::Device& device : devices) {
-    if (fencing::question_of(device) != "list" || command::is_in_fencing_level(cib, device.id)) {
+    if (fencing::question_of(device) != "list" || cib_edit::is_in_fencing_level(cib, device.id)) {
       continue;
     }
     const auto info = invocation.agents().describe(device.agent);
@@ -164,10 +164,10 @@ Result<conformance::Answer> query_device_here(const fencing::Device& device,
 Result<Words> judged_by_agent(const Invocation& invocation, const cib::Document& cib,
                               const cib::Change& edits, const std::string& id) {
   cib::Document after = cib;
-  if (!after.apply(edits, {}, wall_now()) || !command::check_instance_limits(cib, after)) {
+  if (!after.apply(edits, {}, wall_now()) || !cib_edit::check_instance_limits(cib, after)) {
     return Words{};  // Applying the change reports the error.
   }
-  const bool fresh = !command::find_resource(cib, id);
+  const bool fresh = !cib_edit::find_resource(cib, id);
   const bool scripts = invocation.has("agent-validation");
   const auto complaint = complaint_of(invocation, after, id, fresh, scripts);
   const std::string said = "Validation result from agent";
@@ -189,4 +189,4 @@ Result<Words> judged_by_agent(const Invocation& invocation, const cib::Document&
   return Words{said + words};
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

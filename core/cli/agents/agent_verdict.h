@@ -10,7 +10,7 @@
 #include "core/cli/context/invocation.h"
 #include "core/fencing/device.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 
 /// The agent's complaints about the change as warnings, or as the error. Refused is what the agent
 /// calls a wrong configuration: it would be banned from all nodes. With --agent-validation every
@@ -33,4 +33,4 @@ Result<conformance::Answer> query_device_here(const fencing::Device& device,
                                               const std::string& action, const std::string& target,
                                               Duration timeout);
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

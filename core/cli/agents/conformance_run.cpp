@@ -14,7 +14,7 @@
 #include "ocf-compat/metadata_parser.h"
 #include "ocf-compat/shell_agent.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 namespace {
 
 using conformance::Answer;
@@ -42,9 +42,10 @@ Result<std::string> output_of(const std::vector<std::string>& command) {
   return ended->output;
 }
 
-class Run {
+class CheckRun {
  public:
-  Run(const TestedAgent& agent, TestHost& host, const std::function<void(const Finding&)>& tell)
+  CheckRun(const TestedAgent& agent, TestHost& host,
+           const std::function<void(const Finding&)>& tell)
       : agent_(agent), host_(host), tell_(tell) {}
 
   std::vector<Finding> all() {
@@ -243,7 +244,7 @@ Result<std::vector<Finding>> run_conformance(const std::string& host_program,
   arguments.insert(arguments.end(), {"--state-dir", state.path()});
   TestHost host(agent.name, std::move(arguments),
                 agent.subject.native ? kNativeGrace : kShellGrace);
-  return Run(agent, host, tell).all();
+  return CheckRun(agent, host, tell).all();
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

@@ -12,7 +12,7 @@
 #include "core/cli/agents/verdict.h"
 #include "core/model/agent_name.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 
 /// An agent as it is to be tested.
 struct TestedAgent {
@@ -40,4 +40,4 @@ Result<std::vector<Finding>> run_conformance(const std::string& host_program,
                                              const TestedAgent& agent,
                                              const std::function<void(const Finding&)>& tell);
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

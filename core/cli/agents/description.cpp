@@ -6,7 +6,7 @@
 #include "core/base/format.h"
 #include "core/base/json.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 namespace {
 
 /// Folded at 80 columns, each line indented.
@@ -103,4 +103,4 @@ std::string description_json(const agent::AgentInfo& info, const std::string& na
   return to_document(json);
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

@@ -6,10 +6,10 @@
 
 #include "core/agent/agent_info.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 
 std::string description_text(const agent::AgentInfo& info, const std::string& name);
 /// What a form needs to ask for its parameters.
 std::string description_json(const agent::AgentInfo& info, const std::string& name);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

@@ -7,7 +7,7 @@
 
 #include "core/base/format.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 namespace {
 
 constexpr std::size_t kMaxName = 64;
@@ -84,4 +84,4 @@ Result<std::map<std::string, std::string>> agent_project(const std::string& name
   return files;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

@@ -8,7 +8,7 @@
 
 #include "core/base/result.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 
 /// The files of core/cli/agents/template by name, with places to fill in.
 extern const std::map<std::string_view, std::string_view> kAgentTemplate;
@@ -18,4 +18,4 @@ extern const std::map<std::string_view, std::string_view> kAgentTemplate;
 Result<std::map<std::string, std::string>> agent_project(const std::string& name,
                                                          const std::string& provider);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

@@ -12,7 +12,7 @@
 #include "core/executor/host_process.h"
 #include "core/executor/timer_service.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 namespace {
 
 constexpr Duration kReadyLimit{10'000};
@@ -220,4 +220,4 @@ std::optional<conformance::Use> TestHost::use() const {
   return use;
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

@@ -11,7 +11,7 @@
 #include "core/cli/agents/verdict.h"
 #include "core/model/agent_name.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 
 /// Everything blocks. Destroying it ends the host and the actions that run.
 class TestHost {
@@ -35,4 +35,4 @@ class TestHost {
   std::unique_ptr<Reactor> reactor_;
 };
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

@@ -13,7 +13,7 @@
 #include "core/cli/agents/project.h"
 #include "core/cli/commands/bodies.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 namespace {
 
 using conformance::Outcome;
@@ -65,7 +65,7 @@ int report(const Invocation& invocation, const TestedAgent& agent) {
         }
       });
   if (!findings) {
-    return complain(findings.error());
+    return print_error(findings.error());
   }
   const auto failed = count(*findings, Outcome::failed);
   if (invocation.has("json")) {
@@ -89,13 +89,13 @@ int test_agent(const Invocation& invocation) {
                                             : parse_options(Words(std::next(second), words.end()));
   for (const auto* options : {&parameters, &others}) {
     if (!*options) {
-      return complain(options->error());
+      return print_error(options->error());
     }
   }
   const auto agent = find_tested_agent(libexec_program("mainstay-agent-host"), words.front(),
                                        *parameters, *others, invocation.has("script"));
   if (!agent) {
-    return complain(agent.error());
+    return print_error(agent.error());
   }
   if (!invocation.has("json")) {
     print(formatted("{} {}\n", agent->subject.native ? "plugin" : "script", agent->file));
@@ -137,14 +137,14 @@ int new_agent(const Invocation& invocation) {
   const std::string& name = invocation.words.front();
   const std::string provider =
       invocation.value_of("provider").empty() ? "local" : invocation.value_of("provider");
-  const auto files = command::agent_project(name, provider);
+  const auto files = agent_project(name, provider);
   if (!files) {
-    return complain(files.error());
+    return print_error(files.error());
   }
   const std::string directory =
       invocation.value_of("directory").empty() ? name : invocation.value_of("directory");
   if (const Status written = write_files(directory, *files); !written) {
-    return complain(written.error());
+    return print_error(written.error());
   }
   print(formatted("{}: the agent ocf:{}:{}, ready to build. Go on with:\n\n", directory, provider,
                   name));
@@ -163,4 +163,4 @@ std::span<const NamedBody> agent_bodies() {
   return kBodies;
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

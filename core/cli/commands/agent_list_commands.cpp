@@ -9,7 +9,7 @@
 #include "core/cli/agents/description.h"
 #include "core/cli/commands/bodies.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 namespace {
 
 /// The user's, as the locale's variables rank.
@@ -31,15 +31,15 @@ int describe(const Invocation& invocation) {
   const AgentDescriptions agents = invocation.agents();
   const auto name = agents.complete(invocation.words[0]);
   if (!name) {
-    return complain(name.error());
+    return print_error(name.error());
   }
   const auto info = agents.describe(*name);
   if (!info) {
-    return complain(info.error());
+    return print_error(info.error());
   }
   const agent::AgentInfo told = agent::in_language(*info, language());
-  print(invocation.has("json") ? command::description_json(told, name->text())
-                               : command::description_text(told, name->text()));
+  print(invocation.has("json") ? description_json(told, name->text())
+                               : description_text(told, name->text()));
   return kDone;
 }
 
@@ -68,7 +68,7 @@ std::set<std::string> services_of(const std::vector<std::string>& names) {
 int list_unlisted(const Invocation& invocation) {
   const auto names = invocation.agents().list();
   if (!names) {
-    return complain(names.error());
+    return print_error(names.error());
   }
   print(to_document(OrderedJson(*names)));
   return kDone;
@@ -80,7 +80,7 @@ int list(const Invocation& invocation) {
   }
   auto names = agents_of_resources(invocation);
   if (!names) {
-    return complain(names.error());
+    return print_error(names.error());
   }
   const std::string filter = invocation.words.empty() ? "" : invocation.words[0];
   // Every service has another name already: only who asks for these wants to see them.
@@ -100,7 +100,7 @@ int list(const Invocation& invocation) {
 int list_types(const Invocation& invocation) {
   const auto names = agents_of_resources(invocation);
   if (!names) {
-    return complain(names.error());
+    return print_error(names.error());
   }
   const std::string filter = invocation.words.empty() ? "" : invocation.words[0] + ":";
   std::set<std::string> types;
@@ -113,14 +113,14 @@ int list_types(const Invocation& invocation) {
   for (const std::string& type : types) {
     print(type + "\n");
   }
-  return types.empty() ? complain(fail(Errc::not_found, "No agents found")) : kDone;
+  return types.empty() ? print_error(fail(Errc::not_found, "No agents found")) : kDone;
 }
 
 /// The classes, or the providers, of all agents.
 int list_part(const Invocation& invocation, bool providers) {
   const auto names = agents_of_resources(invocation);
   if (!names) {
-    return complain(names.error());
+    return print_error(names.error());
   }
   std::set<std::string> parts;
   for (const std::string& text : *names) {
@@ -157,4 +157,4 @@ std::span<const NamedBody> agent_list_bodies() {
   return kBodies;
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

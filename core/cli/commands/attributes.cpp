@@ -10,19 +10,19 @@
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 namespace {
 
-const char* heading_of(AttributePlace::Section section) {
-  return section == AttributePlace::Section::nodes         ? "Node Attributes"
-         : section == AttributePlace::Section::utilization ? "Node Utilization"
-                                                           : "Resource Utilization";
+const char* heading_of(cib_edit::AttributePlace::Section section) {
+  return section == cib_edit::AttributePlace::Section::nodes         ? "Node Attributes"
+         : section == cib_edit::AttributePlace::Section::utilization ? "Node Utilization"
+                                                                     : "Resource Utilization";
 }
 
 Words resource_names(const cib::Document& cib) {
   Words names;
-  for (const pugi::xml_node resource : section(cib, "resources").children()) {
-    for (const pugi::xml_node primitive : primitives_of(resource)) {
+  for (const pugi::xml_node resource : cib_edit::section(cib, "resources").children()) {
+    for (const pugi::xml_node primitive : cib_edit::primitives_of(resource)) {
       names.emplace_back(primitive.attribute("id").value());
     }
   }
@@ -30,12 +30,12 @@ Words resource_names(const cib::Document& cib) {
 }
 
 /// " node1: loc=office", a line for each owner that has any.
-std::string attributes_text(const cib::Document& cib, AttributePlace::Section section,
+std::string attributes_text(const cib::Document& cib, cib_edit::AttributePlace::Section section,
                             const Words& owners, const std::string& only) {
   std::string text = formatted("{}:\n", heading_of(section));
   for (const std::string& owner : owners) {
     std::string line;
-    auto attributes = attributes_at(cib, {section, owner, ""}, "");
+    auto attributes = cib_edit::attributes_at(cib, {section, owner, ""}, "");
     std::ranges::sort(attributes);
     for (const auto& [name, value] : attributes) {
       line += only.empty() || only == name ? formatted(" {}={}", name, value) : "";
@@ -47,24 +47,25 @@ std::string attributes_text(const cib::Document& cib, AttributePlace::Section se
 
 }  // namespace
 
-Result<Answer> show_or_set_attributes(const Snapshot& at, const Asked& asked,
-                                      AttributePlace::Section section) {
+Result<CommandResult> show_or_set_attributes(const Snapshot& at, const CommandArgs& asked,
+                                             cib_edit::AttributePlace::Section section) {
   const Words& words = asked.words;
   if (words.empty()) {
-    return Answer(attributes_text(
-        at.cib, section,
-        section == AttributePlace::Section::capacity ? resource_names(at.cib) : node_names(at.cib),
-        asked.value_of("name")));
+    return CommandResult(attributes_text(at.cib, section,
+                                         section == cib_edit::AttributePlace::Section::capacity
+                                             ? resource_names(at.cib)
+                                             : cib_edit::node_names(at.cib),
+                                         asked.value_of("name")));
   }
   if (words.size() == 1) {
-    return Answer(attributes_text(at.cib, section, words, asked.value_of("name")));
+    return CommandResult(attributes_text(at.cib, section, words, asked.value_of("name")));
   }
-  if (section == AttributePlace::Section::capacity &&
-      std::string_view(find_resource(at.cib, words[0]).name()) != "primitive") {
+  if (section == cib_edit::AttributePlace::Section::capacity &&
+      std::string_view(cib_edit::find_resource(at.cib, words[0]).name()) != "primitive") {
     return fail(Errc::not_found, "Unable to find a resource: " + words[0]);
   }
   const auto values = parse_options(Words(words.begin() + 1, words.end()));
-  if (section != AttributePlace::Section::nodes && values) {
+  if (section != cib_edit::AttributePlace::Section::nodes && values) {
     for (const auto& [name, value] : *values) {
       if (!value.empty() && !cib::fits(cib::ValueKind::integer, value)) {
         return fail(Errc::invalid_input, formatted("Value of utilization attribute must be "
@@ -73,7 +74,8 @@ Result<Answer> show_or_set_attributes(const Snapshot& at, const Asked& asked,
       }
     }
   }
-  return values ? answer(set_attributes(at.cib, {section, words[0], ""}, *values)) : values.error();
+  return values ? answer(cib_edit::set_attributes(at.cib, {section, words[0], ""}, *values))
+                : values.error();
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

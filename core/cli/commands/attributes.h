@@ -5,10 +5,10 @@
 #include "core/cib_edit/attributes.h"
 #include "core/cli/context/command.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 
 /// Nothing given: shows all; an owner alone: its own; with NAME=VALUE: sets.
-Result<Answer> show_or_set_attributes(const Snapshot& at, const Asked& asked,
-                                      AttributePlace::Section section);
+Result<CommandResult> show_or_set_attributes(const Snapshot& at, const CommandArgs& asked,
+                                             cib_edit::AttributePlace::Section section);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/cli/commands/bodies.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 
 Body find_body(std::string_view command) {
   for (const auto topic :
@@ -20,4 +20,4 @@ Body find_body(std::string_view command) {
   return nullptr;
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

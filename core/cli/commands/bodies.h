@@ -9,7 +9,7 @@
 
 #include "core/cli/context/invocation.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 
 /// Gives the exit code.
 using Body = int (*)(const Invocation&);
@@ -47,4 +47,4 @@ std::span<const NamedBody> uidgid_bodies();
 /// Null: it is not one of these.
 Body find_body(std::string_view command);
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

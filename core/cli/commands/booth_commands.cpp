@@ -11,7 +11,7 @@
 #include "core/cli/nodes/booth.h"
 #include "core/cli/nodes/cluster_hosts.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 namespace {
 
 constexpr std::size_t kLongestBoothFile = 256UL * 1024;
@@ -22,7 +22,7 @@ struct Booth {
   std::string name;
 
   std::string file() const { return name + ".conf"; }
-  std::string path() const { return command::kBoothDirectory + file(); }
+  std::string path() const { return kBoothDirectory + file(); }
   std::string unit() const { return "booth@" + name; }
   Result<std::string> conf() const {
     auto text = read_file(path(), kLongestBoothFile);
@@ -33,38 +33,37 @@ struct Booth {
 template <int (*kBody)(const Invocation&, const Booth&)>
 int with_booth(const Invocation& invocation) {
   const Booth booth{invocation.has("name") ? invocation.value_of("name") : "booth"};
-  const Status plain = command::check_booth_file(booth.name);
+  const Status plain = check_booth_file(booth.name);
   return plain ? kBody(invocation, booth) : print_usage_error(plain.error().context);
 }
 
 /// Of its key, in Booth's folder; empty: it has none there.
 std::string key_file_of(const std::string& conf) {
-  const std::string path = command::booth_key_path(conf);
+  const std::string path = booth_key_path(conf);
   const std::string name = std::filesystem::path(path).filename();
-  const bool is_there = path == command::kBoothDirectory + name && command::check_booth_file(name);
+  const bool is_there = path == kBoothDirectory + name && check_booth_file(name);
   if (!is_there && !path.empty()) {
-    tell("Warning: the key " + path + " is not in " + command::kBoothDirectory +
-         ": it is left alone");
+    tell("Warning: the key " + path + " is not in " + kBoothDirectory + ": it is left alone");
   }
   return is_there ? name : "";
 }
 
 int write_here(const Options& files) {
   for (const auto& [name, content] : files) {
-    const auto written = do_here(*command::cluster_file("booth/" + name, content));
+    const auto written = do_here(*cluster_file("booth/" + name, content));
     if (written.exit_status != 0) {
-      return complain(fail(Errc::internal, written.complaints));
+      return print_error(fail(Errc::internal, written.complaints));
     }
   }
   return kDone;
 }
 
 int write_conf(const Booth& booth, const Result<std::string>& conf) {
-  return conf ? write_here({{booth.file(), *conf}}) : complain(conf.error());
+  return conf ? write_here({{booth.file(), *conf}}) : print_error(conf.error());
 }
 
 Result<std::string> file_of(const std::string& host, const std::string& name) {
-  const auto outcome = do_everywhere({host}, command::HostOrder{"show-booth-file", {name}}).front();
+  const auto outcome = do_everywhere({host}, HostOrder{"show-booth-file", {name}}).front();
   return outcome.error ? Result<std::string>(*outcome.error) : outcome.output;
 }
 
@@ -83,27 +82,27 @@ Result<Options> files_of(const std::string& host, const Booth& booth) {
 
 int set_up_booth(const Invocation& invocation, const Booth& booth) {
   const std::string key_file = booth.name + ".key";
-  const auto conf = command::new_booth_conf(command::kBoothDirectory + key_file, invocation.words);
-  const auto key = conf ? membership::make_authkey() : conf;
+  const auto conf = new_booth_conf(kBoothDirectory + key_file, invocation.words);
+  const auto key = conf ? corosync_conf::make_authkey() : conf;
   if (!key) {
-    return complain(key.error());
+    return print_error(key.error());
   }
   if (!invocation.force && ::access(booth.path().c_str(), F_OK) == 0) {
-    return complain(
+    return print_error(
         fail(Errc::already_exists, booth.path() + " already exists, use --force to override"));
   }
   return write_here({{booth.file(), *conf}, {key_file, key->substr(0, kBoothKeyBytes)}});
 }
 
-command::BoothSite site_of(const Invocation& invocation, const Booth& booth) {
+BoothSite site_of(const Invocation& invocation, const Booth& booth) {
   const auto snapshot = invocation.cib().load();
-  return snapshot ? command::find_booth_site(snapshot->cib, booth.path()) : command::BoothSite{};
+  return snapshot ? find_booth_site(snapshot->cib, booth.path()) : BoothSite{};
 }
 
 int destroy_booth(const Invocation& invocation, const Booth& booth) {
   const auto conf = booth.conf();
   if (!conf) {
-    return complain(conf.error());
+    return print_error(conf.error());
   }
   // Not by the exit code: Debian's generator makes each configuration "enabled-runtime".
   const auto unit_is = [&booth](const std::string& state) {
@@ -115,27 +114,27 @@ int destroy_booth(const Invocation& invocation, const Booth& booth) {
                            : unit_is("enabled")                        ? "- enabled in systemd"
                                                                        : nullptr;
   if (user != nullptr) {
-    return complain(
+    return print_error(
         fail(Errc::conflict, formatted("booth instance '{}' is used {}", booth.name, user)));
   }
   if (const std::string key = key_file_of(*conf); !key.empty()) {
-    ::unlink((command::kBoothDirectory + key).c_str());
+    ::unlink((kBoothDirectory + key).c_str());
   }
   return ::unlink(booth.path().c_str()) == 0 ? kDone
-                                             : complain(fail_errno("remove " + booth.path()));
+                                             : print_error(fail_errno("remove " + booth.path()));
 }
 
 int show_booth(const Invocation& invocation, const Booth& booth) {
   const auto conf =
       invocation.words.empty() ? booth.conf() : file_of(invocation.words[0], booth.file());
   print(conf.value_or(""));
-  return conf ? kDone : complain(conf.error());
+  return conf ? kDone : print_error(conf.error());
 }
 
 int sync_booth(const Invocation& invocation, const Booth& booth) {
   const auto files = files_of(host_name(), booth);
-  return files ? carry_out(command::send_booth_files(hosts_for(invocation), *files))
-               : complain(files.error());
+  return files ? carry_out(send_booth_files(hosts_for(invocation), *files))
+               : print_error(files.error());
 }
 
 int pull_booth(const Invocation& invocation, const Booth& booth) {
@@ -144,7 +143,7 @@ int pull_booth(const Invocation& invocation, const Booth& booth) {
   }
   tell("Fetching booth config from node '" + invocation.words[0] + "'...");
   const auto files = files_of(invocation.words[0], booth);
-  const int code = files ? write_here(*files) : complain(files.error());
+  const int code = files ? write_here(*files) : print_error(files.error());
   if (code == kDone) {
     tell("Booth config saved");
   }
@@ -153,8 +152,8 @@ int pull_booth(const Invocation& invocation, const Booth& booth) {
 
 int add_ticket(const Invocation& invocation, const Booth& booth) {
   const auto conf = booth.conf();
-  return write_conf(
-      booth, conf ? command::with_booth_ticket(*conf, invocation.words, invocation.force) : conf);
+  return write_conf(booth,
+                    conf ? with_booth_ticket(*conf, invocation.words, invocation.force) : conf);
 }
 
 int remove_ticket(const Invocation& invocation, const Booth& booth) {
@@ -162,7 +161,7 @@ int remove_ticket(const Invocation& invocation, const Booth& booth) {
     return print_usage_error("which ticket?");
   }
   const auto conf = booth.conf();
-  return write_conf(booth, conf ? command::without_booth_ticket(*conf, invocation.words[0]) : conf);
+  return write_conf(booth, conf ? without_booth_ticket(*conf, invocation.words[0]) : conf);
 }
 
 int order_ticket(const Invocation& invocation, const Booth& booth, const char* verb) {
@@ -185,10 +184,10 @@ int revoke_ticket(const Invocation& invocation, const Booth& booth) {
 
 /// Adds a member of the group to `cib` and to `change`.
 Status add_member(const Invocation& invocation, cib::Document& cib, CibChange& change,
-                  const command::CreateArguments& member) {
+                  const cib_edit::CreateArguments& member) {
   const auto name = model::AgentName::parse(member.agent);
   const auto info = name ? invocation.agents().describe(*name) : name.error();
-  const auto one = info ? command::create_resource(cib, member, *name, *info) : info.error();
+  const auto one = info ? cib_edit::create_resource(cib, member, *name, *info) : info.error();
   if (!one) {
     return one.error();
   }
@@ -199,7 +198,7 @@ Status add_member(const Invocation& invocation, cib::Document& cib, CibChange& c
 }
 
 Result<CibChange> new_site(const Invocation& invocation, const Booth& booth, cib::Document cib) {
-  if (!command::find_booth_site(cib, booth.path()).service.empty()) {
+  if (!find_booth_site(cib, booth.path()).service.empty()) {
     return fail(Errc::already_exists,
                 "booth instance '" + booth.name + "' is already created as a cluster resource");
   }
@@ -208,7 +207,7 @@ Result<CibChange> new_site(const Invocation& invocation, const Booth& booth, cib
   for (const Words& words :
        {Words{id + "-ip", "ocf:heartbeat:IPaddr2", "ip=" + invocation.words[1]},
         Words{id + "-service", "ocf:pacemaker:booth-site", "config=" + booth.path()}}) {
-    command::CreateArguments member = *command::parse_create(words);
+    cib_edit::CreateArguments member = *cib_edit::parse_create(words);
     member.group = id + "-group";
     if (const Status added = add_member(invocation, cib, change, member); !added) {
       return added.error();
@@ -223,7 +222,7 @@ int create_site(const Invocation& invocation, const Booth& booth) {
   }
   const auto snapshot = invocation.cib().load();
   const auto build = [&](const Snapshot& at) { return new_site(invocation, booth, at.cib); };
-  return snapshot ? carry_out(invocation, *snapshot, build) : complain(snapshot.error());
+  return snapshot ? carry_out(invocation, *snapshot, build) : print_error(snapshot.error());
 }
 
 /// What `resource delete` or `restart` does, to its daemon and perhaps to its address.
@@ -231,11 +230,12 @@ int for_site(const Invocation& invocation, const Booth& booth, const char* comma
              bool with_address) {
   const auto snapshot = invocation.cib().load();
   if (!snapshot) {
-    return complain(snapshot.error());
+    return print_error(snapshot.error());
   }
-  const command::BoothSite site = command::find_booth_site(snapshot->cib, booth.path());
+  const BoothSite site = find_booth_site(snapshot->cib, booth.path());
   if (site.service.empty()) {
-    return complain(fail(Errc::not_found, "booth instance '" + booth.name + "' not found in cib"));
+    return print_error(
+        fail(Errc::not_found, "booth instance '" + booth.name + "' not found in cib"));
   }
   Invocation resources = invocation;
   resources.words = {site.service};
@@ -246,9 +246,9 @@ int for_site(const Invocation& invocation, const Booth& booth, const char* comma
 }
 int delete_site(const Invocation& invocation, const Booth& booth) {
   const auto snapshot = invocation.cib().load();
-  for (const std::string& ticket : command::booth_tickets(booth.conf().value_or(""))) {
-    if (snapshot && !invocation.force && command::is_granted(snapshot->cib, ticket)) {
-      return complain(
+  for (const std::string& ticket : booth_tickets(booth.conf().value_or(""))) {
+    if (snapshot && !invocation.force && cib_edit::is_granted(snapshot->cib, ticket)) {
+      return print_error(
           fail(Errc::conflict,
                formatted("ticket '{0}' is granted here, and would stay so while another site gets "
                          "it; first: mainstay booth ticket revoke {0}, or use --force",
@@ -267,9 +267,9 @@ int booth_status(const Invocation& /*invocation*/, const Booth& booth) {
                                       std::pair("DAEMON STATUS", "status")}) {
     const auto ended = run_captured({"booth", verb, "-c", booth.name});
     if (!ended || (ended->exit_status != 0 && ended->exit_status != kNotRunning)) {
-      return complain(ended ? fail(Errc::unavailable,
-                                   formatted("booth {}: {}", verb, last_line(ended->complaints)))
-                            : ended.error());
+      return print_error(ended ? fail(Errc::unavailable,
+                                      formatted("booth {}: {}", verb, last_line(ended->complaints)))
+                               : ended.error());
     }
     print(formatted("{}:\n{}\n", heading, ended->output));
   }
@@ -280,7 +280,7 @@ int for_arbitrator(const Booth& booth, Words systemctl) {
   systemctl.insert(systemctl.begin(), "systemctl");
   systemctl.push_back(booth.unit());
   const auto conf = booth.conf();  // without it the unit does nothing, and says nothing
-  return conf ? run_program(systemctl) : complain(conf.error());
+  return conf ? run_program(systemctl) : print_error(conf.error());
 }
 int start_arbitrator(const Invocation& /*invocation*/, const Booth& booth) {
   return for_arbitrator(booth, {"start"});
@@ -320,4 +320,4 @@ std::span<const NamedBody> booth_bodies() {
   return kBodies;
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

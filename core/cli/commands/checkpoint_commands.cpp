@@ -15,15 +15,15 @@
 #include "core/cli/context/temporary_directory.h"
 #include "core/cli/nodes/backup.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 namespace {
 
-Result<std::vector<store::Generation>> checkpoints() {
-  const std::string folder = std::filesystem::path(command::kStoredCib).parent_path();
+Result<std::vector<cib_store::Generation>> checkpoints() {
+  const std::string folder = std::filesystem::path(kStoredCib).parent_path();
   if (::access(folder.c_str(), R_OK | X_OK) != 0 && errno != ENOENT) {
     return fail_errno("read " + folder);
   }
-  return store::past_generations(folder);
+  return cib_store::past_generations(folder);
 }
 
 /// A number of the list, or "live".
@@ -37,28 +37,28 @@ Result<cib::Document> checkpoint(const Invocation& invocation, const std::string
     return all.error();
   }
   const auto found = std::ranges::find_if(
-      *all, [&](const store::Generation& each) { return std::to_string(each.number) == word; });
+      *all, [&](const cib_store::Generation& each) { return std::to_string(each.number) == word; });
   auto loaded = found == all->end() ? fail(Errc::not_found, "there is no checkpoint '" + word +
                                                                 "': mainstay config checkpoint")
-                                    : store::load_generation(found->path);
+                                    : cib_store::load_generation(found->path);
   return loaded ? Result<cib::Document>(std::move(loaded->document)) : loaded.error();
 }
 
 Result<std::string> checkpoint_text(const Invocation& invocation, const std::string& word) {
   auto cib = checkpoint(invocation, word);
-  const auto shown = cib ? command::command_at({"config", "show"})
-                               .run({.cib = std::move(*cib), .now = local_now()}, {})
-                         : cib.error();
+  const auto shown =
+      cib ? command_at({"config", "show"}).run({.cib = std::move(*cib), .now = local_now()}, {})
+          : cib.error();
   return shown ? Result<std::string>(std::get<std::string>(*shown)) : shown.error();
 }
 
 int list_checkpoints(const Invocation& /*invocation*/) {
   auto all = checkpoints();
   if (!all) {
-    return complain(all.error());
+    return print_error(all.error());
   }
   std::ranges::reverse(*all);
-  for (const store::Generation& each : *all) {
+  for (const cib_store::Generation& each : *all) {
     struct stat file {};
     std::tm parts{};
     if (::stat(each.path.c_str(), &file) == 0 && ::localtime_r(&file.st_mtime, &parts) != nullptr) {
@@ -76,7 +76,7 @@ int view_checkpoint(const Invocation& invocation) {
   }
   const auto text = checkpoint_text(invocation, invocation.words[0]);
   print(text.value_or(""));
-  return text ? kDone : complain(text.error());
+  return text ? kDone : print_error(text.error());
 }
 
 int compare_checkpoints(const Invocation& invocation) {
@@ -94,13 +94,13 @@ int compare_checkpoints(const Invocation& invocation) {
                           : checkpoint_text(invocation, word);
     diff.push_back(formatted("{}/{}", folder.path(), names.size()));
     if (const Status written = text ? write_file(diff.back(), *text) : text.error(); !written) {
-      return complain(written.error());
+      return print_error(written.error());
     }
     names.push_back(word == "live" ? "live configuration" : "checkpoint " + word);
   }
   const auto ended = run_captured(diff);
   if (!ended || ended->exit_status > 1) {
-    return complain(ended ? fail(Errc::internal, last_line(ended->complaints)) : ended.error());
+    return print_error(ended ? fail(Errc::internal, last_line(ended->complaints)) : ended.error());
   }
   print(formatted("Differences between {} (-) and {} (+):\n{}", names[0], names[1], ended->output));
   return kDone;
@@ -113,11 +113,11 @@ int restore_checkpoint(const Invocation& invocation) {
   auto past = checkpoint(invocation, invocation.words[0]);
   const auto now = past ? invocation.cib().load() : past.error();
   if (!now) {
-    return complain(now.error());
+    return print_error(now.error());
   }
   past->set_version(now->cib.version());
   const Status replaced = invocation.cib().overwrite(*past);
-  return replaced ? await_outcome(invocation) : complain(replaced.error());
+  return replaced ? await_outcome(invocation) : print_error(replaced.error());
 }
 
 }  // namespace
@@ -131,4 +131,4 @@ std::span<const NamedBody> checkpoint_bodies() {
   return kBodies;
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

@@ -19,7 +19,7 @@
 #include "core/cli/context/temporary_directory.h"
 #include "core/report/config/verify.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 namespace {
 
 struct FileAndScope {
@@ -69,7 +69,7 @@ Result<cib::Document> read_saved(const std::string& file, const std::string& sco
              begins(scope) != std::string::npos) {
     *text = "<cib><configuration>" + text->substr(begins(scope)) + "</configuration></cib>";
   }
-  return command::parse_replacement(*text, file, scope);
+  return cib_edit::parse_replacement(*text, file, scope);
 }
 
 /// What others have changed since `original` was saved stays.
@@ -91,9 +91,9 @@ Status push_difference(const CibAccess& access, cib::Document changed, const std
 }
 
 Status push_section(const CibAccess& access, const cib::Document& saved, const std::string& scope) {
-  const std::string xml = command::xml_text(command::section(saved, scope.c_str()));
+  const std::string xml = cib_edit::xml_text(cib_edit::section(saved, scope.c_str()));
   const auto pushed = access.change([&](const Snapshot& at) {
-    const bool is_there = command::section(at.cib, scope.c_str());
+    const bool is_there = cib_edit::section(at.cib, scope.c_str());
     CibChange change;
     change.edits = {{.kind = is_there ? cib::Edit::Kind::replace : cib::Edit::Kind::create,
                      .path = "/cib/configuration" + (is_there ? "/" + scope : ""),
@@ -136,7 +136,7 @@ Status push_whole(const Invocation& invocation, cib::Document saved, const std::
 int push_file(const Invocation& invocation, const FileAndScope& asked) {
   auto saved = read_saved(asked.files[0], asked.scope);
   if (!saved) {
-    return complain(saved.error());
+    return print_error(saved.error());
   }
   const bool is_whole = asked.scope.empty() || asked.scope == "configuration";
   const Status pushed =
@@ -146,7 +146,7 @@ int push_file(const Invocation& invocation, const FileAndScope& asked) {
                               invocation.force || !asked.scope.empty())
                  : push_section(invocation.cib(), *saved, asked.scope);
   if (!pushed) {
-    return complain(pushed.error());
+    return print_error(pushed.error());
   }
   tell("CIB updated");
   return await_outcome(invocation);
@@ -155,7 +155,7 @@ int push_file(const Invocation& invocation, const FileAndScope& asked) {
 int push(const Invocation& invocation) {
   const auto asked = read_scope(invocation);
   if (!asked || asked->files.size() != 1) {
-    return asked ? print_usage_error("push wants one file") : complain(asked.error());
+    return asked ? print_usage_error("push wants one file") : print_error(asked.error());
   }
   return push_file(invocation, *asked);
 }
@@ -163,17 +163,17 @@ int push(const Invocation& invocation) {
 int save(const Invocation& invocation) {
   const auto asked = read_scope(invocation);
   if (!asked || asked->files.size() > 1) {
-    return asked ? print_usage_error("cib wants at most one file") : complain(asked.error());
+    return asked ? print_usage_error("cib wants at most one file") : print_error(asked.error());
   }
   const auto snapshot = invocation.cib().load();
   if (!snapshot) {
-    return complain(snapshot.error());
+    return print_error(snapshot.error());
   }
   const pugi::xml_node part = asked->scope == "configuration"
                                   ? snapshot->cib.root().child("configuration")
-                                  : command::section(snapshot->cib, asked->scope.c_str());
+                                  : cib_edit::section(snapshot->cib, asked->scope.c_str());
   if (!asked->scope.empty() && !part) {
-    return complain(fail(Errc::not_found, "the configuration has no " + asked->scope));
+    return print_error(fail(Errc::not_found, "the configuration has no " + asked->scope));
   }
   std::string text = asked->scope.empty() ? snapshot->cib.text() : "";
   if (!asked->scope.empty()) {
@@ -184,7 +184,7 @@ int save(const Invocation& invocation) {
     return kDone;
   }
   const Status written = write_file(asked->files[0], text);
-  return written ? kDone : complain(written.error());
+  return written ? kDone : print_error(written.error());
 }
 
 /// What an editor leaves is pushed; what cannot be is kept in this file.
@@ -201,7 +201,7 @@ int edit(const Invocation& invocation) {
   const auto edited = run_attached({"sh", "-c", "exec ${EDITOR:-vi} \"$1\"", "sh", path});
   const auto after = read_cib_text(path);
   if (!before || !edited || !after) {
-    return complain(!edited ? edited.error() : before ? after.error() : before.error());
+    return print_error(!edited ? edited.error() : before ? after.error() : before.error());
   }
   if (*edited != 0 || *before == *after) {
     tell(*edited == 0 ? "CIB not updated, no changes detected" : "Error: the editor has failed");
@@ -213,7 +213,7 @@ int edit(const Invocation& invocation) {
   if (!asked.scope.empty()) {
     asked.original = folder.path() + "/original.xml";
     if (const Status written = write_file(asked.original, *before, 0600); !written) {
-      return complain(written.error());
+      return print_error(written.error());
     }
   }
   const int pushed = push_file(file, asked);
@@ -238,14 +238,14 @@ int verify(const Invocation& invocation) {
   if (!snapshot) {
     const bool malformed = snapshot.error().code == make_error_code(Errc::invalid_input) ||
                            snapshot.error().code == make_error_code(Errc::limit_exceeded);
-    complain(snapshot.error());
+    print_error(snapshot.error());
     return malformed ? kConfigInvalid : kFailed;
   }
-  command::Verdict verdict = command::verify_cib(
+  report::Verdict verdict = report::verify_cib(
       snapshot->cib, invocation.words.empty() ? "cib" : invocation.words[0], local_now(),
       snapshot->cluster ? snapshot->cluster->view.members : std::vector<model::Member>());
   for (const std::string& complaint : device_complaints(invocation, snapshot->cib)) {
-    command::add_fencing_fault(verdict, complaint);
+    report::add_fencing_fault(verdict, complaint);
   }
   for (const std::string& line : verdict.lines) {
     tell(line);
@@ -270,4 +270,4 @@ std::span<const NamedBody> cib_bodies() {
   return kBodies;
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

@@ -9,58 +9,60 @@
 #include "core/cli/commands/groups.h"
 #include "core/report/status/mon_view.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 namespace {
 
-Result<Answer> upgrade_cib(const Snapshot& at, const Asked& /*asked*/) {
-  auto change = crm::change_for(at.cib, {.kind = crm::CibTask::Kind::upgrade});
+Result<CommandResult> upgrade_cib(const Snapshot& at, const CommandArgs& /*asked*/) {
+  auto change = cib_edit::change_for(at.cib, {.kind = cib_edit::CibTask::Kind::upgrade});
   if (change) {
     change->messages.emplace_back("Cluster CIB has been upgraded to latest version");
   }
   return answer(std::move(change));
 }
 
-constexpr Switch kVia = {"--via",
-                         "Reach other hosts by their gate or over ssh: gate, ssh; by the gate "
-                         "where its key is known, unless given"};
-constexpr Switch kOtherConf = {"--corosync_conf", "Work on this file instead of the hosts' own"};
-constexpr auto kSetupSwitches = std::to_array<Switch>({
+constexpr OptionSpec kVia = {"--via",
+                             "Reach other hosts by their gate or over ssh: gate, ssh; by the gate "
+                             "where its key is known, unless given"};
+constexpr OptionSpec kOtherConf = {"--corosync_conf",
+                                   "Work on this file instead of the hosts' own"};
+constexpr auto kSetupSwitches = std::to_array<OptionSpec>({
     {"--name", "The cluster's name, if it is not the first word"},
     {"--profile", "How fast a lost node is detected: default, fast"},
-    {"--local", "Write the files of this host only", Switch::Kind::flag},
-    {"--start", "Start the cluster afterwards", Switch::Kind::flag},
-    {"--enable", "Start the cluster at boot", Switch::Kind::flag},
-    {"--no-keys-sync", "Send no key: the hosts have been given one", Switch::Kind::flag},
-    {"--no-cluster-uuid", "Give the cluster no id", Switch::Kind::flag},
-    {"--overwrite", "Replace the file of --corosync_conf", Switch::Kind::flag},
+    {"--local", "Write the files of this host only", OptionSpec::Kind::flag},
+    {"--start", "Start the cluster afterwards", OptionSpec::Kind::flag},
+    {"--enable", "Start the cluster at boot", OptionSpec::Kind::flag},
+    {"--no-keys-sync", "Send no key: the hosts have been given one", OptionSpec::Kind::flag},
+    {"--no-cluster-uuid", "Give the cluster no id", OptionSpec::Kind::flag},
+    {"--overwrite", "Replace the file of --corosync_conf", OptionSpec::Kind::flag},
     kOtherConf,
     kVia,
 });
-constexpr auto kAddSwitches = std::to_array<Switch>({
-    {"--start", "Start the cluster there afterwards", Switch::Kind::flag},
-    {"--enable", "Start the cluster there at boot", Switch::Kind::flag},
+constexpr auto kAddSwitches = std::to_array<OptionSpec>({
+    {"--start", "Start the cluster there afterwards", OptionSpec::Kind::flag},
+    {"--enable", "Start the cluster there at boot", OptionSpec::Kind::flag},
     kNoWatchdogValidation,
     kSkipOffline,
 });
-constexpr Switch kYes = {"--yes", "Do not ask for confirmation on a terminal", Switch::Kind::flag};
+constexpr OptionSpec kYes = {"--yes", "Do not ask for confirmation on a terminal",
+                             OptionSpec::Kind::flag};
 constexpr std::array kRemoveSwitches = {kSkipOffline, kYes};
 constexpr std::array kChangeConfSwitches = {kOtherConf, kSkipOffline};
 constexpr std::array kShowConfSwitches = {kOutputFormat, kOtherConf};
 constexpr std::array kOfOtherConf = {kOtherConf};
 
-Result<Answer> add_guest(const Snapshot& at, const Asked& asked) {
-  return answer(add_guest_node(at.cib, asked.words));
+Result<CommandResult> add_guest(const Snapshot& at, const CommandArgs& asked) {
+  return answer(cib_edit::add_guest_node(at.cib, asked.words));
 }
-Result<Answer> remove_guest(const Snapshot& at, const Asked& asked) {
+Result<CommandResult> remove_guest(const Snapshot& at, const CommandArgs& asked) {
   return asked.words.size() == 1
-             ? answer(remove_guest_node(at.cib, asked.words[0]))
+             ? answer(cib_edit::remove_guest_node(at.cib, asked.words[0]))
              : usage_error("wants the name, address or resource of a guest node");
 }
-Result<Answer> remove_remote(const Snapshot& at, const Asked& asked) {
-  return asked.words.size() == 1 ? answer(remove_remote_node(at.cib, asked.words[0]))
+Result<CommandResult> remove_remote(const Snapshot& at, const CommandArgs& asked) {
+  return asked.words.size() == 1 ? answer(cib_edit::remove_remote_node(at.cib, asked.words[0]))
                                  : usage_error("wants the name or address of a remote node");
 }
-Result<Answer> clear_node(const Snapshot& at, const Asked& asked) {
+Result<CommandResult> clear_node(const Snapshot& at, const CommandArgs& asked) {
   if (asked.words.size() != 1) {
     return usage_error("cluster node clear wants the name of a node");
   }
@@ -71,8 +73,8 @@ Result<Answer> clear_node(const Snapshot& at, const Asked& asked) {
                                     "' seems to be still in the cluster; this command is for "
                                     "nodes that have been removed: mainstay cluster node remove");
   }
-  const Status safe = asked.force ? Done{} : check_node_removal(at.cib, name, at.now);
-  return safe ? Result<Answer>(forget_node(at.cib, name)) : safe.error();
+  const Status safe = asked.force ? Done{} : cib_edit::check_node_removal(at.cib, name, at.now);
+  return safe ? Result<CommandResult>(cib_edit::forget_node(at.cib, name)) : safe.error();
 }
 
 constexpr auto kClusterNodeCommands = std::to_array<Command>({
@@ -94,27 +96,27 @@ constexpr auto kClusterNodeCommands = std::to_array<Command>({
     {"remove-guest,delete-guest", "Make it a plain resource again", "NODE|ADDRESS|RESOURCE",
      remove_guest, kOfReached, true},
 });
-constexpr auto kAllHosts =
-    std::to_array<Switch>({{"--all", "All nodes of the cluster", Switch::Kind::flag}, kVia});
-constexpr auto kStopSwitches = std::to_array<Switch>({kAllHosts[0], kVia, kYes});
-constexpr auto kAuthSwitches = std::to_array<Switch>({
+constexpr auto kAllHosts = std::to_array<OptionSpec>(
+    {{"--all", "All nodes of the cluster", OptionSpec::Kind::flag}, kVia});
+constexpr auto kStopSwitches = std::to_array<OptionSpec>({kAllHosts[0], kVia, kYes});
+constexpr auto kAuthSwitches = std::to_array<OptionSpec>({
     {"-u", "User of those hosts: hacluster, unless it is root"},
     {"-p", "The password; without it you are asked for it"},
     {"--password-file", "The first line is the password; \"-\": of stdin"},
     {"--code", "What 'mainstay host invite' has printed on that host, instead of a password"},
     {"--replace", "Accept another key than the known one: they were installed anew",
-     Switch::Kind::flag},
+     OptionSpec::Kind::flag},
 });
 
-constexpr auto kConfigOnly = std::to_array<Switch>(
-    {{"--config", "The configuration alone, whatever its version", Switch::Kind::flag}});
+constexpr auto kConfigOnly = std::to_array<OptionSpec>(
+    {{"--config", "The configuration alone, whatever its version", OptionSpec::Kind::flag}});
 constexpr auto kVerifyAll =
-    std::to_array<Switch>({{"--full", "All is told anyhow", Switch::Kind::flag}});
+    std::to_array<OptionSpec>({{"--full", "All is told anyhow", OptionSpec::Kind::flag}});
 
-constexpr auto kReportSwitches = std::to_array<Switch>({
+constexpr auto kReportSwitches = std::to_array<OptionSpec>({
     {"--from", R"(Logs from this moment on: "2026-01-31 14:05"; the last day unless given)"},
     {"--to", "Logs until this moment"},
-    {"--overwrite", "Replace the archive", Switch::Kind::flag},
+    {"--overwrite", "Replace the archive", OptionSpec::Kind::flag},
 });
 
 constexpr auto kClusterConfigCommands = std::to_array<Command>({
@@ -206,17 +208,17 @@ constexpr auto kHostCommands = std::to_array<Command>({
      .unlisted = true},
 });
 
-constexpr auto kStatusSwitches = std::to_array<Switch>({
-    {"--full", "Fail counts and actions in progress, too", Switch::Kind::flag},
-    {"--json", "Everything, as JSON", Switch::Kind::flag},
+constexpr auto kStatusSwitches = std::to_array<OptionSpec>({
+    {"--full", "Fail counts and actions in progress, too", OptionSpec::Kind::flag},
+    {"--json", "Everything, as JSON", OptionSpec::Kind::flag},
     kRunningOnly[0],
 });
 
-Result<Answer> status_as_xml(const Snapshot& at, const Asked& /*asked*/) {
-  const auto view = make_status_view(at.cib, cluster_of(at), at.now);
-  return view ? Result<Answer>(
-                    crm::mon_xml(*view, {.sections = crm::Sections::usual(true), .inactive = true},
-                                 "crm_mon --one-shot --inactive --output-as xml"))
+Result<CommandResult> status_as_xml(const Snapshot& at, const CommandArgs& /*asked*/) {
+  const auto view = report::make_status_view(at.cib, cib_edit::cluster_of(at), at.now);
+  return view ? Result<CommandResult>(report::mon_xml(
+                    *view, {.sections = report::Sections::usual(true), .inactive = true},
+                    "crm_mon --one-shot --inactive --output-as xml"))
               : view.error();
 }
 
@@ -265,7 +267,7 @@ constexpr auto kPcsdCommands = std::to_array<Command>({
     {"sync-certificates", "Give it to all nodes"},
 });
 
-Result<Answer> no_local_login(const Snapshot& /*nothing*/, const Asked& /*asked*/) {
+Result<CommandResult> no_local_login(const Snapshot& /*nothing*/, const CommandArgs& /*asked*/) {
   return fail(Errc::unsupported,
               "there is nothing to log in to: members of haclient may use the cluster as they are, "
               "and hosts are started and stopped by root");
@@ -311,4 +313,4 @@ Command quorum_command() {
   return {.names = "quorum", .text = "Show quorum", .commands = kQuorumCommands};
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

@@ -8,7 +8,7 @@
 #include "core/cli/nodes/cluster_hosts.h"
 #include "core/cli/nodes/confirmation.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 namespace {
 
 /// Every node of the cluster. Without a nodelist corosync finds its hosts by multicast, and only a
@@ -22,10 +22,10 @@ Result<Words> all_hosts(const Invocation& invocation) {
     return names_of(*conf);
   }
   const auto snapshot = CibAccess(invocation.socket, "").load();
-  Words members = snapshot ? command::node_names(snapshot->cib) : Words();
+  Words members = snapshot ? cib_edit::node_names(snapshot->cib) : Words();
   if (members.empty()) {
     return fail(Errc::not_found,
-                std::string("No nodes found in ") + membership::kCorosyncConfPath +
+                std::string("No nodes found in ") + corosync_conf::kCorosyncConfPath +
                     ", and mainstayd does not run here, which could ask the cluster; name the "
                     "nodes instead of --all, or add a nodelist");
   }
@@ -48,12 +48,12 @@ bool is_here_alone(const Words& nodes) {
 }
 
 /// `make` says what is to be done on them, unless `may_proceed` declines.
-int on_hosts(const Invocation& invocation, command::Procedure (*make)(const Words&),
+int on_hosts(const Invocation& invocation, Procedure (*make)(const Words&),
              bool (*may_proceed)(const Invocation&, const Words&) = nullptr) {
   const auto nodes = hosts_of(invocation);
   const auto way = way_of(invocation);
   if (!nodes || !way) {
-    return complain(nodes ? way.error() : nodes.error());
+    return print_error(nodes ? way.error() : nodes.error());
   }
   if (may_proceed != nullptr && !may_proceed(invocation, *nodes)) {
     return kFailed;
@@ -63,28 +63,28 @@ int on_hosts(const Invocation& invocation, command::Procedure (*make)(const Word
 
 int start(const Invocation& invocation) {
   const auto nodes = hosts_of(invocation);
-  if (nodes && is_here_alone(*nodes) && ::access(membership::kCorosyncConfPath, F_OK) != 0) {
-    return carry_out(command::start_alone(nodes->front()));
+  if (nodes && is_here_alone(*nodes) && ::access(corosync_conf::kCorosyncConfPath, F_OK) != 0) {
+    return carry_out(start_alone(nodes->front()));
   }
   if (const auto limit = nodes ? patience(invocation) : std::nullopt) {
     const auto way = way_of(invocation);
-    command::Procedure steps = command::start_cluster(*nodes);
-    steps.push_back(command::await_start(*nodes, *limit));
-    return way ? carry_out(steps, *way) : complain(way.error());
+    Procedure steps = start_cluster(*nodes);
+    steps.push_back(await_start(*nodes, *limit));
+    return way ? carry_out(steps, *way) : print_error(way.error());
   }
-  return on_hosts(invocation, command::start_cluster);
+  return on_hosts(invocation, start_cluster);
 }
 
 int stop(const Invocation& invocation) {
-  return on_hosts(invocation, command::stop_cluster, confirm_quorum_loss);
+  return on_hosts(invocation, stop_cluster, confirm_quorum_loss);
 }
 
 int enable(const Invocation& invocation) {
-  return on_hosts(invocation, command::enable_cluster);
+  return on_hosts(invocation, enable_cluster);
 }
 
 int disable(const Invocation& invocation) {
-  return on_hosts(invocation, command::disable_cluster);
+  return on_hosts(invocation, disable_cluster);
 }
 
 bool confirm_destruction(const Invocation& invocation, const Words& nodes) {
@@ -93,7 +93,7 @@ bool confirm_destruction(const Invocation& invocation, const Words& nodes) {
 }
 
 int destroy(const Invocation& invocation) {
-  return on_hosts(invocation, command::destroy_cluster, confirm_destruction);
+  return on_hosts(invocation, destroy_cluster, confirm_destruction);
 }
 
 int kill_daemons(const Invocation& /*invocation*/) {
@@ -103,7 +103,7 @@ int kill_daemons(const Invocation& /*invocation*/) {
     argv.insert(argv.end(), verb.begin(), verb.end());
     argv.insert(argv.end(), units.begin(), units.end());
     if (const auto ended = run_attached(argv); !ended) {
-      return complain(ended.error());
+      return print_error(ended.error());
     }
   }
   return kDone;
@@ -121,4 +121,4 @@ std::span<const NamedBody> cluster_bodies() {
   return kBodies;
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

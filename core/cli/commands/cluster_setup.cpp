@@ -23,28 +23,27 @@
 #include "core/corosync_conf/corosync_options.h"
 #include "core/corosync_conf/packaged_conf.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 namespace {
 
-using command::HostFile;
-using membership::ConfNode;
-using membership::ConfSection;
-using membership::CorosyncConf;
+using corosync_conf::ConfNode;
+using corosync_conf::ConfSection;
+using corosync_conf::CorosyncConf;
 
 constexpr std::size_t kLongestKey = 4096;  // bytes; corosync's own have 128 or 256
 
 HostFile key_file(std::string key) {
-  return {"corosync authkey", membership::kAuthkeyPath, 0400, std::move(key)};
+  return {"corosync authkey", corosync_conf::kAuthkeyPath, 0400, std::move(key)};
 }
 
 Status resolve(CorosyncConf& conf, bool force) {
   const std::vector<ConfNode> given = conf.nodes;
-  const auto known = remote::read_known_hosts(remote::kKnownHostsPath).value_or({});
+  const auto known = api::read_known_hosts(api::kKnownHostsPath).value_or({});
   for (ConfNode& node : conf.nodes) {
-    const auto gate = remote::parse_endpoint(remote::address_of(known, node.name));
+    const auto gate = api::parse_endpoint(api::address_of(known, node.name));
     node.address = node.address.empty() && gate ? gate->host : node.address;
   }
-  if (Status found = membership::find_addresses(conf, force); !found) {
+  if (Status found = corosync_conf::find_addresses(conf, force); !found) {
     return found;
   }
   for (std::size_t i = 0; i < given.size(); ++i) {
@@ -110,7 +109,7 @@ Status put_link(ConfSection& conf, int next, const Words& words) {
 
 /// What stands behind the nodes: further links, "transport knet … link … totem …".
 Status put_requested_options(ConfSection& conf, const std::vector<Words>& more_links,
-                             const std::vector<membership::KeywordWords>& parts) {
+                             const std::vector<corosync_conf::KeywordWords>& parts) {
   for (const Words& link : more_links) {
     if (Status added = add_link(conf, link); !added) {
       return added;
@@ -138,7 +137,7 @@ Result<CorosyncConf> requested_cluster(const Invocation& invocation, Words words
   if (conf.cluster_name.empty() || words.empty()) {
     return fail(Errc::invalid_input, "cluster setup wants a cluster name and at least one node");
   }
-  auto nodes = membership::parse_node_arguments(words);
+  auto nodes = corosync_conf::parse_node_arguments(words);
   if (!nodes) {
     return nodes.error();
   }
@@ -155,13 +154,13 @@ bool is_of_a_cluster(const std::string& corosync_conf) {
   if (corosync_conf.find_first_not_of(" \t\r\n") == std::string::npos) {
     return false;
   }
-  const Result<CorosyncConf> conf = membership::parse_corosync_conf(corosync_conf);
-  return !conf || !membership::is_packaged_example(*conf);
+  const Result<CorosyncConf> conf = corosync_conf::parse_corosync_conf(corosync_conf);
+  return !conf || !corosync_conf::is_packaged_example(*conf);
 }
 
 /// Names of hosts that are in a cluster, or the hosts' errors told.
 std::optional<Words> busy_hosts(const Words& nodes, Way way) {
-  const auto outcomes = do_everywhere(nodes, command::HostOrder{"show-conf"}, {}, way);
+  const auto outcomes = do_everywhere(nodes, HostOrder{"show-conf"}, {}, way);
   if (!all_well(outcomes, "unable to communicate")) {
     return std::nullopt;
   }
@@ -197,21 +196,21 @@ bool are_free(const Words& nodes, bool force, Way way) {
 
 /// Nothing where the gate of one is not known: then they are reached over ssh.
 std::optional<HostFile> known_hosts_file(const Words& nodes) {
-  const auto known = remote::read_known_hosts(remote::kKnownHostsPath);
-  remote::KnownHosts members;
+  const auto known = api::read_known_hosts(api::kKnownHostsPath);
+  api::KnownHosts members;
   for (const std::string& node : nodes) {
-    const Words keys = known ? remote::keys_of(*known, node) : Words{};
+    const Words keys = known ? api::keys_of(*known, node) : Words{};
     if (keys.empty()) {
       return std::nullopt;
     }
     for (const std::string& key : keys) {
-      members.push_back({node, key, remote::address_of(*known, node)});
+      members.push_back({node, key, api::address_of(*known, node)});
     }
   }
-  return HostFile{"known hosts", remote::kKnownHostsPath, 0600, remote::known_hosts_text(members)};
+  return HostFile{"known hosts", api::kKnownHostsPath, 0600, api::known_hosts_text(members)};
 }
 
-command::Afterwards afterwards(const Invocation& invocation) {
+Afterwards afterwards(const Invocation& invocation) {
   return {.start = invocation.has("start"),
           .enable = invocation.has("enable"),
           .wait = patience(invocation)};
@@ -223,30 +222,30 @@ int write_conf_alone(const Invocation& invocation, const ConfSection& conf) {
       !invocation.has("overwrite") && ::access(path.c_str(), F_OK) == 0
           ? fail(Errc::already_exists, path + " already exists, use --overwrite to replace it")
           : write_file(path, conf.text());
-  return written ? kDone : complain(written.error());
+  return written ? kDone : print_error(written.error());
 }
 
 int setup(const Invocation& invocation) {
   if (patience(invocation) && !invocation.has("start")) {
     return print_usage_error("Cannot specify '--wait' without specifying '--start'");
   }
-  const auto parts = membership::by_keyword(
+  const auto parts = corosync_conf::by_keyword(
       invocation.words, {"transport", "link", "compression", "crypto", "totem", "quorum"});
   Words nodes_typed = parts.front().words;
   const std::vector<Words> more_links = take_more_links(nodes_typed);
   const auto conf = requested_cluster(invocation, std::move(nodes_typed));
   if (!conf) {
-    return complain(conf.error());
+    return print_error(conf.error());
   }
-  const auto text = membership::render_corosync_conf(*conf);
+  const auto text = corosync_conf::render_corosync_conf(*conf);
   auto sections = text ? ConfSection::parse(*text) : text.error();
   Status put = sections ? Status(Done{}) : sections.error();
   if (put && invocation.has("profile")) {
-    put = membership::put_profile(*sections, invocation.value_of("profile"));
+    put = corosync_conf::put_profile(*sections, invocation.value_of("profile"));
   }
   put = put ? put_requested_options(*sections, more_links, parts) : put;
   if (!put) {
-    return complain(put.error());
+    return print_error(put.error());
   }
   if (!invocation.has("no-cluster-uuid")) {
     sections->section("totem").set("cluster_uuid", new_cluster_uuid().value_or(""));
@@ -254,13 +253,13 @@ int setup(const Invocation& invocation) {
   if (invocation.has("corosync_conf")) {
     return write_conf_alone(invocation, *sections);
   }
-  auto key = membership::make_authkey();
+  auto key = corosync_conf::make_authkey();
   if (!key) {
-    return complain(key.error());
+    return print_error(key.error());
   }
   const auto way = way_of(invocation);
   if (!way) {
-    return complain(way.error());
+    return print_error(way.error());
   }
   const Words nodes = invocation.has("local") ? Words{host_name()} : names_of(*conf);
   if (!are_free(nodes, invocation.force, *way)) {
@@ -273,7 +272,7 @@ int setup(const Invocation& invocation) {
   if (const auto known = known_hosts_file(names_of(*conf))) {
     files.push_back(*known);
   }
-  return carry_out(command::set_up_cluster(nodes, files, afterwards(invocation)), *way);
+  return carry_out(set_up_cluster(nodes, files, afterwards(invocation)), *way);
 }
 
 /// The addresses given for the node, or the one that its name has, of the kind that the others use.
@@ -298,12 +297,12 @@ Result<Words> addresses_of(const ConfNode& node, const Words& given, CorosyncCon
 }
 
 /// Where there is a quorum device, the new host needs what the others have for it.
-Status add_device_files(std::vector<HostFile>& files, command::Afterwards& then,
+Status add_device_files(std::vector<HostFile>& files, Afterwards& then,
                         const ConfSection& corosync_conf) {
   if (quorum_device(corosync_conf).model.empty()) {
     return Done{};
   }
-  const auto shown = run_captured({"sh", "-c", command::show_device_files()});
+  const auto shown = run_captured({"sh", "-c", show_device_files()});
   const std::size_t line = shown ? shown->output.find('\n') : std::string::npos;
   if (!shown || shown->exit_status != 0 || line == std::string::npos) {
     return fail(Errc::not_found,
@@ -312,15 +311,15 @@ Status add_device_files(std::vector<HostFile>& files, command::Afterwards& then,
   }
   std::string key = shown->output.substr(line + 1);
   std::erase(key, '\n');
-  for (const HostFile& file : command::device_files(shown->output.substr(0, line), key)) {
+  for (const HostFile& file : device_files(shown->output.substr(0, line), key)) {
     files.push_back(file);
   }
-  then.first = command::HostOrder{"qdevice-use-files"};
+  then.first = HostOrder{"qdevice-use-files"};
   return Done{};
 }
 
 /// Takes "device=" and "watchdog=" out of the words: where this host has sbd, the new one needs it.
-Result<command::Procedure> take_sbd_steps(const std::string& host, Words& words) {
+Result<Procedure> take_sbd_steps(const std::string& host, Words& words) {
   const auto own = std::stable_partition(words.begin(), words.end(), [](const std::string& word) {
     return !word.starts_with("device=") && !word.starts_with("watchdog=");
   });
@@ -328,18 +327,18 @@ Result<command::Procedure> take_sbd_steps(const std::string& host, Words& words)
   words.erase(own, words.end());
   const auto enabled = run_captured({"systemctl", "is-enabled", "--quiet", "sbd"});
   if (!enabled || enabled->exit_status != 0) {
-    return of_sbd.empty() ? Result<command::Procedure>(command::Procedure{})
+    return of_sbd.empty() ? Result<Procedure>(Procedure{})
                           : fail(Errc::invalid_input,
                                  "this cluster does not use sbd, so a host has no device for it");
   }
-  return command::join_sbd(host, do_here(command::sbd_settings()).output, of_sbd);
+  return join_sbd(host, do_here(sbd_settings()).output, of_sbd);
 }
 
 /// The first node reloads corosync.conf for all and edits the CIB. On a stopped node both steps
 /// do nothing, so the nodes that run the cluster come first.
 Words running_first(Words nodes) {
   Words stopped;
-  for (const auto& outcome : do_everywhere(nodes, command::HostOrder{"check-stopped"})) {
+  for (const auto& outcome : do_everywhere(nodes, HostOrder{"check-stopped"})) {
     if (!outcome.error) {
       stopped.push_back(outcome.host);
     }
@@ -357,7 +356,7 @@ Status check_removal(const Invocation& invocation, const Words& nodes) {
     return Done{};
   }
   for (const std::string& node : nodes) {
-    if (Status safe = command::check_node_removal(snapshot->cib, node, snapshot->now); !safe) {
+    if (Status safe = cib_edit::check_node_removal(snapshot->cib, node, snapshot->now); !safe) {
       return safe;
     }
   }
@@ -368,7 +367,7 @@ int add_node(const Invocation& invocation) {
   auto changed = corosync_sections_here();
   const auto conf = configured_cluster();
   if (!changed || !conf) {
-    return complain(changed ? conf.error() : changed.error());
+    return print_error(changed ? conf.error() : changed.error());
   }
   const std::string name = invocation.words.empty() ? "" : invocation.words.front();
   if (name.empty()) {
@@ -379,22 +378,22 @@ int add_node(const Invocation& invocation) {
   const auto addresses =
       sbd ? addresses_of({.id = 0, .name = name, .address = {}}, given, *conf) : sbd.error();
   if (!addresses) {
-    return complain(addresses.error());
+    return print_error(addresses.error());
   }
-  if (const Status added = membership::add_node(*changed, name, *addresses); !added) {
-    return complain(added.error());
+  if (const Status added = corosync_conf::add_node(*changed, name, *addresses); !added) {
+    return print_error(added.error());
   }
-  auto key = read_file(membership::kAuthkeyPath, kLongestKey);
+  auto key = read_file(corosync_conf::kAuthkeyPath, kLongestKey);
   if (!key) {
-    return complain(key.error());
+    return print_error(key.error());
   }
   if (!are_free({name}, invocation.force, Way::automatic)) {
     return kFailed;
   }
   std::vector<HostFile> files = {key_file(std::move(*key))};
-  command::Afterwards then = afterwards(invocation);
+  Afterwards then = afterwards(invocation);
   if (const Status has_device = add_device_files(files, then, *changed); !has_device) {
-    return complain(has_device.error());
+    return print_error(has_device.error());
   }
   then.before_start = *sbd;
   const Words others = running_first(those_reached(invocation, names_of(*conf)));
@@ -404,8 +403,7 @@ int add_node(const Invocation& invocation) {
   if (known) {
     files.push_back(*known);
   }
-  command::Procedure procedure =
-      command::add_node(name, others, files, corosync_conf_file(*changed), then);
+  Procedure procedure = cli::add_node(name, others, files, corosync_conf_file(*changed), then);
   if (known) {
     procedure.insert(procedure.begin(), {.announced = {},
                                          .hosts = others,
@@ -418,25 +416,25 @@ int add_node(const Invocation& invocation) {
 int remove_nodes(const Invocation& invocation) {
   auto changed = corosync_sections_here();
   if (!changed) {
-    return complain(changed.error());
+    return print_error(changed.error());
   }
   const Words& nodes = invocation.words;
   if (nodes.empty()) {
     return print_usage_error("cluster node remove wants the names of nodes");
   }
   if (std::any_of(nodes.begin(), nodes.end(), is_this_host)) {
-    return complain(fail(Errc::unsupported,
-                         "this host cannot remove itself; type the command on one that stays"));
+    return print_error(fail(Errc::unsupported,
+                            "this host cannot remove itself; type the command on one that stays"));
   }
-  if (const Status removed = membership::remove_nodes(*changed, nodes); !removed) {
-    return complain(removed.error());
+  if (const Status removed = corosync_conf::remove_nodes(*changed, nodes); !removed) {
+    return print_error(removed.error());
   }
-  const auto rest = membership::parse_corosync_conf(changed->text());
+  const auto rest = corosync_conf::parse_corosync_conf(changed->text());
   if (!rest) {
-    return complain(rest.error());
+    return print_error(rest.error());
   }
   if (const Status safe = check_removal(invocation, nodes); !safe) {
-    return complain(safe.error());
+    return print_error(safe.error());
   }
   if (!confirm_quorum_loss(invocation, nodes)) {
     return kFailed;
@@ -444,7 +442,7 @@ int remove_nodes(const Invocation& invocation) {
   const Words others = running_first(those_reached(invocation, names_of(*rest)));
   const bool may_be_away = invocation.force || invocation.has("skip-offline");
   const int code =
-      carry_out(command::remove_nodes(nodes, others, corosync_conf_file(*changed), may_be_away));
+      carry_out(cli::remove_nodes(nodes, others, corosync_conf_file(*changed), may_be_away));
   if (code == kDone && may_be_away) {
     warn_of_corosync_key("a host that was not reached");
   }
@@ -457,13 +455,13 @@ int change_key(const Invocation& invocation) {
   if (words.empty() || words.front() != "corosync" || words.size() > 2) {
     return print_usage_error("cluster authkey wants: corosync [FILE]");
   }
-  auto key = words.size() == 2 ? read_file(words[1], kLongestKey) : membership::make_authkey();
+  auto key = words.size() == 2 ? read_file(words[1], kLongestKey) : corosync_conf::make_authkey();
   if (!key) {
-    return complain(key.error());
+    return print_error(key.error());
   }
   const Words hosts = hosts_of_cluster();
-  return carry_out({command::where_nothing_runs(hosts, "unable to change the key"),
-                    command::send_file(hosts, key_file(std::move(*key)))});
+  return carry_out({where_nothing_runs(hosts, "unable to change the key"),
+                    send_file(hosts, key_file(std::move(*key)))});
 }
 
 }  // namespace
@@ -476,4 +474,4 @@ std::span<const NamedBody> cluster_setup_bodies() {
   return kBodies;
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

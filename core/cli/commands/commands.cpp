@@ -18,70 +18,75 @@
 #include "core/report/plan/explain.h"
 #include "core/scheduler/read/reader.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 namespace {
 
-constexpr Switch kJson = {"--json", "For programs", Switch::Kind::flag};
+constexpr OptionSpec kJson = {"--json", "For programs", OptionSpec::Kind::flag};
 
-Result<Answer> explain_resource(const Snapshot& at, const Asked& asked) {
+Result<CommandResult> explain_resource(const Snapshot& at, const CommandArgs& asked) {
   if (asked.words.size() != 1) {
     return usage_error("explain wants one resource");
   }
-  const auto state = scheduler::read_cluster_state(at.cib.root(), moment_of(at));
+  const auto state = scheduler::read_cluster_state(at.cib.root(), cib_edit::moment_of(at));
   if (!state) {
     return state.error();
   }
-  const auto explained = explain(*state, asked.words.front());
+  const auto explained = report::explain(*state, asked.words.front());
   if (!explained) {
     return explained.error();
   }
-  return Answer(asked.has("json") ? explanation_json(*explained) : explanation_text(*explained));
+  return CommandResult(asked.has("json") ? report::explanation_json(*explained)
+                                         : report::explanation_text(*explained));
 }
 
-Result<Answer> show_cib(const Snapshot& at, const Asked& /*asked*/) {
-  return Answer(at.cib.text());
+Result<CommandResult> show_cib(const Snapshot& at, const CommandArgs& /*asked*/) {
+  return CommandResult(at.cib.text());
 }
 
-Result<Answer> show_config(const Snapshot& at, const Asked& /*asked*/) {
+Result<CommandResult> show_config(const Snapshot& at, const CommandArgs& /*asked*/) {
   const auto of = [&](const Words& ids) {
-    return ids.empty() ? "" : indented(resource_config_text(at.cib, ids).value_or(""), "  ");
+    return ids.empty()
+               ? ""
+               : report::indented(report::resource_config_text(at.cib, ids).value_or(""), "  ");
   };
-  const std::string nodes = join(node_names(at.cib), " ");
-  return Answer(formatted(
+  const std::string nodes = join(cib_edit::node_names(at.cib), " ");
+  return CommandResult(formatted(
       "Cluster Name: {}\nCorosync Nodes:\n {}\nPacemaker Nodes:\n {}\n\nResources:\n{}\n"
       "Stonith Devices:\n{}Fencing Levels:\n{}\n{}\n{}\nResources Defaults:\n{}Operations "
       "Defaults:\n{}\n{}\nTags:\n{}",
-      property(at.cib, "cluster-name"), nodes, nodes, of(top_level_ids(at.cib)),
-      of(device_ids(at.cib)), indented(fencing_levels_text(at.cib), "  "),
-      constraint_text(at.cib, {.full = true, .now = at.now}), alert_text(at.cib),
-      indented(defaults_text(at, "rsc_defaults", true), "  "),
-      indented(defaults_text(at, "op_defaults", true), "  "), property_text(at.cib, {}),
-      indented(tag_text(at.cib, {}).value_or(""), " ")));
+      cib_edit::property(at.cib, "cluster-name"), nodes, nodes, of(report::top_level_ids(at.cib)),
+      of(cib_edit::device_ids(at.cib)),
+      report::indented(cib_edit::fencing_levels_text(at.cib), "  "),
+      report::constraint_text(at.cib, {.full = true, .now = at.now}), report::alert_text(at.cib),
+      report::indented(report::defaults_text(at, "rsc_defaults", true), "  "),
+      report::indented(report::defaults_text(at, "op_defaults", true), "  "),
+      report::property_text(at.cib, {}),
+      report::indented(report::tag_text(at.cib, {}).value_or(""), " ")));
 }
 
-constexpr auto kSimulateSwitches = std::to_array<Switch>({
-    {"-x,--xml-file", "The CIB", Switch::Kind::required_value},
+constexpr auto kSimulateSwitches = std::to_array<OptionSpec>({
+    {"-x,--xml-file", "The CIB", OptionSpec::Kind::required_value},
     {"-t,--set-datetime", "Pretend that it is this time"},
     {"-G,--save-graph", "Write the transition graph to a file"},
     {"-O,--save-output", "Write the CIB to a file as it is afterwards (with -S)"},
-    {"-S,--simulate", "Carry it out and show the result", Switch::Kind::flag},
-    {"-s,--show-scores", "Show every score that decided", Switch::Kind::flag},
-    {"--json", "Decisions and actions for programs", Switch::Kind::flag},
+    {"-S,--simulate", "Carry it out and show the result", OptionSpec::Kind::flag},
+    {"-s,--show-scores", "Show every score that decided", OptionSpec::Kind::flag},
+    {"--json", "Decisions and actions for programs", OptionSpec::Kind::flag},
 });
 
-constexpr auto kPlanSwitches = std::to_array<Switch>({
+constexpr auto kPlanSwitches = std::to_array<OptionSpec>({
     {"--standby", "If this node went to standby"},
     {"--node-down", "If this node were lost"},
     {"--fail", "If a monitor failed: RESOURCE@NODE[=EXIT CODE], 7 if not given"},
     {"--quorum", "If there were quorum: yes or no"},
     {"--cib", "If this file were the configuration"},
-    {"--json", "Decisions and actions for programs", Switch::Kind::flag},
+    {"--json", "Decisions and actions for programs", OptionSpec::Kind::flag},
 });
 
 constexpr std::array kExplainSwitches = {kJson};
 
-constexpr auto kRestoreSwitches = std::to_array<Switch>(
-    {{"--local", "On this host only, not on all of the cluster", Switch::Kind::flag}});
+constexpr auto kRestoreSwitches = std::to_array<OptionSpec>(
+    {{"--local", "On this host only, not on all of the cluster", OptionSpec::Kind::flag}});
 constexpr auto kCheckpointCommands = std::to_array<Command>({
     {"view", "Show one as text", "NUMBER"},
     {"diff", "Show what differs between two", "NUMBER|live NUMBER|live"},
@@ -100,17 +105,18 @@ constexpr auto kConfigCommands = std::to_array<Command>({
      kRestoreSwitches},
 });
 
-constexpr auto kImportSwitches = std::to_array<Switch>(
-    {{"--take-over", "Put mainstay in the place of Pacemaker on all hosts", Switch::Kind::flag}});
+constexpr auto kImportSwitches = std::to_array<OptionSpec>(
+    {{"--take-over", "Put mainstay in the place of Pacemaker on all hosts",
+      OptionSpec::Kind::flag}});
 
-constexpr auto kEventsSwitches = std::to_array<Switch>({
+constexpr auto kEventsSwitches = std::to_array<OptionSpec>({
     {"--since", R"("yesterday 22:00", "2026-01-31 14:05"; the last day unless given)"},
     {"--until", "The same, for the end"},
-    {"--json", "For programs", Switch::Kind::flag},
+    {"--json", "For programs", OptionSpec::Kind::flag},
 });
 
-constexpr auto kAgentsSwitches =
-    std::to_array<Switch>({{"--json", "For programs, with fence agents", Switch::Kind::flag}});
+constexpr auto kAgentsSwitches = std::to_array<OptionSpec>(
+    {{"--json", "For programs, with fence agents", OptionSpec::Kind::flag}});
 
 constexpr auto kCibCommands = std::to_array<Command>({
     {"push",
@@ -122,12 +128,12 @@ constexpr auto kCibCommands = std::to_array<Command>({
      true},
 });
 
-constexpr auto kNewSwitches = std::to_array<Switch>({
+constexpr auto kNewSwitches = std::to_array<OptionSpec>({
     {"--directory", "Where to put it; ./NAME if not given"},
     {"--provider", "Whose agent it is; local if not given"},
 });
-constexpr auto kTestSwitches = std::to_array<Switch>({
-    {"--script", "The script, even if there is a native agent", Switch::Kind::flag},
+constexpr auto kTestSwitches = std::to_array<OptionSpec>({
+    {"--script", "The script, even if there is a native agent", OptionSpec::Kind::flag},
     kJson,
 });
 constexpr auto kAgentCommands = std::to_array<Command>({
@@ -144,7 +150,7 @@ constexpr auto kAgentCommands = std::to_array<Command>({
 });
 
 /// Stands in the list to be found: in_todays_words() makes "--help" of it.
-Result<Answer> help(const Snapshot& /*nothing*/, const Asked& asked) {
+Result<CommandResult> help(const Snapshot& /*nothing*/, const CommandArgs& asked) {
   return usage_error("write 'mainstay help " + join(asked.words, " ") + "'");
 }
 
@@ -219,4 +225,4 @@ const Command& command_at(const Words& path) {
   return *found;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

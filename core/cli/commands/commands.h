@@ -6,7 +6,7 @@
 
 #include "core/cli/context/command.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 
 std::span<const Command> commands();
 
@@ -17,4 +17,4 @@ const Command& command_at(const Words& path);
 /// "help resource" and "resource help" are "resource --help". Options may have stood anywhere.
 Words in_todays_words(Words typed);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

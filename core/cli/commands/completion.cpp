@@ -11,7 +11,7 @@
 #include "core/cib_edit/cib_index.h"
 #include "core/cli/commands/commands.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 namespace {
 
 /// The command that the words name, or the group where they stand; null: they name none.
@@ -31,7 +31,7 @@ const Command* named_command(std::span<const std::string> words) {
 }
 
 void add_switches_of(const Command& command, Words& found) {
-  for (const Switch& each : command.switches) {
+  for (const OptionSpec& each : command.switches) {
     const std::string_view names = each.names;
     found.emplace_back(names.substr(names.rfind(',') + 1));
   }
@@ -43,8 +43,8 @@ void add_switches_of(const Command& command, Words& found) {
 
 void add_resources(const pugi::xml_node& parent, Words& found) {
   for (const pugi::xml_node child : parent.children()) {
-    if (is_resource(child)) {
-      found.push_back(id_of(child));
+    if (cib_edit::is_resource(child)) {
+      found.push_back(cib_edit::id_of(child));
       add_resources(child, found);
     }
   }
@@ -78,10 +78,10 @@ void add_arguments_of(const Command& command, const Snapshot& at, const std::str
     return may_follow.find(word) != std::string_view::npos;
   };
   if (mentions("ID") || mentions("RESOURCE") || mentions("GROUP")) {
-    add_resources(section(at.cib, "resources"), found);
+    add_resources(cib_edit::section(at.cib, "resources"), found);
   }
   if (mentions("NODE")) {
-    const Words nodes = node_names(at.cib);
+    const Words nodes = cib_edit::node_names(at.cib);
     found.insert(found.end(), nodes.begin(), nodes.end());
   }
   if (command.sets) {
@@ -138,4 +138,4 @@ Words completions(const Snapshot& at, const std::string& line) {
   return found;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

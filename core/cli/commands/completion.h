@@ -5,10 +5,10 @@
 #include "core/cib_edit/snapshot.h"
 #include "core/cib_edit/words.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 
 /// `line`: from the program's name to the cursor. Gives what the last word, perhaps an empty one,
 /// may become: commands, switches, resources and nodes of the cluster, options and their values.
-Words completions(const Snapshot& at, const std::string& line);
+Words completions(const cib_edit::Snapshot& at, const std::string& line);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

@@ -3,7 +3,7 @@
 #include "core/cli/commands/bodies.h"
 #include "core/cli/commands/completion.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 namespace {
 
 /// Bash replaces only what stands behind the last "=" or ":" of a word.
@@ -45,8 +45,7 @@ int complete(const Invocation& invocation) {
   }
   const auto known =
       invocation.cib().load_now();  // nothing of the cluster where it cannot be asked
-  for (const std::string& word :
-       command::completions(known ? *known : command::Snapshot{.cib = {}}, asked)) {
+  for (const std::string& word : completions(known ? *known : Snapshot{.cib = {}}, asked)) {
     print(word + "\n");
   }
   return kDone;
@@ -59,4 +58,4 @@ std::span<const NamedBody> completion_bodies() {
   return kBodies;
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

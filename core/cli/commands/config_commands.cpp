@@ -18,11 +18,10 @@
 #include "core/executor/scripts.h"
 #include "core/report/journal/events.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 namespace {
 
 namespace fs = std::filesystem;
-using command::HostFile;
 
 constexpr const char* kArchiveEnding = ".tar.bz2";
 
@@ -43,7 +42,7 @@ Result<std::string> cib_text(const Invocation& invocation) {
   if (snapshot) {
     return snapshot->cib.text();
   }
-  const auto stored = read_cib_file(command::kStoredCib);
+  const auto stored = read_cib_file(kStoredCib);
   return stored ? Result<std::string>(stored->text()) : snapshot.error();
 }
 
@@ -70,26 +69,26 @@ int backup(const Invocation& invocation) {
   }
   auto cib = cib_text(invocation);
   if (!cib) {
-    return complain(cib.error());
+    return print_error(cib.error());
   }
   Files files{{kVersion, "1"}, {kCib, std::move(*cib)}};
   if (auto conf = corosync_conf_here()) {
     files[kCorosyncConf] = std::move(*conf);
   }
-  if (auto key = read_file(membership::kAuthkeyPath, membership::kMaxCorosyncConf)) {
+  if (auto key = read_file(corosync_conf::kAuthkeyPath, corosync_conf::kMaxCorosyncConf)) {
     files[kAuthkey] = std::move(*key);
   }
   add_secrets(files);
   const auto archive = pack(files);
   if (!archive) {
-    return complain(archive.error());
+    return print_error(archive.error());
   }
   if (invocation.words.empty()) {
     print(*archive);
     return kDone;
   }
   const Status written = write_file(archive_name(invocation.words[0]), *archive, 0600);
-  return written ? kDone : complain(written.error());
+  return written ? kDone : print_error(written.error());
 }
 
 struct Restored {
@@ -108,23 +107,23 @@ Result<Restored> read_backup(const std::string& path, bool here_only) {
   if (cib_file == files->end()) {
     return fail(Errc::invalid_input, path + ": no backup of a cluster; it has no cib.xml");
   }
-  const auto cib = command::parse_replacement(cib_file->second, path + ": cib.xml");
+  const auto cib = cib_edit::parse_replacement(cib_file->second, path + ": cib.xml");
   if (!cib) {
     return cib.error();
   }
   Restored restored{.hosts = {host_name()}, .files = {}};
   if (const auto conf = files->find(kCorosyncConf); conf != files->end()) {
-    const auto cluster = membership::parse_corosync_conf(conf->second);
+    const auto cluster = corosync_conf::parse_corosync_conf(conf->second);
     if (!cluster) {
       return within(path + ": corosync.conf", cluster.error());
     }
     if (!here_only && !cluster->nodes.empty()) {
       restored.hosts = names_of(*cluster);
     }
-    restored.files.push_back({kCorosyncConf, membership::kCorosyncConfPath, 0644, conf->second});
+    restored.files.push_back({kCorosyncConf, corosync_conf::kCorosyncConfPath, 0644, conf->second});
   }
   if (const auto key = files->find(kAuthkey); key != files->end()) {
-    restored.files.push_back({"corosync authkey", membership::kAuthkeyPath, 0400, key->second});
+    restored.files.push_back({"corosync authkey", corosync_conf::kAuthkeyPath, 0400, key->second});
   }
   for (const auto& [name, content] : *files) {
     if (name.starts_with(kSecrets)) {
@@ -135,7 +134,7 @@ Result<Restored> read_backup(const std::string& path, bool here_only) {
     }
   }
   restored.files.push_back(
-      {kCib, command::kStoredCib, 0600, store::with_digest(cib->configuration_text())});
+      {kCib, kStoredCib, 0600, cib_store::with_digest(cib->configuration_text())});
   return restored;
 }
 
@@ -145,21 +144,21 @@ int restore(const Invocation& invocation) {
   }
   const auto restored =
       read_backup(invocation.words.empty() ? "-" : invocation.words[0], invocation.has("local"));
-  return restored ? carry_out(command::restore_cluster(restored->hosts, restored->files))
-                  : complain(restored.error());
+  return restored ? carry_out(restore_cluster(restored->hosts, restored->files))
+                  : print_error(restored.error());
 }
 
 /// The configuration, and those before it that this host has kept.
 void add_configurations(const Invocation& invocation, Files& files) {
   if (const auto cib = cib_text(invocation)) {
     const auto document = cib::Document::parse(*cib, kCib);
-    files[kCib] = document ? command::without_secrets(*document) : document.error().context;
+    files[kCib] = document ? without_secrets(*document) : document.error().context;
   }
-  for (const store::Generation& past :
-       store::past_generations(fs::path(command::kStoredCib).parent_path())) {
-    const auto loaded = store::load_generation(past.path);
+  for (const cib_store::Generation& past :
+       cib_store::past_generations(fs::path(kStoredCib).parent_path())) {
+    const auto loaded = cib_store::load_generation(past.path);
     files[formatted("checkpoints/{}.xml", past.number)] =
-        loaded ? command::without_secrets(loaded->document) : loaded.error().context;
+        loaded ? without_secrets(loaded->document) : loaded.error().context;
   }
 }
 
@@ -169,15 +168,15 @@ int report(const Invocation& invocation) {
   }
   const std::string path = archive_name(invocation.words[0]);
   if (fs::exists(path) && !invocation.has("overwrite")) {
-    return complain(
+    return print_error(
         fail(Errc::already_exists, path + " is there already; --overwrite replaces it"));
   }
   const std::string since = invocation.has("from") ? invocation.value_of("from") : "-1day";
   const LocalTime now = local_now();
-  const Words period = {command::journal_moment(since, now),
-                        command::journal_moment(invocation.value_of("to"), now)};
-  const auto outcomes = do_everywhere(hosts_of_cluster(), command::HostOrder{"report", period},
-                                      {.max_output = kMaxArchive});
+  const Words period = {report::journal_moment(since, now),
+                        report::journal_moment(invocation.value_of("to"), now)};
+  const auto outcomes =
+      do_everywhere(hosts_of_cluster(), HostOrder{"report", period}, {.max_output = kMaxArchive});
   Files files;
   for (const auto& outcome : outcomes) {
     const auto told = outcome.error ? Result<Files>(*outcome.error) : unpack(outcome.output);
@@ -196,7 +195,7 @@ int report(const Invocation& invocation) {
   if (written) {
     tell("Written to " + path + "; passwords of the configuration are left out");
   }
-  return written ? kDone : complain(written.error());
+  return written ? kDone : print_error(written.error());
 }
 
 }  // namespace
@@ -207,4 +206,4 @@ std::span<const NamedBody> config_bodies() {
   return kBodies;
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

@@ -11,118 +11,125 @@
 #include "core/report/config/constraint_commands.h"
 #include "core/report/config/constraint_text.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 namespace {
 
-using Answered = Result<Answer>;
+using Answered = Result<CommandResult>;
 
 /// Those with the tag, or all, where `text` is what people read.
-Answered show(const Snapshot& at, const Asked& asked, const char* tag, const Formats::Text& text) {
-  return in_format(asked, {.text = text,
-                           .commands = [&] { return constraint_commands_text(at.cib, tag); },
-                           .json = [&] { return constraints_json(at, tag); }});
+Answered show(const Snapshot& at, const CommandArgs& asked, const char* tag,
+              const Formats::Text& text) {
+  return in_format(asked,
+                   {.text = text,
+                    .commands = [&] { return report::constraint_commands_text(at.cib, tag); },
+                    .json = [&] { return report::constraints_json(at, tag); }});
 }
 
-Shown shown(const Snapshot& at, const Asked& asked) {
+report::Shown shown(const Snapshot& at, const CommandArgs& asked) {
   return {.full = asked.has("full"), .expired = asked.has("all"), .now = at.now};
 }
-Answered show_constraints(const Snapshot& at, const Asked& asked) {
-  return show(at, asked, "", [&] { return constraint_text(at.cib, shown(at, asked)); });
+Answered show_constraints(const Snapshot& at, const CommandArgs& asked) {
+  return show(at, asked, "", [&] { return report::constraint_text(at.cib, shown(at, asked)); });
 }
-Answered show_references(const Snapshot& at, const Asked& asked) {
+Answered show_references(const Snapshot& at, const CommandArgs& asked) {
   return asked.words.empty() ? usage_error("constraint ref wants resource ids")
-                             : Answered(references_text(at.cib, asked.words));
+                             : Answered(report::references_text(at.cib, asked.words));
 }
-Answered remove_constraints(const Snapshot& at, const Asked& asked) {
+Answered remove_constraints(const Snapshot& at, const CommandArgs& asked) {
   return asked.words.empty() ? usage_error("constraint delete wants constraint ids")
-                             : answer(delete_constraints(at.cib, asked.words));
+                             : answer(cib_edit::delete_constraints(at.cib, asked.words));
 }
-Answered remove_locations(const Snapshot& at, const Asked& asked) {
-  return asked.words.empty() ? usage_error("constraint location delete wants constraint ids")
-                             : answer(delete_constraints(at.cib, asked.words, "rsc_location"));
+Answered remove_locations(const Snapshot& at, const CommandArgs& asked) {
+  return asked.words.empty()
+             ? usage_error("constraint location delete wants constraint ids")
+             : answer(cib_edit::delete_constraints(at.cib, asked.words, "rsc_location"));
 }
 
-Answered remove_rules(const Snapshot& at, const Asked& asked) {
+Answered remove_rules(const Snapshot& at, const CommandArgs& asked) {
   return asked.words.empty() ? usage_error("constraint rule remove wants ids of rules")
-                             : answer(delete_rules(at.cib, asked.words));
+                             : answer(cib_edit::delete_rules(at.cib, asked.words));
 }
 
 /// "[resources [ID]…]", "nodes [NODE]…".
-Answered show_locations(const Snapshot& at, const Asked& asked) {
+Answered show_locations(const Snapshot& at, const CommandArgs& asked) {
   const bool has_kind =
       !asked.words.empty() && (asked.words[0] == "nodes" || asked.words[0] == "resources");
   return show(at, asked, "rsc_location", [&] {
-    return location_text(at.cib, shown(at, asked), has_kind && asked.words[0] == "nodes",
-                         Words(asked.words.begin() + (has_kind ? 1 : 0), asked.words.end()));
+    return report::location_text(
+        at.cib, shown(at, asked), has_kind && asked.words[0] == "nodes",
+        Words(asked.words.begin() + (has_kind ? 1 : 0), asked.words.end()));
   });
 }
-Answered make_location(const Snapshot& at, const Asked& asked) {
+Answered make_location(const Snapshot& at, const CommandArgs& asked) {
   if (asked.words.empty()) {
     return show_locations(at, asked);
   }
   const bool is_rule = asked.words.size() > 1 && asked.words[1] == "rule";
-  return answer(is_rule ? add_location_rule(at.cib, asked.words, asked.force)
-                        : add_location(at.cib, asked.words, asked.force));
+  return answer(is_rule ? cib_edit::add_location_rule(at.cib, asked.words, asked.force)
+                        : cib_edit::add_location(at.cib, asked.words, asked.force));
 }
-Answered make_named_location(const Snapshot& at, const Asked& asked) {
-  return answer(add_location_with_id(at.cib, asked.words, asked.force));
+Answered make_named_location(const Snapshot& at, const CommandArgs& asked) {
+  return answer(cib_edit::add_location_with_id(at.cib, asked.words, asked.force));
 }
-Answered make_rule(const Snapshot& at, const Asked& asked) {
-  return answer(add_rule_to_location(at.cib, asked.words));
+Answered make_rule(const Snapshot& at, const CommandArgs& asked) {
+  return answer(cib_edit::add_rule_to_location(at.cib, asked.words));
 }
 
-Answered show_orders(const Snapshot& at, const Asked& asked) {
-  return show(at, asked, "rsc_order", [&] { return order_text(at.cib, asked.has("full")); });
+Answered show_orders(const Snapshot& at, const CommandArgs& asked) {
+  return show(at, asked, "rsc_order",
+              [&] { return report::order_text(at.cib, asked.has("full")); });
 }
-Answered make_order(const Snapshot& at, const Asked& asked) {
+Answered make_order(const Snapshot& at, const CommandArgs& asked) {
   return asked.words.empty() ? show_orders(at, asked)
-                             : answer(add_order(at.cib, asked.words, asked.force));
+                             : answer(cib_edit::add_order(at.cib, asked.words, asked.force));
 }
-Answered make_order_set(const Snapshot& at, const Asked& asked) {
-  return answer(add_resource_sets(at.cib, "rsc_order", asked.words, asked.force));
+Answered make_order_set(const Snapshot& at, const CommandArgs& asked) {
+  return answer(cib_edit::add_resource_sets(at.cib, "rsc_order", asked.words, asked.force));
 }
-Answered remove_orders(const Snapshot& at, const Asked& asked) {
+Answered remove_orders(const Snapshot& at, const CommandArgs& asked) {
   return asked.words.empty() ? usage_error("constraint order remove wants resource ids")
-                             : answer(delete_orders(at.cib, asked.words));
+                             : answer(cib_edit::delete_orders(at.cib, asked.words));
 }
 
-Answered show_colocations(const Snapshot& at, const Asked& asked) {
+Answered show_colocations(const Snapshot& at, const CommandArgs& asked) {
   return show(at, asked, "rsc_colocation",
-              [&] { return colocation_text(at.cib, asked.has("full")); });
+              [&] { return report::colocation_text(at.cib, asked.has("full")); });
 }
-Answered make_colocation(const Snapshot& at, const Asked& asked) {
-  return answer(add_colocation(at.cib, asked.words, asked.force));
+Answered make_colocation(const Snapshot& at, const CommandArgs& asked) {
+  return answer(cib_edit::add_colocation(at.cib, asked.words, asked.force));
 }
-Answered show_or_make_colocation(const Snapshot& at, const Asked& asked) {
+Answered show_or_make_colocation(const Snapshot& at, const CommandArgs& asked) {
   return (asked.words.empty() ? show_colocations : make_colocation)(at, asked);
 }
-Answered make_colocation_set(const Snapshot& at, const Asked& asked) {
-  return answer(add_resource_sets(at.cib, "rsc_colocation", asked.words, asked.force));
+Answered make_colocation_set(const Snapshot& at, const CommandArgs& asked) {
+  return answer(cib_edit::add_resource_sets(at.cib, "rsc_colocation", asked.words, asked.force));
 }
-Answered remove_colocations(const Snapshot& at, const Asked& asked) {
+Answered remove_colocations(const Snapshot& at, const CommandArgs& asked) {
   return asked.words.size() != 2
              ? usage_error("constraint colocation remove wants two resource ids")
-             : answer(delete_colocations(at.cib, asked.words[0], asked.words[1]));
+             : answer(cib_edit::delete_colocations(at.cib, asked.words[0], asked.words[1]));
 }
 
-Answered show_tickets(const Snapshot& at, const Asked& asked) {
-  return show(at, asked, "rsc_ticket", [&] { return ticket_text(at.cib, asked.has("full")); });
+Answered show_tickets(const Snapshot& at, const CommandArgs& asked) {
+  return show(at, asked, "rsc_ticket",
+              [&] { return report::ticket_text(at.cib, asked.has("full")); });
 }
-Answered make_ticket(const Snapshot& at, const Asked& asked) {
-  return answer(add_ticket(at.cib, asked.words, asked.force));
+Answered make_ticket(const Snapshot& at, const CommandArgs& asked) {
+  return answer(cib_edit::add_ticket(at.cib, asked.words, asked.force));
 }
-Answered make_ticket_set(const Snapshot& at, const Asked& asked) {
-  return answer(add_resource_sets(at.cib, "rsc_ticket", asked.words, asked.force));
+Answered make_ticket_set(const Snapshot& at, const CommandArgs& asked) {
+  return answer(cib_edit::add_resource_sets(at.cib, "rsc_ticket", asked.words, asked.force));
 }
-Answered remove_tickets(const Snapshot& at, const Asked& asked) {
-  return asked.words.size() != 2 ? usage_error("constraint ticket remove wants TICKET RESOURCE")
-                                 : answer(delete_tickets(at.cib, asked.words[0], asked.words[1]));
+Answered remove_tickets(const Snapshot& at, const CommandArgs& asked) {
+  return asked.words.size() != 2
+             ? usage_error("constraint ticket remove wants TICKET RESOURCE")
+             : answer(cib_edit::delete_tickets(at.cib, asked.words[0], asked.words[1]));
 }
 
 constexpr auto kFull =
-    std::to_array<Switch>({{"--full", "Show constraint ids", Switch::Kind::flag},
-                           {"--all", "Those whose time is over, too", Switch::Kind::flag},
-                           kOutputFormat});
+    std::to_array<OptionSpec>({{"--full", "Show constraint ids", OptionSpec::Kind::flag},
+                               {"--all", "Those whose time is over, too", OptionSpec::Kind::flag},
+                               kOutputFormat});
 
 constexpr const char* kSetWords =
     "RESOURCE… [sequential=true|false] [require-all=true|false] [action=ACTION] [role=ROLE] "
@@ -207,4 +214,4 @@ Command constraint_command() {
           .commands = kConstraintCommands};
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

@@ -16,18 +16,19 @@
 #include "core/corosync_conf/conf_profile.h"
 #include "core/corosync_conf/corosync_options.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 namespace {
 
-using membership::ConfSection;
-using membership::KeywordWords;
+using corosync_conf::ConfSection;
+using corosync_conf::KeywordWords;
 
 /// This host's, or the file of --corosync_conf.
 Result<ConfSection> conf_of(const Invocation& invocation) {
   if (!invocation.has("corosync_conf")) {
     return corosync_sections_here();
   }
-  const auto text = read_file(invocation.value_of("corosync_conf"), membership::kMaxCorosyncConf);
+  const auto text =
+      read_file(invocation.value_of("corosync_conf"), corosync_conf::kMaxCorosyncConf);
   return text ? ConfSection::parse(*text) : text.error();
 }
 
@@ -36,20 +37,20 @@ int change_conf(const Invocation& invocation, bool while_running,
                 const std::function<Status(ConfSection&)>& change) {
   auto conf = conf_of(invocation);
   if (const Status changed = conf ? change(*conf) : conf.error(); !changed) {
-    return complain(changed.error());
+    return print_error(changed.error());
   }
   if (invocation.has("corosync_conf")) {
     const Status written = write_file(invocation.value_of("corosync_conf"), conf->text());
-    return written ? kDone : complain(written.error());
+    return written ? kDone : print_error(written.error());
   }
-  return carry_out(command::change_corosync_conf(hosts_for(invocation), corosync_conf_file(*conf),
-                                                 while_running || invocation.force));
+  return carry_out(change_corosync_conf(hosts_for(invocation), corosync_conf_file(*conf),
+                                        while_running || invocation.force));
 }
 
 int quorum_config(const Invocation& invocation) {
   const auto conf = conf_of(invocation);
   if (!conf) {
-    return complain(conf.error());
+    return print_error(conf.error());
   }
   print(quorum_text(*conf));
   return kDone;
@@ -70,9 +71,10 @@ int expected_votes(const Invocation& invocation) {
 
 int unblock(const Invocation& invocation) {
   if (!invocation.force) {
-    return complain(fail(Errc::conflict,
-                         "If hosts that have not joined run and reach shared storage, data will be "
-                         "damaged. Switch them off, then use --force"));
+    return print_error(
+        fail(Errc::conflict,
+             "If hosts that have not joined run and reach shared storage, data will be "
+             "damaged. Switch them off, then use --force"));
   }
   return run_program({"corosync-cmapctl", "-s", "quorum.cancel_wait_for_all", "u8", "1"});
 }
@@ -80,12 +82,11 @@ int unblock(const Invocation& invocation) {
 int cluster_config(const Invocation& invocation) {
   const auto conf = conf_of(invocation);
   if (!conf) {
-    return complain(conf.error());
+    return print_error(conf.error());
   }
-  const auto shown =
-      command::in_format(invocation, {.text = [&] { return corosync_text(*conf); },
-                                      .commands = [&] { return corosync_command(*conf); },
-                                      .json = [&] { return corosync_json(*conf); }});
+  const auto shown = in_format(invocation, {.text = [&] { return corosync_text(*conf); },
+                                            .commands = [&] { return corosync_command(*conf); },
+                                            .json = [&] { return corosync_json(*conf); }});
   if (!shown) {
     return print_usage_error(shown.error().context);
   }
@@ -95,14 +96,14 @@ int cluster_config(const Invocation& invocation) {
 
 int cluster_config_update(const Invocation& invocation) {
   const auto parts =
-      membership::by_keyword(invocation.words, {"transport", "compression", "crypto", "totem"});
+      corosync_conf::by_keyword(invocation.words, {"transport", "compression", "crypto", "totem"});
   if (parts.size() < 2 || !parts.front().words.empty()) {
     return print_usage_error(
         "cluster config update wants: [transport NAME=VALUE…] [compression …] [crypto …] [totem "
         "…]");
   }
   const bool while_running = std::none_of(parts.begin(), parts.end(), [](const KeywordWords& part) {
-    return membership::need_a_start(part.keyword, part.words);
+    return corosync_conf::need_a_start(part.keyword, part.words);
   });
   return change_conf(invocation, while_running, [&](ConfSection& conf) {
     for (auto part = parts.begin() + 1; part != parts.end(); ++part) {
@@ -119,7 +120,7 @@ int set_profile(const Invocation& invocation) {
     return print_usage_error("cluster profile requires one name: default or fast");
   }
   return change_conf(invocation, true, [&](ConfSection& conf) {
-    return membership::put_profile(conf, invocation.words.front());
+    return corosync_conf::put_profile(conf, invocation.words.front());
   });
 }
 
@@ -128,7 +129,7 @@ int generate_uuid(const Invocation& invocation) {
     return print_usage_error("cluster config uuid wants: generate");
   }
   const auto uuid = new_cluster_uuid();
-  return !uuid ? complain(uuid.error()) : change_conf(invocation, true, [&](ConfSection& conf) {
+  return !uuid ? print_error(uuid.error()) : change_conf(invocation, true, [&](ConfSection& conf) {
     ConfSection& totem = conf.section("totem");
     if (!totem.value_of("cluster_uuid").empty() && !invocation.force) {
       return Status(
@@ -141,9 +142,8 @@ int generate_uuid(const Invocation& invocation) {
 
 int sync_conf(const Invocation& invocation) {
   auto text = corosync_conf_here();
-  return text ? carry_out({command::send_file(hosts_for(invocation),
-                                              corosync_conf_file(std::move(*text)))})
-              : complain(text.error());
+  return text ? carry_out({send_file(hosts_for(invocation), corosync_conf_file(std::move(*text)))})
+              : print_error(text.error());
 }
 
 int reload(const Invocation& invocation) {
@@ -195,4 +195,4 @@ std::span<const NamedBody> corosync_bodies() {
   return kBodies;
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

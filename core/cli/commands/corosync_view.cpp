@@ -14,12 +14,12 @@
 #include "core/corosync_conf/conf_nodes.h"
 #include "core/corosync_conf/corosync_options.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 namespace {
 
-using membership::ConfSection;
-using membership::OptionGroup;
-using membership::QuorumDevice;
+using corosync_conf::ConfSection;
+using corosync_conf::OptionGroup;
+using corosync_conf::QuorumDevice;
 
 std::string totem_value(const ConfSection& conf, const std::string& name) {
   std::string value;
@@ -112,7 +112,7 @@ std::string corosync_text(const ConfSection& conf) {
     links += lines_of(link_options(conf, link), formatted("Link {}", link), "  ");
   }
   text += links.empty() ? "" : "Links:\n" + links;
-  for (const OptionGroup& group : membership::option_groups()) {
+  for (const OptionGroup& group : corosync_conf::option_groups()) {
     std::string heading = formatted("{} Options", group.keyword);
     heading.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(heading.front())));
     text += lines_of(options_in(conf, group), heading);
@@ -154,7 +154,7 @@ std::string corosync_json(const ConfSection& conf) {
   json["cluster_name"] = totem_value(conf, "cluster_name");
   json["cluster_uuid"] = uuid.empty() ? OrderedJson(nullptr) : OrderedJson(uuid);
   json["transport"] = transport;
-  for (const OptionGroup& group : membership::option_groups()) {
+  for (const OptionGroup& group : corosync_conf::option_groups()) {
     json[formatted("{}_options", group.keyword)] = json_of(options_in(conf, group));
   }
   json["nodes"] = OrderedJson::array();
@@ -194,7 +194,7 @@ std::string corosync_command(const ConfSection& conf) {
     }
   }
   text += formatted("{}transport {}", next, transport_of(conf));
-  for (const OptionGroup& group : membership::option_groups()) {
+  for (const OptionGroup& group : corosync_conf::option_groups()) {
     const std::string pairs = pairs_of(options_in(conf, group));
     if (group.keyword == "transport") {
       text += pairs;
@@ -217,4 +217,4 @@ std::string corosync_command(const ConfSection& conf) {
                    device.heuristics.empty() ? "" : " heuristics" + pairs_of(device.heuristics));
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

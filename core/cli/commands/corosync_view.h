@@ -7,11 +7,11 @@
 
 #include "core/corosync_conf/conf_section.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 
-std::string corosync_text(const membership::ConfSection& conf);
-std::string corosync_json(const membership::ConfSection& conf);
-std::string quorum_text(const membership::ConfSection& conf);
-std::string corosync_command(const membership::ConfSection& conf);
+std::string corosync_text(const corosync_conf::ConfSection& conf);
+std::string corosync_json(const corosync_conf::ConfSection& conf);
+std::string quorum_text(const corosync_conf::ConfSection& conf);
+std::string corosync_command(const corosync_conf::ConfSection& conf);
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/cli/commands/formats.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 
-Result<Answer> in_format(const Asked& asked, const Formats& formats) {
+Result<CommandResult> in_format(const CommandArgs& asked, const Formats& formats) {
   const std::string format = asked.value_of("output-format");
   if (!format.empty() && format != "text" && format != "cmd" && format != "json") {
     return usage_error(
@@ -15,4 +15,4 @@ Result<Answer> in_format(const Asked& asked, const Formats& formats) {
                                   : formats.text());
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

@@ -7,9 +7,9 @@
 
 #include "core/cli/context/command.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 
-inline constexpr Switch kOutputFormat = {
+inline constexpr OptionSpec kOutputFormat = {
     "--output-format", "text; json; or cmd: the commands that would make it again"};
 
 /// Where it is the only one.
@@ -23,6 +23,6 @@ struct Formats {
 };
 
 /// In the one that was asked for.
-Result<Answer> in_format(const Asked& asked, const Formats& formats);
+Result<CommandResult> in_format(const CommandArgs& asked, const Formats& formats);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

@@ -8,7 +8,7 @@
 
 #include "core/cli/context/command.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 
 Command status_command();
 Command quorum_command();
@@ -28,27 +28,27 @@ Command booth_command();
 Command recovery_command();
 Command qdevice_command();
 
-inline constexpr Switch kSkipOffline = {"--skip-offline", "Go on without hosts that do not answer",
-                                        Switch::Kind::flag};
+inline constexpr OptionSpec kSkipOffline = {
+    "--skip-offline", "Go on without hosts that do not answer", OptionSpec::Kind::flag};
 
-inline constexpr Switch kNoWatchdogValidation = {
-    "--no-watchdog-validation", "It is never asked before sbd starts", Switch::Kind::flag};
+inline constexpr OptionSpec kNoWatchdogValidation = {
+    "--no-watchdog-validation", "It is never asked before sbd starts", OptionSpec::Kind::flag};
 inline constexpr std::array kOfReached = {kSkipOffline};
 
 inline constexpr auto kRunningOnly =
-    std::to_array<Switch>({{"--hide-inactive", "Only what runs", Switch::Kind::flag}});
+    std::to_array<OptionSpec>({{"--hide-inactive", "Only what runs", OptionSpec::Kind::flag}});
 
 inline constexpr auto kListSwitches =
-    std::to_array<Switch>({{"--nodesc", "Names alone, as always", Switch::Kind::flag}});
+    std::to_array<OptionSpec>({{"--nodesc", "Names alone, as always", OptionSpec::Kind::flag}});
 
-inline constexpr Switch kAgentValidation = {
+inline constexpr OptionSpec kAgentValidation = {
     "--agent-validation",
     "Refuse whatever the agent complains of, and ask scripts, too; without it "
     "only what could not "
     "be started on any node is refused",
-    Switch::Kind::flag};
+    OptionSpec::Kind::flag};
 
 /// Of resources, and the same of fencing devices, which are resources.
 std::vector<Command> with_common_commands(std::span<const Command> own);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

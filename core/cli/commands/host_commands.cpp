@@ -18,14 +18,14 @@
 #include "core/cli/nodes/journals.h"
 #include "core/cli/nodes/verbs.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 namespace {
 
-using remote::HostRequest;
-using remote::HostResponse;
-using remote::KnownHosts;
+using api::HostRequest;
+using api::HostResponse;
+using api::KnownHosts;
 
-constexpr remote::HostPatience kAuthPatience{.all = std::chrono::seconds(25)};  // PAM's 20 and some
+constexpr api::HostPatience kAuthPatience{.all = std::chrono::seconds(25)};  // PAM's 20 and some
 constexpr std::size_t kLongestPassword = 4096;
 constexpr std::size_t kLongestOrder = 1UL << 20U;
 
@@ -64,12 +64,12 @@ Result<std::vector<HostRequest>> with_keys(const Words& words, const KnownHosts&
   std::vector<HostRequest> requests;
   for (const std::string& word : words) {
     if (!word.starts_with(kAddress) || requests.empty()) {
-      requests.push_back(remote::request_to(known, word));
+      requests.push_back(api::request_to(known, word));
       requests.back().keys.resize(replace ? 0 : requests.back().keys.size());
       continue;
     }
     requests.back().address = word.substr(kAddress.size());
-    if (const auto endpoint = remote::parse_endpoint(requests.back().address); !endpoint) {
+    if (const auto endpoint = api::parse_endpoint(requests.back().address); !endpoint) {
       return endpoint.error();
     }
   }
@@ -83,15 +83,15 @@ int log_in_everywhere(const std::vector<HostRequest>& requests, KnownHosts known
   for (std::size_t i = 0; i < requests.size(); ++i) {
     const std::string& host = requests[i].host;
     if (responses[i].status == 200) {
-      remote::remember(known, {host, responses[i].key, requests[i].address});
+      api::remember(known, {host, responses[i].key, requests[i].address});
       print(host + ": Authorized\n");
     } else if (!responses[i].error) {
       well = false;
       tell("Error: " + host + ": " + reason_in(responses[i]));
     }
   }
-  const Status written = remote::write_known_hosts(remote::kKnownHostsPath, known);
-  return written ? (well ? kDone : kFailed) : complain(written.error());
+  const Status written = api::write_known_hosts(api::kKnownHostsPath, known);
+  return written ? (well ? kDone : kFailed) : print_error(written.error());
 }
 
 /// By a user's password. What goes to each host, in JSON.
@@ -107,20 +107,20 @@ Result<std::string> login_for(const Invocation& invocation) {
 void keep_to(const std::vector<HostResponse>& shown, std::vector<HostRequest>& requests) {
   for (std::size_t i = 0; i < requests.size(); ++i) {
     if (requests[i].keys.empty()) {
-      tell(requests[i].host + ": new key " + remote::key_text(shown[i].key));
+      tell(requests[i].host + ": new key " + api::key_text(shown[i].key));
     }
     requests[i].keys = {shown[i].key};
   }
 }
 
 int auth(const Invocation& invocation) {
-  const auto known = remote::read_known_hosts(remote::kKnownHostsPath);
+  const auto known = api::read_known_hosts(api::kKnownHostsPath);
   if (!known) {
-    return complain(known.error());
+    return print_error(known.error());
   }
   const bool is_invited = invocation.has("code");
-  const auto invitation = is_invited ? remote::parse_invitation(invocation.value_of("code"))
-                                     : Result<remote::Invitation>(remote::Invitation{});
+  const auto invitation = is_invited ? api::parse_invitation(invocation.value_of("code"))
+                                     : Result<api::Invitation>(api::Invitation{});
   // An invitation tells the key: what was known of an earlier installation does not matter then.
   auto asked = invitation
                    ? with_keys(invocation.words.empty() ? hosts_of_cluster() : invocation.words,
@@ -135,14 +135,15 @@ int auth(const Invocation& invocation) {
     return kFailed;
   }
   if (!shown.front().key.starts_with(invitation->key)) {
-    return complain(fail(Errc::conflict, "the code was not made by the host that answers as '" +
-                                             requests.front().host + "'; nothing was sent to it"));
+    return print_error(fail(Errc::conflict, "the code was not made by the host that answers as '" +
+                                                requests.front().host +
+                                                "'; nothing was sent to it"));
   }
   keep_to(shown, requests);
   const auto login = is_invited ? to_line({{"code", invitation->secret}, {"name", host_name()}})
                                 : login_for(invocation);
   if (!login) {
-    return complain(login.error());
+    return print_error(login.error());
   }
   for (HostRequest& request : requests) {
     request.path = "/api/v1/hosts";
@@ -157,56 +158,56 @@ int invite(const Invocation& invocation) {
   }
   const auto own = own_key();
   if (!own) {
-    return complain(own.error());
+    return print_error(own.error());
   }
   // Whoever comes must be let in by this host's gate.
   if (!all_answer(ask_gates({{.host = "localhost", .keys = {*own}}}))) {
     return kFailed;
   }
   const auto now = std::chrono::steady_clock::now().time_since_epoch();
-  const auto invitation = remote::invite(remote::kInvitationsPath, *own,
-                                         TimePoint(std::chrono::duration_cast<Duration>(now)));
+  const auto invitation = api::invite(api::kInvitationsPath, *own,
+                                      TimePoint(std::chrono::duration_cast<Duration>(now)));
   if (!invitation) {
-    return complain(invitation.error());
+    return print_error(invitation.error());
   }
   tell("On the host that is to manage this one, within 15 minutes:");
   print(formatted("mainstay host auth {} --code {}\n", host_name(),
-                  remote::invitation_code(*invitation)));
+                  api::invitation_code(*invitation)));
   return kDone;
 }
 
 int rekey(const Invocation& /*invocation*/) {
-  const auto known = remote::read_known_hosts(remote::kKnownHostsPath);
+  const auto known = api::read_known_hosts(api::kKnownHostsPath);
   const auto old_key = own_key();
-  const auto new_key = old_key ? own_key(remote::kNextKey) : old_key;
+  const auto new_key = old_key ? own_key(api::kNextKey) : old_key;
   if (!known || !new_key) {
-    return complain(known ? new_key.error() : known.error());
+    return print_error(known ? new_key.error() : known.error());
   }
   Words hosts = {host_name()};
-  for (const remote::KnownHost& host : *known) {
+  for (const api::KnownHost& host : *known) {
     if (!is_this_host(host.name) && host.name != hosts.back()) {
       hosts.push_back(host.name);
     }
   }
-  return carry_out(command::renew_key(hosts, hosts.front(), *old_key, *new_key));
+  return carry_out(renew_key(hosts, hosts.front(), *old_key, *new_key));
 }
 
 int deauth(const Invocation& invocation) {
-  const auto known = remote::read_known_hosts(remote::kKnownHostsPath);
+  const auto known = api::read_known_hosts(api::kKnownHostsPath);
   if (!known) {
-    return complain(known.error());
+    return print_error(known.error());
   }
   if (invocation.words.empty() && !invocation.force) {
     return print_usage_error("host deauth wants the names of hosts; with --force it forgets all");
   }
   Words hosts = invocation.words;
   for (const std::string& host : hosts) {
-    if (remote::keys_of(*known, host).empty()) {
-      return complain(fail(Errc::not_found, "'" + host + "' is not known here"));
+    if (api::keys_of(*known, host).empty()) {
+      return print_error(fail(Errc::not_found, "'" + host + "' is not known here"));
     }
   }
   if (hosts.empty()) {
-    std::ranges::transform(*known, std::back_inserter(hosts), &remote::KnownHost::name);
+    std::ranges::transform(*known, std::back_inserter(hosts), &api::KnownHost::name);
   }
   for (const std::string& member : hosts_of_cluster()) {
     if (!is_this_host(member) && std::ranges::find(hosts, member) != hosts.end()) {
@@ -220,7 +221,7 @@ constexpr std::size_t kLongestPem = 32UL * 1024;
 
 int show_to_browsers(const Words& hosts, const Result<std::string>& pem) {
   const Status checked = pem ? check_certificate(*pem) : pem.error();
-  return checked ? carry_out(command::show_certificate(hosts, *pem)) : complain(checked.error());
+  return checked ? carry_out(show_certificate(hosts, *pem)) : print_error(checked.error());
 }
 
 /// "CERTIFICATE KEY".
@@ -235,8 +236,8 @@ int use_certificate(const Invocation& invocation) {
 }
 
 int send_certificate(const Invocation& /*invocation*/) {
-  const auto pem = read_file(
-      formatted("{}/{}", remote::kGateDirectory, remote::kBrowsersCertificate), 2 * kLongestPem);
+  const auto pem = read_file(formatted("{}/{}", api::kGateDirectory, api::kBrowsersCertificate),
+                             2 * kLongestPem);
   return show_to_browsers(hosts_of_cluster(),
                           pem ? pem : within("first: mainstay pcsd certkey", pem.error()));
 }
@@ -244,14 +245,13 @@ int send_certificate(const Invocation& /*invocation*/) {
 /// For mainstay-session: another host's order on stdin, what became of it on stdout.
 int obey(const Invocation& /*invocation*/) {
   const auto text = read_file("-", kLongestOrder);
-  const auto action =
-      text ? command::decode_host_action(*text) : Result<command::HostAction>(text.error());
+  const auto action = text ? decode_host_action(*text) : Result<HostAction>(text.error());
   if (!action) {
-    return complain(action.error());
+    return print_error(action.error());
   }
-  command::HostOutcome outcome = do_here(*action);
-  outcome.did = command::deed_of(*action);
-  print(command::encode(outcome));
+  HostOutcome outcome = do_here(*action);
+  outcome.did = deed_of(*action);
+  print(encode(outcome));
   return kDone;
 }
 
@@ -262,9 +262,9 @@ int gate_status(const Invocation& invocation) {
       gate_states(invocation.words.empty() ? hosts_of_cluster() : invocation.words,
                   {.connect = std::chrono::seconds(2), .all = std::chrono::seconds(5)});
   if (!states) {
-    return complain(states.error());
+    return print_error(states.error());
   }
-  print(command::gates_text(*states));
+  print(report::gates_text(*states));
   const bool all = std::all_of(states->begin(), states->end(),
                                [](const auto& gate) { return gate.state == "Online"; });
   return all ? kDone : kSomeAreNot;
@@ -287,4 +287,4 @@ std::span<const NamedBody> host_bodies() {
   return kBodies;
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

@@ -18,7 +18,7 @@
 #include "core/report/config/import_text.h"
 #include "core/report/plan/what_if.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 namespace {
 
 constexpr const char* kPacemakersCib = "/var/lib/pacemaker/cib/cib.xml";
@@ -40,8 +40,8 @@ std::map<std::string, std::string> unknown_agents(const Invocation& invocation,
                                                   const cib::Document& cib) {
   std::map<std::string, std::string> unknown;
   const AgentDescriptions agents = invocation.agents();
-  for (const pugi::xml_node child : command::section(cib, "resources").children()) {
-    for (const pugi::xml_node primitive : command::primitives_of(child)) {
+  for (const pugi::xml_node child : cib_edit::section(cib, "resources").children()) {
+    for (const pugi::xml_node primitive : cib_edit::primitives_of(child)) {
       const model::AgentName name{.standard = primitive.attribute("class").value(),
                                   .provider = primitive.attribute("provider").value(),
                                   .type = primitive.attribute("type").value()};
@@ -56,9 +56,9 @@ std::map<std::string, std::string> unknown_agents(const Invocation& invocation,
   return unknown;
 }
 
-command::PacemakerHost this_host() {
+report::PacemakerHost this_host() {
   constexpr std::size_t kMaxSettings = 1UL << 20U;
-  command::PacemakerHost host;
+  report::PacemakerHost host;
   std::error_code ignored;
   for (const auto& entry :
        std::filesystem::directory_iterator("/etc/systemd/system/pacemaker.service.d", ignored)) {
@@ -76,42 +76,41 @@ command::PacemakerHost this_host() {
 /// As it was before, if nothing that runs would be touched by that.
 int end_maintenance(const Invocation& invocation, const std::string& before) {
   if (const auto idle = invocation.cib().await_idle(kTakeOverPatience); !idle) {
-    return complain(idle.error());
+    return print_error(idle.error());
   }
   const auto now = invocation.cib().load();
   const auto build = [&before](const Snapshot& at) {
-    return command::set_properties(at.cib, {{kMaintenance, before}}, false);
+    return cib_edit::set_properties(at.cib, {{kMaintenance, before}}, false);
   };
   const auto change = now ? build(*now) : now.error();
   const auto disturbed =
-      change ? command::others_disturbed(now->cib, change->edits, {}, now->now) : change.error();
+      change ? report::others_disturbed(now->cib, change->edits, {}, now->now) : change.error();
   if (!disturbed) {
-    return complain(disturbed.error());
+    return print_error(disturbed.error());
   }
   if (disturbed->empty()) {
     return carry_out(invocation, *now, build);
   }
   tell("The cluster stays in maintenance mode, since this would happen without it:");
-  print(command::plan_of_change(now->cib, change->edits, now->now).value_or(""));
+  print(report::plan_of_change(now->cib, change->edits, now->now).value_or(""));
   tell("To let it happen: mainstay property set maintenance-mode=" +
        (before.empty() ? std::string("false") : before));
   return kFailed;
 }
 
 int take_over(const Invocation& invocation, const cib::Document& cib, const Words& hosts) {
-  const std::string before = command::property(cib, kMaintenance);
-  const auto change = command::set_properties(cib, {{kMaintenance, "true"}}, false);
+  const std::string before = cib_edit::property(cib, kMaintenance);
+  const auto change = cib_edit::set_properties(cib, {{kMaintenance, "true"}}, false);
   cib::Document resting = cib;
   const Status applied =
       change ? resting.apply(change->edits, {.client = "mainstay", .user = user_name(), .node = ""},
                              local_now().utc)
              : change.error();
   if (!applied) {
-    return complain(applied.error());
+    return print_error(applied.error());
   }
-  const int done =
-      carry_out(command::take_over(hosts, {"cib.xml", command::kStoredCib, 0600,
-                                           store::with_digest(resting.configuration_text())}));
+  const int done = carry_out(cli::take_over(
+      hosts, {"cib.xml", kStoredCib, 0600, cib_store::with_digest(resting.configuration_text())}));
   return done == kDone ? end_maintenance(invocation, before) : done;
 }
 
@@ -119,16 +118,16 @@ int import(const Invocation& invocation) {
   const auto cib = pacemakers_cib(invocation);
   const auto conf = configured_cluster();
   if (!cib || !conf) {
-    return complain(cib ? conf.error() : cib.error());
+    return print_error(cib ? conf.error() : cib.error());
   }
   const Words hosts = names_of(*conf);
-  auto findings = command::judge_import(*cib, unknown_agents(invocation, *cib), local_now());
+  auto findings = report::judge_import(*cib, unknown_agents(invocation, *cib), local_now());
   if (!findings) {
-    return complain(findings.error());
+    return print_error(findings.error());
   }
-  std::ranges::copy(command::settings_left_behind(this_host()),
+  std::ranges::copy(report::settings_left_behind(this_host()),
                     std::back_inserter(findings->differences));
-  print(command::import_text(*cib, hosts, *findings));
+  print(report::import_text(*cib, hosts, *findings));
   if (!invocation.has("take-over")) {
     print(
         "Nothing was changed. With --take-over mainstay takes Pacemaker's place on all hosts, "
@@ -136,7 +135,7 @@ int import(const Invocation& invocation) {
     return kDone;
   }
   if (!findings->obstacles.empty() && !invocation.force) {
-    return complain(fail(Errc::unsupported, "not all would run on; use --force to override"));
+    return print_error(fail(Errc::unsupported, "not all would run on; use --force to override"));
   }
   return take_over(invocation, *cib, hosts);
 }
@@ -148,4 +147,4 @@ std::span<const NamedBody> import_bodies() {
   return kBodies;
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

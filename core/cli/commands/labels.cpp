@@ -12,28 +12,30 @@
 #include "core/report/config/section_commands.h"
 #include "core/report/config/section_text.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 namespace {
 
-using Answered = Result<Answer>;
+using Answered = Result<CommandResult>;
 
-Answered show_tags(const Snapshot& at, const Asked& asked) {
-  return in_format(asked, {.text = [&] { return tag_text(at.cib, asked.words); },
-                           .commands = [&] { return tag_commands_text(at.cib, asked.words); },
-                           .json = [&] { return tags_json(at, asked.words); }});
+Answered show_tags(const Snapshot& at, const CommandArgs& asked) {
+  return in_format(asked,
+                   {.text = [&] { return report::tag_text(at.cib, asked.words); },
+                    .commands = [&] { return report::tag_commands_text(at.cib, asked.words); },
+                    .json = [&] { return report::tags_json(at, asked.words); }});
 }
-Answered make_tag(const Snapshot& at, const Asked& asked) {
-  return answer(create_tag(at.cib, asked.words));
+Answered make_tag(const Snapshot& at, const CommandArgs& asked) {
+  return answer(cib_edit::create_tag(at.cib, asked.words));
 }
-Answered change_tag(const Snapshot& at, const Asked& asked) {
-  return answer(update_tag(at.cib, asked.words, asked.value_of("before"), asked.value_of("after")));
+Answered change_tag(const Snapshot& at, const CommandArgs& asked) {
+  return answer(
+      cib_edit::update_tag(at.cib, asked.words, asked.value_of("before"), asked.value_of("after")));
 }
-Answered remove_tags(const Snapshot& at, const Asked& asked) {
+Answered remove_tags(const Snapshot& at, const CommandArgs& asked) {
   return asked.words.empty() ? usage_error("which tags?")
-                             : answer(delete_tags(at.cib, asked.words));
+                             : answer(cib_edit::delete_tags(at.cib, asked.words));
 }
 
-constexpr auto kBeside = std::to_array<Switch>({
+constexpr auto kBeside = std::to_array<OptionSpec>({
     {"--before", "Those that are added go in front of this member"},
     {"--after", "Those that are added go behind this member"},
 });
@@ -45,55 +47,59 @@ constexpr auto kTagCommands = std::to_array<Command>({
     {"delete,remove", "Delete tags, not the resources", "TAG…", remove_tags},
 });
 
-Answered show_acls(const Snapshot& at, const Asked& /*asked*/) {
-  return Answer(acl_text(at.cib));
+Answered show_acls(const Snapshot& at, const CommandArgs& /*asked*/) {
+  return CommandResult(report::acl_text(at.cib));
 }
-Answered enable_acls(const Snapshot& at, const Asked& /*asked*/) {
-  return answer(set_properties(at.cib, {{"enable-acl", "true"}}, false));
+Answered enable_acls(const Snapshot& at, const CommandArgs& /*asked*/) {
+  return answer(cib_edit::set_properties(at.cib, {{"enable-acl", "true"}}, false));
 }
-Answered disable_acls(const Snapshot& at, const Asked& /*asked*/) {
-  return answer(set_properties(at.cib, {{"enable-acl", "false"}}, false));
+Answered disable_acls(const Snapshot& at, const CommandArgs& /*asked*/) {
+  return answer(cib_edit::set_properties(at.cib, {{"enable-acl", "false"}}, false));
 }
-Answered make_role(const Snapshot& at, const Asked& asked) {
-  return answer(create_acl_role(at.cib, asked.words));
+Answered make_role(const Snapshot& at, const CommandArgs& asked) {
+  return answer(cib_edit::create_acl_role(at.cib, asked.words));
 }
-Answered add_permissions(const Snapshot& at, const Asked& asked) {
-  return answer(add_acl_permissions(at.cib, asked.words));
+Answered add_permissions(const Snapshot& at, const CommandArgs& asked) {
+  return answer(cib_edit::add_acl_permissions(at.cib, asked.words));
 }
-Answered assign_role(const Snapshot& at, const Asked& asked) {
-  return answer(assign_acl_role(at.cib, asked.words));
+Answered assign_role(const Snapshot& at, const CommandArgs& asked) {
+  return answer(cib_edit::assign_acl_role(at.cib, asked.words));
 }
-Emptied emptied(const Asked& asked) {
-  return asked.has("autodelete") ? Emptied::go : Emptied::stay;
+cib_edit::Emptied emptied(const CommandArgs& asked) {
+  return asked.has("autodelete") ? cib_edit::Emptied::go : cib_edit::Emptied::stay;
 }
-Answered unassign_role(const Snapshot& at, const Asked& asked) {
-  return answer(unassign_acl_role(at.cib, asked.words, emptied(asked)));
+Answered unassign_role(const Snapshot& at, const CommandArgs& asked) {
+  return answer(cib_edit::unassign_acl_role(at.cib, asked.words, emptied(asked)));
 }
-Answered make_user(const Snapshot& at, const Asked& asked) {
-  return answer(create_acl_holder(at.cib, "acl_target", asked.words));
+Answered make_user(const Snapshot& at, const CommandArgs& asked) {
+  return answer(cib_edit::create_acl_holder(at.cib, "acl_target", asked.words));
 }
-Answered make_group(const Snapshot& at, const Asked& asked) {
-  return answer(create_acl_holder(at.cib, "acl_group", asked.words));
+Answered make_group(const Snapshot& at, const CommandArgs& asked) {
+  return answer(cib_edit::create_acl_holder(at.cib, "acl_group", asked.words));
 }
-Answered remove_role(const Snapshot& at, const Asked& asked) {
-  return asked.words.size() != 1 ? usage_error("which role?")
-                                 : answer(delete_acl_role(at.cib, asked.words[0], emptied(asked)));
+Answered remove_role(const Snapshot& at, const CommandArgs& asked) {
+  return asked.words.size() != 1
+             ? usage_error("which role?")
+             : answer(cib_edit::delete_acl_role(at.cib, asked.words[0], emptied(asked)));
 }
-Answered remove_permission(const Snapshot& at, const Asked& asked) {
+Answered remove_permission(const Snapshot& at, const CommandArgs& asked) {
   return asked.words.size() != 1 ? usage_error("the id of which permission?")
-                                 : answer(delete_acl_permission(at.cib, asked.words[0]));
+                                 : answer(cib_edit::delete_acl_permission(at.cib, asked.words[0]));
 }
-Answered remove_user(const Snapshot& at, const Asked& asked) {
-  return asked.words.size() != 1 ? usage_error("which user?")
-                                 : answer(delete_acl_holder(at.cib, "acl_target", asked.words[0]));
+Answered remove_user(const Snapshot& at, const CommandArgs& asked) {
+  return asked.words.size() != 1
+             ? usage_error("which user?")
+             : answer(cib_edit::delete_acl_holder(at.cib, "acl_target", asked.words[0]));
 }
-Answered remove_group(const Snapshot& at, const Asked& asked) {
-  return asked.words.size() != 1 ? usage_error("which group?")
-                                 : answer(delete_acl_holder(at.cib, "acl_group", asked.words[0]));
+Answered remove_group(const Snapshot& at, const CommandArgs& asked) {
+  return asked.words.size() != 1
+             ? usage_error("which group?")
+             : answer(cib_edit::delete_acl_holder(at.cib, "acl_group", asked.words[0]));
 }
 
-constexpr auto kEmptied = std::to_array<Switch>(
-    {{"--autodelete", "Forget users and groups that are left without a role", Switch::Kind::flag}});
+constexpr auto kEmptied = std::to_array<OptionSpec>(
+    {{"--autodelete", "Forget users and groups that are left without a role",
+      OptionSpec::Kind::flag}});
 constexpr auto kAclRoleCommands = std::to_array<Command>({
     {"create", "Create a role", "ROLE [description=TEXT] [read|write|deny xpath|id WHAT]…",
      make_role},
@@ -124,30 +130,31 @@ constexpr auto kAclCommands = std::to_array<Command>({
     {.names = "permission", .text = "Permissions of roles", .commands = kAclPermissionCommands},
 });
 
-Answered show_alerts(const Snapshot& at, const Asked& asked) {
-  return in_format(asked, {.text = [&] { return alert_text(at.cib); },
-                           .commands = [&] { return alert_commands_text(at.cib); },
-                           .json = [&] { return alerts_json(at); }});
+Answered show_alerts(const Snapshot& at, const CommandArgs& asked) {
+  return in_format(asked, {.text = [&] { return report::alert_text(at.cib); },
+                           .commands = [&] { return report::alert_commands_text(at.cib); },
+                           .json = [&] { return report::alerts_json(at); }});
 }
-Answered make_alert(const Snapshot& at, const Asked& asked) {
-  return answer(create_alert(at.cib, asked.words));
+Answered make_alert(const Snapshot& at, const CommandArgs& asked) {
+  return answer(cib_edit::create_alert(at.cib, asked.words));
 }
-Answered change_alert(const Snapshot& at, const Asked& asked) {
-  return answer(update_alert_part(at.cib, "alert", asked.words));
+Answered change_alert(const Snapshot& at, const CommandArgs& asked) {
+  return answer(cib_edit::update_alert_part(at.cib, "alert", asked.words));
 }
-Answered remove_alerts(const Snapshot& at, const Asked& asked) {
+Answered remove_alerts(const Snapshot& at, const CommandArgs& asked) {
   return asked.words.empty() ? usage_error("which alerts?")
-                             : answer(delete_alert_parts(at.cib, "alert", asked.words));
+                             : answer(cib_edit::delete_alert_parts(at.cib, "alert", asked.words));
 }
-Answered make_recipient(const Snapshot& at, const Asked& asked) {
-  return answer(add_recipient(at.cib, asked.words, asked.force));
+Answered make_recipient(const Snapshot& at, const CommandArgs& asked) {
+  return answer(cib_edit::add_recipient(at.cib, asked.words, asked.force));
 }
-Answered change_recipient(const Snapshot& at, const Asked& asked) {
-  return answer(update_alert_part(at.cib, "recipient", asked.words));
+Answered change_recipient(const Snapshot& at, const CommandArgs& asked) {
+  return answer(cib_edit::update_alert_part(at.cib, "recipient", asked.words));
 }
-Answered remove_recipients(const Snapshot& at, const Asked& asked) {
-  return asked.words.empty() ? usage_error("which recipients?")
-                             : answer(delete_alert_parts(at.cib, "recipient", asked.words));
+Answered remove_recipients(const Snapshot& at, const CommandArgs& asked) {
+  return asked.words.empty()
+             ? usage_error("which recipients?")
+             : answer(cib_edit::delete_alert_parts(at.cib, "recipient", asked.words));
 }
 
 constexpr const char* kAlertWords =
@@ -190,4 +197,4 @@ Command alert_command() {
           .commands = kAlertCommands};
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

@@ -10,60 +10,62 @@
 #include "core/report/config/config_json.h"
 #include "core/report/config/section_commands.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 namespace {
 
 /// The words, all with --all, else the node where it was asked.
-Result<Words> chosen_nodes(const Snapshot& at, const Asked& asked) {
+Result<Words> chosen_nodes(const Snapshot& at, const CommandArgs& asked) {
   if (asked.has("all")) {
     return asked.words.empty()
-               ? Result<Words>(node_names(at.cib))
+               ? Result<Words>(cib_edit::node_names(at.cib))
                : fail(Errc::invalid_input, "Cannot specify both --all and a list of nodes");
   }
-  return asked.words.empty() ? Words{local_node(at)} : asked.words;
+  return asked.words.empty() ? Words{cib_edit::local_node(at)} : asked.words;
 }
 
-Result<Answer> set_on_nodes(const Snapshot& at, const Asked& asked, const char* name,
-                            const char* value) {
+Result<CommandResult> set_on_nodes(const Snapshot& at, const CommandArgs& asked, const char* name,
+                                   const char* value) {
   const auto nodes = chosen_nodes(at, asked);
-  return nodes ? answer(set_node_attribute(at.cib, *nodes, name, value)) : nodes.error();
+  return nodes ? answer(cib_edit::set_node_attribute(at.cib, *nodes, name, value)) : nodes.error();
 }
 
-Result<Answer> standby(const Snapshot& at, const Asked& asked) {
+Result<CommandResult> standby(const Snapshot& at, const CommandArgs& asked) {
   return set_on_nodes(at, asked, "standby", "on");
 }
-Result<Answer> unstandby(const Snapshot& at, const Asked& asked) {
+Result<CommandResult> unstandby(const Snapshot& at, const CommandArgs& asked) {
   return set_on_nodes(at, asked, "standby", "");
 }
-Result<Answer> maintenance(const Snapshot& at, const Asked& asked) {
+Result<CommandResult> maintenance(const Snapshot& at, const CommandArgs& asked) {
   return set_on_nodes(at, asked, "maintenance", "on");
 }
-Result<Answer> unmaintenance(const Snapshot& at, const Asked& asked) {
+Result<CommandResult> unmaintenance(const Snapshot& at, const CommandArgs& asked) {
   return set_on_nodes(at, asked, "maintenance", "");
 }
 
-Result<Answer> show_or_set(const Snapshot& at, const Asked& asked, AttributePlace::Section section,
-                           const char* set_tag) {
+Result<CommandResult> show_or_set(const Snapshot& at, const CommandArgs& asked,
+                                  cib_edit::AttributePlace::Section section, const char* set_tag) {
   const std::string format = asked.value_of("output-format");
   if (format.empty() || format == "text") {
     return show_or_set_attributes(at, asked, section);
   }
   return !asked.words.empty()
              ? usage_error("--output-format=" + format + " tells of all nodes; name none")
-             : in_format(asked, {.text = {},
-                                 .commands = [&] { return node_commands_text(at.cib, set_tag); },
-                                 .json = [&] { return nodes_json(at); }});
+             : in_format(asked,
+                         {.text = {},
+                          .commands = [&] { return report::node_commands_text(at.cib, set_tag); },
+                          .json = [&] { return report::nodes_json(at); }});
 }
-Result<Answer> node_attributes(const Snapshot& at, const Asked& asked) {
-  return show_or_set(at, asked, AttributePlace::Section::nodes, "instance_attributes");
+Result<CommandResult> node_attributes(const Snapshot& at, const CommandArgs& asked) {
+  return show_or_set(at, asked, cib_edit::AttributePlace::Section::nodes, "instance_attributes");
 }
-Result<Answer> node_capacity(const Snapshot& at, const Asked& asked) {
-  return show_or_set(at, asked, AttributePlace::Section::utilization, "utilization");
+Result<CommandResult> node_capacity(const Snapshot& at, const CommandArgs& asked) {
+  return show_or_set(at, asked, cib_edit::AttributePlace::Section::utilization, "utilization");
 }
 
-constexpr auto kAllNodes = std::to_array<Switch>({{"--all", "All nodes", Switch::Kind::flag}});
+constexpr auto kAllNodes =
+    std::to_array<OptionSpec>({{"--all", "All nodes", OptionSpec::Kind::flag}});
 constexpr auto kAttributeSwitches =
-    std::to_array<Switch>({kOutputFormat, {"--name", "Show only the attribute of this name"}});
+    std::to_array<OptionSpec>({kOutputFormat, {"--name", "Show only the attribute of this name"}});
 constexpr const char* kAttributeWords = "[NODE [NAME=VALUE]…]; an empty VALUE removes";
 
 constexpr auto kNodeCommands = std::to_array<Command>({
@@ -89,4 +91,4 @@ Command node_command() {
   return {.names = "node", .text = "Manage cluster nodes", .commands = kNodeCommands};
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

@@ -9,7 +9,7 @@
 #include "core/cib/value_kind.h"
 #include "core/cli/commands/commands.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 namespace {
 
 struct Older {
@@ -192,4 +192,4 @@ Words in_todays_words(Words typed) {
   return line;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

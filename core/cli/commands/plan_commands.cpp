@@ -10,7 +10,7 @@
 #include "core/report/plan/what_if.h"
 #include "core/scheduler/read/reader.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 namespace {
 
 int simulate(const Invocation& invocation) {
@@ -39,31 +39,31 @@ Status replace_configuration(pugi::xml_document& cib, const std::string& path) {
 int plan(const Invocation& invocation) {
   const auto snapshot = invocation.cib().load();
   if (!snapshot) {
-    return complain(snapshot.error());
+    return print_error(snapshot.error());
   }
   pugi::xml_document cib;  // to be changed at will
   cib.append_copy(snapshot->cib.root());
-  const LocalTime now = command::moment_of(*snapshot);
+  const LocalTime now = cib_edit::moment_of(*snapshot);
   const auto before = scheduler::read_cluster_state(cib.child("cib"), now);
   if (!before) {
-    return complain(before.error());
+    return print_error(before.error());
   }
   if (const std::string file = invocation.value_of("cib"); !file.empty()) {
     if (const Status replaced = replace_configuration(cib, file); !replaced) {
-      return complain(replaced.error());
+      return print_error(replaced.error());
     }
   }
-  const command::Assumptions assumptions{.standby = invocation.value_of("standby"),
-                                         .node_down = invocation.value_of("node-down"),
-                                         .failure = invocation.value_of("fail"),
-                                         .quorum = invocation.value_of("quorum")};
-  if (const Status assumed = command::assume(cib.child("cib"), assumptions); !assumed) {
-    return complain(assumed.error());
+  const report::Assumptions assumptions{.standby = invocation.value_of("standby"),
+                                        .node_down = invocation.value_of("node-down"),
+                                        .failure = invocation.value_of("fail"),
+                                        .quorum = invocation.value_of("quorum")};
+  if (const Status assumed = report::assume(cib.child("cib"), assumptions); !assumed) {
+    return print_error(assumed.error());
   }
-  const auto text = invocation.has("json") ? command::plan_json(*before, cib.child("cib"), now)
-                                           : command::plan_text(*before, cib.child("cib"), now);
+  const auto text = invocation.has("json") ? report::plan_json(*before, cib.child("cib"), now)
+                                           : report::plan_text(*before, cib.child("cib"), now);
   if (!text) {
-    return complain(text.error());
+    return print_error(text.error());
   }
   print(*text);
   return kDone;
@@ -77,4 +77,4 @@ std::span<const NamedBody> plan_bodies() {
   return kBodies;
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

@@ -9,43 +9,44 @@
 #include "core/report/config/properties.h"
 #include "core/report/config/section_commands.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 namespace {
 
-Result<Answer> show_properties(const Snapshot& at, const Asked& asked) {
-  const DefaultValues defaults = asked.has("defaults") ? DefaultValues::alone
-                                 : asked.has("all")    ? DefaultValues::too
-                                                       : DefaultValues::no;
-  return in_format(asked, {.text = [&] { return property_text(at.cib, asked.words, defaults); },
-                           .commands = [&] { return property_commands_text(at.cib); },
-                           .json = [&] { return properties_json(at); }});
+Result<CommandResult> show_properties(const Snapshot& at, const CommandArgs& asked) {
+  const report::DefaultValues defaults = asked.has("defaults") ? report::DefaultValues::alone
+                                         : asked.has("all")    ? report::DefaultValues::too
+                                                               : report::DefaultValues::no;
+  return in_format(asked,
+                   {.text = [&] { return report::property_text(at.cib, asked.words, defaults); },
+                    .commands = [&] { return report::property_commands_text(at.cib); },
+                    .json = [&] { return report::properties_json(at); }});
 }
 
-Result<Answer> set_values(const Snapshot& at, const Asked& asked) {
+Result<CommandResult> set_values(const Snapshot& at, const CommandArgs& asked) {
   const auto values = parse_options(asked.words);
-  return values ? answer(set_properties(at.cib, *values, asked.force)) : values.error();
+  return values ? answer(cib_edit::set_properties(at.cib, *values, asked.force)) : values.error();
 }
 
-Result<Answer> unset_values(const Snapshot& at, const Asked& asked) {
+Result<CommandResult> unset_values(const Snapshot& at, const CommandArgs& asked) {
   return asked.words.empty() ? usage_error("property unset wants NAME [NAME]…")
-                             : answer(unset_properties(at.cib, asked.words, asked.force));
+                             : answer(cib_edit::unset_properties(at.cib, asked.words, asked.force));
 }
 
-Result<Answer> show_defaults(const Snapshot& /*at*/, const Asked& asked) {
-  return answer(property_defaults_text(asked.words));
+Result<CommandResult> show_defaults(const Snapshot& /*at*/, const CommandArgs& asked) {
+  return answer(report::property_defaults_text(asked.words));
 }
 
-Result<Answer> describe_properties(const Snapshot& /*at*/, const Asked& asked) {
-  return answer(asked.has("json") ? property_descriptions_json(asked.words)
-                                  : property_descriptions_text(asked.words));
+Result<CommandResult> describe_properties(const Snapshot& /*at*/, const CommandArgs& asked) {
+  return answer(asked.has("json") ? report::property_descriptions_json(asked.words)
+                                  : report::property_descriptions_text(asked.words));
 }
 
-constexpr auto kWithDefaults = std::to_array<Switch>(
-    {{"--all", "The defaults of those that are not set, too", Switch::Kind::flag},
-     {"--defaults", "The defaults alone", Switch::Kind::flag},
+constexpr auto kWithDefaults = std::to_array<OptionSpec>(
+    {{"--all", "The defaults of those that are not set, too", OptionSpec::Kind::flag},
+     {"--defaults", "The defaults alone", OptionSpec::Kind::flag},
      kOutputFormat});
 constexpr auto kDescribeSwitches =
-    std::to_array<Switch>({{"--json", "For programs", Switch::Kind::flag}});
+    std::to_array<OptionSpec>({{"--json", "For programs", OptionSpec::Kind::flag}});
 
 constexpr auto kPropertyCommands = std::to_array<Command>({
     {.names = "set",
@@ -78,4 +79,4 @@ Command property_command() {
           .commands = kPropertyCommands};
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

@@ -3,7 +3,7 @@
 #include "core/cli/commands/bodies.h"
 #include "core/cli/nodes/quorum_device.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 namespace {
 
 constexpr const char* kQnetd = "corosync-qnetd";
@@ -52,8 +52,7 @@ int set_up_server(const Invocation& invocation) {
   }
   Invocation server = invocation;
   server.words = {"net"};
-  int code = run_and_tell({"sh", "-c", command::prepare_quorum_server()},
-                          "Quorum device 'net' initialized");
+  int code = run_and_tell({"sh", "-c", prepare_quorum_server()}, "Quorum device 'net' initialized");
   code = code == kDone && invocation.has("enable") ? enable_server(server) : code;
   return code == kDone && invocation.has("start") ? start_server(server) : code;
 }
@@ -64,11 +63,12 @@ int destroy_server(const Invocation& invocation) {
   }
   const auto clusters = run_captured({"corosync-qnetd-tool", "-l"});
   if (!invocation.force && clusters && clusters->output.find("Cluster \"") != std::string::npos) {
-    return complain(fail(Errc::conflict,
-                         "clusters use this quorum device just now (mainstay qdevice status net), "
-                         "use --force to override"));
+    return print_error(
+        fail(Errc::conflict,
+             "clusters use this quorum device just now (mainstay qdevice status net), "
+             "use --force to override"));
   }
-  return run_and_tell({"sh", "-c", command::destroy_quorum_server()},
+  return run_and_tell({"sh", "-c", destroy_quorum_server()},
                       "Quorum device 'net' configuration files removed");
 }
 
@@ -99,4 +99,4 @@ std::span<const NamedBody> qdevice_bodies() {
   return kBodies;
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

@@ -11,16 +11,15 @@
 #include "core/cli/nodes/cluster_hosts.h"
 #include "core/corosync_conf/conf_device.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 namespace {
 
-using command::Procedure;
-using membership::ConfSection;
+using corosync_conf::ConfSection;
 
 /// The certificate or key that the order prints there.
-Result<std::string> answer_of(const std::string& host, const command::HostOrder& order) {
+Result<std::string> answer_of(const std::string& host, const HostOrder& order) {
   const auto outcome = do_everywhere({host}, order).front();
-  return outcome.error ? *outcome.error : command::base64_output(host, outcome.output);
+  return outcome.error ? *outcome.error : base64_output(host, outcome.output);
 }
 
 /// All hosts have certificates for the server, and it one for the cluster.
@@ -30,8 +29,8 @@ Status introduce(const Words& hosts, const std::string& server, const std::strin
     return certificate.error();
   }
   const std::string& first = hosts.front();
-  for (const command::HostFile& file : command::device_files(*certificate, "")) {
-    if (carry_out(Procedure{command::send_file({first}, file)}) != kDone) {
+  for (const HostFile& file : device_files(*certificate, "")) {
+    if (carry_out(Procedure{send_file({first}, file)}) != kDone) {
       return fail(Errc::internal, "nothing was changed");
     }
   }
@@ -44,12 +43,12 @@ Status introduce(const Words& hosts, const std::string& server, const std::strin
     return key.error();
   }
   Procedure steps;
-  for (const command::HostFile& file : command::device_files(*certificate, *key)) {
-    steps.push_back(command::send_file(hosts, file));
+  for (const HostFile& file : device_files(*certificate, *key)) {
+    steps.push_back(send_file(hosts, file));
   }
   steps.push_back({.announced = {},
                    .hosts = {hosts.begin() + 1, hosts.end()},
-                   .action = command::HostOrder{"qdevice-use-files"},
+                   .action = HostOrder{"qdevice-use-files"},
                    .done = "",
                    .failure = "unable to use the certificates"});
   return carry_out(steps) == kDone ? Status(Done{}) : fail(Errc::internal, "nothing was changed");
@@ -57,7 +56,7 @@ Status introduce(const Words& hosts, const std::string& server, const std::strin
 
 /// The new file on all hosts, and then what else there is to do.
 int put_conf(const Words& hosts, const ConfSection& conf, bool while_running, Procedure then) {
-  Procedure steps = command::change_corosync_conf(hosts, corosync_conf_file(conf), while_running);
+  Procedure steps = change_corosync_conf(hosts, corosync_conf_file(conf), while_running);
   std::move(then.begin(), then.end(), std::back_inserter(steps));
   return carry_out(steps);
 }
@@ -82,29 +81,29 @@ int device_add(const Invocation& invocation) {
   auto conf = corosync_sections_here();
   const auto cluster = configured_cluster();
   if (!conf || !cluster) {
-    return complain(conf ? cluster.error() : conf.error());
+    return print_error(conf ? cluster.error() : conf.error());
   }
   const bool while_running = !contradicts_device(*conf);
   if (const Status added = add_device(*conf, invocation.words); !added) {
-    return complain(added.error());
+    return print_error(added.error());
   }
   const Words hosts = hosts_for(invocation);
   const std::string server = quorum_device(*conf).of_model.at("host");
   tell("Setting up certificates of the hosts and of '" + server + "'...");
   if (const Status known = introduce(hosts, server, cluster->cluster_name); !known) {
-    return complain(known.error());
+    return print_error(known.error());
   }
-  return put_conf(hosts, *conf, while_running || invocation.force, command::start_device(hosts));
+  return put_conf(hosts, *conf, while_running || invocation.force, start_device(hosts));
 }
 
 int change_device(const Invocation& invocation, const std::function<Status(ConfSection&)>& change,
                   Procedure (*then)(const Words&)) {
   auto conf = corosync_sections_here();
   if (!conf) {
-    return complain(conf.error());
+    return print_error(conf.error());
   }
   if (const Status changed = change(*conf); !changed) {
-    return complain(changed.error());
+    return print_error(changed.error());
   }
   const Words hosts = hosts_for(invocation);
   return put_conf(hosts, *conf, true, then(hosts));
@@ -116,15 +115,15 @@ int device_update(const Invocation& invocation) {
              : change_device(
                    invocation,
                    [&](ConfSection& conf) { return update_device(conf, invocation.words); },
-                   command::restart_device);
+                   restart_device);
 }
 
 int device_remove(const Invocation& invocation) {
-  return change_device(invocation, membership::remove_device, command::stop_device);
+  return change_device(invocation, corosync_conf::remove_device, stop_device);
 }
 
 int heuristics_remove(const Invocation& invocation) {
-  return change_device(invocation, membership::remove_heuristics, command::restart_device);
+  return change_device(invocation, corosync_conf::remove_heuristics, restart_device);
 }
 
 }  // namespace
@@ -139,4 +138,4 @@ std::span<const NamedBody> quorum_device_bodies() {
   return kBodies;
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

@@ -8,17 +8,17 @@
 #include "core/cli/nodes/recovery_sites.h"
 #include "core/corosync_conf/packaged_conf.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 namespace {
 
-Result<command::Sites> sites_here() {
+Result<Sites> sites_here() {
   constexpr std::size_t kLongest = 64UL * 1024;
-  const auto text = read_file(command::kRecoverySitesPath, kLongest);
+  const auto text = read_file(kRecoverySitesPath, kLongest);
   if (!text && text.error().code == std::errc::no_such_file_or_directory) {
     return fail(Errc::not_found,
                 "Disaster-recovery is not configured; first: mainstay dr set-recovery-site NODE");
   }
-  return text ? command::parse_sites(*text) : text.error();
+  return text ? parse_sites(*text) : text.error();
 }
 
 int set_recovery_site(const Invocation& invocation) {
@@ -26,28 +26,28 @@ int set_recovery_site(const Invocation& invocation) {
     return print_usage_error("dr set-recovery-site wants a host of the other cluster");
   }
   if (sites_here()) {
-    return complain(fail(Errc::already_exists,
-                         "Disaster-recovery already configured; first: mainstay dr destroy"));
+    return print_error(fail(Errc::already_exists,
+                            "Disaster-recovery already configured; first: mainstay dr destroy"));
   }
-  const auto there = do_everywhere(invocation.words, command::HostOrder{"show-conf"}).front();
+  const auto there = do_everywhere(invocation.words, HostOrder{"show-conf"}).front();
   if (there.error) {
-    return complain(*there.error);
+    return print_error(*there.error);
   }
-  const auto conf = membership::parse_corosync_conf(there.output);
-  const bool is_alone = !conf || conf->nodes.empty() || membership::is_packaged_example(*conf);
+  const auto conf = corosync_conf::parse_corosync_conf(there.output);
+  const bool is_alone = !conf || conf->nodes.empty() || corosync_conf::is_packaged_example(*conf);
   const auto steps =
-      command::introduce_sites(hosts_of_cluster(), is_alone ? invocation.words : names_of(*conf));
-  return steps ? carry_out(*steps) : complain(steps.error());
+      introduce_sites(hosts_of_cluster(), is_alone ? invocation.words : names_of(*conf));
+  return steps ? carry_out(*steps) : print_error(steps.error());
 }
 
 int show_sites(const Invocation& /*invocation*/) {
   const auto sites = sites_here();
-  print(sites ? command::sites_text(*sites) : "");
-  return sites ? kDone : complain(sites.error());
+  print(sites ? sites_text(*sites) : "");
+  return sites ? kDone : print_error(sites.error());
 }
 
 /// As the first of its hosts tells it that can.
-bool show_site(const char* where, const command::Site& site, const command::HostOrder& order) {
+bool show_site(const char* where, const Site& site, const HostOrder& order) {
   print(formatted("--- {} cluster - {} site ---\n", where, site.role));
   const auto outcomes = do_everywhere(site.hosts, order);
   const auto told = std::ranges::find_if(outcomes, [](const auto& each) { return !each.error; });
@@ -61,10 +61,10 @@ bool show_site(const char* where, const command::Site& site, const command::Host
 int sites_status(const Invocation& invocation) {
   const auto sites = sites_here();
   if (!sites) {
-    return complain(sites.error());
+    return print_error(sites.error());
   }
   const auto said = [&invocation](const char* flag) { return invocation.has(flag) ? "yes" : "no"; };
-  const command::HostOrder order{"status", {said("full"), said("hide-inactive")}};
+  const HostOrder order{"status", {said("full"), said("hide-inactive")}};
   const bool here = show_site("Local", sites->local, order);
   return show_site("Remote", sites->remote, order) && here ? kDone : kFailed;
 }
@@ -72,12 +72,11 @@ int sites_status(const Invocation& invocation) {
 int destroy_sites(const Invocation& invocation) {
   const auto sites = sites_here();
   if (!sites) {
-    return complain(sites.error());
+    return print_error(sites.error());
   }
   // The others first: where that fails, it can be typed again here.
-  const int there =
-      carry_out(command::forget_sites(those_reached(invocation, sites->remote.hosts)));
-  return there == kDone ? carry_out(command::forget_sites(hosts_for(invocation))) : there;
+  const int there = carry_out(forget_sites(those_reached(invocation, sites->remote.hosts)));
+  return there == kDone ? carry_out(forget_sites(hosts_for(invocation))) : there;
 }
 
 }  // namespace
@@ -91,4 +90,4 @@ std::span<const NamedBody> recovery_bodies() {
   return kBodies;
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

@@ -21,10 +21,10 @@
 #include "core/report/plan/what_if.h"
 #include "core/scheduler/read/reader.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 namespace {
 
-using command::Move;
+using report::Move;
 
 constexpr Duration kRelocationPatience = std::chrono::minutes(5);
 
@@ -53,7 +53,7 @@ class HeldSignals {
 Result<Words> active_nodes(const CibAccess& access, const std::string& resource,
                            bool promoted = false) {
   const auto snapshot = access.load();
-  return snapshot ? command::active_nodes(snapshot->cib, snapshot->now, resource, promoted)
+  return snapshot ? report::active_nodes(snapshot->cib, snapshot->now, resource, promoted)
                   : snapshot.error();
 }
 
@@ -69,7 +69,7 @@ Result<Words> await_arrival(const CibAccess& access, const Move& move, Duration 
   return move.has_arrived(*active)
              ? active
              : fail(Errc::conflict, formatted("{}: it {}{}{}", failure,
-                                              command::whereabouts_text(*active, move.promoted),
+                                              report::whereabouts_text(*active, move.promoted),
                                               settled->empty() ? "" : "; ", *settled));
 }
 
@@ -78,10 +78,10 @@ Result<Move> wanted_move(const Invocation& invocation, const Snapshot& at) {
   if (words.empty() || words.size() > 2) {
     return fail(Errc::invalid_input, "must specify a resource to move and, at choice, a node");
   }
-  auto move = command::plan_move(
+  auto move = report::plan_move(
       at.cib, at.now, {words[0], words.size() == 2 ? words[1] : "", invocation.has("promoted")});
   const Status foreseen = move && !invocation.force
-                              ? command::foresee(at.cib, at.now, *move, invocation.has("strict"))
+                              ? report::foresee(at.cib, at.now, *move, invocation.has("strict"))
                               : Done{};
   return foreseen ? move : foreseen.error();
 }
@@ -89,19 +89,19 @@ Result<Move> wanted_move(const Invocation& invocation, const Snapshot& at) {
 int move_resource(const Invocation& invocation) {
   const CibAccess access = invocation.cib();
   if (access.is_file()) {
-    return complain(
+    return print_error(
         fail(Errc::unsupported, "Specified option '-f' is not supported in this command"));
   }
   const auto snapshot = access.load();
   if (!snapshot) {
-    return complain(snapshot.error());
+    return print_error(snapshot.error());
   }
   const HeldSignals signals;
   const Duration limit = patience(invocation).value_or(kRelocationPatience);
   Result<Move> move = Error{};
   const AgreedChange constrained = apply_as_agreed(invocation, *snapshot, [&](const Snapshot& at) {
     move = wanted_move(invocation, at);
-    return move ? command::constraint_for(at.cib, *move) : move.error();
+    return move ? report::constraint_for(at.cib, *move) : move.error();
   });
   if (constrained.exit_code) {
     return *constrained.exit_code;
@@ -111,21 +111,21 @@ int move_resource(const Invocation& invocation) {
   const auto arrived = await_arrival(access, *move, limit, signals.fd(), "Unable to move " + name);
   // Whatever happened: everything else is worth less.
   const auto removed =
-      access.change([&](const Snapshot& at) { return command::without_constraint(at.cib, *move); });
+      access.change([&](const Snapshot& at) { return report::without_constraint(at.cib, *move); });
   if (!removed) {
-    return complain(within("the constraint that moves '" + move->resource +
-                               "' is still there, remove it with: mainstay resource clear " +
-                               move->resource,
-                           removed.error()));
+    return print_error(within("the constraint that moves '" + move->resource +
+                                  "' is still there, remove it with: mainstay resource clear " +
+                                  move->resource,
+                              removed.error()));
   }
   tell("Location constraint created to move " + name + " has been removed");
   const auto stayed =
       arrived ? await_arrival(access, *move, limit, signals.fd(), name + " was moved but went back")
               : arrived;
   if (!stayed) {
-    return complain(stayed.error());
+    return print_error(stayed.error());
   }
-  tell(name + " " + command::whereabouts_text(*stayed, move->promoted));
+  tell(name + " " + report::whereabouts_text(*stayed, move->promoted));
   return kDone;
 }
 
@@ -139,13 +139,13 @@ Result<std::map<std::string, std::string>> places_to_go(const Invocation& invoca
   }
   Words wanted;
   for (const std::string& id : invocation.words) {
-    const pugi::xml_node resource = command::find_resource(snapshot->cib, id);
+    const pugi::xml_node resource = cib_edit::find_resource(snapshot->cib, id);
     if (!resource) {
-      return command::no_such_resource(id);
+      return cib_edit::no_such_resource(id);
     }
-    wanted.push_back(command::id_of(command::outermost(resource)));
+    wanted.push_back(cib_edit::id_of(cib_edit::outermost(resource)));
   }
-  auto places = command::better_places(snapshot->cib, *state);
+  auto places = report::better_places(snapshot->cib, *state);
   std::erase_if(places, [&](const auto& place) {
     return !wanted.empty() && std::find(wanted.begin(), wanted.end(), place.first) == wanted.end();
   });
@@ -155,7 +155,7 @@ Result<std::map<std::string, std::string>> places_to_go(const Invocation& invoca
 int show_relocation(const Invocation& invocation) {
   const auto places = places_to_go(invocation);
   if (!places) {
-    return complain(places.error());
+    return print_error(places.error());
   }
   for (const auto& [resource, node] : *places) {
     print(formatted("{} would move to {}\n", resource, node));
@@ -166,7 +166,7 @@ int show_relocation(const Invocation& invocation) {
 int relocate(const Invocation& invocation) {
   const auto places = places_to_go(invocation);
   if (!places) {
-    return complain(places.error());
+    return print_error(places.error());
   }
   int result = kDone;
   for (const auto& [resource, node] : *places) {
@@ -189,11 +189,12 @@ struct Pause {
   std::string role;  ///< its target-role before
 
   Result<CibChange> begin(const cib::Document& cib) const {
-    return node.empty() ? command::disable_resources(cib, {id}) : command::pause_on(cib, id, node);
+    return node.empty() ? cib_edit::disable_resources(cib, {id})
+                        : cib_edit::pause_on(cib, id, node);
   }
   Result<CibChange> end(const cib::Document& cib) const {
-    return node.empty() ? command::set_meta(cib, {id}, {{"target-role", role}})
-                        : command::resume_on(cib, id, node);
+    return node.empty() ? cib_edit::set_meta(cib, {id}, {{"target-role", role}})
+                        : cib_edit::resume_on(cib, id, node);
   }
   std::string way_back() const {
     return node.empty() ? "mainstay resource enable " + id
@@ -206,16 +207,16 @@ struct Pause {
 
 /// "ID [NODE]". What is in a clone can only be stopped with it, but on one node alone.
 Result<Pause> pause_for(const Snapshot& snapshot, const Words& words) {
-  const pugi::xml_node named = command::find_resource(snapshot.cib, words[0]);
+  const pugi::xml_node named = cib_edit::find_resource(snapshot.cib, words[0]);
   if (!named) {
-    return command::no_such_resource(words[0]);
+    return cib_edit::no_such_resource(words[0]);
   }
-  const pugi::xml_node outer = command::outermost(named);
+  const pugi::xml_node outer = cib_edit::outermost(named);
   const bool is_single = cib::is_one_of(outer.name(), {"primitive", "group"});
   const pugi::xml_node paused = is_single ? named : outer;
-  Pause pause{command::id_of(paused), words.size() == 2 ? words[1] : "",
-              command::nvpair_value(paused, "meta_attributes", "target-role")};
-  const auto active = command::active_nodes(snapshot.cib, snapshot.now, pause.id);
+  Pause pause{cib_edit::id_of(paused), words.size() == 2 ? words[1] : "",
+              cib_edit::nvpair_value(paused, "meta_attributes", "target-role")};
+  const auto active = report::active_nodes(snapshot.cib, snapshot.now, pause.id);
   if (!active) {
     return active.error();
   }
@@ -239,20 +240,20 @@ Status await_change(const CibAccess& access, const Pause& pause, bool runs, Dura
   return pause.is_among(*active) == runs
              ? Status(Done{})
              : fail(Errc::conflict, formatted("'{}' {}: mainstay status", pause.id,
-                                              command::whereabouts_text(*active)));
+                                              report::whereabouts_text(*active)));
 }
 
 int restart_resource(const Invocation& invocation) {
   const CibAccess access = invocation.cib();
   if (invocation.words.empty() || invocation.words.size() > 2 || access.is_file()) {
     return access.is_file()
-               ? complain(fail(Errc::unsupported,
-                               "Specified option '-f' is not supported in this command"))
+               ? print_error(fail(Errc::unsupported,
+                                  "Specified option '-f' is not supported in this command"))
                : print_usage_error("resource restart wants a resource id and, at choice, a node");
   }
   const auto snapshot = access.load();
   if (!snapshot) {
-    return complain(snapshot.error());
+    return print_error(snapshot.error());
   }
   const HeldSignals signals;
   const Duration limit = patience(invocation).value_or(kRelocationPatience);
@@ -267,14 +268,14 @@ int restart_resource(const Invocation& invocation) {
   const Status stopped = await_change(access, *pause, false, limit, signals.fd());
   const auto freed = access.change([&](const Snapshot& at) { return pause->end(at.cib); });
   if (!freed) {
-    return complain(
+    return print_error(
         within(formatted("'{}' is still kept from running; then: {}", pause->id, pause->way_back()),
                freed.error()));
   }
   const Status started =
       stopped ? await_change(access, *pause, true, limit, signals.fd()) : stopped;
   if (!started) {
-    return complain(within("restart", started.error()));
+    return print_error(within("restart", started.error()));
   }
   tell(pause->id + " successfully restarted");
   return kDone;
@@ -286,35 +287,35 @@ int stop_first(const Invocation& invocation, const Snapshot& read, const std::st
   const CibAccess access = invocation.cib();
   std::optional<int> end;
   const auto disabled = access.change(read, [&](const Snapshot& at) -> Result<CibChange> {
-    const auto deletion = command::delete_resource(at.cib, id);
-    end = deletion ? look_before(invocation, at, *deletion) : complain(deletion.error());
+    const auto deletion = cib_edit::delete_resource(at.cib, id);
+    end = deletion ? look_before(invocation, at, *deletion) : print_error(deletion.error());
     return end ? fail(Errc::conflict, "the deletion is not to be made")
-               : command::disable_resources(at.cib, {id});
+               : cib_edit::disable_resources(at.cib, {id});
   });
   if (!disabled) {
-    return end ? *end : complain(disabled.error());
+    return end ? *end : print_error(disabled.error());
   }
   tell("Attempting to stop: " + id + "...");
   const auto settled = access.await_idle(patience(invocation).value_or(kRelocationPatience));
   const auto left = active_nodes(access, id);
   return settled && left && left->empty()
              ? kDone
-             : complain(fail(Errc::conflict,
-                             "Unable to stop: " + id +
-                                 " before deleting (re-run with --force to force deletion)"));
+             : print_error(fail(Errc::conflict,
+                                "Unable to stop: " + id +
+                                    " before deleting (re-run with --force to force deletion)"));
 }
 
 int delete_one(Invocation invocation, const std::string& id) {
   const CibAccess access = invocation.cib();
   auto snapshot = access.load();
   if (!snapshot) {
-    return complain(snapshot.error());
+    return print_error(snapshot.error());
   }
   const bool must_stop = !access.is_file() && !invocation.force && !is_only_planned(invocation) &&
-                         command::find_resource(snapshot->cib, id);
-  const auto active = must_stop ? command::active_nodes(snapshot->cib, snapshot->now, id) : Words{};
+                         cib_edit::find_resource(snapshot->cib, id);
+  const auto active = must_stop ? report::active_nodes(snapshot->cib, snapshot->now, id) : Words{};
   if (!active) {
-    return complain(active.error());
+    return print_error(active.error());
   }
   if (!active->empty()) {
     if (const int code = stop_first(invocation, *snapshot, id); code != kDone) {
@@ -323,8 +324,8 @@ int delete_one(Invocation invocation, const std::string& id) {
     invocation = without_conditions(invocation);  // what follows is our own doing
     snapshot = access.load();
   }
-  const auto build = [&id](const Snapshot& at) { return command::delete_resource(at.cib, id); };
-  return snapshot ? carry_out(invocation, *snapshot, build) : complain(snapshot.error());
+  const auto build = [&id](const Snapshot& at) { return cib_edit::delete_resource(at.cib, id); };
+  return snapshot ? carry_out(invocation, *snapshot, build) : print_error(snapshot.error());
 }
 
 int delete_resource(const Invocation& invocation) {
@@ -333,7 +334,7 @@ int delete_resource(const Invocation& invocation) {
     return kBadUsage;
   }
   if (is_only_planned(invocation) && invocation.words.size() > 1) {
-    return complain(fail(Errc::unsupported, "deletions are planned one by one"));
+    return print_error(fail(Errc::unsupported, "deletions are planned one by one"));
   }
   for (const std::string& id : invocation.words) {
     Invocation removal =
@@ -361,4 +362,4 @@ std::span<const NamedBody> relocation_bodies() {
   return kBodies;
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

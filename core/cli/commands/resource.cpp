@@ -29,38 +29,39 @@
 #include "core/report/plan/places.h"
 #include "core/report/plan/what_if.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 namespace {
 
-using Answered = Result<Answer>;
+using Answered = Result<CommandResult>;
 
 Words after(const Words& words, std::size_t count) {
   return {words.begin() + static_cast<std::ptrdiff_t>(count), words.end()};
 }
 
-Answered enable(const Snapshot& at, const Asked& asked) {
-  return answer(enable_resources(at.cib, asked.words));
+Answered enable(const Snapshot& at, const CommandArgs& asked) {
+  return answer(cib_edit::enable_resources(at.cib, asked.words));
 }
 /// With --simulate nothing is done, with --safe only what disturbs no other resource.
-Answered disable(const Snapshot& at, const Asked& asked) {
-  auto change = disable_resources(at.cib, asked.words);
+Answered disable(const Snapshot& at, const CommandArgs& asked) {
+  auto change = cib_edit::disable_resources(at.cib, asked.words);
   if (change && asked.has("simulate") && asked.has("brief")) {
-    const auto affected = others_disturbed(at.cib, change->edits, {}, at.now);
+    const auto affected = report::others_disturbed(at.cib, change->edits, {}, at.now);
     return affected ? Answered(join(*affected, "\n") + (affected->empty() ? "" : "\n"))
                     : affected.error();
   }
   if (change && asked.has("simulate")) {
-    return answer(plan_of_change(at.cib, change->edits, at.now));
+    return answer(report::plan_of_change(at.cib, change->edits, at.now));
   }
   if (change && asked.has("safe")) {
     Words meant;
     for (const std::string& id : asked.words) {
-      for (const pugi::xml_node primitive : primitives_of(find_resource(at.cib, id))) {
-        meant.push_back(id_of(primitive));
+      for (const pugi::xml_node primitive :
+           cib_edit::primitives_of(cib_edit::find_resource(at.cib, id))) {
+        meant.push_back(cib_edit::id_of(primitive));
       }
     }
     const auto others =
-        others_disturbed(at.cib, change->edits, meant, at.now, !asked.has("no-strict"));
+        report::others_disturbed(at.cib, change->edits, meant, at.now, !asked.has("no-strict"));
     if (!others || !others->empty()) {
       return others
                  ? fail(Errc::conflict,
@@ -71,34 +72,34 @@ Answered disable(const Snapshot& at, const Asked& asked) {
   }
   return answer(std::move(change));
 }
-Answered disable_safely(const Snapshot& at, const Asked& asked) {
-  Asked safe = asked;
+Answered disable_safely(const Snapshot& at, const CommandArgs& asked) {
+  CommandArgs safe = asked;
   safe.switches["safe"] = "true";
   return disable(at, safe);
 }
 
-Answered meta(const Snapshot& at, const Asked& asked) {
+Answered meta(const Snapshot& at, const CommandArgs& asked) {
   if (asked.words.size() < 2) {
     return usage_error("resource meta wants a resource id and NAME=VALUE");
   }
   const auto values = parse_options(after(asked.words, 1));
-  return values ? answer(set_meta(at.cib, {asked.words[0]}, *values))
+  return values ? answer(cib_edit::set_meta(at.cib, {asked.words[0]}, *values))
                 : usage_error(values.error().context);
 }
 
-Answered manage(const Snapshot& at, const Asked& asked) {
-  return answer(manage_resources(at.cib, asked.words, asked.has("monitor")));
+Answered manage(const Snapshot& at, const CommandArgs& asked) {
+  return answer(cib_edit::manage_resources(at.cib, asked.words, asked.has("monitor")));
 }
-Answered unmanage(const Snapshot& at, const Asked& asked) {
-  return answer(unmanage_resources(at.cib, asked.words, asked.has("monitor")));
+Answered unmanage(const Snapshot& at, const CommandArgs& asked) {
+  return answer(cib_edit::unmanage_resources(at.cib, asked.words, asked.has("monitor")));
 }
 
 /// The uname where a resource runs alone, for `ban` without a node.
 Result<std::string> where_it_runs(const Snapshot& at, const std::string& id, bool promoted) {
-  if (!find_resource(at.cib, id)) {
+  if (!cib_edit::find_resource(at.cib, id)) {
     return fail(Errc::not_found, "bundle/clone/group/resource '" + id + "' does not exist");
   }
-  const auto nodes = active_nodes(at.cib, at.now, id, promoted);
+  const auto nodes = report::active_nodes(at.cib, at.now, id, promoted);
   if (nodes && nodes->size() != 1) {
     return fail(Errc::invalid_input,
                 formatted("Resource '{}' {} on {} nodes: you must specify a node", id,
@@ -108,8 +109,8 @@ Result<std::string> where_it_runs(const Snapshot& at, const std::string& id, boo
 }
 
 /// "ID [NODE] [lifetime=DURATION]".
-Answered place_resource(const Snapshot& at, const Asked& asked, const char* verb,
-                        decltype(ban)& place) {
+Answered place_resource(const Snapshot& at, const CommandArgs& asked, const char* verb,
+                        decltype(cib_edit::ban)& place) {
   constexpr std::string_view kLifetime = "lifetime=";
   Words words;
   std::optional<WallTime> until;
@@ -131,77 +132,83 @@ Answered place_resource(const Snapshot& at, const Asked& asked, const char* verb
   }
   const auto node = words.size() == 2 ? Result<std::string>(words[1])
                                       : where_it_runs(at, words[0], asked.has("promoted"));
-  const BannedRole role = asked.has("promoted") ? BannedRole::promoted : BannedRole::any;
+  const cib_edit::BannedRole role =
+      asked.has("promoted") ? cib_edit::BannedRole::promoted : cib_edit::BannedRole::any;
   return node ? answer(place(at.cib, words[0], *node, until, role)) : node.error();
 }
-Answered ban_resource(const Snapshot& at, const Asked& asked) {
-  return place_resource(at, asked, "ban", ban);
+Answered ban_resource(const Snapshot& at, const CommandArgs& asked) {
+  return place_resource(at, asked, "ban", cib_edit::ban);
 }
-Answered prefer_node(const Snapshot& at, const Asked& asked) {
+Answered prefer_node(const Snapshot& at, const CommandArgs& asked) {
   const bool has_node = asked.words.size() > 1 && !asked.words[1].starts_with("lifetime=");
-  auto placed = place_resource(at, asked, "move-with-constraint", has_node ? prefer : ban);
+  auto placed = place_resource(at, asked, "move-with-constraint",
+                               has_node ? cib_edit::prefer : cib_edit::ban);
   if (placed && !has_node) {  // away, and not just down
     auto& expected = std::get<CibChange>(*placed).expected;
-    expected.push_back({expected.front().resource, Expectation::Kind::runs});
+    expected.push_back({expected.front().resource, cib_edit::Expectation::Kind::runs});
   }
   return placed;
 }
 
-Answered clear(const Snapshot& at, const Asked& asked) {
+Answered clear(const Snapshot& at, const CommandArgs& asked) {
   const Words& words = asked.words;
   return words.empty() || words.size() > 2
              ? usage_error("resource clear wants a resource id and, at choice, a node")
-             : answer(clear_bans(at.cib, words[0], words.size() == 2 ? words[1] : "",
-                                 asked.has("expired") ? std::optional(at.now) : std::nullopt));
+             : answer(cib_edit::clear_bans(
+                   at.cib, words[0], words.size() == 2 ? words[1] : "",
+                   asked.has("expired") ? std::optional(at.now) : std::nullopt));
 }
 
-Answered forget(const Snapshot& at, const Asked& asked, Forget what) {
-  const auto which = parse_failures(asked.words);
-  return which ? answer(forget_history(at.cib, *which, what, asked.has("strict"))) : which.error();
+Answered forget(const Snapshot& at, const CommandArgs& asked, cib_edit::Forget what) {
+  const auto which = cib_edit::parse_failures(asked.words);
+  return which ? answer(cib_edit::forget_history(at.cib, *which, what, asked.has("strict")))
+               : which.error();
 }
-Answered cleanup(const Snapshot& at, const Asked& asked) {
-  return forget(at, asked, Forget::failures);
+Answered cleanup(const Snapshot& at, const CommandArgs& asked) {
+  return forget(at, asked, cib_edit::Forget::failures);
 }
-Answered refresh(const Snapshot& at, const Asked& asked) {
-  return forget(at, asked, Forget::all);
-}
-
-Answered show_resources(const Snapshot& at, const Asked& asked) {
-  const Words all = top_level_ids(at.cib);
-  return in_format(asked,
-                   {.text =
-                        [&] {
-                          return asked.words.empty() && all.empty()
-                                     ? Result<std::string>("")
-                                     : resource_config_text(
-                                           at.cib, asked.words.empty() ? all : asked.words);
-                        },
-                    .commands = [&] { return resource_commands_text(at.cib, asked.words); },
-                    .json = [&] { return resources_json(at, Which::resources, asked.words); }});
+Answered refresh(const Snapshot& at, const CommandArgs& asked) {
+  return forget(at, asked, cib_edit::Forget::all);
 }
 
-Answered show_relations(const Snapshot& at, const Asked& asked) {
-  return asked.words.size() == 1 ? answer(relations_text(at.cib, asked.words[0], asked.has("full")))
-                                 : usage_error("resource relations wants a resource id");
+Answered show_resources(const Snapshot& at, const CommandArgs& asked) {
+  const Words all = report::top_level_ids(at.cib);
+  return in_format(
+      asked,
+      {.text =
+           [&] {
+             return asked.words.empty() && all.empty()
+                        ? Result<std::string>("")
+                        : report::resource_config_text(at.cib,
+                                                       asked.words.empty() ? all : asked.words);
+           },
+       .commands = [&] { return report::resource_commands_text(at.cib, asked.words); },
+       .json = [&] { return report::resources_json(at, report::Which::resources, asked.words); }});
 }
 
-Answered group_add(const Snapshot& at, const Asked& asked) {
+Answered show_relations(const Snapshot& at, const CommandArgs& asked) {
+  return asked.words.size() == 1
+             ? answer(report::relations_text(at.cib, asked.words[0], asked.has("full")))
+             : usage_error("resource relations wants a resource id");
+}
+
+Answered group_add(const Snapshot& at, const CommandArgs& asked) {
   return asked.words.size() < 2
              ? usage_error("resource group add wants a group id and resource ids")
-             : answer(add_to_group(at.cib, asked.words[0], after(asked.words, 1),
-                                   asked.value_of("before"), asked.value_of("after")));
+             : answer(cib_edit::add_to_group(at.cib, asked.words[0], after(asked.words, 1),
+                                             asked.value_of("before"), asked.value_of("after")));
 }
 
-Answered group_remove(const Snapshot& at, const Asked& asked) {
+Answered group_remove(const Snapshot& at, const CommandArgs& asked) {
   return asked.words.empty()
              ? usage_error(
                    "resource group remove wants a group "
                    "id and, at choice, resource ids")
-             : answer(remove_from_group(at.cib, asked.words[0], after(asked.words, 1)));
+             : answer(cib_edit::remove_from_group(at.cib, asked.words[0], after(asked.words, 1)));
 }
 
-Answered unclone_resource(const Snapshot& at, const Asked& asked) {
-  return asked.words.size() == 1 ? answer(unclone(at.cib, asked.words[0]))
+Answered unclone_resource(const Snapshot& at, const CommandArgs& asked) {
+  return asked.words.size() == 1 ? answer(cib_edit::unclone(at.cib, asked.words[0]))
                                  : usage_error(
                                        "resource unclone wants the id of "
                                        "a clone or of what is in it");
@@ -210,7 +217,7 @@ Answered unclone_resource(const Snapshot& at, const Asked& asked) {
 /// "RESOURCE OPERATION [NAME=VALUE]…".
 struct NamedOperation {
   std::string resource;
-  OperationArguments operation;
+  cib_edit::OperationArguments operation;
 };
 
 Result<NamedOperation> read_operation(const Words& words) {
@@ -221,17 +228,18 @@ Result<NamedOperation> read_operation(const Words& words) {
   return options ? Result<NamedOperation>(NamedOperation{words[0], {words[1], *options}})
                  : usage_error(options.error().context);
 }
-Answered operation_add(const Snapshot& at, const Asked& asked) {
+Answered operation_add(const Snapshot& at, const CommandArgs& asked) {
   const auto named = read_operation(asked.words);
-  return named ? answer(add_operation(at.cib, named->resource, named->operation, asked.force))
+  return named ? answer(cib_edit::add_operation(at.cib, named->resource, named->operation,
+                                                asked.force))
                : named.error();
 }
-Answered operation_remove(const Snapshot& at, const Asked& asked) {
+Answered operation_remove(const Snapshot& at, const CommandArgs& asked) {
   if (asked.words.size() == 1) {
-    return answer(remove_operation(at.cib, asked.words[0]));
+    return answer(cib_edit::remove_operation(at.cib, asked.words[0]));
   }
   const auto named = read_operation(asked.words);
-  return named ? answer(remove_operation(at.cib, named->resource, named->operation))
+  return named ? answer(cib_edit::remove_operation(at.cib, named->resource, named->operation))
                : named.error();
 }
 
@@ -239,32 +247,34 @@ Answered operation_remove(const Snapshot& at, const Asked& asked) {
 template <const char* const& kSection>
 struct Defaults {
   /// Without values they are shown.
-  static Answered show_or_set(const Snapshot& at, const Asked& asked) {
+  static Answered show_or_set(const Snapshot& at, const CommandArgs& asked) {
     const auto values = parse_options(asked.words);
     if (!values) {
       return usage_error(values.error().context);
     }
     return values->empty()
-               ? in_format(asked,
-                           {.text =
-                                [&] {
-                                  return defaults_text(
-                                      at, kSection, asked.has("full"),
-                                      asked.has("all") || asked.has("no-expire-check"));
-                                },
-                            .commands = [&] { return default_commands_text(at.cib, kSection); },
-                            .json = [&] { return defaults_json(at, kSection); }})
-               : answer(set_defaults(at.cib, kSection, *values));
+               ? in_format(
+                     asked,
+                     {.text =
+                          [&] {
+                            return report::defaults_text(
+                                at, kSection, asked.has("full"),
+                                asked.has("all") || asked.has("no-expire-check"));
+                          },
+                      .commands = [&] { return report::default_commands_text(at.cib, kSection); },
+                      .json = [&] { return report::defaults_json(at, kSection); }})
+               : answer(cib_edit::set_defaults(at.cib, kSection, *values));
   }
-  static Answered create(const Snapshot& at, const Asked& asked) {
-    return answer(create_default_set(at.cib, kSection, asked.words));
+  static Answered create(const Snapshot& at, const CommandArgs& asked) {
+    return answer(cib_edit::create_default_set(at.cib, kSection, asked.words));
   }
-  static Answered update(const Snapshot& at, const Asked& asked) {
-    return answer(update_default_set(at.cib, kSection, asked.words));
+  static Answered update(const Snapshot& at, const CommandArgs& asked) {
+    return answer(cib_edit::update_default_set(at.cib, kSection, asked.words));
   }
-  static Answered remove(const Snapshot& at, const Asked& asked) {
-    return asked.words.empty() ? usage_error("the ids of which sets?")
-                               : answer(delete_default_sets(at.cib, kSection, asked.words));
+  static Answered remove(const Snapshot& at, const CommandArgs& asked) {
+    return asked.words.empty()
+               ? usage_error("the ids of which sets?")
+               : answer(cib_edit::delete_default_sets(at.cib, kSection, asked.words));
   }
 
   static constexpr auto kSets = std::to_array<Command>({
@@ -288,13 +298,14 @@ constexpr const char* kOfOperations = "op_defaults";
 using ResourceDefaults = Defaults<kOfResources>;
 using OperationDefaults = Defaults<kOfOperations>;
 
-Answered list_groups(const Snapshot& at, const Asked& /*asked*/) {
-  return Answer(group_list_text(at.cib));
+Answered list_groups(const Snapshot& at, const CommandArgs& /*asked*/) {
+  return CommandResult(report::group_list_text(at.cib));
 }
 
-Answered show_failcounts(const Snapshot& at, const Asked& asked) {
-  const auto which = parse_failures(asked.words);
-  return which ? answer(failcount_text(at.cib, at.now, *which, asked.has("full"))) : which.error();
+Answered show_failcounts(const Snapshot& at, const CommandArgs& asked) {
+  const auto which = cib_edit::parse_failures(asked.words);
+  return which ? answer(report::failcount_text(at.cib, at.now, *which, asked.has("full")))
+               : which.error();
 }
 constexpr const char* kFailureWords = "[ID] [node=NODE] [operation=NAME [interval=DURATION]]";
 constexpr auto kFailcountVerbs = std::to_array<Command>({
@@ -302,61 +313,64 @@ constexpr auto kFailcountVerbs = std::to_array<Command>({
     {"reset", "The older name of cleanup", "ID [NODE]", cleanup},
 });
 
-Answered utilization(const Snapshot& at, const Asked& asked) {
-  return show_or_set_attributes(at, asked, AttributePlace::Section::capacity);
+Answered utilization(const Snapshot& at, const CommandArgs& asked) {
+  return show_or_set_attributes(at, asked, cib_edit::AttributePlace::Section::capacity);
 }
 
-constexpr auto kCreateSwitches = std::to_array<Switch>({
+constexpr auto kCreateSwitches = std::to_array<OptionSpec>({
     {"--group", "Put it into this group, made if need be"},
     {"--before", "In the group: in front of this member"},
     {"--after", "In the group: behind this member"},
-    {"--disabled", "Do not start it", Switch::Kind::flag},
-    {"--no-default-ops", "Only monitor operations of the agent's meta-data", Switch::Kind::flag},
+    {"--disabled", "Do not start it", OptionSpec::Kind::flag},
+    {"--no-default-ops", "Only monitor operations of the agent's meta-data",
+     OptionSpec::Kind::flag},
     kAgentValidation,
 });
 constexpr std::array kUpdateSwitches = {kAgentValidation};
-constexpr auto kGroupSwitches = std::to_array<Switch>({
+constexpr auto kGroupSwitches = std::to_array<OptionSpec>({
     {"--before", "In front of this member"},
     {"--after", "Behind this member"},
 });
 
-constexpr Switch kSimulate = {"--simulate", "Show what would happen, and do nothing",
-                              Switch::Kind::flag};
-constexpr Switch kBrief = {"--brief", "With --simulate: only names of resources",
-                           Switch::Kind::flag};
-constexpr Switch kNoStrict = {"--no-strict", "Others may be moved, not stopped",
-                              Switch::Kind::flag};
+constexpr OptionSpec kSimulate = {"--simulate", "Show what would happen, and do nothing",
+                                  OptionSpec::Kind::flag};
+constexpr OptionSpec kBrief = {"--brief", "With --simulate: only names of resources",
+                               OptionSpec::Kind::flag};
+constexpr OptionSpec kNoStrict = {"--no-strict", "Others may be moved, not stopped",
+                                  OptionSpec::Kind::flag};
 constexpr std::array kDisableSwitches = {
-    Switch{"--safe", "Only if no other resource is disturbed by it", Switch::Kind::flag}, kSimulate,
-    kBrief, kNoStrict};
+    OptionSpec{"--safe", "Only if no other resource is disturbed by it", OptionSpec::Kind::flag},
+    kSimulate, kBrief, kNoStrict};
 constexpr std::array kSafeSwitches = {kSimulate, kBrief, kNoStrict};
-constexpr Switch kPromotedOnly = {"--master,--promoted", "Only what is promoted",
-                                  Switch::Kind::flag};
+constexpr OptionSpec kPromotedOnly = {"--master,--promoted", "Only what is promoted",
+                                      OptionSpec::Kind::flag};
 constexpr std::array kPromoted = {kPromotedOnly};
 constexpr std::array kMoveSwitches = {
     kPromotedOnly,
-    Switch{"--strict", "Only if nothing happens when the constraint goes", Switch::Kind::flag},
-    Switch{"--autodelete", "The constraint always goes", Switch::Kind::flag}};
+    OptionSpec{"--strict", "Only if nothing happens when the constraint goes",
+               OptionSpec::Kind::flag},
+    OptionSpec{"--autodelete", "The constraint always goes", OptionSpec::Kind::flag}};
 constexpr std::array kClearSwitches = {
-    Switch{"--expired", "Only what has outlived its lifetime", Switch::Kind::flag},
-    Switch{"--master,--promoted", "Those of all roles are removed anyhow", Switch::Kind::flag}};
-constexpr auto kMonitorSwitch =
-    std::to_array<Switch>({{"--monitor", "Switch their monitors, too", Switch::Kind::flag}});
-constexpr auto kDefaultsSwitches = std::to_array<Switch>(
+    OptionSpec{"--expired", "Only what has outlived its lifetime", OptionSpec::Kind::flag},
+    OptionSpec{"--master,--promoted", "Those of all roles are removed anyhow",
+               OptionSpec::Kind::flag}};
+constexpr auto kMonitorSwitch = std::to_array<OptionSpec>(
+    {{"--monitor", "Switch their monitors, too", OptionSpec::Kind::flag}});
+constexpr auto kDefaultsSwitches = std::to_array<OptionSpec>(
     {kOutputFormat,
-     {"--full", "Show ids of rules", Switch::Kind::flag},
-     {"--all", "Those whose time is over, too", Switch::Kind::flag},
-     {"--no-check-expired,--no-expire-check", "The same, unmarked", Switch::Kind::flag}});
+     {"--full", "Show ids of rules", OptionSpec::Kind::flag},
+     {"--all", "Those whose time is over, too", OptionSpec::Kind::flag},
+     {"--no-check-expired,--no-expire-check", "The same, unmarked", OptionSpec::Kind::flag}});
 constexpr auto kShowSwitches =
-    std::to_array<Switch>({{"--full", "All is shown anyhow", Switch::Kind::flag}});
+    std::to_array<OptionSpec>({{"--full", "All is shown anyhow", OptionSpec::Kind::flag}});
 
-constexpr auto kStrict = std::to_array<Switch>(
-    {{"--full,--strict", "Only what is named, not its group or clone", Switch::Kind::flag}});
+constexpr auto kStrict = std::to_array<OptionSpec>(
+    {{"--full,--strict", "Only what is named, not its group or clone", OptionSpec::Kind::flag}});
 constexpr auto kByOperation =
-    std::to_array<Switch>({{"--full", "For each operation", Switch::Kind::flag}});
+    std::to_array<OptionSpec>({{"--full", "For each operation", OptionSpec::Kind::flag}});
 
-constexpr auto kRelationSwitches = std::to_array<Switch>(
-    {{"--full", "With the ids of constraints and the kinds of resources", Switch::Kind::flag}});
+constexpr auto kRelationSwitches = std::to_array<OptionSpec>(
+    {{"--full", "With the ids of constraints and the kinds of resources", OptionSpec::Kind::flag}});
 
 constexpr auto kGroupCommands = std::to_array<Command>({
     {"add", "Put resources into a group", "GROUP RESOURCE [RESOURCE]…", group_add, kGroupSwitches,
@@ -387,18 +401,18 @@ constexpr auto kOperationCommands = std::to_array<Command>({
      .verbs = OperationDefaults::kVerbs},
 });
 
-Answered make_bundle(const Snapshot& at, const Asked& asked) {
-  return answer(create_bundle(at.cib, asked.words, asked.has("disabled"), asked.force));
+Answered make_bundle(const Snapshot& at, const CommandArgs& asked) {
+  return answer(cib_edit::create_bundle(at.cib, asked.words, asked.has("disabled"), asked.force));
 }
-Answered change_bundle(const Snapshot& at, const Asked& asked) {
-  return answer(update_bundle(at.cib, asked.words, asked.force));
+Answered change_bundle(const Snapshot& at, const CommandArgs& asked) {
+  return answer(cib_edit::update_bundle(at.cib, asked.words, asked.force));
 }
-Answered begin_bundle_anew(const Snapshot& at, const Asked& asked) {
-  return answer(reset_bundle(at.cib, asked.words, asked.has("disabled"), asked.force));
+Answered begin_bundle_anew(const Snapshot& at, const CommandArgs& asked) {
+  return answer(cib_edit::reset_bundle(at.cib, asked.words, asked.has("disabled"), asked.force));
 }
 
 constexpr auto kBundleSwitches =
-    std::to_array<Switch>({{"--disabled", "Do not start it", Switch::Kind::flag}});
+    std::to_array<OptionSpec>({{"--disabled", "Do not start it", OptionSpec::Kind::flag}});
 constexpr auto kBundleCommands = std::to_array<Command>({
     {"create", "Configure containers for a resource",
      "ID container [docker|podman|rkt] image=IMAGE [NAME=VALUE]… [network NAME=VALUE…] "
@@ -415,15 +429,16 @@ constexpr auto kBundleCommands = std::to_array<Command>({
      kBundleSwitches, true},
 });
 
-Answered clear_relocations(const Snapshot& at, const Asked& /*asked*/) {
+Answered clear_relocations(const Snapshot& at, const CommandArgs& /*asked*/) {
   CibChange change;
-  for (const pugi::xml_node each : section(at.cib, "constraints").children("rsc_location")) {
-    if (id_of(each).starts_with("pcs-relocate-")) {
-      remove_element(change.edits, each);
-      change.messages.push_back("Removing constraint " + id_of(each));
+  for (const pugi::xml_node each :
+       cib_edit::section(at.cib, "constraints").children("rsc_location")) {
+    if (cib_edit::id_of(each).starts_with("pcs-relocate-")) {
+      cib_edit::remove_element(change.edits, each);
+      change.messages.push_back("Removing constraint " + cib_edit::id_of(each));
     }
   }
-  return Answer(change);
+  return CommandResult(change);
 }
 
 constexpr auto kRelocateCommands = std::to_array<Command>({
@@ -437,8 +452,8 @@ constexpr const char* kCloneWords = "RESOURCE|GROUP [CLONE-ID] [meta] [NAME=VALU
 constexpr const char* kDebugText = "Run that action on this host, past the cluster";
 
 constexpr auto kDescribeAgentSwitches =
-    std::to_array<Switch>({{"--json", "For programs", Switch::Kind::flag},
-                           {"--full", "All is described anyhow", Switch::Kind::flag}});
+    std::to_array<OptionSpec>({{"--json", "For programs", OptionSpec::Kind::flag},
+                               {"--full", "All is described anyhow", OptionSpec::Kind::flag}});
 
 constexpr auto kCommonCommands = std::to_array<Command>({
     {"cleanup", "Forget failures", kFailureWords, cleanup, kStrict},
@@ -569,4 +584,4 @@ Command resource_command() {
           .commands = all};
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

@@ -21,7 +21,7 @@
 #include "core/model/operation_codes.h"
 #include "core/report/config/resource_text.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 namespace {
 
 /// The description, or nothing with a warning when --force allows to go on without.
@@ -74,7 +74,7 @@ Words triggers_of(const Invocation& invocation, const model::AgentName& name) {
 }
 
 int create(const Invocation& invocation) {
-  auto arguments = command::parse_create(invocation.words);
+  auto arguments = cib_edit::parse_create(invocation.words);
   if (!arguments) {
     return print_usage_error(arguments.error().context);
   }
@@ -86,24 +86,24 @@ int create(const Invocation& invocation) {
   arguments->force = invocation.force;
   const auto snapshot = invocation.cib().load();
   if (!snapshot) {
-    return complain(snapshot.error());
+    return print_error(snapshot.error());
   }
   const auto name = invocation.agents().complete(arguments->agent);
   if (!name) {
-    return complain(name.error());
+    return print_error(name.error());
   }
   if (name->text() != arguments->agent) {
     tell("Assumed agent name '" + name->text() + "' (deduced from '" + arguments->agent + "')");
   }
   const auto info = described(invocation, *name);
   if (!info) {
-    return complain(info.error());
+    return print_error(info.error());
   }
   const Words triggers = triggers_of(invocation, *name);
   return carry_out_validated(invocation, *snapshot, arguments->id, *info, [&](const Snapshot& at) {
-    auto change = command::create_resource(at.cib, *arguments, *name, *info);
+    auto change = cib_edit::create_resource(at.cib, *arguments, *name, *info);
     if (change) {
-      const Words warnings = command::unmanaged_triggers(at.cib, name->type, triggers);
+      const Words warnings = cib_edit::unmanaged_triggers(at.cib, name->type, triggers);
       change->warnings.insert(change->warnings.end(), warnings.begin(), warnings.end());
     }
     return change;
@@ -112,11 +112,11 @@ int create(const Invocation& invocation) {
 
 int add_remote_node(const Invocation& invocation) {
   const auto snapshot = invocation.cib().load();
-  const auto words = snapshot ? command::remote_node_as_resource(snapshot->cib, invocation.words)
+  const auto words = snapshot ? cib_edit::remote_node_as_resource(snapshot->cib, invocation.words)
                               : snapshot.error();
   if (!words) {
     return is_usage_error(words.error()) ? print_usage_error(words.error().context)
-                                         : complain(words.error());
+                                         : print_error(words.error());
   }
   Invocation connection = invocation;
   connection.words = *words;
@@ -129,7 +129,7 @@ int update(const Invocation& invocation) {
     return print_usage_error("resource update wants a resource id and what is to change");
   }
   words.insert(words.begin() + 1, "-");
-  auto arguments = command::parse_create(words);
+  auto arguments = cib_edit::parse_create(words);
   if (!arguments) {
     return print_usage_error(arguments.error().context);
   }
@@ -139,10 +139,10 @@ int update(const Invocation& invocation) {
   arguments->force = invocation.force;
   const auto snapshot = invocation.cib().load();
   if (!snapshot) {
-    return complain(snapshot.error());
+    return print_error(snapshot.error());
   }
   std::optional<agent::AgentInfo> info;
-  const pugi::xml_node primitive = command::find_resource(snapshot->cib, arguments->id);
+  const pugi::xml_node primitive = cib_edit::find_resource(snapshot->cib, arguments->id);
   if (const std::string_view kind = primitive.name(); kind == "clone" || kind == "master") {
     if (!arguments->operations.empty()) {
       return print_usage_error("op settings must be changed on base resource, not the clone");
@@ -150,7 +150,7 @@ int update(const Invocation& invocation) {
     Options meta = arguments->meta;  // a clone has no parameters
     meta.merge(arguments->parameters);
     return carry_out(invocation, *snapshot, [&](const Snapshot& at) {
-      return command::set_meta(at.cib, {arguments->id}, meta);
+      return cib_edit::set_meta(at.cib, {arguments->id}, meta);
     });
   }
   if (primitive && !arguments->parameters.empty()) {
@@ -158,12 +158,12 @@ int update(const Invocation& invocation) {
         invocation, {primitive.attribute("class").value(), primitive.attribute("provider").value(),
                      primitive.attribute("type").value()});
     if (!found) {
-      return complain(found.error());
+      return print_error(found.error());
     }
     info = *found;
   }
   return carry_out_validated(invocation, *snapshot, arguments->id, info, [&](const Snapshot& at) {
-    return command::update_resource(at.cib, *arguments, info);
+    return cib_edit::update_resource(at.cib, *arguments, info);
   });
 }
 
@@ -171,7 +171,7 @@ int update(const Invocation& invocation) {
 std::string promotion_complaint(const Invocation& invocation, const cib::Document& cib,
                                 const std::string& id) {
   std::string complaint;
-  for (const pugi::xml_node primitive : command::primitives_of(command::find_resource(cib, id))) {
+  for (const pugi::xml_node primitive : cib_edit::primitives_of(cib_edit::find_resource(cib, id))) {
     const model::AgentName name{primitive.attribute("class").value(),
                                 primitive.attribute("provider").value(),
                                 primitive.attribute("type").value()};
@@ -179,19 +179,19 @@ std::string promotion_complaint(const Invocation& invocation, const cib::Documen
     if (!info || agent::has_action(*info, "promote")) {
       return {};
     }
-    complaint = command::cannot_promote(name.text(), command::id_of(primitive));
+    complaint = cib_edit::cannot_promote(name.text(), cib_edit::id_of(primitive));
   }
   return complaint;
 }
 
 int make_clone(const Invocation& invocation, const Words& words, bool promotable) {
-  const auto arguments = command::parse_clone(words, promotable);
+  const auto arguments = cib_edit::parse_clone(words, promotable);
   if (!arguments) {
     return print_usage_error(arguments.error().context);
   }
   const auto snapshot = invocation.cib().load();
   if (!snapshot) {
-    return complain(snapshot.error());
+    return print_error(snapshot.error());
   }
   const auto said = arguments->meta.find("promotable");
   const bool promotes = promotable || (said != arguments->meta.end() &&
@@ -199,7 +199,7 @@ int make_clone(const Invocation& invocation, const Words& words, bool promotable
   const std::string complaint =
       promotes ? promotion_complaint(invocation, snapshot->cib, arguments->resource) : "";
   return carry_out(invocation, *snapshot, [&](const Snapshot& at) -> Result<CibChange> {
-    auto change = command::clone_resource(at.cib, *arguments);
+    auto change = cib_edit::clone_resource(at.cib, *arguments);
     if (!change || complaint.empty()) {
       return change;
     }
@@ -234,19 +234,19 @@ int debug(const Invocation& invocation) {
     return print_usage_error("wants one resource id");
   }
   if (invocation.cib().is_file()) {
-    return complain(
+    return print_error(
         fail(Errc::unsupported, "Specified option '-f' is not supported in this command"));
   }
   const auto snapshot = invocation.cib().load();
   if (!snapshot) {
-    return complain(snapshot.error());
+    return print_error(snapshot.error());
   }
   const auto answer = act_here(invocation, snapshot->cib, invocation.words[0], kAction);
   if (!answer) {
-    return complain(answer.error());
+    return print_error(answer.error());
   }
   if (answer->timed_out || !answer->fault.empty()) {
-    return complain(fail(
+    return print_error(fail(
         Errc::unavailable,
         std::string(kAction) + ": " + (answer->timed_out ? "no answer in time" : answer->fault)));
   }
@@ -264,19 +264,18 @@ constexpr const char* kDebugDemote = "demote";
 int latency(const Invocation& invocation) {
   const auto times = invocation.cib().monitor_times();
   if (!times) {
-    return complain(times.error());
+    return print_error(times.error());
   }
-  print(command::latency_text(*times, invocation.words));
+  print(report::latency_text(*times, invocation.words));
   return kDone;
 }
 
 int resource_status(const Invocation& invocation) {
   const auto snapshot = invocation.cib().load_now();
-  const auto text =
-      snapshot ? command::resource_status_text(*snapshot, invocation, command::Which::resources)
-               : snapshot.error();
+  const auto text = snapshot ? resource_status_text(*snapshot, invocation, report::Which::resources)
+                             : snapshot.error();
   print(text.value_or(""));
-  return text ? kDone : complain(text.error());
+  return text ? kDone : print_error(text.error());
 }
 
 }  // namespace
@@ -301,4 +300,4 @@ std::span<const NamedBody> resource_bodies() {
   return kBodies;
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

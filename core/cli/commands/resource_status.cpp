@@ -8,26 +8,28 @@
 #include "core/cib_edit/cib_index.h"
 #include "core/report/status/mon_view.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 
-Result<std::string> resource_status_text(const Snapshot& at, const Asked& asked, Which which) {
+Result<std::string> resource_status_text(const Snapshot& at, const CommandArgs& asked,
+                                         report::Which which) {
   std::string resource;
   std::string node;
   for (const std::string& word : asked.words) {
     const bool is_node = word.starts_with("node=");
     (is_node ? node : resource) = is_node ? word.substr(5) : word;
   }
-  auto view = make_status_view(at.cib, at.cluster.value_or(control::ClusterStatus{}), at.now);
+  auto view = report::make_status_view(at.cib, at.cluster.value_or(ipc::ClusterStatus{}), at.now);
   if (!view) {
     return view.error();
   }
   model::ClusterState& state = view->state;
-  if (!resource.empty() && !find_resource(at.cib, resource) && !state.tags.contains(resource)) {
+  if (!resource.empty() && !cib_edit::find_resource(at.cib, resource) &&
+      !state.tags.contains(resource)) {
     return fail(Errc::not_found, "resource or tag id '" + resource + "' not found");
   }
   report::StatusOptions shown{.show_inactive = !asked.has("hide-inactive")};
-  shown.only = crm::selection(state, resource, node);
-  const bool devices = which == Which::devices;
+  shown.only = report::selection(state, resource, node);
+  const bool devices = which == report::Which::devices;
   const auto fences = [&state](int index) {
     return state.resources[static_cast<std::size_t>(index)].agent.standard == "stonith";
   };
@@ -39,7 +41,7 @@ Result<std::string> resource_status_text(const Snapshot& at, const Asked& asked,
   if (devices ? state.top_level.empty() : state.resources.empty()) {
     return std::string(devices ? "NO stonith devices configured\n" : "NO resources configured\n");
   }
-  return resource_list_text(*view, shown);
+  return report::resource_list_text(*view, shown);
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

@@ -5,9 +5,10 @@
 #include "core/cli/context/command.h"
 #include "core/report/config/config_json.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 
 /// "[ID|TAG] [node=NODE]", and --hide-inactive. What is named is shown, whatever its kind.
-Result<std::string> resource_status_text(const Snapshot& at, const Asked& asked, Which which);
+Result<std::string> resource_status_text(const Snapshot& at, const CommandArgs& asked,
+                                         report::Which which);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

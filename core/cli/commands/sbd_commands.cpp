@@ -7,7 +7,7 @@
 #include "core/cli/nodes/cluster_hosts.h"
 #include "core/cli/nodes/sbd.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 namespace {
 
 int run_sbd(std::vector<std::string> words) {
@@ -16,20 +16,20 @@ int run_sbd(std::vector<std::string> words) {
 }
 
 int enable_sbd(const Invocation& invocation) {
-  const auto procedure = command::enable_sbd(hosts_for(invocation), invocation.words);
-  return procedure ? carry_out(*procedure) : complain(procedure.error());
+  const auto procedure = cli::enable_sbd(hosts_for(invocation), invocation.words);
+  return procedure ? carry_out(*procedure) : print_error(procedure.error());
 }
 
 int disable_sbd(const Invocation& invocation) {
-  return carry_out(command::disable_sbd(hosts_for(invocation)));
+  return carry_out(cli::disable_sbd(hosts_for(invocation)));
 }
 
 /// Of the hosts that have any.
 std::map<std::string, Options> sbd_settings_of(const Words& hosts) {
   std::map<std::string, Options> settings;
-  for (const auto& outcome : do_everywhere(hosts, command::HostOrder{"show-sbd-settings"})) {
+  for (const auto& outcome : do_everywhere(hosts, HostOrder{"show-sbd-settings"})) {
     if (!outcome.error) {
-      settings[outcome.host] = command::sbd_settings_in(outcome.output);
+      settings[outcome.host] = sbd_settings_in(outcome.output);
     }
   }
   return settings;
@@ -43,7 +43,7 @@ void show_disk(const char* heading, const std::string& device, const char* verb)
 
 int show_sbd_state(const Invocation& invocation) {
   const Words hosts = hosts_of_cluster();
-  const auto outcomes = do_everywhere(hosts, command::HostOrder{"show-sbd-state"});
+  const auto outcomes = do_everywhere(hosts, HostOrder{"show-sbd-state"});
   print("SBD STATUS\n<node name>: <installed> | <enabled> | <running>\n");
   for (const auto& outcome : outcomes) {
     print(outcome.host + ": " + (outcome.error ? "N/A | N/A | N/A\n" : outcome.output));
@@ -67,7 +67,7 @@ int show_sbd_state(const Invocation& invocation) {
 int show_sbd_settings(const Invocation& /*invocation*/) {
   const auto settings = sbd_settings_of(hosts_of_cluster());
   if (settings.empty()) {
-    return complain(fail(Errc::not_found, "no host has settings of sbd"));
+    return print_error(fail(Errc::not_found, "no host has settings of sbd"));
   }
   for (const auto& [name, value] : settings.begin()->second) {
     if (name != "SBD_DEVICE" && name != "SBD_WATCHDOG_DEV") {
@@ -108,9 +108,9 @@ int set_up_sbd_device(const Invocation& invocation) {
     return print_usage_error("No device defined");
   }
   if (!invocation.force) {
-    return complain(fail(Errc::conflict, "All current content on device(s) " +
-                                             quoted_list(devices) +
-                                             " will be overwritten, use --force to override"));
+    return print_error(fail(Errc::conflict, "All current content on device(s) " +
+                                                quoted_list(devices) +
+                                                " will be overwritten, use --force to override"));
   }
   words.emplace_back("create");
   return run_sbd(words);
@@ -128,9 +128,9 @@ int list_watchdogs(const Invocation& /*invocation*/) {
 
 int test_watchdog(const Invocation& invocation) {
   if (!invocation.force) {
-    return complain(fail(Errc::conflict,
-                         "a watchdog that works resets this host at once, without stopping "
-                         "anything, use --force to override"));
+    return print_error(fail(Errc::conflict,
+                            "a watchdog that works resets this host at once, without stopping "
+                            "anything, use --force to override"));
   }
   return run_sbd(invocation.words.empty() ? Words{"test-watchdog"}
                                           : Words{"-w", invocation.words[0], "test-watchdog"});
@@ -151,4 +151,4 @@ std::span<const NamedBody> sbd_bodies() {
   return kBodies;
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

@@ -9,7 +9,7 @@
 #include "core/cli/nodes/cluster_hosts.h"
 #include "core/cli/nodes/secrets.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 namespace {
 
 int keep_secret(const Invocation& invocation) {
@@ -18,21 +18,21 @@ int keep_secret(const Invocation& invocation) {
         "which parameter of which resource? ID PARAMETER; its value is read from stdin");
   }
   if (invocation.cib().is_file()) {
-    return complain(fail(Errc::unsupported, "a file has no hosts that could keep a secret"));
+    return print_error(fail(Errc::unsupported, "a file has no hosts that could keep a secret"));
   }
   const std::string& id = invocation.words[0];
   const std::string& name = invocation.words[1];
   const auto snapshot = invocation.cib().load();
   if (!snapshot) {
-    return complain(snapshot.error());
+    return print_error(snapshot.error());
   }
-  if (!command::find_resource(snapshot->cib, id) || name.find('/') != std::string::npos) {
-    return complain(
+  if (!cib_edit::find_resource(snapshot->cib, id) || name.find('/') != std::string::npos) {
+    return print_error(
         fail(Errc::not_found, "there is no resource " + id + " with a parameter " + name));
   }
   const std::string value = read_hidden(name);
   if (value.empty()) {
-    return complain(fail(Errc::invalid_input, "stdin has no value for " + name));
+    return print_error(fail(Errc::invalid_input, "stdin has no value for " + name));
   }
   if (const int failed = carry_out(write_secret(id, name, value)); failed != kDone) {
     return failed;
@@ -50,4 +50,4 @@ std::span<const NamedBody> secret_bodies() {
   return kBodies;
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

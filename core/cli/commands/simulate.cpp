@@ -29,7 +29,7 @@
 #include "core/scheduler/schedule.h"
 #include "core/scheduler/simulator.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 namespace {
 
 std::string utc_text(WallTime when) {
@@ -240,7 +240,7 @@ int simulate(cib::Document document, const SimulateOptions& options, std::ostrea
       scheduler::schedule(*state, is_traced ? &trace : nullptr, rules);
   teller.planned(*state, trace, graph);
   if (options.json) {
-    out << command::graph_json(*state, *state, graph, trace, options.scores);
+    out << report::graph_json(*state, *state, graph, trace, options.scores);
   }
   if (const int failed = save_graph(options, graph, err); failed != 0) {
     return failed;
@@ -248,4 +248,4 @@ int simulate(cib::Document document, const SimulateOptions& options, std::ostrea
   return options.execute ? carry_out(options, now, graph, document, teller, err) : 0;
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

@@ -22,7 +22,7 @@ namespace mainstay::scheduler {
 struct Rules;
 }
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 
 /// Who tells of a simulation, step by step.
 class SimulationTeller {
@@ -66,4 +66,4 @@ int simulate(cib::Document document, const SimulateOptions& options, std::ostrea
 /// file cannot be read.
 int run_simulate(const SimulateOptions& options, std::ostream& out, std::ostream& err);
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

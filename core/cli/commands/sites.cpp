@@ -5,32 +5,33 @@
 #include "core/cib_edit/tickets.h"
 #include "core/cli/commands/groups.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 namespace {
 
-Result<Answer> one_ticket(const Asked& asked, const Options& values) {
-  return asked.words.size() == 1 ? answer(change_ticket(asked.words[0], values))
+Result<CommandResult> one_ticket(const CommandArgs& asked, const Options& values) {
+  return asked.words.size() == 1 ? answer(cib_edit::change_ticket(asked.words[0], values))
                                  : usage_error("which ticket?");
 }
-Result<Answer> ticket_standby(const Snapshot& /*at*/, const Asked& asked) {
+Result<CommandResult> ticket_standby(const Snapshot& /*at*/, const CommandArgs& asked) {
   return one_ticket(asked, {{"standby", "true"}});
 }
-Result<Answer> ticket_unstandby(const Snapshot& /*at*/, const Asked& asked) {
+Result<CommandResult> ticket_unstandby(const Snapshot& /*at*/, const CommandArgs& asked) {
   return one_ticket(asked, {{"standby", "false"}});
 }
-Result<Answer> ticket_cleanup(const Snapshot& at, const Asked& asked) {
+Result<CommandResult> ticket_cleanup(const Snapshot& at, const CommandArgs& asked) {
   if (asked.words.size() != 1) {
     return usage_error("which ticket?");
   }
-  return is_granted(at.cib, asked.words[0]) && !asked.force
+  return cib_edit::is_granted(at.cib, asked.words[0]) && !asked.force
              ? fail(Errc::conflict,
                     "ticket '" + asked.words[0] +
                         "' is granted here, and what needs it would lose it; first: "
                         "mainstay booth ticket revoke, or use --force")
-             : answer(forget_ticket(asked.words[0]));
+             : answer(cib_edit::forget_ticket(asked.words[0]));
 }
 
-constexpr Switch kBoothName = {"--name", "Of this configuration in /etc/booth; booth unless given"};
+constexpr OptionSpec kBoothName = {"--name",
+                                   "Of this configuration in /etc/booth; booth unless given"};
 constexpr std::array kOfBooth = {kBoothName};
 constexpr std::array kBoothSyncSwitches = {kBoothName, kSkipOffline};
 
@@ -68,8 +69,8 @@ constexpr auto kBoothCommands = std::to_array<Command>({
     {"disable", "Do not start it at boot", "", nullptr, kOfBooth},
 });
 
-constexpr auto kSitesSwitches = std::to_array<Switch>({
-    {"--full", "Fail counts and actions in progress, too", Switch::Kind::flag},
+constexpr auto kSitesSwitches = std::to_array<OptionSpec>({
+    {"--full", "Fail counts and actions in progress, too", OptionSpec::Kind::flag},
     kRunningOnly[0],
 });
 constexpr auto kRecoveryCommands = std::to_array<Command>({
@@ -80,12 +81,12 @@ constexpr auto kRecoveryCommands = std::to_array<Command>({
     {"destroy", "Let all hosts of both forget each other's site", "", nullptr, kOfReached},
 });
 
-constexpr auto kServerSetupSwitches = std::to_array<Switch>({
-    {"--start", "Start it afterwards", Switch::Kind::flag},
-    {"--enable", "Start it at boot", Switch::Kind::flag},
+constexpr auto kServerSetupSwitches = std::to_array<OptionSpec>({
+    {"--start", "Start it afterwards", OptionSpec::Kind::flag},
+    {"--enable", "Start it at boot", OptionSpec::Kind::flag},
 });
 constexpr auto kServerStatusSwitches =
-    std::to_array<Switch>({{"--full", "With details", Switch::Kind::flag}});
+    std::to_array<OptionSpec>({{"--full", "With details", OptionSpec::Kind::flag}});
 constexpr auto kServerCommands = std::to_array<Command>({
     {"setup", "Make its certificates", "model net", nullptr, kServerSetupSwitches},
     {"status", "Show it, and the clusters that use it", "net [CLUSTER]", nullptr,
@@ -118,4 +119,4 @@ Command qdevice_command() {
           .commands = kServerCommands};
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

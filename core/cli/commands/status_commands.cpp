@@ -22,17 +22,17 @@
 #include "core/report/journal/events.h"
 #include "core/report/status/status_view.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 namespace {
 
 /// One systemctl for all units.
-std::vector<command::DaemonState> ask_systemctl(const Words& units) {
+std::vector<report::DaemonState> ask_systemctl(const Words& units) {
   Words argv = {"systemctl", "show", "--property=Id,ActiveState,UnitFileState"};
   for (const std::string& unit : units) {
     argv.push_back(unit + ".service");
   }
   const auto ended = run_captured(argv);
-  std::vector<command::DaemonState> states;
+  std::vector<report::DaemonState> states;
   if (!ended || ended->exit_status != 0) {
     return states;
   }
@@ -56,8 +56,8 @@ std::vector<command::DaemonState> ask_systemctl(const Words& units) {
 }
 
 /// Nothing where systemd does not run.
-std::vector<command::DaemonState> daemon_states(bool corosync) {
-  std::vector<command::DaemonState> states;
+std::vector<report::DaemonState> daemon_states(bool corosync) {
+  std::vector<report::DaemonState> states;
   if (::access("/run/systemd/system", F_OK) != 0) {
     return states;
   }
@@ -78,33 +78,33 @@ int show_corosync_conf(const Invocation& invocation) {
     const Words hosts = hosts_of_cluster();
     const auto host = std::find(hosts.begin(), hosts.end(), invocation.words.front());
     if (host == hosts.end()) {
-      return complain(command::no_such_node(invocation.words.front()));
+      return print_error(cib_edit::no_such_node(invocation.words.front()));
     }
-    const auto there = do_everywhere({*host}, command::HostOrder{"show-conf"}).front();
+    const auto there = do_everywhere({*host}, HostOrder{"show-conf"}).front();
     print(there.output);
-    return there.error ? complain(*there.error) : kDone;
+    return there.error ? print_error(*there.error) : kDone;
   }
-  const auto text = read_file(membership::kCorosyncConfPath, membership::kMaxCorosyncConf);
+  const auto text = read_file(corosync_conf::kCorosyncConfPath, corosync_conf::kMaxCorosyncConf);
   if (!text) {
-    return complain(text.error());
+    return print_error(text.error());
   }
   print(*text);
   return kDone;
 }
 
 std::string configured_cluster_name() {
-  const auto text = read_file(membership::kCorosyncConfPath, membership::kMaxCorosyncConf);
-  const auto conf = text ? membership::parse_corosync_conf(*text)
-                         : Result<membership::CorosyncConf>(text.error());
+  const auto text = read_file(corosync_conf::kCorosyncConfPath, corosync_conf::kMaxCorosyncConf);
+  const auto conf = text ? corosync_conf::parse_corosync_conf(*text)
+                         : Result<corosync_conf::CorosyncConf>(text.error());
   return conf ? conf->cluster_name : "";
 }
 
-Result<command::StatusView> current_view(const Invocation& invocation) {
+Result<report::StatusView> current_view(const Invocation& invocation) {
   const auto snapshot = invocation.cib().load_now();
   if (!snapshot) {
     return snapshot.error();
   }
-  control::ClusterStatus cluster;
+  ipc::ClusterStatus cluster;
   if (snapshot->cluster) {
     cluster = *snapshot->cluster;
   } else {
@@ -112,7 +112,7 @@ Result<command::StatusView> current_view(const Invocation& invocation) {
     cluster.connected = cluster.synced = true;
     cluster.view.quorate = snapshot->cib.attribute("have-quorum") != "0";
   }
-  auto view = command::make_status_view(snapshot->cib, cluster, local_now());
+  auto view = report::make_status_view(snapshot->cib, cluster, local_now());
   if (view && snapshot->cluster && cluster.membership == "corosync") {
     const std::string name = configured_cluster_name();
     view->cluster_name = name.empty() ? view->cluster_name : name;
@@ -128,7 +128,7 @@ bool wants_color() {
 int status(const Invocation& invocation) {
   auto view = current_view(invocation);
   if (!view) {
-    return complain(view.error());
+    return print_error(view.error());
   }
   if (invocation.cib_file.empty()) {
     view->daemons = daemon_states(view->cluster.membership == "corosync");
@@ -136,9 +136,9 @@ int status(const Invocation& invocation) {
   if (invocation.cib_file.empty() && !invocation.has("json")) {
     view->gates = gate_states_soon(invocation.has("full"));
   }
-  print(invocation.has("json") ? command::status_json(*view)
-                               : command::status_text(*view, invocation.has("full"), wants_color(),
-                                                      !invocation.has("hide-inactive")));
+  print(invocation.has("json") ? report::status_json(*view)
+                               : report::status_text(*view, invocation.has("full"), wants_color(),
+                                                     !invocation.has("hide-inactive")));
   return kDone;
 }
 
@@ -149,25 +149,25 @@ int status_nodes(const Invocation& invocation) {
   }
   const auto view = current_view(invocation);
   if (!view) {
-    return complain(view.error());
+    return print_error(view.error());
   }
-  print(which == "config" ? command::configured_nodes_text(*view) : "");
-  print(which == "corosync" || which == "both" ? command::hosts_text(*view) : "");
-  print(which.empty() || which == "both" ? command::nodes_text(*view) : "");
+  print(which == "config" ? report::configured_nodes_text(*view) : "");
+  print(which == "corosync" || which == "both" ? report::hosts_text(*view) : "");
+  print(which.empty() || which == "both" ? report::nodes_text(*view) : "");
   return kDone;
 }
 
 int cluster_status(const Invocation& invocation) {
   const auto view = current_view(invocation);
   if (!view) {
-    return complain(view.error());
+    return print_error(view.error());
   }
   print("Cluster Status:\n Cluster Summary:\n");
-  std::istringstream lines(command::summary_text(*view));
+  std::istringstream lines(report::summary_text(*view));
   for (std::string line; std::getline(lines, line);) {
     print(" " + line + "\n");
   }
-  print(command::nodes_text(*view));
+  print(report::nodes_text(*view));
   return kDone;
 }
 
@@ -175,7 +175,7 @@ int cluster_status(const Invocation& invocation) {
 int show_quorum(const Invocation& invocation, const char* table) {
   const auto ended = run_captured({libexec_program("mainstay-quorum"), table});
   if (!ended) {
-    return complain(ended.error());
+    return print_error(ended.error());
   }
   if (ended->exit_status == 0) {
     print(ended->output);
@@ -204,20 +204,20 @@ std::map<std::string, std::string> journals_for(const Invocation& invocation,
   const std::string since = invocation.has("since") ? invocation.value_of("since") : "-1day";
   const LocalTime now = local_now();
   return journals_of_cluster({verb,
-                              {command::journal_moment(since, now),
-                               command::journal_moment(invocation.value_of("until"), now)}});
+                              {report::journal_moment(since, now),
+                               report::journal_moment(invocation.value_of("until"), now)}});
 }
 
 int audit(const Invocation& invocation) {
   const auto journals = journals_for(invocation, "audit");
-  print(invocation.has("json") ? command::audit_json(journals) : command::audit_text(journals));
+  print(invocation.has("json") ? report::audit_json(journals) : report::audit_text(journals));
   return kDone;
 }
 
 int events(const Invocation& invocation) {
   const auto journals = journals_for(invocation, "journal");
-  print(invocation.has("json") ? command::events_json(journals, invocation.words)
-                               : command::events_text(journals, invocation.words));
+  print(invocation.has("json") ? report::events_json(journals, invocation.words)
+                               : report::events_text(journals, invocation.words));
   return journals.empty() ? kFailed : kDone;
 }
 
@@ -239,4 +239,4 @@ std::span<const NamedBody> status_bodies() {
   return kBodies;
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

@@ -19,16 +19,16 @@
 #include "core/report/config/section_commands.h"
 #include "core/report/status/fencing_text.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 namespace {
 
 std::string levels_below(const cib::Document& cib) {
-  const std::string levels = fencing_levels_text(cib);
-  return levels.empty() ? "" : "\nFencing Levels:\n" + indented(levels, " ");
+  const std::string levels = cib_edit::fencing_levels_text(cib);
+  return levels.empty() ? "" : "\nFencing Levels:\n" + report::indented(levels, " ");
 }
 
-Result<Answer> show_devices(const Snapshot& at, const Asked& asked) {
-  const Words known = device_ids(at.cib);
+Result<CommandResult> show_devices(const Snapshot& at, const CommandArgs& asked) {
+  const Words known = cib_edit::device_ids(at.cib);
   for (const std::string& id : asked.words) {
     if (std::find(known.begin(), known.end(), id) == known.end()) {
       return fail(Errc::not_found, "Stonith resource '" + id + "' does not exist");
@@ -39,28 +39,29 @@ Result<Answer> show_devices(const Snapshot& at, const Asked& asked) {
     return [&at, &ids, text] { return ids.empty() ? Result<std::string>("") : text(at.cib, ids); };
   };
   const auto with_levels = [](const cib::Document& cib, const Words& devices) {
-    auto text = resource_config_text(cib, devices);
+    auto text = report::resource_config_text(cib, devices);
     return text ? Result<std::string>(*text + levels_below(cib)) : text;
   };
-  return in_format(asked, {.text = unless_empty(with_levels),
-                           .commands = unless_empty(resource_commands_text),
-                           .json = [&] { return resources_json(at, Which::devices, ids); }});
+  return in_format(
+      asked, {.text = unless_empty(with_levels),
+              .commands = unless_empty(report::resource_commands_text),
+              .json = [&] { return report::resources_json(at, report::Which::devices, ids); }});
 }
 
-Result<Answer> device_status(const Snapshot& at, const Asked& asked) {
-  const auto text = resource_status_text(at, asked, Which::devices);
-  return text ? Result<Answer>(*text + levels_below(at.cib)) : text.error();
+Result<CommandResult> device_status(const Snapshot& at, const CommandArgs& asked) {
+  const auto text = resource_status_text(at, asked, report::Which::devices);
+  return text ? Result<CommandResult>(*text + levels_below(at.cib)) : text.error();
 }
 
 /// The list that `stonith update` would be given, for who may let resources restart.
-Result<Answer> update_disks(const Snapshot& at, const Asked& asked) {
+Result<CommandResult> update_disks(const Snapshot& at, const CommandArgs& asked) {
   const pugi::xml_node device =
-      asked.words.empty() ? pugi::xml_node() : find_resource(at.cib, asked.words[0]);
-  if (asked.words.size() < 3 || !is_device(device)) {
+      asked.words.empty() ? pugi::xml_node() : cib_edit::find_resource(at.cib, asked.words[0]);
+  if (asked.words.size() < 3 || !cib_edit::is_device(device)) {
     return usage_error("wants a fencing device, and set, add or remove with paths");
   }
   std::set<std::string> disks;
-  const std::string now = nvpair_value(device, "instance_attributes", "devices");
+  const std::string now = cib_edit::nvpair_value(device, "instance_attributes", "devices");
   for (std::string_view rest = asked.words[1] == "set" ? std::string_view() : now; !rest.empty();) {
     disks.emplace(take_until(rest, ','));
   }
@@ -80,7 +81,7 @@ Result<Answer> update_disks(const Snapshot& at, const Asked& asked) {
                         asked.words[0], join(Words(disks.begin(), disks.end()), ",")));
 }
 
-Result<Answer> show_history(const Snapshot& at, const Asked& asked) {
+Result<CommandResult> show_history(const Snapshot& at, const CommandArgs& asked) {
   if (!at.cluster) {
     return fail(Errc::unsupported, "a file has no history of fencing");
   }
@@ -88,40 +89,40 @@ Result<Answer> show_history(const Snapshot& at, const Asked& asked) {
   std::string text;
   for (const fencing::Fencing& fencing : at.cluster->fencings) {
     if (node.empty() || fencing.target == node) {
-      text += fencing_text(fencing) + "\n";
+      text += report::fencing_text(fencing) + "\n";
     }
   }
-  for (const std::string& line : fencing_history(at.cluster->past_fencings, node)) {
+  for (const std::string& line : report::fencing_history(at.cluster->past_fencings, node)) {
     text += line + "\n";
   }
-  return Answer(text);
+  return CommandResult(text);
 }
 
-Result<Answer> level_add(const Snapshot& at, const Asked& asked) {
-  return answer(add_fencing_level(at.cib, asked.words, asked.force));
+Result<CommandResult> level_add(const Snapshot& at, const CommandArgs& asked) {
+  return answer(cib_edit::add_fencing_level(at.cib, asked.words, asked.force));
 }
-Result<Answer> level_remove(const Snapshot& at, const Asked& asked) {
-  return answer(remove_fencing_level(at.cib, asked.words));
+Result<CommandResult> level_remove(const Snapshot& at, const CommandArgs& asked) {
+  return answer(cib_edit::remove_fencing_level(at.cib, asked.words));
 }
-Result<Answer> level_clear(const Snapshot& at, const Asked& asked) {
-  return answer(clear_fencing_levels(at.cib, asked.words));
+Result<CommandResult> level_clear(const Snapshot& at, const CommandArgs& asked) {
+  return answer(cib_edit::clear_fencing_levels(at.cib, asked.words));
 }
-Result<Answer> level_config(const Snapshot& at, const Asked& asked) {
-  return in_format(asked, {.text = [&] { return fencing_levels_text(at.cib); },
-                           .commands = [&] { return level_commands_text(at.cib); },
-                           .json = [&] { return levels_json(at); }});
-}
-
-Result<Answer> use_device(const Snapshot& at, const Asked& asked) {
-  return answer(enable_resources(at.cib, asked.words));
-}
-Result<Answer> leave_device(const Snapshot& at, const Asked& asked) {
-  return answer(disable_resources(at.cib, asked.words));
+Result<CommandResult> level_config(const Snapshot& at, const CommandArgs& asked) {
+  return in_format(asked, {.text = [&] { return cib_edit::fencing_levels_text(at.cib); },
+                           .commands = [&] { return report::level_commands_text(at.cib); },
+                           .json = [&] { return report::levels_json(at); }});
 }
 
-Result<Answer> level_verify(const Snapshot& at, const Asked& /*asked*/) {
-  const Words faults = fencing_level_faults(at.cib);
-  return faults.empty() ? Result<Answer>(Answer(std::string()))
+Result<CommandResult> use_device(const Snapshot& at, const CommandArgs& asked) {
+  return answer(cib_edit::enable_resources(at.cib, asked.words));
+}
+Result<CommandResult> leave_device(const Snapshot& at, const CommandArgs& asked) {
+  return answer(cib_edit::disable_resources(at.cib, asked.words));
+}
+
+Result<CommandResult> level_verify(const Snapshot& at, const CommandArgs& /*asked*/) {
+  const Words faults = cib_edit::fencing_level_faults(at.cib);
+  return faults.empty() ? Result<CommandResult>(CommandResult(std::string()))
                         : fail(Errc::not_found, join(faults, "\n"));
 }
 
@@ -141,21 +142,21 @@ constexpr auto kHistoryVerbs = std::to_array<Command>({
     {"update", "Show it: all nodes know the same", "[NODE]", show_history},
 });
 
-constexpr auto kCreateDeviceSwitches = std::to_array<Switch>({
-    {"--disabled", "Do not use it yet", Switch::Kind::flag},
+constexpr auto kCreateDeviceSwitches = std::to_array<OptionSpec>({
+    {"--disabled", "Do not use it yet", OptionSpec::Kind::flag},
     {"--group", "Put it into this group, made if need be"},
     {"--before", "In the group: in front of this member"},
     {"--after", "In the group: behind this member"},
     kAgentValidation,
-    {"--no-default-ops", "Only its monitor: it never has others", Switch::Kind::flag},
+    {"--no-default-ops", "Only its monitor: it never has others", OptionSpec::Kind::flag},
 });
 constexpr std::array kUpdateDeviceSwitches = {kAgentValidation};
-constexpr auto kFenceSwitches = std::to_array<Switch>({
-    {"--off", "Switch it off and leave it off", Switch::Kind::flag},
+constexpr auto kFenceSwitches = std::to_array<OptionSpec>({
+    {"--off", "Switch it off and leave it off", OptionSpec::Kind::flag},
 });
 
 constexpr auto kSbdStatusSwitches =
-    std::to_array<Switch>({{"--full", "What is on the disks, too", Switch::Kind::flag}});
+    std::to_array<OptionSpec>({{"--full", "What is on the disks, too", OptionSpec::Kind::flag}});
 constexpr auto kSbdDeviceCommands = std::to_array<Command>({
     {"setup", "Make disks ready; what is on them is lost (with --force)",
      "device=PATH… [watchdog-timeout=S] [allocate-timeout=S] [loop-timeout=S] [msgwait-timeout=S]"},
@@ -181,7 +182,7 @@ constexpr auto kSbdCommands = std::to_array<Command>({
 });
 
 constexpr auto kVerbose =
-    std::to_array<Switch>({{"--full", "All is described anyhow", Switch::Kind::flag}});
+    std::to_array<OptionSpec>({{"--full", "All is described anyhow", OptionSpec::Kind::flag}});
 
 constexpr std::array kShowDeviceSwitches = {kOutputFormat, kVerbose[0]};
 
@@ -234,4 +235,4 @@ Command stonith_command() {
           .commands = all};
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

@@ -8,7 +8,7 @@
 #include "core/cli/commands/bodies.h"
 #include "core/cli/context/planned.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 namespace {
 
 constexpr std::string_view kClass = "stonith:";
@@ -26,12 +26,12 @@ int create_device(const Invocation& invocation) {
 int change_devices(const Invocation& invocation, const Words& ids, std::string_view command) {
   const auto snapshot = invocation.cib().load();
   if (!snapshot) {
-    return complain(snapshot.error());
+    return print_error(snapshot.error());
   }
-  const Words known = command::device_ids(snapshot->cib);
+  const Words known = cib_edit::device_ids(snapshot->cib);
   for (const std::string& id : ids) {
     if (std::find(known.begin(), known.end(), id) == known.end()) {
-      return complain(fail(Errc::not_found, "Stonith resource '" + id + "' does not exist"));
+      return print_error(fail(Errc::not_found, "Stonith resource '" + id + "' does not exist"));
     }
   }
   return find_body(command)(invocation);
@@ -50,7 +50,7 @@ int delete_devices(const Invocation& invocation) {
 int list_fence_agents(const Invocation& invocation) {
   const auto names = invocation.agents().list();
   if (!names) {
-    return complain(names.error());
+    return print_error(names.error());
   }
   const std::string wanted = invocation.words.empty() ? "" : invocation.words[0];
   for (const std::string& name : *names) {
@@ -67,9 +67,9 @@ int describe_fence_agent(const Invocation& invocation) {
   }
   const auto info = invocation.agents().describe({"stonith", "", invocation.words[0]});
   if (!info) {
-    return complain(info.error());
+    return print_error(info.error());
   }
-  print(command::description_text(*info, invocation.words[0]));
+  print(description_text(*info, invocation.words[0]));
   return kDone;
 }
 
@@ -85,7 +85,7 @@ int fence_node(const Invocation& invocation) {
     if (error.code == std::errc::no_such_device) {
       error.code = make_error_code(Errc::unavailable);  // The REST API's status follows the code.
     }
-    return complain(error);
+    return print_error(error);
   }
   tell("Node: " + node + " fenced");
   record_once(invocation);
@@ -108,10 +108,10 @@ int confirm_node_off(const Invocation& invocation) {
   }
   const std::string& node = invocation.words[0];
   if (!invocation.force && !is_confirmed(node)) {
-    return complain(fail(Errc::invalid_input, "nothing was confirmed"));
+    return print_error(fail(Errc::invalid_input, "nothing was confirmed"));
   }
   if (const auto done = invocation.cib().confirm_fenced(node); !done) {
-    return complain(done.error());
+    return print_error(done.error());
   }
   tell("Node: " + node + " confirmed fenced");
   return kDone;
@@ -120,7 +120,7 @@ int confirm_node_off(const Invocation& invocation) {
 int forget_history(const Invocation& invocation) {
   const std::string node = invocation.words.empty() ? "" : invocation.words[0];
   const auto done = invocation.cib().forget_fencings(node);
-  return done ? kDone : complain(done.error());
+  return done ? kDone : print_error(done.error());
 }
 
 }  // namespace
@@ -138,4 +138,4 @@ std::span<const NamedBody> stonith_bodies() {
   return kBodies;
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

@@ -10,7 +10,7 @@
 #include "core/corosync_conf/conf_section.h"
 #include "core/corosync_conf/corosync_conf.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 namespace {
 
 constexpr const char* kUidgidFolder = "/etc/corosync/uidgid.d";
@@ -24,9 +24,9 @@ std::vector<UidgidEntry> uidgid_entries() {
   std::vector<UidgidEntry> found;
   std::error_code none;
   for (const auto& file : std::filesystem::directory_iterator(kUidgidFolder, none)) {
-    const auto text = read_file(file.path().string(), membership::kMaxCorosyncConf);
-    const auto conf = text ? membership::ConfSection::parse(*text)
-                           : Result<membership::ConfSection>(text.error());
+    const auto text = read_file(file.path().string(), corosync_conf::kMaxCorosyncConf);
+    const auto conf = text ? corosync_conf::ConfSection::parse(*text)
+                           : Result<corosync_conf::ConfSection>(text.error());
     Options who;
     for (const char* const name : {"uid", "gid"}) {
       for (const auto* section : conf ? conf->sections("uidgid") : decltype(conf->sections("")){}) {
@@ -86,8 +86,9 @@ int add_uidgid(const Invocation& invocation) {
   const std::string gid = id_in(*who, "gid");
   if (std::ranges::any_of(uidgid_entries(),
                           [&](const UidgidEntry& entry) { return entry.who == *who; })) {
-    return complain(fail(Errc::already_exists,
-                         formatted("uidgid file with uid={} and gid={} already exists", uid, gid)));
+    return print_error(
+        fail(Errc::already_exists,
+             formatted("uidgid file with uid={} and gid={} already exists", uid, gid)));
   }
   std::string text = "uidgid {\n";
   for (const auto& [name, value] : *who) {
@@ -95,7 +96,7 @@ int add_uidgid(const Invocation& invocation) {
   }
   const Status written =
       write_file(formatted("{}/mainstay-uidgid-{}-{}", kUidgidFolder, uid, gid), text + "}\n");
-  return written ? kDone : complain(written.error());
+  return written ? kDone : print_error(written.error());
 }
 
 int remove_uidgid(const Invocation& invocation) {
@@ -109,7 +110,7 @@ int remove_uidgid(const Invocation& invocation) {
     any = (entry.who == *who && std::filesystem::remove(entry.path, failure)) || any;
   }
   return any ? kDone
-             : complain(
+             : print_error(
                    fail(Errc::not_found, formatted("no uidgid files with uid={} and gid={} found",
                                                    id_in(*who, "uid"), id_in(*who, "gid"))));
 }
@@ -124,4 +125,4 @@ std::span<const NamedBody> uidgid_bodies() {
   return kBodies;
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

@@ -11,7 +11,7 @@
 #include "ocf-compat/metadata_parser.h"
 #include "ocf-compat/shell_agent.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 namespace {
 
 std::string blame(const model::AgentName& name) {
@@ -52,7 +52,7 @@ Result<agent::AgentInfo> AgentDescriptions::metadata(const model::AgentName& nam
 
 Result<agent::AgentInfo> AgentDescriptions::describe(const model::AgentName& name) const {
   auto info = metadata(name);
-  return info && name.standard == "stonith" ? command::as_device(std::move(*info)) : info;
+  return info && name.standard == "stonith" ? cib_edit::as_device(std::move(*info)) : info;
 }
 
 Result<std::string> AgentDescriptions::plugin_for(const model::AgentName& name,
@@ -111,4 +111,4 @@ Result<model::AgentName> AgentDescriptions::complete(const std::string& name) co
                                        "', please specify full name: " + quoted_list(fitting));
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

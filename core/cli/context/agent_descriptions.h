@@ -10,7 +10,7 @@
 #include "core/base/words.h"
 #include "core/model/agent_name.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 
 class AgentDescriptions {
  public:
@@ -35,4 +35,4 @@ class AgentDescriptions {
   std::string program_;
 };
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

@@ -22,7 +22,7 @@
 #include "core/cli/context/invocation.h"
 #include "core/ipc/daemon_client.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 namespace {
 
 cib::Origin origin() {
@@ -32,7 +32,7 @@ cib::Origin origin() {
 /// The pause is random so that writers that collided do not collide again.
 void pause_before_retry(int attempt) {
   std::random_device random;
-  std::uniform_int_distribution<Duration::rep> delay(0, command::max_retry_delay(attempt).count());
+  std::uniform_int_distribution<Duration::rep> delay(0, max_retry_delay(attempt).count());
   std::this_thread::sleep_for(Duration(delay(random)));
 }
 
@@ -43,7 +43,7 @@ Result<Snapshot> CibAccess::load() const {
   Result<Snapshot> snapshot = load_now();
   if (snapshot && snapshot->cluster && snapshot->cluster->connected && !snapshot->cluster->synced) {
     // A change of nothing is answered when the node has joined.
-    if (const Status joined = tell(control::ChangeCib{{}, origin()}); !joined) {
+    if (const Status joined = tell(ipc::ChangeCib{{}, origin()}); !joined) {
       return joined.error();
     }
     return load_now();
@@ -59,7 +59,7 @@ Result<Snapshot> CibAccess::load_now() const {
     }
     return Snapshot{std::move(*read), std::nullopt, host_name(), local_now()};
   }
-  auto reply = ask(control::QueryStatus{});
+  auto reply = ask(ipc::QueryStatus{});
   if (!reply) {
     return reply.error();
   }
@@ -78,23 +78,23 @@ Status CibAccess::write(const std::string& xml) const {
 }
 
 /// Of the cluster alone: a file has no such thing.
-Result<control::Reply> CibAccess::ask(const control::Request& request,
-                                      std::optional<Duration> patience, int interrupt) const {
+Result<ipc::Reply> CibAccess::ask(const ipc::Request& request, std::optional<Duration> patience,
+                                  int interrupt) const {
   if (is_file()) {
     return fail(Errc::unsupported, "Specified option '-f' is not supported in this command");
   }
-  auto client = DaemonClient::connect(socket_);
+  auto client = ipc::DaemonClient::connect(socket_);
   return client ? client->call(request, patience, interrupt) : client.error();
 }
 
-Status CibAccess::tell(const control::Request& request) const {
+Status CibAccess::tell(const ipc::Request& request) const {
   const auto reply = ask(request);
   if (!reply) {
     return reply.error();
   }
   // "0.7.1; this partition has no quorum: ...": the new version, and what it is worth.
   if (const auto caveat = reply->detail.find("; "); caveat != std::string::npos) {
-    ctl::tell("Warning: " + reply->detail.substr(caveat + 2));
+    cli::tell("Warning: " + reply->detail.substr(caveat + 2));
   }
   return Done{};
 }
@@ -102,15 +102,15 @@ Status CibAccess::tell(const control::Request& request) const {
 Status CibAccess::retry_if_overtaken(const Snapshot& read,
                                      const std::function<Status(const Snapshot&)>& attempt) const {
   std::optional<Snapshot> reread;
-  for (int number = 1; number <= command::kMaxChangeAttempts; ++number) {
+  for (int number = 1; number <= kMaxChangeAttempts; ++number) {
     const Snapshot& used = reread ? *reread : read;
     Status done = attempt(used);
-    if (done || is_file() || !command::may_be_overtaken(done.error())) {
+    if (done || is_file() || !may_be_overtaken(done.error())) {
       return done;
     }
     pause_before_retry(number);
     auto current = load();
-    if (!current || !command::is_overtaken(used.cib, current->cib)) {
+    if (!current || !is_overtaken(used.cib, current->cib)) {
       return current ? done : current.error();
     }
     reread = std::move(*current);
@@ -118,7 +118,7 @@ Status CibAccess::retry_if_overtaken(const Snapshot& read,
   return fail(Errc::conflict,
               formatted("cannot change the configuration: other changes came first {} times, so "
                         "nothing was changed. Run the command again",
-                        command::kMaxChangeAttempts));
+                        kMaxChangeAttempts));
 }
 
 Status CibAccess::apply(const Snapshot& read, const cib::Change& edits,
@@ -126,20 +126,20 @@ Status CibAccess::apply(const Snapshot& read, const cib::Change& edits,
   if (edits.empty()) {
     return record_done(once);
   }
-  if (Status within_limits = command::check_instance_limits(read.cib, edits); !within_limits) {
+  if (Status within_limits = cib_edit::check_instance_limits(read.cib, edits); !within_limits) {
     return within_limits;
   }
   if (!is_file()) {
-    return tell(control::ChangeCib{command::conditional_on(read.cib, edits), origin(), once});
+    return tell(ipc::ChangeCib{conditional_on(read.cib, edits), origin(), once});
   }
   cib::Document changed = read.cib;
   const Status applied = changed.apply(edits, origin(), wall_now());
   return applied ? write(changed.text()) : applied;
 }
 
-Result<command::CibChange> CibAccess::change(const Snapshot& read, const ChangeBuilder& build,
-                                             const std::string& once) const {
-  Result<command::CibChange> built = command::CibChange{};
+Result<CibChange> CibAccess::change(const Snapshot& read, const ChangeBuilder& build,
+                                    const std::string& once) const {
+  Result<CibChange> built = CibChange{};
   const Status done = retry_if_overtaken(read, [&](const Snapshot& at) {
     built = build(at);
     return built ? apply(at, built->edits, once) : Done{};  // The builder's error is final.
@@ -147,23 +147,23 @@ Result<command::CibChange> CibAccess::change(const Snapshot& read, const ChangeB
   return done ? built : done.error();
 }
 
-Result<command::CibChange> CibAccess::change(const ChangeBuilder& build) const {
+Result<CibChange> CibAccess::change(const ChangeBuilder& build) const {
   const auto read = load();
   return read ? change(*read, build) : read.error();
 }
 
 Status CibAccess::record_done(const std::string& once) const {
-  return once.empty() || is_file() ? Done{} : tell(control::ChangeCib{{}, origin(), once});
+  return once.empty() || is_file() ? Done{} : tell(ipc::ChangeCib{{}, origin(), once});
 }
 
 Result<bool> CibAccess::has_done(const std::string& once) const {
   const auto joined = load();
-  const auto reply = joined ? ask(control::QueryDone{once}) : joined.error();
+  const auto reply = joined ? ask(ipc::QueryDone{once}) : joined.error();
   return reply ? Result<bool>(!reply->detail.empty()) : reply.error();
 }
 
 Status CibAccess::replace(const std::string& xml) const {
-  const auto replacement = command::parse_replacement(xml, "the given CIB");
+  const auto replacement = cib_edit::parse_replacement(xml, "the given CIB");
   if (!replacement) {
     return replacement.error();
   }
@@ -173,14 +173,14 @@ Status CibAccess::replace(const std::string& xml) const {
   }
   // The file may be new or damaged.
   const Status within_limits =
-      command::check_instance_limits(read ? read->cib : cib::Document(), *replacement);
+      cib_edit::check_instance_limits(read ? read->cib : cib::Document(), *replacement);
   return within_limits ? write(xml) : within_limits;
 }
 
 /// The daemon refuses a replacement that is older than its configuration.
 Status CibAccess::replace_with(const Snapshot& read, const cib::Document& replacement) const {
-  const Status within_limits = command::check_instance_limits(read.cib, replacement);
-  return within_limits ? tell(control::ReplaceCib{replacement.configuration_text(), origin()})
+  const Status within_limits = cib_edit::check_instance_limits(read.cib, replacement);
+  return within_limits ? tell(ipc::ReplaceCib{replacement.configuration_text(), origin()})
                        : within_limits;
 }
 
@@ -201,17 +201,17 @@ Status CibAccess::overwrite(cib::Document replacement) const {
 /// Attributes that last as long as their node's membership are no part of the configuration.
 Status CibAccess::set_transient_attributes(const cib::Document& before,
                                            const cib::Document& after) const {
-  for (const std::string& node : command::node_names(after)) {
-    const command::AttributePlace place{command::AttributePlace::Section::status, node, ""};
-    const auto old = command::attributes_at(before, place, "");
-    const auto wanted = command::attributes_at(after, place, "");
+  for (const std::string& node : cib_edit::node_names(after)) {
+    const cib_edit::AttributePlace place{cib_edit::AttributePlace::Section::status, node, ""};
+    const auto old = cib_edit::attributes_at(before, place, "");
+    const auto wanted = cib_edit::attributes_at(after, place, "");
     std::vector<model::AttributeUpdate> updates;
     for (const auto& [name, value] : old) {
-      if (command::attributes_at(after, place, name).empty()) {
+      if (cib_edit::attributes_at(after, place, name).empty()) {
         updates.push_back({.name = name, .value = std::nullopt});
       }
     }
-    for (const command::NameAndValue& each : wanted) {
+    for (const cib_edit::NameAndValue& each : wanted) {
       if (std::find(old.begin(), old.end(), each) == old.end()) {
         updates.push_back({.name = each.first, .value = each.second});
       }
@@ -241,7 +241,7 @@ Status CibAccess::apply_patch(const Snapshot& read, cib::Document result) const 
 /// Raises admin_epoch and epoch to those of `target`, unless the CIB has reached them.
 Status CibAccess::raise_version(const cib::Version& target) const {
   const auto raised = change([&target](const Snapshot& at) {
-    command::CibChange raise;
+    CibChange raise;
     if (at.cib.version() < cib::Version{target.admin_epoch, target.epoch, 0}) {
       raise.edits.push_back({.kind = cib::Edit::Kind::set_attributes,
                              .path = "/cib",
@@ -268,7 +268,7 @@ Status CibAccess::patch(const std::string& diff) const {
   if (!done || is_file()) {
     return done;
   }
-  if (command::is_overtaken(before, *after)) {
+  if (is_overtaken(before, *after)) {
     done = raise_version(after->version());
   }
   return done ? set_transient_attributes(before, *after) : done;
@@ -276,23 +276,23 @@ Status CibAccess::patch(const std::string& diff) const {
 
 Status CibAccess::set_attribute(const std::string& node,
                                 const model::AttributeUpdate& update) const {
-  return tell(control::ChangeAttribute{node, update});
+  return tell(ipc::ChangeAttribute{node, update});
 }
 
-Status CibAccess::fence(const control::FenceNode& request) const {
+Status CibAccess::fence(const ipc::FenceNode& request) const {
   return tell(request);
 }
 
 Status CibAccess::confirm_fenced(const std::string& node, const char* client) const {
-  return tell(control::ConfirmFenced{node, client});
+  return tell(ipc::ConfirmFenced{node, client});
 }
 
 Status CibAccess::forget_fencings(const std::string& node) const {
-  return tell(control::ForgetFencings{node});
+  return tell(ipc::ForgetFencings{node});
 }
 
 Result<std::vector<model::MonitorTimes>> CibAccess::monitor_times() const {
-  auto reply = ask(control::QueryTimes{});
+  auto reply = ask(ipc::QueryTimes{});
   if (!reply) {
     return reply.error();
   }
@@ -300,7 +300,7 @@ Result<std::vector<model::MonitorTimes>> CibAccess::monitor_times() const {
 }
 
 Result<std::string> CibAccess::await_idle(std::optional<Duration> patience, int interrupt) const {
-  auto reply = ask(control::AwaitIdle{}, patience, interrupt);
+  auto reply = ask(ipc::AwaitIdle{}, patience, interrupt);
   if (!reply) {
     return reply.error();
   }
@@ -324,4 +324,4 @@ std::string host_name() {
   return ::uname(&names) == 0 ? names.nodename : "localhost";
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

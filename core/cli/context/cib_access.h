@@ -12,10 +12,9 @@
 #include "core/cli/context/conditional_change.h"
 #include "core/ipc/protocol.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 
-using command::ChangeBuilder;
-using command::Snapshot;
+using cib_edit::Snapshot;
 
 class CibAccess {
  public:
@@ -37,13 +36,13 @@ class CibAccess {
   /// The only way to send edits. Applies the change that `build` makes from `read`, on the
   /// condition that the configuration is still the one that was read. If another change came first,
   /// reads again and rebuilds, after a short random pause. Returns the change that was applied.
-  /// `once`: as control::ChangeCib's; a file knows no such keys.
+  /// `once`: as ipc::ChangeCib's; a file knows no such keys.
   /// Errors: those of `build`, of check_instance_limits() and of the daemon; Errc::conflict after
   /// kMaxChangeAttempts lost races.
-  Result<command::CibChange> change(const Snapshot& read, const ChangeBuilder& build,
-                                    const std::string& once = {}) const;
+  Result<CibChange> change(const Snapshot& read, const ChangeBuilder& build,
+                           const std::string& once = {}) const;
   /// The same, starting from the current CIB.
-  Result<command::CibChange> change(const ChangeBuilder& build) const;
+  Result<CibChange> change(const ChangeBuilder& build) const;
   /// Records the key of a command that is complete and has no edits to carry it.
   Status record_done(const std::string& once) const;
   /// Whether a change with that key was applied.
@@ -59,7 +58,7 @@ class CibAccess {
   /// A transient attribute of a node of the cluster; empty: of this one.
   Status set_attribute(const std::string& node, const model::AttributeUpdate& update) const;
   /// Returns when the operation has succeeded or failed.
-  Status fence(const control::FenceNode& request) const;
+  Status fence(const ipc::FenceNode& request) const;
   Status confirm_fenced(const std::string& node, const char* client = kClient) const;
   /// Past fencings of a node; empty: of all.
   Status forget_fencings(const std::string& node) const;
@@ -69,9 +68,9 @@ class CibAccess {
   Result<std::string> await_idle(std::optional<Duration> patience, int interrupt = -1) const;
 
  private:
-  Result<control::Reply> ask(const control::Request& request, std::optional<Duration> patience = {},
-                             int interrupt = -1) const;
-  Status tell(const control::Request& request) const;
+  Result<ipc::Reply> ask(const ipc::Request& request, std::optional<Duration> patience = {},
+                         int interrupt = -1) const;
+  Status tell(const ipc::Request& request) const;
   Status set_transient_attributes(const cib::Document& before, const cib::Document& after) const;
   Status retry_if_overtaken(const Snapshot& read,
                             const std::function<Status(const Snapshot&)>& attempt) const;
@@ -90,4 +89,4 @@ class CibAccess {
 std::string user_name();
 std::string host_name();
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

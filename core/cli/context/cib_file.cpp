@@ -13,7 +13,7 @@
 #include "core/base/memory.h"
 #include "core/base/read_file.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 namespace {
 
 constexpr std::size_t kMost = kMostInFile;
@@ -119,4 +119,4 @@ Status overwrite_file(const std::string& path, const std::string& text) {
   return file.flush() ? Status(Done{}) : fail_errno("write " + path);
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

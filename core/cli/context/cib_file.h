@@ -7,7 +7,7 @@
 
 #include "core/cib/document.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 
 /// Bytes. 10,000 resources on 32 nodes with their history are 137 MB.
 inline constexpr std::size_t kMostInFile = 160UL << 20U;
@@ -21,4 +21,4 @@ Result<cib::Document> read_cib_file(const std::string& path);
 /// Into the file as it is, for who holds it open: a failed write leaves a part.
 Status overwrite_file(const std::string& path, const std::string& text);
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

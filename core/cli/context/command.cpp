@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <string_view>
 
-namespace mainstay::command {
+namespace mainstay::cli {
 
 Words names_of(const Command& command) {
   Words names;
@@ -30,4 +30,4 @@ const Command& choose_verb(const Command& command, Words& words) {
   return choose_verb(*chosen, words);
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

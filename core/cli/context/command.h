@@ -15,19 +15,22 @@
 #include "core/cib_edit/snapshot.h"
 #include "core/cib_edit/words.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
+
+using cib_edit::CibChange;
+using cib_edit::Snapshot;
 
 /// An option of a command on its line.
-struct Switch {
+struct OptionSpec {
   enum class Kind : std::uint8_t { flag, value, required_value };
 
-  const char* names;  ///< "--group", "-x,--xml-file"; the last one is its key in Asked
+  const char* names;  ///< "--group", "-x,--xml-file"; the last one is its key in CommandArgs
   const char* text;
   Kind kind = Kind::value;
 };
 
 /// What was said to a command.
-struct Asked {
+struct CommandArgs {
   Words words;       ///< that belong to no switch
   Options switches;  ///< "group" → "web"; a flag has "true"
   bool force = false;
@@ -41,11 +44,12 @@ struct Asked {
 };
 
 /// What a command comes to: a text to be shown, or a change that is still to be made.
-using Answer = std::variant<std::string, CibChange>;
+using CommandResult = std::variant<std::string, CibChange>;
 
 template <class T>
-Result<Answer> answer(Result<T> result) {
-  return result ? Result<Answer>(Answer(std::move(*result))) : Result<Answer>(result.error());
+Result<CommandResult> answer(Result<T> result) {
+  return result ? Result<CommandResult>(CommandResult(std::move(*result)))
+                : Result<CommandResult>(result.error());
 }
 
 /// A command, or a group of them. One without `run` needs more than values, such as other hosts,
@@ -54,8 +58,8 @@ struct Command {
   const char* names;  ///< "delete,remove": the usual one first
   const char* text;
   const char* words = "";  ///< what may follow: "ID [ID]…"
-  Result<Answer> (*run)(const Snapshot&, const Asked&) = nullptr;
-  std::span<const Switch> switches = {};
+  Result<CommandResult> (*run)(const Snapshot&, const CommandArgs&) = nullptr;
+  std::span<const OptionSpec> switches = {};
   bool can_wait = false;                      ///< for the cluster to settle
   bool needs_cib = true;                      ///< else `run` takes any snapshot
   std::optional<cib::OptionOwner> sets = {};  ///< whose options may follow
@@ -73,4 +77,4 @@ bool is_called(const Command& command, const std::string& word);
 /// The command that the words choose, and what is left of them.
 const Command& choose_verb(const Command& command, Words& words);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

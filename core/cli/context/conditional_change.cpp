@@ -7,9 +7,9 @@
 
 #include "core/cib/unchanged_since.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 
-ChangeBuilder builder_for(const Command& command, const Asked& asked, const Snapshot& read,
+ChangeBuilder builder_for(const Command& command, const CommandArgs& asked, const Snapshot& read,
                           CibChange first) {
   return
       [&command, &asked, &read, first = std::move(first)](const Snapshot& at) -> Result<CibChange> {
@@ -51,4 +51,4 @@ Duration max_retry_delay(int attempt) {
   return Duration(4) * (1 << std::clamp(attempt, 0, kMaxDoublings));
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

@@ -10,7 +10,7 @@
 #include "core/cib_edit/snapshot.h"
 #include "core/cli/context/command.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 
 /// Builds a change from a snapshot. It is called again with a newer snapshot after each lost race,
 /// so it must use only the snapshot that it is given, and must change nothing itself.
@@ -21,7 +21,7 @@ inline constexpr int kMaxChangeAttempts = 128;
 
 /// The builder for a catalog command whose answer for `read` was the change `first`. It runs the
 /// command again only for other snapshots. `command`, `asked` and `read` must outlive it.
-ChangeBuilder builder_for(const Command& command, const Asked& asked, const Snapshot& read,
+ChangeBuilder builder_for(const Command& command, const CommandArgs& asked, const Snapshot& read,
                           CibChange first);
 
 /// `edits`, preceded by the condition that the configuration still has the version of `read`.
@@ -39,4 +39,4 @@ bool is_overtaken(const cib::Document& read, const cib::Document& current);
 /// The upper bound of the random pause after the failed attempt number `attempt` (from 1).
 Duration max_retry_delay(int attempt);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

@@ -5,7 +5,7 @@
 #include <array>
 #include <cstdlib>
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 namespace {
 
 /// Of those with a body in core/cli. The others are functions of values and touch nothing else.
@@ -55,7 +55,7 @@ constexpr auto kAllowed = std::to_array<std::string_view>({
 
 std::string usual_socket() {
   const char* const given = std::getenv("MAINSTAY_SOCKET");  // NOLINT(concurrency-mt-unsafe)
-  return given == nullptr ? control::kDefaultSocket : given;
+  return given == nullptr ? ipc::kDefaultSocket : given;
 }
 
 }  // namespace
@@ -64,7 +64,7 @@ bool is_from_afar() {
   return std::getenv("MAINSTAY_FROM_AFAR") != nullptr;  // NOLINT(concurrency-mt-unsafe)
 }
 
-bool may_come_from_afar(const command::Command& command, std::string_view path,
+bool may_come_from_afar(const Command& command, std::string_view path,
                         const Invocation& invocation) {
   const bool here_only = !invocation.cib_file.empty() || invocation.has("corosync_conf") ||
                          invocation.socket != usual_socket();
@@ -72,4 +72,4 @@ bool may_come_from_afar(const command::Command& command, std::string_view path,
                         std::find(kAllowed.begin(), kAllowed.end(), path) != kAllowed.end());
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

@@ -7,14 +7,14 @@
 #include "core/cli/context/command.h"
 #include "core/cli/context/invocation.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 
 /// Then errors are told with the numbers of our codes, and a change with its version.
 bool is_from_afar();
 
 /// Whether it asks or changes the cluster alone. Files, agents' actions and other hosts are for who
 /// is at a host. `path`: "resource create".
-bool may_come_from_afar(const command::Command& command, std::string_view path,
+bool may_come_from_afar(const Command& command, std::string_view path,
                         const Invocation& invocation);
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

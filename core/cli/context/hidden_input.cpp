@@ -8,7 +8,7 @@
 
 #include "core/cli/context/invocation.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 
 std::string read_hidden(const std::string& question) {
   termios usual{};
@@ -27,4 +27,4 @@ std::string read_hidden(const std::string& question) {
   return line;
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

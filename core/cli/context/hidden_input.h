@@ -4,9 +4,9 @@
 
 #include <string>
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 
 /// One line of stdin. A terminal is asked with `question`, and does not show the answer.
 std::string read_hidden(const std::string& question);
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

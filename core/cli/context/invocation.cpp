@@ -10,7 +10,7 @@
 #include "core/report/plan/change_plan.h"
 #include "core/report/plan/places.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 
 void print(const std::string& text) {
   print_to(stdout, "{}", text);
@@ -20,7 +20,7 @@ void tell(const std::string& line) {
   print_to(stderr, "{}\n", line);
 }
 
-int complain(const Error& error) {
+int print_error(const Error& error) {
   const bool ours = error.code.category() == make_error_code(Errc::internal).category();
   tell((is_from_afar() && ours ? formatted("Error {}: ", error.code.value()) : "Error: ") +
        error.context);
@@ -35,7 +35,7 @@ int print_usage_error(const std::string& message) {
 int run_program(const Words& words) {
   std::fflush(stdout);
   const auto status = run_attached(words);
-  return status ? (*status == 0 ? kDone : kFailed) : complain(status.error());
+  return status ? (*status == 0 ? kDone : kFailed) : print_error(status.error());
 }
 
 std::optional<Duration> patience(const Invocation& invocation) {
@@ -59,12 +59,13 @@ int carry_out(const Invocation& invocation, const Snapshot& read, const ChangeBu
   }
   const CibAccess cib = invocation.cib();
   if (const auto now = is_from_afar() ? cib.load_now() : Result<Snapshot>(Error{}); now) {
-    tell("Version: " + command::configuration_version(now->cib));
+    tell("Version: " + report::configuration_version(now->cib));
   }
   return await_outcome(invocation, change.expected);
 }
 
-int await_outcome(const Invocation& invocation, const std::vector<command::Expectation>& expected) {
+int await_outcome(const Invocation& invocation,
+                  const std::vector<cib_edit::Expectation>& expected) {
   const auto limit = patience(invocation);
   if (!limit) {
     return kDone;
@@ -74,13 +75,12 @@ int await_outcome(const Invocation& invocation, const std::vector<command::Expec
     tell(*idle);
   }
   const auto after = idle ? invocation.cib().load() : idle.error();
-  const auto sentences =
-      after ? command::outcomes(after->cib, after->now, expected) : after.error();
+  const auto sentences = after ? report::outcomes(after->cib, after->now, expected) : after.error();
   if (!sentences) {
-    return complain(sentences.error());
+    return print_error(sentences.error());
   }
   std::ranges::for_each(*sentences, tell);
   return kDone;
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

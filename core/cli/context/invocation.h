@@ -10,9 +10,9 @@
 #include "core/cli/context/cib_access.h"
 #include "core/cli/context/command.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 
-using command::CibChange;
+using cib_edit::CibChange;
 
 inline constexpr int kDone = 0;
 inline constexpr int kFailed = 1;
@@ -20,8 +20,8 @@ inline constexpr int kBadUsage = 2;
 inline constexpr int kConfigInvalid = 78;  ///< crm_verify's
 
 /// Filled by the command line.
-struct Invocation : command::Asked {
-  std::string socket = control::kDefaultSocket;
+struct Invocation : CommandArgs {
+  std::string socket = ipc::kDefaultSocket;
   std::string cib_file;
   std::string wait;  ///< seconds; empty: do not wait
 
@@ -32,7 +32,7 @@ struct Invocation : command::Asked {
 };
 
 /// "Error: …" on stderr; kFailed.
-int complain(const Error& error);
+int print_error(const Error& error);
 /// The same for words that make no sense together; kBadUsage.
 int print_usage_error(const std::string& message);
 void print(const std::string& text);
@@ -48,7 +48,7 @@ int carry_out(const Invocation& invocation, const Snapshot& read, const ChangeBu
 /// With --wait: waits until the cluster has nothing left to do, and tells what became of the
 /// resources; kFailed where that is not what was expected.
 int await_outcome(const Invocation& invocation,
-                  const std::vector<command::Expectation>& expected = {});
+                  const std::vector<cib_edit::Expectation>& expected = {});
 
 /// --wait's seconds, or nothing.
 std::optional<Duration> patience(const Invocation& invocation);
@@ -56,4 +56,4 @@ std::optional<Duration> patience(const Invocation& invocation);
 /// The program.
 int run_command_line(int argc, char** argv);
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

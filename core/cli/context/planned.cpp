@@ -8,7 +8,7 @@
 #include "core/cib_edit/instance_limits.h"
 #include "core/report/plan/change_plan.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 namespace {
 
 constexpr auto kPlanned =
@@ -58,7 +58,7 @@ std::optional<int> look_for_repetition(const Invocation& invocation) {
     tell("This was done before; it is not done again");
     return kDone;
   }
-  return done ? std::nullopt : std::optional(complain(done.error()));
+  return done ? std::nullopt : std::optional(print_error(done.error()));
 }
 
 AgreedChange apply_as_agreed(const Invocation& invocation, const Snapshot& read,
@@ -71,7 +71,7 @@ AgreedChange apply_as_agreed(const Invocation& invocation, const Snapshot& read,
   };
   auto applied = invocation.cib().change(read, checked, invocation.value_of(kOnce));
   if (!applied) {
-    return {.exit_code = end ? *end : complain(applied.error())};
+    return {.exit_code = end ? *end : print_error(applied.error())};
   }
   return {.exit_code = std::nullopt, .change = std::move(*applied)};
 }
@@ -93,18 +93,18 @@ std::optional<int> look_before(const Invocation& invocation, const Snapshot& at,
                                const CibChange& change) {
   const std::string version = invocation.value_of(kIfVersion);
   const std::string digest = invocation.value_of(kIfPlan);
-  if (!version.empty() && version != command::configuration_version(at.cib)) {
-    complain(fail(Errc::conflict, command::what_changed(at.cib)));
+  if (!version.empty() && version != report::configuration_version(at.cib)) {
+    print_error(fail(Errc::conflict, report::what_changed(at.cib)));
     return kOtherVersion;
   }
   if (!is_only_planned(invocation) && digest.empty()) {
     return std::nullopt;
   }
-  const Status within_limits = command::check_instance_limits(at.cib, change.edits);
+  const Status within_limits = cib_edit::check_instance_limits(at.cib, change.edits);
   const auto plan =
-      within_limits ? command::plan_change(at.cib, change, at.now) : within_limits.error();
+      within_limits ? report::plan_change(at.cib, change, at.now) : within_limits.error();
   if (!plan) {
-    return complain(plan.error());
+    return print_error(plan.error());
   }
   if (is_only_planned(invocation)) {
     print(invocation.value_of(kPlanFlag) == "json" ? plan->json : plan->text);
@@ -114,8 +114,8 @@ std::optional<int> look_before(const Invocation& invocation, const Snapshot& at,
     return std::nullopt;
   }
   print(plan->json);
-  complain(fail(Errc::conflict, "the cluster would now do something else"));
+  print_error(fail(Errc::conflict, "the cluster would now do something else"));
   return kOtherPlan;
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

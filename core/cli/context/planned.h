@@ -8,7 +8,7 @@
 #include "core/base/command_line.h"
 #include "core/cli/context/invocation.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 
 inline constexpr int kOtherVersion = 3;  ///< exit code: than --if-version wants
 inline constexpr int kOtherPlan = 4;     ///< exit code: than --if-plan wants
@@ -44,4 +44,4 @@ void record_once(const Invocation& invocation);
 /// Once they are met; the key of --once stays.
 Invocation without_conditions(Invocation invocation);
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

@@ -6,7 +6,7 @@
 #include <filesystem>
 #include <system_error>
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 
 TemporaryDirectory::TemporaryDirectory()
     : path_(std::filesystem::temp_directory_path() / "mainstay-XXXXXX") {
@@ -20,4 +20,4 @@ TemporaryDirectory::~TemporaryDirectory() {
   std::filesystem::remove_all(path_, ignored);
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

@@ -4,7 +4,7 @@
 
 #include <string>
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 
 class TemporaryDirectory {
  public:
@@ -19,4 +19,4 @@ class TemporaryDirectory {
   std::string path_;
 };
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

@@ -11,7 +11,7 @@
 #include "core/report/status/crm_result.h"
 #include "core/scheduler/read/reader.h"
 
-namespace mainstay::ctl::crm {
+namespace mainstay::cli::crm {
 
 std::string environment(const char* variable) {
   const char* value = std::getenv(variable);  // NOLINT(concurrency-mt-unsafe): one thread
@@ -69,7 +69,7 @@ void Run::tell_list(const char* list, const char* item, const Words& words) {
 
 int Run::end(int code) {
   if (as_xml()) {
-    command::crm::end_result(xml_, code, errors_);
+    report::end_result(xml_, code, errors_);
     text_ = xml_.text();
   }
   if (page_.empty() || page_ == "-") {
@@ -98,7 +98,7 @@ std::optional<int> Run::parse(int argc, char** argv) {
   const auto stop = command_line_.read({argv + 1, argv + argc});
   if (!stop) {
     if (as_xml()) {
-      command::crm::begin_result(xml_, request_);
+      report::begin_result(xml_, request_);
     }
     return std::nullopt;
   }
@@ -129,7 +129,7 @@ Result<KnownState> Run::state() const {
   return KnownState{std::move(*snapshot), std::move(*state)};
 }
 
-int Run::complain(int code, const std::string& sentence) {
+int Run::print_error(int code, const std::string& sentence) {
   if (as_xml()) {
     errors_.push_back(formatted("{}: {}", program(), sentence));
   } else {
@@ -138,12 +138,12 @@ int Run::complain(int code, const std::string& sentence) {
   return code;
 }
 
-int Run::complain(const Error& error) {
-  return complain(code_of(error), error.context);
+int Run::print_error(const Error& error) {
+  return print_error(code_of(error), error.context);
 }
 
 int Run::nothing_there() {
-  return complain(kNoSuch, "Error performing operation: No such device or address");
+  return print_error(kNoSuch, "Error performing operation: No such device or address");
 }
 
 int code_of(const Error& error) {
@@ -172,22 +172,21 @@ int Run::carry_out(const Snapshot& read, const ChangeBuilder& build) {
   }
   const int code = code_of(done.error());
   // Valid arguments that the CIB refuses are a fault of the configuration.
-  return complain(is_built && code == kUsage ? kConfig : code, done.error().context);
+  return print_error(is_built && code == kUsage ? kConfig : code, done.error().context);
 }
 
-int Run::serve(const Words& command, const command::Asked& asked) {
+int Run::serve(const Words& command, const CommandArgs& asked) {
   const auto snapshot = cib().load();
-  const auto answer =
-      snapshot ? command::command_at(command).run(*snapshot, asked) : snapshot.error();
+  const auto answer = snapshot ? command_at(command).run(*snapshot, asked) : snapshot.error();
   if (!answer) {
-    return complain(answer.error());
+    return print_error(answer.error());
   }
   if (const auto* const text = std::get_if<std::string>(&*answer)) {
     print(*text);
     return kOk;
   }
-  const ChangeBuilder build = command::builder_for(command::command_at(command), asked, *snapshot,
-                                                   std::get<CibChange>(*answer));
+  const ChangeBuilder build =
+      builder_for(command_at(command), asked, *snapshot, std::get<CibChange>(*answer));
   Result<CibChange> change = CibChange{};
   const int code = carry_out(*snapshot, [&](const Snapshot& at) { return change = build(at); });
   if (code != kOk) {
@@ -204,10 +203,10 @@ int Run::serve(const Words& command, const command::Asked& asked) {
 
 int Run::set_transient(const std::string& node, const model::AttributeUpdate& update) {
   if (const std::string wrong = model::defect(update); !wrong.empty()) {
-    return complain(fail(Errc::invalid_input, wrong));
+    return print_error(fail(Errc::invalid_input, wrong));
   }
   const Status done = cluster().set_attribute(node, update);
-  return done ? kOk : complain(done.error());
+  return done ? kOk : print_error(done.error());
 }
 
-}  // namespace mainstay::ctl::crm
+}  // namespace mainstay::cli::crm

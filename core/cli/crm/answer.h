@@ -12,10 +12,10 @@
 #include "core/model/cluster_state.h"
 #include "core/report/xml_lines.h"
 
-namespace mainstay::ctl::crm {
+namespace mainstay::cli::crm {
 
-using command::CibChange;
-using command::local_node;
+using cib_edit::CibChange;
+using cib_edit::local_node;
 
 // Pacemaker's crm_exit_t (include/crm/common/results.h).
 inline constexpr int kOk = 0;
@@ -90,18 +90,18 @@ struct Run {
   Result<KnownState> state() const;
   /// "crm_node: …" on stderr, or among the errors of an answer as XML; the code that fits the
   /// error.
-  int complain(const Error& error);
+  int print_error(const Error& error);
   /// The same with another code.
-  int complain(int code, const std::string& sentence);
+  int print_error(int code, const std::string& sentence);
   /// The same for what is not there, in Pacemaker's words.
   int nothing_there();
   /// Without a word: warnings of a change are for operators.
   int carry_out(const Snapshot& read, const ChangeBuilder& build);
   /// Does what mainstay's own command does, {"resource", "ban"}, and tells what that tells.
-  int serve(const Words& command, const command::Asked& asked);
+  int serve(const Words& command, const CommandArgs& asked);
   int set_transient(const std::string& node, const model::AttributeUpdate& update);
 
-  std::string socket = control::kDefaultSocket;
+  std::string socket = ipc::kDefaultSocket;
   bool quiet = false;
 
  private:
@@ -115,4 +115,4 @@ struct Run {
   std::vector<std::string> errors_;
 };
 
-}  // namespace mainstay::ctl::crm
+}  // namespace mainstay::cli::crm

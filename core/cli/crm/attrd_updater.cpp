@@ -11,7 +11,7 @@
 #include "core/cli/crm/answer.h"
 #include "core/cli/crm/tool.h"
 
-namespace mainstay::ctl::crm {
+namespace mainstay::cli::crm {
 namespace {
 
 struct UpdaterOptions {
@@ -58,19 +58,19 @@ std::optional<std::string> value_of(const Snapshot& snapshot, const std::string&
       return own->second.at(name);
     }
   }
-  const auto found = command::attributes_at(
-      snapshot.cib, {command::AttributePlace::Section::status, node, ""}, name);
+  const auto found = cib_edit::attributes_at(
+      snapshot.cib, {cib_edit::AttributePlace::Section::status, node, ""}, name);
   return found.empty() ? std::nullopt : std::optional(found.front().second);
 }
 
 int show(Run& run, const UpdaterOptions& asked) {
   const auto snapshot = run.cluster().load_now();
   if (!snapshot) {
-    return run.complain(snapshot.error());
+    return run.print_error(snapshot.error());
   }
   Words nodes{asked.node.empty() ? local_node(*snapshot) : asked.node};
   if (asked.all) {
-    nodes = command::node_names(snapshot->cib);
+    nodes = cib_edit::node_names(snapshot->cib);
   }
   bool found = false;
   for (const std::string& node : nodes) {
@@ -87,7 +87,7 @@ int show(Run& run, const UpdaterOptions& asked) {
   if (found) {
     return kOk;
   }
-  return run.complain(fail(
+  return run.print_error(fail(
       Errc::not_found, "Could not query value of " + asked.name + ": attribute does not exist"));
 }
 
@@ -96,7 +96,7 @@ int serve(Run& run, const UpdaterOptions& asked) {
     return kOk;
   }
   if (asked.name.empty()) {
-    return run.complain(fail(Errc::invalid_input, "no name is given: use --name"));
+    return run.print_error(fail(Errc::invalid_input, "no name is given: use --name"));
   }
   const auto value = asked.value_and_delay ? asked.value_and_delay : asked.value;
   if (!value && !asked.remove) {
@@ -104,7 +104,7 @@ int serve(Run& run, const UpdaterOptions& asked) {
   }
   const auto delay = asked.delay.empty() ? Duration{0} : cib::parse_duration(asked.delay);
   if (!delay) {
-    return run.complain(
+    return run.print_error(
         fail(Errc::invalid_input, "--delay: '" + asked.delay + "' is no length of time"));
   }
   return run.set_transient(asked.node, {.name = asked.name,
@@ -123,4 +123,4 @@ int attrd_updater(int argc, char** argv) {
   return ended ? *ended : run.end(serve(run, asked));
 }
 
-}  // namespace mainstay::ctl::crm
+}  // namespace mainstay::cli::crm

@@ -18,12 +18,12 @@
 #include "core/cli/crm/answer.h"
 #include "core/cli/crm/tool.h"
 
-namespace mainstay::ctl::crm {
+namespace mainstay::cli::crm {
 namespace {
 
 struct CibadminOptions {
-  std::optional<command::crm::CibTask::Kind> change;
-  command::crm::CibTask task;
+  std::optional<cib_edit::CibTask::Kind> change;
+  cib_edit::CibTask task;
   std::string file;
   std::string ignored;
   bool query = false;
@@ -41,22 +41,20 @@ struct CibadminOptions {
 
 void add_options(Run& run, CibadminOptions& asked) {
   const Grammar app = run.grammar();
-  const auto change = [&](const char* names, command::crm::CibTask::Kind kind, const char* text) {
+  const auto change = [&](const char* names, cib_edit::CibTask::Kind kind, const char* text) {
     app.add_flag(
         names, [&asked, kind] { asked.change = kind; }, text);
   };
   app.set_help_flag("-?,--help,--help-all");
   app.add_flag("-Q,--query", asked.query, "Show the CIB or a part of it");
-  change("-C,--create", command::crm::CibTask::Kind::create, "Add an object");
-  change("-M,--modify", command::crm::CibTask::Kind::modify, "Change an object");
-  change("-R,--replace", command::crm::CibTask::Kind::replace,
-         "Put an object in the place of another");
-  change("-D,--delete", command::crm::CibTask::Kind::remove, "Remove the first such object");
-  change("-d,--delete-all", command::crm::CibTask::Kind::remove_all,
-         "Remove all objects of an XPath");
-  change("-E,--erase", command::crm::CibTask::Kind::erase, "Remove everything but the nodes");
-  change("-u,--upgrade", command::crm::CibTask::Kind::upgrade, "Name the newest schema");
-  change("-B,--bump", command::crm::CibTask::Kind::bump, "Increase the epoch by 1");
+  change("-C,--create", cib_edit::CibTask::Kind::create, "Add an object");
+  change("-M,--modify", cib_edit::CibTask::Kind::modify, "Change an object");
+  change("-R,--replace", cib_edit::CibTask::Kind::replace, "Put an object in the place of another");
+  change("-D,--delete", cib_edit::CibTask::Kind::remove, "Remove the first such object");
+  change("-d,--delete-all", cib_edit::CibTask::Kind::remove_all, "Remove all objects of an XPath");
+  change("-E,--erase", cib_edit::CibTask::Kind::erase, "Remove everything but the nodes");
+  change("-u,--upgrade", cib_edit::CibTask::Kind::upgrade, "Name the newest schema");
+  change("-B,--bump", cib_edit::CibTask::Kind::bump, "Increase the epoch by 1");
   app.add_flag("-P,--patch", asked.patch, "Change what a patch says, see crm_diff");
   asked.empty = app.add_option("-a,--empty", asked.empty_for,
                                "Show an empty CIB, of this schema if one is given")
@@ -119,9 +117,9 @@ int show(Run& run, const CibadminOptions& asked, const cib::Document& cib) {
   if (asked.task.xpath.empty()) {
     found.push_back(section_named(cib.root(), asked.task.scope));
   } else {
-    auto matches = command::crm::find_by_xpath(cib, asked.task.xpath);
+    auto matches = cib_edit::find_by_xpath(cib, asked.task.xpath);
     if (!matches) {
-      return run.complain(matches.error());
+      return run.print_error(matches.error());
     }
     found = std::move(*matches);
   }
@@ -163,10 +161,10 @@ std::string digest_of(const pugi::xml_node& given, bool sent) {
 int tell_digest(Run& run, const CibadminOptions& asked) {
   pugi::xml_document given;
   if (asked.task.xml.empty()) {
-    return run.complain(kUsage, "Please supply XML to process with -X, -x or -p");
+    return run.print_error(kUsage, "Please supply XML to process with -X, -x or -p");
   }
   if (!given.load_string(asked.task.xml.c_str())) {
-    return run.complain(kDataError, "Couldn't parse input");
+    return run.print_error(kDataError, "Couldn't parse input");
   }
   print_to(stderr, "Digest: ");
   run.print(digest_of(given.document_element(), asked.versioned_digest) + "\n");
@@ -204,8 +202,8 @@ bool is_whole_cib(const std::string& xml) {
   return given.load_string(xml.c_str()) && given.child("cib");
 }
 
-bool is_dangerous(command::crm::CibTask::Kind kind) {
-  using Kind = command::crm::CibTask::Kind;
+bool is_dangerous(cib_edit::CibTask::Kind kind) {
+  using Kind = cib_edit::CibTask::Kind;
   return kind == Kind::erase || kind == Kind::remove_all || kind == Kind::upgrade;
 }
 
@@ -214,7 +212,7 @@ int answer_to(Run& run, const Status& done) {
   if (done) {
     return kOk;
   }
-  const int code = run.complain(done.error());
+  const int code = run.print_error(done.error());
   return done.error().code == make_error_code(Errc::conflict) ? kOld
          : code == kUsage                                     ? kConfig
                                                               : code;
@@ -233,26 +231,26 @@ bool is_taken(const cib::Document& cib, const std::string& xml) {
   pugi::xml_document given;
   given.load_string(xml.c_str());
   const std::string id = given.document_element().attribute("id").value();
-  return !id.empty() && command::find_by_id(cib, id);
+  return !id.empty() && cib_edit::find_by_id(cib, id);
 }
 
 /// A whole CIB that is given with the scope of one section stands for that section alone.
 std::string section_text(const std::string& xml, const std::string& scope) {
   pugi::xml_document given;
   given.load_string(xml.c_str());
-  return command::xml_text(given.child("cib").child("configuration").child(scope.c_str()));
+  return cib_edit::xml_text(given.child("cib").child("configuration").child(scope.c_str()));
 }
 
 /// The exit code, or nothing if `task` is now the replacement of one element.
-std::optional<int> replace_configuration(Run& run, command::crm::CibTask& task) {
+std::optional<int> replace_configuration(Run& run, cib_edit::CibTask& task) {
   const bool is_whole = is_whole_cib(task.xml);
   const bool is_section = !task.scope.empty() && task.scope != "configuration";
   if (is_whole && !is_section && is_older(run, task.xml)) {
     return refused(kOld, "Update was older than existing configuration");
   }
-  if (const Status complete = command::require_sections(task.xml, "the given XML", task.scope);
+  if (const Status complete = cib_edit::require_sections(task.xml, "the given XML", task.scope);
       !complete) {
-    return run.complain(kError, complete.error().context);
+    return run.print_error(kError, complete.error().context);
   }
   if (is_whole && !is_section) {
     return answer_to(run, run.cib().replace(task.xml));
@@ -274,22 +272,21 @@ int change(Run& run, CibadminOptions& asked) {
              "the cluster, the --force flag is required in order to proceed.\n");
     return kUnsafe;
   }
-  if (asked.task.kind == command::crm::CibTask::Kind::replace) {
+  if (asked.task.kind == cib_edit::CibTask::Kind::replace) {
     if (const auto end = replace_configuration(run, asked.task)) {
       return *end;
     }
   }
   const auto snapshot = run.cib().load();
   if (!snapshot) {
-    return run.complain(snapshot.error());
+    return run.print_error(snapshot.error());
   }
-  if (asked.task.kind == command::crm::CibTask::Kind::create &&
+  if (asked.task.kind == cib_edit::CibTask::Kind::create &&
       is_taken(snapshot->cib, asked.task.xml)) {
     return refused(kExists, "File exists");
   }
-  return run.carry_out(*snapshot, [&asked](const Snapshot& at) {
-    return command::crm::change_for(at.cib, asked.task);
-  });
+  return run.carry_out(
+      *snapshot, [&asked](const Snapshot& at) { return cib_edit::change_for(at.cib, asked.task); });
 }
 
 }  // namespace
@@ -306,7 +303,7 @@ int cibadmin(int argc, char** argv) {
   }
   // All of stdin is read before anything is refused: who writes it would end by a signal.
   if (const Status read = read_object(asked); !read) {
-    return run.complain(kConfig, "Couldn't parse input: " + read.error().context);
+    return run.print_error(kConfig, "Couldn't parse input: " + read.error().context);
   }
   if (asked.digest || asked.versioned_digest) {
     return tell_digest(run, asked);
@@ -315,10 +312,10 @@ int cibadmin(int argc, char** argv) {
     return change(run, asked);
   }
   if (!asked.query) {
-    return run.complain(fail(Errc::invalid_input, "no command is given"));
+    return run.print_error(fail(Errc::invalid_input, "no command is given"));
   }
   const auto snapshot = run.cib().load();
-  return snapshot ? show(run, asked, snapshot->cib) : run.complain(snapshot.error());
+  return snapshot ? show(run, asked, snapshot->cib) : run.print_error(snapshot.error());
 }
 
-}  // namespace mainstay::ctl::crm
+}  // namespace mainstay::cli::crm

@@ -11,7 +11,7 @@
 #include "core/cli/nodes/cluster_hosts.h"
 #include "core/cli/nodes/secrets.h"
 
-namespace mainstay::ctl::crm {
+namespace mainstay::cli::crm {
 namespace {
 
 struct Secret {
@@ -21,8 +21,8 @@ struct Secret {
   bool in_files = false;  ///< the configuration is left alone
 };
 
-command::AttributePlace place_of(const Secret& secret) {
-  return {command::AttributePlace::Section::parameters, secret.resource, ""};
+cib_edit::AttributePlace place_of(const Secret& secret) {
+  return {cib_edit::AttributePlace::Section::parameters, secret.resource, ""};
 }
 
 /// What the configuration says; empty: nothing.
@@ -31,16 +31,16 @@ Result<std::string> configured(const Run& run, const Secret& secret) {
   if (!snapshot) {
     return snapshot.error();
   }
-  const auto found = command::attributes_at(snapshot->cib, place_of(secret), secret.parameter);
+  const auto found = cib_edit::attributes_at(snapshot->cib, place_of(secret), secret.parameter);
   return found.empty() ? std::string() : found.front().second;
 }
 
 int configure(Run& run, const Secret& secret, const std::string& value) {
   const auto snapshot = run.cib().load();
   const auto build = [&](const Snapshot& at) {
-    return command::set_attributes(at.cib, place_of(secret), {{secret.parameter, value}});
+    return cib_edit::set_attributes(at.cib, place_of(secret), {{secret.parameter, value}});
   };
-  return snapshot ? run.carry_out(*snapshot, build) : run.complain(snapshot.error());
+  return snapshot ? run.carry_out(*snapshot, build) : run.print_error(snapshot.error());
 }
 
 int write(const Secret& secret, const std::string& value) {
@@ -49,7 +49,7 @@ int write(const Secret& secret, const std::string& value) {
 
 int set(Run& run, const Secret& secret) {
   if (secret.value.empty()) {
-    return run.complain(kUsage, "set wants a value");
+    return run.print_error(kUsage, "set wants a value");
   }
   const int written = write(secret, secret.value);
   return written != kOk || secret.in_files ? written : configure(run, secret, kSecretMark);
@@ -60,22 +60,22 @@ int get(Run& run, const Secret& secret) {
   if (value) {
     run.print(*value + "\n");
   }
-  return value ? kOk : run.complain(value.error());
+  return value ? kOk : run.print_error(value.error());
 }
 
 int check(Run& run, const Secret& secret) {
   const auto value = read_secret(secret.resource, secret.parameter);
-  return value ? kOk : run.complain(value.error());
+  return value ? kOk : run.print_error(value.error());
 }
 
 int stash(Run& run, const Secret& secret) {
   const auto value = configured(run, secret);
   if (!value) {
-    return run.complain(value.error());
+    return run.print_error(value.error());
   }
   if (value->empty() || *value == kSecretMark) {
-    return run.complain(kError, formatted("nothing to stash for resource {} parameter {}",
-                                          secret.resource, secret.parameter));
+    return run.print_error(kError, formatted("nothing to stash for resource {} parameter {}",
+                                             secret.resource, secret.parameter));
   }
   const int written = write(secret, *value);
   return written == kOk ? configure(run, secret, kSecretMark) : written;
@@ -84,7 +84,7 @@ int stash(Run& run, const Secret& secret) {
 int unstash(Run& run, const Secret& secret) {
   const auto value = read_secret(secret.resource, secret.parameter);
   if (!value) {
-    return run.complain(value.error());
+    return run.print_error(value.error());
   }
   const int done = configure(run, secret, *value);
   return done == kOk ? write(secret, "") : done;
@@ -99,7 +99,7 @@ int sync(Run& run, const Secret& /*secret*/) {
   for (const auto& [resource, parameter] : known_secrets()) {
     const auto value = read_secret(resource, parameter);
     if (!value) {
-      return run.complain(value.error());
+      return run.print_error(value.error());
     }
     if (const int written = write({resource, parameter, "", false}, *value); written != kOk) {
       return written;
@@ -144,8 +144,8 @@ int cibsecret(int argc, char** argv) {
       return verb.run(run, secret);
     }
   }
-  return run.complain(kUsage,
-                      "wanted: set|get|check|stash|unstash|delete RESOURCE PARAMETER, or sync");
+  return run.print_error(kUsage,
+                         "wanted: set|get|check|stash|unstash|delete RESOURCE PARAMETER, or sync");
 }
 
-}  // namespace mainstay::ctl::crm
+}  // namespace mainstay::cli::crm

@@ -11,10 +11,10 @@
 #include "core/cli/crm/answer.h"
 #include "core/cli/crm/tool.h"
 
-namespace mainstay::ctl::crm {
+namespace mainstay::cli::crm {
 namespace {
 
-using Section = command::AttributePlace::Section;
+using Section = cib_edit::AttributePlace::Section;
 
 struct AttributeOptions {
   std::string name;
@@ -71,14 +71,14 @@ std::optional<Section> section_of(const AttributeOptions& asked) {
                            : (asked.node.empty() ? Section::crm_config : Section::nodes);
   }
   for (const Section section : {Section::crm_config, Section::rsc_defaults, Section::op_defaults}) {
-    if (asked.type == command::section_name(section)) {
+    if (asked.type == cib_edit::section_name(section)) {
       return section;
     }
   }
   return std::nullopt;
 }
 
-void tell(Run& run, const char* scope, const command::StoredAttribute& found, bool with_id) {
+void tell(Run& run, const char* scope, const cib_edit::StoredAttribute& found, bool with_id) {
   if (run.as_xml()) {
     report::XmlLines::Attributes attributes = {
         {"scope", scope}, {"name", found.name}, {"value", found.value}};
@@ -95,10 +95,10 @@ void tell(Run& run, const char* scope, const command::StoredAttribute& found, bo
 }
 
 /// Those that the options name: by an id, or by names like a pattern.
-Result<std::vector<command::StoredAttribute>> find(const AttributeOptions& asked,
-                                                   const Snapshot& snapshot,
-                                                   const command::AttributePlace& place) {
-  auto found = command::stored_attributes(snapshot.cib, place, asked.name);
+Result<std::vector<cib_edit::StoredAttribute>> find(const AttributeOptions& asked,
+                                                    const Snapshot& snapshot,
+                                                    const cib_edit::AttributePlace& place) {
+  auto found = cib_edit::stored_attributes(snapshot.cib, place, asked.name);
   std::erase_if(found, [&](const auto& each) { return !asked.id.empty() && each.id != asked.id; });
   if (asked.pattern.empty()) {
     return found;
@@ -113,10 +113,10 @@ Result<std::vector<command::StoredAttribute>> find(const AttributeOptions& asked
 }
 
 int show(Run& run, const AttributeOptions& asked, const Snapshot& snapshot,
-         const command::AttributePlace& place) {
+         const cib_edit::AttributePlace& place) {
   auto found = find(asked, snapshot, place);
   if (!found) {
-    return run.complain(found.error());
+    return run.print_error(found.error());
   }
   if (found->empty() && asked.fallback) {
     found->push_back({"", "", asked.name, *asked.fallback});
@@ -125,7 +125,7 @@ int show(Run& run, const AttributeOptions& asked, const Snapshot& snapshot,
     return run.nothing_there();
   }
   for (const auto& each : *found) {
-    tell(run, command::section_name(place.section), each, !asked.id.empty());
+    tell(run, cib_edit::section_name(place.section), each, !asked.id.empty());
   }
   return kOk;
 }
@@ -143,10 +143,10 @@ int change_transient(Run& run, const AttributeOptions& asked, const Words& names
 }
 
 int change(Run& run, const AttributeOptions& asked, const Snapshot& snapshot,
-           const command::AttributePlace& place) {
+           const cib_edit::AttributePlace& place) {
   const auto found = find(asked, snapshot, place);
   if (!found) {
-    return run.complain(found.error());
+    return run.print_error(found.error());
   }
   Words names;
   Options values;
@@ -162,12 +162,13 @@ int change(Run& run, const AttributeOptions& asked, const Snapshot& snapshot,
   for (const std::string& name : names) {
     values[name] = asked.remove ? "" : *asked.value;
   }
-  const int code = run.carry_out(
-      snapshot, [&](const Snapshot& at) { return command::set_attributes(at.cib, place, values); });
+  const int code = run.carry_out(snapshot, [&](const Snapshot& at) {
+    return cib_edit::set_attributes(at.cib, place, values);
+  });
   const bool is_of_node = !place.owner.empty();
   for (const auto& each : *found) {
     if (code == kOk && asked.remove) {
-      run.print(formatted("Deleted {} {}: id={} name={}\n", command::section_name(place.section),
+      run.print(formatted("Deleted {} {}: id={} name={}\n", cib_edit::section_name(place.section),
                           is_of_node ? "attribute" : "option", each.id, each.name));
     }
   }
@@ -178,25 +179,26 @@ int serve(Run& run, AttributeOptions& asked) {
   if (asked.promotion) {
     const std::string resource = asked.promotion->empty() ? own_resource() : *asked.promotion;
     if (resource.empty()) {
-      return run.complain(
+      return run.print_error(
           fail(Errc::invalid_input, "no resource: neither given nor in OCF_RESOURCE_INSTANCE"));
     }
     asked.name = "master-" + resource;
   }
   const auto section = section_of(asked);
   if (!section) {
-    return run.complain(fail(Errc::invalid_input, "there are no attributes of type '" + asked.type +
-                                                      "' and lifetime '" + asked.lifetime + "'"));
+    return run.print_error(fail(Errc::invalid_input, "there are no attributes of type '" +
+                                                         asked.type + "' and lifetime '" +
+                                                         asked.lifetime + "'"));
   }
   const bool changes = asked.remove || asked.value;
   if (changes && asked.name.empty() && asked.id.empty() && asked.pattern.empty()) {
-    return run.complain(fail(Errc::invalid_input, "no name is given: use --name"));
+    return run.print_error(fail(Errc::invalid_input, "no name is given: use --name"));
   }
   const auto snapshot = run.cib().load();
   if (!snapshot) {
-    return run.complain(snapshot.error());
+    return run.print_error(snapshot.error());
   }
-  command::AttributePlace place{*section, "", asked.set_id, asked.id};
+  cib_edit::AttributePlace place{*section, "", asked.set_id, asked.id};
   if (*section == Section::status || *section == Section::nodes ||
       *section == Section::utilization) {
     place.owner = asked.node.empty() ? local_node(*snapshot) : asked.node;
@@ -244,4 +246,4 @@ int crm_master(int argc, char** argv) {
   return serve(run, asked);
 }
 
-}  // namespace mainstay::ctl::crm
+}  // namespace mainstay::cli::crm

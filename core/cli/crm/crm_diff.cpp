@@ -8,7 +8,7 @@
 #include "core/cli/crm/answer.h"
 #include "core/cli/crm/tool.h"
 
-namespace mainstay::ctl::crm {
+namespace mainstay::cli::crm {
 namespace {
 
 /// A text, or what is in a file ("-": stdin).
@@ -29,7 +29,7 @@ int show_patched(Run& run, const cib::Document& original, const XmlSource& patch
   const auto text = patch.read();
   const auto result = text ? cib::patched(original, *text) : text.error();
   if (!result) {
-    run.complain(result.error());
+    run.print_error(result.error());
     return kDataError;
   }
   print_to(stdout, "{}", result->text());
@@ -41,7 +41,7 @@ int show_difference(Run& run, const cib::Document& original, const XmlSource& ot
                     bool no_version) {
   auto changed = other.parse();
   if (!changed) {
-    run.complain(changed.error());
+    run.print_error(changed.error());
     return kDataError;
   }
   if (no_version) {
@@ -73,15 +73,15 @@ int crm_diff(int argc, char** argv) {
     return *ended;
   }
   if (!original.is_given() || !(changed.is_given() || patch.is_given())) {
-    return run.complain(fail(Errc::invalid_input, "--original and --new or --patch are needed"));
+    return run.print_error(fail(Errc::invalid_input, "--original and --new or --patch are needed"));
   }
   const auto document = original.parse();
   if (!document) {
-    run.complain(document.error());
+    run.print_error(document.error());
     return kDataError;
   }
   return patch.is_given() ? show_patched(run, *document, patch)
                           : show_difference(run, *document, changed, no_version);
 }
 
-}  // namespace mainstay::ctl::crm
+}  // namespace mainstay::cli::crm

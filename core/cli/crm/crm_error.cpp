@@ -8,15 +8,15 @@
 #include "core/cli/crm/tool.h"
 #include "core/report/status/crm_codes.h"
 
-namespace mainstay::ctl::crm {
+namespace mainstay::cli::crm {
 namespace {
 
-using command::crm::CodeKind;
-using command::crm::CodeMeaning;
+using report::CodeKind;
+using report::CodeMeaning;
 
 CodeMeaning unknown(CodeKind kind, int number) {
   return kind == CodeKind::exit_status
-             ? CodeMeaning{number, "CRM_EX_UNKNOWN", command::crm::exit_text(number)}
+             ? CodeMeaning{number, "CRM_EX_UNKNOWN", report::exit_text(number)}
              : CodeMeaning{number, "Unknown", number < 0 ? "Error" : "Unknown error"};
 }
 
@@ -41,20 +41,20 @@ int tell_all(Run& run, CodeKind kind, const Words& numbers, bool names) {
     int number = 0;
     const auto [end, error] = std::from_chars(word.data(), word.data() + word.size(), number);
     if (error != std::errc() || end != word.data() + word.size()) {
-      return run.complain(fail(Errc::invalid_input, "'" + word + "' is no number"));
+      return run.print_error(fail(Errc::invalid_input, "'" + word + "' is no number"));
     }
     if (kind == CodeKind::older && number < 0) {
       number = -number;
     }
-    tell(run, command::crm::meaning_of(kind, number).value_or(unknown(kind, number)), names, false);
+    tell(run, report::meaning_of(kind, number).value_or(unknown(kind, number)), names, false);
   }
   return kOk;
 }
 
 int list(Run& run, CodeKind kind, bool names) {
-  const auto [first, last] = command::crm::range_of(kind);
+  const auto [first, last] = report::range_of(kind);
   for (int number = first; number <= last; ++number) {
-    if (const auto known = command::crm::meaning_of(kind, number)) {
+    if (const auto known = report::meaning_of(kind, number)) {
       tell(run, *known, names, true);
     }
   }
@@ -87,4 +87,4 @@ int crm_error(int argc, char** argv) {
                                         : tell_all(run, kind, numbers, names));
 }
 
-}  // namespace mainstay::ctl::crm
+}  // namespace mainstay::cli::crm

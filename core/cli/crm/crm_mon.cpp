@@ -15,12 +15,12 @@
 #include "core/cli/crm/tool.h"
 #include "core/report/status/mon_view.h"
 
-namespace mainstay::ctl::crm {
+namespace mainstay::cli::crm {
 namespace {
 
 struct MonArguments {
-  command::crm::MonOptions show;
-  command::crm::PageOptions page;
+  report::MonOptions show;
+  report::PageOptions page;
   std::string resource;
   std::string node;
   std::vector<std::pair<bool, std::string>> sections;  ///< in or out, as the options say
@@ -102,10 +102,10 @@ void add_options(Run& run, MonArguments& asked) {
 
 /// What the options come to. An error names the sections that there are.
 Status choose_sections(const Run& run, MonArguments& asked) {
-  using command::crm::Section;
+  using report::Section;
   const bool as_xml = run.as_xml() || asked.old_xml;
-  command::crm::Sections& sections = asked.show.sections;
-  sections = command::crm::Sections::usual(as_xml);
+  report::Sections& sections = asked.show.sections;
+  sections = report::Sections::usual(as_xml);
   for (const auto& [in, names] : asked.sections) {
     const Status done = in ? sections.include(names, as_xml) : sections.exclude(names);
     if (!done) {
@@ -132,12 +132,12 @@ Status choose_sections(const Run& run, MonArguments& asked) {
 int tell_verdict(Run& run) {
   const auto snapshot = run.cib().load_now();
   const auto view =
-      snapshot ? command::make_status_view(snapshot->cib, cluster_of(*snapshot), local_now())
+      snapshot ? report::make_status_view(snapshot->cib, cluster_of(*snapshot), local_now())
                : snapshot.error();
   if (!view) {
-    return run.complain(view.error());
+    return run.print_error(view.error());
   }
-  const command::crm::MonVerdict verdict = command::crm::mon_verdict(*view);
+  const report::MonVerdict verdict = report::mon_verdict(*view);
   print_to(stdout, "{}", verdict.text);
   return verdict.is_well ? kOk : kError;
 }
@@ -147,32 +147,32 @@ Result<std::string> render(const Run& run, const MonArguments& asked) {
   if (!snapshot) {
     return snapshot.error();
   }
-  const auto view = command::make_status_view(snapshot->cib, cluster_of(*snapshot), local_now());
+  const auto view = report::make_status_view(snapshot->cib, cluster_of(*snapshot), local_now());
   if (!view) {
     return view.error();
   }
   auto shown = asked.show;
-  shown.only = command::crm::selection(view->state, asked.resource, asked.node);
+  shown.only = report::selection(view->state, asked.resource, asked.node);
   if (!snapshot->cluster) {
     static_cast<void>(shown.sections.exclude("fencing"));  // a file does not know of it
   }
   if (asked.old_xml) {
-    return command::crm::mon_legacy_xml(*view, shown);
+    return report::mon_legacy_xml(*view, shown);
   }
   if (run.as_xml()) {
-    return command::crm::mon_xml(*view, shown, run.request());
+    return report::mon_xml(*view, shown, run.request());
   }
   if (run.form() == "html" || !asked.old_page.empty() || asked.for_cgi) {
     return (asked.for_cgi ? "Content-Type: text/html\n\n" : "") +
-           command::crm::mon_html(*view, shown, asked.page);
+           report::mon_html(*view, shown, asked.page);
   }
-  return command::crm::mon_text(*view, shown);
+  return report::mon_text(*view, shown);
 }
 
 int show(Run& run, const MonArguments& asked) {
   const auto text = render(run, asked);
   if (!text) {
-    return run.end(run.complain(text.error()));
+    return run.end(run.print_error(text.error()));
   }
   const std::string& page = asked.old_page.empty() ? run.page() : asked.old_page;
   if (page.empty() || page == "-") {
@@ -180,7 +180,7 @@ int show(Run& run, const MonArguments& asked) {
     return kOk;
   }
   const Status written = write_file(page, *text);
-  return written ? kOk : run.complain(written.error());
+  return written ? kOk : run.print_error(written.error());
 }
 
 /// Whether it was told to end within that time.
@@ -199,7 +199,7 @@ bool ended_within(Duration time) {
 /// Until it is told to end. A cluster that cannot be asked may be there later.
 int serve_page(Run& run, const MonArguments& asked) {
   if (::daemon(1, 0) != 0) {
-    return run.complain(fail_errno("cannot go into the background"));
+    return run.print_error(fail_errno("cannot go into the background"));
   }
   if (!asked.pid_file.empty() && !write_file(asked.pid_file, formatted("{}\n", ::getpid()))) {
     return kError;
@@ -221,11 +221,11 @@ int crm_mon(int argc, char** argv) {
     return *ended;
   }
   if (const Status chosen = choose_sections(run, asked); !chosen) {
-    return run.end(run.complain(chosen.error()));
+    return run.end(run.print_error(chosen.error()));
   }
   const auto interval = cib::parse_duration(asked.interval);
   if (!interval || *interval <= Duration{0}) {
-    return run.end(run.complain(fail(Errc::invalid_input, "--interval: no length of time")));
+    return run.end(run.print_error(fail(Errc::invalid_input, "--interval: no length of time")));
   }
   asked.page.interval = *interval;
   if (asked.verdict) {
@@ -236,9 +236,9 @@ int crm_mon(int argc, char** argv) {
   }
   const std::string& page = asked.old_page.empty() ? run.page() : asked.old_page;
   if (page.empty() || page == "-") {
-    return run.complain(fail(Errc::invalid_input, "--daemonize wants --output-to"));
+    return run.print_error(fail(Errc::invalid_input, "--daemonize wants --output-to"));
   }
   return serve_page(run, asked);
 }
 
-}  // namespace mainstay::ctl::crm
+}  // namespace mainstay::cli::crm

@@ -13,7 +13,7 @@
 #include "core/cli/crm/answer.h"
 #include "core/cli/crm/tool.h"
 
-namespace mainstay::ctl::crm {
+namespace mainstay::cli::crm {
 namespace {
 
 constexpr Duration kRemovalPatience{60'000};
@@ -40,11 +40,11 @@ int name_alone(Run& run) {
   return kOk;
 }
 
-int tell_name_of(Run& run, const control::ClusterStatus& cluster, std::uint32_t id) {
+int tell_name_of(Run& run, const ipc::ClusterStatus& cluster, std::uint32_t id) {
   const auto known = std::find_if(cluster.view.configured.begin(), cluster.view.configured.end(),
                                   [id](const model::Node& node) { return node.id == id; });
   if (known == cluster.view.configured.end()) {
-    return run.complain(fail(Errc::not_found, formatted("Node {} is not known to cluster", id)));
+    return run.print_error(fail(Errc::not_found, formatted("Node {} is not known to cluster", id)));
   }
   print_to(stdout, "{}\n", known->name);
   return kOk;
@@ -53,9 +53,9 @@ int tell_name_of(Run& run, const control::ClusterStatus& cluster, std::uint32_t 
 int answer(Run& run, Question question, std::uint32_t id) {
   const auto snapshot = run.cluster().load_now();
   if (!snapshot) {
-    return run.complain(snapshot.error());
+    return run.print_error(snapshot.error());
   }
-  const control::ClusterStatus& cluster = *snapshot->cluster;
+  const ipc::ClusterStatus& cluster = *snapshot->cluster;
   if (question == Question::name_for_id) {
     return tell_name_of(run, cluster, id);
   }
@@ -83,17 +83,17 @@ int remove(Run& run, const std::string& name) {
   for (int attempt = 0; attempt < kMostAttempts; ++attempt) {
     const auto snapshot = run.cluster().load_now();
     if (!snapshot) {
-      return run.complain(snapshot.error());
+      return run.print_error(snapshot.error());
     }
     const auto& members = snapshot->cluster->view.members;
     if (std::any_of(members.begin(), members.end(),
                     [&](const model::Node& node) { return node.name == name; })) {
-      return run.complain(fail(Errc::conflict, "Node " + name + " is still active"));
+      return run.print_error(fail(Errc::conflict, "Node " + name + " is still active"));
     }
     const auto change = run.cluster().change(
-        *snapshot, [&name](const Snapshot& at) { return command::forget_node(at.cib, name); });
+        *snapshot, [&name](const Snapshot& at) { return cib_edit::forget_node(at.cib, name); });
     if (!change) {
-      return run.complain(change.error());
+      return run.print_error(change.error());
     }
     if (change->edits.empty()) {
       return kOk;
@@ -102,12 +102,12 @@ int remove(Run& run, const std::string& name) {
       run.print("WARNING: " + warning + "\n");
     }
     if (const auto idle = run.cluster().await_idle(kRemovalPatience); !idle) {
-      return run.complain(idle.error());
+      return run.print_error(idle.error());
     }
   }
-  return run.complain(fail(Errc::conflict, "Node " + name +
-                                               " is in corosync's nodelist: take it out of "
-                                               "corosync.conf on all hosts first"));
+  return run.print_error(fail(Errc::conflict, "Node " + name +
+                                                  " is in corosync's nodelist: take it out of "
+                                                  "corosync.conf on all hosts first"));
 }
 
 }  // namespace
@@ -139,14 +139,15 @@ int crm_node(int argc, char** argv) {
     question = Question::name_for_id;
   }
   if (!removed.empty()) {
-    return force ? remove(run, removed)
-                 : run.complain(fail(Errc::invalid_input,
-                                     "The supplied command is considered dangerous. To prevent "
-                                     "accidental destruction of the cluster, the --force flag is "
-                                     "required in order to proceed."));
+    return force
+               ? remove(run, removed)
+               : run.print_error(fail(Errc::invalid_input,
+                                      "The supplied command is considered dangerous. To prevent "
+                                      "accidental destruction of the cluster, the --force flag is "
+                                      "required in order to proceed."));
   }
   if (!question) {
-    return run.complain(fail(Errc::invalid_input, "no command is given"));
+    return run.print_error(fail(Errc::invalid_input, "no command is given"));
   }
   return *question == Question::name ? name_alone(run) : answer(run, *question, id);
 }
@@ -160,4 +161,4 @@ int pacemakerd(int argc, char** argv) {
   return kUsage;
 }
 
-}  // namespace mainstay::ctl::crm
+}  // namespace mainstay::cli::crm

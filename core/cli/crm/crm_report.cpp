@@ -4,7 +4,7 @@
 #include "core/cli/crm/answer.h"
 #include "core/cli/crm/tool.h"
 
-namespace mainstay::ctl::crm {
+namespace mainstay::cli::crm {
 
 int crm_report(int argc, char** argv) {
   Run run("crm_report");
@@ -24,4 +24,4 @@ int crm_report(int argc, char** argv) {
   return find_body("cluster report")(invocation);
 }
 
-}  // namespace mainstay::ctl::crm
+}  // namespace mainstay::cli::crm

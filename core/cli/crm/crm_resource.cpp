@@ -6,7 +6,7 @@
 
 #include "core/cli/crm/tool.h"
 
-namespace mainstay::ctl::crm {
+namespace mainstay::cli::crm {
 namespace {
 
 void add_action(Grammar app, const ResourceAction& action, const ResourceAction*& chosen,
@@ -83,8 +83,8 @@ int crm_resource(int argc, char** argv) {
     chosen = query_actions().data();  // the list
   }
   return run.end(chosen->of_resource && asked.resource.empty()
-                     ? run.complain(kUsage, "Must supply a resource id with -r")
+                     ? run.print_error(kUsage, "Must supply a resource id with -r")
                      : chosen->run(run, asked));
 }
 
-}  // namespace mainstay::ctl::crm
+}  // namespace mainstay::cli::crm

@@ -7,7 +7,7 @@
 
 #include "core/cli/crm/answer.h"
 
-namespace mainstay::ctl::crm {
+namespace mainstay::cli::crm {
 
 struct ResourceRequest {
   std::string subject;  ///< the value of the option that has chosen the action
@@ -48,4 +48,4 @@ std::span<const ResourceAction> query_actions();
 /// Where resources run, and what is set for them.
 std::span<const ResourceAction> change_actions();
 
-}  // namespace mainstay::ctl::crm
+}  // namespace mainstay::cli::crm

@@ -11,10 +11,10 @@
 #include "core/report/config/rule_state.h"
 #include "core/scheduler/read/date.h"
 
-namespace mainstay::ctl::crm {
+namespace mainstay::cli::crm {
 namespace {
 
-using command::RuleState;
+using report::RuleState;
 
 /// The one that is given, or the cluster's.
 Result<cib::Document> given_cib(const Run& run, const std::string& xml) {
@@ -39,7 +39,7 @@ int tell(Run& run, const std::string& rule, RuleState state) {
     run.xml().add("rule-check", {{"rule-id", rule}, {"rc", std::to_string(code)}});
   }
   if (const std::string why = obstacle(state); !why.empty()) {
-    return run.complain(
+    return run.print_error(
         code, formatted("Could not determine whether rule {} is in effect: {}", rule, why));
   }
   run.print(formatted("Rule {} {}\n", rule,
@@ -70,23 +70,23 @@ int crm_rule(int argc, char** argv) {
     return *ended;
   }
   if (!check || rules.empty()) {
-    return run.end(run.complain(
+    return run.end(run.print_error(
         kUsage, check ? "--check requires use of --rule=" : "No mode operation given"));
   }
   const auto now =
       date.empty() ? std::optional(local_now()) : scheduler::parse_date(date, local_now());
   if (!now) {
-    return run.end(run.complain(kDataError, "Invalid date specified: '" + date + "'"));
+    return run.end(run.print_error(kDataError, "Invalid date specified: '" + date + "'"));
   }
   const auto cib = given_cib(run, xml);
   if (!cib) {
-    return run.end(run.complain(cib.error()));
+    return run.end(run.print_error(cib.error()));
   }
   int code = kOk;
   for (const std::string& rule : rules) {
-    code = tell(run, rule, command::rule_state(*cib, rule, *now));
+    code = tell(run, rule, report::rule_state(*cib, rule, *now));
   }
   return run.end(code);
 }
 
-}  // namespace mainstay::ctl::crm
+}  // namespace mainstay::cli::crm

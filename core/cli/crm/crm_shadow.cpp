@@ -12,7 +12,7 @@
 #include "core/cli/crm/answer.h"
 #include "core/cli/crm/tool.h"
 
-namespace mainstay::ctl::crm {
+namespace mainstay::cli::crm {
 namespace {
 
 constexpr mode_t kShadowMode = 0600;  // there are passwords in it
@@ -27,11 +27,11 @@ using ShadowAction = int (*)(Run&, const ShadowRequest&);
 /// The configuration and status of the cluster, in a file.
 int keep_shadow(Run& run, const ShadowRequest& asked, const Result<Snapshot>& snapshot) {
   if (!snapshot) {
-    return run.complain(snapshot.error());
+    return run.print_error(snapshot.error());
   }
   const Status written = write_file(shadow_file(asked.name), snapshot->cib.text(), kShadowMode);
   if (!written) {
-    return run.complain(written.error());
+    return run.print_error(written.error());
   }
   print_to(stdout, "To work on it: export CIB_shadow={}\n", asked.name);
   return kOk;
@@ -39,8 +39,8 @@ int keep_shadow(Run& run, const ShadowRequest& asked, const Result<Snapshot>& sn
 
 int create_shadow_of(Run& run, const ShadowRequest& asked, const Result<Snapshot>& snapshot) {
   if (!asked.force && std::filesystem::exists(shadow_file(asked.name))) {
-    return run.complain(fail(Errc::conflict, "A shadow instance '" + asked.name +
-                                                 "' already exists. To overwrite it: --force"));
+    return run.print_error(fail(Errc::conflict, "A shadow instance '" + asked.name +
+                                                    "' already exists. To overwrite it: --force"));
   }
   return keep_shadow(run, asked, snapshot);
 }
@@ -57,33 +57,34 @@ int reset_shadow(Run& run, const ShadowRequest& asked) {
 int commit_shadow(Run& run, const ShadowRequest& asked) {
   const std::string file = shadow_file(asked.name);
   const auto text = read_cib_text(file);
-  const auto shadow = text ? command::parse_replacement(*text, file) : text.error();
+  const auto shadow = text ? cib_edit::parse_replacement(*text, file) : text.error();
   if (!shadow) {
-    return run.complain(shadow.error());
+    return run.print_error(shadow.error());
   }
   if (!asked.force) {
-    return run.complain(fail(Errc::invalid_input,
-                             "The cluster's configuration will be replaced: --force is needed"));
+    return run.print_error(fail(Errc::invalid_input,
+                                "The cluster's configuration will be replaced: --force is needed"));
   }
   const Status done = run.cluster().overwrite(*shadow);
-  return done ? kOk : run.complain(done.error());
+  return done ? kOk : run.print_error(done.error());
 }
 
 int delete_shadow(Run& run, const ShadowRequest& asked) {
   if (!asked.force) {
-    return run.complain(fail(Errc::invalid_input, "It will be gone for good: --force is needed"));
+    return run.print_error(
+        fail(Errc::invalid_input, "It will be gone for good: --force is needed"));
   }
   const std::string file = shadow_file(asked.name);
   return std::remove(file.c_str()) == 0 || errno == ENOENT
              ? kOk
-             : run.complain(fail_errno("remove " + file));
+             : run.print_error(fail_errno("remove " + file));
 }
 
 int show_shadow_difference(Run& run, const ShadowRequest& /*asked*/) {
   const auto shadow = run.cib().load();
   const auto live = run.cluster().load();
   if (!shadow || !live) {
-    return run.complain(shadow ? live.error() : shadow.error());
+    return run.print_error(shadow ? live.error() : shadow.error());
   }
   const std::string patch = cib::patch_between(live->cib, shadow->cib);
   print_to(stdout, "{}", patch);
@@ -93,7 +94,7 @@ int show_shadow_difference(Run& run, const ShadowRequest& /*asked*/) {
 int display_shadow(Run& run, const ShadowRequest& /*asked*/) {
   const auto shadow = run.cib().load();
   if (!shadow) {
-    return run.complain(shadow.error());
+    return run.print_error(shadow.error());
   }
   print_to(stdout, "{}", shadow->cib.text());
   return kOk;
@@ -150,12 +151,12 @@ int crm_shadow(int argc, char** argv) {
     return *ended;
   }
   if (chosen == nullptr) {
-    return run.complain(fail(Errc::invalid_input, "no command is given"));
+    return run.print_error(fail(Errc::invalid_input, "no command is given"));
   }
   if (needs_active && environment("CIB_shadow").empty()) {
-    return run.complain(fail(Errc::not_found, "No active shadow copy: CIB_shadow is not set"));
+    return run.print_error(fail(Errc::not_found, "No active shadow copy: CIB_shadow is not set"));
   }
   return chosen(run, asked);
 }
 
-}  // namespace mainstay::ctl::crm
+}  // namespace mainstay::cli::crm

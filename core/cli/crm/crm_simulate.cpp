@@ -18,12 +18,12 @@
 #include "core/report/plan/score_text.h"
 #include "core/report/status/mon_view.h"
 
-namespace mainstay::ctl::crm {
+namespace mainstay::cli::crm {
 namespace {
 
 struct SimulationOptions {
   SimulateOptions how;
-  command::crm::Injections injections;
+  Injections injections;
   bool live = false;
   bool piped = false;
   bool in_place = false;
@@ -41,11 +41,11 @@ class XmlTeller : public SimulationTeller {
   void current(const model::ClusterState& state) override { add_status("cluster_status", state); }
   void planned(const model::ClusterState& state, const scheduler::PlacementTrace& trace,
                const model::TransitionGraph& graph) override {
-    command::crm::add_assignment(run_.xml(), state, trace, asked_.how.scores, asked_.utilization);
-    command::crm::add_decisions(run_.xml(), graph.decisions);
+    add_assignment(run_.xml(), state, trace, asked_.how.scores, asked_.utilization);
+    add_decisions(run_.xml(), graph.decisions);
   }
   void carried_out(const model::TransitionGraph& graph, const std::vector<int>& fired) override {
-    command::crm::add_transition(run_.xml(), graph, fired);
+    add_transition(run_.xml(), graph, fired);
   }
   void revised(const model::ClusterState& state) override {
     add_status("revised_cluster_status", state);
@@ -53,8 +53,7 @@ class XmlTeller : public SimulationTeller {
 
  private:
   void add_status(const char* name, const model::ClusterState& state) {
-    command::crm::add_cluster_status(run_.xml(), name, state, asked_.attributes,
-                                     asked_.fail_counts);
+    add_cluster_status(run_.xml(), name, state, asked_.attributes, asked_.fail_counts);
   }
 
   Run& run_;
@@ -70,7 +69,7 @@ class ScoreTeller : public SimulationTeller {
   void planned(const model::ClusterState& state, const scheduler::PlacementTrace& trace,
                const model::TransitionGraph& /*graph*/) override {
     out_ << (asked_.how.scores ? report::scores_text(state, trace) : "")
-         << (asked_.utilization ? command::crm::utilization_text(state, trace) : "");
+         << (asked_.utilization ? utilization_text(state, trace) : "");
   }
   void carried_out(const model::TransitionGraph& /*graph*/,
                    const std::vector<int>& /*fired*/) override {}
@@ -81,8 +80,8 @@ class ScoreTeller : public SimulationTeller {
   const SimulationOptions& asked_;
 };
 
-void tell_injected(Run& run, std::ostream& out, const command::crm::Injections& injections,
-                   const std::vector<command::crm::Injected>& injected) {
+void tell_injected(Run& run, std::ostream& out, const Injections& injections,
+                   const std::vector<Injected>& injected) {
   report::XmlLines::Attributes attributes;
   if (!injections.quorum.empty()) {
     attributes.emplace_back("quorum", injections.quorum);
@@ -94,7 +93,7 @@ void tell_injected(Run& run, std::ostream& out, const command::crm::Injections& 
     run.xml().open("modifications", attributes);
   }
   out << "\nPerforming Requested Modifications:\n";
-  for (const command::crm::Injected& each : injected) {
+  for (const Injected& each : injected) {
     out << "  * " << each.text << '\n';
     if (run.as_xml() && !each.element.empty()) {
       run.xml().add(each.element, each.attributes);
@@ -107,8 +106,8 @@ void tell_injected(Run& run, std::ostream& out, const command::crm::Injections& 
 
 /// The sections that --show-attrs and --show-failcounts add to a status.
 std::string details_text(const SimulationOptions& asked, const model::ClusterState& state) {
-  using command::crm::Section;
-  command::crm::MonOptions shown{.sections = {}, .detail = true};
+  using report::Section;
+  report::MonOptions shown{.sections = {}, .detail = true};
   if (asked.attributes) {
     shown.sections.add(Section::attributes);
   }
@@ -116,9 +115,9 @@ std::string details_text(const SimulationOptions& asked, const model::ClusterSta
     shown.sections.add(Section::fail_counts);
     shown.sections.add(Section::failures);
   }
-  command::StatusView view;
+  report::StatusView view;
   view.state = state;
-  std::istringstream sections(command::crm::mon_text(view, shown));
+  std::istringstream sections(report::mon_text(view, shown));
   std::string text;
   for (std::string line; std::getline(sections, line);) {
     const bool is_heading = !line.empty() && line.front() != ' ';
@@ -149,12 +148,12 @@ int simulate_for(Run& run, SimulationOptions& asked, cib::Document cib) {
   }
   if (asked.utilization) {
     asked.how.assignment = [](const auto& state, const auto& trace) {
-      return "\nUtilization Information:\n" + command::crm::utilization_text(state, trace);
+      return "\nUtilization Information:\n" + utilization_text(state, trace);
     };
   }
   if (asked.injections.any()) {
     asked.how.modify = [&](pugi::xml_node root, const model::ClusterState& state, WallTime now) {
-      const auto injected = command::crm::inject(root, asked.injections, state, now);
+      const auto injected = inject(root, asked.injections, state, now);
       if (!injected) {
         return Status(injected.error());
       }
@@ -167,7 +166,7 @@ int simulate_for(Run& run, SimulationOptions& asked, cib::Document cib) {
   return code;
 }
 
-void add_events(Grammar app, command::crm::Injections& injections) {
+void add_events(Grammar app, Injections& injections) {
   const auto add = [&](const char* names, Words& words, const char* text) {
     app.add_option(
            names, [&words](const std::string& word) { words.push_back(word); }, text)
@@ -231,10 +230,10 @@ int crm_simulate(int argc, char** argv) {
                    !asked.how.graph_file.empty() || !asked.how.dot_file.empty();
   auto cib = asked.how.file.empty() ? present_cib(run) : read_cib_file(asked.how.file);
   if (!cib) {
-    const int code = run.complain(cib.error());
+    const int code = run.print_error(cib.error());
     return run.end(asked.how.file.empty() ? code : (code == kUsage ? kDataError : EX_NOINPUT));
   }
   return run.end(simulate_for(run, asked, std::move(*cib)));
 }
 
-}  // namespace mainstay::ctl::crm
+}  // namespace mainstay::cli::crm

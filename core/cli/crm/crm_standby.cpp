@@ -14,7 +14,7 @@
 #include "core/cli/crm/tool.h"
 #include "core/report/status/history_view.h"
 
-namespace mainstay::ctl::crm {
+namespace mainstay::cli::crm {
 namespace {
 
 constexpr const char* kStandby = "standby";
@@ -49,13 +49,13 @@ int tell(Run& run, const char* scope, const std::string& name, const std::string
   return kOk;
 }
 
-command::AttributePlace for_good(const std::string& node) {
-  return {command::AttributePlace::Section::nodes, node, ""};
+cib_edit::AttributePlace for_good(const std::string& node) {
+  return {cib_edit::AttributePlace::Section::nodes, node, ""};
 }
 
 /// What is set for good goes before what is set until the node leaves.
 int show_standby(Run& run, const StandbyOptions& asked, const cib::Document& cib) {
-  const auto lasting = command::attributes_at(cib, for_good(asked.node), kStandby);
+  const auto lasting = cib_edit::attributes_at(cib, for_good(asked.node), kStandby);
   if (!lasting.empty() && asked.lifetime != "reboot") {
     return tell(run, "nodes", kStandby, lasting.front().second);
   }
@@ -69,7 +69,7 @@ int show_standby(Run& run, const StandbyOptions& asked, const cib::Document& cib
 int set_standby(Run& run, const StandbyOptions& asked, const Snapshot& read) {
   const auto value = asked.remove ? std::nullopt : asked.value;
   const bool both = asked.remove && asked.lifetime.empty();
-  const auto stored = command::stored_attributes(read.cib, for_good(asked.node), kStandby);
+  const auto stored = cib_edit::stored_attributes(read.cib, for_good(asked.node), kStandby);
   if ((both && !run.cib().is_file()) || asked.lifetime == "reboot") {
     const int done = run.set_transient(asked.node, {.name = kStandby, .value = value});
     if (done != kOk || !both) {
@@ -77,7 +77,7 @@ int set_standby(Run& run, const StandbyOptions& asked, const Snapshot& read) {
     }
   }
   const int code = run.carry_out(read, [&](const Snapshot& at) {
-    return command::set_attributes(at.cib, for_good(asked.node), {{kStandby, value.value_or("")}});
+    return cib_edit::set_attributes(at.cib, for_good(asked.node), {{kStandby, value.value_or("")}});
   });
   if (code == kOk && asked.remove && !stored.empty()) {
     run.print(formatted("Deleted nodes attribute: id={} name={}\n", stored.front().id, kStandby));
@@ -96,7 +96,7 @@ std::string failures_of(const StandbyOptions& asked) {
 int show_failures(Run& run, const StandbyOptions& asked) {
   const auto known = run.state();
   if (!known) {
-    return run.complain(known.error());
+    return run.print_error(known.error());
   }
   const int node = known->state.find_node(asked.node);
   const auto& nodes = known->state.nodes;
@@ -137,7 +137,7 @@ int crm_standby(int argc, char** argv) {
   }
   const auto snapshot = load(run, asked);
   if (!snapshot) {
-    return run.complain(snapshot.error());
+    return run.print_error(snapshot.error());
   }
   return asked.value || asked.remove ? set_standby(run, asked, *snapshot)
                                      : show_standby(run, asked, snapshot->cib);
@@ -156,11 +156,11 @@ int crm_failcount(int argc, char** argv) {
     return *ended;
   }
   if (asked.query == asked.remove) {
-    return run.complain(fail(Errc::invalid_input, "one command is wanted: --query or --delete"));
+    return run.print_error(fail(Errc::invalid_input, "one command is wanted: --query or --delete"));
   }
   const auto snapshot = load(run, asked);
   if (!snapshot) {
-    return run.complain(snapshot.error());
+    return run.print_error(snapshot.error());
   }
   if (asked.remove && !asked.operation.empty()) {
     const int code = run.set_transient(
@@ -171,9 +171,10 @@ int crm_failcount(int argc, char** argv) {
                : code;
   }
   const auto forget = [&asked](const Snapshot& at) {
-    return command::forget_history(at.cib, {asked.resource, asked.node}, command::Forget::failures);
+    return cib_edit::forget_history(at.cib, {asked.resource, asked.node},
+                                    cib_edit::Forget::failures);
   };
   return asked.query ? show_failures(run, asked) : run.carry_out(*snapshot, forget);
 }
 
-}  // namespace mainstay::ctl::crm
+}  // namespace mainstay::cli::crm

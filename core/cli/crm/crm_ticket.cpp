@@ -15,7 +15,7 @@
 #include "core/cli/crm/tool.h"
 #include "core/report/status/history_view.h"
 
-namespace mainstay::ctl::crm {
+namespace mainstay::cli::crm {
 namespace {
 
 struct TicketOptions {
@@ -45,7 +45,7 @@ pugi::xml_node state_of(const Snapshot& snapshot, const std::string& ticket) {
 }
 
 int no_such_ticket(Run& run, const std::string& ticket) {
-  return run.complain(kNoSuch, "No such ticket '" + ticket + "'");
+  return run.print_error(kNoSuch, "No such ticket '" + ticket + "'");
 }
 
 int tell_attribute(Run& run, const TicketOptions& asked, const Snapshot& snapshot) {
@@ -97,7 +97,7 @@ int show_xml(Run& run, const TicketOptions& asked, const Snapshot& snapshot) {
   const pugi::xml_node found =
       asked.ticket.empty() ? states_of(snapshot) : state_of(snapshot, asked.ticket);
   if (!found) {
-    return run.complain(kNoSuch, "Could not query ticket XML: No such device or address");
+    return run.print_error(kNoSuch, "Could not query ticket XML: No such device or address");
   }
   std::string text = "State XML:\n\n";
   cib::print(text, found, 0);
@@ -108,7 +108,7 @@ int show_xml(Run& run, const TicketOptions& asked, const Snapshot& snapshot) {
 int show_constraints(Run& run, const TicketOptions& asked, const Snapshot& snapshot) {
   std::string text = "Constraints XML:\n\n";
   for (const pugi::xml_node& each :
-       command::section(snapshot.cib, "constraints").children("rsc_ticket")) {
+       cib_edit::section(snapshot.cib, "constraints").children("rsc_ticket")) {
     if (asked.ticket.empty() || asked.ticket == each.attribute("ticket").value()) {
       cib::print(text, each, 0);
     }
@@ -128,23 +128,23 @@ int refuse_without_force(Run& run, const std::string& ticket, bool grants) {
                          "crm_ticket --ticket {0} --constraints\nTo stop it in order first: "
                          "crm_ticket --ticket {0} --standby\nTo revoke it now: --force\n",
                          ticket));
-  return run.complain(kNotAllowed, "Ticket modification not allowed");
+  return run.print_error(kNotAllowed, "Ticket modification not allowed");
 }
 
 int change(Run& run, const TicketOptions& asked) {
   if (asked.ticket.empty() || asked.names.size() != asked.given.size()) {
-    return run.complain(kUsage, asked.ticket.empty() ? "Must supply ticket ID with -t"
-                                                     : "Each -S wants its value with -v");
+    return run.print_error(kUsage, asked.ticket.empty() ? "Must supply ticket ID with -t"
+                                                        : "Each -S wants its value with -v");
   }
   const auto snapshot = run.cib().load();
   if (!snapshot) {
-    return run.complain(snapshot.error());
+    return run.print_error(snapshot.error());
   }
   Options values = asked.values;
   for (std::size_t i = 0; i < asked.names.size(); ++i) {
     values[asked.names[i]] = asked.given[i];
   }
-  const bool was_granted = command::is_granted(snapshot->cib, asked.ticket);
+  const bool was_granted = cib_edit::is_granted(snapshot->cib, asked.ticket);
   const bool is_decided = values.contains("granted");
   const bool grants = is_decided && cib::parse_boolean(values["granted"]).value_or(false);
   if (!asked.force && (is_decided || (asked.forget && was_granted))) {
@@ -154,8 +154,8 @@ int change(Run& run, const TicketOptions& asked) {
     values["last-granted"] = std::to_string(to_unix_seconds(snapshot->now.utc));
   }
   const int code = run.carry_out(*snapshot, [&](const Snapshot& /*at*/) {
-    return asked.forget ? command::forget_ticket(asked.ticket)
-                        : command::change_ticket(asked.ticket, values);
+    return asked.forget ? cib_edit::forget_ticket(asked.ticket)
+                        : cib_edit::change_ticket(asked.ticket, values);
   });
   if (code == kOk && asked.forget) {
     run.print("Cleaned up " + asked.ticket + "\n");
@@ -191,7 +191,7 @@ int serve(Run& run, const TicketOptions& asked) {
   }
   const auto known = run.state();
   if (!known) {
-    return run.complain(known.error());
+    return run.print_error(known.error());
   }
   if (!asked.attribute.empty()) {
     return tell_attribute(run, asked, known->snapshot);
@@ -226,7 +226,7 @@ int crm_ticket(int argc, char** argv) {
   }
   const bool is_asked = asked.info || asked.details || asked.ids || asked.xml ||
                         asked.constraints || asked.changes() || !asked.attribute.empty();
-  return run.end(is_asked ? serve(run, asked) : run.complain(kUsage, "Must supply a command"));
+  return run.end(is_asked ? serve(run, asked) : run.print_error(kUsage, "Must supply a command"));
 }
 
-}  // namespace mainstay::ctl::crm
+}  // namespace mainstay::cli::crm

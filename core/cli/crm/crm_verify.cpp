@@ -9,7 +9,7 @@
 #include "core/cli/crm/tool.h"
 #include "core/report/config/verify.h"
 
-namespace mainstay::ctl::crm {
+namespace mainstay::cli::crm {
 namespace {
 
 struct VerifyOptions {
@@ -38,11 +38,11 @@ int verify(Run& run, const VerifyOptions& asked) {
   }
   if (!asked.saved.empty()) {
     if (const Status saved = overwrite_file(asked.saved, snapshot->cib.text()); !saved) {
-      run.complain(saved.error());
+      run.print_error(saved.error());
       return kCannotCreate;
     }
   }
-  const command::Verdict verdict = command::verify_cib(
+  const report::Verdict verdict = report::verify_cib(
       snapshot->cib, "cib", local_now(),
       snapshot->cluster ? snapshot->cluster->view.members : std::vector<model::Member>());
   for (const std::string& line : verdict.lines) {
@@ -76,10 +76,10 @@ int crm_verify(int argc, char** argv) {
     asked.file = "-";
   }
   if (!asked.live && asked.file.empty() && asked.xml.empty()) {
-    return run.end(run.complain(
+    return run.end(run.print_error(
         kError, "No configuration source specified.  Use --help for usage information."));
   }
   return run.end(verify(run, asked));
 }
 
-}  // namespace mainstay::ctl::crm
+}  // namespace mainstay::cli::crm

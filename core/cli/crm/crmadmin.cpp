@@ -6,7 +6,7 @@
 #include "core/cli/crm/answer.h"
 #include "core/cli/crm/tool.h"
 
-namespace mainstay::ctl::crm {
+namespace mainstay::cli::crm {
 namespace {
 
 struct AdminOptions {
@@ -32,7 +32,7 @@ const char* kind_of(const model::ClusterState& state, const model::NodeState& no
 int list_nodes(Run& run, const AdminOptions& asked) {
   const auto known = run.state();
   if (!known) {
-    return run.complain(known.error());
+    return run.print_error(known.error());
   }
   if (run.as_xml()) {
     run.xml().open("nodes");
@@ -62,9 +62,9 @@ int list_nodes(Run& run, const AdminOptions& asked) {
   return kOk;
 }
 
-int tell_dc(Run& run, const control::ClusterStatus& cluster) {
+int tell_dc(Run& run, const ipc::ClusterStatus& cluster) {
   if (cluster.dc.empty()) {
-    return run.complain(fail(Errc::not_found, "No messages received: there is no DC now"));
+    return run.print_error(fail(Errc::not_found, "No messages received: there is no DC now"));
   }
   if (run.as_xml()) {
     run.xml().add("dc", {{"node_name", cluster.dc}});
@@ -73,7 +73,7 @@ int tell_dc(Run& run, const control::ClusterStatus& cluster) {
   return kOk;
 }
 
-int tell_state(Run& run, const control::ClusterStatus& cluster, const std::string& node) {
+int tell_state(Run& run, const ipc::ClusterStatus& cluster, const std::string& node) {
   const char* state = node != cluster.dc ? "S_NOT_DC"
                       : cluster.idle     ? "S_IDLE"
                                          : "S_TRANSITION_ENGINE";
@@ -86,7 +86,7 @@ int tell_state(Run& run, const control::ClusterStatus& cluster, const std::strin
 }
 
 /// One daemon does the work of Pacemaker's, so it runs if it answers.
-int tell_daemon(Run& run, const control::ClusterStatus& cluster) {
+int tell_daemon(Run& run, const ipc::ClusterStatus& cluster) {
   const char* state = cluster.synced ? "running" : "starting_daemons";
   if (run.as_xml()) {
     run.xml().add("pacemakerd", {{"sys_from", "pacemakerd"}, {"state", state}});
@@ -103,11 +103,11 @@ int serve(Run& run, const AdminOptions& asked) {
     return list_nodes(run, asked);
   }
   if (!asked.dc && !asked.daemon && asked.node.empty()) {
-    return run.complain(kUsage, "Must specify a command option");
+    return run.print_error(kUsage, "Must specify a command option");
   }
   const auto snapshot = run.cluster().load_now();
   if (!snapshot) {
-    return run.complain(snapshot.error());
+    return run.print_error(snapshot.error());
   }
   return asked.dc       ? tell_dc(run, *snapshot->cluster)
          : asked.daemon ? tell_daemon(run, *snapshot->cluster)
@@ -138,4 +138,4 @@ int crmadmin(int argc, char** argv) {
   return run.end(serve(run, asked));
 }
 
-}  // namespace mainstay::ctl::crm
+}  // namespace mainstay::cli::crm

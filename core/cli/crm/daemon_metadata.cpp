@@ -5,7 +5,7 @@
 #include "core/cib/options.h"
 #include "core/cib_edit/fencing_levels.h"
 
-namespace mainstay::command::crm {
+namespace mainstay::cli::crm {
 namespace {
 
 agent::ParameterInfo parameter(const cib::Option& option, std::string_view name) {
@@ -25,11 +25,11 @@ agent::ParameterInfo parameter(const cib::Option& option, std::string_view name)
 
 std::string daemon_metadata(const std::string& daemon) {
   if (daemon == "pacemaker-fenced") {
-    agent::AgentInfo info =
-        as_device({.type = daemon,
-                   .version = "1.0",
-                   .shortdesc = "Parameters of all fencing devices",
-                   .longdesc = "Parameters of all fencing devices, as mainstayd reads them"});
+    agent::AgentInfo info = cib_edit::as_device(
+        {.type = daemon,
+         .version = "1.0",
+         .shortdesc = "Parameters of all fencing devices",
+         .longdesc = "Parameters of all fencing devices, as mainstayd reads them"});
     for (agent::ParameterInfo& parameter : info.parameters) {
       parameter.type = "string";
     }
@@ -55,4 +55,4 @@ std::string daemon_metadata(const std::string& daemon) {
   return agent::metadata_xml(info);
 }
 
-}  // namespace mainstay::command::crm
+}  // namespace mainstay::cli::crm

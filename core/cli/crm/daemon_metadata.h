@@ -4,10 +4,10 @@
 
 #include <string>
 
-namespace mainstay::command::crm {
+namespace mainstay::cli::crm {
 
 /// OCF 1.1 meta-data of what that daemon ("pacemaker-schedulerd") would read. Those of
 /// pacemaker-based, -controld and -schedulerd together have each option once.
 std::string daemon_metadata(const std::string& daemon);
 
-}  // namespace mainstay::command::crm
+}  // namespace mainstay::cli::crm

@@ -11,7 +11,7 @@
 #include "core/base/unix_time.h"
 #include "core/scheduler/read/date.h"
 
-namespace mainstay::command::crm {
+namespace mainstay::cli::crm {
 namespace {
 
 /// Between the year 0 and 1970.
@@ -168,4 +168,4 @@ std::optional<std::pair<LocalTime, LocalTime>> parse_period(const std::string& t
   return before && end ? std::optional(std::pair(before->before(*end), *end)) : std::nullopt;
 }
 
-}  // namespace mainstay::command::crm
+}  // namespace mainstay::cli::crm

@@ -9,7 +9,7 @@
 
 #include "core/base/time.h"
 
-namespace mainstay::command::crm {
+namespace mainstay::cli::crm {
 
 enum class DateForm {
   utc,      ///< "2026-01-31 12:00:00Z"
@@ -40,4 +40,4 @@ struct IsoDuration {
 std::optional<std::pair<LocalTime, LocalTime>> parse_period(const std::string& text,
                                                             const LocalTime& now);
 
-}  // namespace mainstay::command::crm
+}  // namespace mainstay::cli::crm

@@ -11,7 +11,7 @@
 #include "core/cli/crm/tool.h"
 #include "core/report/status/fence_history.h"
 
-namespace mainstay::ctl::crm {
+namespace mainstay::cli::crm {
 namespace {
 
 struct LostNode {
@@ -34,20 +34,20 @@ LostNode read_lost_node() {
 int ensure_fenced(Run& run, const LostNode& lost) {
   const auto known = run.state();
   if (!known) {
-    return run.complain(known.error());
+    return run.print_error(known.error());
   }
   const auto node = std::ranges::find(known->state.nodes, lost.id, &model::NodeState::id);
   if (node == known->state.nodes.end()) {
-    return run.complain(kNoSuch, "no node has the id '" + lost.id + "'");
+    return run.print_error(kNoSuch, "no node has the id '" + lost.id + "'");
   }
   const std::chrono::seconds since(std::strtoll(lost.since.c_str(), nullptr, 10));
   if (since.count() > 0 && known->snapshot.cluster &&
-      command::crm::is_fenced_since(*known->snapshot.cluster, *node, since)) {
+      report::is_fenced_since(*known->snapshot.cluster, *node, since)) {
     return kOk;
   }
   const Status done =
       run.cluster().fence({node->name, known->state.options.fencing_action, run.program()});
-  return done ? kOk : run.complain(done.error());
+  return done ? kOk : run.print_error(done.error());
 }
 
 }  // namespace
@@ -62,4 +62,4 @@ int dlm_stonith(int argc, char** argv) {
   return ended ? *ended : run.end(ensure_fenced(run, argc > 1 ? lost : read_lost_node()));
 }
 
-}  // namespace mainstay::ctl::crm
+}  // namespace mainstay::cli::crm

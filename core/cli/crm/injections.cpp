@@ -12,7 +12,7 @@
 #include "core/base/format.h"
 #include "core/base/unix_time.h"
 
-namespace mainstay::command::crm {
+namespace mainstay::cli::crm {
 namespace {
 
 using Told = std::vector<Injected>;
@@ -291,4 +291,4 @@ Result<std::vector<Injected>> inject(pugi::xml_node cib, const Injections& injec
   return told;
 }
 
-}  // namespace mainstay::command::crm
+}  // namespace mainstay::cli::crm

@@ -15,7 +15,7 @@ namespace pugi {
 class xml_node;
 }
 
-namespace mainstay::command::crm {
+namespace mainstay::cli::crm {
 
 /// In the order in which they happen; of each kind any number.
 struct Injections {
@@ -45,4 +45,4 @@ struct Injected {
 Result<std::vector<Injected>> inject(pugi::xml_node cib, const Injections& injections,
                                      const model::ClusterState& state, WallTime now);
 
-}  // namespace mainstay::command::crm
+}  // namespace mainstay::cli::crm

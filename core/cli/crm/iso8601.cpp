@@ -10,11 +10,8 @@
 #include "core/cli/crm/tool.h"
 #include "core/scheduler/read/date.h"
 
-namespace mainstay::ctl::crm {
+namespace mainstay::cli::crm {
 namespace {
-
-using command::crm::DateForm;
-using command::crm::IsoDuration;
 
 struct DateOptions {
   std::string date;
@@ -27,7 +24,7 @@ struct DateOptions {
 
 int is_none(Run& run, const char* kind, const std::string& text) {
   constexpr int kInvalidParameter = 2;
-  return run.complain(kInvalidParameter, formatted("Invalid {} specified: {}", kind, text));
+  return run.print_error(kInvalidParameter, formatted("Invalid {} specified: {}", kind, text));
 }
 
 int tell(Run& run, const DateOptions& asked) {
@@ -35,14 +32,14 @@ int tell(Run& run, const DateOptions& asked) {
   std::optional<LocalTime> moment;
   if (asked.now) {
     moment = now;
-    run.print(formatted("Current date/time: {}\n", command::crm::date_text(now, asked.form)));
+    run.print(formatted("Current date/time: {}\n", date_text(now, asked.form)));
   }
   if (!asked.date.empty()) {
     moment = scheduler::parse_date(asked.date, now);
     if (!moment) {
       return is_none(run, "date/time", asked.date);
     }
-    run.print(formatted("Date: {}\n", command::crm::date_text(*moment, asked.form)));
+    run.print(formatted("Date: {}\n", date_text(*moment, asked.form)));
   }
   if (!asked.duration.empty()) {
     const auto duration = IsoDuration::parse(asked.duration);
@@ -52,19 +49,19 @@ int tell(Run& run, const DateOptions& asked) {
     run.print(formatted("Duration: {}\n", duration->text()));
     if (moment) {
       moment = duration->after(*moment);
-      run.print(formatted("Duration ends at: {}\n", command::crm::date_text(*moment, asked.form)));
+      run.print(formatted("Duration ends at: {}\n", date_text(*moment, asked.form)));
     }
   }
   if (!asked.period.empty()) {
-    const auto period = command::crm::parse_period(asked.period, now);
+    const auto period = parse_period(asked.period, now);
     if (!period) {
       return is_none(run, "interval", asked.period);
     }
-    run.print(formatted("Period: {} to {}\n", command::crm::date_text(period->first, asked.form),
-                        command::crm::date_text(period->second, asked.form)));
+    run.print(formatted("Period: {} to {}\n", date_text(period->first, asked.form),
+                        date_text(period->second, asked.form)));
   }
-  const bool is_other = !asked.expected.empty() && moment &&
-                        command::crm::date_text(*moment, asked.form) != asked.expected;
+  const bool is_other =
+      !asked.expected.empty() && moment && date_text(*moment, asked.form) != asked.expected;
   return is_other ? kError : kOk;
 }
 
@@ -94,4 +91,4 @@ int iso8601(int argc, char** argv) {
   return tell(run, asked);
 }
 
-}  // namespace mainstay::ctl::crm
+}  // namespace mainstay::cli::crm

@@ -9,14 +9,14 @@
 #include "core/cli/crm/daemon_metadata.h"
 #include "core/cli/crm/tool.h"
 
-namespace mainstay::ctl::crm {
+namespace mainstay::cli::crm {
 
 int pacemaker_daemon(int argc, char** argv) {
   const std::string_view path = argv[0];
   const std::string name(path.substr(path.rfind('/') + 1));
   const std::string_view word = argc == 2 ? argv[1] : "";  // NOLINT(*-pointer-arithmetic)
   if (word == "metadata") {
-    print_to(stdout, "{}", command::crm::daemon_metadata(name));
+    print_to(stdout, "{}", daemon_metadata(name));
     return kOk;
   }
   if (word == "version") {
@@ -28,4 +28,4 @@ int pacemaker_daemon(int argc, char** argv) {
   return kUsage;
 }
 
-}  // namespace mainstay::ctl::crm
+}  // namespace mainstay::cli::crm

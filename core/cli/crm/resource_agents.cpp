@@ -9,7 +9,7 @@
 #include "core/cli/context/agent_descriptions.h"
 #include "core/cli/crm/crm_resource.h"
 
-namespace mainstay::ctl::crm {
+namespace mainstay::cli::crm {
 namespace {
 
 AgentDescriptions agents_here() {
@@ -52,10 +52,10 @@ int tell(Run& run, const Result<Words>& words, const char* list,
          const report::XmlLines::Attributes& attributes, const char* item, int code_of_none,
          const std::string& complaint) {
   if (!words) {
-    return run.complain(words.error());
+    return run.print_error(words.error());
   }
   if (words->empty()) {
-    return run.complain(code_of_none, complaint);
+    return run.print_error(code_of_none, complaint);
   }
   if (run.as_xml()) {
     run.xml().open(list, attributes);
@@ -124,7 +124,7 @@ int show_metadata(Run& run, const ResourceRequest& asked) {
   const auto name = model::AgentName::parse(asked.subject);
   auto info = name ? agents_here().metadata(*name) : name.error();
   if (!info) {
-    return run.complain(kNoSuch, info.error().context);
+    return run.print_error(kNoSuch, info.error().context);
   }
   for (agent::ParameterInfo& parameter : info->parameters) {
     parameter.type = known_type(parameter.type);
@@ -149,4 +149,4 @@ std::span<const ResourceAction> agent_actions() {
   return kActions;
 }
 
-}  // namespace mainstay::ctl::crm
+}  // namespace mainstay::cli::crm

@@ -19,15 +19,15 @@
 #include "core/report/status/crm_codes.h"
 #include "core/report/status/status_text.h"
 
-namespace mainstay::ctl::crm {
+namespace mainstay::cli::crm {
 namespace {
 
-using Section = command::AttributePlace::Section;
+using Section = cib_edit::AttributePlace::Section;
 
 constexpr Duration kLongestWait = std::chrono::hours(1);
 constexpr const char* kExample = "example";
 
-command::AttributePlace place_of(const ResourceRequest& asked) {
+cib_edit::AttributePlace place_of(const ResourceRequest& asked) {
   return {
       asked.utilization ? Section::capacity : (asked.meta ? Section::meta : Section::parameters),
       asked.resource, ""};
@@ -37,7 +37,7 @@ command::AttributePlace place_of(const ResourceRequest& asked) {
 std::optional<std::string> value_that_counts(const KnownState& known,
                                              const ResourceRequest& asked) {
   if (!asked.meta) {
-    const auto found = command::attributes_at(known.snapshot.cib, place_of(asked), asked.subject);
+    const auto found = cib_edit::attributes_at(known.snapshot.cib, place_of(asked), asked.subject);
     return found.empty() ? std::nullopt : std::optional(found.front().second);
   }
   for (const model::Resource& resource : known.state.resources) {
@@ -52,12 +52,12 @@ std::optional<std::string> value_that_counts(const KnownState& known,
 int get_parameter(Run& run, const ResourceRequest& asked) {
   const auto known = run.state();
   if (!known) {
-    return run.complain(known.error());
+    return run.print_error(known.error());
   }
   const auto value = value_that_counts(*known, asked);
   if (!value) {
-    return run.complain(fail(Errc::not_found, "Attribute '" + asked.subject + "' not found for '" +
-                                                  asked.resource + "'"));
+    return run.print_error(fail(Errc::not_found, "Attribute '" + asked.subject +
+                                                     "' not found for '" + asked.resource + "'"));
   }
   if (run.as_xml()) {
     run.xml().open("list", {{"name", "attributes"}, {"count", "1"}});
@@ -69,17 +69,17 @@ int get_parameter(Run& run, const ResourceRequest& asked) {
 }
 
 /// Meta attributes of what a clone consists of are the clone's, unless it has them itself.
-command::AttributePlace place_to_change(Run& run, const ResourceRequest& asked,
-                                        const cib::Document& cib) {
-  command::AttributePlace place = place_of(asked);
+cib_edit::AttributePlace place_to_change(Run& run, const ResourceRequest& asked,
+                                         const cib::Document& cib) {
+  cib_edit::AttributePlace place = place_of(asked);
   place.set_id = asked.set_id;
   place.pair_id = asked.pair_id;
-  const pugi::xml_node clone = command::find_resource(cib, asked.resource).parent();
+  const pugi::xml_node clone = cib_edit::find_resource(cib, asked.resource).parent();
   if (place.section != Section::meta || asked.force || std::string_view(clone.name()) != "clone" ||
-      !command::attributes_at(cib, place, asked.subject).empty()) {
+      !cib_edit::attributes_at(cib, place, asked.subject).empty()) {
     return place;
   }
-  place.owner = command::id_of(clone);
+  place.owner = cib_edit::id_of(clone);
   run.print(formatted("Performing update of '{}' on '{}', the parent of '{}'\n", asked.subject,
                       place.owner, asked.resource));
   return place;
@@ -87,24 +87,24 @@ command::AttributePlace place_to_change(Run& run, const ResourceRequest& asked,
 
 int set_parameter(Run& run, const ResourceRequest& asked) {
   if (asked.value.empty()) {
-    return run.complain(kUsage, "You need to supply a value with the -v option");
+    return run.print_error(kUsage, "You need to supply a value with the -v option");
   }
   const auto snapshot = run.cib().load();
   if (!snapshot) {
-    return run.complain(snapshot.error());
+    return run.print_error(snapshot.error());
   }
-  const command::AttributePlace place = place_to_change(run, asked, snapshot->cib);
+  const cib_edit::AttributePlace place = place_to_change(run, asked, snapshot->cib);
   cib::Document changed;
   bool is_told = false;
   const int code = run.carry_out(*snapshot, [&](const Snapshot& at) {
-    auto change = command::set_attributes(at.cib, place, {{asked.subject, asked.value}});
+    auto change = cib_edit::set_attributes(at.cib, place, {{asked.subject, asked.value}});
     changed = at.cib;
     is_told = change && changed.apply(change->edits, {}, at.now.utc);
     return change;
   });
-  const auto stored = command::stored_attributes(changed, place, asked.subject);
+  const auto stored = cib_edit::stored_attributes(changed, place, asked.subject);
   if (code == kOk && is_told && !stored.empty()) {
-    const bool is_new = command::attributes_at(snapshot->cib, place, asked.subject).empty();
+    const bool is_new = cib_edit::attributes_at(snapshot->cib, place, asked.subject).empty();
     run.print(formatted("Set '{}' option: id={}{} name={} value={}\n", place.owner,
                         stored.front().id, is_new ? " set=" + stored.front().set_id : "",
                         asked.subject, asked.value));
@@ -115,13 +115,13 @@ int set_parameter(Run& run, const ResourceRequest& asked) {
 int delete_parameter(Run& run, const ResourceRequest& asked) {
   const auto snapshot = run.cib().load();
   if (!snapshot) {
-    return run.complain(snapshot.error());
+    return run.print_error(snapshot.error());
   }
-  command::AttributePlace place = place_of(asked);
+  cib_edit::AttributePlace place = place_of(asked);
   place.set_id = asked.set_id;
-  const auto stored = command::stored_attributes(snapshot->cib, place, asked.subject);
+  const auto stored = cib_edit::stored_attributes(snapshot->cib, place, asked.subject);
   const int code = run.carry_out(*snapshot, [&](const Snapshot& at) {
-    return command::set_attributes(at.cib, place, {{asked.subject, ""}});
+    return cib_edit::set_attributes(at.cib, place, {{asked.subject, ""}});
   });
   if (code == kOk && !stored.empty()) {
     run.print(formatted("Deleted '{}' option: id={} name={}\n", place.owner, stored.front().id,
@@ -133,25 +133,25 @@ int delete_parameter(Run& run, const ResourceRequest& asked) {
 /// From the configuration, whatever runs: constraints on it must be gone.
 int delete_resource(Run& run, const ResourceRequest& asked) {
   if (asked.element.empty()) {
-    return run.complain(kNoSuch, "You need to specify a resource type with -t");
+    return run.print_error(kNoSuch, "You need to specify a resource type with -t");
   }
   const auto snapshot = run.cib().load();
   if (!snapshot) {
-    return run.complain(snapshot.error());
+    return run.print_error(snapshot.error());
   }
   return run.carry_out(*snapshot, [&asked](const Snapshot& at) {
-    const pugi::xml_node resource = command::find_resource(at.cib, asked.resource);
+    const pugi::xml_node resource = cib_edit::find_resource(at.cib, asked.resource);
     CibChange change;
     if (resource && asked.element == resource.name()) {
-      command::remove_element(change.edits, resource);
+      cib_edit::remove_element(change.edits, resource);
     }
     return change;
   });
 }
 
 /// As mainstay's own command is called that moves resources by constraints.
-command::Asked placement(const ResourceRequest& asked) {
-  command::Asked said;
+CommandArgs placement(const ResourceRequest& asked) {
+  CommandArgs said;
   said.words = {asked.resource};
   said.force = asked.force;
   if (!asked.node.empty()) {
@@ -180,14 +180,13 @@ int move(Run& run, const ResourceRequest& asked) {
   }
   const auto known = run.state();
   if (!known) {
-    return run.complain(known.error());
+    return run.print_error(known.error());
   }
-  const auto places = command::crm::whereabouts(
-      known->state, command::crm::primitives_in(known->state, asked.resource));
+  const auto places = whereabouts(known->state, primitives_in(known->state, asked.resource));
   const bool is_there = places.size() == 1 && places.front().node == asked.node &&
                         places.front().promoted == asked.promoted;
   if (is_there && !asked.force) {
-    return run.complain(kExists, asked.resource + " is already active on " + asked.node);
+    return run.print_error(kExists, asked.resource + " is already active on " + asked.node);
   }
   return run.serve({"resource", "move-with-constraint"}, placement(asked));
 }
@@ -195,8 +194,8 @@ int clear(Run& run, const ResourceRequest& asked) {
   return run.serve({"resource", "clear"}, placement(asked));
 }
 
-command::Asked history_of(const ResourceRequest& asked) {
-  command::Asked said;
+CommandArgs history_of(const ResourceRequest& asked) {
+  CommandArgs said;
   if (asked.force) {
     said.switches["strict"] = "true";
   }
@@ -225,10 +224,10 @@ int wait(Run& run, const ResourceRequest& asked) {
   const auto limit =
       asked.timeout.empty() ? std::optional(kLongestWait) : cib::parse_duration(asked.timeout);
   if (!limit || *limit <= Duration(0)) {
-    return run.complain(fail(Errc::invalid_input, "--timeout: no length of time"));
+    return run.print_error(fail(Errc::invalid_input, "--timeout: no length of time"));
   }
   const auto idle = run.cluster().await_idle(*limit);
-  return idle ? kOk : run.complain(idle.error());
+  return idle ? kOk : run.print_error(idle.error());
 }
 
 /// By the body of mainstay's own command, on this host or with a wait for the cluster.
@@ -270,10 +269,10 @@ Result<cib::Document> cib_with(const ResourceRequest& asked) {
     resource.append_attribute("provider") = asked.agent.provider.c_str();
   }
   resource.append_attribute("type") = asked.agent.type.c_str();
-  command::append_nvpairs(resource, "instance_attributes", "example-parameters", asked.parameters);
+  cib_edit::append_nvpairs(resource, "instance_attributes", "example-parameters", asked.parameters);
   cib::Document cib;
   cib::Change change;
-  command::append_to_section(change, cib, "resources", resource);
+  cib_edit::append_to_section(change, cib, "resources", resource);
   const Status applied = cib.apply(change, {}, wall_now());
   return applied ? Result<cib::Document>(std::move(cib)) : applied.error();
 }
@@ -319,7 +318,7 @@ void tell_verdict(Run& run, const model::AgentName& agent, const std::string& re
 /// Of a resource, or of an agent with parameters.
 int validate(Run& run, const ResourceRequest& asked) {
   if (asked.resource.empty() && (asked.agent.standard.empty() || asked.agent.type.empty())) {
-    return run.complain(kUsage, "Must supply a resource id with -r");
+    return run.print_error(kUsage, "Must supply a resource id with -r");
   }
   const auto known =
       asked.resource.empty() ? Result<Snapshot>(Snapshot{.cib = {}}) : run.cib().load();
@@ -327,10 +326,10 @@ int validate(Run& run, const ResourceRequest& asked) {
              : asked.resource.empty() ? cib_with(asked)
                                       : Result<cib::Document>(known->cib);
   if (!cib) {
-    return run.complain(cib.error());
+    return run.print_error(cib.error());
   }
   const std::string id = asked.resource.empty() ? kExample : asked.resource;
-  const pugi::xml_node resource = command::find_resource(*cib, id);
+  const pugi::xml_node resource = cib_edit::find_resource(*cib, id);
   const model::AgentName agent{resource.attribute("class").value(),
                                resource.attribute("provider").value(),
                                resource.attribute("type").value()};
@@ -338,17 +337,16 @@ int validate(Run& run, const ResourceRequest& asked) {
   invocation.socket = run.socket;
   const auto answer = act_here(invocation, *cib, id, "validate-all");
   if (!answer) {
-    return run.complain(answer.error());
+    return run.print_error(answer.error());
   }
   if (answer->timed_out || !answer->fault.empty()) {
-    return run.complain(kError, answer->timed_out ? "The agent did not answer" : answer->fault);
+    return run.print_error(kError, answer->timed_out ? "The agent did not answer" : answer->fault);
   }
   tell_verdict(run, agent, asked.resource, *answer);
   return answer->exit_code == 0
              ? kOk
-             : run.complain(answer->exit_code,
-                            formatted("Error performing operation: {}",
-                                      command::crm::exit_text(answer->exit_code)));
+             : run.print_error(answer->exit_code, formatted("Error performing operation: {}",
+                                                            report::exit_text(answer->exit_code)));
 }
 
 }  // namespace
@@ -378,4 +376,4 @@ std::span<const ResourceAction> change_actions() {
   return kActions;
 }
 
-}  // namespace mainstay::ctl::crm
+}  // namespace mainstay::cli::crm

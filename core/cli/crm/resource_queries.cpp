@@ -17,7 +17,7 @@
 #include "core/report/status/status_text.h"
 #include "core/report/status/status_xml.h"
 
-namespace mainstay::ctl::crm {
+namespace mainstay::cli::crm {
 namespace {
 
 using Attributes = report::XmlLines::Attributes;
@@ -27,14 +27,10 @@ Error no_resource(const std::string& id) {
   return fail(Errc::not_found, "Resource '" + id + "' not found");
 }
 
-const model::Resource& resource_at(const ClusterState& state, int index) {
-  return state.resources[static_cast<std::size_t>(index)];
-}
-
 int list_resources(Run& run, const ResourceRequest& /*asked*/) {
   const auto known = run.state();
   if (!known) {
-    return run.complain(known.error());
+    return run.print_error(known.error());
   }
   if (run.as_xml()) {
     report::add_resources(run.xml(), known->state, false);
@@ -56,7 +52,7 @@ int list_resources(Run& run, const ResourceRequest& /*asked*/) {
 int list_instances(Run& run, const ResourceRequest& /*asked*/) {
   const auto known = run.state();
   if (!known) {
-    return run.complain(known.error());
+    return run.print_error(known.error());
   }
   Words names;
   for (const model::Resource& resource : known->state.resources) {
@@ -71,23 +67,23 @@ int list_instances(Run& run, const ResourceRequest& /*asked*/) {
 int locate(Run& run, const ResourceRequest& asked) {
   const auto known = run.state();
   if (!known) {
-    return run.complain(known.error());
+    return run.print_error(known.error());
   }
-  const auto primitives = command::crm::primitives_in(known->state, asked.resource);
+  const auto primitives = primitives_in(known->state, asked.resource);
   if (primitives.empty()) {
-    return run.complain(no_resource(asked.resource));
+    return run.print_error(no_resource(asked.resource));
   }
-  const auto places = command::crm::whereabouts(known->state, primitives);
+  const auto places = whereabouts(known->state, primitives);
   if (run.as_xml()) {
     run.xml().open("nodes", {{"resource", asked.resource}});
-    for (const command::crm::Whereabouts& place : places) {
+    for (const Whereabouts& place : places) {
       run.xml().add_text("node", place.node,
                          place.promoted ? Attributes{{"state", "promoted"}} : Attributes{});
     }
     run.xml().close();
     return kOk;
   }
-  for (const command::crm::Whereabouts& place : places) {
+  for (const Whereabouts& place : places) {
     run.print(run.quiet ? place.node + "\n"
                         : formatted("resource {} is running on: {}{}\n", asked.resource, place.node,
                                     place.promoted ? " Promoted" : ""));
@@ -120,12 +116,12 @@ std::string state_text(const ClusterState& state, const std::string& id) {
 int show_xml(Run& run, const ResourceRequest& asked) {
   const auto known = run.state();
   if (!known) {
-    return run.complain(known.error());
+    return run.print_error(known.error());
   }
   const std::string base = asked.resource.substr(0, asked.resource.find(':'));
-  const pugi::xml_node found = command::find_resource(known->snapshot.cib, base);
+  const pugi::xml_node found = cib_edit::find_resource(known->snapshot.cib, base);
   if (!found) {
-    return run.complain(no_resource(asked.resource));
+    return run.print_error(no_resource(asked.resource));
   }
   std::string xml;
   cib::print(xml, found, 0);
@@ -147,21 +143,21 @@ int show_xml(Run& run, const ResourceRequest& asked) {
 int show_constraints_of(Run& run, const ResourceRequest& asked, bool recursive) {
   const auto known = run.state();
   if (!known) {
-    return run.complain(known.error());
+    return run.print_error(known.error());
   }
   const ClusterState& state = known->state;
   const auto found = std::find_if(
       state.resources.begin(), state.resources.end(),
       [&](const auto& each) { return each.id == asked.resource || each.base == asked.resource; });
   if (found == state.resources.end()) {
-    return run.complain(no_resource(asked.resource));
+    return run.print_error(no_resource(asked.resource));
   }
   const int named = static_cast<int>(found - state.resources.begin());
-  const int resource = asked.force ? named : command::crm::outermost(state, named);
+  const int resource = asked.force ? named : outermost(state, named);
   if (run.as_xml()) {
-    command::crm::add_constraints(run.xml(), state, resource, recursive);
+    add_constraints(run.xml(), state, resource, recursive);
   }
-  run.print(command::crm::constraints_text(state, resource, recursive));
+  run.print(constraints_text(state, resource, recursive));
   return kOk;
 }
 int show_constraints(Run& run, const ResourceRequest& asked) {
@@ -179,7 +175,7 @@ void tell_operation(Run& run, const ClusterState& state, const model::NodeState&
                         report::operation_text(entry, node.name)));
     return;
   }
-  const model::AgentName& agent = resource_at(state, index).agent;
+  const model::AgentName& agent = state.resource(index).agent;
   Attributes attributes = {
       {"op", std::string(entry.key.empty() ? entry.id : entry.key)},
       {"node", node.name},
@@ -209,7 +205,7 @@ Result<KnownState> state_for(const Run& run, const ResourceRequest& asked) {
 int list_operations(Run& run, const ResourceRequest& asked) {
   const auto known = state_for(run, asked);
   if (!known) {
-    return run.complain(known.error());
+    return run.print_error(known.error());
   }
   const ClusterState& state = known->state;
   if (run.as_xml()) {
@@ -240,10 +236,10 @@ struct Question {
 };
 
 void answer(Run& run, const ClusterState& state, const Question& question) {
-  const std::string& id = resource_at(state, question.resource).id;
+  const std::string& id = state.resource(question.resource).id;
   const std::string where = question.node.empty() ? "" : " on host " + question.node;
   run.print(formatted("Resource {} is {}running{}\n", id, question.runs ? "" : "not ", where));
-  for (const std::string& line : command::crm::obstacles(state, question.resource)) {
+  for (const std::string& line : obstacles(state, question.resource)) {
     run.print(line + "\n");
   }
 }
@@ -259,13 +255,12 @@ std::vector<Question> questions(const ClusterState& state, const ResourceRequest
     return all;
   }
   for (int index = 0; index < static_cast<int>(state.resources.size()); ++index) {
-    const model::Resource& resource = resource_at(state, index);
+    const model::Resource& resource = state.resource(index);
     const bool is_named = resource.id == asked.resource || resource.base == asked.resource;
     if (asked.resource.empty() ? resource.parent >= 0 : !is_named) {
       continue;
     }
-    const auto places =
-        command::crm::whereabouts(state, command::crm::primitives_in(state, resource.id));
+    const auto places = whereabouts(state, primitives_in(state, resource.id));
     const bool runs = std::any_of(places.begin(), places.end(), [&](const auto& place) {
       return asked.node.empty() || place.node == asked.node;
     });
@@ -280,12 +275,12 @@ std::vector<Question> questions(const ClusterState& state, const ResourceRequest
 int explain(Run& run, const ResourceRequest& asked) {
   const auto known = state_for(run, asked);
   if (!known) {
-    return run.complain(known.error());
+    return run.print_error(known.error());
   }
   const ClusterState& state = known->state;
   const auto all = questions(state, asked);
   if (all.empty() && !asked.resource.empty()) {
-    return run.complain(no_resource(asked.resource));
+    return run.print_error(no_resource(asked.resource));
   }
   if (!run.as_xml()) {
     for (const Question& each : all) {
@@ -299,20 +294,20 @@ int explain(Run& run, const ResourceRequest& asked) {
     xml.open("reason", asked.node.empty() ? Attributes{{"running", report::yes_no(one.runs)}}
                        : one.runs         ? Attributes{{"running_on", asked.node}}
                                           : Attributes{});
-    command::crm::add_check(xml, state, one.resource);
+    add_check(xml, state, one.resource);
     xml.close();
     return kOk;
   }
   xml.open("reason");
   xml.open("resources");
   for (const Question& each : all) {
-    Attributes attributes = {{"id", resource_at(state, each.resource).id},
+    Attributes attributes = {{"id", state.resource(each.resource).id},
                              {"running", report::yes_no(each.runs)}};
     if (!each.node.empty()) {
       attributes.emplace_back("host", each.node);
     }
     xml.open("resource", attributes);
-    command::crm::add_check(xml, state, each.resource);
+    add_check(xml, state, each.resource);
     xml.close();
   }
   xml.close();
@@ -351,20 +346,20 @@ Words secret_names(const model::NodeState& node, const std::string& id) {
 int tell_digests(Run& run, const ResourceRequest& asked) {
   const auto known = run.state();
   if (!known) {
-    return run.complain(known.error());
+    return run.print_error(known.error());
   }
   const ClusterState& state = known->state;
   const int node = state.find_node(asked.node);
-  const auto primitives = command::crm::primitives_in(state, asked.resource);
+  const auto primitives = primitives_in(state, asked.resource);
   if (node < 0 || primitives.size() != 1) {
-    return run.complain(fail(Errc::invalid_input, "--digests wants a primitive and its --node"));
+    return run.print_error(fail(Errc::invalid_input, "--digests wants a primitive and its --node"));
   }
-  const model::Resource& resource = resource_at(state, primitives.front());
+  const model::Resource& resource = state.resource(primitives.front());
   model::Values parameters = resource.parameters.on(node);
   for (const std::string& word : asked.words) {
     const std::size_t equals = word.find('=');
     if (equals == std::string::npos) {
-      return run.complain(fail(Errc::invalid_input, "'" + word + "' is not NAME=VALUE"));
+      return run.print_error(fail(Errc::invalid_input, "'" + word + "' is not NAME=VALUE"));
     }
     parameters[word.substr(0, equals)] = word.substr(equals + 1);
   }
@@ -405,4 +400,4 @@ std::span<const ResourceAction> query_actions() {
   return kActions;
 }
 
-}  // namespace mainstay::ctl::crm
+}  // namespace mainstay::cli::crm

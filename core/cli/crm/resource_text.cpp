@@ -7,7 +7,7 @@
 #include "core/base/format.h"
 #include "core/report/plan/score_text.h"
 
-namespace mainstay::command::crm {
+namespace mainstay::cli::crm {
 namespace {
 
 void add_primitives(const model::ClusterState& state, int index, std::vector<int>& found) {
@@ -18,10 +18,6 @@ void add_primitives(const model::ClusterState& state, int index, std::vector<int
   for (const int child : resource.children) {
     add_primitives(state, child, found);
   }
-}
-
-const model::Resource& resource_at(const model::ClusterState& state, int index) {
-  return state.resources[static_cast<std::size_t>(index)];
 }
 
 /// What is found on the way along the constraints of a resource.
@@ -95,13 +91,13 @@ class ConstraintText : public Visitor {
         heading(level, "Locations");
       }
       line(level + 1, formatted("Node {} (score={}, id={}, rsc={})", node, score, each.id,
-                                resource_at(state_, resource).id));
+                                state_.resource(resource).id));
     });
   }
   void colocation(const model::ColocationConstraint& each, bool as_primary, bool first,
                   int level) override {
-    const std::string& own = resource_at(state_, as_primary ? each.primary : each.dependent).id;
-    const std::string& other = resource_at(state_, as_primary ? each.dependent : each.primary).id;
+    const std::string& own = state_.resource(as_primary ? each.primary : each.dependent).id;
+    const std::string& other = state_.resource(as_primary ? each.dependent : each.primary).id;
     if (first) {
       heading(level, as_primary ? formatted("Resources colocated with {}", own)
                                 : formatted("Resources {} is colocated with", own));
@@ -136,7 +132,7 @@ class ConstraintXml : public Visitor {
   void locations(int resource, int /*level*/) override {
     each_location(state_, resource, [&](const auto& each, const auto& node, const auto& score) {
       xml_.add("rsc_location", {{"node", node},
-                                {"rsc", resource_at(state_, resource).id},
+                                {"rsc", state_.resource(resource).id},
                                 {"id", each.id},
                                 {"score", score}});
     });
@@ -144,8 +140,8 @@ class ConstraintXml : public Visitor {
   void colocation(const model::ColocationConstraint& each, bool /*as_primary*/, bool /*heading*/,
                   int /*level*/) override {
     report::XmlLines::Attributes attributes = {{"id", each.id},
-                                               {"rsc", resource_at(state_, each.dependent).id},
-                                               {"with-rsc", resource_at(state_, each.primary).id},
+                                               {"rsc", state_.resource(each.dependent).id},
+                                               {"with-rsc", state_.resource(each.primary).id},
                                                {"score", report::score_text(each.score)}};
     if (each.dependent_role > model::Role::started) {
       attributes.emplace_back("rsc-role", model::role_text(each.dependent_role));
@@ -198,8 +194,8 @@ std::vector<Whereabouts> whereabouts(const model::ClusterState& state,
 }
 
 int outermost(const model::ClusterState& state, int resource) {
-  while (resource_at(state, resource).parent >= 0) {
-    resource = resource_at(state, resource).parent;
+  while (state.resource(resource).parent >= 0) {
+    resource = state.resource(resource).parent;
   }
   return resource;
 }
@@ -219,7 +215,7 @@ void add_constraints(report::XmlLines& xml, const model::ClusterState& state, in
 }
 
 std::vector<std::string> obstacles(const model::ClusterState& state, int resource) {
-  const model::Resource& whole = resource_at(state, outermost(state, resource));
+  const model::Resource& whole = state.resource(outermost(state, resource));
   std::vector<std::string> lines;
   if (stays_stopped(whole)) {
     lines.push_back(formatted("Configuration specifies '{}' should remain stopped", whole.id));
@@ -239,7 +235,7 @@ std::vector<std::string> obstacles(const model::ClusterState& state, int resourc
 }
 
 void add_check(report::XmlLines& xml, const model::ClusterState& state, int resource) {
-  const model::Resource& whole = resource_at(state, outermost(state, resource));
+  const model::Resource& whole = state.resource(outermost(state, resource));
   report::XmlLines::Attributes attributes = {{"id", whole.id}};
   if (stays_stopped(whole)) {
     attributes.emplace_back("remain_stopped", "true");
@@ -257,4 +253,4 @@ void add_check(report::XmlLines& xml, const model::ClusterState& state, int reso
   xml.add("check", attributes);
 }
 
-}  // namespace mainstay::command::crm
+}  // namespace mainstay::cli::crm

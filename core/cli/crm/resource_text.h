@@ -9,7 +9,7 @@
 #include "core/model/cluster_state.h"
 #include "core/report/xml_lines.h"
 
-namespace mainstay::command::crm {
+namespace mainstay::cli::crm {
 
 /// Primitives that belong to a resource, instances by themselves; none: there is no such resource.
 std::vector<int> primitives_in(const model::ClusterState& state, const std::string& id);
@@ -39,4 +39,4 @@ void add_check(report::XmlLines& xml, const model::ClusterState& state, int reso
 /// The group or clone around a resource as far out as it goes; itself when it stands alone.
 int outermost(const model::ClusterState& state, int resource);
 
-}  // namespace mainstay::command::crm
+}  // namespace mainstay::cli::crm

@@ -9,7 +9,7 @@
 #include "core/report/plan/score_text.h"
 #include "core/report/status/status_xml.h"
 
-namespace mainstay::command::crm {
+namespace mainstay::cli::crm {
 namespace {
 
 using Attributes = report::XmlLines::Attributes;
@@ -251,4 +251,4 @@ std::string utilization_text(const ClusterState& state, const scheduler::Placeme
   return text;
 }
 
-}  // namespace mainstay::command::crm
+}  // namespace mainstay::cli::crm

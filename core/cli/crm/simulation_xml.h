@@ -10,7 +10,7 @@
 #include "core/report/xml_lines.h"
 #include "core/scheduler/place/placement.h"
 
-namespace mainstay::command::crm {
+namespace mainstay::cli::crm {
 
 /// <cluster_status> or <revised_cluster_status>, with attributes of nodes and failures if wanted.
 void add_cluster_status(report::XmlLines& xml, const char* name, const model::ClusterState& state,
@@ -28,4 +28,4 @@ void add_transition(report::XmlLines& xml, const model::TransitionGraph& graph,
 std::string utilization_text(const model::ClusterState& state,
                              const scheduler::PlacementTrace& trace);
 
-}  // namespace mainstay::command::crm
+}  // namespace mainstay::cli::crm

@@ -20,7 +20,7 @@
 #include "core/report/status/fencing_text.h"
 #include "ocf-compat/fence_agent.h"
 
-namespace mainstay::ctl::crm {
+namespace mainstay::cli::crm {
 namespace {
 
 struct StonithOptions {
@@ -110,7 +110,7 @@ int fence(Run& run, const StonithOptions& asked, const std::string& node,
   const auto& [code, reason] = done.error();
   const bool is_unknown = code == Errc::not_found || code == std::errc::no_such_device;
   const int failure = action == "on" ? kError : kTimedOut;
-  return run.complain(
+  return run.print_error(
       is_unknown ? kNoSuch : failure,
       formatted("Couldn't {} {}: {}", action == "on" ? "unfence" : "fence", node, reason));
 }
@@ -126,29 +126,29 @@ int unfence(Run& run, const StonithOptions& asked) {
 }
 int confirm(Run& run, const StonithOptions& asked) {
   const Status done = run.cluster().confirm_fenced(asked.confirm, client_of(run, asked).c_str());
-  return done ? kOk : run.complain(done.error());
+  return done ? kOk : run.print_error(done.error());
 }
 
 int change_registration(Run& run, const StonithOptions& asked) {
   if (!asked.register_device.empty() && asked.agent.empty()) {
-    return run.complain(kUsage, "Please specify an agent to query using -a,--agent [value]");
+    return run.print_error(kUsage, "Please specify an agent to query using -a,--agent [value]");
   }
   const auto snapshot = run.cib().load();
   if (!snapshot) {
-    return run.complain(snapshot.error());
+    return run.print_error(snapshot.error());
   }
   return run.carry_out(*snapshot, [&](const Snapshot& at) {
     if (!asked.register_device.empty()) {
-      return command::crm::register_device(at.cib, asked.register_device, asked.agent,
-                                           {asked.parameters.begin(), asked.parameters.end()});
+      return cib_edit::register_device(at.cib, asked.register_device, asked.agent,
+                                       {asked.parameters.begin(), asked.parameters.end()});
     }
     if (!asked.register_level.empty()) {
-      return command::crm::register_level(at.cib, asked.register_level, asked.index,
-                                          asked.level_devices);
+      return cib_edit::register_level(at.cib, asked.register_level, asked.index,
+                                      asked.level_devices);
     }
     return asked.deregister_device.empty()
-               ? command::crm::deregister_level(at.cib, asked.deregister_level, asked.index)
-               : command::crm::deregister_device(at.cib, asked.deregister_device);
+               ? cib_edit::deregister_level(at.cib, asked.deregister_level, asked.index)
+               : cib_edit::deregister_device(at.cib, asked.deregister_device);
   });
 }
 
@@ -165,9 +165,9 @@ bool can_fence(const fencing::Device& device, const std::string& target, Duratio
 int list_devices(Run& run, const StonithOptions& asked) {
   const auto known = run.state();
   if (!known) {
-    return run.complain(known.error());
+    return run.print_error(known.error());
   }
-  Words names = command::device_ids(known->snapshot.cib);
+  Words names = cib_edit::device_ids(known->snapshot.cib);
   if (!asked.devices_for.empty()) {
     const std::string& node = asked.devices_for;
     names.clear();
@@ -189,7 +189,7 @@ int list_installed(Run& run, const StonithOptions& /*asked*/) {
 int list_targets(Run& run, const StonithOptions& asked) {
   const auto known = run.state();
   if (!known) {
-    return run.complain(known.error());
+    return run.print_error(known.error());
   }
   const fencing::Means means = fencing::means_of(known->snapshot.cib, known->state, "");
   const auto device = std::ranges::find(means.devices, asked.targets_of, &fencing::Device::id);
@@ -209,7 +209,7 @@ int list_targets(Run& run, const StonithOptions& asked) {
 int query_device(Run& run, const StonithOptions& asked) {
   const auto known = run.state();
   if (!known) {
-    return run.complain(known.error());
+    return run.print_error(known.error());
   }
   const fencing::Means means = fencing::means_of(known->snapshot.cib, known->state, "");
   const auto device = std::ranges::find(means.devices, asked.query, &fencing::Device::id);
@@ -218,22 +218,22 @@ int query_device(Run& run, const StonithOptions& asked) {
                           ? act_here(Invocation{}, known->snapshot.cib, asked.query, "monitor")
                           : query_device_here(*device, "monitor", "", timeout_of(asked, means));
   if (!answer) {
-    return run.complain(answer.error());
+    return run.print_error(answer.error());
   }
   if (answer->timed_out) {
-    return run.complain(kTimedOut, asked.query + ": the device did not answer in time");
+    return run.print_error(kTimedOut, asked.query + ": the device did not answer in time");
   }
   return answer->exit_code == 0 && answer->fault.empty()
              ? kOk
-             : run.complain(kError, asked.query + ": " + answer->reason + answer->fault);
+             : run.print_error(kError, asked.query + ": " + answer->reason + answer->fault);
 }
 
 int tell_last(Run& run, const StonithOptions& asked) {
   const auto snapshot = run.cluster().load();
   if (!snapshot) {
-    return run.complain(snapshot.error());
+    return run.print_error(snapshot.error());
   }
-  const control::ClusterStatus cluster = snapshot->cluster.value_or(control::ClusterStatus{});
+  const ipc::ClusterStatus cluster = snapshot->cluster.value_or(ipc::ClusterStatus{});
   std::string target = asked.last;
   for (const model::Node& node : cluster.view.configured) {
     if (asked.as_node_id && std::to_string(node.id) == asked.last) {
@@ -244,7 +244,7 @@ int tell_last(Run& run, const StonithOptions& asked) {
   const auto last = std::find_if(past.rbegin(), past.rend(), [&](const auto& it) {
     return it.target == target && it.succeeded && it.action != "on";
   });
-  const std::string when = last == past.rend() ? "" : command::local_time(last->ended);
+  const std::string when = last == past.rend() ? "" : cib_edit::local_time(last->ended);
   if (run.as_xml()) {
     run.xml().add("last-fenced", {{"target", asked.last}, {"when", when}});
   }
@@ -257,12 +257,13 @@ int tell_metadata(Run& run, const StonithOptions& asked) {
   const std::string path = ocf::fence_agent_path({}, asked.agent);
   if (path.empty()) {
     return asked.agent.empty()
-               ? run.complain(kUsage, "Please specify an agent to query using -a,--agent [value]")
-               : run.complain(kNoSuch, "Can't get fence agent meta-data: No such device");
+               ? run.print_error(kUsage,
+                                 "Please specify an agent to query using -a,--agent [value]")
+               : run.print_error(kNoSuch, "Can't get fence agent meta-data: No such device");
   }
   const auto ended = run_captured({path, "-o", "metadata"});
   if (!ended || ended->exit_status != 0) {
-    return run.complain(
+    return run.print_error(
         fail(Errc::not_found, "agent " + asked.agent + " is not installed or does not answer"));
   }
   if (run.as_xml()) {
@@ -276,7 +277,7 @@ int tell_metadata(Run& run, const StonithOptions& asked) {
 int validate(Run& run, const StonithOptions& asked) {
   const auto info = ocf::describe_fence_agent({}, asked.agent);
   if (!info) {
-    return run.complain(info.error());
+    return run.print_error(info.error());
   }
   agent::AgentCall call;
   call.action = "validate-all";
@@ -287,7 +288,7 @@ int validate(Run& run, const StonithOptions& asked) {
   const ocf::ShellOutcome ended = ocf::run_fence_agent(call, *info, {}, {}, {});
   const bool valid = !ended.timed_out && ended.result.code == agent::OcfExitCode::success;
   if (!ended.result.reason.empty() && run.as_xml()) {
-    run.complain(kError, ended.result.reason);
+    run.print_error(kError, ended.result.reason);
   } else if (!ended.result.reason.empty()) {
     print_to(stderr, "{}\n", ended.result.reason);
   }
@@ -302,32 +303,32 @@ int tell_history(Run& run, const StonithOptions& asked) {
   const std::string node = asked.history == "*" ? "" : asked.history;
   if (asked.cleanup) {
     const Status done = run.cluster().forget_fencings(node);
-    return done ? kOk : run.complain(done.error());
+    return done ? kOk : run.print_error(done.error());
   }
   const auto known = run.state();
   if (!known) {
-    return run.complain(known.error());
+    return run.print_error(known.error());
   }
-  const control::ClusterStatus cluster = known->snapshot.cluster.value_or(control::ClusterStatus{});
+  const ipc::ClusterStatus cluster = known->snapshot.cluster.value_or(ipc::ClusterStatus{});
   if (run.as_xml()) {
     report::XmlLines& xml = run.xml();
-    const std::size_t count = command::crm::count_fence_events(cluster, known->state, node);
+    const std::size_t count = report::count_fence_events(cluster, known->state, node);
     xml.open("list", {{"name", "fencing history"}, {"count", std::to_string(count)}});
-    command::crm::add_fence_events(xml, cluster, known->state, node);
+    report::add_fence_events(xml, cluster, known->state, node);
     xml.close();
     return kOk;
   }
   for (const fencing::Fencing& each : cluster.fencings) {
     if (node.empty() || each.target == node) {
-      run.print(command::fencing_text(each) + "\n");
+      run.print(report::fencing_text(each) + "\n");
     }
   }
-  for (const std::string& each : command::crm::fencings_to_begin(cluster, known->state)) {
+  for (const std::string& each : report::fencings_to_begin(cluster, known->state)) {
     if (node.empty() || each == node) {
       run.print(formatted("{} of {} pending\n", known->state.options.fencing_action, each));
     }
   }
-  for (const std::string& line : command::fencing_history(cluster.past_fencings, node)) {
+  for (const std::string& line : report::fencing_history(cluster.past_fencings, node)) {
     run.print(line + "\n");
   }
   return kOk;
@@ -336,7 +337,7 @@ int tell_history(Run& run, const StonithOptions& asked) {
 /// The first that was asked for counts.
 int act(Run& run, const StonithOptions& asked) {
   if (!asked.missing_variables.empty()) {
-    return run.complain(kUsage, "Invalid option: -e " + asked.missing_variables.front());
+    return run.print_error(kUsage, "Invalid option: -e " + asked.missing_variables.front());
   }
   using Act = int (*)(Run&, const StonithOptions&);
   const bool registers = !(asked.register_device + asked.deregister_device + asked.register_level +
@@ -361,7 +362,7 @@ int act(Run& run, const StonithOptions& asked) {
       return function(run, asked);
     }
   }
-  return run.complain(fail(Errc::invalid_input, "no command is given"));
+  return run.print_error(fail(Errc::invalid_input, "no command is given"));
 }
 
 /// 0.2.0 accepted any value, so a unit is allowed and other text stands for the default.
@@ -444,4 +445,4 @@ int stonith_admin(int argc, char** argv) {
   return ended ? *ended : run.end(act(run, asked));
 }
 
-}  // namespace mainstay::ctl::crm
+}  // namespace mainstay::cli::crm

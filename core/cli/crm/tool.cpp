@@ -4,7 +4,7 @@
 #include <array>
 #include <utility>
 
-namespace mainstay::ctl::crm {
+namespace mainstay::cli::crm {
 
 Tool tool_named(std::string_view program) {
   constexpr auto kTools =
@@ -44,4 +44,4 @@ Tool tool_named(std::string_view program) {
   return nullptr;
 }
 
-}  // namespace mainstay::ctl::crm
+}  // namespace mainstay::cli::crm

@@ -4,7 +4,7 @@
 
 #include <string_view>
 
-namespace mainstay::ctl::crm {
+namespace mainstay::cli::crm {
 
 using Tool = int (*)(int argc, char** argv);
 
@@ -37,4 +37,4 @@ int crmadmin(int argc, char** argv);
 /// Null if it is none of them. `program` may have a path.
 Tool tool_named(std::string_view program);
 
-}  // namespace mainstay::ctl::crm
+}  // namespace mainstay::cli::crm

@@ -10,7 +10,7 @@
 #include "core/cli/context/cib_file.h"
 #include "core/cli/context/temporary_directory.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 namespace {
 
 namespace fs = std::filesystem;
@@ -92,4 +92,4 @@ Result<Files> unpack(const std::string& archive) {
   return files;
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

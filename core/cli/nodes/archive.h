@@ -7,7 +7,7 @@
 
 #include "core/base/result.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 
 /// By their names in the archive: "cib.xml", "node1/journal.txt".
 using Files = std::map<std::string, std::string>;
@@ -20,4 +20,4 @@ Result<std::string> pack(const Files& files);
 /// Compressed in any way that tar knows. Only plain files count. Errors: what tar says.
 Result<Files> unpack(const std::string& archive);
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

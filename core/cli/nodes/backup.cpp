@@ -8,7 +8,7 @@
 #include "core/cib/redaction.h"
 #include "core/cli/nodes/cluster.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 namespace {
 
 /// $1 is the file, the rest a command whose output it gets, at most kMostLines.
@@ -69,4 +69,4 @@ std::string without_secrets(const cib::Document& cib) {
   return text;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

@@ -5,7 +5,7 @@
 #include "core/cib/document.h"
 #include "core/cli/nodes/procedure.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 
 /// Where mainstayd keeps the configuration.
 inline constexpr const char* kStoredCib = "/var/lib/mainstay/cib/cib.xml";
@@ -21,4 +21,4 @@ std::string report_of_host(const std::string& since, const std::string& until);
 /// The CIB's text, with stars for the values of passwords and the like.
 std::string without_secrets(const cib::Document& cib);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

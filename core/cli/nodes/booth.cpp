@@ -13,7 +13,7 @@
 #include "core/cli/nodes/cluster.h"
 #include "core/cli/nodes/verbs.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 namespace {
 
 bool consists_of(std::string_view text, std::string_view beside_letters_and_digits) {
@@ -168,17 +168,17 @@ BoothSite find_booth_site(const cib::Document& cib, const std::string& conf_path
     return node.attribute("type").value() == type;
   };
   const pugi::xml_node service =
-      section(cib, "resources").find_node([&](const pugi::xml_node& node) {
+      cib_edit::section(cib, "resources").find_node([&](const pugi::xml_node& node) {
         return is_of_type(node, "booth-site") &&
-               nvpair_value(node, "instance_attributes", "config") == conf_path;
+               cib_edit::nvpair_value(node, "instance_attributes", "config") == conf_path;
       });
-  BoothSite site{.service = id_of(service), .address_resource = "", .address = ""};
+  BoothSite site{.service = cib_edit::id_of(service), .address_resource = "", .address = ""};
   const bool is_grouped = service.parent().name() == std::string_view("group");
-  const auto members = primitives_of(is_grouped ? service.parent() : pugi::xml_node());
+  const auto members = cib_edit::primitives_of(is_grouped ? service.parent() : pugi::xml_node());
   for (const pugi::xml_node& member : members) {
     if (is_of_type(member, "IPaddr2")) {
-      site.address = nvpair_value(member, "instance_attributes", "ip");
-      site.address_resource = members.size() == 2 ? id_of(member) : "";
+      site.address = cib_edit::nvpair_value(member, "instance_attributes", "ip");
+      site.address_resource = members.size() == 2 ? cib_edit::id_of(member) : "";
     }
   }
   return site;
@@ -192,4 +192,4 @@ Procedure send_booth_files(const Words& hosts, const Options& files) {
   return procedure;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

@@ -9,7 +9,7 @@
 #include "core/cib/document.h"
 #include "core/cli/nodes/procedure.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 
 inline constexpr const char* kBoothDirectory = "/etc/booth/";
 
@@ -38,4 +38,4 @@ BoothSite find_booth_site(const cib::Document& cib, const std::string& conf_path
 /// Files by their names in kBoothDirectory.
 Procedure send_booth_files(const Words& hosts, const Options& files);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

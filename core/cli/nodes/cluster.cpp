@@ -7,7 +7,7 @@
 
 #include "core/cli/nodes/verbs.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 namespace {
 
 /// "node1: …" for each.
@@ -228,4 +228,4 @@ Procedure renew_key(const Words& hosts, const std::string& here, const std::stri
            .failure = "the old key is still accepted; again: mainstay host rekey"}};
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

@@ -7,7 +7,7 @@
 #include "core/base/time.h"
 #include "core/cli/nodes/procedure.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 
 Procedure start_cluster(const Words& hosts);
 /// Until the cluster answers on each.
@@ -59,4 +59,4 @@ Procedure show_certificate(const Words& hosts, const std::string& pem);
 Procedure renew_key(const Words& hosts, const std::string& here, const std::string& old_key,
                     const std::string& new_key);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

@@ -16,15 +16,13 @@
 #include "core/corosync_conf/packaged_conf.h"
 #include "core/ipc/json_fields.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 namespace {
 
-using membership::ConfSection;
-using membership::RemoteCommand;
-using membership::RemoteOutcome;
+using corosync_conf::ConfSection;
 
 /// What became of it, as whoever asks several hosts tells it.
-RemoteOutcome outcome_of(const std::string& node, const command::HostOutcome& told) {
+RemoteOutcome outcome_of(const std::string& node, const HostOutcome& told) {
   RemoteOutcome outcome;
   outcome.host = node;
   outcome.exit_status = told.exit_status;
@@ -40,17 +38,17 @@ RemoteOutcome outcome_of(const std::string& node, const command::HostOutcome& to
 }
 
 std::string read_reason(const Json& json) {
-  return control::text(control::member(json, "error"), "message");
+  return ipc::text(ipc::member(json, "error"), "message");
 }
 
-RemoteOutcome outcome_of(const std::string& node, const remote::HostResponse& response) {
+RemoteOutcome outcome_of(const std::string& node, const api::HostResponse& response) {
   RemoteOutcome outcome;
   outcome.host = node;
   if (response.error) {
     outcome.error = response.error;
     return outcome;
   }
-  const auto told = command::decode_host_outcome(response.body);
+  const auto told = decode_host_outcome(response.body);
   if (response.status != 200 || !told) {
     outcome.error = fail(Errc::permission_denied, node + ": " + reason_in(response));
     return outcome;
@@ -58,7 +56,7 @@ RemoteOutcome outcome_of(const std::string& node, const remote::HostResponse& re
   return outcome_of(node, *told);
 }
 
-Status write_with_folder(const command::HostFile& file) {
+Status write_with_folder(const HostFile& file) {
   const std::filesystem::path folder = std::filesystem::path(file.path).parent_path();
   std::error_code failure;
   std::filesystem::create_directories(folder, failure);
@@ -67,18 +65,17 @@ Status write_with_folder(const command::HostFile& file) {
 }
 
 /// Of all but files.
-Result<std::string> script_for(const command::HostAction& action) {
-  const auto* const order = std::get_if<command::HostOrder>(&action);
-  return order != nullptr ? command::script_of(*order)
-                          : Result<std::string>(std::get<command::Script>(action));
+Result<std::string> script_for(const HostAction& action) {
+  const auto* const order = std::get_if<HostOrder>(&action);
+  return order != nullptr ? script_of(*order) : Result<std::string>(std::get<Script>(action));
 }
 
-Result<Running> begin_here(const command::HostAction& action) {
+Result<Running> begin_here(const HostAction& action) {
   const auto script = script_for(action);
   return script ? start_captured({"sh", "-c", *script}) : Result<Running>(script.error());
 }
 
-command::HostOutcome end_here(Result<Running> running) {
+HostOutcome end_here(Result<Running> running) {
   if (!running) {
     return {.exit_status = 1, .complaints = running.error().context};
   }
@@ -89,7 +86,7 @@ command::HostOutcome end_here(Result<Running> running) {
 /// corosync.conf knows the address of a node whose name does not resolve.
 bool leads_here(const std::string& name) {
   if (const auto conf = configured_cluster()) {
-    for (const membership::ConfNode& node : conf->nodes) {
+    for (const corosync_conf::ConfNode& node : conf->nodes) {
       if (node.name == name && !node.address.empty()) {
         return resolves_here(node.address);
       }
@@ -105,20 +102,20 @@ bool is_this_host(const std::string& node) {
 }
 
 Result<std::string> corosync_conf_here() {
-  auto text = read_file(membership::kCorosyncConfPath, membership::kMaxCorosyncConf);
+  auto text = read_file(corosync_conf::kCorosyncConfPath, corosync_conf::kMaxCorosyncConf);
   if (!text) {
     return fail(Errc::not_found, "cluster is not configured on this node: " + text.error().context);
   }
   return text;
 }
 
-Result<membership::CorosyncConf> configured_cluster() {
+Result<corosync_conf::CorosyncConf> configured_cluster() {
   const auto text = corosync_conf_here();
   if (!text) {
     return text.error();
   }
-  auto conf = membership::parse_corosync_conf(*text);
-  return conf ? conf : within(membership::kCorosyncConfPath, conf.error());
+  auto conf = corosync_conf::parse_corosync_conf(*text);
+  return conf ? conf : within(corosync_conf::kCorosyncConfPath, conf.error());
 }
 
 Result<ConfSection> corosync_sections_here() {
@@ -126,17 +123,17 @@ Result<ConfSection> corosync_sections_here() {
   return text ? ConfSection::parse(*text) : text.error();
 }
 
-command::HostFile corosync_conf_file(std::string text) {
-  return {"corosync.conf", membership::kCorosyncConfPath, 0644, std::move(text)};
+HostFile corosync_conf_file(std::string text) {
+  return {"corosync.conf", corosync_conf::kCorosyncConfPath, 0644, std::move(text)};
 }
 
-command::HostFile corosync_conf_file(const ConfSection& conf) {
+HostFile corosync_conf_file(const ConfSection& conf) {
   return corosync_conf_file(conf.text());
 }
 
-Words names_of(const membership::CorosyncConf& conf) {
+Words names_of(const corosync_conf::CorosyncConf& conf) {
   Words names;
-  for (const membership::ConfNode& node : conf.nodes) {
+  for (const corosync_conf::ConfNode& node : conf.nodes) {
     names.push_back(node.name);
   }
   return names;
@@ -144,13 +141,13 @@ Words names_of(const membership::CorosyncConf& conf) {
 
 Words hosts_of_cluster() {
   const auto conf = configured_cluster();
-  const bool is_alone = !conf || conf->nodes.empty() || membership::is_packaged_example(*conf);
+  const bool is_alone = !conf || conf->nodes.empty() || corosync_conf::is_packaged_example(*conf);
   return is_alone ? Words{host_name()} : names_of(*conf);
 }
 
 Words those_reached(const Invocation& invocation, Words hosts) {
   if (invocation.has("skip-offline")) {
-    for (const RemoteOutcome& outcome : do_everywhere(hosts, command::HostOrder{"show-conf"})) {
+    for (const RemoteOutcome& outcome : do_everywhere(hosts, HostOrder{"show-conf"})) {
       if (outcome.error) {
         tell("Warning: " + outcome.error->context + "; it is left out, and keeps what it has");
         std::erase(hosts, outcome.host);
@@ -172,9 +169,8 @@ Result<std::string> new_cluster_uuid() {
   return uuid;
 }
 
-std::string reason_in(const remote::HostResponse& response) {
-  return control::decode(response.body, "response", read_reason)
-      .value_or("no mainstay-gate answers");
+std::string reason_in(const api::HostResponse& response) {
+  return ipc::decode(response.body, "response", read_reason).value_or("no mainstay-gate answers");
 }
 
 Result<Way> way_of(const Invocation& invocation) {
@@ -187,8 +183,8 @@ Result<Way> way_of(const Invocation& invocation) {
                          : fail(Errc::invalid_input, "--via wants gate or ssh, not '" + said + "'");
 }
 
-command::HostOutcome do_here(const command::HostAction& action) {
-  if (const auto* const file = std::get_if<command::HostFile>(&action)) {
+HostOutcome do_here(const HostAction& action) {
+  if (const auto* const file = std::get_if<HostFile>(&action)) {
     const Status written = write_with_folder(*file);
     return {.exit_status = written ? 0 : 1, .complaints = written ? "" : written.error().context};
   }
@@ -197,34 +193,34 @@ command::HostOutcome do_here(const command::HostAction& action) {
 
 namespace {
 
-RemoteCommand over_ssh(const std::string& node, const command::HostAction& action) {
-  if (const auto* const file = std::get_if<command::HostFile>(&action)) {
-    return membership::remote_file(node, file->path, file->mode, file->content);
+RemoteCommand over_ssh(const std::string& node, const HostAction& action) {
+  if (const auto* const file = std::get_if<HostFile>(&action)) {
+    return remote_file(node, file->path, file->mode, file->content);
   }
   const auto script = script_for(action);
   return {node, {"sh", "-c", script.value_or("false")}, ""};
 }
 
 /// Those whose gate's key is known, and what they are asked.
-std::vector<remote::HostRequest> requests_to_gates(const Words& nodes,
-                                                   const command::HostAction& action, Way way) {
-  const auto known = remote::read_known_hosts(remote::kKnownHostsPath);
-  const auto body = command::encode(action);
-  std::vector<remote::HostRequest> requests;
+std::vector<api::HostRequest> requests_to_gates(const Words& nodes, const HostAction& action,
+                                                Way way) {
+  const auto known = api::read_known_hosts(api::kKnownHostsPath);
+  const auto body = encode(action);
+  std::vector<api::HostRequest> requests;
   for (const std::string& node : nodes) {
-    if (way != Way::ssh && body && known && !remote::keys_of(*known, node).empty() &&
+    if (way != Way::ssh && body && known && !api::keys_of(*known, node).empty() &&
         !is_this_host(node)) {
-      requests.push_back(remote::request_to(*known, node, "/api/v1/hosts/self", *body));
+      requests.push_back(api::request_to(*known, node, "/api/v1/hosts/self", *body));
     }
   }
   return requests;
 }
 
-std::vector<RemoteOutcome> by_gates(const std::vector<remote::HostRequest>& requests,
-                                    const membership::RemoteOptions& options) {
-  const std::vector<remote::HostResponse> responses = ask_gates(
+std::vector<RemoteOutcome> by_gates(const std::vector<api::HostRequest>& requests,
+                                    const RemoteOptions& options) {
+  const std::vector<api::HostResponse> responses = ask_gates(
       requests,
-      {.connect = std::min<Duration>(options.connect_timeout, remote::HostPatience{}.connect),
+      {.connect = std::min<Duration>(options.connect_timeout, api::HostPatience{}.connect),
        .all = options.timeout});
   std::vector<RemoteOutcome> outcomes;
   for (std::size_t i = 0; i < requests.size(); ++i) {
@@ -234,21 +230,20 @@ std::vector<RemoteOutcome> by_gates(const std::vector<remote::HostRequest>& requ
 }
 
 /// 0.2.0 sent these over ssh, and its gate refuses them. Each can be repeated without harm.
-bool is_new_to_gates(const command::HostAction& action) {
-  if (const auto* const file = std::get_if<command::HostFile>(&action)) {
+bool is_new_to_gates(const HostAction& action) {
+  if (const auto* const file = std::get_if<HostFile>(&action)) {
     return file->label.starts_with("secrets/") || file->label.ends_with("quorum device");
   }
-  const auto* const order = std::get_if<command::HostOrder>(&action);
+  const auto* const order = std::get_if<HostOrder>(&action);
   return order != nullptr &&
          (order->verb.find("-sbd") != std::string::npos || order->verb.starts_with("qdevice-"));
 }
 
 /// Keeps the gate's error unless ssh succeeds.
-void retry_over_ssh(RemoteOutcome& outcome, const command::HostAction& action,
-                    const membership::RemoteOptions& options) {
+void retry_over_ssh(RemoteOutcome& outcome, const HostAction& action,
+                    const RemoteOptions& options) {
   if (outcome.error && is_new_to_gates(action)) {
-    std::vector<RemoteOutcome> again =
-        membership::run_remote({over_ssh(outcome.host, action)}, options);
+    std::vector<RemoteOutcome> again = run_remote({over_ssh(outcome.host, action)}, options);
     if (!again.front().error) {
       outcome = std::move(again.front());
     }
@@ -265,9 +260,9 @@ void explain_ssh(RemoteOutcome& outcome) {
 
 }  // namespace
 
-std::vector<RemoteOutcome> do_everywhere(const Words& nodes, const command::HostAction& action,
-                                         const membership::RemoteOptions& options, Way way) {
-  const std::vector<remote::HostRequest> requests = requests_to_gates(nodes, action, way);
+std::vector<RemoteOutcome> do_everywhere(const Words& nodes, const HostAction& action,
+                                         const RemoteOptions& options, Way way) {
+  const std::vector<api::HostRequest> requests = requests_to_gates(nodes, action, way);
   std::vector<RemoteCommand> commands;
   for (const std::string& node : nodes) {
     const bool by_gate = std::any_of(requests.begin(), requests.end(),
@@ -278,11 +273,11 @@ std::vector<RemoteOutcome> do_everywhere(const Words& nodes, const command::Host
   }
   // This host's own is begun first: it may take as long as the others'.
   std::optional<Result<Running>> here;
-  if (!std::holds_alternative<command::HostFile>(action) &&
+  if (!std::holds_alternative<HostFile>(action) &&
       std::any_of(nodes.begin(), nodes.end(), is_this_host)) {
     here = begin_here(action);
   }
-  std::vector<RemoteOutcome> outcomes = membership::run_remote(commands, options);
+  std::vector<RemoteOutcome> outcomes = run_remote(commands, options);
   std::for_each(outcomes.begin(), outcomes.end(), explain_ssh);
   for (RemoteOutcome& outcome : by_gates(requests, options)) {
     if (way == Way::automatic) {
@@ -320,8 +315,8 @@ bool all_well(const std::vector<RemoteOutcome>& outcomes, const std::string& wha
   return well;
 }
 
-int carry_out(const command::Procedure& procedure, Way way) {
-  for (const command::HostStep& step : procedure) {
+int carry_out(const Procedure& procedure, Way way) {
+  for (const HostStep& step : procedure) {
     for (const std::string& line : step.announced) {
       tell(line);
     }
@@ -338,4 +333,4 @@ int carry_out(const command::Procedure& procedure, Way way) {
   return kDone;
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

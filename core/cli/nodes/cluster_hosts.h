@@ -10,18 +10,18 @@
 #include "core/corosync_conf/conf_section.h"
 #include "core/corosync_conf/corosync_conf.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 
 /// Whether a node's name, or the address that stands for one, is this host's.
 bool is_this_host(const std::string& node);
 
 /// /etc/corosync/corosync.conf. Errors: there is none; configured_cluster(): it makes no sense.
 Result<std::string> corosync_conf_here();
-Result<membership::CorosyncConf> configured_cluster();
-Result<membership::ConfSection> corosync_sections_here();
-command::HostFile corosync_conf_file(std::string text);
-command::HostFile corosync_conf_file(const membership::ConfSection& conf);
-Words names_of(const membership::CorosyncConf& conf);
+Result<corosync_conf::CorosyncConf> configured_cluster();
+Result<corosync_conf::ConfSection> corosync_sections_here();
+HostFile corosync_conf_file(std::string text);
+HostFile corosync_conf_file(const corosync_conf::ConfSection& conf);
+Words names_of(const corosync_conf::CorosyncConf& conf);
 /// Those that corosync.conf names; a host without a cluster is alone.
 Words hosts_of_cluster();
 
@@ -42,21 +42,20 @@ enum class Way {
 Result<Way> way_of(const Invocation& invocation);
 
 /// Does and tells each step in turn; the program's exit code. Ends at the first step that fails.
-int carry_out(const command::Procedure& procedure, Way way = Way::automatic);
+int carry_out(const Procedure& procedure, Way way = Way::automatic);
 
 /// Outcomes stand in the order of the nodes.
-std::vector<membership::RemoteOutcome> do_everywhere(const Words& nodes,
-                                                     const command::HostAction& action,
-                                                     const membership::RemoteOptions& options = {},
-                                                     Way way = Way::automatic);
+std::vector<RemoteOutcome> do_everywhere(const Words& nodes, const HostAction& action,
+                                         const RemoteOptions& options = {},
+                                         Way way = Way::automatic);
 
 /// Why a gate refuses, in its words.
-std::string reason_in(const remote::HostResponse& response);
+std::string reason_in(const api::HostResponse& response);
 
 /// What an order came to here.
-command::HostOutcome do_here(const command::HostAction& action);
+HostOutcome do_here(const HostAction& action);
 
 /// Tells what went wrong where; true if nothing did.
-bool all_well(const std::vector<membership::RemoteOutcome>& outcomes, const std::string& what);
+bool all_well(const std::vector<RemoteOutcome>& outcomes, const std::string& what);
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

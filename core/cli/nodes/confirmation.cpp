@@ -9,7 +9,7 @@
 #include "core/cli/nodes/cluster_hosts.h"
 #include "core/membership/quorum_forecast.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 
 bool confirm(const Invocation& invocation, const std::string& consequence) {
   tell("Warning: " + consequence);
@@ -40,4 +40,4 @@ bool confirm_quorum_loss(const Invocation& invocation, const Words& nodes) {
                                  "no-quorum-policy, which by default stops all resources");
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

@@ -6,7 +6,7 @@
 
 #include "core/cli/context/invocation.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 
 /// Prints `consequence` as a warning. On a terminal it then prompts, unless --force or --yes was
 /// given; scripts always proceed. Returns whether to proceed; a refusal has been printed.
@@ -16,4 +16,4 @@ bool confirm(const Invocation& invocation, const std::string& consequence);
 /// lose quorum. True in every other case, including a local corosync that does not run.
 bool confirm_quorum_loss(const Invocation& invocation, const Words& nodes);
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

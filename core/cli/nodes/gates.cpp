@@ -7,12 +7,12 @@
 #include "core/api/transport/connections.h"
 #include "core/cli/nodes/cluster_hosts.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 namespace {
 
-using command::GateState;
-using remote::HostRequest;
-using remote::HostResponse;
+using api::HostRequest;
+using api::HostResponse;
+using report::GateState;
 
 constexpr std::size_t kLongestResponses = 512UL << 20U;  // reports of 32 hosts
 
@@ -30,24 +30,24 @@ Result<std::string> by_tls_program(Words words, const std::string& input = {}) {
 }
 
 Result<std::vector<HostResponse>> responses_to(const std::vector<HostRequest>& requests,
-                                               const remote::HostPatience& patience) {
+                                               const api::HostPatience& patience) {
   if (requests.empty()) {
     return std::vector<HostResponse>();
   }
   const auto answer = by_tls_program(
       {"ask", std::to_string(patience.connect.count()), std::to_string(patience.all.count())},
-      remote::encode(requests));
-  auto responses = answer ? remote::decode_responses(*answer) : answer.error();
+      api::encode(requests));
+  auto responses = answer ? api::decode_responses(*answer) : answer.error();
   return !responses || responses->size() == requests.size()
              ? responses
              : fail(Errc::internal, "mainstay-tls did not answer for each host");
 }
 
-std::vector<HostRequest> questions_to(const Words& hosts, const remote::KnownHosts& known) {
-  const std::string question = command::encode(command::HostOrder{"show-conf"}).value_or("");
+std::vector<HostRequest> questions_to(const Words& hosts, const api::KnownHosts& known) {
+  const std::string question = encode(HostOrder{"show-conf"}).value_or("");
   std::vector<HostRequest> requests;
   for (const std::string& host : hosts) {
-    requests.push_back(remote::request_to(known, host, "/api/v1/hosts/self", question));
+    requests.push_back(api::request_to(known, host, "/api/v1/hosts/self", question));
     if (requests.back().keys.empty()) {
       requests.back().body.clear();  // whoever answers under that name is asked nothing
     }
@@ -71,18 +71,18 @@ Status check_certificate(const std::string& pem) {
 }
 
 std::vector<HostResponse> ask_gates(const std::vector<HostRequest>& requests,
-                                    const remote::HostPatience& patience) {
+                                    const api::HostPatience& patience) {
   auto responses = responses_to(requests, patience);
   return responses ? std::move(*responses)
                    : std::vector(requests.size(), HostResponse{.error = responses.error()});
 }
 
 int forget_gates(const Words& hosts, const Words& cluster) {
-  auto known = remote::read_known_hosts(remote::kKnownHostsPath);
+  auto known = api::read_known_hosts(api::kKnownHostsPath);
   if (!known) {
-    return complain(known.error());
+    return print_error(known.error());
   }
-  const auto is_gone = [&hosts](const remote::KnownHost& each) {
+  const auto is_gone = [&hosts](const api::KnownHost& each) {
     return std::ranges::find(hosts, each.name) != hosts.end();
   };
   if (std::erase_if(*known, is_gone) == 0) {
@@ -90,15 +90,15 @@ int forget_gates(const Words& hosts, const Words& cluster) {
   }
   Words others = cluster;
   std::erase_if(others, [&known](const std::string& host) {
-    return is_this_host(host) || remote::keys_of(*known, host).empty();
+    return is_this_host(host) || api::keys_of(*known, host).empty();
   });
   const int told =
       carry_out({{.announced = {},
                   .hosts = others,
-                  .action = *command::cluster_file("known hosts", remote::known_hosts_text(*known)),
+                  .action = *cluster_file("known hosts", api::known_hosts_text(*known)),
                   .failure = "unable to tell the other hosts"}});
-  const Status written = remote::write_known_hosts(remote::kKnownHostsPath, *known);
-  return written ? told : complain(written.error());
+  const Status written = api::write_known_hosts(api::kKnownHostsPath, *known);
+  return written ? told : print_error(written.error());
 }
 
 void warn_of_corosync_key(const std::string& host) {
@@ -107,9 +107,8 @@ void warn_of_corosync_key(const std::string& host) {
        "cluster stop --all, then mainstay cluster authkey corosync, once it is no node any more");
 }
 
-Result<std::vector<GateState>> gate_states(const Words& hosts,
-                                           const remote::HostPatience& patience) {
-  const auto known = remote::read_known_hosts(remote::kKnownHostsPath);
+Result<std::vector<GateState>> gate_states(const Words& hosts, const api::HostPatience& patience) {
+  const auto known = api::read_known_hosts(api::kKnownHostsPath);
   const auto responses =
       known ? responses_to(questions_to(hosts, *known), patience) : known.error();
   if (!responses) {
@@ -125,9 +124,9 @@ Result<std::vector<GateState>> gate_states(const Words& hosts,
 
 std::vector<GateState> gate_states_soon(bool thoroughly) {
   // A host that is off says nothing; one whose gate hangs lets others connect.
-  constexpr remote::HostPatience kHurry{.connect = std::chrono::milliseconds(250),
-                                        .all = std::chrono::milliseconds(750)};
-  const auto known = remote::read_known_hosts(remote::kKnownHostsPath);
+  constexpr api::HostPatience kHurry{.connect = std::chrono::milliseconds(250),
+                                     .all = std::chrono::milliseconds(750)};
+  const auto known = api::read_known_hosts(api::kKnownHostsPath);
   if (!known || known->empty()) {
     return {};
   }
@@ -135,7 +134,7 @@ std::vector<GateState> gate_states_soon(bool thoroughly) {
     return gate_states(hosts_of_cluster(), kHurry).value_or({});
   }
   const std::vector<HostRequest> requests = questions_to(hosts_of_cluster(), *known);
-  const auto sockets = remote::connect_to(requests, kHurry.connect);
+  const auto sockets = api::connect_to(requests, kHurry.connect);
   std::vector<GateState> states;
   for (std::size_t i = 0; i < requests.size(); ++i) {
     states.push_back(
@@ -144,4 +143,4 @@ std::vector<GateState> gate_states_soon(bool thoroughly) {
   return states;
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

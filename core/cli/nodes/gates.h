@@ -8,7 +8,7 @@
 #include "core/base/words.h"
 #include "core/report/status/status_view.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 
 /// The digest of a key of this host (core/api/transport/host_key.h), which is made if there is
 /// none.
@@ -18,8 +18,8 @@ Result<std::string> own_key(const char* file = "host.pem");
 Status check_certificate(const std::string& pem);
 
 /// All at once. Responses stand in the order of the requests.
-std::vector<remote::HostResponse> ask_gates(const std::vector<remote::HostRequest>& requests,
-                                            const remote::HostPatience& patience = {});
+std::vector<api::HostResponse> ask_gates(const std::vector<api::HostRequest>& requests,
+                                         const api::HostPatience& patience = {});
 
 /// They no longer manage this host, nor those of `cluster` that it reaches by their gates. The
 /// program's exit code.
@@ -30,12 +30,12 @@ void warn_of_corosync_key(const std::string& host);
 
 /// Whose gates answer, and let this host manage them; in the order of the hosts. Errors: this
 /// host's key or its list of hosts cannot be read.
-Result<std::vector<command::GateState>> gate_states(const Words& hosts,
-                                                    const remote::HostPatience& patience);
+Result<std::vector<report::GateState>> gate_states(const Words& hosts,
+                                                   const api::HostPatience& patience);
 
 /// Those of the cluster, for `status`, within a second; unless `thoroughly`, a known host is online
 /// if its gate takes a connection. Nothing where no hosts are known, or for who may not read which
 /// ones are.
-std::vector<command::GateState> gate_states_soon(bool thoroughly);
+std::vector<report::GateState> gate_states_soon(bool thoroughly);
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/cli/nodes/import.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 Procedure take_over(const Words& hosts, const HostFile& cib) {
   return {{.announced = {},
            .hosts = hosts,
@@ -26,4 +26,4 @@ Procedure take_over(const Words& hosts, const HostFile& cib) {
            .failure = "unable to start mainstayd"}};
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

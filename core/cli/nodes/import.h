@@ -4,9 +4,9 @@
 
 #include "core/cli/nodes/procedure.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 
 /// Both cluster managers are in maintenance mode meanwhile; `cib` must say so for mainstay.
 Procedure take_over(const Words& hosts, const HostFile& cib);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

@@ -20,9 +20,7 @@
 #include "core/cli/nodes/cluster_hosts.h"
 #include "core/report/journal/journal.h"
 
-namespace mainstay::ctl {
-
-using membership::RemoteOutcome;
+namespace mainstay::cli {
 
 namespace {
 
@@ -32,7 +30,7 @@ constexpr std::size_t kLongestPeriod = 4096;
 constexpr std::size_t kMaxJournals = 64UL << 20U;
 
 /// People wait for it: a host that is off must not hold up what the others tell.
-std::vector<RemoteOutcome> ask_hosts_directly(const Words& hosts, const command::HostOrder& order) {
+std::vector<RemoteOutcome> ask_hosts_directly(const Words& hosts, const HostOrder& order) {
   return do_everywhere(hosts, order,
                        {.connect_timeout = std::chrono::seconds(2),
                         .timeout = std::chrono::seconds(15),
@@ -78,7 +76,7 @@ std::vector<RemoteOutcome> outcomes_in(const std::string& answer) {
   std::istringstream lines(answer);
   for (std::string line; std::getline(lines, line);) {
     const std::size_t space = std::min(line.find(' '), line.size());
-    const auto outcome = command::decode_host_outcome(std::string_view(line).substr(space));
+    const auto outcome = decode_host_outcome(std::string_view(line).substr(space));
     if (outcome) {
       outcomes.push_back(
           {.host = line.substr(0, space),
@@ -92,10 +90,9 @@ std::vector<RemoteOutcome> outcomes_in(const std::string& answer) {
   return outcomes;
 }
 
-std::vector<RemoteOutcome> outcomes_of(const command::HostOrder& order) {
+std::vector<RemoteOutcome> outcomes_of(const HostOrder& order) {
   const bool is_root = ::geteuid() == 0;
-  const auto answer =
-      is_root ? std::nullopt : ask_journal_service(command::encode(order).value_or(""));
+  const auto answer = is_root ? std::nullopt : ask_journal_service(encode(order).value_or(""));
   if (answer) {
     return outcomes_in(*answer);
   }
@@ -106,13 +103,13 @@ std::vector<RemoteOutcome> outcomes_of(const command::HostOrder& order) {
 
 }  // namespace
 
-std::map<std::string, std::string> journals_of_cluster(const command::HostOrder& order) {
+std::map<std::string, std::string> journals_of_cluster(const HostOrder& order) {
   std::map<std::string, std::string> journals;
   for (RemoteOutcome& outcome : outcomes_of(order)) {
     if (outcome.error) {
       tell("Warning: " + outcome.error->context);
     }
-    if (const std::string cut = command::note_truncation(outcome.host, outcome.output);
+    if (const std::string cut = report::note_truncation(outcome.host, outcome.output);
         !cut.empty()) {
       tell("Warning: " + cut);
     }
@@ -125,20 +122,18 @@ std::map<std::string, std::string> journals_of_cluster(const command::HostOrder&
 
 int serve_journals(const Invocation& /*invocation*/) {
   const auto text = read_file("-", kLongestPeriod);
-  const auto action =
-      text ? command::decode_host_action(*text) : Result<command::HostAction>(text.error());
-  const auto* const order = action ? std::get_if<command::HostOrder>(&*action) : nullptr;
+  const auto action = text ? decode_host_action(*text) : Result<HostAction>(text.error());
+  const auto* const order = action ? std::get_if<HostOrder>(&*action) : nullptr;
   if (order == nullptr || (order->verb != "journal" && order->verb != "audit")) {
-    return complain(action ? fail(Errc::permission_denied, "only journals are shown here")
-                           : action.error());
+    return print_error(action ? fail(Errc::permission_denied, "only journals are shown here")
+                              : action.error());
   }
   for (const RemoteOutcome& outcome : ask_hosts_directly(hosts_of_cluster(), *order)) {
     print(outcome.host + " " +
-          command::encode(command::HostOutcome{0, outcome.output,
-                                               outcome.error ? outcome.error->context : ""}) +
+          encode(HostOutcome{0, outcome.output, outcome.error ? outcome.error->context : ""}) +
           "\n");
   }
   return kDone;
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

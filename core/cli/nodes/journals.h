@@ -9,13 +9,13 @@
 #include "core/cli/context/invocation.h"
 #include "core/cli/nodes/verbs.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 
 /// By host. Who does not answer is told, and missing. `order`: the verb "journal" or
 /// "audit".
-std::map<std::string, std::string> journals_of_cluster(const command::HostOrder& order);
+std::map<std::string, std::string> journals_of_cluster(const HostOrder& order);
 
 /// `host journals`, the service: the order on stdin, what came of it on stdout.
 int serve_journals(const Invocation& invocation);
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

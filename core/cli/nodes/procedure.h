@@ -8,7 +8,7 @@
 
 #include "core/cib_edit/words.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 
 /// What sh does there, as root. Only over ssh: hosts let others order the things of verbs.h alone.
 using Script = std::string;
@@ -41,4 +41,4 @@ struct HostStep {
 
 using Procedure = std::vector<HostStep>;
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

@@ -4,7 +4,7 @@
 #include "core/base/format.h"
 #include "core/base/shell_quote.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 namespace {
 
 /// Ends with why, unless the program is there.
@@ -122,4 +122,4 @@ Procedure stop_device(const Words& hosts) {
   return {step(hosts, "qdevice-stop", "unable to stop corosync-qdevice")};
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

@@ -6,7 +6,7 @@
 #include "core/base/result.h"
 #include "core/cli/nodes/procedure.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 
 inline constexpr const char* kQdeviceServerFile = "/etc/corosync/qdevice/net/server.base64";
 inline constexpr const char* kQdeviceKeyFile = "/etc/corosync/qdevice/net/key.base64";
@@ -39,4 +39,4 @@ Procedure stop_device(const Words& hosts);
 /// Errors: Errc::invalid_input if the output is anything but one line of base64.
 Result<std::string> base64_output(const std::string& host, std::string output);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

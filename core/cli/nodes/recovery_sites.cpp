@@ -6,7 +6,7 @@
 #include "core/cli/nodes/cluster.h"
 #include "core/cli/nodes/verbs.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 namespace {
 
 /// A line for each, this host's first: its role and its hosts.
@@ -58,4 +58,4 @@ Procedure forget_sites(const Words& hosts) {
            .failure = "unable to remove 'disaster-recovery config'"}};
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

@@ -8,7 +8,7 @@
 #include "core/base/result.h"
 #include "core/cli/nodes/procedure.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 
 inline constexpr const char* kRecoverySitesPath = "/var/lib/mainstay/disaster-recovery";
 
@@ -31,4 +31,4 @@ std::string sites_text(const Sites& sites);
 Result<Procedure> introduce_sites(const Words& primary, const Words& recovery);
 Procedure forget_sites(const Words& hosts);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

@@ -10,7 +10,7 @@
 
 #include "core/base/format.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 namespace {
 
 /// Debian has it in one place, others in the other.
@@ -216,4 +216,4 @@ Script sbd_settings() {
   return std::string(kFile) + "cat \"$file\"";
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

@@ -6,7 +6,7 @@
 #include "core/base/result.h"
 #include "core/cli/nodes/procedure.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 
 /// "device=PATH[@HOST]… [watchdog=PATH[@HOST]]… [SBD_NAME=VALUE]…". Errors: a host without a disk,
 /// one that is not of the cluster, settings that sbd does not have or cannot read.
@@ -26,4 +26,4 @@ Script sbd_settings();
 /// NAME=VALUE of that file, without quotes.
 Options sbd_settings_in(const std::string& text);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

@@ -8,7 +8,7 @@
 #include "core/cli/nodes/cluster_hosts.h"
 #include "core/executor/scripts.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 namespace {
 
 constexpr std::size_t kLongest = 65'536;
@@ -27,8 +27,8 @@ std::string without_line_end(std::string text) {
 
 }  // namespace
 
-command::Procedure write_secret(const std::string& resource, const std::string& parameter,
-                                const std::string& value) {
+Procedure write_secret(const std::string& resource, const std::string& parameter,
+                       const std::string& value) {
   const std::string path = path_of(resource, parameter);
   const std::string label = "secrets/" + resource + "/" + parameter;
   const Words hosts = hosts_of_cluster();
@@ -36,12 +36,12 @@ command::Procedure write_secret(const std::string& resource, const std::string& 
   const bool is_wiped = value.empty();
   return {{.announced = {},
            .hosts = hosts,
-           .action = command::HostFile{label, path, 0600, is_wiped ? "" : value + "\n"},
+           .action = HostFile{label, path, 0600, is_wiped ? "" : value + "\n"},
            .failure = failure},
           {.announced = {},
            .hosts = hosts,
-           .action = command::HostFile{label + kDigestEnding, path + kDigestEnding, 0600,
-                                       is_wiped ? "" : cib::md5_hex(value) + "\n"},
+           .action = HostFile{label + kDigestEnding, path + kDigestEnding, 0600,
+                              is_wiped ? "" : cib::md5_hex(value) + "\n"},
            .failure = failure}};
 }
 
@@ -73,4 +73,4 @@ std::vector<std::pair<std::string, std::string>> known_secrets() {
   return known;
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

@@ -9,14 +9,14 @@
 #include "core/base/result.h"
 #include "core/cli/nodes/procedure.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 
 /// Stands in the configuration for the value.
 inline constexpr const char* kSecretMark = "lrm://";
 
 /// Writes the value on all hosts of the cluster; an empty one wipes it out.
-command::Procedure write_secret(const std::string& resource, const std::string& parameter,
-                                const std::string& value);
+Procedure write_secret(const std::string& resource, const std::string& parameter,
+                       const std::string& value);
 
 /// What this host has. Errors: not_found; corrupt where it is not what was written.
 Result<std::string> read_secret(const std::string& resource, const std::string& parameter);
@@ -24,4 +24,4 @@ Result<std::string> read_secret(const std::string& resource, const std::string& 
 /// Resource and parameter of each that this host has.
 std::vector<std::pair<std::string, std::string>> known_secrets();
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

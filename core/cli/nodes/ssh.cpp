@@ -19,7 +19,7 @@
 #include "core/base/format.h"
 #include "core/base/shell_quote.h"
 
-namespace mainstay::membership {
+namespace mainstay::cli {
 namespace {
 
 constexpr std::size_t kAtOnce = 64;
@@ -286,4 +286,4 @@ RemoteCommand remote_file(std::string host, const std::string& path, unsigned mo
   return {std::move(host), {"sh", "-c", script}, std::move(content)};
 }
 
-}  // namespace mainstay::membership
+}  // namespace mainstay::cli

@@ -9,7 +9,7 @@
 
 #include "core/base/result.h"
 
-namespace mainstay::membership {
+namespace mainstay::cli {
 
 struct RemoteCommand {
   std::string host;               ///< as ssh takes it
@@ -46,4 +46,4 @@ std::vector<RemoteOutcome> run_remote(const std::vector<RemoteCommand>& commands
 RemoteCommand remote_file(std::string host, const std::string& path, unsigned mode,
                           std::string content);
 
-}  // namespace mainstay::membership
+}  // namespace mainstay::cli

@@ -8,7 +8,7 @@
 #include <array>
 #include <memory>
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 
 bool names_host(const std::string& node, const std::string& host,
                 const std::function<bool(const std::string&)>& leads_here) {
@@ -57,4 +57,4 @@ bool resolves_here(const std::string& name) {
   return false;
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

@@ -5,7 +5,7 @@
 #include <functional>
 #include <string>
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 
 /// Whether `node` names the machine whose host name is `host`. A name that only adds a domain to
 /// `host` may belong to another site, so it counts only if `leads_here` returns true for it.
@@ -18,4 +18,4 @@ bool is_own_address(const std::string& address);
 /// Whether `name` resolves to an address of this machine. Blocks while the resolver works.
 bool resolves_here(const std::string& name);
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

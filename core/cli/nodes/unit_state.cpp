@@ -7,7 +7,7 @@
 
 #include "core/base/read_file.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 namespace {
 
 namespace fs = std::filesystem;
@@ -39,8 +39,8 @@ bool is_wanted(const fs::path& folder, const std::string& service) {
 
 }  // namespace
 
-std::optional<command::DaemonState> state_of_running_unit(const std::string& unit,
-                                                          const fs::path& root) {
+std::optional<report::DaemonState> state_of_running_unit(const std::string& unit,
+                                                         const fs::path& root) {
   const std::string service = unit + ".service";
   const fs::path own = root / "etc/systemd/system";
   const fs::path passing = root / "run/systemd/system";
@@ -52,9 +52,9 @@ std::optional<command::DaemonState> state_of_running_unit(const std::string& uni
   if (is_special || !has_processes(root, service)) {
     return std::nullopt;
   }
-  return command::DaemonState{.name = unit,
-                              .active = "active",
-                              .enabled = is_wanted(own, service) ? "enabled" : "disabled"};
+  return report::DaemonState{.name = unit,
+                             .active = "active",
+                             .enabled = is_wanted(own, service) ? "enabled" : "disabled"};
 }
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

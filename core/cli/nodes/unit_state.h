@@ -9,11 +9,11 @@
 
 #include "core/report/status/status_view.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 
 /// Nothing where files do not tell, as of a unit that does not run: systemctl knows more. `unit`:
 /// "corosync"; it can be enabled. `root`: of the file system.
-std::optional<command::DaemonState> state_of_running_unit(const std::string& unit,
-                                                          const std::filesystem::path& root = "/");
+std::optional<report::DaemonState> state_of_running_unit(const std::string& unit,
+                                                         const std::filesystem::path& root = "/");
 
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

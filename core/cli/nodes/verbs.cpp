@@ -15,7 +15,7 @@
 #include "core/report/journal/audit.h"
 #include "core/report/journal/journal.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 namespace {
 
 struct HostVerb {
@@ -104,10 +104,12 @@ constexpr auto kVerbs = std::to_array<HostVerb>({
      "cd /var/lib/mainstay/cib 2>/dev/null && [ -e cib.xml ] || exit 0; "
      "mv cib.xml \"cib-aside-$(date +%s).xml\""},
     {"journal", nullptr, 2,
-     [](const Words& period) { return journal_script("-u mainstayd", period[0], period[1]); },
+     [](const Words& period) {
+       return report::journal_script("-u mainstayd", period[0], period[1]);
+     },
      true},
-    {"audit", nullptr, 2, [](const Words& period) { return audit_script(period[0], period[1]); },
-     true},
+    {"audit", nullptr, 2,
+     [](const Words& period) { return report::audit_script(period[0], period[1]); }, true},
     {"report", nullptr, 2, [](const Words& period) { return report_of_host(period[0], period[1]); },
      true},
     {"check-takeover",
@@ -217,7 +219,7 @@ std::string as_bytes(std::string_view text) {
       bytes +=
           static_cast<char>((byte & 3U) << 6U | (static_cast<unsigned char>(text[++i]) & 0x3FU));
     } else {
-      throw control::Malformed{"'content' holds what is no byte"};
+      throw ipc::Malformed{"'content' holds what is no byte"};
     }
   }
   return bytes;
@@ -225,18 +227,18 @@ std::string as_bytes(std::string_view text) {
 
 HostAction read_action(const mainstay::Json& json) {
   if (json.is_object() && json.contains("verb")) {
-    return HostOrder{control::text(json, "verb"), control::texts(json, "arguments")};
+    return HostOrder{ipc::text(json, "verb"), ipc::texts(json, "arguments")};
   }
-  auto file = cluster_file(control::text(json, "file"), as_bytes(control::text(json, "content")));
+  auto file = cluster_file(ipc::text(json, "file"), as_bytes(ipc::text(json, "content")));
   if (!file) {
-    throw control::Malformed{file.error().context};
+    throw ipc::Malformed{file.error().context};
   }
   return std::move(*file);
 }
 
 HostOutcome read_outcome(const mainstay::Json& json) {
-  return {static_cast<int>(control::number(json, "exit_status")),
-          as_bytes(control::text(json, "output")), as_bytes(control::text(json, "complaints")), ""};
+  return {static_cast<int>(ipc::number(json, "exit_status")), as_bytes(ipc::text(json, "output")),
+          as_bytes(ipc::text(json, "complaints")), ""};
 }
 
 }  // namespace
@@ -298,7 +300,7 @@ Result<std::string> encode(const HostAction& action) {
 }
 
 Result<HostAction> decode_host_action(std::string_view json) {
-  return control::decode(json, "order", read_action);
+  return ipc::decode(json, "order", read_action);
 }
 
 std::string encode(const HostOutcome& outcome) {
@@ -309,7 +311,7 @@ std::string encode(const HostOutcome& outcome) {
 }
 
 Result<HostOutcome> decode_host_outcome(std::string_view json) {
-  return control::decode(json, "outcome", read_outcome);
+  return ipc::decode(json, "outcome", read_outcome);
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

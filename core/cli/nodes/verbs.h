@@ -9,7 +9,7 @@
 #include "core/base/result.h"
 #include "core/cli/nodes/procedure.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 
 /// What sh does for it, as root. Errors: Errc::invalid_input, there is no such verb, or it wants
 /// another number of arguments.
@@ -37,4 +37,4 @@ struct HostOutcome {
 std::string encode(const HostOutcome& outcome);
 Result<HostOutcome> decode_host_outcome(std::string_view json);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

@@ -10,7 +10,7 @@
 #include "ocf-compat/fence_agent.h"
 #include "ocf-compat/init_script.h"
 
-namespace mainstay::agenthost {
+namespace mainstay::executor::host {
 namespace {
 
 /// Within what the daemon waits for a script beyond its action's timeout.
@@ -229,4 +229,4 @@ ShellRunner::Description ShellRunner::description_of(
   return known.get();
 }
 
-}  // namespace mainstay::agenthost
+}  // namespace mainstay::executor::host

@@ -17,7 +17,7 @@
 #include "core/executor/host_protocol.h"
 #include "ocf-compat/shell_agent.h"
 
-namespace mainstay::agenthost {
+namespace mainstay::executor::host {
 
 /// Threading: run() is called from many threads, never for one resource twice at once.
 class ActionRunner {
@@ -81,4 +81,4 @@ class ShellRunner final : public ActionRunner {
   std::map<std::string, Known> known_;  ///< by the script's path
 };
 
-}  // namespace mainstay::agenthost
+}  // namespace mainstay::executor::host

@@ -4,7 +4,7 @@
 #include "core/agent/mainstay_agent.h"
 #include "core/base/json.h"
 
-namespace mainstay::agenthost {
+namespace mainstay::executor::host {
 namespace {
 
 Json to_json(const agent::ParameterInfo& parameter) {
@@ -163,4 +163,4 @@ std::string render_catalog(const Inventory& inventory) {
   return to_line(out);
 }
 
-}  // namespace mainstay::agenthost
+}  // namespace mainstay::executor::host

@@ -8,11 +8,11 @@
 
 #include "core/executor/host/inventory.h"
 
-namespace mainstay::agenthost {
+namespace mainstay::executor::host {
 
 std::string render_inspection(const Plugin& plugin);
 std::string render_inspection(const Error& error);
 /// The plugin, or the error that was rendered.
 Result<Plugin> parse_inspection(const std::string& file, std::string_view text);
 
-}  // namespace mainstay::agenthost
+}  // namespace mainstay::executor::host

@@ -9,7 +9,7 @@
 #include <sstream>
 #include <vector>
 
-namespace mainstay::agenthost {
+namespace mainstay::executor::host {
 
 void refuse_privileges() {
   ::prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0);
@@ -65,4 +65,4 @@ Status enter_cgroup(const std::string& path) {
   return Done{};
 }
 
-}  // namespace mainstay::agenthost
+}  // namespace mainstay::executor::host

@@ -7,7 +7,7 @@
 
 #include "core/base/result.h"
 
-namespace mainstay::agenthost {
+namespace mainstay::executor::host {
 
 /// No new privileges, for good.
 void refuse_privileges();
@@ -21,4 +21,4 @@ Status keep_capabilities(const std::string& names);
 /// Moves this process into a cgroup.
 Status enter_cgroup(const std::string& path);
 
-}  // namespace mainstay::agenthost
+}  // namespace mainstay::executor::host

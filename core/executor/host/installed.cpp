@@ -9,7 +9,7 @@
 #error "the build says where plugins are installed"
 #endif
 
-namespace mainstay::agenthost {
+namespace mainstay::executor::host {
 
 std::string plugin_directory() {
   const std::filesystem::path beside =
@@ -18,4 +18,4 @@ std::string plugin_directory() {
   return std::filesystem::is_directory(beside, failure) ? beside.string() : MAINSTAY_AGENT_DIR;
 }
 
-}  // namespace mainstay::agenthost
+}  // namespace mainstay::executor::host

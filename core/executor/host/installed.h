@@ -4,9 +4,9 @@
 
 #include <string>
 
-namespace mainstay::agenthost {
+namespace mainstay::executor::host {
 
 /// The build tree's plugins for the build tree's program, the installed ones for the installed.
 std::string plugin_directory();
 
-}  // namespace mainstay::agenthost
+}  // namespace mainstay::executor::host

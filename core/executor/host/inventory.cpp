@@ -15,7 +15,7 @@
 #include "ocf-compat/process.h"
 #include "ocf-compat/shell_agent.h"
 
-namespace mainstay::agenthost {
+namespace mainstay::executor::host {
 namespace {
 
 namespace fs = std::filesystem;
@@ -216,4 +216,4 @@ Result<agent::AgentInfo> describe_agent(const Places& places, const std::string&
   return described;
 }
 
-}  // namespace mainstay::agenthost
+}  // namespace mainstay::executor::host

@@ -10,7 +10,7 @@
 #include "core/base/result.h"
 #include "ocf-compat/environment.h"
 
-namespace mainstay::agenthost {
+namespace mainstay::executor::host {
 
 struct Places {
   std::string program;  ///< this program, to look at plugins in a process of their own
@@ -54,4 +54,4 @@ Result<std::vector<std::string>> list_agents(const Places& places);
 Result<agent::AgentInfo> describe_agent(const Places& places, const std::string& text,
                                         bool script_only);
 
-}  // namespace mainstay::agenthost
+}  // namespace mainstay::executor::host

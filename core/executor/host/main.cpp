@@ -24,7 +24,7 @@
 #include "core/executor/scripts.h"
 #include "core/model/operation_codes.h"
 
-namespace mainstay::agenthost {
+namespace mainstay::executor::host {
 namespace {
 
 struct Options {
@@ -228,11 +228,11 @@ int main_of(int argc, char** argv) {
 }
 
 }  // namespace
-}  // namespace mainstay::agenthost
+}  // namespace mainstay::executor::host
 
 int main(int argc, char** argv) {
   try {
-    return mainstay::agenthost::main_of(argc, argv);
+    return mainstay::executor::host::main_of(argc, argv);
   } catch (const std::exception& error) {
     std::cerr << "mainstay-agent-host: " << error.what() << '\n';
     return 1;

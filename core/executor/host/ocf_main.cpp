@@ -22,7 +22,7 @@
 #include "ocf-compat/environment.h"
 #include "ocf-compat/shell_agent.h"
 
-namespace mainstay::agenthost {
+namespace mainstay::executor::host {
 namespace {
 
 using agent::OcfExitCode;
@@ -146,7 +146,7 @@ int run(const std::string& plugin, const std::string& file, const std::string& a
 }
 
 }  // namespace
-}  // namespace mainstay::agenthost
+}  // namespace mainstay::executor::host
 
 int main(int argc, char** argv) {
   if (argc < 3) {
@@ -155,7 +155,7 @@ int main(int argc, char** argv) {
     return 2;
   }
   try {
-    return mainstay::agenthost::run(argv[1], argv[2], argc > 3 ? argv[3] : "");
+    return mainstay::executor::host::run(argv[1], argv[2], argc > 3 ? argv[3] : "");
   } catch (const std::exception& error) {
     std::cerr << "ocf-exit-reason:" << error.what() << '\n';
     return 1;

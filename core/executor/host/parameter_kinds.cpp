@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <array>
 
-namespace mainstay::agenthost {
+namespace mainstay::executor::host {
 namespace {
 
 void add(std::string& list, const std::string& name) {
@@ -42,4 +42,4 @@ model::ParameterKinds parameter_kinds(const agent::AgentInfo& info) {
   return kinds;
 }
 
-}  // namespace mainstay::agenthost
+}  // namespace mainstay::executor::host

@@ -7,7 +7,7 @@
 #include "core/agent/agent_info.h"
 #include "core/model/operation.h"
 
-namespace mainstay::agenthost {
+namespace mainstay::executor::host {
 
 /// As Pacemaker reads meta-data: of an agent with "reload-agent" all parameters that are not
 /// reloadable need a restart; of an older one, which has "reload", those that are unique; any other
@@ -17,4 +17,4 @@ model::ParameterKinds parameter_kinds(const agent::AgentInfo& info);
 /// Whether an action's result is compared with later parameters, and so is to tell of them.
 bool shows_parameters(std::string_view standard, std::string_view action);
 
-}  // namespace mainstay::agenthost
+}  // namespace mainstay::executor::host

@@ -10,7 +10,7 @@
 #include "core/agent/agent_call.h"
 #include "core/base/format.h"
 
-namespace mainstay::agenthost {
+namespace mainstay::executor::host {
 namespace {
 
 constexpr const char* kSymbol = "mainstay_agent_plugin";
@@ -50,4 +50,4 @@ Result<PluginLibrary> PluginLibrary::load(const std::string& file) {
   }
 }
 
-}  // namespace mainstay::agenthost
+}  // namespace mainstay::executor::host

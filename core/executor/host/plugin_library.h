@@ -8,7 +8,7 @@
 #include "core/agent/mainstay_agent.h"
 #include "core/base/result.h"
 
-namespace mainstay::agenthost {
+namespace mainstay::executor::host {
 
 /// Keeps the shared object loaded; the table is valid as long.
 class PluginLibrary {
@@ -27,4 +27,4 @@ class PluginLibrary {
   const agent::abi::Plugin* table_;
 };
 
-}  // namespace mainstay::agenthost
+}  // namespace mainstay::executor::host

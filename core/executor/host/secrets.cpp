@@ -7,7 +7,7 @@
 #include "core/base/read_file.h"
 #include "core/base/secrets.h"
 
-namespace mainstay::agenthost {
+namespace mainstay::executor::host {
 namespace {
 
 constexpr std::string_view kElsewhere = "lrm://";
@@ -53,4 +53,4 @@ executor::EndedFrame SecretsRunner::run(executor::RunFrame&& frame,
   return runner_.run(std::move(frame), on_group);
 }
 
-}  // namespace mainstay::agenthost
+}  // namespace mainstay::executor::host

@@ -7,7 +7,7 @@
 
 #include "core/executor/host/action_runner.h"
 
-namespace mainstay::agenthost {
+namespace mainstay::executor::host {
 
 /// Puts the secrets in and lets another one run the action. Without them nothing is run, but for a
 /// stop: it seldom needs them, and what is not stopped must be fenced.
@@ -25,4 +25,4 @@ class SecretsRunner final : public ActionRunner {
   std::string directory_;
 };
 
-}  // namespace mainstay::agenthost
+}  // namespace mainstay::executor::host

@@ -21,7 +21,7 @@
 #include "core/base/log.h"
 #include "core/base/log_outlet.h"
 
-namespace mainstay::agenthost {
+namespace mainstay::executor::host {
 
 namespace {
 
@@ -180,4 +180,4 @@ void refuse(const UniqueFd& socket, const std::string& reason) {
   send_frame(socket, executor::ReadyFrame{.failure = reason.substr(0, executor::kMaxReason)});
 }
 
-}  // namespace mainstay::agenthost
+}  // namespace mainstay::executor::host

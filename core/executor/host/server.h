@@ -5,7 +5,7 @@
 #include "core/base/unique_fd.h"
 #include "core/executor/host/action_runner.h"
 
-namespace mainstay::agenthost {
+namespace mainstay::executor::host {
 
 /// At most so many actions at once; further frames wait in the socket.
 inline constexpr std::size_t kMaxWorkers = 128;
@@ -23,4 +23,4 @@ void send_frame(const UniqueFd& socket, const executor::Frame& frame);
 /// Tells the peer why there will be no service.
 void refuse(const UniqueFd& socket, const std::string& reason);
 
-}  // namespace mainstay::agenthost
+}  // namespace mainstay::executor::host

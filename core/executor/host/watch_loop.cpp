@@ -12,7 +12,7 @@
 
 #include "core/base/log.h"
 
-namespace mainstay::agenthost {
+namespace mainstay::executor::host {
 
 WatchLoop::WatchLoop()
     : epoll_(::epoll_create1(EPOLL_CLOEXEC)), end_(::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK)) {
@@ -109,4 +109,4 @@ void WatchLoop::call(void* registration) {
   called_.notify_all();
 }
 
-}  // namespace mainstay::agenthost
+}  // namespace mainstay::executor::host

@@ -10,7 +10,7 @@
 
 #include "core/base/unique_fd.h"
 
-namespace mainstay::agenthost {
+namespace mainstay::executor::host {
 
 /// Threading: any; the callbacks come from the loop's own thread, one at a time. The thread exists
 /// from the first add on. Lifetime: destroying it ends the thread.
@@ -52,4 +52,4 @@ class WatchLoop {
   std::thread thread_;
 };
 
-}  // namespace mainstay::agenthost
+}  // namespace mainstay::executor::host

@@ -5,7 +5,7 @@
 
 #include "core/base/log.h"
 
-namespace mainstay::agenthost {
+namespace mainstay::executor::host {
 
 struct Watches::Entry {
   Entry(Watches& all, std::string name) : owner(all), resource(std::move(name)) {}
@@ -138,4 +138,4 @@ agent::abi::WatchInput Watches::input_for(Entry& entry) {
   return input;
 }
 
-}  // namespace mainstay::agenthost
+}  // namespace mainstay::executor::host

@@ -12,7 +12,7 @@
 #include "core/agent/agent_call.h"
 #include "core/executor/host/watch_loop.h"
 
-namespace mainstay::agenthost {
+namespace mainstay::executor::host {
 
 /// Threading: any; of one resource keep() is not called twice at once.
 class Watches {
@@ -49,4 +49,4 @@ class Watches {
   std::map<std::string, std::shared_ptr<Entry>> entries_;
 };
 
-}  // namespace mainstay::agenthost
+}  // namespace mainstay::executor::host

@@ -16,7 +16,7 @@
 #include "core/cib_edit/rule.h"
 #include "core/report/config/rule_state.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 namespace {
 
 /// A member of an object, and the attribute that it is made of.
@@ -144,7 +144,7 @@ OrderedJson value_of(const pugi::xml_attribute& attribute, Member::Kind kind) {
     case Member::Kind::number:
       return attribute.as_llong();
     case Member::Kind::role:
-      return role_word(text).empty() ? text : role_word(text);
+      return cib_edit::role_word(text).empty() ? text : cib_edit::role_word(text);
     case Member::Kind::text:
       break;
   }
@@ -174,7 +174,7 @@ OrderedJson list_of(const pugi::xml_node& parent, const char* tag, Members membe
 OrderedJson ids_in(const pugi::xml_node& parent, const char* tag) {
   OrderedJson ids = OrderedJson::array();
   for (const pugi::xml_node element : parent.children(tag)) {
-    ids.push_back(id_of(element));
+    ids.push_back(cib_edit::id_of(element));
   }
   return ids;
 }
@@ -191,7 +191,7 @@ OrderedJson options_of(const pugi::xml_node& element) {
 }
 
 OrderedJson date_part(const pugi::xml_node& part) {
-  return part ? OrderedJson{{"id", id_of(part)}, {"options", options_of(part)}}
+  return part ? OrderedJson{{"id", cib_edit::id_of(part)}, {"options", options_of(part)}}
               : OrderedJson(nullptr);
 }
 
@@ -214,13 +214,13 @@ OrderedJson expression_json(const pugi::xml_node& part, LocalTime now) {
       inner.push_back(expression_json(each, now));
     }
   }
-  OrderedJson json = {{"id", id_of(part)}, {"type", type}};
+  OrderedJson json = {{"id", cib_edit::id_of(part)}, {"type", type}};
   json["in_effect"] = name_of(is_rule ? rule_state(part, now) : RuleState::unknown_rule);
   json["options"] = options_of(part);
   json["date_spec"] = date_part(part.child("date_spec"));
   json["duration"] = date_part(part.child("duration"));
   json["expressions"] = inner;
-  json["as_string"] = is_rule ? rule_text(part) : expression_text(part);
+  json["as_string"] = is_rule ? cib_edit::rule_text(part) : cib_edit::expression_text(part);
   return json;
 }
 
@@ -239,7 +239,7 @@ OrderedJson sets_of(const pugi::xml_node& owner, const char* tag, LocalTime now)
   OrderedJson sets = OrderedJson::array();
   for (const pugi::xml_node set : owner.children(tag)) {
     const OrderedJson rules = rules_in(set, now);
-    OrderedJson json = {{"id", id_of(set)}};
+    OrderedJson json = {{"id", cib_edit::id_of(set)}};
     json["options"] = options_of(set);
     json["rule"] = rules.empty() ? OrderedJson(nullptr) : rules.front();
     json["nvpairs"] = list_of(set, "nvpair", kPair);
@@ -254,7 +254,7 @@ void add_attributes(OrderedJson& json, const pugi::xml_node& owner, LocalTime no
 }
 
 OrderedJson begin_resource(const pugi::xml_node& resource) {
-  OrderedJson json = {{"id", id_of(resource)}};
+  OrderedJson json = {{"id", cib_edit::id_of(resource)}};
   json["description"] = value_of(resource.attribute("description"), Member::Kind::text);
   return json;
 }
@@ -279,7 +279,7 @@ OrderedJson bundle_json(const pugi::xml_node& bundle, LocalTime now) {
   });
   const pugi::xml_node member = bundle.child("primitive");
   OrderedJson json = begin_resource(bundle);
-  json["member_id"] = member ? OrderedJson(id_of(member)) : OrderedJson(nullptr);
+  json["member_id"] = member ? OrderedJson(cib_edit::id_of(member)) : OrderedJson(nullptr);
   json["container_type"] = container ? OrderedJson(container.name()) : OrderedJson(nullptr);
   json["container_options"] = object_of(container, kContainer);
   json["network"] = object_of(bundle.child("network"), kNetwork);
@@ -295,7 +295,7 @@ OrderedJson collection_json(const pugi::xml_node& collection, LocalTime now) {
   if (std::string_view(collection.name()) == "group") {
     json["member_ids"] = ids_in(collection, "primitive");
   } else {
-    json["member_id"] = id_of(collection.find_child(is_resource));
+    json["member_id"] = cib_edit::id_of(collection.find_child(cib_edit::is_resource));
   }
   add_attributes(json, collection, now);
   return json;
@@ -308,8 +308,8 @@ class ResourceLists {
 
   void add(const pugi::xml_node& resource) {
     const std::string_view kind = resource.name();
-    const bool is_meant = which_ == Which::resources || is_device(resource);
-    if (is_meant && added_.insert(id_of(resource)).second) {
+    const bool is_meant = which_ == Which::resources || cib_edit::is_device(resource);
+    if (is_meant && added_.insert(cib_edit::id_of(resource)).second) {
       const char* const list = kind == "primitive" ? "primitives"
                                : kind == "group"   ? "groups"
                                : kind == "bundle"  ? "bundles"
@@ -319,7 +319,7 @@ class ResourceLists {
                                                  : collection_json(resource, now_));
     }
     for (const pugi::xml_node child : resource.children()) {
-      if (is_resource(child)) {
+      if (cib_edit::is_resource(child)) {
         add(child);
       }
     }
@@ -361,18 +361,19 @@ OrderedJson constraint_json(const pugi::xml_node& element, const Constraint& kin
 
 }  // namespace
 
-Result<std::string> resources_json(const Snapshot& at, Which which, const Words& ids) {
+Result<std::string> resources_json(const cib_edit::Snapshot& at, Which which, const Words& ids) {
   ResourceLists lists(which, at.now);
   for (const std::string& id : ids) {
-    const pugi::xml_node found = find_resource(at.cib, id);
+    const pugi::xml_node found = cib_edit::find_resource(at.cib, id);
     if (!found) {
       return fail(Errc::not_found, "Unable to find resource '" + id + "'");
     }
     lists.add(found);
   }
   if (ids.empty()) {
-    for (const pugi::xml_node element : section(at.cib, "resources").children()) {
-      if (is_resource(element) && (which == Which::devices || !is_device(element))) {
+    for (const pugi::xml_node element : cib_edit::section(at.cib, "resources").children()) {
+      if (cib_edit::is_resource(element) &&
+          (which == Which::devices || !cib_edit::is_device(element))) {
         lists.add(element);
       }
     }
@@ -380,7 +381,7 @@ Result<std::string> resources_json(const Snapshot& at, Which which, const Words&
   return lists.text();
 }
 
-std::string constraints_json(const Snapshot& at, std::string_view tag) {
+std::string constraints_json(const cib_edit::Snapshot& at, std::string_view tag) {
   OrderedJson json = OrderedJson::object();
   for (const Constraint& kind : kConstraints) {
     const std::string name(kind.tag.substr(4));
@@ -388,7 +389,7 @@ std::string constraints_json(const Snapshot& at, std::string_view tag) {
     json[name + "_set"] = OrderedJson::array();
     const std::string element_name(kind.tag);  // which the walk refers to
     for (const pugi::xml_node element :
-         section(at.cib, "constraints").children(element_name.c_str())) {
+         cib_edit::section(at.cib, "constraints").children(element_name.c_str())) {
       if (tag.empty() || tag == kind.tag) {
         json[element.child("resource_set") ? name + "_set" : name].push_back(
             constraint_json(element, kind, at.now));
@@ -398,30 +399,30 @@ std::string constraints_json(const Snapshot& at, std::string_view tag) {
   return to_document(json);
 }
 
-std::string properties_json(const Snapshot& at) {
-  return to_document(
-      {{"nvsets", sets_of(section(at.cib, "crm_config"), "cluster_property_set", at.now)}});
+std::string properties_json(const cib_edit::Snapshot& at) {
+  return to_document({{"nvsets", sets_of(cib_edit::section(at.cib, "crm_config"),
+                                         "cluster_property_set", at.now)}});
 }
 
-std::string defaults_json(const Snapshot& at, const std::string& section_name) {
+std::string defaults_json(const cib_edit::Snapshot& at, const std::string& section_name) {
   OrderedJson json = OrderedJson::object();
-  add_attributes(json, section(at.cib, section_name.c_str()), at.now);
+  add_attributes(json, cib_edit::section(at.cib, section_name.c_str()), at.now);
   return to_document(json);
 }
 
-std::string tags_json(const Snapshot& at, const Words& ids) {
+std::string tags_json(const cib_edit::Snapshot& at, const Words& ids) {
   OrderedJson tags = OrderedJson::array();
-  for (const pugi::xml_node tag : section(at.cib, "tags").children("tag")) {
-    if (ids.empty() || std::find(ids.begin(), ids.end(), id_of(tag)) != ids.end()) {
-      tags.push_back({{"id", id_of(tag)}, {"idref_list", ids_in(tag, "obj_ref")}});
+  for (const pugi::xml_node tag : cib_edit::section(at.cib, "tags").children("tag")) {
+    if (ids.empty() || std::find(ids.begin(), ids.end(), cib_edit::id_of(tag)) != ids.end()) {
+      tags.push_back({{"id", cib_edit::id_of(tag)}, {"idref_list", ids_in(tag, "obj_ref")}});
     }
   }
   return to_document({{"tags", tags}});
 }
 
-std::string nodes_json(const Snapshot& at) {
+std::string nodes_json(const cib_edit::Snapshot& at) {
   OrderedJson nodes = OrderedJson::array();
-  for (const pugi::xml_node node : section(at.cib, "nodes").children("node")) {
+  for (const pugi::xml_node node : cib_edit::section(at.cib, "nodes").children("node")) {
     OrderedJson json = object_of(node, kNode);
     json["instance_attributes"] = sets_of(node, "instance_attributes", at.now);
     json["utilization"] = sets_of(node, "utilization", at.now);
@@ -430,9 +431,9 @@ std::string nodes_json(const Snapshot& at) {
   return to_document({{"nodes", nodes}});
 }
 
-std::string alerts_json(const Snapshot& at) {
+std::string alerts_json(const cib_edit::Snapshot& at) {
   OrderedJson alerts = OrderedJson::array();
-  for (const pugi::xml_node alert : section(at.cib, "alerts").children("alert")) {
+  for (const pugi::xml_node alert : cib_edit::section(at.cib, "alerts").children("alert")) {
     OrderedJson json = object_of(alert, kAlert);
     json["recipients"] = OrderedJson::array();
     for (const pugi::xml_node recipient : alert.children("recipient")) {
@@ -456,7 +457,7 @@ std::string alerts_json(const Snapshot& at) {
   return to_document({{"alerts", alerts}});
 }
 
-std::string levels_json(const Snapshot& at) {
+std::string levels_json(const cib_edit::Snapshot& at) {
   constexpr auto kTargets = std::to_array<Member>({{"target_node", "target"},
                                                    {"target_regex", "target-pattern"},
                                                    {"target_attribute", "target-attribute"}});
@@ -464,11 +465,11 @@ std::string levels_json(const Snapshot& at) {
   for (const Member& target : kTargets) {
     json[target.name] = OrderedJson::array();
     for (const pugi::xml_node level :
-         section(at.cib, "fencing-topology").children("fencing-level")) {
+         cib_edit::section(at.cib, "fencing-topology").children("fencing-level")) {
       if (!level.attribute(target.attribute)) {
         continue;
       }
-      OrderedJson one = {{"id", id_of(level)}};
+      OrderedJson one = {{"id", cib_edit::id_of(level)}};
       for (const char* name : {"target", "target-pattern", "target-attribute", "target-value"}) {
         if (level.attribute(name)) {
           std::string member = name;
@@ -488,4 +489,4 @@ std::string levels_json(const Snapshot& at) {
   return to_document(json);
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

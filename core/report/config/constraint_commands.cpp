@@ -11,7 +11,7 @@
 #include "core/cib_edit/rule.h"
 #include "core/report/config/typed_words.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 namespace {
 
 constexpr std::array<std::string_view, 6> kUnspoken = {
@@ -36,7 +36,7 @@ std::string named(const pugi::xml_node& constraint, const char* attribute) {
 }
 
 std::string location_commands(const pugi::xml_node& constraint) {
-  const std::string id = typed(id_of(constraint));
+  const std::string id = typed(cib_edit::id_of(constraint));
   const std::string resource =
       constraint.attribute("rsc-pattern")
           ? typed(formatted("regexp%{}", constraint.attribute("rsc-pattern").value()))
@@ -51,7 +51,7 @@ std::string location_commands(const pugi::xml_node& constraint) {
   std::string text;
   for (const pugi::xml_node rule : constraint.children("rule")) {
     const std::string own = typed_attributes(rule, {"boolean-op"});
-    const std::string expression = typed(rule_text(rule));
+    const std::string expression = typed(cib_edit::rule_text(rule));
     text += text.empty()
                 ? formatted("mainstay constraint location {} rule constraint-id={}{}{} {}\n",
                             resource, id, discovery, own, expression)
@@ -66,7 +66,7 @@ std::string set_command(const pugi::xml_node& constraint, std::string_view kind)
   for (const pugi::xml_node set : constraint.children("resource_set")) {
     text += " set";
     for (const pugi::xml_node reference : set.children("resource_ref")) {
-      text += " " + typed(id_of(reference));
+      text += " " + typed(cib_edit::id_of(reference));
     }
     text += typed_attributes(set, {"id"});
   }
@@ -82,7 +82,8 @@ std::string constraint_command(const pugi::xml_node& constraint) {
     unspoken = constraint.attribute("role") ? "role" : "resource_set";
   }
   if (!unspoken.empty()) {
-    return formatted("# no command makes {}, which has '{}'\n", id_of(constraint), unspoken);
+    return formatted("# no command makes {}, which has '{}'\n", cib_edit::id_of(constraint),
+                     unspoken);
   }
   if (kind == "location") {
     return location_commands(constraint);
@@ -111,7 +112,7 @@ std::string constraint_command(const pugi::xml_node& constraint) {
 
 std::string constraint_commands_text(const cib::Document& cib, std::string_view tag) {
   std::string text;
-  for (const pugi::xml_node constraint : section(cib, "constraints").children()) {
+  for (const pugi::xml_node constraint : cib_edit::section(cib, "constraints").children()) {
     if (tag.empty() || tag == constraint.name()) {
       text += constraint_command(constraint);
     }
@@ -119,4 +120,4 @@ std::string constraint_commands_text(const cib::Document& cib, std::string_view 
   return text;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

@@ -7,9 +7,9 @@
 
 #include "core/cib/document.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 
 /// For a shell. `tag`: only those constraints ("rsc_order"). What no command can say is a comment.
 std::string constraint_commands_text(const cib::Document& cib, std::string_view tag = {});
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

@@ -14,7 +14,7 @@
 #include "core/cib_edit/rule.h"
 #include "core/report/config/rule_state.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 namespace {
 
 std::string id_suffix(const pugi::xml_node& element, bool full) {
@@ -78,7 +78,7 @@ std::string placed_lines(const std::vector<pugi::xml_node>& constraints, bool by
       continue;
     }
     rules += formatted("    Constraint{}: {}{}\n", is_over(constraint, shown) ? " (expired)" : "",
-                       id_of(constraint), discovery);
+                       cib_edit::id_of(constraint), discovery);
     for (const pugi::xml_node rule : constraint.children("rule")) {
       rules += rule_lines(rule, "      ", shown);
     }
@@ -150,7 +150,7 @@ std::string lines_of(const cib::Document& cib, const char* tag,
                      std::string (*line)(const pugi::xml_node&, bool), bool full) {
   std::string plain;
   std::string with_sets;
-  for (const pugi::xml_node constraint : section(cib, "constraints").children(tag)) {
+  for (const pugi::xml_node constraint : cib_edit::section(cib, "constraints").children(tag)) {
     const bool has_sets = constraint.child("resource_set");
     (has_sets ? with_sets : plain) += (has_sets ? sets_line : line)(constraint, full);
   }
@@ -172,7 +172,7 @@ std::string rule_lines(const pugi::xml_node& rule, const std::string& indent, co
   for (const pugi::xml_node part : rule.children()) {
     text += std::string_view(part.name()) == "rule"
                 ? rule_lines(part, indent + "  ", shown)
-                : formatted("{}  Expression: {}{}\n", indent, expression_text(part),
+                : formatted("{}  Expression: {}{}\n", indent, cib_edit::expression_text(part),
                             id_suffix(part, shown.full));
   }
   return text;
@@ -181,7 +181,8 @@ std::string rule_lines(const pugi::xml_node& rule, const std::string& indent, co
 std::string location_text(const cib::Document& cib, const Shown& shown, bool by_node,
                           const Words& wanted) {
   Headings headings;
-  for (const pugi::xml_node constraint : section(cib, "constraints").children("rsc_location")) {
+  for (const pugi::xml_node constraint :
+       cib_edit::section(cib, "constraints").children("rsc_location")) {
     const std::string node = constraint.attribute("node").value();
     const bool is_wanted =
         wanted.empty() || std::any_of(wanted.begin(), wanted.end(), [&](const std::string& word) {
@@ -220,13 +221,13 @@ std::string references_text(const cib::Document& cib, const Words& resources) {
   std::string text;
   for (const std::string& id : resources) {
     text += "Resource: " + id + "\n";
-    const auto constraints = constraints_on(cib, {id});
+    const auto constraints = cib_edit::constraints_on(cib, {id});
     for (const pugi::xml_node constraint : constraints) {
-      text += "  " + id_of(constraint) + "\n";
+      text += "  " + cib_edit::id_of(constraint) + "\n";
     }
     text += constraints.empty() ? "  No Matches.\n" : "";
   }
   return text;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

@@ -12,7 +12,7 @@ namespace pugi {
 class xml_node;
 }
 
-namespace mainstay::command {
+namespace mainstay::report {
 
 struct Shown {
   bool full = false;     ///< ids, too
@@ -36,4 +36,4 @@ std::string ticket_text(const cib::Document& cib, bool full);
 /// The ids of the constraints that name each resource.
 std::string references_text(const cib::Document& cib, const Words& resources);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

@@ -15,7 +15,7 @@
 #include "core/report/plan/fencing_faults.h"
 #include "core/scheduler/read/reader.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 namespace {
 
 void add_new(Words& sentences, const Words& more) {
@@ -38,8 +38,8 @@ Words doubts_about_options(const cib::Document& cib) {
         values[pair.attribute("name").value()] = pair.attribute("value").value();
       }
       add_new(doubts,
-              doubts_about(of_cluster ? cib::OptionOwner::cluster : cib::OptionOwner::resource,
-                           values));
+              cib_edit::doubts_about(
+                  of_cluster ? cib::OptionOwner::cluster : cib::OptionOwner::resource, values));
     }
     return false;
   });
@@ -86,7 +86,7 @@ Result<ImportFindings> judge_import(const cib::Document& cib,
     return state.error();
   }
   ImportFindings findings{.differences = doubts_about_options(cib),
-                          .obstacles = unsupported(*state)};
+                          .obstacles = cib_edit::unsupported(*state)};
   for (const auto& [agent, why] : unknown_agents) {
     findings.obstacles.push_back(why);
   }
@@ -112,10 +112,10 @@ Result<ImportFindings> judge_import(const cib::Document& cib,
 std::string import_text(const cib::Document& cib, const Words& hosts,
                         const ImportFindings& findings) {
   std::size_t resources = 0;
-  for (const pugi::xml_node child : section(cib, "resources").children()) {
-    resources += primitives_of(child).size();
+  for (const pugi::xml_node child : cib_edit::section(cib, "resources").children()) {
+    resources += cib_edit::primitives_of(child).size();
   }
-  const auto constraints = section(cib, "constraints").children();
+  const auto constraints = cib_edit::section(cib, "constraints").children();
   return formatted("A cluster of Pacemaker; hosts: {}; resources: {}; constraints: {}\n",
                    join(hosts, " "), resources,
                    std::distance(constraints.begin(), constraints.end())) +
@@ -123,4 +123,4 @@ std::string import_text(const cib::Document& cib, const Words& hosts,
          bullets("In the way:", findings.obstacles);
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

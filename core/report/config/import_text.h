@@ -8,7 +8,7 @@
 #include "core/cib/document.h"
 #include "core/cib_edit/words.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 
 struct ImportFindings {
   Words differences;  ///< sentences about what has no effect here, or another one
@@ -32,4 +32,4 @@ Result<ImportFindings> judge_import(const cib::Document& cib,
 std::string import_text(const cib::Document& cib, const Words& hosts,
                         const ImportFindings& findings);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

@@ -10,7 +10,7 @@
 #include "core/cib/options.h"
 #include "core/cib_edit/cib_index.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 namespace {
 
 using Properties = std::vector<const cib::Option*>;
@@ -55,7 +55,8 @@ std::string description(const cib::Option& option) {
 
 std::string property_text(const cib::Document& cib, const Words& names, DefaultValues defaults) {
   Options shown;
-  for (const pugi::xml_node group : section(cib, "crm_config").children("cluster_property_set")) {
+  for (const pugi::xml_node group :
+       cib_edit::section(cib, "crm_config").children("cluster_property_set")) {
     for (const pugi::xml_node pair : defaults == DefaultValues::alone
                                          ? pugi::xml_node().children("nvpair")
                                          : group.children("nvpair")) {
@@ -119,4 +120,4 @@ Result<std::string> property_descriptions_json(const Words& names) {
   return to_document(json);
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

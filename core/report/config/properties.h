@@ -7,7 +7,7 @@
 #include "core/cib/document.h"
 #include "core/cib_edit/words.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 
 /// Whether defaults are shown, of what is not set, or they alone.
 enum class DefaultValues { no, too, alone };
@@ -22,4 +22,4 @@ Result<std::string> property_defaults_text(const Words& names);
 Result<std::string> property_descriptions_text(const Words& names);
 Result<std::string> property_descriptions_json(const Words& names);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

@@ -14,7 +14,7 @@
 #include "core/base/format.h"
 #include "core/cib_edit/cib_index.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 namespace {
 
 /// In the order in which those of one resource are shown.
@@ -35,7 +35,7 @@ struct Branch {
   std::vector<std::unique_ptr<Branch>> members{};
   bool shown_elsewhere = false;
 
-  std::string id() const { return id_of(resource ? resource : relation.element); }
+  std::string id() const { return cib_edit::id_of(resource ? resource : relation.element); }
   /// Distinct among all branches: something around others is a resource, and two relations.
   auto key() const { return std::tuple(!resource, resource ? Kind::inner : relation.kind, id()); }
 };
@@ -43,8 +43,8 @@ struct Branch {
 Words inner_resources(const pugi::xml_node& around) {
   Words ids;
   for (const pugi::xml_node& child : around.children()) {
-    if (is_resource(child)) {
-      ids.push_back(id_of(child));
+    if (cib_edit::is_resource(child)) {
+      ids.push_back(cib_edit::id_of(child));
     }
   }
   return ids;
@@ -54,17 +54,17 @@ Words members_of_sets(const pugi::xml_node& order) {
   std::set<std::string> ids;
   for (const pugi::xml_node& set : order.children("resource_set")) {
     for (const pugi::xml_node& member : set.children("resource_ref")) {
-      ids.insert(id_of(member));
+      ids.insert(cib_edit::id_of(member));
     }
   }
   return {ids.begin(), ids.end()};
 }
 
 std::vector<Relation> relations_of(const cib::Document& cib, const pugi::xml_node& resource) {
-  const std::string id = id_of(resource);
+  const std::string id = cib_edit::id_of(resource);
   std::vector<Relation> orders;
   std::vector<Relation> sets;
-  for (const pugi::xml_node& order : section(cib, "constraints").children("rsc_order")) {
+  for (const pugi::xml_node& order : cib_edit::section(cib, "constraints").children("rsc_order")) {
     if (order.child("resource_set")) {
       Words members = members_of_sets(order);
       if (std::find(members.begin(), members.end(), id) != members.end()) {
@@ -83,8 +83,8 @@ std::vector<Relation> relations_of(const cib::Document& cib, const pugi::xml_nod
   if (Words inner = inner_resources(resource); !inner.empty()) {
     all.push_back({Kind::inner, resource, std::move(inner)});
   }
-  if (const pugi::xml_node around = resource.parent(); is_resource(around)) {
-    all.push_back({Kind::outer, around, {id_of(around)}});
+  if (const pugi::xml_node around = resource.parent(); cib_edit::is_resource(around)) {
+    all.push_back({Kind::outer, around, {cib_edit::id_of(around)}});
   }
   return all;
 }
@@ -122,7 +122,7 @@ void grow(const cib::Document& cib, Branch& root) {
       }
     } else {
       for (const std::string& member : branch.relation.members) {
-        next.push_back({.resource = find_resource(cib, member), .parent = &branch});
+        next.push_back({.resource = cib_edit::find_resource(cib, member), .parent = &branch});
       }
     }
     for (Branch& member : next) {
@@ -186,7 +186,7 @@ Words details(const Branch& branch) {
   for (const pugi::xml_node& set : element.children("resource_set")) {
     Words ids;
     for (const pugi::xml_node& member : set.children("resource_ref")) {
-      ids.push_back(id_of(member));
+      ids.push_back(cib_edit::id_of(member));
     }
     const std::string options = options_text(
         set, {"action", "kind", "ordering", "require-all", "role", "score", "sequential"});
@@ -217,9 +217,9 @@ void print(std::string& out, Branch& branch, bool full, const std::string& befor
 
 Result<std::string> relations_text(const cib::Document& cib, const std::string& resource,
                                    bool full) {
-  Branch root{.resource = find_resource(cib, resource)};
+  Branch root{.resource = cib_edit::find_resource(cib, resource)};
   if (!root.resource) {
-    return no_such_resource(resource);
+    return cib_edit::no_such_resource(resource);
   }
   grow(cib, root);
   std::string text;
@@ -227,4 +227,4 @@ Result<std::string> relations_text(const cib::Document& cib, const std::string& 
   return text;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

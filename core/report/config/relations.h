@@ -8,11 +8,11 @@
 #include "core/cib/document.h"
 #include "core/cib_edit/words.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 
 /// By orderings, and by the groups, clones and bundles around. `full`: with the constraints' ids
 /// and the resources' kinds. Errors: there is no such resource.
 Result<std::string> relations_text(const cib::Document& cib, const std::string& resource,
                                    bool full);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

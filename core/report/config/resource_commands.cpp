@@ -9,7 +9,7 @@
 #include "core/cib_edit/cib_index.h"
 #include "core/report/config/typed_words.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 namespace {
 
 std::string operations_of(const pugi::xml_node& primitive) {
@@ -24,7 +24,7 @@ std::string operations_of(const pugi::xml_node& primitive) {
 std::string commands_for(const pugi::xml_node& resource);
 
 std::string bundle_commands(const pugi::xml_node& bundle) {
-  std::string text = "mainstay resource bundle create " + typed(id_of(bundle));
+  std::string text = "mainstay resource bundle create " + typed(cib_edit::id_of(bundle));
   for (const pugi::xml_node part : bundle.children()) {
     const std::string_view kind = part.name();
     if (kind == "network") {
@@ -46,7 +46,7 @@ std::string bundle_commands(const pugi::xml_node& bundle) {
 }
 
 std::string primitive_commands(const pugi::xml_node& primitive) {
-  const std::string id = typed(id_of(primitive));
+  const std::string id = typed(cib_edit::id_of(primitive));
   const std::string kind = primitive.attribute("class").value();
   const std::string provider = primitive.attribute("provider").value();
   const std::string type = primitive.attribute("type").value();
@@ -55,7 +55,7 @@ std::string primitive_commands(const pugi::xml_node& primitive) {
       is_device ? type : formatted("{}:{}{}", kind, provider.empty() ? "" : provider + ":", type);
   const pugi::xml_node around = primitive.parent();
   const std::string bundle =
-      std::string_view(around.name()) == "bundle" ? " " + typed(id_of(around)) : "";
+      std::string_view(around.name()) == "bundle" ? " " + typed(cib_edit::id_of(around)) : "";
   const std::string capacity = typed_pairs(primitive, "utilization");
   return formatted(
       "mainstay {} create --no-default-ops --force {} {}{}{}{}{}\n{}",
@@ -70,13 +70,13 @@ std::string commands_for(const pugi::xml_node& resource) {
   if (kind == "primitive" || kind == "bundle") {
     return kind == "bundle" ? bundle_commands(resource) : primitive_commands(resource);
   }
-  const std::string id = typed(id_of(resource));
+  const std::string id = typed(cib_edit::id_of(resource));
   std::string text;
   std::string members;
   for (const pugi::xml_node child : resource.children()) {
-    if (is_resource(child)) {
+    if (cib_edit::is_resource(child)) {
       text += commands_for(child);
-      members += " " + typed(id_of(child));
+      members += " " + typed(cib_edit::id_of(child));
     }
   }
   const std::string meta = typed_pairs(resource, "meta_attributes");
@@ -93,18 +93,20 @@ std::string commands_for(const pugi::xml_node& resource) {
 Result<std::string> resource_commands_text(const cib::Document& cib, const Words& ids) {
   std::string text;
   for (const std::string& id : ids) {
-    const pugi::xml_node found = find_resource(cib, id);
+    const pugi::xml_node found = cib_edit::find_resource(cib, id);
     if (!found) {
       return fail(Errc::not_found, "Unable to find resource '" + id + "'");
     }
     text += commands_for(found);
   }
   if (ids.empty()) {
-    for (const pugi::xml_node element : section(cib, "resources").children()) {
-      text += is_resource(element) && !is_device(element) ? commands_for(element) : "";
+    for (const pugi::xml_node element : cib_edit::section(cib, "resources").children()) {
+      text += cib_edit::is_resource(element) && !cib_edit::is_device(element)
+                  ? commands_for(element)
+                  : "";
     }
   }
   return text;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

@@ -7,10 +7,10 @@
 #include "core/cib/document.h"
 #include "core/cib_edit/words.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 
 /// For a shell. The named resources, or all but fencing devices. Errors: a name that does not
 /// exist.
 Result<std::string> resource_commands_text(const cib::Document& cib, const Words& ids);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

@@ -17,7 +17,7 @@
 #include "core/report/config/rule_state.h"
 #include "core/scheduler/read/reader.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 namespace {
 
 std::string set_text(const pugi::xml_node& owner, const char* tag, const std::string& heading,
@@ -110,7 +110,7 @@ std::string mappings_text(const pugi::xml_node& parent, const char* tag, const s
                           const std::string& indent) {
   std::string text;
   for (const pugi::xml_node mapping : parent.children(tag)) {
-    text += formatted("{} {} ({})\n", indent, attributes_text(mapping), id_of(mapping));
+    text += formatted("{} {} ({})\n", indent, attributes_text(mapping), cib_edit::id_of(mapping));
   }
   return text.empty() ? text : formatted("{}{}:\n{}", indent, heading, text);
 }
@@ -148,7 +148,7 @@ std::string element_text(const pugi::xml_node& element, const std::string& inden
   text += set_text(element, "instance_attributes", "Attributes", inner);
   text += set_text(element, "meta_attributes", "Meta Attributes", inner);
   for (const pugi::xml_node child : element.children()) {
-    if (is_resource(child)) {
+    if (cib_edit::is_resource(child)) {
       text += element_text(child, inner);
     }
   }
@@ -157,7 +157,7 @@ std::string element_text(const pugi::xml_node& element, const std::string& inden
 
 /// "[show] [ID] [[node=]NODE]": the resource and the node.
 /// "  node1: 3" for each resource that is asked for; `full`: "    monitor 10000ms: 3" below it.
-void add_failures(const model::NodeState& node, const Failures& which, bool full,
+void add_failures(const model::NodeState& node, const cib_edit::Failures& which, bool full,
                   std::map<std::string, std::string>& lines) {
   const auto text_of = [](long count) {
     return count >= model::kInfinity ? "INFINITY" : std::to_string(count);
@@ -185,15 +185,15 @@ void add_failures(const model::NodeState& node, const Failures& which, bool full
 Result<std::string> resource_config_text(const cib::Document& cib, const Words& ids) {
   std::string text;
   for (const std::string& id : ids) {
-    const pugi::xml_node found = find_resource(cib, id);
+    const pugi::xml_node found = cib_edit::find_resource(cib, id);
     if (!found) {
       return fail(Errc::not_found, "Unable to find resource '" + id + "'");
     }
     text += element_text(found, "");
   }
   if (ids.empty()) {
-    for (const pugi::xml_node element : section(cib, "resources").children()) {
-      if (is_resource(element)) {
+    for (const pugi::xml_node element : cib_edit::section(cib, "resources").children()) {
+      if (cib_edit::is_resource(element)) {
         text += element_text(element, "");
       }
     }
@@ -203,9 +203,9 @@ Result<std::string> resource_config_text(const cib::Document& cib, const Words& 
 
 Words top_level_ids(const cib::Document& cib) {
   Words ids;
-  for (const pugi::xml_node resource : section(cib, "resources").children()) {
-    if (is_resource(resource) && !is_device(resource)) {
-      ids.push_back(id_of(resource));
+  for (const pugi::xml_node resource : cib_edit::section(cib, "resources").children()) {
+    if (cib_edit::is_resource(resource) && !cib_edit::is_device(resource)) {
+      ids.push_back(cib_edit::id_of(resource));
     }
   }
   return ids;
@@ -222,11 +222,11 @@ std::string indented(const std::string& text, const std::string& margin) {
 
 std::string group_list_text(const cib::Document& cib) {
   std::string text;
-  section(cib, "resources").find_node([&](const pugi::xml_node& node) {
+  cib_edit::section(cib, "resources").find_node([&](const pugi::xml_node& node) {
     if (std::string_view(node.name()) == "group") {
-      text += id_of(node) + ":";
+      text += cib_edit::id_of(node) + ":";
       for (const pugi::xml_node member : node.children("primitive")) {
-        text += " " + id_of(member);
+        text += " " + cib_edit::id_of(member);
       }
       text += "\n";
     }
@@ -235,8 +235,8 @@ std::string group_list_text(const cib::Document& cib) {
   return text;
 }
 
-Result<std::string> failcount_text(const cib::Document& cib, LocalTime now, const Failures& which,
-                                   bool full) {
+Result<std::string> failcount_text(const cib::Document& cib, LocalTime now,
+                                   const cib_edit::Failures& which, bool full) {
   const auto state = scheduler::read_cluster_state(cib.root(), now);
   if (!state) {
     return state.error();
@@ -259,16 +259,18 @@ Result<std::string> failcount_text(const cib::Document& cib, LocalTime now, cons
                       : text;
 }
 
-std::string defaults_text(const Snapshot& at, const std::string& tag, bool full, bool expired) {
+std::string defaults_text(const cib_edit::Snapshot& at, const std::string& tag, bool full,
+                          bool expired) {
   std::string text;
-  for (const pugi::xml_node set : section(at.cib, tag.c_str()).children("meta_attributes")) {
+  for (const pugi::xml_node set :
+       cib_edit::section(at.cib, tag.c_str()).children("meta_attributes")) {
     const pugi::xml_node rule = set.child("rule");
     const bool is_over = rule_state(rule, at.now) == RuleState::expired;
     if (is_over && !expired) {
       continue;
     }
     const std::string score = set.attribute("score").value();
-    text += formatted("Meta Attrs{}: {}{}\n", is_over ? " (expired)" : "", id_of(set),
+    text += formatted("Meta Attrs{}: {}{}\n", is_over ? " (expired)" : "", cib_edit::id_of(set),
                       score.empty() ? "" : " score=" + score);
     for (const pugi::xml_node pair : set.children("nvpair")) {
       text +=
@@ -301,4 +303,4 @@ std::string latency_text(const std::vector<model::MonitorTimes>& times, const Wo
   return text.empty() ? "No monitor has run twice on this node\n" : text;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

@@ -9,7 +9,7 @@
 #include "core/cib_edit/words.h"
 #include "core/model/monitor_times.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 
 /// The named resources, or all. Errors: a name that does not exist.
 Result<std::string> resource_config_text(const cib::Document& cib, const Words& ids);
@@ -24,15 +24,15 @@ std::string indented(const std::string& text, const std::string& margin);
 std::string group_list_text(const cib::Document& cib);
 
 /// How often what has failed where; `full`: by operation.
-Result<std::string> failcount_text(const cib::Document& cib, LocalTime now, const Failures& which,
-                                   bool full = false);
+Result<std::string> failcount_text(const cib::Document& cib, LocalTime now,
+                                   const cib_edit::Failures& which, bool full = false);
 
 /// `tag` is "rsc_defaults" or "op_defaults". `full`: with ids; `expired`: also what no time brings
 /// back.
-std::string defaults_text(const Snapshot& at, const std::string& tag, bool full = false,
+std::string defaults_text(const cib_edit::Snapshot& at, const std::string& tag, bool full = false,
                           bool expired = false);
 
 /// How long monitors take, a line for each; of the named resources, or of all.
 std::string latency_text(const std::vector<model::MonitorTimes>& times, const Words& resources);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

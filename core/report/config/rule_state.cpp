@@ -8,7 +8,7 @@
 #include "core/cib_edit/cib_index.h"
 #include "core/scheduler/read/date.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 
 RuleState rule_state(const pugi::xml_node& rule, LocalTime now) {
   if (std::string_view(rule.name()) != "rule") {
@@ -35,7 +35,7 @@ RuleState rule_state(const pugi::xml_node& rule, LocalTime now) {
 }
 
 RuleState rule_state(const cib::Document& cib, const std::string& id, LocalTime now) {
-  return rule_state(find_by_id(cib, id), now);
+  return rule_state(cib_edit::find_by_id(cib, id), now);
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

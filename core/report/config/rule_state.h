@@ -11,7 +11,7 @@ namespace pugi {
 class xml_node;
 }
 
-namespace mainstay::command {
+namespace mainstay::report {
 
 /// The values are crm_rule's exit codes.
 enum class RuleState {
@@ -27,4 +27,4 @@ enum class RuleState {
 RuleState rule_state(const pugi::xml_node& rule, LocalTime now);
 RuleState rule_state(const cib::Document& cib, const std::string& id, LocalTime now);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

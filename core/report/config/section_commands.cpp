@@ -12,7 +12,7 @@
 #include "core/cib_edit/rule.h"
 #include "core/report/config/typed_words.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 namespace {
 
 /// " options NAME=VALUE… meta NAME=VALUE…" of an alert or a recipient.
@@ -27,7 +27,8 @@ std::string alert_parts(const pugi::xml_node& part) {
 
 std::string property_commands_text(const cib::Document& cib) {
   std::string values;
-  for (const pugi::xml_node set : section(cib, "crm_config").children("cluster_property_set")) {
+  for (const pugi::xml_node set :
+       cib_edit::section(cib, "crm_config").children("cluster_property_set")) {
     for (const pugi::xml_node pair : set.children("nvpair")) {
       const std::string name = pair.attribute("name").value();
       if (!cib::is_one_of(name, {"cluster-infrastructure", "cluster-name", "dc-version",
@@ -41,7 +42,8 @@ std::string property_commands_text(const cib::Document& cib) {
 
 std::string default_commands_text(const cib::Document& cib, const std::string& section_name) {
   std::string text;
-  for (const pugi::xml_node set : section(cib, section_name.c_str()).children("meta_attributes")) {
+  for (const pugi::xml_node set :
+       cib_edit::section(cib, section_name.c_str()).children("meta_attributes")) {
     std::string pairs;
     for (const pugi::xml_node pair : set.children("nvpair")) {
       pairs += " " + typed(formatted("{}={}", pair.attribute("name").value(),
@@ -51,20 +53,20 @@ std::string default_commands_text(const cib::Document& cib, const std::string& s
     text += formatted("mainstay resource {}defaults set create{}{}{}\n",
                       section_name == "op_defaults" ? "op " : "", typed_attributes(set),
                       typed_part("meta", pairs),
-                      rule ? typed_part("rule", " " + typed(rule_text(rule))) : "");
+                      rule ? typed_part("rule", " " + typed(cib_edit::rule_text(rule))) : "");
   }
   return text;
 }
 
 std::string tag_commands_text(const cib::Document& cib, const Words& ids) {
   std::string text;
-  for (const pugi::xml_node tag : section(cib, "tags").children("tag")) {
-    if (!ids.empty() && std::find(ids.begin(), ids.end(), id_of(tag)) == ids.end()) {
+  for (const pugi::xml_node tag : cib_edit::section(cib, "tags").children("tag")) {
+    if (!ids.empty() && std::find(ids.begin(), ids.end(), cib_edit::id_of(tag)) == ids.end()) {
       continue;
     }
-    text += "mainstay tag create " + typed(id_of(tag));
+    text += "mainstay tag create " + typed(cib_edit::id_of(tag));
     for (const pugi::xml_node reference : tag.children("obj_ref")) {
-      text += " " + typed(id_of(reference));
+      text += " " + typed(cib_edit::id_of(reference));
     }
     text += "\n";
   }
@@ -74,7 +76,7 @@ std::string tag_commands_text(const cib::Document& cib, const Words& ids) {
 std::string node_commands_text(const cib::Document& cib, const char* set_tag) {
   const bool is_capacity = std::string_view(set_tag) == "utilization";
   std::string text;
-  for (const pugi::xml_node node : section(cib, "nodes").children("node")) {
+  for (const pugi::xml_node node : cib_edit::section(cib, "nodes").children("node")) {
     const std::string pairs = typed_pairs(node, set_tag);
     text += pairs.empty()
                 ? ""
@@ -86,10 +88,10 @@ std::string node_commands_text(const cib::Document& cib, const char* set_tag) {
 
 std::string alert_commands_text(const cib::Document& cib) {
   std::string text;
-  for (const pugi::xml_node alert : section(cib, "alerts").children("alert")) {
+  for (const pugi::xml_node alert : cib_edit::section(cib, "alerts").children("alert")) {
     text += "mainstay alert create" + typed_attributes(alert) + alert_parts(alert);
     for (const pugi::xml_node recipient : alert.children("recipient")) {
-      text += formatted("mainstay alert recipient add {}{}{}", typed(id_of(alert)),
+      text += formatted("mainstay alert recipient add {}{}{}", typed(cib_edit::id_of(alert)),
                         typed_attributes(recipient), alert_parts(recipient));
     }
   }
@@ -98,7 +100,8 @@ std::string alert_commands_text(const cib::Document& cib) {
 
 std::string level_commands_text(const cib::Document& cib) {
   std::string text;
-  for (const pugi::xml_node level : section(cib, "fencing-topology").children("fencing-level")) {
+  for (const pugi::xml_node level :
+       cib_edit::section(cib, "fencing-topology").children("fencing-level")) {
     const std::string target =
         level.attribute("target") ? level.attribute("target").value()
         : level.attribute("target-pattern")
@@ -113,4 +116,4 @@ std::string level_commands_text(const cib::Document& cib) {
   return text;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

@@ -8,7 +8,7 @@
 #include "core/cib/document.h"
 #include "core/cib_edit/words.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 
 /// Without those that the cluster itself sets.
 std::string property_commands_text(const cib::Document& cib);
@@ -20,4 +20,4 @@ std::string node_commands_text(const cib::Document& cib, const char* set_tag);
 std::string alert_commands_text(const cib::Document& cib);
 std::string level_commands_text(const cib::Document& cib);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

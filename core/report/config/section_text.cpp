@@ -9,13 +9,13 @@
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 namespace {
 
 std::string tag_lines(const pugi::xml_node& tag) {
-  std::string text = id_of(tag) + "\n";
+  std::string text = cib_edit::id_of(tag) + "\n";
   for (const pugi::xml_node reference : tag.children("obj_ref")) {
-    text += "  " + id_of(reference) + "\n";
+    text += "  " + cib_edit::id_of(reference) + "\n";
   }
   return text;
 }
@@ -23,13 +23,13 @@ std::string tag_lines(const pugi::xml_node& tag) {
 std::string holder_lines(const char* kind, const pugi::xml_node& holder) {
   std::string roles;
   for (const pugi::xml_node role : holder.children("role")) {
-    roles += " " + id_of(role);
+    roles += " " + cib_edit::id_of(role);
   }
-  return formatted("{}: {}\n  Roles:{}\n", kind, id_of(holder), roles);
+  return formatted("{}: {}\n  Roles:{}\n", kind, cib_edit::id_of(holder), roles);
 }
 
 std::string role_lines(const pugi::xml_node& role) {
-  std::string text = formatted("Role: {}\n", id_of(role));
+  std::string text = formatted("Role: {}\n", cib_edit::id_of(role));
   if (role.attribute("description")) {
     text += formatted("  Description: {}\n", role.attribute("description").value());
   }
@@ -37,7 +37,7 @@ std::string role_lines(const pugi::xml_node& role) {
     const char* const scope = permission.attribute("xpath") ? "xpath" : "reference";
     text += formatted("  Permission: {} {} {} ({})\n", permission.attribute("kind").value(),
                       scope[0] == 'x' ? "xpath" : "id", permission.attribute(scope).value(),
-                      id_of(permission));
+                      cib_edit::id_of(permission));
   }
   return text;
 }
@@ -53,7 +53,7 @@ std::string pairs_line(const pugi::xml_node& part, const char* set_tag,
 
 std::string alert_lines(const pugi::xml_node& part, const char* kind, const char* main,
                         const std::string& indent) {
-  std::string text = formatted("{}{}: {} ({}={})\n", indent, kind, id_of(part), main,
+  std::string text = formatted("{}{}: {} ({}={})\n", indent, kind, cib_edit::id_of(part), main,
                                part.attribute(main).value());
   if (part.attribute("description")) {
     text += formatted("{} Description: {}\n", indent, part.attribute("description").value());
@@ -72,7 +72,7 @@ std::string alert_lines(const pugi::xml_node& part, const char* kind, const char
 }  // namespace
 
 Result<std::string> tag_text(const cib::Document& cib, const Words& ids) {
-  const pugi::xml_node tags = section(cib, "tags");
+  const pugi::xml_node tags = cib_edit::section(cib, "tags");
   std::string text;
   for (const std::string& id : ids) {
     const pugi::xml_node tag = tags.find_child_by_attribute("tag", "id", id.c_str());
@@ -90,10 +90,10 @@ Result<std::string> tag_text(const cib::Document& cib, const Words& ids) {
 }
 
 std::string acl_text(const cib::Document& cib) {
-  const bool enabled = cib::parse_boolean(property(cib, "enable-acl")).value_or(false);
+  const bool enabled = cib::parse_boolean(cib_edit::property(cib, "enable-acl")).value_or(false);
   std::string text = enabled ? "ACLs are enabled\n\n"
                              : "ACLs are disabled, run 'mainstay acl enable' to enable\n\n";
-  const pugi::xml_node acls = section(cib, "acls");
+  const pugi::xml_node acls = cib_edit::section(cib, "acls");
   for (const pugi::xml_node user : acls.children("acl_target")) {
     text += holder_lines("User", user);
   }
@@ -108,11 +108,11 @@ std::string acl_text(const cib::Document& cib) {
 
 std::string alert_text(const cib::Document& cib) {
   std::string text = "Alerts:\n";
-  const pugi::xml_node alerts = section(cib, "alerts");
+  const pugi::xml_node alerts = cib_edit::section(cib, "alerts");
   for (const pugi::xml_node alert : alerts.children("alert")) {
     text += alert_lines(alert, "Alert", "path", " ");
   }
   return alerts.child("alert") ? text : text + " No alerts defined\n";
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

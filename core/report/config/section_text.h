@@ -7,11 +7,11 @@
 #include "core/cib/document.h"
 #include "core/cib_edit/words.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 
 /// Of all tags where none is named.
 Result<std::string> tag_text(const cib::Document& cib, const Words& ids);
 std::string acl_text(const cib::Document& cib);
 std::string alert_text(const cib::Document& cib);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

@@ -9,7 +9,7 @@
 #include "core/base/format.h"
 #include "core/base/shell_quote.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 
 std::string typed(const std::string& word) {
   const bool is_plain = !word.empty() && std::all_of(word.begin(), word.end(), [](unsigned char c) {
@@ -45,4 +45,4 @@ std::string typed_part(const std::string& keyword, const std::string& pairs) {
   return pairs.empty() ? pairs : " \\\n  " + (keyword.empty() ? pairs.substr(1) : keyword + pairs);
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

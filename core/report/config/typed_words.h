@@ -10,7 +10,7 @@ namespace pugi {
 class xml_node;
 }
 
-namespace mainstay::command {
+namespace mainstay::report {
 
 /// As one word for a shell.
 std::string typed(const std::string& word);
@@ -23,4 +23,4 @@ std::string typed_pairs(const pugi::xml_node& owner, const char* set_tag);
 /// The keyword and what follows it, on the command's next line; nothing without any.
 std::string typed_part(const std::string& keyword, const std::string& pairs);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

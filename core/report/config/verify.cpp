@@ -14,7 +14,7 @@
 #include "core/scheduler/act/contradictions.h"
 #include "core/scheduler/read/reader.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 namespace {
 
 constexpr std::array kNoFencing{
@@ -67,13 +67,13 @@ Verdict verify_cib(const cib::Document& cib, const std::string& source, LocalTim
   for (const scheduler::Contradiction& each : scheduler::find_contradictions(*state)) {
     add(verdict, "unpack_constraints", "error", each.text() + "; " + each.remedy);
   }
-  for (const std::string& sentence : shared_addresses(*state)) {
+  for (const std::string& sentence : cib_edit::shared_addresses(*state)) {
     add(verdict, "unpack_resources", "warning", sentence);
   }
-  for (const std::string& sentence : unsupported(*state)) {
+  for (const std::string& sentence : cib_edit::unsupported(*state)) {
     add(verdict, "unpack_resources", "warning", sentence);
   }
   return verdict;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

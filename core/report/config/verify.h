@@ -6,7 +6,7 @@
 #include "core/cib_edit/words.h"
 #include "core/model/view.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 
 struct Verdict {
   Words lines;
@@ -22,4 +22,4 @@ void add_fencing_fault(Verdict& verdict, const std::string& fault);
 Verdict verify_cib(const cib::Document& cib, const std::string& source, LocalTime now,
                    const std::vector<model::Member>& hosts = {});
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

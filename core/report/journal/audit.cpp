@@ -12,7 +12,7 @@
 #include "core/cib_edit/words.h"
 #include "core/report/journal/journal.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 namespace {
 
 constexpr WallTime::duration kLongestCommand = std::chrono::hours(1);
@@ -87,7 +87,7 @@ std::string audit_sentence(const AuditEntry& entry) {
 std::string audit_text(const std::map<std::string, std::string>& journals) {
   std::string text;
   for (const Deed& deed : deeds_in(journals)) {
-    text += formatted("{}  {:<12}  {}\n", local_time(deed.at), deed.host,
+    text += formatted("{}  {:<12}  {}\n", cib_edit::local_time(deed.at), deed.host,
                       printable(audit_sentence(deed.entry)));
   }
   return text;
@@ -110,4 +110,4 @@ std::string audit_json(const std::map<std::string, std::string>& journals) {
   return to_document(json);
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

@@ -7,7 +7,7 @@
 
 #include "core/base/audit.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 
 /// What a host is asked for: its lines of log_audit(), as journal_script() prints them.
 std::string audit_script(const std::string& since, const std::string& until);
@@ -19,4 +19,4 @@ std::string audit_sentence(const AuditEntry& entry);
 std::string audit_text(const std::map<std::string, std::string>& journals);
 std::string audit_json(const std::map<std::string, std::string>& journals);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

@@ -13,7 +13,7 @@
 #include "core/report/journal/audit.h"
 #include "core/report/journal/journal.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 namespace {
 
 /// Each host tells of the same thing when it hears of it.
@@ -127,7 +127,7 @@ std::string journal_moment(const std::string& said, LocalTime now) {
 std::string events_text(const std::map<std::string, std::string>& journals, const Words& about) {
   std::string text;
   for (const Event& event : events_about(journals, about)) {
-    text += formatted("{}  {:<12}  {}\n", local_time(event.at), join(event.hosts, " "),
+    text += formatted("{}  {:<12}  {}\n", cib_edit::local_time(event.at), join(event.hosts, " "),
                       printable(event.text));
   }
   return text;
@@ -145,4 +145,4 @@ std::string events_json(const std::map<std::string, std::string>& journals, cons
   return to_document(json);
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

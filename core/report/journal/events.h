@@ -8,7 +8,7 @@
 #include "core/base/time.h"
 #include "core/cib_edit/words.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 
 /// A moment as people say it, in journalctl's words: "yesterday 22:00" is a date and a time. What
 /// it knows itself stays.
@@ -19,4 +19,4 @@ std::string journal_moment(const std::string& said, LocalTime now);
 std::string events_text(const std::map<std::string, std::string>& journals, const Words& about);
 std::string events_json(const std::map<std::string, std::string>& journals, const Words& about);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

@@ -12,7 +12,7 @@
 #include "core/base/shell_quote.h"
 #include "core/base/unix_time.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 
 std::string journal_script(const std::string& units, const std::string& since,
                            const std::string& until, const std::string& filter) {
@@ -64,4 +64,4 @@ std::vector<JournalLine> read_journal(const std::string& journal) {
   return read;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

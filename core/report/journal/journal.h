@@ -8,7 +8,7 @@
 #include "core/base/log_line.h"
 #include "core/base/time.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 
 /// A node returns at most this much of its journal: the newest part.
 inline constexpr std::size_t kMaxJournalBytes = 15UL << 20U;
@@ -29,4 +29,4 @@ struct JournalLine {
 /// What that script has printed.
 std::vector<JournalLine> read_journal(const std::string& journal);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

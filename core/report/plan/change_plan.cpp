@@ -14,7 +14,7 @@
 #include "core/scheduler/read/reader.h"
 #include "core/scheduler/schedule.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 namespace {
 
 /// The faults of fencing, including its absence.
@@ -30,7 +30,8 @@ Words fencing_risks(const cib::Document& cib, const model::ClusterState& state) 
 
 }  // namespace
 
-Result<ChangePlan> plan_change(const cib::Document& cib, const CibChange& change, LocalTime now) {
+Result<ChangePlan> plan_change(const cib::Document& cib, const cib_edit::CibChange& change,
+                               LocalTime now) {
   cib::Document changed = cib;
   if (const Status applied = changed.apply(change.edits, {}, now.utc); !applied) {
     return applied.error();
@@ -91,4 +92,4 @@ std::string what_changed(const cib::Document& cib) {
                    configuration_version(cib));
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

@@ -6,7 +6,7 @@
 
 #include "core/cib_edit/cib_change.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 
 struct ChangePlan {
   std::string digest;  ///< equal for equal decisions, whatever their scores
@@ -15,11 +15,12 @@ struct ChangePlan {
   std::string json;
 };
 
-Result<ChangePlan> plan_change(const cib::Document& cib, const CibChange& change, LocalTime now);
+Result<ChangePlan> plan_change(const cib::Document& cib, const cib_edit::CibChange& change,
+                               LocalTime now);
 
 /// "0.42" of 0.42.7: the status does not count.
 std::string configuration_version(const cib::Document& cib);
 /// Who changed the configuration last, and to which version.
 std::string what_changed(const cib::Document& cib);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

@@ -7,13 +7,12 @@
 #include "core/report/plan/score_text.h"
 #include "core/report/status/status_text.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 namespace {
 
 using model::Decision;
 using model::Resource;
 using model::Role;
-using report::score_text;
 using scheduler::at;
 using scheduler::ScoreReason;
 using Verb = Decision::Verb;
@@ -199,4 +198,4 @@ std::string DecisionText::why_role(int resource) const {
              : "because its promotion score is " + score_text(placement_.promotion[at(instance)]);
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

@@ -8,7 +8,7 @@
 #include "core/model/transition_graph.h"
 #include "core/scheduler/place/placement.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 
 /// Knows why the decisions for one state were taken. Where the transition names what requires one
 /// ("due to …", Pacemaker's words), that is the reason; else it is found in the scores, in the
@@ -40,4 +40,4 @@ class DecisionText {
   const scheduler::Placement& placement_;
 };
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

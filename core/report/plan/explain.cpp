@@ -10,12 +10,11 @@
 #include "core/report/plan/score_text.h"
 #include "core/scheduler/schedule.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 namespace {
 
 using model::ClusterState;
 using model::Resource;
-using report::score_text;
 using scheduler::at;
 using scheduler::Placement;
 using scheduler::ScoreReason;
@@ -209,4 +208,4 @@ std::string explanation_json(const std::vector<Explanation>& explanations) {
   return to_document(json);
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

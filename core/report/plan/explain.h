@@ -9,7 +9,7 @@
 #include "core/model/cluster_state.h"
 #include "core/scheduler/place/placement.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 
 /// What one node means for a resource.
 struct NodeVerdict {
@@ -38,4 +38,4 @@ Result<std::vector<Explanation>> explain(const model::ClusterState& state, const
 std::string explanation_text(const std::vector<Explanation>& explanations);
 std::string explanation_json(const std::vector<Explanation>& explanations);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

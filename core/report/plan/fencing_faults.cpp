@@ -13,7 +13,7 @@
 #include "core/report/plan/fencing_forecast.h"
 #include "core/scheduler/read/digests.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 namespace {
 
 using fencing::Device;
@@ -150,4 +150,4 @@ Words fencing_faults(const cib::Document& cib, const model::ClusterState& state)
   return faults;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

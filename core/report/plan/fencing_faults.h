@@ -6,7 +6,7 @@
 #include "core/cib_edit/words.h"
 #include "core/model/cluster_state.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 
 /// One sentence each. `state`: as it was read from `cib`.
 Words fencing_faults(const cib::Document& cib, const model::ClusterState& state);
@@ -18,4 +18,4 @@ Words unfenceable_nodes(const cib::Document& cib, const model::ClusterState& sta
 /// these are right only their agents know.
 Words untried_devices(const model::ClusterState& state);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

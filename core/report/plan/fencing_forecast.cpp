@@ -14,7 +14,7 @@
 #include "core/cib_edit/cib_index.h"
 #include "core/fencing/choice.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 namespace {
 
 /// Why the attempt's device has failed on the attempt's node; empty if it has not, or runs again.
@@ -130,7 +130,7 @@ Words apply_fencing_forecast(model::TransitionGraph& graph, const pugi::xml_node
   if (fences.empty()) {
     return {};
   }
-  const auto document = cib::Document::parse(xml_text(cib), "the planned CIB");
+  const auto document = cib::Document::parse(cib_edit::xml_text(cib), "the planned CIB");
   if (!document) {
     return {"cannot check whether fencing is possible: " + document.error().context};
   }
@@ -151,4 +151,4 @@ Words apply_fencing_forecast(model::TransitionGraph& graph, const pugi::xml_node
   return warnings;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

@@ -11,7 +11,7 @@
 #include "core/model/cluster_state.h"
 #include "core/model/transition_graph.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 
 struct FencingForecast {
   /// Why the node cannot be fenced even if every device works; empty if it can.
@@ -31,4 +31,4 @@ FencingForecast forecast_fencing(const cib::Document& cib, const model::ClusterS
 Words apply_fencing_forecast(model::TransitionGraph& graph, const pugi::xml_node& cib,
                              const model::ClusterState& state);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

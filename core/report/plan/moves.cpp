@@ -14,7 +14,7 @@
 #include "core/scheduler/schedule.h"
 #include "core/scheduler/simulator.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 namespace {
 
 /// A resource that may go nowhere else would only be stopped and started again.
@@ -33,11 +33,11 @@ Status check_destination(const Move& move, const model::ClusterState& state) {
 
 Status check_kind(const pugi::xml_node& outer, const model::ClusterState& state, bool promoted) {
   const std::string_view kind = outer.name();
-  const int found = state.find_resource(id_of(outer));
+  const int found = state.find_resource(cib_edit::id_of(outer));
   const bool promotable = found >= 0 && state.resources[static_cast<std::size_t>(found)].promotable;
   if (promoted && !promotable) {
-    return fail(Errc::invalid_input,
-                "--promoted is for promotable clones, and '" + id_of(outer) + "' is none");
+    return fail(Errc::invalid_input, "--promoted is for promotable clones, and '" +
+                                         cib_edit::id_of(outer) + "' is none");
   }
   return promoted || kind == "primitive" || kind == "group"
              ? Status(Done{})
@@ -53,7 +53,7 @@ struct Foreseen {
 
 /// `cib` becomes what the change and all that follows from it make of it.
 Result<Foreseen> play(cib::Document& cib, LocalTime now, const Move& move,
-                      const Result<CibChange>& change) {
+                      const Result<cib_edit::CibChange>& change) {
   const Status applied = change ? cib.apply(change->edits, {}, now.utc) : change.error();
   const auto state = applied ? scheduler::read_cluster_state(cib.root(), now) : applied.error();
   if (!state) {
@@ -81,21 +81,21 @@ bool Move::has_arrived(const Words& nodes) const {
 }
 
 Result<Move> plan_move(const cib::Document& cib, LocalTime now, Move wanted) {
-  const pugi::xml_node resource = find_resource(cib, wanted.resource);
+  const pugi::xml_node resource = cib_edit::find_resource(cib, wanted.resource);
   if (!resource) {
     return fail(Errc::not_found,
                 "bundle/clone/group/resource '" + wanted.resource + "' does not exist");
   }
   const auto state = scheduler::read_cluster_state(cib.root(), now);
   const Status movable =
-      state ? check_kind(outermost(resource), *state, wanted.promoted) : state.error();
+      state ? check_kind(cib_edit::outermost(resource), *state, wanted.promoted) : state.error();
   if (!movable) {
     return movable.error();
   }
   Move move = std::move(wanted);
-  move.resource = id_of(outermost(resource));
-  if (!move.to.empty() && !find_node(cib, move.to)) {
-    return no_such_node(move.to);
+  move.resource = cib_edit::id_of(cib_edit::outermost(resource));
+  if (!move.to.empty() && !cib_edit::find_node(cib, move.to)) {
+    return cib_edit::no_such_node(move.to);
   }
   const Words active = active_nodes(cib, *state, move.resource, move.promoted);
   const char* const what = move.promoted ? "promoted" : "running";
@@ -117,14 +117,15 @@ Result<Move> plan_move(const cib::Document& cib, LocalTime now, Move wanted) {
   return possible ? Result<Move>(std::move(move)) : possible.error();
 }
 
-Result<CibChange> constraint_for(const cib::Document& cib, const Move& move) {
-  const BannedRole role = move.promoted ? BannedRole::promoted : BannedRole::any;
-  return move.to.empty() ? ban(cib, move.resource, move.from, {}, role)
-                         : prefer(cib, move.resource, move.to, {}, role);
+Result<cib_edit::CibChange> constraint_for(const cib::Document& cib, const Move& move) {
+  const cib_edit::BannedRole role =
+      move.promoted ? cib_edit::BannedRole::promoted : cib_edit::BannedRole::any;
+  return move.to.empty() ? cib_edit::ban(cib, move.resource, move.from, {}, role)
+                         : cib_edit::prefer(cib, move.resource, move.to, {}, role);
 }
 
-Result<CibChange> without_constraint(const cib::Document& cib, const Move& move) {
-  return clear_bans(cib, move.resource, move.to.empty() ? move.from : move.to);
+Result<cib_edit::CibChange> without_constraint(const cib::Document& cib, const Move& move) {
+  return cib_edit::clear_bans(cib, move.resource, move.to.empty() ? move.from : move.to);
 }
 
 Status foresee(const cib::Document& cib, LocalTime now, const Move& move, bool strict) {
@@ -155,4 +156,4 @@ Status foresee(const cib::Document& cib, LocalTime now, const Move& move, bool s
              : Done{};
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

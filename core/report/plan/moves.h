@@ -7,7 +7,7 @@
 
 #include "core/cib_edit/cib_change.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 
 struct Move {
   std::string resource;   ///< the group or clone, when a part of it was named
@@ -23,11 +23,11 @@ struct Move {
 /// or is nothing that can be moved.
 Result<Move> plan_move(const cib::Document& cib, LocalTime now, Move wanted);
 
-Result<CibChange> constraint_for(const cib::Document& cib, const Move& move);
-Result<CibChange> without_constraint(const cib::Document& cib, const Move& move);
+Result<cib_edit::CibChange> constraint_for(const cib::Document& cib, const Move& move);
+Result<cib_edit::CibChange> without_constraint(const cib::Document& cib, const Move& move);
 
 /// Whether it would arrive, and stay without the constraint; `strict`: and nothing else would
 /// happen then either. Errors: Errc::conflict says what would happen instead.
 Status foresee(const cib::Document& cib, LocalTime now, const Move& move, bool strict);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

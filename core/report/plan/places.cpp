@@ -8,17 +8,17 @@
 #include "core/cib_edit/cib_index.h"
 #include "core/scheduler/read/reader.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 namespace {
 
 /// Of a group each member, of a clone one instance; what has failed does not count.
 bool runs_whole(const cib::Document& cib, const model::ClusterState& state, const std::string& id) {
   const auto runs = [&state](const pugi::xml_node& primitive) {
     return std::ranges::any_of(state.resources, [&](const model::Resource& each) {
-      return each.base == id_of(primitive) && !each.running_on.empty() && !each.failed;
+      return each.base == cib_edit::id_of(primitive) && !each.running_on.empty() && !each.failed;
     });
   };
-  const auto primitives = primitives_of(find_resource(cib, id));
+  const auto primitives = cib_edit::primitives_of(cib_edit::find_resource(cib, id));
   return !primitives.empty() && std::ranges::all_of(primitives, runs);
 }
 
@@ -26,23 +26,24 @@ bool runs_whole(const cib::Document& cib, const model::ClusterState& state, cons
 bool is_held(const cib::Document& cib, const model::ClusterState& state, const std::string& id) {
   const auto is_unmanaged = [&state](const pugi::xml_node& primitive) {
     return std::ranges::any_of(state.resources, [&](const model::Resource& each) {
-      return each.base == id_of(primitive) && !each.managed && !each.failed;
+      return each.base == cib_edit::id_of(primitive) && !each.managed && !each.failed;
     });
   };
   return state.options.maintenance_mode || state.options.stop_all_resources ||
-         std::ranges::any_of(primitives_of(find_resource(cib, id)), is_unmanaged);
+         std::ranges::any_of(cib_edit::primitives_of(cib_edit::find_resource(cib, id)),
+                             is_unmanaged);
 }
 
-bool is_met(const Expectation& expected, const Words& nodes, bool is_whole) {
+bool is_met(const cib_edit::Expectation& expected, const Words& nodes, bool is_whole) {
   const bool is_there = std::ranges::find(nodes, expected.node) != nodes.end();
   switch (expected.kind) {
-    case Expectation::Kind::runs:
+    case cib_edit::Expectation::Kind::runs:
       return is_whole;
-    case Expectation::Kind::stopped:
+    case cib_edit::Expectation::Kind::stopped:
       return nodes.empty();
-    case Expectation::Kind::on_node:
+    case cib_edit::Expectation::Kind::on_node:
       return is_there;
-    case Expectation::Kind::off_node:
+    case cib_edit::Expectation::Kind::off_node:
       return !is_there;
     default:
       return true;
@@ -54,8 +55,9 @@ bool is_met(const Expectation& expected, const Words& nodes, bool is_whole) {
 Words active_nodes(const cib::Document& cib, const model::ClusterState& state,
                    const std::string& resource, bool promoted) {
   Words nodes;
-  for (const pugi::xml_node primitive : primitives_of(find_resource(cib, resource))) {
-    const std::string id = id_of(primitive);
+  for (const pugi::xml_node primitive :
+       cib_edit::primitives_of(cib_edit::find_resource(cib, resource))) {
+    const std::string id = cib_edit::id_of(primitive);
     for (const model::Resource& each : state.resources) {
       if (each.base != id || (promoted && each.role != model::Role::promoted)) {
         continue;
@@ -84,14 +86,14 @@ std::string whereabouts_text(const Words& nodes, bool promoted) {
 }
 
 Result<Words> outcomes(const cib::Document& cib, LocalTime now,
-                       const std::vector<Expectation>& expected) {
+                       const std::vector<cib_edit::Expectation>& expected) {
   const auto state = scheduler::read_cluster_state(cib.root(), now);
   if (!state) {
     return state.error();
   }
   Words met;
   Words missed;
-  for (const Expectation& each : expected) {
+  for (const cib_edit::Expectation& each : expected) {
     const Words nodes = active_nodes(cib, *state, each.resource, each.promoted);
     const bool is_whole = runs_whole(cib, *state, each.resource);
     const std::string sentence =
@@ -109,4 +111,4 @@ Result<Words> outcomes(const cib::Document& cib, LocalTime now,
   return missed.empty() ? Result<Words>(met) : fail(Errc::conflict, join(missed, "\nError: "));
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

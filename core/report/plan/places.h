@@ -7,7 +7,7 @@
 #include "core/cib_edit/cib_change.h"
 #include "core/model/cluster_state.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 
 /// The nodes where anything of the resource is active, or `promoted`; each once.
 Words active_nodes(const cib::Document& cib, const model::ClusterState& state,
@@ -22,6 +22,6 @@ std::string whereabouts_text(const Words& nodes, bool promoted = false);
 /// A sentence for each resource. Errors: Errc::conflict, with those that are not as expected and
 /// the command that tells why; maintenance and the like excuse them.
 Result<Words> outcomes(const cib::Document& cib, LocalTime now,
-                       const std::vector<Expectation>& expected);
+                       const std::vector<cib_edit::Expectation>& expected);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

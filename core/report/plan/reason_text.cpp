@@ -6,7 +6,7 @@
 
 #include "core/base/format.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 namespace {
 
 using model::Reason;
@@ -203,4 +203,4 @@ int promotable_instance(const model::ClusterState& state, int primitive) {
   return -1;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

@@ -8,7 +8,7 @@
 #include "core/model/reason.h"
 #include "core/scheduler/place/placement.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 
 /// What a score came from, to be read after it: "by the location constraint likes-node2".
 std::string phrase(const model::ClusterState& state, const scheduler::ScoreReason& reason);
@@ -27,4 +27,4 @@ std::string obstacle(const model::ClusterState& state, const model::Resource& re
 /// The instance of a promotable clone that a primitive is, or that it is a member of; -1: neither.
 int promotable_instance(const model::ClusterState& state, int primitive);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

@@ -15,7 +15,7 @@
 #include "core/scheduler/read/reader.h"
 #include "core/scheduler/schedule.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 namespace {
 
 using Json = OrderedJson;
@@ -265,9 +265,9 @@ std::map<std::string, std::string> better_places(const cib::Document& cib,
   for (const model::Decision& decision : scheduler::schedule_possible(state, nullptr).decisions) {
     const bool moves =
         !decision.from.empty() && !decision.to.empty() && decision.from != decision.to;
-    const pugi::xml_node resource = find_resource(cib, decision.subject);
+    const pugi::xml_node resource = cib_edit::find_resource(cib, decision.subject);
     if (moves && !decision.blocked && resource) {
-      places[id_of(outermost(resource))] = decision.to;
+      places[cib_edit::id_of(cib_edit::outermost(resource))] = decision.to;
     }
   }
   return places;
@@ -304,10 +304,10 @@ std::string graph_json(const model::ClusterState& before, const model::ClusterSt
       scores.push_back({{"resource", state.resources[at(line.resource)].id},
                         {"node", line.node < 0 ? "" : state.nodes[at(line.node)].name},
                         {"promotion", line.stage == scheduler::ScoreLine::Stage::promotion},
-                        {"score", report::score_text(line.score)}});
+                        {"score", score_text(line.score)}});
     }
   }
   return to_document(json);
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

@@ -17,7 +17,7 @@ namespace pugi {
 class xml_node;
 }
 
-namespace mainstay::command {
+namespace mainstay::report {
 
 /// What is assumed; empty fields assume nothing.
 struct Assumptions {
@@ -53,4 +53,4 @@ std::string graph_json(const model::ClusterState& before, const model::ClusterSt
                        const model::TransitionGraph& graph, const scheduler::PlacementTrace& trace,
                        bool with_scores);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

@@ -7,7 +7,7 @@
 #include "core/base/format.h"
 #include "core/model/operation_codes.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 namespace {
 
 /// In the order of the nodes: those that are gone without having said farewell, or are not there.
@@ -21,15 +21,11 @@ Words missing_nodes(const model::ClusterState& state, bool only_lost) {
   return names;
 }
 
-const model::Resource& resource_at(const model::ClusterState& state, int index) {
-  return state.resources[static_cast<std::size_t>(index)];
-}
-
 /// Of the last of its failures, what its agent said: " (no space left on device)".
 std::string reason_text(const model::ClusterState& state, const std::string& base) {
   const model::FailedOperation* last = nullptr;
   for (const model::FailedOperation& failed : state.failed_operations) {
-    if (!failed.exit_reason.empty() && resource_at(state, failed.resource).base == base &&
+    if (!failed.exit_reason.empty() && state.resource(failed.resource).base == base &&
         (last == nullptr || failed.last_change >= last->last_change)) {
       last = &failed;
     }
@@ -47,7 +43,7 @@ bool is_hopeless(const model::FailedOperation& failed, int node) {
 
 /// The nodes that a resource keeps off, since it has failed there too often or for good.
 Words closed_nodes(const model::ClusterState& state, int index) {
-  const model::Resource& resource = resource_at(state, index);
+  const model::Resource& resource = state.resource(index);
   Words closed;
   for (std::size_t node = 0; node < state.nodes.size(); ++node) {
     const bool too_often = resource.migration_threshold > 0 &&
@@ -55,7 +51,7 @@ Words closed_nodes(const model::ClusterState& state, int index) {
     if (too_often || std::any_of(state.failed_operations.begin(), state.failed_operations.end(),
                                  [&](const model::FailedOperation& failed) {
                                    return is_hopeless(failed, static_cast<int>(node)) &&
-                                          resource_at(state, failed.resource).base == resource.base;
+                                          state.resource(failed.resource).base == resource.base;
                                  })) {
       closed.push_back(state.nodes[node].name);
     }
@@ -71,7 +67,7 @@ bool runs(const model::ClusterState& state, const std::string& base) {
 }
 
 std::string blocked_text(const model::ClusterState& state, int index) {
-  const model::Resource& resource = resource_at(state, index);
+  const model::Resource& resource = state.resource(index);
   if (!resource.blocked || !resource.failed || resource.running_on.empty()) {
     return "";
   }
@@ -81,7 +77,7 @@ std::string blocked_text(const model::ClusterState& state, int index) {
 }
 
 std::string closed_text(const model::ClusterState& state, int index) {
-  const std::string& base = resource_at(state, index).base;
+  const std::string& base = state.resource(index).base;
   const Words closed = closed_nodes(state, index);
   return closed.empty()
              ? ""
@@ -109,7 +105,7 @@ void add_failures(const model::ClusterState& state, std::vector<Advice>& all) {
   const std::set<int> failed = failed_resources(state);
   for (const auto& text_of : {blocked_text, closed_text}) {
     for (const int index : failed) {
-      const model::Resource& resource = resource_at(state, index);
+      const model::Resource& resource = state.resource(index);
       if (resource.variant != model::Variant::primitive || resource.removed ||
           resource.failure_ignored) {
         continue;
@@ -261,4 +257,4 @@ std::vector<Advice> advice(const StatusView& view) {
   return all;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

@@ -6,7 +6,7 @@
 
 #include "core/report/status/status_view.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 
 struct Advice {
   std::string text;
@@ -18,4 +18,4 @@ struct Advice {
 
 std::vector<Advice> advice(const StatusView& view);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

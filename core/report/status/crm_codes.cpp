@@ -5,7 +5,7 @@
 #include <array>
 #include <cstring>
 
-namespace mainstay::command::crm {
+namespace mainstay::report {
 namespace {
 
 constexpr std::array kExitStatuses{
@@ -157,4 +157,4 @@ CodeRange range_of(CodeKind kind) {
   return {0, kOlderCodes.back().number};
 }
 
-}  // namespace mainstay::command::crm
+}  // namespace mainstay::report

@@ -5,7 +5,7 @@
 #include <optional>
 #include <span>
 
-namespace mainstay::command::crm {
+namespace mainstay::report {
 
 struct CodeMeaning {
   int number;
@@ -29,4 +29,4 @@ struct CodeRange {
 };
 CodeRange range_of(CodeKind kind);
 
-}  // namespace mainstay::command::crm
+}  // namespace mainstay::report

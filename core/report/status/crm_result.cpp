@@ -3,7 +3,7 @@
 
 #include "core/report/status/crm_codes.h"
 
-namespace mainstay::command::crm {
+namespace mainstay::report {
 namespace {
 
 /// Of the form of the result, not of the program: what Pacemaker 2.1.5 says.
@@ -11,11 +11,11 @@ constexpr const char* kApiVersion = "2.25";
 
 }  // namespace
 
-void begin_result(report::XmlLines& xml, const std::string& request) {
+void begin_result(XmlLines& xml, const std::string& request) {
   xml.open("pacemaker-result", {{"api-version", kApiVersion}, {"request", request}});
 }
 
-void end_result(report::XmlLines& xml, int status, const std::vector<std::string>& errors) {
+void end_result(XmlLines& xml, int status, const std::vector<std::string>& errors) {
   xml.open("status", {{"code", std::to_string(status)}, {"message", exit_text(status)}});
   if (!errors.empty()) {
     xml.open("errors");
@@ -28,4 +28,4 @@ void end_result(report::XmlLines& xml, int status, const std::vector<std::string
   xml.close();
 }
 
-}  // namespace mainstay::command::crm
+}  // namespace mainstay::report

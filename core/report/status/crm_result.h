@@ -7,11 +7,11 @@
 
 #include "core/report/xml_lines.h"
 
-namespace mainstay::command::crm {
+namespace mainstay::report {
 
 /// `request`: the words of the command.
-void begin_result(report::XmlLines& xml, const std::string& request);
+void begin_result(XmlLines& xml, const std::string& request);
 /// `status`: what the tool exits with.
-void end_result(report::XmlLines& xml, int status, const std::vector<std::string>& errors = {});
+void end_result(XmlLines& xml, int status, const std::vector<std::string>& errors = {});
 
-}  // namespace mainstay::command::crm
+}  // namespace mainstay::report

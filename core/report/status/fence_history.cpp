@@ -5,14 +5,14 @@
 
 #include "core/cib_edit/words.h"
 
-namespace mainstay::command::crm {
+namespace mainstay::report {
 namespace {
 
-using Attributes = report::XmlLines::Attributes;
+using Attributes = XmlLines::Attributes;
 
 }  // namespace
 
-std::vector<std::string> fencings_to_begin(const control::ClusterStatus& cluster,
+std::vector<std::string> fencings_to_begin(const ipc::ClusterStatus& cluster,
                                            const model::ClusterState& state) {
   std::vector<std::string> names;
   for (const model::NodeState& node : state.nodes) {
@@ -26,7 +26,7 @@ std::vector<std::string> fencings_to_begin(const control::ClusterStatus& cluster
   return names;
 }
 
-bool is_fenced_since(const control::ClusterStatus& cluster, const model::NodeState& node,
+bool is_fenced_since(const ipc::ClusterStatus& cluster, const model::NodeState& node,
                      std::chrono::seconds since) {
   return !node.online && !node.unclean &&
          std::ranges::any_of(cluster.past_fencings, [&](const fencing::PastFencing& past) {
@@ -35,7 +35,7 @@ bool is_fenced_since(const control::ClusterStatus& cluster, const model::NodeSta
          });
 }
 
-void add_fence_events(report::XmlLines& xml, const control::ClusterStatus& cluster,
+void add_fence_events(XmlLines& xml, const ipc::ClusterStatus& cluster,
                       const model::ClusterState& state, const std::string& node) {
   const auto is_wanted = [&](const std::string& target) { return node.empty() || node == target; };
   for (const fencing::Fencing& each : cluster.fencings) {
@@ -72,13 +72,13 @@ void add_fence_events(report::XmlLines& xml, const control::ClusterStatus& clust
     if (!past.delegate.empty()) {
       event.emplace_back("delegate", past.delegate);
     }
-    event.emplace_back("completed", local_time(past.ended));
+    event.emplace_back("completed", cib_edit::local_time(past.ended));
     xml.add("fence_event", event);
   });
 }
 
-std::size_t count_fence_events(const control::ClusterStatus& cluster,
-                               const model::ClusterState& state, const std::string& node) {
+std::size_t count_fence_events(const ipc::ClusterStatus& cluster, const model::ClusterState& state,
+                               const std::string& node) {
   const auto is_wanted = [&](const std::string& target) { return node.empty() || node == target; };
   const auto count = [&](const auto& events) {
     return std::count_if(events.begin(), events.end(),
@@ -89,7 +89,7 @@ std::size_t count_fence_events(const control::ClusterStatus& cluster,
                                   std::count_if(waiting.begin(), waiting.end(), is_wanted));
 }
 
-void add_fence_history(report::XmlLines& xml, const control::ClusterStatus& cluster,
+void add_fence_history(XmlLines& xml, const ipc::ClusterStatus& cluster,
                        const model::ClusterState& state) {
   if (!cluster.fencings.empty() || !cluster.past_fencings.empty() ||
       !fencings_to_begin(cluster, state).empty()) {
@@ -99,4 +99,4 @@ void add_fence_history(report::XmlLines& xml, const control::ClusterStatus& clus
   }
 }
 
-}  // namespace mainstay::command::crm
+}  // namespace mainstay::report

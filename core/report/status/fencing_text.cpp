@@ -7,7 +7,7 @@
 #include "core/base/format.h"
 #include "core/cib_edit/words.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 namespace {
 
 std::string words_for(const std::string& action) {
@@ -35,7 +35,7 @@ std::string fencing_text(const fencing::PastFencing& past) {
                    past.succeeded        ? "successful"
                    : past.reason.empty() ? "failed"
                                          : "failed (" + past.reason + ")",
-                   local_time(past.ended));
+                   cib_edit::local_time(past.ended));
 }
 
 std::string fencing_text(const fencing::Fencing& fencing) {
@@ -80,4 +80,4 @@ std::vector<std::string> fencing_history(const std::vector<fencing::PastFencing>
   return lines;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

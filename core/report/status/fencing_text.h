@@ -7,7 +7,7 @@
 
 #include "core/fencing/record.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 
 /// "turning off of node2 by node1 for mainstayd@node1 successful at DATE"; a failure with why.
 std::string fencing_text(const fencing::PastFencing& past);
@@ -23,4 +23,4 @@ std::vector<std::string> pending_fencings(const std::vector<fencing::Fencing>& f
 std::vector<std::string> fencing_history(const std::vector<fencing::PastFencing>& past,
                                          const std::string& node);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

@@ -6,7 +6,7 @@
 #include <optional>
 #include <utility>
 
-namespace mainstay::command::crm {
+namespace mainstay::report {
 namespace {
 
 constexpr unsigned bits(std::initializer_list<Section> sections) {
@@ -125,4 +125,4 @@ Status Sections::exclude(std::string_view names) {
   return known ? Status(Done{}) : unknown("--exclude");
 }
 
-}  // namespace mainstay::command::crm
+}  // namespace mainstay::report

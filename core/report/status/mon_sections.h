@@ -7,7 +7,7 @@
 
 #include "core/base/result.h"
 
-namespace mainstay::command::crm {
+namespace mainstay::report {
 
 enum class Section : unsigned {
   stack = 1U << 0U,
@@ -52,4 +52,4 @@ class Sections {
   std::string ban_prefix_;
 };
 
-}  // namespace mainstay::command::crm
+}  // namespace mainstay::report

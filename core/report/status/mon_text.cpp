@@ -11,7 +11,7 @@
 #include "core/report/status/mon_view.h"
 #include "core/report/status/status_text.h"
 
-namespace mainstay::command::crm {
+namespace mainstay::report {
 namespace {
 
 using Lines = std::vector<std::string>;
@@ -27,14 +27,14 @@ Lines starred(const Lines& sentences) {
 }
 
 std::string operation_line(const model::HistoryEntry& entry, bool timing) {
-  std::string line = formatted("({}) {}", entry.call_id, report::task_text(entry));
+  std::string line = formatted("({}) {}", entry.call_id, task_text(entry));
   std::string details;
   if (entry.interval > Duration(0)) {
     details += formatted(" interval=\"{}ms\"", entry.interval.count());
   }
   if (timing) {
     if (entry.last_change > 0) {
-      details += formatted(" last-rc-change=\"{}\"", report::clock_text(entry.last_change));
+      details += formatted(" last-rc-change=\"{}\"", clock_text(entry.last_change));
     }
     if (entry.exec_time >= 0) {
       details += formatted(" exec-time=\"{}ms\"", entry.exec_time);
@@ -52,11 +52,11 @@ Lines history_lines(const ClusterState& state, const MonOptions& options, bool o
   Lines lines;
   for (int n = 0; n < static_cast<int>(state.nodes.size()); ++n) {
     Lines of_node;
-    for (const report::ResourceHistory& history : report::histories(state, n, options.only)) {
+    for (const ResourceHistory& history : histories(state, n, options.only)) {
       if (!operations && history.fail_count == 0) {
         continue;
       }
-      of_node.push_back("  * " + report::heading_of(history) + (operations ? ":" : ""));
+      of_node.push_back("  * " + heading_of(history) + (operations ? ":" : ""));
       for (const model::HistoryEntry* entry : history.operations) {
         if (operations) {
           of_node.push_back("    * " + operation_line(*entry, options.timing));
@@ -64,9 +64,8 @@ Lines history_lines(const ClusterState& state, const MonOptions& options, bool o
       }
     }
     if (!of_node.empty()) {
-      lines.push_back("* Node: " +
-                      report::node_label(state.nodes[static_cast<std::size_t>(n)], options.detail) +
-                      ":");
+      lines.push_back(
+          "* Node: " + node_label(state.nodes[static_cast<std::size_t>(n)], options.detail) + ":");
       lines.insert(lines.end(), of_node.begin(), of_node.end());
     }
   }
@@ -77,10 +76,10 @@ Lines history_lines(const ClusterState& state, const MonOptions& options, bool o
 std::string failure_text(const model::FailedOperation& failed, const std::string& node) {
   const std::string task =
       failed.interval > Duration(0)
-          ? formatted("{}-interval {}", report::interval_text(failed.interval), failed.task)
+          ? formatted("{}-interval {}", interval_text(failed.interval), failed.task)
       : failed.task == "monitor" ? "probe"
                                  : failed.task;
-  std::string text = formatted("{} {} on {}", report::failed_resource(failed), task, node);
+  std::string text = formatted("{} {} on {}", failed_resource(failed), task, node);
   if (failed.status == 0) {
     text += formatted(" returned '{}'", model::exit_code_text(failed.rc));
     text += failed.exit_reason.empty() ? "" : formatted(" ({})", failed.exit_reason);
@@ -89,10 +88,9 @@ std::string failure_text(const model::FailedOperation& failed, const std::string
                       failed.exit_reason.empty() ? "" : ": ", failed.exit_reason);
   }
   if (failed.last_change > 0) {
-    text += " at " + report::clock_text(failed.last_change);
+    text += " at " + clock_text(failed.last_change);
   }
-  return failed.exec_time > 0 ? text + " after " + report::interval_text(Duration(failed.exec_time))
-                              : text;
+  return failed.exec_time > 0 ? text + " after " + interval_text(Duration(failed.exec_time)) : text;
 }
 
 /// "Mail_monitor_10000 on node1 'not running' (7): call=4, status='complete', …".
@@ -103,16 +101,16 @@ std::string failure_detail(const model::FailedOperation& failed, const std::stri
                 failed.rc, failed.call_id, model::status_code_text(failed.status));
   text += failed.exit_reason.empty() ? "" : formatted(", exitreason='{}'", failed.exit_reason);
   if (failed.last_change > 0) {
-    text += formatted(", last-rc-change='{}', queued={}ms, exec={}ms",
-                      report::clock_text(failed.last_change), std::max(failed.queue_time, 0),
-                      std::max(failed.exec_time, 0));
+    text +=
+        formatted(", last-rc-change='{}', queued={}ms, exec={}ms", clock_text(failed.last_change),
+                  std::max(failed.queue_time, 0), std::max(failed.exec_time, 0));
   }
   return text;
 }
 
 Lines failure_lines(const ClusterState& state, const MonOptions& options) {
   Lines lines;
-  for (const model::FailedOperation& failed : report::failures(state, options.only)) {
+  for (const model::FailedOperation& failed : failures(state, options.only)) {
     const std::string& node = state.nodes[static_cast<std::size_t>(failed.node)].name;
     lines.push_back("* " +
                     (options.detail ? failure_detail(failed, node) : failure_text(failed, node)));
@@ -120,9 +118,9 @@ Lines failure_lines(const ClusterState& state, const MonOptions& options) {
   return lines;
 }
 
-Lines ban_lines(const std::vector<report::Ban>& bans) {
+Lines ban_lines(const std::vector<Ban>& bans) {
   Lines lines;
-  for (const report::Ban& ban : bans) {
+  for (const Ban& ban : bans) {
     lines.push_back(formatted("* {}\tprevents {} from running {}on {}", ban.id, ban.resource,
                               ban.promoted_only ? "as Promoted " : "", ban.node));
   }
@@ -158,7 +156,7 @@ std::string dc_text(const StatusView& view, bool detail) {
 }
 
 std::string instances_text(const ClusterState& state) {
-  const report::InstanceCounts count = report::count_instances(state);
+  const InstanceCounts count = count_instances(state);
   std::vector<std::string> parts;
   if (count.disabled > 0) {
     parts.push_back(formatted("{} DISABLED", count.disabled));
@@ -182,7 +180,7 @@ Lines summary_lines(const StatusView& view, const MonOptions& options) {
   };
   add(Section::stack, "Stack: " + view.cluster.membership);
   add(Section::dc, "Current DC: " + dc_text(view, options.detail));
-  add(Section::times, "Last updated: " + local_time(view.now));
+  add(Section::times, "Last updated: " + cib_edit::local_time(view.now));
   add(Section::times, "Last change:  " + view.last_change.text());
   add(Section::counts, formatted("{} node{} configured", nodes, nodes == 1 ? "" : "s"));
   add(Section::counts, instances_text(view.state));
@@ -223,7 +221,7 @@ class Page {
   std::string text_;
 };
 
-report::StatusOptions listing(const MonOptions& options) {
+StatusOptions listing(const MonOptions& options) {
   return {.show_inactive = options.inactive,
           .show_active = !options.by_node,
           .detail = options.detail,
@@ -233,7 +231,7 @@ report::StatusOptions listing(const MonOptions& options) {
 
 /// All, those that run, or, where nodes tell of these, those that do not.
 void add_resources(Page& page, const ClusterState& state, const MonOptions& options) {
-  Lines lines = report::resource_lines(state, listing(options));
+  Lines lines = resource_lines(state, listing(options));
   const char* kind = options.by_node ? "inactive " : (options.inactive ? "" : "active ");
   if (lines.empty()) {
     lines.push_back(formatted("* No {}resources", kind));
@@ -245,16 +243,16 @@ void add_resources(Page& page, const ClusterState& state, const MonOptions& opti
 }
 
 void add_nodes(Page& page, const ClusterState& state, const MonOptions& options) {
-  report::StatusOptions listed = listing(options);
+  StatusOptions listed = listing(options);
   listed.brief = options.brief;
-  page.add("Node List", options.by_node ? report::node_resource_lines(state, listed)
-                                        : report::node_lines(state, listed));
+  page.add("Node List",
+           options.by_node ? node_resource_lines(state, listed) : node_lines(state, listed));
 }
 
 /// Of operations and fail counts.
 void add_history(Page& page, const ClusterState& state, const MonOptions& options) {
   if (options.sections.has(Section::operations)) {
-    if (report::any_history(state, options.only)) {
+    if (any_history(state, options.only)) {
       page.add_always("Operations", history_lines(state, options, true));
     }
   } else if (options.sections.has(Section::fail_counts)) {
@@ -272,9 +270,9 @@ std::set<std::string> named_or_tagged(const ClusterState& state, const std::stri
 
 }  // namespace
 
-report::Selection selection(const ClusterState& state, const std::string& resource,
-                            const std::string& node) {
-  report::Selection only;
+Selection selection(const ClusterState& state, const std::string& resource,
+                    const std::string& node) {
+  Selection only;
   if (!resource.empty()) {
     only.resources = named_or_tagged(state, resource, state.find_resource(resource) >= 0);
   }
@@ -305,7 +303,7 @@ std::string mon_text(const StatusView& view, const MonOptions& options) {
     add_resources(page, state, options);
   }
   if (sections.has(Section::attributes)) {
-    page.add("Node Attributes", report::attribute_lines(state, listing(options)));
+    page.add("Node Attributes", attribute_lines(state, listing(options)));
   }
   add_history(page, state, options);
   if (sections.has(Section::failures)) {
@@ -315,11 +313,11 @@ std::string mon_text(const StatusView& view, const MonOptions& options) {
     page.add("Failed Fencing Actions", starred(failed_fencings(view.cluster.past_fencings)));
   }
   if (sections.has(Section::tickets)) {
-    page.add("Tickets", report::ticket_lines(state));
+    page.add("Tickets", ticket_lines(state));
   }
   if (sections.has(Section::bans)) {
     page.add("Negative Location Constraints",
-             ban_lines(report::bans(state, options.only, sections.ban_prefix())));
+             ban_lines(bans(state, options.only, sections.ban_prefix())));
   }
   if (sections.has(Section::fencing_succeeded)) {
     page.add("Fencing History", starred(fencing_history(view.cluster.past_fencings, "")));
@@ -363,7 +361,7 @@ MonVerdict mon_verdict(const StatusView& view) {
                       has_dc || missing.empty() ? "" : ", ", missing),
             false};
   }
-  return {all_is_well(online, standby, maintenance, report::count_instances(view.state).all)};
+  return {all_is_well(online, standby, maintenance, count_instances(view.state).all)};
 }
 
 std::string mon_html(const StatusView& view, const MonOptions& options, const PageOptions& page) {
@@ -379,4 +377,4 @@ std::string mon_html(const StatusView& view, const MonOptions& options, const Pa
       style, escaped_text(mon_text(view, options)));
 }
 
-}  // namespace mainstay::command::crm
+}  // namespace mainstay::report

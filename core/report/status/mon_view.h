@@ -7,7 +7,7 @@
 #include "core/report/status/mon_sections.h"
 #include "core/report/status/status_view.h"
 
-namespace mainstay::command::crm {
+namespace mainstay::report {
 
 struct MonOptions {
   Sections sections = Sections::usual(false);
@@ -16,12 +16,12 @@ struct MonOptions {
   bool detail = false;    ///< text: ids of nodes, each instance of a clone by itself
   bool brief = false;     ///< text: how many resources of a kind are active
   bool timing = false;    ///< text: of operations, when and how long
-  report::Selection only{};
+  Selection only{};
 };
 
 /// What the names mean, which may be those of tags; an unknown one stands for nothing.
-report::Selection selection(const model::ClusterState& state, const std::string& resource,
-                            const std::string& node);
+Selection selection(const model::ClusterState& state, const std::string& resource,
+                    const std::string& node);
 
 /// `request`: the words of the command, as the result names them.
 std::string mon_xml(const StatusView& view, const MonOptions& options, const std::string& request);
@@ -42,4 +42,4 @@ struct PageOptions {
 /// A page with the text.
 std::string mon_html(const StatusView& view, const MonOptions& options, const PageOptions& page);
 
-}  // namespace mainstay::command::crm
+}  // namespace mainstay::report

@@ -11,11 +11,8 @@
 #include "core/report/status/status_text.h"
 #include "core/report/status/status_xml.h"
 
-namespace mainstay::command::crm {
+namespace mainstay::report {
 namespace {
-
-using report::XmlLines;
-using report::yes_no;
 
 const char* text_of(model::QuorumPolicy policy) {
   switch (policy) {
@@ -72,7 +69,7 @@ void add_summary(XmlLines& xml, const StatusView& view, const Sections& sections
     add_dc(xml, view);
   }
   if (sections.has(Section::times)) {
-    xml.add("last_update", {{"time", local_time(view.now)}});
+    xml.add("last_update", {{"time", cib_edit::local_time(view.now)}});
     xml.add("last_change", {{"time", view.last_change.at},
                             {"user", view.last_change.by},
                             {"client", view.last_change.via},
@@ -80,7 +77,7 @@ void add_summary(XmlLines& xml, const StatusView& view, const Sections& sections
   }
   if (sections.has(Section::counts)) {
     xml.add("nodes_configured", {{"number", std::to_string(view.state.nodes.size())}});
-    const report::InstanceCounts count = report::count_instances(view.state);
+    const InstanceCounts count = count_instances(view.state);
     xml.add("resources_configured", {{"number", std::to_string(count.all)},
                                      {"disabled", std::to_string(count.disabled)},
                                      {"blocked", std::to_string(count.blocked)}});
@@ -94,14 +91,14 @@ void add_summary(XmlLines& xml, const StatusView& view, const Sections& sections
 void add_past(XmlLines& xml, const StatusView& view, const MonOptions& options) {
   const Sections& sections = options.sections;
   if (sections.has(Section::attributes)) {
-    report::add_node_attributes(xml, view.state, options.only);
+    add_node_attributes(xml, view.state, options.only);
   }
   const bool operations = sections.has(Section::operations);
   if (operations || sections.has(Section::fail_counts)) {
-    report::add_node_history(xml, view.state, operations, options.only);
+    add_node_history(xml, view.state, operations, options.only);
   }
   if (sections.has(Section::failures)) {
-    report::add_failures(xml, view.state, options.only);
+    add_failures(xml, view.state, options.only);
   }
   if (sections.has(Section::fencing_failed) || sections.has(Section::fencing_pending) ||
       sections.has(Section::fencing_succeeded)) {
@@ -113,17 +110,17 @@ void add_sections(XmlLines& xml, const StatusView& view, const MonOptions& optio
   const Sections& sections = options.sections;
   add_summary(xml, view, sections);
   if (sections.has(Section::nodes)) {
-    report::add_nodes(xml, view.state, options.by_node, options.only);
+    add_nodes(xml, view.state, options.by_node, options.only);
   }
   if (sections.has(Section::resources)) {
-    report::add_resources(xml, view.state, options.by_node, options.only);
+    add_resources(xml, view.state, options.by_node, options.only);
   }
   add_past(xml, view, options);
   if (sections.has(Section::tickets)) {
-    report::add_tickets(xml, view.state);
+    add_tickets(xml, view.state);
   }
   if (sections.has(Section::bans)) {
-    report::add_bans(xml, report::bans(view.state, options.only, sections.ban_prefix()));
+    add_bans(xml, bans(view.state, options.only, sections.ban_prefix()));
   }
 }
 
@@ -145,4 +142,4 @@ std::string mon_legacy_xml(const StatusView& view, const MonOptions& options) {
   return xml.text();
 }
 
-}  // namespace mainstay::command::crm
+}  // namespace mainstay::report

@@ -9,7 +9,7 @@
 #include "core/report/status/status_view.h"
 #include "core/report/status/verdict.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 namespace {
 
 using Json = OrderedJson;
@@ -107,7 +107,7 @@ Json failures_json(const model::ClusterState& state) {
 }
 
 /// Those under way first, then the newest.
-Json fencings_json(const control::ClusterStatus& cluster) {
+Json fencings_json(const ipc::ClusterStatus& cluster) {
   Json fencings = Json::array();
   for (const fencing::Fencing& fencing : cluster.fencings) {
     fencings.push_back({{"node", fencing.target},
@@ -161,7 +161,7 @@ std::string status_json(const StatusView& view) {
                  {"idle", view.cluster.idle},
                  {"stale", view.cluster.stale},
                  {"cib_version", view.version},
-                 {"last_updated", local_time(view.now)},
+                 {"last_updated", cib_edit::local_time(view.now)},
                  {"last_change", view.last_change.text()},
                  {"fencing_enabled", view.state.options.fencing_enabled},
                  {"maintenance_mode", view.state.options.maintenance_mode}}},
@@ -188,4 +188,4 @@ std::string status_json(const StatusView& view) {
   return to_document(json);
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

@@ -19,7 +19,7 @@
 #include "core/scheduler/act/contradictions.h"
 #include "core/scheduler/read/reader.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 namespace {
 
 constexpr const char* kRed = "\033[31m";
@@ -58,7 +58,7 @@ std::string heading(const std::string& name, const std::vector<std::string>& lin
 
 std::string counts(const StatusView& view) {
   const std::size_t nodes = view.state.nodes.size();
-  const report::InstanceCounts count = report::count_instances(view.state);
+  const InstanceCounts count = count_instances(view.state);
   std::string text = formatted("  * {} node{} configured\n", nodes, nodes == 1 ? "" : "s");
   text += formatted("  * {} resource instance{} configured", count.all, count.all == 1 ? "" : "s");
   Words parts;
@@ -105,7 +105,8 @@ std::vector<std::string> migration_lines(const StatusView& view) {
           "  * {}: migration-threshold={} fail-count={}", id, threshold,
           sum.first >= model::kInfinity ? std::string("INFINITY") : std::to_string(sum.first));
       if (sum.second > 0) {
-        line += formatted(" last-failure='{}'", local_time(from_unix_seconds(sum.second)));
+        line +=
+            formatted(" last-failure='{}'", cib_edit::local_time(from_unix_seconds(sum.second)));
       }
       lines.push_back(line);
     }
@@ -163,8 +164,7 @@ std::vector<std::string> node_lines(const StatusView& view) {
              : report::node_lines(view.state);
 }
 
-std::vector<std::string> resource_lines(const StatusView& view,
-                                        const report::StatusOptions& options = {}) {
+std::vector<std::string> resource_lines(const StatusView& view, const StatusOptions& options = {}) {
   if (view.is_joining()) {
     return {"* Not known while this node is joining"};
   }
@@ -177,7 +177,7 @@ std::vector<std::string> resource_lines(const StatusView& view,
 
 }  // namespace
 
-Result<StatusView> make_status_view(const cib::Document& cib, const control::ClusterStatus& cluster,
+Result<StatusView> make_status_view(const cib::Document& cib, const ipc::ClusterStatus& cluster,
                                     LocalTime now) {
   auto state = scheduler::read_cluster_state(cib.root(), now);
   if (!state) {
@@ -196,7 +196,7 @@ Result<StatusView> make_status_view(const cib::Document& cib, const control::Clu
       node.online = node.unclean = false;
     }
   }
-  view.cluster_name = property(cib, "cluster-name");
+  view.cluster_name = cib_edit::property(cib, "cluster-name");
   view.version = cib.version().text();
   view.last_change = {.at = cib.attribute("cib-last-written"),
                       .by = cib.attribute("update-user"),
@@ -208,10 +208,10 @@ Result<StatusView> make_status_view(const cib::Document& cib, const control::Clu
   for (const scheduler::Contradiction& each : scheduler::find_contradictions(view.state)) {
     view.cluster.notices.push_back(each.text());
   }
-  for (std::string& sentence : shared_addresses(view.state)) {
+  for (std::string& sentence : cib_edit::shared_addresses(view.state)) {
     view.cluster.notices.push_back(std::move(sentence));
   }
-  for (std::string& sentence : unsupported(view.state)) {
+  for (std::string& sentence : cib_edit::unsupported(view.state)) {
     view.cluster.notices.push_back(std::move(sentence));
   }
   add_agents_notices(view);
@@ -241,14 +241,14 @@ std::string summary_text(const StatusView& view) {
           ? std::string("  * Current DC: NONE\n")
           : formatted("  * Current DC: {} (version {}) - partition {} quorum\n", view.cluster.dc,
                       view.cluster.daemon_version, quorate ? "with" : "WITHOUT");
-  text += "  * Last updated: " + local_time(view.now) + "\n";
+  text += "  * Last updated: " + cib_edit::local_time(view.now) + "\n";
   if (const std::string change = view.last_change.text(); !change.empty()) {
     text += "  * Last change:  " + change + "\n";
   }
   return text + counts(view);
 }
 
-std::string resource_list_text(const StatusView& view, const report::StatusOptions& options) {
+std::string resource_list_text(const StatusView& view, const StatusOptions& options) {
   return indented(resource_lines(view, options), false);
 }
 
@@ -267,11 +267,11 @@ std::string status_text(const StatusView& view, bool full, bool color, bool inac
   text += heading(inactive ? "Full List of Resources" : "Active Resources",
                   resource_lines(view, {.show_inactive = inactive}), color);
   if (full) {
-    text += heading("Node Attributes", report::attribute_lines(view.state), color);
+    text += heading("Node Attributes", attribute_lines(view.state), color);
     text += heading("Migration Summary", migration_lines(view), color);
-    text += heading("Tickets", report::ticket_lines(view.state), color);
+    text += heading("Tickets", ticket_lines(view.state), color);
   }
-  text += heading("Failed Resource Actions", report::failed_operation_lines(view.state), color);
+  text += heading("Failed Resource Actions", failed_operation_lines(view.state), color);
   text += heading("Failed Fencing Actions", bullets(failed_fencings(view.cluster.past_fencings)),
                   color);
   text +=
@@ -336,4 +336,4 @@ std::string nodes_text(const StatusView& view) {
   return text;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

@@ -12,7 +12,7 @@
 #include "core/model/cluster_state.h"
 #include "core/report/status/status_text.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 
 struct DaemonState {
   std::string name;
@@ -40,7 +40,7 @@ struct LastChange {
 
 struct StatusView {
   std::string cluster_name;
-  control::ClusterStatus cluster;
+  ipc::ClusterStatus cluster;
   model::ClusterState state;
   WallTime now;
   LastChange last_change;
@@ -52,7 +52,7 @@ struct StatusView {
 };
 
 /// `now` is shown as "Last updated".
-Result<StatusView> make_status_view(const cib::Document& cib, const control::ClusterStatus& cluster,
+Result<StatusView> make_status_view(const cib::Document& cib, const ipc::ClusterStatus& cluster,
                                     LocalTime now);
 
 /// `inactive`: with resources that run nowhere.
@@ -60,7 +60,7 @@ std::string status_text(const StatusView& view, bool full, bool color, bool inac
 /// The part under "Cluster Summary:", as `cluster status` shows it.
 std::string summary_text(const StatusView& view);
 /// The resource list alone, as `resource status` shows it.
-std::string resource_list_text(const StatusView& view, const report::StatusOptions& options = {});
+std::string resource_list_text(const StatusView& view, const StatusOptions& options = {});
 /// `status nodes`.
 std::string nodes_text(const StatusView& view);
 /// `status nodes corosync`, and `status nodes config`.
@@ -69,4 +69,4 @@ std::string configured_nodes_text(const StatusView& view);
 /// Every name in it is documented in docs of `status --json` and stays.
 std::string status_json(const StatusView& view);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

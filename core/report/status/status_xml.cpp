@@ -14,10 +14,6 @@ using model::NodeState;
 using model::Resource;
 using model::Variant;
 
-const Resource& resource_at(const ClusterState& state, int index) {
-  return state.resources[static_cast<std::size_t>(index)];
-}
-
 const NodeState& node_at(const ClusterState& state, int index) {
   return state.nodes[static_cast<std::size_t>(index)];
 }
@@ -31,7 +27,7 @@ class ResourceXml {
     if (!printer_.is_asked_for(index)) {
       return;
     }
-    switch (resource_at(state_, index).variant) {
+    switch (state_.resource(index).variant) {
       case Variant::primitive:
         return add_primitive(index);
       case Variant::group:
@@ -67,7 +63,7 @@ std::string name_of(const Resource& resource) {
 }
 
 void ResourceXml::add_primitive(int index) {
-  const Resource& r = resource_at(state_, index);
+  const Resource& r = state_.resource(index);
   const std::string pending = printer_.pending_text(r);
   const bool is_changing = !pending.empty() && pending != "Monitoring";
   const char* role = printer_.role_word(r);
@@ -99,7 +95,7 @@ void ResourceXml::add_primitive(int index) {
 }
 
 void ResourceXml::add_group(int index) {
-  const Resource& r = resource_at(state_, index);
+  const Resource& r = state_.resource(index);
   xml_.open("group", {{"id", r.id},
                       {"number_resources", std::to_string(r.children.size())},
                       {"managed", yes_no(r.managed)},
@@ -111,7 +107,7 @@ void ResourceXml::add_group(int index) {
 }
 
 void ResourceXml::add_clone(int index) {
-  const Resource& r = resource_at(state_, index);
+  const Resource& r = state_.resource(index);
   XmlLines::Attributes attributes = {{"id", r.id},
                                      {"multi_state", yes_no(r.promotable)},
                                      {"unique", yes_no(r.unique)},
@@ -121,7 +117,7 @@ void ResourceXml::add_clone(int index) {
                                      {"failure_ignored", yes_no(r.failure_ignored)}};
   std::string target = target_role(r);
   if (target.empty() && !r.children.empty()) {
-    target = target_role(resource_at(state_, r.children.front()));
+    target = target_role(state_.resource(r.children.front()));
   }
   if (!target.empty()) {
     attributes.emplace_back("target_role", target);
@@ -134,10 +130,10 @@ void ResourceXml::add_clone(int index) {
 }
 
 void ResourceXml::add_bundle(int index) {
-  const Resource& r = resource_at(state_, index);
+  const Resource& r = state_.resource(index);
   const int container = r.replicas.empty() ? -1 : r.replicas.front().container;
   xml_.open("bundle", {{"id", r.id},
-                       {"type", container < 0 ? "" : resource_at(state_, container).agent.type},
+                       {"type", container < 0 ? "" : state_.resource(container).agent.type},
                        {"image", r.image},
                        {"unique", yes_no(r.unique)},
                        {"managed", yes_no(r.managed)},
@@ -188,9 +184,9 @@ XmlLines::Attributes node_attributes(const ClusterState& state, const NodeState&
                      {"resources_running", std::to_string(node.running.size())},
                      {"type", node.type == model::NodeType::member ? "member" : "remote"}});
   const int connection = node.remote_resource;
-  const int container = connection < 0 ? -1 : resource_at(state, connection).container_index;
+  const int container = connection < 0 ? -1 : state.resource(connection).container_index;
   if (container >= 0) {
-    attributes.emplace_back("id_as_resource", resource_at(state, container).id);
+    attributes.emplace_back("id_as_resource", state.resource(container).id);
   }
   return attributes;
 }
@@ -225,7 +221,7 @@ void add_resources(XmlLines& xml, const ClusterState& state, bool inactive, cons
   const Printer printer{state, options};
   std::vector<int> shown;
   for (const int top : state.top_level) {
-    const bool is_there = printer.active(top) || !resource_at(state, top).removed;
+    const bool is_there = printer.active(top) || !state.resource(top).removed;
     if (is_there && printer.is_asked_for(top) && !(inactive && printer.all_active(top))) {
       shown.push_back(top);
     }

@@ -6,7 +6,7 @@
 #include "core/base/format.h"
 #include "core/report/status/advice.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 namespace {
 
 using model::ClusterState;
@@ -30,16 +30,12 @@ const char* is_or_are(const Words& names) {
   return names.size() == 1 ? "is" : "are";
 }
 
-const Resource& resource_at(const ClusterState& state, int index) {
-  return state.resources[static_cast<std::size_t>(index)];
-}
-
 /// A clone or bundle serves as long as one instance does.
 bool serves(const ClusterState& state, const Resource& resource) {
   return resource.children.empty()
              ? !resource.running_on.empty() && (!resource.failed || resource.failure_ignored)
              : std::any_of(resource.children.begin(), resource.children.end(),
-                           [&](int child) { return serves(state, resource_at(state, child)); });
+                           [&](int child) { return serves(state, state.resource(child)); });
 }
 
 /// What people would miss: each member of a group, a clone or bundle as one.
@@ -50,7 +46,7 @@ struct Services {
 };
 
 void add_services(const ClusterState& state, int index, Services& services) {
-  const Resource& resource = resource_at(state, index);
+  const Resource& resource = state.resource(index);
   if (resource.removed) {
     return;
   }
@@ -117,7 +113,7 @@ std::string hosts_text(const StatusView& view, Words& missing) {
 std::int64_t last_failure(const ClusterState& state, const Words& down) {
   std::int64_t last = 0;
   for (const model::FailedOperation& failed : state.failed_operations) {
-    const std::string& base = resource_at(state, failed.resource).base;
+    const std::string& base = state.resource(failed.resource).base;
     if (std::find(down.begin(), down.end(), base) != down.end()) {
       last = std::max(last, failed.last_change);
     }
@@ -129,7 +125,7 @@ std::int64_t last_failure(const ClusterState& state, const Words& down) {
 Words recovered(const ClusterState& state) {
   Words names;
   for (const model::FailedOperation& failed : state.failed_operations) {
-    const std::string& base = resource_at(state, failed.resource).base;
+    const std::string& base = state.resource(failed.resource).base;
     if (std::find(names.begin(), names.end(), base) == names.end()) {
       names.push_back(base);
     }
@@ -216,4 +212,4 @@ ClusterVerdict cluster_verdict(const StatusView& view) {
   return verdict;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

@@ -8,7 +8,7 @@
 
 #include "core/report/status/status_view.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 
 struct ClusterVerdict {
   enum class State : std::uint8_t {
@@ -27,4 +27,4 @@ const char* state_text(ClusterVerdict::State state);
 /// Pure.
 ClusterVerdict cluster_verdict(const StatusView& view);
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

@@ -23,7 +23,7 @@ class Writer : public testing::Test {
   Writer() {
     std::string pattern = (std::filesystem::temp_directory_path() / "mainstay-cib-XXXXXX").string();
     directory_ = ::mkdtemp(pattern.data());
-    auto lock = store::lock_directory(directory_);
+    auto lock = cib_store::lock_directory(directory_);
     writer_.emplace(io_,
                     CibWriter::Place{MAINSTAY_PROGRAM_DIRECTORY "/mainstay-cib-writer", directory_,
                                      std::move(*lock)},
@@ -59,7 +59,7 @@ TEST_F(Writer, KeepsAsideBeforeItReplacesWhatWasThere) {
   io_.run();
   EXPECT_THAT(done_, ElementsAre("0.1.0", directory_ + "/cib-aside-1.xml", "0.3.0"));
   EXPECT_TRUE(std::filesystem::exists(directory_ + "/cib-aside-1.xml"));
-  const auto loaded = store::load_newest(directory_);
+  const auto loaded = cib_store::load_newest(directory_);
   ASSERT_TRUE(loaded);
   EXPECT_EQ(loaded->document.version().epoch, 3U);
 }

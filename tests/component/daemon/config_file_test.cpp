@@ -82,7 +82,7 @@ TEST_F(ConfigFile, StillLoadsIfEarlierReleasesDidNotSeeItsInvalidValue) {
 TEST_F(ConfigFile, ShowsItsWarningsInStatus) {
   std::ofstream(daemon_.config()) << "watchdg = x\n";
   ASSERT_TRUE(daemon_.start());
-  const auto reply = daemon_.ask(control::QueryStatus{});
+  const auto reply = daemon_.ask(ipc::QueryStatus{});
   ASSERT_TRUE(reply && reply->status);
   EXPECT_THAT(reply->status->notices, Contains(HasSubstr("Did you mean 'watchdog'?")));
   EXPECT_THAT(daemon_.log(), HasSubstr("Did you mean 'watchdog'?"));

@@ -19,10 +19,9 @@ class ControlSocketLimits : public testing::Test {
  protected:
   void SetUp() override { ASSERT_TRUE(socket_.listen(path_)); }
 
-  void send(const control::Request& request) {
+  void send(const ipc::Request& request) {
     clients_.emplace_back(io_).connect(stream_protocol::endpoint(path_));
-    boost::asio::write(clients_.back(),
-                       boost::asio::buffer(control::frame(control::encode(request))));
+    boost::asio::write(clients_.back(), boost::asio::buffer(ipc::frame(ipc::encode(request))));
   }
 
   std::string path_ = testing::TempDir() + "control-" + std::to_string(::getpid());
@@ -30,24 +29,24 @@ class ControlSocketLimits : public testing::Test {
   std::size_t requests_ = 0;
   ControlSocket socket_{
       io_,
-      {.on_request = [this](std::uint64_t, const control::Request&, const Peer&) { ++requests_; },
+      {.on_request = [this](std::uint64_t, const ipc::Request&, const Peer&) { ++requests_; },
        .on_client_gone = [](std::uint64_t) {}}};
   std::vector<stream_protocol::socket> clients_;
 };
 
 TEST_F(ControlSocketLimits, LeaveRoomForStatusAmongWaitingClients) {
   for (std::size_t i = 0; i <= ControlSocket::kMaxWaitingClients; ++i) {
-    send(control::AwaitIdle{});
+    send(ipc::AwaitIdle{});
     io_.poll();
   }
   EXPECT_EQ(requests_, ControlSocket::kMaxWaitingClients);
-  send(control::QueryStatus{});
+  send(ipc::QueryStatus{});
   io_.poll();
   EXPECT_EQ(requests_, ControlSocket::kMaxWaitingClients + 1);
 }
 
 TEST_F(ControlSocketLimits, DoNotMakeTheLoopSpinWithoutDescriptors) {
-  send(control::QueryStatus{});
+  send(ipc::QueryStatus{});
   rlimit usual{};
   ASSERT_EQ(::getrlimit(RLIMIT_NOFILE, &usual), 0);
   const rlimit none{0, usual.rlim_max};

@@ -145,14 +145,14 @@ void DaemonProcess::signal(int number) const {
   ::kill(pid_, number);
 }
 
-Result<control::Reply> DaemonProcess::ask(const control::Request& request) const {
+Result<ipc::Reply> DaemonProcess::ask(const ipc::Request& request) const {
   const std::string path = (directory_ / "run" / "mainstayd.sock").string();
   const UniqueFd fd(::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0));
   const sockaddr_un address = address_of(path);
   if (::connect(fd.get(), reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0) {
     return fail_errno("connect to " + path);
   }
-  const std::string out = control::frame(control::encode(request));
+  const std::string out = ipc::frame(ipc::encode(request));
   if (::write(fd.get(), out.data(), out.size()) != static_cast<ssize_t>(out.size())) {
     return fail_errno("write request");
   }
@@ -168,7 +168,7 @@ Result<control::Reply> DaemonProcess::ask(const control::Request& request) const
   if (!read_exactly(fd.get(), body.data(), size)) {
     return fail(Errc::unavailable, "reply cut short");
   }
-  return control::decode_reply(body);
+  return ipc::decode_reply(body);
 }
 
 std::string DaemonProcess::log() const {

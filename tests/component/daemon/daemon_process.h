@@ -41,7 +41,7 @@ class DaemonProcess {
   pid_t pid() const { return pid_; }
 
   /// One request, one reply, on a connection of its own.
-  Result<control::Reply> ask(const control::Request& request) const;
+  Result<ipc::Reply> ask(const ipc::Request& request) const;
   std::filesystem::path directory() const { return directory_; }
   /// Its configuration file; log-level = debug at first.
   std::filesystem::path config() const { return directory_ / "mainstay.conf"; }

@@ -26,7 +26,7 @@ cib::Edit create(const std::string& path, const std::string& xml) {
   return edit;
 }
 
-control::ChangeCib change(cib::Change edits) {
+ipc::ChangeCib change(cib::Change edits) {
   return {std::move(edits), {.client = "test", .user = "root", .node = "node1"}};
 }
 
@@ -50,7 +50,7 @@ void configure_dummy(const DaemonProcess& daemon, const std::string& id) {
                          create("/cib/configuration/resources", dummy(daemon, id))}));
   ASSERT_TRUE(changed) << changed.error().context;
   ASSERT_FALSE(changed->error) << changed->error->context;
-  const auto idle = daemon.ask(control::AwaitIdle{});
+  const auto idle = daemon.ask(ipc::AwaitIdle{});
   ASSERT_TRUE(idle) << idle.error().context;
   ASSERT_FALSE(idle->error) << idle->error->context;
 }
@@ -62,7 +62,7 @@ TEST(StandaloneDaemon, StartsAResourceAndRecordsItsHistory) {
   configure_dummy(daemon, "D1");
 
   EXPECT_TRUE(std::filesystem::exists(daemon.directory() / "D1.state")) << daemon.log();
-  const auto reply = daemon.ask(control::QueryStatus{});
+  const auto reply = daemon.ask(ipc::QueryStatus{});
   ASSERT_TRUE(reply) << reply.error().context;
   ASSERT_TRUE(reply->status);
   EXPECT_EQ(reply->status->dc, "node1");
@@ -74,15 +74,15 @@ TEST(StandaloneDaemon, StartsAResourceAndRecordsItsHistory) {
 TEST(StandaloneDaemon, TellsWhoLooksOnThatSomethingChanged) {
   DaemonProcess daemon;
   ASSERT_TRUE(daemon.start());
-  ASSERT_TRUE(daemon.ask(control::AwaitIdle{}));
-  const auto first = daemon.ask(control::AwaitChange{});
+  ASSERT_TRUE(daemon.ask(ipc::AwaitIdle{}));
+  const auto first = daemon.ask(ipc::AwaitChange{});
   ASSERT_TRUE(first) << first.error().context;
-  const auto same = daemon.ask(control::AwaitChange{"something else"});
+  const auto same = daemon.ask(ipc::AwaitChange{"something else"});
   ASSERT_TRUE(same);
   EXPECT_EQ(same->detail, first->detail) << "nothing happened";
 
   auto next = std::async(std::launch::async, [&daemon, seen = first->detail] {
-    return daemon.ask(control::AwaitChange{seen});
+    return daemon.ask(ipc::AwaitChange{seen});
   });
   configure_dummy(daemon, "D1");
   const auto changed = next.get();
@@ -106,8 +106,8 @@ TEST(StandaloneDaemon, KeepsItsConfigurationAndFindsWhatRunsAfterACrash) {
   daemon.signal(SIGKILL);
   EXPECT_EQ(daemon.wait(), 128 + SIGKILL);
   ASSERT_TRUE(daemon.start());
-  ASSERT_TRUE(daemon.ask(control::AwaitIdle{}));
-  const auto reply = daemon.ask(control::QueryStatus{});
+  ASSERT_TRUE(daemon.ask(ipc::AwaitIdle{}));
+  const auto reply = daemon.ask(ipc::QueryStatus{});
   ASSERT_TRUE(reply);
   EXPECT_THAT(reply->cib, HasSubstr("id=\"D1\""));
   EXPECT_THAT(reply->cib, HasSubstr("D1_monitor_10000"));
@@ -153,7 +153,7 @@ TEST(StandaloneDaemon, GoesOnWithTheNewestGoodGenerationAndSaysSo) {
   ASSERT_EQ(daemon.wait(), 0);
   std::ofstream(daemon.directory() / "state" / "cib" / "cib.xml", std::ios::trunc) << "<cib";
   ASSERT_TRUE(daemon.start()) << daemon.log();
-  const auto reply = daemon.ask(control::QueryStatus{});
+  const auto reply = daemon.ask(ipc::QueryStatus{});
   ASSERT_TRUE(reply);
   ASSERT_TRUE(reply->status);
   EXPECT_FALSE(reply->status->notices.empty());
@@ -193,7 +193,7 @@ TEST(StandaloneDaemon, GoesOnWithAServiceManagerThatStandsStill) {
   daemon.set_watchdog(std::chrono::milliseconds(4));
   ASSERT_TRUE(daemon.start());
   while (!daemon.notifications_full()) {
-    ASSERT_TRUE(daemon.ask(control::QueryStatus{}));
+    ASSERT_TRUE(daemon.ask(ipc::QueryStatus{}));
   }
   configure_dummy(daemon, "D1");
   daemon.signal(SIGTERM);
@@ -211,7 +211,7 @@ TEST(StandaloneDaemon, GoesOnWithALogThatNobodyReads) {
   for (int number = 1; number < 20; ++number) {
     const std::string xml = dummy(daemon, "D" + std::to_string(number));
     ASSERT_TRUE(daemon.ask(change({create("/cib/configuration/resources", xml)})));
-    ASSERT_TRUE(daemon.ask(control::AwaitIdle{}));
+    ASSERT_TRUE(daemon.ask(ipc::AwaitIdle{}));
   }
   daemon.signal(SIGTERM);
   EXPECT_EQ(daemon.wait(), 0) << daemon.log();

@@ -9,7 +9,7 @@
 int main(int argc, char** argv) {
   const mainstay::scheduler::Rules rules{mainstay::older::kReading, mainstay::older::kPlacement,
                                          mainstay::older::kActions};
-  mainstay::ctl::SimulateOptions options;
+  mainstay::cli::SimulateOptions options;
   options.rules = &rules;
   for (int i = 2; i < argc; ++i) {  // argv[1] is "simulate", as of the other programs
     const std::string word = argv[i];
@@ -28,5 +28,5 @@ int main(int argc, char** argv) {
       return 64;
     }
   }
-  return mainstay::ctl::run_simulate(options, std::cout, std::cerr);
+  return mainstay::cli::run_simulate(options, std::cout, std::cerr);
 }

@@ -19,13 +19,13 @@ Args without_first(const Args& args, std::ptrdiff_t count) {
   return {args.begin() + count, args.end()};
 }
 
-Result<command::CibChange> build_by_catalog(const command::Snapshot& snapshot, const Args& args) {
-  command::Asked asked;
-  const command::Command* chosen = nullptr;
-  std::span<const command::Command> candidates = command::commands();
+Result<cib_edit::CibChange> build_by_catalog(const cib_edit::Snapshot& snapshot, const Args& args) {
+  cli::CommandArgs asked;
+  const cli::Command* chosen = nullptr;
+  std::span<const cli::Command> candidates = cli::commands();
   for (const std::string& arg : args) {
     const auto named = std::ranges::find_if(
-        candidates, [&](const command::Command& each) { return command::is_called(each, arg); });
+        candidates, [&](const cli::Command& each) { return cli::is_called(each, arg); });
     if (named != candidates.end()) {
       chosen = &*named;
       candidates = named->commands;
@@ -36,30 +36,30 @@ Result<command::CibChange> build_by_catalog(const command::Snapshot& snapshot, c
     }
   }
   MAINSTAY_CHECK(chosen != nullptr);
-  const auto run = command::choose_verb(*chosen, asked.words).run;
+  const auto run = cli::choose_verb(*chosen, asked.words).run;
   MAINSTAY_CHECK(run != nullptr);
-  const Result<command::Answer> answer = run(snapshot, asked);
-  return answer ? Result<command::CibChange>(std::get<command::CibChange>(*answer))
+  const Result<cli::CommandResult> answer = run(snapshot, asked);
+  return answer ? Result<cib_edit::CibChange>(std::get<cib_edit::CibChange>(*answer))
                 : answer.error();
 }
 
 /// The commands that are named here have their handlers in core/cli, which needs agents or sockets.
-Result<command::CibChange> build_change(const command::Snapshot& snapshot, const Args& args) {
+Result<cib_edit::CibChange> build_change(const cib_edit::Snapshot& snapshot, const Args& args) {
   if (args[0] == "crm_node") {
-    return command::forget_node(snapshot.cib, args.back());
+    return cib_edit::forget_node(snapshot.cib, args.back());
   }
   if (args[0] == "resource" && args[1] == "create") {
-    return command::create_resource(snapshot.cib, *command::parse_create(without_first(args, 2)),
-                                    {"ocf", "test", "Service"}, std::nullopt);
+    return cib_edit::create_resource(snapshot.cib, *cib_edit::parse_create(without_first(args, 2)),
+                                     {"ocf", "test", "Service"}, std::nullopt);
   }
   if (args[0] == "resource" && args[1] == "delete") {
-    return command::delete_resource(snapshot.cib, args[2]);
+    return cib_edit::delete_resource(snapshot.cib, args[2]);
   }
   if (args[0] == "resource" && args[1] == "update") {
-    command::CreateArguments arguments;
+    cib_edit::CreateArguments arguments;
     arguments.id = args[2];
     arguments.parameters = *parse_options(without_first(args, 3));
-    return command::update_resource(snapshot.cib, arguments, std::nullopt);
+    return cib_edit::update_resource(snapshot.cib, arguments, std::nullopt);
   }
   return build_by_catalog(snapshot, args);
 }
@@ -100,12 +100,12 @@ struct CibCommand {
       finish("the daemon has no view");
       return;
     }
-    const command::Snapshot snapshot = read_snapshot(node);
+    const cib_edit::Snapshot snapshot = read_snapshot(node);
     if (args[0] == "cib") {
       push(snapshot);
       return;
     }
-    const Result<command::CibChange> change = build_change(snapshot, args);
+    const Result<cib_edit::CibChange> change = build_change(snapshot, args);
     if (!change) {
       finish(change.error().context);
       return;
@@ -115,22 +115,21 @@ struct CibCommand {
       return;
     }
     const auto handler = [*this, read = snapshot.cib](const controller::Reply& reply) {
-      if (reply.error && command::may_be_overtaken(*reply.error) &&
-          command::is_overtaken(read, node.daemon->controller()->cib())) {
-        node.daemon->after(command::max_retry_delay(1), [*this] { load(); });
+      if (reply.error && cli::may_be_overtaken(*reply.error) &&
+          cli::is_overtaken(read, node.daemon->controller()->cib())) {
+        node.daemon->after(cli::max_retry_delay(1), [*this] { load(); });
       } else {
         on_reply(reply);
       }
     };
-    node.daemon->after(
-        world.random.milliseconds(5, 120),
-        [*this, handler, edits = command::conditional_on(snapshot.cib, change->edits)] {
-          send(edits, handler);
-        });
+    node.daemon->after(world.random.milliseconds(5, 120),
+                       [*this, handler, edits = cli::conditional_on(snapshot.cib, change->edits)] {
+                         send(edits, handler);
+                       });
   }
 
   /// `cib push NAME=VALUE` saves the CIB, adds that attribute to node1 in an editor, and pushes it.
-  void push(command::Snapshot file) const {
+  void push(cib_edit::Snapshot file) const {
     if (file.cib.attribute("have-quorum") != "1") {
       return;  // Its epoch may equal that of another configuration in the quorate partition.
     }
@@ -162,9 +161,9 @@ struct CibCommand {
 
 }  // namespace
 
-command::Snapshot read_snapshot(const Node& node) {
+cib_edit::Snapshot read_snapshot(const Node& node) {
   const controller::Controller& controller = *node.daemon->controller();
-  control::ClusterStatus status;
+  ipc::ClusterStatus status;
   static_cast<model::ClusterStatus&>(status) = controller.info();
   return {controller.cib(), std::move(status), node.name, node.clock().local()};
 }

@@ -14,7 +14,7 @@ class Node;
 struct World;
 
 /// What a command on this node reads. The node's daemon must have a controller.
-command::Snapshot read_snapshot(const Node& node);
+cib_edit::Snapshot read_snapshot(const Node& node);
 
 /// Calls `on_success` if the command exits with status 0.
 void run_cib_command(World& world, Node& node, const Args& args, std::function<void()> on_success);

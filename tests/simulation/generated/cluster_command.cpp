@@ -25,8 +25,7 @@ Args names_of(const NodeSet& nodes) {
 
 class ProcedureRun : public std::enable_shared_from_this<ProcedureRun> {
  public:
-  ProcedureRun(World& world, command::Procedure steps, NodeSet nodelist,
-               std::function<void()> on_exit)
+  ProcedureRun(World& world, cli::Procedure steps, NodeSet nodelist, std::function<void()> on_exit)
       : world_(world),
         steps_(std::move(steps)),
         nodelist_(std::move(nodelist)),
@@ -38,8 +37,8 @@ class ProcedureRun : public std::enable_shared_from_this<ProcedureRun> {
       on_exit_();
       return;
     }
-    const command::HostStep& step = steps_[next_++];
-    if (const auto* order = std::get_if<command::HostOrder>(&step.action)) {
+    const cli::HostStep& step = steps_[next_++];
+    if (const auto* order = std::get_if<cli::HostOrder>(&step.action)) {
       for (const std::string& host : step.hosts) {
         execute(node_of(host), *order);
       }
@@ -79,7 +78,7 @@ class ProcedureRun : public std::enable_shared_from_this<ProcedureRun> {
     }
   }
 
-  void execute(Node& node, const command::HostOrder& order) {
+  void execute(Node& node, const cli::HostOrder& order) {
     world_.trace("{}: {} {}", node.name, order.verb, join(order.arguments, " "));
     if (order.verb == "start") {
       node.start_cluster();
@@ -120,7 +119,7 @@ class ProcedureRun : public std::enable_shared_from_this<ProcedureRun> {
   }
 
   World& world_;
-  command::Procedure steps_;
+  cli::Procedure steps_;
   NodeSet nodelist_;
   std::function<void()> on_exit_;
   std::size_t next_ = 0;
@@ -129,19 +128,19 @@ class ProcedureRun : public std::enable_shared_from_this<ProcedureRun> {
 };
 
 /// Returns no steps for a change that the command or a careful administrator refuses.
-command::Procedure change_nodelist(World& world, const Node& node, const Args& args,
-                                   NodeSet& nodelist) {
+cli::Procedure change_nodelist(World& world, const Node& node, const Args& args,
+                               NodeSet& nodelist) {
   const std::string& target = args.at(3);
   const NodeId id = node_id(target);
   if (args[2] == "add" && world.exists(id) && !nodelist.contains(id)) {
     const Args others = names_of(nodelist);
     nodelist.insert(id);
-    return command::add_node(target, others, {}, {}, {.start = args.back() == "--start"});
+    return cli::add_node(target, others, {}, {}, {.start = args.back() == "--start"});
   }
   // Watchdog fencing requires three nodes.
   const std::size_t fewest = has_watchdog(world.scenario) ? 3 : 2;
   if (args[2] == "remove" && id != node.id && nodelist.size() > fewest && nodelist.erase(id) > 0) {
-    return command::remove_nodes({target}, names_of(nodelist), {}, false);
+    return cli::remove_nodes({target}, names_of(nodelist), {}, false);
   }
   return {};
 }
@@ -152,9 +151,9 @@ void run_cluster_command(World& world, Node& node, const Args& args,
                          std::function<void()> on_exit) {
   NodeSet nodelist = world.corosync.nodelist();
   const Args hosts = args.back() == "--all" ? names_of(nodelist) : Args{node.name};
-  command::Procedure steps = args.at(1) == "start" ? command::start_cluster(hosts)
-                             : args[1] == "stop"   ? command::stop_cluster(hosts)
-                                                   : change_nodelist(world, node, args, nodelist);
+  cli::Procedure steps = args.at(1) == "start" ? cli::start_cluster(hosts)
+                         : args[1] == "stop"   ? cli::stop_cluster(hosts)
+                                               : change_nodelist(world, node, args, nodelist);
   std::make_shared<ProcedureRun>(world, std::move(steps), std::move(nodelist), std::move(on_exit))
       ->begin_step();
 }

@@ -62,7 +62,7 @@ std::string first_missing(const Facts& all, const Facts& some) {
 
 std::string untrue_status(World& world, const NodeSet& members) {
   const Node& first = world.node(*members.begin());
-  const command::Snapshot snapshot = read_snapshot(first);
+  const cib_edit::Snapshot snapshot = read_snapshot(first);
   const std::string text = snapshot.cib.compact_text();
   for (const NodeId id : members) {
     const controller::Controller& controller = *world.node(id).daemon->controller();
@@ -74,7 +74,7 @@ std::string untrue_status(World& world, const NodeSet& members) {
       return formatted("{} and {} have different states", first.name, node_name(id));
     }
   }
-  const auto view = command::make_status_view(snapshot.cib, *snapshot.cluster, snapshot.now);
+  const auto view = report::make_status_view(snapshot.cib, *snapshot.cluster, snapshot.now);
   if (!view) {
     return view.error().context;
   }

@@ -5,10 +5,10 @@
 
 #include <algorithm>
 
-namespace mainstay::gate {
+namespace mainstay::api {
 namespace {
 
-remote::HttpRequest change(const std::string& origin, const std::string& type) {
+HttpRequest change(const std::string& origin, const std::string& type) {
   return {.method = "POST",
           .path = "/api/v1/commands",
           .query = {},
@@ -18,7 +18,7 @@ remote::HttpRequest change(const std::string& origin, const std::string& type) {
           .host_key = {}};
 }
 
-std::string field(const remote::HttpResponse& response, const std::string& name) {
+std::string field(const HttpResponse& response, const std::string& name) {
   const auto found = std::find_if(response.fields.begin(), response.fields.end(),
                                   [&](const auto& each) { return each.first == name; });
   return found == response.fields.end() ? "" : found->second;
@@ -50,7 +50,7 @@ TEST(Changes, ComeFromOurOwnPageAsJson) {
 }
 
 TEST(Changes, ReadingIsFreeForAll) {
-  remote::HttpRequest request = change("https://evil.example", "");
+  HttpRequest request = change("https://evil.example", "");
   request.method = "GET";
   EXPECT_FALSE(refusal_of_foreign(request));
 }
@@ -60,7 +60,7 @@ TEST(Tags, SpareWhatTheBrowserHas) {
   EXPECT_EQ(http_response(response, "").body, "text");
   EXPECT_EQ(http_response(response, "\"6\"").status, 200U);
   for (const char* known : {"\"7\"", "W/\"7\"", R"("6", "7")", "*"}) {
-    const remote::HttpResponse spared = http_response(response, known);
+    const HttpResponse spared = http_response(response, known);
     EXPECT_EQ(spared.status, 304U) << known;
     EXPECT_EQ(spared.body, "");
     EXPECT_EQ(field(spared, "ETag"), "\"7\"");
@@ -68,7 +68,7 @@ TEST(Tags, SpareWhatTheBrowserHas) {
 }
 
 TEST(Responses, LoadNothingFromElsewhereAndAreNotKept) {
-  const remote::HttpResponse response = http_response({.body = "{}"}, "");
+  const HttpResponse response = http_response({.body = "{}"}, "");
   EXPECT_NE(field(response, "Content-Security-Policy").find("default-src 'none'"),
             std::string::npos);
   EXPECT_EQ(field(response, "X-Content-Type-Options"), "nosniff");
@@ -76,4 +76,4 @@ TEST(Responses, LoadNothingFromElsewhereAndAreNotKept) {
 }
 
 }  // namespace
-}  // namespace mainstay::gate
+}  // namespace mainstay::api

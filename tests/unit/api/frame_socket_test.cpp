@@ -9,7 +9,7 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/local/connect_pair.hpp>
 
-namespace mainstay::gate {
+namespace mainstay::api {
 namespace {
 
 constexpr std::size_t kLongest = 1UL << 20U;
@@ -55,4 +55,4 @@ TEST_F(FrameSocketTest, KeepsNoMoreForAReaderThatDoesNotRead) {
 }
 
 }  // namespace
-}  // namespace mainstay::gate
+}  // namespace mainstay::api

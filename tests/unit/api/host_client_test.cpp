@@ -16,7 +16,7 @@
 
 #include "core/api/transport/https_server.h"
 
-namespace mainstay::remote {
+namespace mainstay::api {
 namespace {
 
 struct Listener {
@@ -106,4 +106,4 @@ TEST_F(HostClient, WaitsForNobodyForLong) {
 }
 
 }  // namespace
-}  // namespace mainstay::remote
+}  // namespace mainstay::api

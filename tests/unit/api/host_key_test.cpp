@@ -10,7 +10,7 @@
 
 #include "core/api/transport/tokens.h"
 
-namespace mainstay::remote {
+namespace mainstay::api {
 namespace {
 
 class HostKeys : public ::testing::Test {
@@ -75,4 +75,4 @@ TEST(Tokens, AreLongAndDiffer) {
 }
 
 }  // namespace
-}  // namespace mainstay::remote
+}  // namespace mainstay::api

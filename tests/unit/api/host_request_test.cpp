@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-namespace mainstay::remote {
+namespace mainstay::api {
 namespace {
 
 TEST(HostRequests, ArriveWhateverBytesTheyHold) {
@@ -41,4 +41,4 @@ TEST(Endpoints, StayWithTheirHost) {
 }
 
 }  // namespace
-}  // namespace mainstay::remote
+}  // namespace mainstay::api

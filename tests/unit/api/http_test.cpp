@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-namespace mainstay::remote {
+namespace mainstay::api {
 namespace {
 
 TEST(Responses, AreReadUntilTheirEnd) {
@@ -22,4 +22,4 @@ TEST(Responses, WhatIsNoneIsRefused) {
 }
 
 }  // namespace
-}  // namespace mainstay::remote
+}  // namespace mainstay::api

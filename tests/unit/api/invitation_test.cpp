@@ -7,7 +7,7 @@
 #include <iterator>
 #include <string>
 
-namespace mainstay::remote {
+namespace mainstay::api {
 namespace {
 
 constexpr TimePoint kNow{Duration{1'000'000}};
@@ -80,4 +80,4 @@ TEST(InvitationCodes, AreReadHoweverTheyAreTyped) {
 }
 
 }  // namespace
-}  // namespace mainstay::remote
+}  // namespace mainstay::api

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-namespace mainstay::remote {
+namespace mainstay::api {
 namespace {
 
 const std::string kOne(64, 'a');
@@ -55,4 +55,4 @@ TEST(KnownHosts, WithoutTheFileNobodyIsKnown) {
 }
 
 }  // namespace
-}  // namespace mainstay::remote
+}  // namespace mainstay::api

@@ -5,7 +5,7 @@
 
 #include <string>
 
-namespace mainstay::gate {
+namespace mainstay::api {
 namespace {
 
 using std::chrono::minutes;
@@ -65,4 +65,4 @@ TEST(LoginPace, KeepsTheProcessAliveLongerThanItsDelay) {
 }
 
 }  // namespace
-}  // namespace mainstay::gate
+}  // namespace mainstay::api

@@ -5,7 +5,7 @@
 
 #include "core/api/server/logins.h"
 
-namespace mainstay::gate {
+namespace mainstay::api {
 namespace {
 
 TEST(Messages, ToTheSessionReadBackEqual) {
@@ -78,4 +78,4 @@ TEST(Logins, TheLongestUnusedMakesRoom) {
 }
 
 }  // namespace
-}  // namespace mainstay::gate
+}  // namespace mainstay::api

@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-namespace mainstay::gate {
+namespace mainstay::api {
 namespace {
 
 ApiRequest get(const std::string& path) {
@@ -130,4 +130,4 @@ TEST(Api, ErrorsKeepTheirKindAndSentence) {
 }
 
 }  // namespace
-}  // namespace mainstay::gate
+}  // namespace mainstay::api

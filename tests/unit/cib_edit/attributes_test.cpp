@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 namespace {
 
 TEST(Attributes, OfTheStatusEndWithTheNodesStay) {
@@ -25,4 +25,4 @@ TEST(Attributes, OfTheStatusEndWithTheNodesStay) {
 }
 
 }  // namespace
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

@@ -7,7 +7,7 @@
 #include "core/report/config/verify.h"
 #include "tests/unit/cib_edit/small_cluster.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 namespace {
 
 using ::testing::Contains;
@@ -73,18 +73,18 @@ TEST(Bundles, SayWhatIsWrongAndWhatWouldBeRight) {
 TEST(Bundles, AreNamedWhereverSomebodyMightCountOnThem) {
   const auto change = create_bundle(two_nodes(), words(kWeb), false, false);
   EXPECT_THAT(change->warnings, Contains(HasSubstr("'web' is a bundle, which is kept")));
-  EXPECT_THAT(verify_cib(with_bundle(), "test", LocalTime{}).lines,
+  EXPECT_THAT(report::verify_cib(with_bundle(), "test", LocalTime{}).lines,
               Contains(HasSubstr("'web' is a bundle, which is kept")));
 }
 
 TEST(Bundles, AreMadeAgainByTheirCommands) {
   auto cib = with_bundle();
   must_apply(cib, create(cib, "A ocf:heartbeat:IPaddr2 ip=10.0.0.1 bundle web"));
-  const std::string commands = *resource_commands_text(cib, {"web"});
+  const std::string commands = *report::resource_commands_text(cib, {"web"});
   EXPECT_THAT(commands, HasSubstr("mainstay resource bundle create web"));
   EXPECT_THAT(commands, HasSubstr("port-map id=web-port-map-80 port=80"));
   EXPECT_THAT(commands, HasSubstr("bundle web\n"));
 }
 
 }  // namespace
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

@@ -9,11 +9,10 @@
 #include "core/cib_edit/cib_index.h"
 #include "tests/unit/cib_edit/small_cluster.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 namespace {
 
-using crm::CibTask;
-using Kind = crm::CibTask::Kind;
+using Kind = CibTask::Kind;
 
 cib::Document two_resources() {
   return *cib::Document::parse(
@@ -27,7 +26,7 @@ cib::Document two_resources() {
 /// The resources' text after the task, or the error's.
 std::string after(const CibTask& task) {
   cib::Document cib = two_resources();
-  const auto change = crm::change_for(cib, task);
+  const auto change = change_for(cib, task);
   if (!change) {
     return change.error().context;
   }
@@ -67,16 +66,16 @@ TEST(CibChanges, Modify) {
 
 TEST(CibChanges, CountUp) {
   cib::Document cib = two_resources();
-  must_apply(cib, crm::change_for(
-                      cib, {.kind = Kind::modify, .xml = "<cib admin_epoch='admin_epoch++'/>"}));
+  must_apply(cib,
+             change_for(cib, {.kind = Kind::modify, .xml = "<cib admin_epoch='admin_epoch++'/>"}));
   EXPECT_EQ(cib.version().admin_epoch, 1);
-  must_apply(cib, crm::change_for(cib, {.kind = Kind::create,
-                                        .scope = "crm_config",
-                                        .xml = "<cluster_property_set id='s'><nvpair id='n' "
-                                               "name='batch-limit' value='3'/>"
-                                               "</cluster_property_set>"}));
-  must_apply(cib, crm::change_for(
-                      cib, {.kind = Kind::modify, .xml = "<nvpair id='n' value='value+=2'/>"}));
+  must_apply(cib, change_for(cib, {.kind = Kind::create,
+                                   .scope = "crm_config",
+                                   .xml = "<cluster_property_set id='s'><nvpair id='n' "
+                                          "name='batch-limit' value='3'/>"
+                                          "</cluster_property_set>"}));
+  must_apply(cib,
+             change_for(cib, {.kind = Kind::modify, .xml = "<nvpair id='n' value='value+=2'/>"}));
   EXPECT_EQ(property(cib, "batch-limit"), "5");
 }
 
@@ -118,19 +117,19 @@ TEST(CibChanges, EraseAllButTheNodes) {
 
 TEST(CibChanges, NameTheNewestSchemaOnce) {
   cib::Document cib = two_nodes();
-  EXPECT_TRUE(crm::change_for(cib, {.kind = Kind::upgrade})->edits.empty());
+  EXPECT_TRUE(change_for(cib, {.kind = Kind::upgrade})->edits.empty());
   cib.set_attribute("validate-with", "pacemaker-2.10");
-  must_apply(cib, crm::change_for(cib, {.kind = Kind::upgrade}));
+  must_apply(cib, change_for(cib, {.kind = Kind::upgrade}));
   EXPECT_EQ(cib.attribute("validate-with"), cib::Document().attribute("validate-with"));
   cib.set_attribute("validate-with", "pacemaker-4.0");
-  EXPECT_TRUE(crm::change_for(cib, {.kind = Kind::upgrade})->edits.empty());
+  EXPECT_TRUE(change_for(cib, {.kind = Kind::upgrade})->edits.empty());
 }
 
 TEST(CibChanges, IncreaseTheEpoch) {
   cib::Document cib = two_nodes();
-  must_apply(cib, crm::change_for(cib, {.kind = Kind::bump}));
+  must_apply(cib, change_for(cib, {.kind = Kind::bump}));
   EXPECT_EQ(cib.version(), (cib::Version{0, 2, 0}));
 }
 
 }  // namespace
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

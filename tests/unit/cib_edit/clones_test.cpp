@@ -8,7 +8,7 @@
 #include "core/cib_edit/resource_sets.h"
 #include "tests/unit/cib_edit/small_cluster.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 namespace {
 
 using ::testing::HasSubstr;
@@ -80,4 +80,4 @@ TEST_F(Clones, RefusesWhatCannotBeCloned) {
 }
 
 }  // namespace
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

@@ -13,7 +13,7 @@
 #include "core/report/config/properties.h"
 #include "tests/unit/cib_edit/small_cluster.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 namespace {
 
 using ::testing::HasSubstr;
@@ -35,7 +35,7 @@ TEST(Constraints, ArePrintedAsPcsPrintsThem) {
                                    "then-action=start)"});
   must_apply(cib, add_location(cib, words("VIP prefers node1=50"), false));
   must_apply(cib, add_location(cib, words("Web avoids node2"), false));
-  EXPECT_EQ(constraint_text(cib, {.full = true}),
+  EXPECT_EQ(report::constraint_text(cib, {.full = true}),
             "Location Constraints:\n"
             "  Resource: VIP\n"
             "    Enabled on:\n"
@@ -191,7 +191,7 @@ TEST(Location, IsForAPatternOrByARule) {
                 "operation=\"lt\" attribute=\"pingd\" value=\"1\"/><expression "
                 "id=\"location-Web-rule-expr-1\" operation=\"not_defined\" attribute=\"pingd\"/>"
                 "</rule></rsc_location>"));
-  EXPECT_THAT(location_text(cib, {}), HasSubstr("  Resource pattern: D[0-9]\n"));
+  EXPECT_THAT(report::location_text(cib, {}), HasSubstr("  Resource pattern: D[0-9]\n"));
   must_apply(cib, add_rule_to_location(cib, words("location-Web score=5 defined cpu")));
   EXPECT_FALSE(delete_rules(cib, {"location-Web"}));
   must_apply(cib, delete_rules(cib, {"location-Web-rule"}));
@@ -242,10 +242,10 @@ TEST(Ban, EndsWhereAResourceIsMovedTo) {
 TEST(Properties, AreSetAndUnset) {
   auto cib = two_nodes();
   must_apply(cib, set_properties(cib, {{"stonith-enabled", "false"}}, false));
-  EXPECT_EQ(property_text(cib, {}), "Cluster Properties:\n stonith-enabled: false\n");
+  EXPECT_EQ(report::property_text(cib, {}), "Cluster Properties:\n stonith-enabled: false\n");
   must_apply(cib, set_properties(cib, {{"no-quorum-policy", "stop"}}, false));
   must_apply(cib, unset_properties(cib, {"stonith-enabled"}, false));
-  EXPECT_EQ(property_text(cib, {}), "Cluster Properties:\n no-quorum-policy: stop\n");
+  EXPECT_EQ(report::property_text(cib, {}), "Cluster Properties:\n no-quorum-policy: stop\n");
   EXPECT_FALSE(unset_properties(cib, {"stonith-enabled"}, false));
 }
 
@@ -272,4 +272,4 @@ TEST(Node, StandbyIsAnAttributeOfTheNode) {
 }
 
 }  // namespace
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

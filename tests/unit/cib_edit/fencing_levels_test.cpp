@@ -8,7 +8,7 @@
 #include "core/report/status/fencing_text.h"
 #include "tests/unit/cib_edit/small_cluster.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 namespace {
 
 using testing::ElementsAre;
@@ -78,15 +78,15 @@ TEST(Fencings, AreToldInPacemakersWords) {
   good.action = "reboot";
   good.delegate = "node3";
   good.succeeded = true;
-  EXPECT_THAT(failed_fencings({good, failed}),
+  EXPECT_THAT(report::failed_fencings({good, failed}),
               ElementsAre(StartsWith("turning off of node2 for mainstay@node1 failed (ipmi from "
                                      "node1: no answer in time) at ")));
-  EXPECT_THAT(failed_fencings({failed, good}), IsEmpty());
-  EXPECT_THAT(fencing_history({failed, good}, "node2"),
+  EXPECT_THAT(report::failed_fencings({failed, good}), IsEmpty());
+  EXPECT_THAT(report::fencing_history({failed, good}, "node2"),
               ElementsAre(StartsWith("reboot of node2 by node3 for mainstay@node1 successful at "),
                           StartsWith("turning off")));
-  EXPECT_THAT(fencing_history({failed, good}, "node1"), IsEmpty());
-  EXPECT_EQ(fencing_text(fencing::Fencing{
+  EXPECT_THAT(report::fencing_history({failed, good}, "node1"), IsEmpty());
+  EXPECT_EQ(report::fencing_text(fencing::Fencing{
                 .target = "node2",
                 .action = "reboot",
                 .client = "mainstayd",
@@ -97,4 +97,4 @@ TEST(Fencings, AreToldInPacemakersWords) {
 }
 
 }  // namespace
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

@@ -9,7 +9,7 @@
 #include "core/report/config/section_text.h"
 #include "tests/unit/cib_edit/small_cluster.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 namespace {
 
 using testing::HasSubstr;
@@ -26,9 +26,9 @@ cib::Document three_services() {
 TEST(Tags, StandForTheirResources) {
   auto cib = three_services();
   must_apply(cib, create_tag(cib, words("day A B")));
-  EXPECT_EQ(*tag_text(cib, {}), "day\n  A\n  B\n");
+  EXPECT_EQ(*report::tag_text(cib, {}), "day\n  A\n  B\n");
   must_apply(cib, update_tag(cib, words("day add C remove B"), "A", ""));
-  EXPECT_EQ(*tag_text(cib, {"day"}), "day\n  C\n  A\n");
+  EXPECT_EQ(*report::tag_text(cib, {"day"}), "day\n  C\n  A\n");
   must_apply(cib, disable_resources(cib, {"day"}));
   EXPECT_THAT(part(cib, "resources"), HasSubstr("id=\"A-meta_attributes-target-role\""));
   EXPECT_THAT(part(cib, "resources"), HasSubstr("id=\"C-meta_attributes-target-role\""));
@@ -54,7 +54,7 @@ TEST(Acls, AreKept) {
   EXPECT_FALSE(assign_acl_role(cib, words("ops to group admins")));
   must_apply(cib, create_acl_holder(cib, "acl_group", words("admins")));
   must_apply(cib, assign_acl_role(cib, words("ops to group admins")));
-  EXPECT_EQ(acl_text(cib),
+  EXPECT_EQ(report::acl_text(cib),
             "ACLs are disabled, run 'mainstay acl enable' to enable\n\n"
             "User: alice\n  Roles: ops\nGroup: admins\n  Roles: ops\n"
             "Role: ops\n  Description: may do much\n"
@@ -63,7 +63,7 @@ TEST(Acls, AreKept) {
   must_apply(cib, unassign_acl_role(cib, words("ops from alice")));
   must_apply(cib, delete_acl_permission(cib, "ops-write"));
   must_apply(cib, delete_acl_role(cib, "ops"));
-  EXPECT_THAT(acl_text(cib), Not(HasSubstr("ops")));
+  EXPECT_THAT(report::acl_text(cib), Not(HasSubstr("ops")));
 }
 
 TEST(Alerts, AreMadeChangedAndDeleted) {
@@ -76,13 +76,13 @@ TEST(Alerts, AreMadeChangedAndDeleted) {
   must_apply(cib, add_recipient(cib, words("mail value=me")));
   must_apply(cib, update_alert_part(cib, "alert", words("mail options to=all")));
   EXPECT_EQ(
-      alert_text(cib),
+      report::alert_text(cib),
       "Alerts:\n Alert: mail (path=/bin/true)\n  Options: to=all\n"
       "  Meta options: timeout=50s\n  Recipients:\n   Recipient: mail-recipient (value=me)\n");
   must_apply(cib, delete_alert_parts(cib, "recipient", {"mail-recipient"}));
   must_apply(cib, delete_alert_parts(cib, "alert", {"mail"}));
-  EXPECT_EQ(alert_text(cib), "Alerts:\n No alerts defined\n");
+  EXPECT_EQ(report::alert_text(cib), "Alerts:\n No alerts defined\n");
 }
 
 }  // namespace
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

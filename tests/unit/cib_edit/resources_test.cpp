@@ -9,7 +9,7 @@
 #include "core/report/config/resource_text.h"
 #include "tests/unit/cib_edit/small_cluster.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 namespace {
 
 using ::testing::HasSubstr;
@@ -170,7 +170,7 @@ TEST(ResourceUpdate, ChangesAddsAndRemovesParameters) {
 TEST(ResourceCommands, MakeTheSameAgain) {
   auto cib = two_nodes();
   must_apply(cib, create(cib, std::string(kVip) + " OCF_CHECK_LEVEL=10 meta priority=5"));
-  std::string text = *resource_commands_text(cib, {});
+  std::string text = *report::resource_commands_text(cib, {});
   const std::string start = "mainstay resource create --no-default-ops --force ";
   ASSERT_EQ(text.substr(0, start.size()), start);
   text.erase(0, start.size());
@@ -179,7 +179,7 @@ TEST(ResourceCommands, MakeTheSameAgain) {
   must_apply(again, create(again, text));
   EXPECT_EQ(part(again, "resources"), part(cib, "resources"));
   must_apply(cib, add_to_group(cib, "G", {"VIP"}, "", ""));
-  EXPECT_THAT(*resource_commands_text(cib, {"G"}),
+  EXPECT_THAT(*report::resource_commands_text(cib, {"G"}),
               HasSubstr("mainstay resource group add G VIP\n"));
 }
 
@@ -235,7 +235,7 @@ TEST(Group, TakesMembersInAndLetsThemGo) {
 TEST(ResourceConfig, PrintsWhatPcsPrintsAndHowFailuresAreNoticed) {
   auto cib = two_nodes();
   must_apply(cib, create(cib, kVip));
-  EXPECT_EQ(*resource_config_text(cib, {}),
+  EXPECT_EQ(*report::resource_config_text(cib, {}),
             "Resource: VIP (class=ocf provider=heartbeat type=IPaddr2)\n"
             "  Attributes: VIP-instance_attributes\n"
             "    cidr_netmask=24\n"
@@ -266,9 +266,9 @@ TEST(ResourceConfig, SaysWhereEventsAreHeard) {
     monitor.watched = watched;
     cib::record_operation(cib, monitor);
   }
-  EXPECT_THAT(*resource_config_text(cib, {"VIP"}),
+  EXPECT_THAT(*report::resource_config_text(cib, {"VIP"}),
               HasSubstr("  Monitoring: events (on node1) and polling every 10s\n"));
 }
 
 }  // namespace
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

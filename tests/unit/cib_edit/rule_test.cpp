@@ -9,7 +9,7 @@
 #include "core/report/config/resource_text.h"
 #include "tests/unit/cib_edit/small_cluster.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 namespace {
 
 using testing::HasSubstr;
@@ -66,14 +66,15 @@ TEST(DefaultSets, HoldAtTheirTime) {
                         "id=\"core-rule-expr\" operation=\"date_spec\"><date_spec "
                         "id=\"core-rule-expr-datespec\" hours=\"9-16\"/></date_expression></rule>"
                         "<nvpair id=\"core-resource-stickiness\""));
-  EXPECT_THAT(defaults_text({.cib = cib}, "rsc_defaults"),
+  EXPECT_THAT(report::defaults_text({.cib = cib}, "rsc_defaults"),
               HasSubstr("  Rule: boolean-op=and score=INFINITY\n"
                         "    Expression: date-spec hours=9-16\n"));
   must_apply(cib, update_default_set(cib, "rsc_defaults", words("core resource-stickiness=5")));
-  EXPECT_THAT(defaults_text({.cib = cib}, "rsc_defaults"), HasSubstr("resource-stickiness=5"));
+  EXPECT_THAT(report::defaults_text({.cib = cib}, "rsc_defaults"),
+              HasSubstr("resource-stickiness=5"));
   must_apply(cib, delete_default_sets(cib, "rsc_defaults", {"core"}));
   EXPECT_FALSE(delete_default_sets(cib, "rsc_defaults", {"core"}));
 }
 
 }  // namespace
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

@@ -11,7 +11,7 @@
 #include "core/cib/document.h"
 #include "core/cib_edit/create_resource.h"
 
-namespace mainstay::command {
+namespace mainstay::cib_edit {
 
 inline cib::Document two_nodes() {
   auto parsed = cib::Document::parse(
@@ -78,4 +78,4 @@ inline Result<CibChange> create(const cib::Document& cib, const std::string& lin
                          described ? std::optional(ipaddr2()) : std::nullopt);
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cib_edit

@@ -17,7 +17,7 @@
 #include "core/base/child_process.h"
 #include "core/cib/accepted.h"
 
-namespace mainstay::store {
+namespace mainstay::cib_store {
 namespace {
 
 namespace fs = std::filesystem;
@@ -230,4 +230,4 @@ TEST(Store, BelongsToAClusterUnlessAStandaloneNodeAcceptedIt) {
 }
 
 }  // namespace
-}  // namespace mainstay::store
+}  // namespace mainstay::cib_store

@@ -10,7 +10,7 @@
 
 #include "core/base/write_file.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 namespace {
 
 std::string compressed(std::string text) {
@@ -57,4 +57,4 @@ TEST(CibFile, ThatIsDamagedIsAnError) {
 }
 
 }  // namespace
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

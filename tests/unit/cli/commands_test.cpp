@@ -18,7 +18,7 @@
 #include "tests/unit/cib_edit/small_cluster.h"
 #include "tests/unit/cli/typed.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 namespace {
 
 using testing::HasSubstr;
@@ -28,11 +28,12 @@ using testing::Not;
 class Typed : public testing::Test {
  protected:
   void SetUp() override {
-    must_apply(at_.cib, create(at_.cib, "VIP ocf:heartbeat:IPaddr2 ip=10.0.0.1"));
+    cib_edit::must_apply(at_.cib,
+                         cib_edit::create(at_.cib, "VIP ocf:heartbeat:IPaddr2 ip=10.0.0.1"));
   }
 
-  Result<Answer> answer_to(const std::string& line) const {
-    return command::answer_to(at_, words(line));
+  Result<CommandResult> answer_to(const std::string& line) const {
+    return cli::answer_to(at_, cib_edit::words(line));
   }
 
   CibChange change(const std::string& line) {
@@ -49,7 +50,7 @@ class Typed : public testing::Test {
     return std::get<std::string>(*answer);
   }
 
-  Snapshot at_{.cib = two_nodes(), .host = "node1"};
+  Snapshot at_{.cib = cib_edit::two_nodes(), .host = "node1"};
 };
 
 TEST_F(Typed, MeansThisNodeWhereNoneIsNamed) {
@@ -106,9 +107,9 @@ TEST_F(Typed, DescribesProperties) {
 
 /// What the scheduler makes of these properties.
 std::string scheduled_with(const Options& properties) {
-  cib::Document cib = two_nodes();
+  cib::Document cib = cib_edit::two_nodes();
   if (!properties.empty()) {
-    must_apply(cib, set_properties(cib, properties, false));
+    cib_edit::must_apply(cib, cib_edit::set_properties(cib, properties, false));
   }
   const auto state = scheduler::read_cluster_state(cib.root(), LocalTime{});
   EXPECT_TRUE(state);
@@ -190,4 +191,4 @@ TEST(Commands, HaveNamesOfTheirOwn) {
 }
 
 }  // namespace
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

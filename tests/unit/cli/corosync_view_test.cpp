@@ -5,10 +5,10 @@
 
 #include "core/base/json.h"
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 namespace {
 
-using membership::ConfSection;
+using corosync_conf::ConfSection;
 using testing::HasSubstr;
 
 constexpr const char* kConf = R"(totem {
@@ -65,4 +65,4 @@ TEST(QuorumText, NamesWhatTheDeviceHasBelowIt) {
 }
 
 }  // namespace
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

@@ -14,7 +14,7 @@
 #include "tests/unit/cib_edit/small_cluster.h"
 #include "tests/unit/cli/typed.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 namespace {
 
 using testing::AllOf;
@@ -29,7 +29,7 @@ class Forecast : public testing::Test {
   /// VIP runs on node2.
   Forecast() {
     cib_.set_attribute("have-quorum", "1");
-    must_apply(cib_, create(cib_, "VIP ocf:heartbeat:Dummy", false));
+    cib_edit::must_apply(cib_, cib_edit::create(cib_, "VIP ocf:heartbeat:Dummy", false));
     for (const std::string id : {"1", "2"}) {
       add("/cib/status",
           formatted(
@@ -41,8 +41,8 @@ class Forecast : public testing::Test {
   }
 
   void add(const std::string& path, const std::string& xml) {
-    must_apply(cib_,
-               CibChange{.edits = {{.path = path, .xml = xml}}, .warnings = {}, .messages = {}});
+    cib_edit::must_apply(
+        cib_, CibChange{.edits = {{.path = path, .xml = xml}}, .warnings = {}, .messages = {}});
   }
 
   void record_start(const std::string& node, const std::string& id, const std::string& agent,
@@ -54,26 +54,28 @@ class Forecast : public testing::Test {
   }
 
   void add_device(const std::string& node, const std::string& more = {}) {
-    must_apply(
+    cib_edit::must_apply(
         cib_,
-        create(cib_, "f-" + node + " stonith:fence_x pcmk_host_list=" + node + " " + more, false));
+        cib_edit::create(cib_, "f-" + node + " stonith:fence_x pcmk_host_list=" + node + " " + more,
+                         false));
   }
 
   Result<CibChange> change(const std::string& line) const {
-    const auto result = answer_to({.cib = cib_}, words(line));
+    const auto result = answer_to({.cib = cib_}, cib_edit::words(line));
     return result ? Result<CibChange>(std::get<CibChange>(*result)) : result.error();
   }
 
   std::string plan_without_node2() const {
     pugi::xml_document copy;
     const pugi::xml_node root = copy.append_copy(cib_.root());
-    EXPECT_TRUE(assume(root, {.node_down = "node2"}));
-    return plan_text(*scheduler::read_cluster_state(cib_.root(), {}), root, {}).value_or("");
+    EXPECT_TRUE(report::assume(root, {.node_down = "node2"}));
+    return report::plan_text(*scheduler::read_cluster_state(cib_.root(), {}), root, {})
+        .value_or("");
   }
 
-  Words verified() const { return verify_cib(cib_, "cib", {}).lines; }
+  Words verified() const { return report::verify_cib(cib_, "cib", {}).lines; }
 
-  cib::Document cib_ = two_nodes();
+  cib::Document cib_ = cib_edit::two_nodes();
 };
 
 TEST_F(Forecast, PromisesAFailoverOnlyIfADeviceCanFence) {
@@ -100,7 +102,7 @@ TEST_F(Forecast, NamesADeviceThatFailedToStart) {
 TEST_F(Forecast, NeedsEveryDeviceOfALevel) {
   add_device("node1", "pcmk_delay_base=5");
   add_device("node2");
-  must_apply(cib_, change("stonith level add 1 node2 f-node2 f-node1"));
+  cib_edit::must_apply(cib_, change("stonith level add 1 node2 f-node2 f-node1"));
   EXPECT_THAT(verified(), ElementsAre(HasSubstr("no device can fence node2")));
 }
 
@@ -111,9 +113,9 @@ TEST_F(Forecast, ReliesOnAWatchdogOnlyIfTheClusterWaitsForIt) {
                   "name='#watchdog' value='5'/></instance_attributes></transient_attributes>",
                   id));
   }
-  must_apply(cib_, change("property set stonith-watchdog-timeout=9s"));
+  cib_edit::must_apply(cib_, change("property set stonith-watchdog-timeout=9s"));
   EXPECT_THAT(verified(), Contains(HasSubstr("no device can fence node1. Watchdog fencing")));
-  must_apply(cib_, change("property set stonith-watchdog-timeout=10s"));
+  cib_edit::must_apply(cib_, change("property set stonith-watchdog-timeout=10s"));
   EXPECT_THAT(verified(), IsEmpty());
 }
 
@@ -121,14 +123,15 @@ TEST_F(Forecast, MakesDisklessSbdAnObstacleOfAnImport) {
   add("/cib/configuration/crm_config",
       "<cluster_property_set id='o'><nvpair id='a' name='have-watchdog' value='true'/><nvpair "
       "id='b' name='stonith-watchdog-timeout' value='10'/></cluster_property_set>");
-  EXPECT_THAT(judge_import(cib_, {}, {})->obstacles, Contains(HasSubstr("no device can fence")));
+  EXPECT_THAT(report::judge_import(cib_, {}, {})->obstacles,
+              Contains(HasSubstr("no device can fence")));
 }
 
 TEST_F(Forecast, OfAChangeNamesTheFaultsThatItAdds) {
   add_device("node1", "pcmk_delay_base=5");
   add_device("node2");
   const auto planned = [this](const std::string& line) {
-    return plan_change(cib_, *change(line), {})->text;
+    return report::plan_change(cib_, *change(line), {})->text;
   };
   EXPECT_THAT(planned("resource meta f-node2 target-role=Stopped"),
               HasSubstr("Warning: no device can fence node2"));
@@ -139,17 +142,17 @@ TEST_F(Forecast, OfAChangeNamesTheFaultsThatItAdds) {
 TEST_F(Forecast, CountsThePriorityDelayOnlyWithAPriority) {
   add_device("node1");
   add_device("node2");
-  must_apply(cib_, change("property set priority-fencing-delay=8s"));
+  cib_edit::must_apply(cib_, change("property set priority-fencing-delay=8s"));
   EXPECT_THAT(verified(), ElementsAre(HasSubstr("give a resource a priority")));
-  must_apply(cib_, change("resource meta VIP priority=1"));
+  cib_edit::must_apply(cib_, change("resource meta VIP priority=1"));
   EXPECT_THAT(verified(), IsEmpty());
 }
 
 TEST_F(Forecast, NamesTriggersThatAreNotResources) {
-  must_apply(cib_, create(cib_, "S systemd:web.socket", false));
-  EXPECT_THAT(unmanaged_triggers(cib_, "web", {"web.socket", "web.timer"}),
+  cib_edit::must_apply(cib_, cib_edit::create(cib_, "S systemd:web.socket", false));
+  EXPECT_THAT(cib_edit::unmanaged_triggers(cib_, "web", {"web.socket", "web.timer"}),
               ElementsAre(HasSubstr("web.timer can start web on any node")));
 }
 
 }  // namespace
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

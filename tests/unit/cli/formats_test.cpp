@@ -10,7 +10,7 @@
 #include "tests/unit/cib_edit/small_cluster.h"
 #include "tests/unit/cli/typed.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 namespace {
 
 using testing::HasSubstr;
@@ -55,8 +55,9 @@ class Formats : public testing::Test {
  protected:
   Formats() {
     for (const char* name : {"A", "B", "C"}) {
-      must_apply(at_.cib,
-                 create(at_.cib, std::string(name) + " ocf:heartbeat:IPaddr2 ip=10.0.0.1"));
+      cib_edit::must_apply(
+          at_.cib,
+          cib_edit::create(at_.cib, std::string(name) + " ocf:heartbeat:IPaddr2 ip=10.0.0.1"));
     }
     again_ = at_;  // NOLINT(cppcoreguidelines-prefer-member-initializer): as it is by now
     pugi::xml_document added;
@@ -64,15 +65,15 @@ class Formats : public testing::Test {
     CibChange change;
     for (const pugi::xml_node section : added.document_element().children()) {
       for (const pugi::xml_node element : section.children()) {
-        append_to_section(change.edits, at_.cib, section.name(), element);
+        cib_edit::append_to_section(change.edits, at_.cib, section.name(), element);
       }
-      must_apply(at_.cib, change);
+      cib_edit::must_apply(at_.cib, change);
       change = {};
     }
   }
 
   std::string text(const std::string& line) const {
-    const auto answer = answer_to(at_, words(line));
+    const auto answer = answer_to(at_, cib_edit::words(line));
     EXPECT_TRUE(answer) << line << ": " << answer.error().context;
     return answer ? std::get<std::string>(*answer) : "";
   }
@@ -109,7 +110,7 @@ class Formats : public testing::Test {
     }
   }
 
-  Snapshot at_{.cib = two_nodes(), .host = "node1"};
+  Snapshot at_{.cib = cib_edit::two_nodes(), .host = "node1"};
   Snapshot again_;
 
  private:
@@ -117,7 +118,7 @@ class Formats : public testing::Test {
     ASSERT_EQ(line.front(), "mainstay");
     const auto answer = answer_to(again_, {line.begin() + 1, line.end()});
     ASSERT_TRUE(answer) << join(line, " ") << ": " << answer.error().context;
-    must_apply(again_.cib, std::get<CibChange>(*answer));
+    cib_edit::must_apply(again_.cib, std::get<CibChange>(*answer));
   }
 };
 
@@ -127,7 +128,7 @@ TEST_F(Formats, CommandsMakeTheSameAgain) {
     type_all(text(std::string(shown) + " --output-format=cmd"));
   }
   for (const char* name : {"constraints", "rsc_defaults", "tags", "alerts"}) {
-    EXPECT_EQ(part(again_.cib, name), part(at_.cib, name));
+    EXPECT_EQ(cib_edit::part(again_.cib, name), cib_edit::part(at_.cib, name));
   }
 }
 
@@ -136,7 +137,7 @@ TEST_F(Formats, SayWhatNoCommandMakes) {
   change.edits.push_back(
       {.path = "/cib/configuration/constraints",
        .xml = "<rsc_location id='c2' rsc='A' node='node1' score='1' role='Promoted'/>"});
-  must_apply(at_.cib, change);
+  cib_edit::must_apply(at_.cib, change);
   EXPECT_THAT(text("constraint location config --output-format=cmd"),
               HasSubstr("\n# no command makes c2, which has 'role'\n"));
 }
@@ -161,8 +162,10 @@ TEST_F(Formats, ConstraintsHaveTheirListsAndRules) {
 }
 
 TEST_F(Formats, ResourcesStandInTheListOfTheirKind) {
-  must_apply(at_.cib, std::get<CibChange>(*answer_to(at_, words("resource group add G A B"))));
-  must_apply(at_.cib, clone_resource(at_.cib, *parse_clone({"G"}, false)));
+  cib_edit::must_apply(
+      at_.cib, std::get<CibChange>(*answer_to(at_, cib_edit::words("resource group add G A B"))));
+  cib_edit::must_apply(at_.cib,
+                       cib_edit::clone_resource(at_.cib, *cib_edit::parse_clone({"G"}, false)));
   const Json all = json("resource config");
   EXPECT_EQ(all["groups"][0]["member_ids"], Json({"A", "B"}));
   EXPECT_EQ(all["clones"][0]["member_id"], "G");
@@ -185,8 +188,9 @@ TEST_F(Formats, OtherPartsHaveTheirs) {
   EXPECT_EQ(json("node attribute")["nodes"][1]["uname"], "node2");
   EXPECT_TRUE(json("property config")["nvsets"].empty());
   EXPECT_TRUE(json("stonith level config")["target_node"].empty());
-  EXPECT_TRUE(is_usage_error(answer_to(at_, words("tag config --output-format=xml")).error()));
+  EXPECT_TRUE(
+      is_usage_error(answer_to(at_, cib_edit::words("tag config --output-format=xml")).error()));
 }
 
 }  // namespace
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

@@ -10,7 +10,7 @@
 #include "tests/unit/cib_edit/small_cluster.h"
 #include "tests/unit/cli/typed.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 namespace {
 
 using testing::HasSubstr;
@@ -65,12 +65,12 @@ class Grammar : public testing::TestWithParam<Line> {};
 TEST_P(Grammar, EndsAsWithPcs) {
   const Line& line = GetParam();
   Snapshot at = cluster();
-  const auto answer = answer_to(at, words(line.typed));
+  const auto answer = answer_to(at, cib_edit::words(line.typed));
   const std::string refusal = answer ? "" : answer.error().context;
   EXPECT_EQ(refusal.empty(), std::string_view(line.refusal).empty()) << line.typed << refusal;
   EXPECT_THAT(refusal, HasSubstr(line.refusal)) << line.typed;
   if (answer) {
-    must_apply(at.cib, std::get<CibChange>(*answer));
+    cib_edit::must_apply(at.cib, std::get<CibChange>(*answer));
     const std::string text = at.cib.compact_text();
     EXPECT_THAT(text, HasSubstr(line.is_there)) << line.typed;
     EXPECT_THAT(text, Not(HasSubstr(line.is_gone))) << line.typed;
@@ -180,12 +180,12 @@ INSTANTIATE_TEST_SUITE_P(
 TEST(GrammarOfUpdate, ChangesTheOperationThatIsMeant) {
   const Snapshot at = cluster();
   const auto after = [&](const std::string& typed) -> std::string {
-    const auto arguments = parse_create(words("A - " + typed));
-    const auto change = arguments ? update_resource(at.cib, *arguments, std::nullopt)
+    const auto arguments = cib_edit::parse_create(cib_edit::words("A - " + typed));
+    const auto change = arguments ? cib_edit::update_resource(at.cib, *arguments, std::nullopt)
                                   : Result<CibChange>(arguments.error());
     cib::Document cib = at.cib;
     return !change                                    ? "refused: " + change.error().context
-           : cib.apply(change->edits, {}, WallTime{}) ? part(cib, "operations")
+           : cib.apply(change->edits, {}, WallTime{}) ? cib_edit::part(cib, "operations")
                                                       : "refused by the CIB";
   };
   EXPECT_THAT(after("op monitor timeout=9s"), HasSubstr("interval=\"10s\" timeout=\"9s\""));
@@ -201,8 +201,8 @@ TEST(GrammarOfUpdate, ChangesTheOperationThatIsMeant) {
 
 TEST(GrammarOfDelete, TakesAwayWhatNamesTheResource) {
   Snapshot at = cluster();
-  must_apply(at.cib, delete_resource(at.cib, "f1"));
-  must_apply(at.cib, delete_resource(at.cib, "B"));
+  cib_edit::must_apply(at.cib, cib_edit::delete_resource(at.cib, "f1"));
+  cib_edit::must_apply(at.cib, cib_edit::delete_resource(at.cib, "B"));
   const std::string text = at.cib.compact_text();
   EXPECT_THAT(text, HasSubstr("devices=\"f2\""));
   for (const char* const gone : {"l2", "o1", "acl_permission"}) {
@@ -211,8 +211,9 @@ TEST(GrammarOfDelete, TakesAwayWhatNamesTheResource) {
 }
 
 TEST(GrammarOfSbd, GivesEachHostItsDisks) {
-  const auto steps = enable_sbd({"n1", "n2"}, words("device=/dev/b@n2 device=/dev/a device=/dev/c "
-                                                    "SBD_WATCHDOG_TIMEOUT=7"));
+  const auto steps =
+      enable_sbd({"n1", "n2"}, cib_edit::words("device=/dev/b@n2 device=/dev/a device=/dev/c "
+                                               "SBD_WATCHDOG_TIMEOUT=7"));
   ASSERT_TRUE(steps) << steps.error().context;
   ASSERT_EQ(steps->size(), 3U);
   EXPECT_THAT(*script_of(std::get<HostOrder>(steps->front().action)),
@@ -221,14 +222,14 @@ TEST(GrammarOfSbd, GivesEachHostItsDisks) {
   EXPECT_THAT(*script_of(std::get<HostOrder>((*steps)[1].action)),
               HasSubstr("'SBD_WATCHDOG_TIMEOUT=\"7\"'"));
   for (const char* const wrong : {"", "device=/dev/a@n3", "device=$(x)", "SBD_OPTS=-v"}) {
-    EXPECT_FALSE(enable_sbd({"n1", "n2"}, words(wrong))) << wrong;
+    EXPECT_FALSE(enable_sbd({"n1", "n2"}, cib_edit::words(wrong))) << wrong;
   }
 }
 
 TEST(GrammarOfSbd, ANewHostTakesTheSettingsOfAnOldOne) {
   const auto script = [](const char* given) {
-    const auto steps =
-        join_sbd("n3", "SBD_DEVICE=\"/dev/a;/dev/b\"\nSBD_WATCHDOG_TIMEOUT=7\n", words(given));
+    const auto steps = join_sbd("n3", "SBD_DEVICE=\"/dev/a;/dev/b\"\nSBD_WATCHDOG_TIMEOUT=7\n",
+                                cib_edit::words(given));
     return steps && steps->size() == 1 ? *script_of(std::get<HostOrder>(steps->front().action))
                                        : "";
   };
@@ -239,4 +240,4 @@ TEST(GrammarOfSbd, ANewHostTakesTheSettingsOfAnOldOne) {
 }
 
 }  // namespace
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

@@ -13,7 +13,7 @@
 #include "core/cli/nodes/verbs.h"
 #include "tests/unit/cib_edit/small_cluster.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 namespace {
 
 using testing::ElementsAre;
@@ -147,9 +147,10 @@ TEST(Hosts, LogWhatAnOrderChanges) {
 }
 
 TEST(Hosts, AReportHasNoPasswords) {
-  auto cib = two_nodes();
-  must_apply(cib,
-             create(cib, "ipmi stonith:fence_ipmilan ip=10.0.0.3 passwd=one Password=two", false));
+  auto cib = cib_edit::two_nodes();
+  cib_edit::must_apply(
+      cib, cib_edit::create(cib, "ipmi stonith:fence_ipmilan ip=10.0.0.3 passwd=one Password=two",
+                            false));
   const std::string text = without_secrets(cib);
   EXPECT_THAT(text, testing::HasSubstr("name=\"ip\" value=\"10.0.0.3\""));
   EXPECT_THAT(text, testing::Not(testing::ContainsRegex("\"(one|two)\"")));
@@ -158,4 +159,4 @@ TEST(Hosts, AReportHasNoPasswords) {
 }
 
 }  // namespace
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

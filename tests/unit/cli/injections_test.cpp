@@ -7,7 +7,7 @@
 
 #include "core/scheduler/read/reader.h"
 
-namespace mainstay::command::crm {
+namespace mainstay::cli::crm {
 namespace {
 
 using testing::HasSubstr;
@@ -74,4 +74,4 @@ TEST(Injections, ChangeTicketsAndQuorum) {
 }
 
 }  // namespace
-}  // namespace mainstay::command::crm
+}  // namespace mainstay::cli::crm

@@ -4,7 +4,7 @@
 #include "core/cli/crm/dates.h"
 #include "core/scheduler/read/date.h"
 
-namespace mainstay::command::crm {
+namespace mainstay::cli::crm {
 namespace {
 
 LocalTime moment(const std::string& text) {
@@ -61,4 +61,4 @@ TEST(Iso8601, ReadsPeriods) {
 }
 
 }  // namespace
-}  // namespace mainstay::command::crm
+}  // namespace mainstay::cli::crm

@@ -13,36 +13,36 @@
 #include "tests/unit/cib_edit/small_cluster.h"
 #include "tests/unit/cli/typed.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 namespace {
 
 using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::Not;
-using Kind = Expectation::Kind;
+using Kind = cib_edit::Expectation::Kind;
 
 class Shop : public testing::Test {
  protected:
   void change(const std::string& line) {
-    const auto answer = answer_to(at_, words(line));
+    const auto answer = answer_to(at_, cib_edit::words(line));
     ASSERT_TRUE(answer) << line << ": " << answer.error().context;
-    must_apply(at_.cib, std::get<CibChange>(*answer));
+    cib_edit::must_apply(at_.cib, std::get<CibChange>(*answer));
   }
 
   std::string text(const std::string& line) const {
-    const auto answer = answer_to(at_, words(line));
+    const auto answer = answer_to(at_, cib_edit::words(line));
     return answer ? std::get<std::string>(*answer) : answer.error().context;
   }
 
   /// Empty: it may be done.
-  std::string objection(const Move& wanted, bool strict = false) const {
-    const auto move = plan_move(at_.cib, at_.now, wanted);
-    const Status foreseen = move ? foresee(at_.cib, at_.now, *move, strict) : move.error();
+  std::string objection(const report::Move& wanted, bool strict = false) const {
+    const auto move = report::plan_move(at_.cib, at_.now, wanted);
+    const Status foreseen = move ? report::foresee(at_.cib, at_.now, *move, strict) : move.error();
     return foreseen ? "" : foreseen.error().context;
   }
 
-  std::string outcome(const Expectation& expected) const {
-    const auto said = outcomes(at_.cib, at_.now, {expected});
+  std::string outcome(const cib_edit::Expectation& expected) const {
+    const auto said = report::outcomes(at_.cib, at_.now, {expected});
     return said ? "met: " + said->front() : said.error().context;
   }
 
@@ -51,14 +51,14 @@ class Shop : public testing::Test {
 };
 
 TEST_F(Shop, AMemberMovesWithItsGroup) {
-  const auto move = plan_move(at_.cib, at_.now, {"Web", "node2"});
+  const auto move = report::plan_move(at_.cib, at_.now, {"Web", "node2"});
   ASSERT_TRUE(move) << move.error().context;
   EXPECT_EQ(move->resource, "Shop");
   EXPECT_EQ(move->from, "node1");
 }
 
 TEST_F(Shop, WhatWasToldToStayIsNoFailureOfWaiting) {
-  const Expectation stopped{.resource = "Web", .kind = Kind::stopped};
+  const cib_edit::Expectation stopped{.resource = "Web", .kind = Kind::stopped};
   EXPECT_THAT(outcome(stopped), Not(HasSubstr("met: ")));
   change("property set maintenance-mode=true");
   EXPECT_THAT(outcome(stopped), HasSubstr("met: resource 'Web' is running on node 'node1': the"));
@@ -100,10 +100,11 @@ TEST_F(Shop, WhoWaitsHearsWhatIsNotAsMeant) {
   EXPECT_EQ(outcome({"Shop", Kind::runs}), "met: resource 'Shop' is running on node 'node1'");
   EXPECT_EQ(outcome({"Off", Kind::stopped}), "met: resource 'Off' is not running on any node");
   EXPECT_THAT(outcome({"Db-clone", Kind::on_node, "node1", true}), HasSubstr("met: "));
-  for (const Expectation& missed :
-       {Expectation{"Shop", Kind::stopped}, Expectation{"Off", Kind::runs},
-        Expectation{"Mail", Kind::runs}, Expectation{"Shop", Kind::off_node, "node1"},
-        Expectation{"Db-clone", Kind::on_node, "node2", true}}) {
+  for (const cib_edit::Expectation& missed :
+       {cib_edit::Expectation{"Shop", Kind::stopped}, cib_edit::Expectation{"Off", Kind::runs},
+        cib_edit::Expectation{"Mail", Kind::runs},
+        cib_edit::Expectation{"Shop", Kind::off_node, "node1"},
+        cib_edit::Expectation{"Db-clone", Kind::on_node, "node2", true}}) {
     EXPECT_THAT(outcome(missed), HasSubstr("mainstay explain " + missed.resource));
   }
 }
@@ -111,14 +112,15 @@ TEST_F(Shop, WhoWaitsHearsWhatIsNotAsMeant) {
 TEST_F(Free, WhatNeedsATicketIsToStopWithBooth) {
   const auto advised = [this] {
     std::string all;
-    for (const Advice& each : advice(*make_status_view(at_.cib, cluster_of(at_), at_.now))) {
+    for (const report::Advice& each :
+         report::advice(*report::make_status_view(at_.cib, cib_edit::cluster_of(at_), at_.now))) {
       all += each.sentence();
     }
     return all;
   };
   change("constraint ticket add siteA Web");
   EXPECT_THAT(advised(), Not(HasSubstr("Booth")));
-  must_apply(at_.cib, create(at_.cib, "Booth ocf:pacemaker:booth-site", false));
+  cib_edit::must_apply(at_.cib, cib_edit::create(at_.cib, "Booth ocf:pacemaker:booth-site", false));
   EXPECT_THAT(advised(), HasSubstr("mainstay constraint order Booth then Shop"));
   change("constraint order Mail then Shop");
   change("constraint order set Booth Mail");
@@ -147,7 +149,7 @@ TEST_F(Shop, FailuresAreShownAndForgottenByOperation) {
 
 TEST_F(Shop, StrictlyOnlyWhatIsNamedIsLookedAtAgain) {
   const auto told = [this](const std::string& line) {
-    return std::get<CibChange>(*answer_to(at_, words(line))).messages;
+    return std::get<CibChange>(*answer_to(at_, cib_edit::words(line))).messages;
   };
   EXPECT_THAT(told("resource refresh Web node=node1 --strict"),
               ElementsAre("Cleaned up Web on node1"));
@@ -155,4 +157,4 @@ TEST_F(Shop, StrictlyOnlyWhatIsNamedIsLookedAtAgain) {
 }
 
 }  // namespace
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

@@ -8,12 +8,12 @@
 #include "core/cli/commands/commands.h"
 #include "tests/unit/cib_edit/small_cluster.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 namespace {
 
 void expect_today(const std::vector<std::pair<std::string, std::string>>& lines) {
   for (const auto& [typed, today] : lines) {
-    EXPECT_EQ(join(in_todays_words(words(typed)), " "), today);
+    EXPECT_EQ(join(in_todays_words(cib_edit::words(typed)), " "), today);
   }
 }
 
@@ -54,4 +54,4 @@ TEST(Options, MayStandAnywhere) {
 }
 
 }  // namespace
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

@@ -7,7 +7,7 @@
 #include "core/scheduler/read/reader.h"
 #include "tests/unit/cib_edit/small_cluster.h"
 
-namespace mainstay::command::crm {
+namespace mainstay::cli::crm {
 namespace {
 
 using testing::ElementsAre;
@@ -85,4 +85,4 @@ TEST(ResourceQueries, TellWhatConstrainsAResource) {
 }
 
 }  // namespace
-}  // namespace mainstay::command::crm
+}  // namespace mainstay::cli::crm

@@ -9,7 +9,7 @@
 #include "tests/unit/cib_edit/small_cluster.h"
 #include "tests/unit/cli/typed.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 namespace {
 
 using testing::Contains;
@@ -18,22 +18,22 @@ using testing::HasSubstr;
 using testing::Not;
 
 CibChange typed_change(const cib::Document& cib, const std::string& line) {
-  const auto result = answer_to({.cib = cib}, words(line));
+  const auto result = answer_to({.cib = cib}, cib_edit::words(line));
   EXPECT_TRUE(result) << line << ": " << result.error().context;
   return result ? std::get<CibChange>(*result) : CibChange{};
 }
 
 cib::Document with_resources() {
-  cib::Document cib = two_nodes();
+  cib::Document cib = cib_edit::two_nodes();
   for (const std::string id : {"A", "B", "C"}) {
-    must_apply(cib, create(cib, id + " ocf:heartbeat:Dummy", false));
+    cib_edit::must_apply(cib, cib_edit::create(cib, id + " ocf:heartbeat:Dummy", false));
   }
   return cib;
 }
 
 TEST(ConditionalChange, IsRefusedAfterAnotherChange) {
   cib::Document cib = with_resources();
-  must_apply(cib, typed_change(cib, "tag create T A"));
+  cib_edit::must_apply(cib, typed_change(cib, "tag create T A"));
   const cib::Document read = cib;
   const auto first = conditional_on(read, typed_change(read, "tag update T add B").edits);
   const auto second = conditional_on(read, typed_change(read, "tag update T add C").edits);
@@ -57,21 +57,23 @@ TEST(ConditionalChange, HasABoundedRetryDelay) {
 }
 
 TEST(Replacement, NeedsTheSectionsThatItReplaces) {
-  EXPECT_FALSE(parse_replacement("<cib/>", "f"));
-  EXPECT_FALSE(parse_replacement("<cib><configuration><nodes/></configuration></cib>", "f"));
-  EXPECT_FALSE(parse_replacement("<cib><status/></cib>", "f", "resources"));
-  EXPECT_FALSE(require_sections("<configuration/>", "f"));
-  EXPECT_TRUE(parse_replacement("<cib><configuration><resources/></configuration></cib>", "f",
-                                "resources"));
-  EXPECT_TRUE(parse_replacement(two_nodes().text(), "f"));
+  EXPECT_FALSE(cib_edit::parse_replacement("<cib/>", "f"));
+  EXPECT_FALSE(
+      cib_edit::parse_replacement("<cib><configuration><nodes/></configuration></cib>", "f"));
+  EXPECT_FALSE(cib_edit::parse_replacement("<cib><status/></cib>", "f", "resources"));
+  EXPECT_FALSE(cib_edit::require_sections("<configuration/>", "f"));
+  EXPECT_TRUE(cib_edit::parse_replacement("<cib><configuration><resources/></configuration></cib>",
+                                          "f", "resources"));
+  EXPECT_TRUE(cib_edit::parse_replacement(cib_edit::two_nodes().text(), "f"));
 }
 
 TEST(InstanceLimits, RefuseOnlyNewCountsOverTheLimit) {
-  cib::Document cib = two_nodes();
-  must_apply(cib, create(cib, "C ocf:heartbeat:Dummy replicas=5000 clone", false));
-  EXPECT_TRUE(check_instance_limits(two_nodes(), cib));
+  cib::Document cib = cib_edit::two_nodes();
+  cib_edit::must_apply(cib,
+                       cib_edit::create(cib, "C ocf:heartbeat:Dummy replicas=5000 clone", false));
+  EXPECT_TRUE(cib_edit::check_instance_limits(cib_edit::two_nodes(), cib));
   const auto check = [&cib](const std::string& line) {
-    return check_instance_limits(cib, typed_change(cib, line).edits);
+    return cib_edit::check_instance_limits(cib, typed_change(cib, line).edits);
   };
   EXPECT_TRUE(check("resource meta C-clone clone-max=1024"));
   for (const std::string name : {"clone-max", "clone-node-max", "promoted-max"}) {
@@ -81,7 +83,7 @@ TEST(InstanceLimits, RefuseOnlyNewCountsOverTheLimit) {
   }
   EXPECT_FALSE(check("resource defaults update clone-max=1000000"));
   EXPECT_FALSE(check("resource bundle create B container podman image=i replicas=257"));
-  must_apply(cib, typed_change(cib, "resource meta C-clone clone-max=5000"));
+  cib_edit::must_apply(cib, typed_change(cib, "resource meta C-clone clone-max=5000"));
   EXPECT_TRUE(check("resource disable C-clone"));
 }
 
@@ -108,38 +110,38 @@ TEST(ActiveHistory, OfAnOfflineNodeSurvivesRefresh) {
     const CibChange change = typed_change(cib, line);
     EXPECT_THAT(change.warnings, ElementsAre(HasSubstr("node1 is offline and 'A' may still be")));
     EXPECT_THAT(change.messages, Not(Contains("Cleaned up A on node1")));
-    must_apply(cib, change);
+    cib_edit::must_apply(cib, change);
     EXPECT_THAT(cib.text(), HasSubstr("A_last_0")) << line;
   }
 }
 
 TEST(ActiveHistory, DoesNotIncludeStoppedResourcesOrOnlineNodes) {
   cib::Document offline = with_history("offline");
-  must_apply(offline, typed_change(offline, "resource refresh"));
+  cib_edit::must_apply(offline, typed_change(offline, "resource refresh"));
   EXPECT_THAT(offline.text(), Not(HasSubstr("B_last_0")));
   cib::Document online = with_history("online");
-  must_apply(online, typed_change(online, "resource refresh"));
+  cib_edit::must_apply(online, typed_change(online, "resource refresh"));
   EXPECT_THAT(online.text(), Not(HasSubstr("A_last_0")));
 }
 
 TEST(ActiveHistory, SurvivesIfTheNodeLeavesBeforeTheChangeIsApplied) {
   cib::Document cib = with_history("offline");
-  must_apply(cib, typed_change(with_history("online"), "resource refresh A"));
+  cib_edit::must_apply(cib, typed_change(with_history("online"), "resource refresh A"));
   EXPECT_THAT(cib.text(), HasSubstr("A_last_0"));
 }
 
 TEST(ActiveHistory, KeepsANodeFromBeingRemoved) {
   const cib::Document offline = with_history("offline");
-  const auto cleared = answer_to({.cib = offline}, words("cluster node clear node1"));
+  const auto cleared = answer_to({.cib = offline}, cib_edit::words("cluster node clear node1"));
   ASSERT_FALSE(cleared);
   EXPECT_THAT(cleared.error().context, HasSubstr("node1 is offline and 'A' may still be active"));
   EXPECT_THAT(typed_change(offline, "cluster node clear node1 --force").warnings,
               ElementsAre(HasSubstr("second instance")));
 
   cib::Document online = with_history("online");
-  EXPECT_TRUE(check_node_removal(online, "node1", {}));
-  must_apply(online, typed_change(online, "node maintenance node1"));
-  EXPECT_FALSE(check_node_removal(online, "node1", {}));
+  EXPECT_TRUE(cib_edit::check_node_removal(online, "node1", {}));
+  cib_edit::must_apply(online, typed_change(online, "node maintenance node1"));
+  EXPECT_FALSE(cib_edit::check_node_removal(online, "node1", {}));
 }
 
 TEST(UnsupportedNodes, AreConfiguredWithAWarning) {
@@ -151,4 +153,4 @@ TEST(UnsupportedNodes, AreConfiguredWithAWarning) {
 }
 
 }  // namespace
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

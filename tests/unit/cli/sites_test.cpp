@@ -8,7 +8,7 @@
 #include "core/cli/nodes/verbs.h"
 #include "tests/unit/cib_edit/small_cluster.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 namespace {
 
 using testing::ElementsAre;
@@ -20,7 +20,7 @@ std::string or_error(const Result<std::string>& text) {
 
 TEST(Booth, HasPeersThatCanVote) {
   const auto made = [](const std::string& line) {
-    return or_error(new_booth_conf("/k", words(line)));
+    return or_error(new_booth_conf("/k", cib_edit::words(line)));
   };
   EXPECT_EQ(made("sites a b arbitrators c"), "authfile = /k\nsite = a\nsite = b\narbitrator = c\n");
   EXPECT_THAT(made("sites a b"), HasSubstr("odd number"));
@@ -33,7 +33,7 @@ TEST(Booth, TicketsComeAndGoAndAllElseStays) {
   const std::string conf =
       "# ours\r\nauthfile=\"/etc/booth/k\" # new\r\n\r\nticket=\"a\"\r\n expire = 9\r\nport = 1";
   EXPECT_EQ(booth_key_path(conf), "/etc/booth/k");
-  const std::string more = or_error(with_booth_ticket(conf, words("b expire=60"), false));
+  const std::string more = or_error(with_booth_ticket(conf, cib_edit::words("b expire=60"), false));
   EXPECT_EQ(more, conf + "\nticket = \"b\"\n  expire = 60\n");
   EXPECT_THAT(booth_tickets(more), ElementsAre("a", "b"));
   EXPECT_EQ(or_error(without_booth_ticket(more, "b")), conf + "\n");
@@ -60,15 +60,15 @@ TEST(Booth, OtherHostsReachItsFolderAlone) {
 }
 
 TEST(Tickets, AreStatusAndChangeAtOnce) {
-  cib::Document cib = two_nodes();
-  must_apply(cib, change_ticket("db", {{"granted", "true"}, {"owner", "1"}}));
-  must_apply(cib, change_ticket("db", {{"owner", ""}, {"term", "2"}}));
-  EXPECT_TRUE(is_granted(cib, "db"));
-  EXPECT_EQ(part(cib, "tickets"),
+  cib::Document cib = cib_edit::two_nodes();
+  cib_edit::must_apply(cib, cib_edit::change_ticket("db", {{"granted", "true"}, {"owner", "1"}}));
+  cib_edit::must_apply(cib, cib_edit::change_ticket("db", {{"owner", ""}, {"term", "2"}}));
+  EXPECT_TRUE(cib_edit::is_granted(cib, "db"));
+  EXPECT_EQ(cib_edit::part(cib, "tickets"),
             R"(<tickets><ticket_state id="db" granted="true" term="2"/></tickets>)");
   EXPECT_EQ(cib.version().epoch, 1U);
-  must_apply(cib, forget_ticket("db"));
-  EXPECT_FALSE(is_granted(cib, "db"));
+  cib_edit::must_apply(cib, cib_edit::forget_ticket("db"));
+  EXPECT_FALSE(cib_edit::is_granted(cib, "db"));
 }
 
 TEST(RecoverySites, KnowEachOther) {
@@ -85,4 +85,4 @@ TEST(RecoverySites, KnowEachOther) {
 }
 
 }  // namespace
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

@@ -11,7 +11,7 @@
 #include <fstream>
 #include <iterator>
 
-namespace mainstay::membership {
+namespace mainstay::cli {
 namespace {
 
 using testing::ElementsAre;
@@ -137,4 +137,4 @@ TEST_F(RemoteFile, BrokenConnectionLeavesTheOldOne) {
 }
 
 }  // namespace
-}  // namespace mainstay::membership
+}  // namespace mainstay::cli

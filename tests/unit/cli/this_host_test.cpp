@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 namespace {
 
 bool is_east(const std::string& name) {
@@ -24,4 +24,4 @@ TEST(ThisHost, HasItsLoopbackAddresses) {
 }
 
 }  // namespace
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

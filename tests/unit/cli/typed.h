@@ -7,13 +7,13 @@
 
 #include "core/cli/commands/commands.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 
 /// Words before the first that names no command any more; "--all" and "--after=VIP" are switches.
-inline Result<Answer> answer_to(const Snapshot& at, const Words& typed) {
+inline Result<CommandResult> answer_to(const Snapshot& at, const Words& typed) {
   std::span<const Command> level = commands();
   const Command* command = nullptr;
-  Asked asked;
+  CommandArgs asked;
   for (const std::string& word : typed) {
     const auto next = std::find_if(level.begin(), level.end(),
                                    [&](const Command& each) { return is_called(each, word); });
@@ -33,4 +33,4 @@ inline Result<Answer> answer_to(const Snapshot& at, const Words& typed) {
                             : choose_verb(*command, asked.words).run(at, asked);
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

@@ -5,7 +5,7 @@
 
 #include <fstream>
 
-namespace mainstay::ctl {
+namespace mainstay::cli {
 namespace {
 
 namespace fs = std::filesystem;
@@ -47,4 +47,4 @@ TEST_F(UnitState, IsLeftToSystemctlWhereFilesDoNotTell) {
 }
 
 }  // namespace
-}  // namespace mainstay::ctl
+}  // namespace mainstay::cli

@@ -9,7 +9,7 @@
 #include "core/report/journal/journal.h"
 #include "tests/unit/cib_edit/small_cluster.h"
 
-namespace mainstay::command {
+namespace mainstay::cli {
 namespace {
 
 using testing::AllOf;
@@ -20,7 +20,7 @@ TEST(UntrustedText, MakesNoSecondLineInAuditOrEvents) {
   const std::string journal =
       "1766584800.000000 node1 mainstayd[1]: audit user=\"a\\nb\" did=x purpose=\"c\\nd\xE4\"\n";
   for (const std::string& text :
-       {audit_text({{"node1", journal}}), events_text({{"node1", journal}}, {})}) {
+       {report::audit_text({{"node1", journal}}), report::events_text({{"node1", journal}}, {})}) {
     EXPECT_EQ(std::ranges::count(text, '\n'), 1) << text;
     EXPECT_THAT(text, HasSubstr("c\\nd?"));
   }
@@ -36,7 +36,7 @@ TEST(UntrustedText, IsQuotedForTheShell) {
 }
 
 TEST(Report, HasNoCredentialsOfAWebhook) {
-  cib::Document cib = two_nodes();
+  cib::Document cib = cib_edit::two_nodes();
   ASSERT_TRUE(cib.apply(
       {{.path = "/cib/configuration",
         .xml = "<alerts><alert id='a' path='/p'><instance_attributes id='i'><nvpair id='n' "
@@ -48,12 +48,12 @@ TEST(Report, HasNoCredentialsOfAWebhook) {
 
 TEST(Journal, ThatWasCutSaysSo) {
   std::string whole = "1.0 n d[1]: a\n";
-  EXPECT_EQ(note_truncation("node1", whole), "");
+  EXPECT_EQ(report::note_truncation("node1", whole), "");
   std::string cut = "800.0 n d[1]: partial\n";
-  cut.resize(kMaxJournalBytes, '\n');
-  EXPECT_THAT(note_truncation("node1", cut), HasSubstr("its oldest entries are left out"));
+  cut.resize(report::kMaxJournalBytes, '\n');
+  EXPECT_THAT(report::note_truncation("node1", cut), HasSubstr("its oldest entries are left out"));
   EXPECT_EQ(cut.front(), '\n');
 }
 
 }  // namespace
-}  // namespace mainstay::command
+}  // namespace mainstay::cli

@@ -5,7 +5,7 @@
 
 #include "core/corosync_conf/corosync_conf.h"
 
-namespace mainstay::membership {
+namespace mainstay::corosync_conf {
 namespace {
 
 using testing::HasSubstr;
@@ -73,4 +73,4 @@ TEST(ConfNodes, RefusesNodesThatDoNotFit) {
 }
 
 }  // namespace
-}  // namespace mainstay::membership
+}  // namespace mainstay::corosync_conf

@@ -5,7 +5,7 @@
 
 #include <string>
 
-namespace mainstay::membership {
+namespace mainstay::corosync_conf {
 namespace {
 
 ConfSection cluster_of(int nodes, const std::string& totem = "") {
@@ -43,4 +43,4 @@ TEST(ConfProfile, ComparesConsensusWithTheTokenTimeoutOfAllNodes) {
 }
 
 }  // namespace
-}  // namespace mainstay::membership
+}  // namespace mainstay::corosync_conf

@@ -3,7 +3,7 @@
 
 #include <gmock/gmock.h>
 
-namespace mainstay::membership {
+namespace mainstay::corosync_conf {
 namespace {
 
 using testing::HasSubstr;
@@ -181,4 +181,4 @@ TEST(Authkey, IsLongAndNeverTheSame) {
 }
 
 }  // namespace
-}  // namespace mainstay::membership
+}  // namespace mainstay::corosync_conf

@@ -6,7 +6,7 @@
 #include "core/corosync_conf/conf_device.h"
 #include "core/corosync_conf/conf_nodes.h"
 
-namespace mainstay::membership {
+namespace mainstay::corosync_conf {
 namespace {
 
 using testing::ElementsAre;
@@ -136,4 +136,4 @@ TEST(CorosyncOptions, HaveOnlyValuesThatCorosyncCanRead) {
 }
 
 }  // namespace
-}  // namespace mainstay::membership
+}  // namespace mainstay::corosync_conf

@@ -4,7 +4,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace mainstay::control {
+namespace mainstay::ipc {
 namespace {
 
 using testing::HasSubstr;
@@ -117,4 +117,4 @@ TEST(Protocol, FramesWithABigEndianLength) {
 }
 
 }  // namespace
-}  // namespace mainstay::control
+}  // namespace mainstay::ipc

@@ -5,7 +5,7 @@
 
 #include "core/base/format.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 namespace {
 
 using testing::ElementsAre;
@@ -30,7 +30,7 @@ StatusView view_of(const std::string& second, const std::string& first = "", boo
           first + "</node_state><node_state id='2' uname='node2' " + second + "/></status></cib>",
       "test");
   EXPECT_TRUE(cib);
-  control::ClusterStatus cluster;
+  ipc::ClusterStatus cluster;
   cluster.connected = cluster.synced = true;
   cluster.view.quorate = quorate;
   return *make_status_view(*cib, cluster, LocalTime{});
@@ -135,4 +135,4 @@ TEST(Advice, NamesTheCleanupThatLetsAResourceComeBack) {
 }
 
 }  // namespace
-}  // namespace mainstay::command
+}  // namespace mainstay::report

@@ -5,7 +5,7 @@
 
 #include "tests/unit/report/dated_lines.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 namespace {
 
 using testing::ElementsAre;
@@ -46,4 +46,4 @@ TEST(AuditList, IsThereForPrograms) {
 }
 
 }  // namespace
-}  // namespace mainstay::command
+}  // namespace mainstay::report

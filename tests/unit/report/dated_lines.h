@@ -7,7 +7,7 @@
 
 #include "core/base/words.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 
 inline Words lines_of(const std::string& text) {
   Words lines;
@@ -18,4 +18,4 @@ inline Words lines_of(const std::string& text) {
   return lines;
 }
 
-}  // namespace mainstay::command
+}  // namespace mainstay::report

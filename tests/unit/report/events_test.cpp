@@ -5,7 +5,7 @@
 
 #include "tests/unit/report/dated_lines.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 namespace {
 
 using testing::HasSubstr;
@@ -66,4 +66,4 @@ TEST(Events, NameWhoHasChangedWhat) {
 }
 
 }  // namespace
-}  // namespace mainstay::command
+}  // namespace mainstay::report

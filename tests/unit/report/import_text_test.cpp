@@ -8,7 +8,7 @@
 #include "core/cli/nodes/import.h"
 #include "tests/unit/cib_edit/small_cluster.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 namespace {
 
 using testing::Contains;
@@ -17,14 +17,15 @@ using testing::HasSubstr;
 using testing::IsEmpty;
 
 TEST(Import, SaysWhatWillBeOtherwise) {
-  auto cib = two_nodes();
-  must_apply(cib, set_properties(cib, {{"stonith-enabled", "false"}}, false));
-  must_apply(cib, create(cib, "VIP ocf:heartbeat:IPaddr2 ip=10.0.0.1"));
+  auto cib = cib_edit::two_nodes();
+  cib_edit::must_apply(cib, cib_edit::set_properties(cib, {{"stonith-enabled", "false"}}, false));
+  cib_edit::must_apply(cib, cib_edit::create(cib, "VIP ocf:heartbeat:IPaddr2 ip=10.0.0.1"));
   const auto findings = judge_import(cib, {}, LocalTime{});
   EXPECT_THAT(findings->differences, IsEmpty());
   EXPECT_THAT(findings->obstacles, IsEmpty());
-  must_apply(cib, set_properties(cib, {{"cluster-delay", "5s"}}, true));
-  must_apply(cib, create_bundle(cib, words("web container image=i"), false, false));
+  cib_edit::must_apply(cib, cib_edit::set_properties(cib, {{"cluster-delay", "5s"}}, true));
+  cib_edit::must_apply(
+      cib, cib_edit::create_bundle(cib, cib_edit::words("web container image=i"), false, false));
   const auto more = judge_import(cib, {{"ocf:x:y", "Agent 'ocf:x:y' is missing"}}, LocalTime{});
   EXPECT_THAT(more->differences, Contains(HasSubstr("'cluster-delay' is accepted and of")));
   EXPECT_THAT(more->obstacles,
@@ -43,10 +44,10 @@ TEST(Import, NamesSettingsOutsideTheCib) {
 }
 
 TEST(Import, StopsPacemakerOnlyInMaintenance) {
-  const Procedure steps = take_over({"a", "b"}, {"cib.xml", "/cib", 0600, "<cib/>"});
-  EXPECT_EQ(std::get<HostOrder>(steps[1].action).verb, "calm-pacemaker");
-  EXPECT_EQ(std::get<HostOrder>(steps[2].action).verb, "stop-pacemaker");
+  const cli::Procedure steps = cli::take_over({"a", "b"}, {"cib.xml", "/cib", 0600, "<cib/>"});
+  EXPECT_EQ(std::get<cli::HostOrder>(steps[1].action).verb, "calm-pacemaker");
+  EXPECT_EQ(std::get<cli::HostOrder>(steps[2].action).verb, "stop-pacemaker");
 }
 
 }  // namespace
-}  // namespace mainstay::command
+}  // namespace mainstay::report

@@ -3,7 +3,7 @@
 
 #include <gmock/gmock.h>
 
-namespace mainstay::command::crm {
+namespace mainstay::report {
 namespace {
 
 TEST(MonSections, AreNamedFromLeftToRight) {
@@ -37,4 +37,4 @@ TEST(MonSections, AreListedForWhoNamesNone) {
 }
 
 }  // namespace
-}  // namespace mainstay::command::crm
+}  // namespace mainstay::report

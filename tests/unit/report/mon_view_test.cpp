@@ -8,7 +8,7 @@
 #include <regex>
 #include <sstream>
 
-namespace mainstay::command {
+namespace mainstay::report {
 namespace {
 
 /// grep -qiE.
@@ -40,8 +40,8 @@ std::string node(const std::string& id, const std::string& signs, const std::str
          operations + "</lrm_resource></lrm_resources></lrm></node_state>";
 }
 
-crm::MonOptions everything() {
-  return {.sections = crm::Sections::usual(true)};
+MonOptions everything() {
+  return {.sections = Sections::usual(true)};
 }
 
 constexpr const char* kMember = "in_ccm='true' crmd='online' join='member' expected='member'";
@@ -70,12 +70,12 @@ std::string shown(const std::string& states, const std::string& attribute, Show 
 
 std::string xml_of(const std::string& states, const std::string& attribute = "") {
   return shown(states, attribute,
-               [](const StatusView& view) { return crm::mon_xml(view, everything(), "crm_mon"); });
+               [](const StatusView& view) { return mon_xml(view, everything(), "crm_mon"); });
 }
 
 std::string verdict_on(const std::string& states, const std::string& attribute = "") {
   return shown(states, attribute, [](const StatusView& view) {
-    const crm::MonVerdict verdict = crm::mon_verdict(view);
+    const MonVerdict verdict = mon_verdict(view);
     return (verdict.is_well ? "0 " : "1 ") + verdict.text;
   });
 }
@@ -156,7 +156,7 @@ StatusView view_with_fencings() {
       "<status/></cib>",
       "test");
   EXPECT_TRUE(cib);
-  control::ClusterStatus cluster;
+  ipc::ClusterStatus cluster;
   cluster.fencings = {
       {.target = "node3", .action = "off", .client = "mainstay", .origin = "node1"}};
   const fencing::PastFencing failed{.target = "node2",
@@ -180,7 +180,7 @@ StatusView view_with_fencings() {
 }
 
 TEST(CrmMonXml, HasTheHistoryOfFencing) {
-  const std::string xml = crm::mon_xml(view_with_fencings(), everything(), "crm_mon");
+  const std::string xml = mon_xml(view_with_fencings(), everything(), "crm_mon");
   EXPECT_TRUE(grep(xml, "fence_event action=.off. target=.node3. .*status=.pending.")) << xml;
   EXPECT_TRUE(grep(xml, "target=.node2. .*status=.success. delegate=.node1. completed=")) << xml;
   EXPECT_TRUE(grep(xml, "status=.failed. exit-reason=.ipmi2 from node1: no answer.")) << xml;
@@ -189,19 +189,19 @@ TEST(CrmMonXml, HasTheHistoryOfFencing) {
 
 TEST(CrmMonText, TellsOfFencingWhatIsOfInterest) {
   const StatusView view = view_with_fencings();
-  const std::string text = crm::mon_text(view, {});
+  const std::string text = mon_text(view, {});
   EXPECT_TRUE(grep(text, "^Failed Fencing Actions:")) << text;
   EXPECT_TRUE(grep(text, "reboot of node4 .*failed .ipmi2 from node1: no answer.")) << text;
   EXPECT_FALSE(grep(text, "node2")) << text;  // it was fenced in the end
   EXPECT_TRUE(grep(text, "turning off of node3 pending")) << text;
-  EXPECT_TRUE(grep(crm::mon_text(view, everything()), "node2 .*successful"));
-  crm::MonOptions none;
+  EXPECT_TRUE(grep(mon_text(view, everything()), "node2 .*successful"));
+  MonOptions none;
   ASSERT_TRUE(none.sections.exclude("fencing"));
-  EXPECT_FALSE(grep(crm::mon_text(view, none), "fencing"));
+  EXPECT_FALSE(grep(mon_text(view, none), "fencing"));
 }
 
 /// node1 has the promoted instance, whose monitor has failed; node2 has the other.
-std::string text_with(const std::function<void(crm::MonOptions&)>& choose) {
+std::string text_with(const std::function<void(MonOptions&)>& choose) {
   const std::string failed =
       "<lrm_rsc_op id='S_last_failure_0' operation_key='S_monitor_10000' operation='monitor' "
       "interval='10000' rc-code='1' op-status='0' call-id='7' exec-time='1500' "
@@ -210,17 +210,16 @@ std::string text_with(const std::function<void(crm::MonOptions&)>& choose) {
   return shown(
       node("1", kMember, promoted() + failed) + node("2", kMember, operation("start", 0, 0, 1)), "",
       [&](const StatusView& view) {
-        crm::MonOptions options;
+        MonOptions options;
         options.sections = {};
         choose(options);
-        return crm::mon_text(view, options);
+        return mon_text(view, options);
       });
 }
 
 TEST(CrmMonText, TellsWhatIsAskedFor) {
-  using crm::Section;
   struct Case {
-    std::function<void(crm::MonOptions&)> choose;
+    std::function<void(MonOptions&)> choose;
     const char* text;
   };
   const std::vector<Case> cases = {
@@ -265,7 +264,7 @@ TEST(CrmMonText, TellsWhatIsAskedFor) {
 
 TEST(CrmMonText, CountsResourcesOfAKind) {
   const std::string text = text_with([](auto& show) {
-    show.sections.add(crm::Section::nodes);
+    show.sections.add(Section::nodes);
     show.by_node = show.brief = true;
   });
   EXPECT_TRUE(grep(text, "Node node2: online:$")) << text;
@@ -273,4 +272,4 @@ TEST(CrmMonText, CountsResourcesOfAKind) {
 }
 
 }  // namespace
-}  // namespace mainstay::command
+}  // namespace mainstay::report

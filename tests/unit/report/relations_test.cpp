@@ -8,17 +8,18 @@
 #include "core/cib_edit/resource_sets.h"
 #include "tests/unit/cib_edit/small_cluster.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 namespace {
 
 cib::Document shop() {
-  auto cib = two_nodes();
-  must_apply(cib, create(cib, "VIP ocf:heartbeat:IPaddr2 ip=192.168.56.10"));
+  auto cib = cib_edit::two_nodes();
+  cib_edit::must_apply(cib, cib_edit::create(cib, "VIP ocf:heartbeat:IPaddr2 ip=192.168.56.10"));
   for (const char* name : {"Web", "Data", "Log"}) {
-    must_apply(cib, create(cib, std::string(name) + " systemd:" + name, false));
+    cib_edit::must_apply(cib, cib_edit::create(cib, std::string(name) + " systemd:" + name, false));
   }
-  must_apply(cib, add_to_group(cib, "shop", words("Data Web"), "", ""));
-  must_apply(cib, add_order(cib, words("VIP then shop"), false));
+  cib_edit::must_apply(cib,
+                       cib_edit::add_to_group(cib, "shop", cib_edit::words("Data Web"), "", ""));
+  cib_edit::must_apply(cib, cib_edit::add_order(cib, cib_edit::words("VIP then shop"), false));
   return cib;
 }
 
@@ -47,8 +48,8 @@ TEST(Relations, AreTheTreeThatPcsPrints) {
 
 TEST(Relations, TellEachThingOnceWhereOrdersMakeACircle) {
   auto cib = shop();
-  must_apply(cib, add_order(cib, words("shop then Log"), false));
-  must_apply(cib, add_order(cib, words("VIP then Log"), false));
+  cib_edit::must_apply(cib, cib_edit::add_order(cib, cib_edit::words("shop then Log"), false));
+  cib_edit::must_apply(cib, cib_edit::add_order(cib, cib_edit::words("VIP then Log"), false));
   EXPECT_EQ(*relations_text(cib, "Log", false),
             "Log\n"
             "|- order\n"
@@ -72,4 +73,4 @@ TEST(Relations, WantAResourceThatIsThere) {
 }
 
 }  // namespace
-}  // namespace mainstay::command
+}  // namespace mainstay::report

@@ -4,16 +4,16 @@
 #include "core/scheduler/read/date.h"
 #include "tests/unit/cib_edit/small_cluster.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 namespace {
 
 RuleState at(const std::string& date, const std::string& expressions) {
-  cib::Document cib = two_nodes();
-  CibChange change;
+  cib::Document cib = cib_edit::two_nodes();
+  cib_edit::CibChange change;
   change.edits.push_back({.path = "/cib/configuration/crm_config",
                           .xml = "<cluster_property_set id='s'><rule id='r'>" + expressions +
                                  "</rule></cluster_property_set>"});
-  must_apply(cib, change);
+  cib_edit::must_apply(cib, change);
   const auto now = scheduler::parse_date(date, LocalTime{});
   EXPECT_TRUE(now) << date;
   return rule_state(cib, "r", now.value_or(LocalTime{}));
@@ -45,8 +45,8 @@ TEST(RuleState, IsNotGuessed) {
   EXPECT_EQ(at("2026-01-01", one + dates("operation='gt' start='2026-01-01'", "e")),
             RuleState::too_complex);
   EXPECT_EQ(at("2026-01-01", ""), RuleState::too_complex);
-  EXPECT_EQ(rule_state(two_nodes(), "r", LocalTime{}), RuleState::unknown_rule);
+  EXPECT_EQ(rule_state(cib_edit::two_nodes(), "r", LocalTime{}), RuleState::unknown_rule);
 }
 
 }  // namespace
-}  // namespace mainstay::command
+}  // namespace mainstay::report

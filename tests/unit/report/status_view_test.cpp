@@ -4,7 +4,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace mainstay::command {
+namespace mainstay::report {
 namespace {
 
 /// What is on the disk of a host that starts: no status section to speak of.
@@ -16,7 +16,7 @@ StatusView view_of(bool synced) {
       "</configuration><status/></cib>",
       "test");
   EXPECT_TRUE(cib);
-  control::ClusterStatus cluster;
+  ipc::ClusterStatus cluster;
   cluster.self = {1, "node1"};
   cluster.connected = true;
   cluster.synced = synced;
@@ -66,7 +66,7 @@ std::string status_with(const std::string& pairs, bool full) {
   if (!cib) {
     return cib.error().context;
   }
-  control::ClusterStatus cluster;
+  ipc::ClusterStatus cluster;
   cluster.connected = cluster.synced = true;
   const auto view = make_status_view(*cib, cluster, LocalTime{});
   return view ? status_text(*view, full, false) : view.error().context;
@@ -89,4 +89,4 @@ TEST(StatusView, ShowsMomentsBeyondAllCalendarsAsTheLastOne) {
 }
 
 }  // namespace
-}  // namespace mainstay::command
+}  // namespace mainstay::report

@@ -6,12 +6,12 @@
 #include "core/cli/nodes/verbs.h"
 #include "core/report/status/fence_history.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 namespace {
 
 TEST(DlmFencing, CountsOnlyASuccessAfterTheLossOfANodeThatIsStillAway) {
   using std::chrono::seconds;
-  control::ClusterStatus cluster;
+  ipc::ClusterStatus cluster;
   cluster.past_fencings = {
       {.target = "n1", .action = "reboot", .succeeded = true, .ended = WallTime(seconds(100))},
       {.target = "n1", .action = "reboot", .succeeded = false, .ended = WallTime(seconds(200))},
@@ -19,17 +19,19 @@ TEST(DlmFencing, CountsOnlyASuccessAfterTheLossOfANodeThatIsStillAway) {
       {.target = "n2", .action = "off", .succeeded = true, .ended = WallTime(seconds(200))}};
   model::NodeState node;
   node.name = "n1";
-  EXPECT_TRUE(crm::is_fenced_since(cluster, node, seconds(100)));
-  EXPECT_FALSE(crm::is_fenced_since(cluster, node, seconds(101)));
+  EXPECT_TRUE(is_fenced_since(cluster, node, seconds(100)));
+  EXPECT_FALSE(is_fenced_since(cluster, node, seconds(101)));
   node.unclean = true;
-  EXPECT_FALSE(crm::is_fenced_since(cluster, node, seconds(100)));
+  EXPECT_FALSE(is_fenced_since(cluster, node, seconds(100)));
   node.unclean = false;
   node.online = true;
-  EXPECT_FALSE(crm::is_fenced_since(cluster, node, seconds(100)));
+  EXPECT_FALSE(is_fenced_since(cluster, node, seconds(100)));
 }
 
 TEST(SbdOrder, PutsOnlyPlainSettingsIntoTheScript) {
-  const auto script = [](const std::string& lines) { return *script_of({"enable-sbd", {lines}}); };
+  const auto script = [](const std::string& lines) {
+    return *cli::script_of({"enable-sbd", {lines}});
+  };
   EXPECT_THAT(script("SBD_DEVICE=/dev/a;/dev/b\n"), testing::HasSubstr("systemctl enable"));
   for (const char* wrong : {"", "SBD_DEVICE=/dev/a'b", "SBD_DEVICE=$(id)",
                             "SBD_DEVICE=/dev/a\nPATH=/tmp", "SBD_DEVICE=/dev/a\nSBD_'=1"}) {
@@ -38,14 +40,14 @@ TEST(SbdOrder, PutsOnlyPlainSettingsIntoTheScript) {
 }
 
 TEST(SecretFile, StaysInTheDirectoryOfSecrets) {
-  const auto file = cluster_file("secrets/ipmi/password.sign", "x");
+  const auto file = cli::cluster_file("secrets/ipmi/password.sign", "x");
   EXPECT_EQ(file->path, "/var/lib/pacemaker/lrm/secrets/ipmi/password.sign");
   EXPECT_EQ(file->mode, 0600U);
   for (const char* wrong :
        {"secrets/a", "secrets/../a", "secrets/a/..", "secrets/a/b/c", "secrets//b"}) {
-    EXPECT_FALSE(cluster_file(wrong, "x")) << wrong;
+    EXPECT_FALSE(cli::cluster_file(wrong, "x")) << wrong;
   }
 }
 
 }  // namespace
-}  // namespace mainstay::command
+}  // namespace mainstay::report

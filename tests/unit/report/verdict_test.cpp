@@ -3,7 +3,7 @@
 
 #include <gmock/gmock.h>
 
-namespace mainstay::command {
+namespace mainstay::report {
 namespace {
 
 using testing::HasSubstr;
@@ -14,8 +14,8 @@ struct Cluster {
   std::string options = "<nvpair id='o1' name='stonith-enabled' value='false'/>";
   std::string monitor = "rc-code='0' transition-magic='0:0;1:1:0:u' last-rc-change='100'";
   bool runs = true;
-  control::ClusterStatus status = [] {
-    control::ClusterStatus known;
+  ipc::ClusterStatus status = [] {
+    ipc::ClusterStatus known;
     known.self = {1, "node1"};
     known.connected = known.synced = true;
     known.view.quorate = true;
@@ -100,4 +100,4 @@ TEST(Verdict, TakesNothingForDownThatMayRunWhereThisHostCannotLook) {
 }
 
 }  // namespace
-}  // namespace mainstay::command
+}  // namespace mainstay::report

@@ -10,7 +10,7 @@
 #include "core/report/plan/fencing_faults.h"
 #include "core/scheduler/read/reader.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 namespace {
 
 using testing::ElementsAre;
@@ -196,4 +196,4 @@ TEST(Verify, AsksOnlyAgentsWhoseParametersHaveNotWorkedYet) {
 }
 
 }  // namespace
-}  // namespace mainstay::command
+}  // namespace mainstay::report

@@ -10,7 +10,7 @@
 #include "core/report/plan/explain.h"
 #include "core/scheduler/read/reader.h"
 
-namespace mainstay::command {
+namespace mainstay::report {
 namespace {
 
 std::string operation(const std::string& resource, const std::string& task, int rc, int call) {
@@ -313,4 +313,4 @@ TEST_F(WhatIf, ExplainsNothingThatDoesNotExist) {
 }
 
 }  // namespace
-}  // namespace mainstay::command
+}  // namespace mainstay::report

@@ -42,10 +42,10 @@ TEST_P(Golden, PrintsWhatWasExpected) {
   const std::string base = std::string(MAINSTAY_GOLDEN_DIR) + "/" + GetParam();
   std::ostringstream out;
   std::ostringstream err;
-  ctl::SimulateOptions options;
+  cli::SimulateOptions options;
   options.file = base + ".xml";
   options.execute = true;
-  const int code = ctl::run_simulate(options, out, err);
+  const int code = cli::run_simulate(options, out, err);
   const std::string printed = out.str() + err.str();
   const bool ends = printed.find("Transition failed: terminated") == std::string::npos;
   EXPECT_EQ(code, ends ? 0 : 1) << err.str();
@@ -69,15 +69,15 @@ TEST(Simulate, PlansNothingOnceItsPlanIsCarriedOut) {
   std::ostringstream first;
   std::ostringstream second;
   std::ostringstream err;
-  ctl::SimulateOptions options;
+  cli::SimulateOptions options;
   options.file = std::string(MAINSTAY_GOLDEN_DIR) + "/standby-moves-and-keeps-order.xml";
   options.output_file = testing::TempDir() + "/carried-out.xml";
   options.execute = true;
-  ASSERT_EQ(ctl::run_simulate(options, first, err), 0) << err.str();
+  ASSERT_EQ(cli::run_simulate(options, first, err), 0) << err.str();
   EXPECT_NE(first.str().find("start on"), std::string::npos);
   options.file = options.output_file;
   options.output_file.clear();
-  ASSERT_EQ(ctl::run_simulate(options, second, err), 0) << err.str();
+  ASSERT_EQ(cli::run_simulate(options, second, err), 0) << err.str();
   EXPECT_NE(second.str().find("Transition Summary:\n\nExecuting"), std::string::npos);
   EXPECT_EQ(second.str().find(" action: "), std::string::npos) << second.str();
 }
@@ -86,11 +86,11 @@ TEST(Simulate, NamesTheStateOfANewGuestByItsId) {
   std::ostringstream out;
   std::ostringstream err;
   std::ostringstream after;
-  ctl::SimulateOptions options;
+  cli::SimulateOptions options;
   options.file = std::string(MAINSTAY_GOLDEN_DIR) + "/guest-node-starts-after-its-container.xml";
   options.output_file = testing::TempDir() + "/guest-started.xml";
   options.execute = true;
-  ASSERT_EQ(ctl::run_simulate(options, out, err), 0) << err.str();
+  ASSERT_EQ(cli::run_simulate(options, out, err), 0) << err.str();
   after << std::ifstream(options.output_file).rdbuf();
   EXPECT_NE(after.str().find("<node_state uname=\"guest\" id=\"guest\">"), std::string::npos)
       << after.str();
@@ -100,10 +100,10 @@ TEST(Simulate, NamesTheStateOfANewGuestByItsId) {
 std::vector<std::string> before(const std::string& story, const std::string& action) {
   std::ostringstream out;
   std::ostringstream err;
-  ctl::SimulateOptions options;
+  cli::SimulateOptions options;
   options.file = std::string(MAINSTAY_GOLDEN_DIR) + "/" + story + ".xml";
   options.graph_file = testing::TempDir() + "/" + story + "-graph.xml";
-  EXPECT_EQ(ctl::run_simulate(options, out, err), 0) << err.str();
+  EXPECT_EQ(cli::run_simulate(options, out, err), 0) << err.str();
   pugi::xml_document graph;
   EXPECT_TRUE(graph.load_file(options.graph_file.c_str()));
   std::vector<std::string> names;
@@ -139,7 +139,7 @@ TEST(Simulate, ConnectsToABundleAnewAfterItsFencing) {
 
 /// 2.1.5 does not connect to it: the story would differ from that for ever.
 TEST(Simulate, ConnectsToARemoteNodeThatIsConfiguredAsANodeToo) {
-  ctl::SimulateOptions options;
+  cli::SimulateOptions options;
   options.file = testing::TempDir() + "/remote-node.xml";
   options.execute = true;
   std::ofstream(options.file)
@@ -153,7 +153,7 @@ TEST(Simulate, ConnectsToARemoteNodeThatIsConfiguredAsANodeToo) {
          "join='member' expected='member'/></status></cib>";
   std::ostringstream out;
   std::ostringstream err;
-  EXPECT_EQ(ctl::run_simulate(options, out, err), 0) << out.str() << err.str();
+  EXPECT_EQ(cli::run_simulate(options, out, err), 0) << out.str() << err.str();
   EXPECT_NE(out.str().find("web\t(ocf:heartbeat:Dummy):\t Started faro"), std::string::npos)
       << out.str();
 }
@@ -161,9 +161,9 @@ TEST(Simulate, ConnectsToARemoteNodeThatIsConfiguredAsANodeToo) {
 TEST(Simulate, RefusesWhatIsNoCib) {
   std::ostringstream out;
   std::ostringstream err;
-  ctl::SimulateOptions options;
+  cli::SimulateOptions options;
   options.file = "/nonexistent/cib.xml";
-  EXPECT_EQ(ctl::run_simulate(options, out, err), 66);
+  EXPECT_EQ(cli::run_simulate(options, out, err), 66);
   EXPECT_NE(err.str().find("/nonexistent/cib.xml"), std::string::npos);
 }
 
