@@ -24,16 +24,14 @@ mainstay_library(cli
           nodes/secrets.cpp nodes/ssh.cpp nodes/this_host.cpp nodes/unit_state.cpp nodes/verbs.cpp
           agents/agent_verdict.cpp agents/checks.cpp agents/conformance_run.cpp agents/description.cpp agents/metadata_rules.cpp
           agents/project.cpp agents/test_host.cpp agents/verdict.cpp
-          commands/agent_commands.cpp commands/agent_list_commands.cpp commands/attributes.cpp commands/bodies.cpp
-          commands/booth_commands.cpp commands/checkpoint_commands.cpp commands/cib_commands.cpp commands/cluster.cpp
-          commands/cluster_commands.cpp commands/cluster_setup.cpp commands/commands.cpp commands/completion.cpp
-          commands/completion_commands.cpp commands/config_commands.cpp commands/constraint.cpp commands/corosync_commands.cpp
-          commands/corosync_view.cpp commands/formats.cpp commands/host_commands.cpp commands/import_commands.cpp commands/labels.cpp
-          commands/node.cpp commands/older_words.cpp commands/plan_commands.cpp commands/property.cpp commands/qdevice_commands.cpp
-          commands/quorum_device.cpp commands/recovery_commands.cpp commands/relocation.cpp commands/resource.cpp
-          commands/resource_commands.cpp commands/resource_status.cpp commands/sbd_commands.cpp commands/secret_commands.cpp
-          commands/simulate.cpp commands/sites.cpp commands/status_commands.cpp commands/stonith.cpp commands/stonith_commands.cpp
-          commands/uidgid_commands.cpp
+          commands/agent.cpp commands/agents.cpp commands/attributes.cpp commands/booth.cpp commands/checkpoint.cpp commands/cib.cpp
+          commands/cluster.cpp commands/cluster_services.cpp commands/cluster_setup.cpp commands/commands.cpp commands/completion.cpp
+          commands/completion_scripts.cpp commands/config.cpp commands/constraint.cpp commands/corosync.cpp commands/corosync_view.cpp
+          commands/dr.cpp commands/formats.cpp commands/host.cpp commands/import.cpp commands/labels.cpp commands/node.cpp
+          commands/older_words.cpp commands/plan.cpp commands/property.cpp commands/qdevice.cpp commands/quorum_device.cpp
+          commands/resource_definition.cpp commands/resource_edits.cpp commands/resource_relocation.cpp commands/resource_secret.cpp
+          commands/resource_status.cpp commands/sbd.cpp commands/simulate.cpp commands/status.cpp commands/stonith.cpp
+          commands/stonith_devices.cpp commands/uidgid.cpp
           crm/answer.cpp crm/attrd_updater.cpp crm/cibadmin.cpp crm/cibsecret.cpp crm/crm_attribute.cpp crm/crm_diff.cpp crm/crm_error.cpp
           crm/crm_mon.cpp crm/crm_node.cpp crm/crm_report.cpp crm/crm_resource.cpp crm/crm_rule.cpp crm/crm_shadow.cpp crm/crm_simulate.cpp
           crm/crm_standby.cpp crm/crm_ticket.cpp crm/crm_verify.cpp crm/crmadmin.cpp crm/daemon_metadata.cpp crm/dates.cpp

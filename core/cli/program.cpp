@@ -9,9 +9,9 @@
 #include "core/base/command_line.h"
 #include "core/base/format.h"
 #include "core/cib/value_kind.h"
-#include "core/cli/commands/bodies.h"
 #include "core/cli/commands/commands.h"
 #include "core/cli/context/from_afar.h"
+#include "core/cli/context/invocation.h"
 #include "core/cli/context/planned.h"
 
 namespace mainstay::cli {
@@ -102,7 +102,7 @@ void add(Grammar parent, Choice& choice, const Command& command, const std::stri
     choice.command = &command;
     choice.path = path;
   };
-  const bool can_run = command.run != nullptr || find_body(path) != nullptr;
+  const bool can_run = command.run.is_set;
   if (!command.commands.empty()) {
     const auto fill = [&choice, &command, path, rest, can_run](Grammar group) {
       add_cib_file(group, choice.invocation);
@@ -165,21 +165,20 @@ std::string wait_complaint(const Invocation& invocation) {
              : "'" + invocation.wait + "' is not a valid number of seconds to wait";
 }
 
-/// For commands that need more than values.
-int run_body(const Choice& choice) {
-  const Body body = find_body(choice.path);
-  if (body == nullptr) {
+int run_effectful(const Choice& choice) {
+  const Handler& handler = choice.command->run;
+  if (!handler.is_set) {
     return print_usage_error(choice.path + " wants " + choice.command->words);
   }
-  if (is_only_planned(choice.invocation) && !can_be_planned(choice.path)) {
+  if (is_only_planned(choice.invocation) && !handler.supports_dry_run) {
     return print_error(fail(Errc::unsupported, "'" + choice.path + "' cannot be planned"));
   }
-  return body(choice.invocation);
+  return handler.effectful(choice.invocation);
 }
 
 int run(const Choice& choice) {
   const Invocation& invocation = choice.invocation;
-  if (is_from_afar() && !may_come_from_afar(*choice.command, choice.path, invocation)) {
+  if (is_from_afar() && !may_come_from_afar(*choice.command, invocation)) {
     return print_error(
         fail(Errc::permission_denied,
              "'" + choice.path + "' is for who is at a host: it works on files or hosts"));
@@ -187,12 +186,13 @@ int run(const Choice& choice) {
   if (const auto end = look_for_repetition(invocation)) {
     return *end;
   }
-  if (choice.command->run == nullptr) {
-    return run_body(choice);
+  if (choice.command->run.pure == nullptr) {
+    return run_effectful(choice);
   }
   const auto snapshot = choice.command->needs_cib ? invocation.cib().load() : Snapshot{.cib = {}};
   // Words that make no sense are named first, whether or not there is a cluster.
-  const auto answer = choice.command->run(snapshot ? *snapshot : Snapshot{.cib = {}}, invocation);
+  const auto answer =
+      choice.command->run.pure(snapshot ? *snapshot : Snapshot{.cib = {}}, invocation);
   if (!answer && is_usage_error(answer.error())) {
     return print_usage_error(answer.error().context);
   }

@@ -10,7 +10,8 @@
 #include "core/base/read_file.h"
 #include "core/base/write_file.h"
 #include "core/cib_edit/nodes.h"
-#include "core/cli/commands/bodies.h"
+#include "core/cli/commands/groups.h"
+#include "core/cli/context/invocation.h"
 #include "core/cli/nodes/cluster.h"
 #include "core/cli/nodes/cluster_hosts.h"
 #include "core/cli/nodes/confirmation.h"
@@ -464,14 +465,60 @@ int change_key(const Invocation& invocation) {
                     send_file(hosts, key_file(std::move(*key)))});
 }
 
+constexpr auto kSetupSwitches = std::to_array<OptionSpec>({
+    {"--name", "The cluster's name, if it is not the first word"},
+    {"--profile", "How fast a lost node is detected: default, fast"},
+    {"--local", "Write the files of this host only", OptionSpec::Kind::flag},
+    {"--start", "Start the cluster afterwards", OptionSpec::Kind::flag},
+    {"--enable", "Start the cluster at boot", OptionSpec::Kind::flag},
+    {"--no-keys-sync", "Send no key: the hosts have been given one", OptionSpec::Kind::flag},
+    {"--no-cluster-uuid", "Give the cluster no id", OptionSpec::Kind::flag},
+    {"--overwrite", "Replace the file of --corosync_conf", OptionSpec::Kind::flag},
+    kOtherConf,
+    kVia,
+});
+
+constexpr auto kAddSwitches = std::to_array<OptionSpec>({
+    {"--start", "Start the cluster there afterwards", OptionSpec::Kind::flag},
+    {"--enable", "Start the cluster there at boot", OptionSpec::Kind::flag},
+    kNoWatchdogValidation,
+    kSkipOffline,
+});
+
+constexpr std::array kRemoveSwitches = {kSkipOffline, kYes};
+
+constexpr auto kClusterMembershipCommands = command_table({
+    {.names = "add",
+     .text = "Take a host into the cluster",
+     .words = "NODE [addr=ADDRESS]… [device=PATH]… [watchdog=PATH]: the latter two for sbd",
+     .run = add_node,
+     .switches = kAddSwitches,
+     .can_wait = true},
+    {"remove,delete", "Stop the cluster on nodes and take them out of it", "NODE [NODE]…",
+     remove_nodes, kRemoveSwitches},
+});
+
+constexpr auto kClusterSetupCommands = command_table({
+    {.names = "setup",
+     .text = "Write corosync.conf and a key, and bring both to the nodes",
+     .words = "CLUSTER NODE [addr=ADDRESS]… [NODE [addr=ADDRESS]…]… [transport knet|udp|udpu "
+              "[NAME=VALUE]… [link NAME=VALUE…]… [compression NAME=VALUE…] [crypto NAME=VALUE…]] "
+              "[totem NAME=VALUE…] [quorum NAME=VALUE…]",
+     .run = setup,
+     .switches = kSetupSwitches,
+     .can_wait = true},
+    {"authkey", "Give all nodes a new key, while the cluster is stopped", "corosync [FILE]",
+     change_key},
+});
+
 }  // namespace
 
-std::span<const NamedBody> cluster_setup_bodies() {
-  static constexpr auto kBodies = std::to_array<NamedBody>({{"cluster setup", setup},
-                                                            {"cluster authkey", change_key},
-                                                            {"cluster node add", add_node},
-                                                            {"cluster node remove", remove_nodes}});
-  return kBodies;
+CommandList cluster_membership_commands() {
+  return kClusterMembershipCommands;
+}
+
+CommandList cluster_setup_commands() {
+  return kClusterSetupCommands;
 }
 
 }  // namespace mainstay::cli

@@ -2,16 +2,16 @@
 // All commands of `mainstay`, in the order of the help.
 #pragma once
 
-#include <span>
-
 #include "core/cli/context/command.h"
 
 namespace mainstay::cli {
 
-std::span<const Command> commands();
+CommandList commands();
 
 /// {"resource", "ban"}: there must be such a command.
 const Command& command_at(const Words& path);
+/// Runs another command as a step of one's own. Its handler must be effectful.
+int run_command(const Words& path, const Invocation& invocation);
 
 /// What was typed, in the grammar's words: "cluster standby" of an older pcs is "node standby", and
 /// "help resource" and "resource help" are "resource --help". Options may have stood anywhere.

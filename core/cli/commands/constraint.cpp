@@ -14,11 +14,9 @@
 namespace mainstay::cli {
 namespace {
 
-using Answered = Result<CommandResult>;
-
 /// Those with the tag, or all, where `text` is what people read.
-Answered show(const Snapshot& at, const CommandArgs& asked, const char* tag,
-              const Formats::Text& text) {
+Result<CommandResult> show(const Snapshot& at, const CommandArgs& asked, const char* tag,
+                           const Formats::Text& text) {
   return in_format(asked,
                    {.text = text,
                     .commands = [&] { return report::constraint_commands_text(at.cib, tag); },
@@ -28,30 +26,30 @@ Answered show(const Snapshot& at, const CommandArgs& asked, const char* tag,
 report::Shown shown(const Snapshot& at, const CommandArgs& asked) {
   return {.full = asked.has("full"), .expired = asked.has("all"), .now = at.now};
 }
-Answered show_constraints(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> show_constraints(const Snapshot& at, const CommandArgs& asked) {
   return show(at, asked, "", [&] { return report::constraint_text(at.cib, shown(at, asked)); });
 }
-Answered show_references(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> show_references(const Snapshot& at, const CommandArgs& asked) {
   return asked.words.empty() ? usage_error("constraint ref wants resource ids")
-                             : Answered(report::references_text(at.cib, asked.words));
+                             : Result<CommandResult>(report::references_text(at.cib, asked.words));
 }
-Answered remove_constraints(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> remove_constraints(const Snapshot& at, const CommandArgs& asked) {
   return asked.words.empty() ? usage_error("constraint delete wants constraint ids")
                              : answer(cib_edit::delete_constraints(at.cib, asked.words));
 }
-Answered remove_locations(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> remove_locations(const Snapshot& at, const CommandArgs& asked) {
   return asked.words.empty()
              ? usage_error("constraint location delete wants constraint ids")
              : answer(cib_edit::delete_constraints(at.cib, asked.words, "rsc_location"));
 }
 
-Answered remove_rules(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> remove_rules(const Snapshot& at, const CommandArgs& asked) {
   return asked.words.empty() ? usage_error("constraint rule remove wants ids of rules")
                              : answer(cib_edit::delete_rules(at.cib, asked.words));
 }
 
 /// "[resources [ID]…]", "nodes [NODE]…".
-Answered show_locations(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> show_locations(const Snapshot& at, const CommandArgs& asked) {
   const bool has_kind =
       !asked.words.empty() && (asked.words[0] == "nodes" || asked.words[0] == "resources");
   return show(at, asked, "rsc_location", [&] {
@@ -60,7 +58,7 @@ Answered show_locations(const Snapshot& at, const CommandArgs& asked) {
         Words(asked.words.begin() + (has_kind ? 1 : 0), asked.words.end()));
   });
 }
-Answered make_location(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> make_location(const Snapshot& at, const CommandArgs& asked) {
   if (asked.words.empty()) {
     return show_locations(at, asked);
   }
@@ -68,59 +66,59 @@ Answered make_location(const Snapshot& at, const CommandArgs& asked) {
   return answer(is_rule ? cib_edit::add_location_rule(at.cib, asked.words, asked.force)
                         : cib_edit::add_location(at.cib, asked.words, asked.force));
 }
-Answered make_named_location(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> make_named_location(const Snapshot& at, const CommandArgs& asked) {
   return answer(cib_edit::add_location_with_id(at.cib, asked.words, asked.force));
 }
-Answered make_rule(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> make_rule(const Snapshot& at, const CommandArgs& asked) {
   return answer(cib_edit::add_rule_to_location(at.cib, asked.words));
 }
 
-Answered show_orders(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> show_orders(const Snapshot& at, const CommandArgs& asked) {
   return show(at, asked, "rsc_order",
               [&] { return report::order_text(at.cib, asked.has("full")); });
 }
-Answered make_order(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> make_order(const Snapshot& at, const CommandArgs& asked) {
   return asked.words.empty() ? show_orders(at, asked)
                              : answer(cib_edit::add_order(at.cib, asked.words, asked.force));
 }
-Answered make_order_set(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> make_order_set(const Snapshot& at, const CommandArgs& asked) {
   return answer(cib_edit::add_resource_sets(at.cib, "rsc_order", asked.words, asked.force));
 }
-Answered remove_orders(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> remove_orders(const Snapshot& at, const CommandArgs& asked) {
   return asked.words.empty() ? usage_error("constraint order remove wants resource ids")
                              : answer(cib_edit::delete_orders(at.cib, asked.words));
 }
 
-Answered show_colocations(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> show_colocations(const Snapshot& at, const CommandArgs& asked) {
   return show(at, asked, "rsc_colocation",
               [&] { return report::colocation_text(at.cib, asked.has("full")); });
 }
-Answered make_colocation(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> make_colocation(const Snapshot& at, const CommandArgs& asked) {
   return answer(cib_edit::add_colocation(at.cib, asked.words, asked.force));
 }
-Answered show_or_make_colocation(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> show_or_make_colocation(const Snapshot& at, const CommandArgs& asked) {
   return (asked.words.empty() ? show_colocations : make_colocation)(at, asked);
 }
-Answered make_colocation_set(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> make_colocation_set(const Snapshot& at, const CommandArgs& asked) {
   return answer(cib_edit::add_resource_sets(at.cib, "rsc_colocation", asked.words, asked.force));
 }
-Answered remove_colocations(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> remove_colocations(const Snapshot& at, const CommandArgs& asked) {
   return asked.words.size() != 2
              ? usage_error("constraint colocation remove wants two resource ids")
              : answer(cib_edit::delete_colocations(at.cib, asked.words[0], asked.words[1]));
 }
 
-Answered show_tickets(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> show_tickets(const Snapshot& at, const CommandArgs& asked) {
   return show(at, asked, "rsc_ticket",
               [&] { return report::ticket_text(at.cib, asked.has("full")); });
 }
-Answered make_ticket(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> make_ticket(const Snapshot& at, const CommandArgs& asked) {
   return answer(cib_edit::add_ticket(at.cib, asked.words, asked.force));
 }
-Answered make_ticket_set(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> make_ticket_set(const Snapshot& at, const CommandArgs& asked) {
   return answer(cib_edit::add_resource_sets(at.cib, "rsc_ticket", asked.words, asked.force));
 }
-Answered remove_tickets(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> remove_tickets(const Snapshot& at, const CommandArgs& asked) {
   return asked.words.size() != 2
              ? usage_error("constraint ticket remove wants TICKET RESOURCE")
              : answer(cib_edit::delete_tickets(at.cib, asked.words[0], asked.words[1]));
@@ -134,33 +132,33 @@ constexpr auto kFull =
 constexpr const char* kSetWords =
     "RESOURCE… [sequential=true|false] [require-all=true|false] [action=ACTION] [role=ROLE] "
     "[set RESOURCE…]… [setoptions NAME=VALUE…]";
-constexpr auto kLocationVerbs = std::to_array<Command>({
+constexpr auto kLocationVerbs = command_table({
     {"config,show", "Show location constraints", "[resources [ID]…] | nodes [NODE]…",
      show_locations},
     {"add", "Create one with an id",
      "ID RESOURCE NODE SCORE [resource-discovery=always|never|exclusive]", make_named_location},
     {"remove,delete", "Delete constraints", "ID…", remove_locations},
 });
-constexpr auto kOrderVerbs = std::to_array<Command>({
+constexpr auto kOrderVerbs = command_table({
     {"config,show", "Show ordering constraints", "", show_orders},
     {"set", "Order sets of resources", kSetWords, make_order_set},
     {"remove,delete", "Take resources out of all orderings", "RESOURCE…", remove_orders},
 });
-constexpr auto kColocationVerbs = std::to_array<Command>({
+constexpr auto kColocationVerbs = command_table({
     {"config,show", "Show colocation constraints", "", show_colocations},
     {"add", "Create one", "[ROLE] RESOURCE with [ROLE] RESOURCE [SCORE] [id=ID]", make_colocation},
     {"set", "Colocate sets of resources", kSetWords, make_colocation_set},
     {"remove,delete", "Delete those between two resources", "RESOURCE RESOURCE",
      remove_colocations},
 });
-constexpr auto kTicketCommands = std::to_array<Command>({
+constexpr auto kTicketCommands = command_table({
     {"config,show", "Show ticket constraints", "", show_tickets, kFull},
     {"add", "Let a resource run only with a ticket",
      "TICKET [ROLE] RESOURCE [loss-policy=fence|stop|freeze|demote] [id=ID]", make_ticket},
     {"set", "The same for sets of resources", kSetWords, make_ticket_set},
     {"remove,delete", "Take a resource off a ticket", "TICKET RESOURCE", remove_tickets},
 });
-constexpr auto kRuleCommands = std::to_array<Command>({
+constexpr auto kRuleCommands = command_table({
     {"add", "Add a rule to a location constraint",
      "CONSTRAINT [id=ID] [role=ROLE] [score=SCORE|score-attribute=ATTRIBUTE] EXPRESSION, which is: "
      "defined|not_defined ATTRIBUTE | ATTRIBUTE lt|gt|lte|gte|eq|ne "
@@ -170,7 +168,7 @@ constexpr auto kRuleCommands = std::to_array<Command>({
     {"remove,delete", "Delete rules; a constraint without any goes, too", "ID…", remove_rules},
 });
 
-constexpr auto kConstraintCommands = std::to_array<Command>({
+constexpr auto kConstraintCommands = command_table({
     {"config,show,list", "Show all constraints", "", show_constraints, kFull},
     {.names = "location",
      .text = "Where a resource may run",

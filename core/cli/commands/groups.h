@@ -1,54 +1,99 @@
 // SPDX-License-Identifier: Apache-2.0
-// The parts of commands(), a file for each. For core/cli/commands only.
+// The parts of commands(). Each file keeps its rows beside their handlers, and a group that spans
+// several files joins their lists. For core/cli/commands only.
 #pragma once
 
-#include <array>
-#include <span>
+#include <initializer_list>
 #include <vector>
 
+#include "core/cli/commands/shared_options.h"
 #include "core/cli/context/command.h"
 
 namespace mainstay::cli {
 
-Command status_command();
-Command quorum_command();
+// agent.cpp
+Command agent_command();
+// agents.cpp
+CommandList resource_agent_commands();
+Command agents_command();
+// booth.cpp
+Command booth_command();
+// checkpoint.cpp
+CommandList config_checkpoint_commands();
+// cib.cpp
+CommandList cluster_cib_commands();
+Command cib_command();
+Command verify_command();
+// cluster.cpp
 Command cluster_command();
-Command host_command();
-Command resource_command();
+// cluster_services.cpp
+CommandList cluster_service_commands();
+// cluster_setup.cpp
+CommandList cluster_membership_commands();
+CommandList cluster_setup_commands();
+// completion_scripts.cpp
+Command completion_command();
+// config.cpp
+CommandList cluster_report_commands();
+Command config_command();
+// constraint.cpp
 Command constraint_command();
-Command property_command();
-Command node_command();
+// corosync.cpp
+CommandList cluster_corosync_commands();
+CommandList quorum_corosync_commands();
+// dr.cpp
+Command recovery_command();
+// host.cpp
+CommandList cluster_auth_commands();
+Command host_command();
+Command pcsd_command();
+Command client_command();
+CommandList status_pcsd_commands();
+// import.cpp
+Command import_command();
+// labels.cpp
 Command tag_command();
 Command acl_command();
 Command alert_command();
-Command stonith_command();
-Command pcsd_command();
-Command client_command();
-Command booth_command();
-Command recovery_command();
+// node.cpp
+Command node_command();
+// plan.cpp
+Command simulate_command();
+Command plan_command();
+Command explain_command();
+// property.cpp
+Command property_command();
+// qdevice.cpp
 Command qdevice_command();
+// quorum_device.cpp
+CommandList quorum_device_commands();
+// resource_definition.cpp
+CommandList remote_node_commands();
+CommandList status_resources_commands();
+CommandList resource_definition_commands();
+Command resource_command();
+// resource_edits.cpp
+CommandList common_resource_commands();  ///< also of fence devices, which are resources
+CommandList resource_edit_commands();
+// resource_relocation.cpp
+CommandList resource_relocation_commands();
+// resource_secret.cpp
+CommandList resource_secret_commands();
+// sbd.cpp
+CommandList stonith_sbd_commands();
+// status.cpp
+CommandList cluster_status_commands();
+Command status_command();
+Command quorum_command();
+Command events_command();
+Command audit_command();
+// stonith.cpp
+Command stonith_command();
+// stonith_devices.cpp
+CommandList stonith_device_commands();
+// uidgid.cpp
+CommandList cluster_uidgid_commands();
 
-inline constexpr OptionSpec kSkipOffline = {
-    "--skip-offline", "Go on without hosts that do not answer", OptionSpec::Kind::flag};
-
-inline constexpr OptionSpec kNoWatchdogValidation = {
-    "--no-watchdog-validation", "It is never asked before sbd starts", OptionSpec::Kind::flag};
-inline constexpr std::array kOfReached = {kSkipOffline};
-
-inline constexpr auto kRunningOnly =
-    std::to_array<OptionSpec>({{"--hide-inactive", "Only what runs", OptionSpec::Kind::flag}});
-
-inline constexpr auto kListSwitches =
-    std::to_array<OptionSpec>({{"--nodesc", "Names alone, as always", OptionSpec::Kind::flag}});
-
-inline constexpr OptionSpec kAgentValidation = {
-    "--agent-validation",
-    "Refuse whatever the agent complains of, and ask scripts, too; without it "
-    "only what could not "
-    "be started on any node is refused",
-    OptionSpec::Kind::flag};
-
-/// Of resources, and the same of fencing devices, which are resources.
-std::vector<Command> with_common_commands(std::span<const Command> own);
+std::vector<Command> joined(std::initializer_list<CommandList> lists);
 
 }  // namespace mainstay::cli

@@ -15,22 +15,20 @@
 namespace mainstay::cli {
 namespace {
 
-using Answered = Result<CommandResult>;
-
-Answered show_tags(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> show_tags(const Snapshot& at, const CommandArgs& asked) {
   return in_format(asked,
                    {.text = [&] { return report::tag_text(at.cib, asked.words); },
                     .commands = [&] { return report::tag_commands_text(at.cib, asked.words); },
                     .json = [&] { return report::tags_json(at, asked.words); }});
 }
-Answered make_tag(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> make_tag(const Snapshot& at, const CommandArgs& asked) {
   return answer(cib_edit::create_tag(at.cib, asked.words));
 }
-Answered change_tag(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> change_tag(const Snapshot& at, const CommandArgs& asked) {
   return answer(
       cib_edit::update_tag(at.cib, asked.words, asked.value_of("before"), asked.value_of("after")));
 }
-Answered remove_tags(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> remove_tags(const Snapshot& at, const CommandArgs& asked) {
   return asked.words.empty() ? usage_error("which tags?")
                              : answer(cib_edit::delete_tags(at.cib, asked.words));
 }
@@ -39,7 +37,7 @@ constexpr auto kBeside = std::to_array<OptionSpec>({
     {"--before", "Those that are added go in front of this member"},
     {"--after", "Those that are added go behind this member"},
 });
-constexpr auto kTagCommands = std::to_array<Command>({
+constexpr auto kTagCommands = command_table({
     {"config,list", "Show tags", "[TAG]…", show_tags, kFormatSwitches},
     {"create", "Give resources a common name", "TAG RESOURCE [RESOURCE]…", make_tag},
     {"update", "Change what has a tag", "TAG [add RESOURCE…] [remove RESOURCE…]", change_tag,
@@ -47,51 +45,51 @@ constexpr auto kTagCommands = std::to_array<Command>({
     {"delete,remove", "Delete tags, not the resources", "TAG…", remove_tags},
 });
 
-Answered show_acls(const Snapshot& at, const CommandArgs& /*asked*/) {
+Result<CommandResult> show_acls(const Snapshot& at, const CommandArgs& /*asked*/) {
   return CommandResult(report::acl_text(at.cib));
 }
-Answered enable_acls(const Snapshot& at, const CommandArgs& /*asked*/) {
+Result<CommandResult> enable_acls(const Snapshot& at, const CommandArgs& /*asked*/) {
   return answer(cib_edit::set_properties(at.cib, {{"enable-acl", "true"}}, false));
 }
-Answered disable_acls(const Snapshot& at, const CommandArgs& /*asked*/) {
+Result<CommandResult> disable_acls(const Snapshot& at, const CommandArgs& /*asked*/) {
   return answer(cib_edit::set_properties(at.cib, {{"enable-acl", "false"}}, false));
 }
-Answered make_role(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> make_role(const Snapshot& at, const CommandArgs& asked) {
   return answer(cib_edit::create_acl_role(at.cib, asked.words));
 }
-Answered add_permissions(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> add_permissions(const Snapshot& at, const CommandArgs& asked) {
   return answer(cib_edit::add_acl_permissions(at.cib, asked.words));
 }
-Answered assign_role(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> assign_role(const Snapshot& at, const CommandArgs& asked) {
   return answer(cib_edit::assign_acl_role(at.cib, asked.words));
 }
 cib_edit::Emptied emptied(const CommandArgs& asked) {
   return asked.has("autodelete") ? cib_edit::Emptied::go : cib_edit::Emptied::stay;
 }
-Answered unassign_role(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> unassign_role(const Snapshot& at, const CommandArgs& asked) {
   return answer(cib_edit::unassign_acl_role(at.cib, asked.words, emptied(asked)));
 }
-Answered make_user(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> make_user(const Snapshot& at, const CommandArgs& asked) {
   return answer(cib_edit::create_acl_holder(at.cib, "acl_target", asked.words));
 }
-Answered make_group(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> make_group(const Snapshot& at, const CommandArgs& asked) {
   return answer(cib_edit::create_acl_holder(at.cib, "acl_group", asked.words));
 }
-Answered remove_role(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> remove_role(const Snapshot& at, const CommandArgs& asked) {
   return asked.words.size() != 1
              ? usage_error("which role?")
              : answer(cib_edit::delete_acl_role(at.cib, asked.words[0], emptied(asked)));
 }
-Answered remove_permission(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> remove_permission(const Snapshot& at, const CommandArgs& asked) {
   return asked.words.size() != 1 ? usage_error("the id of which permission?")
                                  : answer(cib_edit::delete_acl_permission(at.cib, asked.words[0]));
 }
-Answered remove_user(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> remove_user(const Snapshot& at, const CommandArgs& asked) {
   return asked.words.size() != 1
              ? usage_error("which user?")
              : answer(cib_edit::delete_acl_holder(at.cib, "acl_target", asked.words[0]));
 }
-Answered remove_group(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> remove_group(const Snapshot& at, const CommandArgs& asked) {
   return asked.words.size() != 1
              ? usage_error("which group?")
              : answer(cib_edit::delete_acl_holder(at.cib, "acl_group", asked.words[0]));
@@ -100,7 +98,7 @@ Answered remove_group(const Snapshot& at, const CommandArgs& asked) {
 constexpr auto kEmptied = std::to_array<OptionSpec>(
     {{"--autodelete", "Forget users and groups that are left without a role",
       OptionSpec::Kind::flag}});
-constexpr auto kAclRoleCommands = std::to_array<Command>({
+constexpr auto kAclRoleCommands = command_table({
     {"create", "Create a role", "ROLE [description=TEXT] [read|write|deny xpath|id WHAT]…",
      make_role},
     {"delete,remove", "Delete a role, also where it is assigned", "ROLE", remove_role, kEmptied},
@@ -108,19 +106,19 @@ constexpr auto kAclRoleCommands = std::to_array<Command>({
     {"unassign", "Take a role from somebody", "ROLE [from] [user|group] NAME", unassign_role,
      kEmptied},
 });
-constexpr auto kAclUserCommands = std::to_array<Command>({
+constexpr auto kAclUserCommands = command_table({
     {"create", "Name a user", "NAME [ROLE]…", make_user},
     {"delete,remove", "Forget a user", "NAME", remove_user},
 });
-constexpr auto kAclGroupCommands = std::to_array<Command>({
+constexpr auto kAclGroupCommands = command_table({
     {"create", "Name a group", "NAME [ROLE]…", make_group},
     {"delete,remove", "Forget a group", "NAME", remove_group},
 });
-constexpr auto kAclPermissionCommands = std::to_array<Command>({
+constexpr auto kAclPermissionCommands = command_table({
     {"add", "Add permissions to a role", "ROLE read|write|deny xpath|id WHAT…", add_permissions},
     {"delete,remove", "Delete a permission", "ID", remove_permission},
 });
-constexpr auto kAclCommands = std::to_array<Command>({
+constexpr auto kAclCommands = command_table({
     {"config,show", "Show roles and who has them", "", show_acls},
     {"enable", "Have members of haclient do only what their roles let them", "", enable_acls},
     {"disable", "Let them do everything", "", disable_acls},
@@ -130,28 +128,28 @@ constexpr auto kAclCommands = std::to_array<Command>({
     {.names = "permission", .text = "Permissions of roles", .commands = kAclPermissionCommands},
 });
 
-Answered show_alerts(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> show_alerts(const Snapshot& at, const CommandArgs& asked) {
   return in_format(asked, {.text = [&] { return report::alert_text(at.cib); },
                            .commands = [&] { return report::alert_commands_text(at.cib); },
                            .json = [&] { return report::alerts_json(at); }});
 }
-Answered make_alert(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> make_alert(const Snapshot& at, const CommandArgs& asked) {
   return answer(cib_edit::create_alert(at.cib, asked.words));
 }
-Answered change_alert(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> change_alert(const Snapshot& at, const CommandArgs& asked) {
   return answer(cib_edit::update_alert_part(at.cib, "alert", asked.words));
 }
-Answered remove_alerts(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> remove_alerts(const Snapshot& at, const CommandArgs& asked) {
   return asked.words.empty() ? usage_error("which alerts?")
                              : answer(cib_edit::delete_alert_parts(at.cib, "alert", asked.words));
 }
-Answered make_recipient(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> make_recipient(const Snapshot& at, const CommandArgs& asked) {
   return answer(cib_edit::add_recipient(at.cib, asked.words, asked.force));
 }
-Answered change_recipient(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> change_recipient(const Snapshot& at, const CommandArgs& asked) {
   return answer(cib_edit::update_alert_part(at.cib, "recipient", asked.words));
 }
-Answered remove_recipients(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> remove_recipients(const Snapshot& at, const CommandArgs& asked) {
   return asked.words.empty()
              ? usage_error("which recipients?")
              : answer(cib_edit::delete_alert_parts(at.cib, "recipient", asked.words));
@@ -161,13 +159,13 @@ constexpr const char* kAlertWords =
     "path=PATH [id=ID] [description=TEXT] [options NAME=VALUE…] [meta NAME=VALUE…]";
 constexpr const char* kRecipientWords =
     "ALERT value=VALUE [id=ID] [description=TEXT] [options NAME=VALUE…] [meta NAME=VALUE…]";
-constexpr auto kRecipientCommands = std::to_array<Command>({
+constexpr auto kRecipientCommands = command_table({
     {"add", "Add a recipient", kRecipientWords, make_recipient},
     {"update", "Change a recipient", "RECIPIENT NAME=VALUE… [options …] [meta …]",
      change_recipient},
     {"delete,remove", "Delete recipients", "RECIPIENT…", remove_recipients},
 });
-constexpr auto kAlertCommands = std::to_array<Command>({
+constexpr auto kAlertCommands = command_table({
     {"config,show", "Show alerts", "", show_alerts, kFormatSwitches},
     {"create", "Have a program told of events", kAlertWords, make_alert},
     {"update", "Change an alert", "ALERT NAME=VALUE… [options …] [meta …]", change_alert},

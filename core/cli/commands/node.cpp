@@ -68,7 +68,7 @@ constexpr auto kAttributeSwitches =
     std::to_array<OptionSpec>({kOutputFormat, {"--name", "Show only the attribute of this name"}});
 constexpr const char* kAttributeWords = "[NODE [NAME=VALUE]…]; an empty VALUE removes";
 
-constexpr auto kNodeCommands = std::to_array<Command>({
+constexpr auto kNodeCommands = command_table({
     {"standby", "Run no resources on nodes (this one unless named)", "[NODE]…", standby, kAllNodes,
      true},
     {"unstandby", "Let nodes run resources again", "[NODE]…", unstandby, kAllNodes, true},

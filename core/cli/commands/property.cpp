@@ -48,7 +48,7 @@ constexpr auto kWithDefaults = std::to_array<OptionSpec>(
 constexpr auto kDescribeSwitches =
     std::to_array<OptionSpec>({{"--json", "For programs", OptionSpec::Kind::flag}});
 
-constexpr auto kPropertyCommands = std::to_array<Command>({
+constexpr auto kPropertyCommands = command_table({
     {.names = "set",
      .text = "Set properties",
      .words = "NAME=VALUE [NAME=VALUE]…",

@@ -6,7 +6,8 @@
 #include <functional>
 #include <iterator>
 
-#include "core/cli/commands/bodies.h"
+#include "core/cli/commands/groups.h"
+#include "core/cli/context/invocation.h"
 #include "core/cli/nodes/cluster.h"
 #include "core/cli/nodes/cluster_hosts.h"
 #include "core/corosync_conf/conf_device.h"
@@ -73,7 +74,7 @@ bool contradicts_device(const ConfSection& conf) {
   });
 }
 
-int device_status(const Invocation& invocation) {
+int qdevice_status(const Invocation& invocation) {
   return run_program({"corosync-qdevice-tool", invocation.has("full") ? "-sv" : "-s"});
 }
 
@@ -126,16 +127,32 @@ int heuristics_remove(const Invocation& invocation) {
   return change_device(invocation, corosync_conf::remove_heuristics, restart_device);
 }
 
+constexpr auto kHeuristicsCommands = command_table({
+    {"remove,delete", "Do without them", "", heuristics_remove, kOfReached},
+});
+
+constexpr auto kDeviceCommands = command_table({
+    {"add", "Give a host outside of the cluster a vote, where corosync-qnetd is installed",
+     "[sync_timeout=MS] [timeout=MS] model net host=HOST algorithm=ffsplit|lms [NAME=VALUE]… "
+     "[heuristics mode=on|sync|off exec_NAME=COMMAND…]",
+     device_add, kOfReached},
+    {"update", "Change its options", "[NAME=VALUE]… [model NAME=VALUE…] [heuristics NAME=VALUE…]",
+     device_update, kOfReached},
+    {"remove,delete", "Do without it", "", device_remove, kOfReached},
+    {.names = "heuristics",
+     .text = "Commands by which a host judges itself",
+     .commands = kHeuristicsCommands},
+    {"status", "Ask this host's corosync-qdevice", "", qdevice_status, kVerifyAll},
+});
+
+constexpr auto kQuorumDeviceCommands = command_table({
+    {.names = "device", .text = "The quorum device", .commands = kDeviceCommands},
+});
+
 }  // namespace
 
-std::span<const NamedBody> quorum_device_bodies() {
-  static constexpr auto kBodies =
-      std::to_array<NamedBody>({{"quorum device status", device_status},
-                                {"quorum device add", device_add},
-                                {"quorum device update", device_update},
-                                {"quorum device remove", device_remove},
-                                {"quorum device heuristics remove", heuristics_remove}});
-  return kBodies;
+CommandList quorum_device_commands() {
+  return kQuorumDeviceCommands;
 }
 
 }  // namespace mainstay::cli

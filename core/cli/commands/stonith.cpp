@@ -17,7 +17,6 @@
 #include "core/report/config/resource_commands.h"
 #include "core/report/config/resource_text.h"
 #include "core/report/config/section_commands.h"
-#include "core/report/status/fencing_text.h"
 
 namespace mainstay::cli {
 namespace {
@@ -81,23 +80,6 @@ Result<CommandResult> update_disks(const Snapshot& at, const CommandArgs& asked)
                         asked.words[0], join(Words(disks.begin(), disks.end()), ",")));
 }
 
-Result<CommandResult> show_history(const Snapshot& at, const CommandArgs& asked) {
-  if (!at.cluster) {
-    return fail(Errc::unsupported, "a file has no history of fencing");
-  }
-  const std::string node = asked.words.empty() ? "" : asked.words[0];
-  std::string text;
-  for (const fencing::Fencing& fencing : at.cluster->fencings) {
-    if (node.empty() || fencing.target == node) {
-      text += report::fencing_text(fencing) + "\n";
-    }
-  }
-  for (const std::string& line : report::fencing_history(at.cluster->past_fencings, node)) {
-    text += line + "\n";
-  }
-  return CommandResult(text);
-}
-
 Result<CommandResult> level_add(const Snapshot& at, const CommandArgs& asked) {
   return answer(cib_edit::add_fencing_level(at.cib, asked.words, asked.force));
 }
@@ -126,7 +108,7 @@ Result<CommandResult> level_verify(const Snapshot& at, const CommandArgs& /*aske
                         : fail(Errc::not_found, join(faults, "\n"));
 }
 
-constexpr auto kLevelCommands = std::to_array<Command>({
+constexpr auto kLevelCommands = command_table({
     {"add", "The devices that together fence a node, at this level",
      "LEVEL TARGET DEVICE…; TARGET: NODE, regexp%PATTERN or attrib%NAME=VALUE", level_add},
     {"remove,delete", "Remove a level", "LEVEL [target TARGET] [stonith DEVICE…]", level_remove},
@@ -136,98 +118,37 @@ constexpr auto kLevelCommands = std::to_array<Command>({
     {"verify", "Check that the nodes and devices of all levels exist", "", level_verify},
 });
 
-constexpr auto kHistoryVerbs = std::to_array<Command>({
-    {"show", "Show it", "[NODE]", show_history},
-    {"cleanup", "Forget what is over; failures count anew", "[NODE]"},
-    {"update", "Show it: all nodes know the same", "[NODE]", show_history},
-});
-
-constexpr auto kCreateDeviceSwitches = std::to_array<OptionSpec>({
-    {"--disabled", "Do not use it yet", OptionSpec::Kind::flag},
-    {"--group", "Put it into this group, made if need be"},
-    {"--before", "In the group: in front of this member"},
-    {"--after", "In the group: behind this member"},
-    kAgentValidation,
-    {"--no-default-ops", "Only its monitor: it never has others", OptionSpec::Kind::flag},
-});
-constexpr std::array kUpdateDeviceSwitches = {kAgentValidation};
-constexpr auto kFenceSwitches = std::to_array<OptionSpec>({
-    {"--off", "Switch it off and leave it off", OptionSpec::Kind::flag},
-});
-
-constexpr auto kSbdStatusSwitches =
-    std::to_array<OptionSpec>({{"--full", "What is on the disks, too", OptionSpec::Kind::flag}});
-constexpr auto kSbdDeviceCommands = std::to_array<Command>({
-    {"setup", "Make disks ready; what is on them is lost (with --force)",
-     "device=PATH… [watchdog-timeout=S] [allocate-timeout=S] [loop-timeout=S] [msgwait-timeout=S]"},
-    {"message", "Write a message for a host on a disk",
-     "PATH NODE test|reset|off|crashdump|exit|clear"},
-});
-constexpr auto kSbdWatchdogCommands = std::to_array<Command>({
-    {"list", "List the watchdogs of this host"},
-    {"test", "Let one reset this host (with --force)", "[PATH]"},
-});
-constexpr std::array kSbdEnableSwitches = {kNoWatchdogValidation, kSkipOffline};
-constexpr auto kSbdCommands = std::to_array<Command>({
-    {"enable", "Let all hosts use a shared disk from the next start of the cluster on",
-     "device=PATH[@NODE]… [watchdog=PATH[@NODE]]… [SBD_WATCHDOG_TIMEOUT=S] [SBD_DELAY_START=…] "
-     "[SBD_STARTMODE=…] [SBD_TIMEOUT_ACTION=…]",
-     nullptr, kSbdEnableSwitches},
-    {"disable", "Do without it", "", nullptr, kOfReached},
-    {"status", "Show where it runs, and the messages on the disks", "", nullptr,
-     kSbdStatusSwitches},
-    {"config", "Show its settings on all hosts"},
-    {.names = "device", .text = "The shared disks", .commands = kSbdDeviceCommands},
-    {.names = "watchdog", .text = "What resets a host", .commands = kSbdWatchdogCommands},
-});
-
-constexpr auto kVerbose =
-    std::to_array<OptionSpec>({{"--full", "All is described anyhow", OptionSpec::Kind::flag}});
-
 constexpr std::array kShowDeviceSwitches = {kOutputFormat, kVerbose[0]};
 
-constexpr auto kStonithCommands = std::to_array<Command>({
+constexpr auto kStonithCommands = command_table({
     {"status", "Show the devices and where they run", "[ID] [node=NODE]", device_status,
      kRunningOnly},
-    {.names = "create",
-     .text = "Create a fencing device",
-     .words = "ID AGENT [NAME=VALUE]… [op OPERATION [NAME=VALUE]…]… [meta NAME=VALUE…]",
-     .switches = kCreateDeviceSwitches,
-     .can_wait = true},
-    {.names = "update",
-     .text = "Change a device",
-     .words = "ID [NAME=VALUE]… [meta NAME=VALUE…]; an empty VALUE removes",
-     .switches = kUpdateDeviceSwitches,
-     .can_wait = true},
     {"update-scsi-devices", "Tell how the disks of fence_scsi or fence_mpath are changed",
      "ID set PATH… | [add PATH…] [remove PATH…]", update_disks, kOfReached},
-    {.names = "delete,remove", .text = "Delete devices", .words = "ID [ID]…", .can_wait = true},
-    {"enable", "Use devices again", "ID [ID]…", use_device, {}, true},
-    {"disable", "Do not use devices for fencing", "ID [ID]…", leave_device, {}, true},
+    {.names = "enable",
+     .text = "Use devices again",
+     .words = "ID [ID]…",
+     .run = use_device,
+     .can_wait = true},
+    {.names = "disable",
+     .text = "Do not use devices for fencing",
+     .words = "ID [ID]…",
+     .run = leave_device,
+     .can_wait = true},
     {"config", "Show how devices are configured", "[ID]…", show_devices, kShowDeviceSwitches},
-    {"list", "List the installed fence agents", "[FILTER]", nullptr, kListSwitches},
-    {"describe", "Show what an agent understands", "AGENT", nullptr, kVerbose},
     {.names = "level",
      .text = "Which devices are used first",
      .run = level_config,
      .switches = kFormatSwitches,
      .commands = kLevelCommands},
-    {"fence", "Reboot a node by its device, at once", "NODE", nullptr, kFenceSwitches},
-    {"confirm", "Say that a node is off, after you have switched it off by hand", "NODE"},
-    {.names = "history",
-     .text = "Show who was fenced, by whom and why not",
-     .words = "[show|cleanup|update] [NODE]",
-     .run = show_history,
-     .verbs = kHistoryVerbs},
-    {.names = "sbd",
-     .text = "Hosts that switch each other off by a shared disk",
-     .commands = kSbdCommands},
 });
 
 }  // namespace
 
 Command stonith_command() {
-  static const std::vector<Command> all = with_common_commands(kStonithCommands);
+  static const std::vector<Command> all =
+      joined({kStonithCommands, stonith_device_commands(), stonith_sbd_commands(),
+              common_resource_commands()});
   return {.names = "stonith",
           .text = "Manage fencing devices, fence nodes",
           .run = device_status,

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// A command as a value: how it is called, and the function of values that it is.
+// A command as a value: its names, help, options and handler.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <span>
+#include <stdexcept>
 #include <string>
 #include <utility>
 #include <variant>
@@ -52,13 +54,47 @@ Result<CommandResult> answer(Result<T> result) {
                 : Result<CommandResult>(result.error());
 }
 
-/// A command, or a group of them. One without `run` needs more than values, such as other hosts,
-/// agents or a wait for the cluster: who offers it brings that along.
+struct Invocation;
+
+/// The function that runs a command; none for a mere group.
+struct Handler {
+  /// Computes a text or a change from the CIB alone. The dispatcher prints or applies it.
+  using Pure = Result<CommandResult> (*)(const Snapshot&, const CommandArgs&);
+  /// Uses files, agents or other hosts, or waits for the cluster. Returns the exit code.
+  using Effectful = int (*)(const Invocation&);
+
+  constexpr Handler() = default;
+  constexpr Handler(Pure function)
+      : pure(function), is_set(true), allowed_remotely(true), supports_dry_run(true) {}
+  constexpr Handler(Effectful function) : effectful(function), is_set(true) {}
+
+  Pure pure = nullptr;
+  Effectful effectful = nullptr;
+  bool is_set = false;
+  bool allowed_remotely = false;  ///< through the REST API and the web UI
+  bool supports_dry_run = false;  ///< --plan
+};
+
+/// For a handler that only queries or changes the cluster, and changes no file and no other host.
+constexpr Handler remote(Handler::Effectful function) {
+  Handler handler = function;
+  handler.allowed_remotely = true;
+  return handler;
+}
+
+/// The same, for a handler whose result is one change of the configuration.
+constexpr Handler remote_with_dry_run(Handler::Effectful function) {
+  Handler handler = remote(function);
+  handler.supports_dry_run = true;
+  return handler;
+}
+
+/// A command, or a group of them.
 struct Command {
   const char* names;  ///< "delete,remove": the usual one first
   const char* text;
   const char* words = "";  ///< what may follow: "ID [ID]…"
-  Result<CommandResult> (*run)(const Snapshot&, const CommandArgs&) = nullptr;
+  Handler run = {};
   std::span<const OptionSpec> switches = {};
   bool can_wait = false;                      ///< for the cluster to settle
   bool needs_cib = true;                      ///< else `run` takes any snapshot
@@ -69,6 +105,21 @@ struct Command {
   std::span<const Command> verbs = {};
   bool unlisted = false;  ///< only programs type it, or it is not there: help does not name it
 };
+
+using CommandList = std::span<const Command>;
+
+/// Initializes a constexpr table, which does not compile if a row has neither a handler nor
+/// subcommands.
+template <std::size_t kRows>
+// NOLINTNEXTLINE(*-c-arrays): only an array lets the compiler count the rows
+constexpr std::array<Command, kRows> command_table(const Command (&rows)[kRows]) {
+  for (const Command& row : rows) {
+    if (!row.run.is_set && row.commands.empty() && row.verbs.empty()) {
+      throw std::logic_error("this command has no handler");
+    }
+  }
+  return std::to_array(rows);
+}
 
 /// "delete" and "remove".
 Words names_of(const Command& command);

@@ -16,7 +16,7 @@ ChangeBuilder builder_for(const Command& command, const CommandArgs& asked, cons
         if (&at == &read) {
           return first;
         }
-        auto again = command.run(at, asked);
+        auto again = command.run.pure(at, asked);
         if (!again) {
           return again.error();
         }

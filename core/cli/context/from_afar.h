@@ -2,8 +2,6 @@
 // Commands that mainstay-session runs for somebody who is not at this host.
 #pragma once
 
-#include <string_view>
-
 #include "core/cli/context/command.h"
 #include "core/cli/context/invocation.h"
 
@@ -13,8 +11,7 @@ namespace mainstay::cli {
 bool is_from_afar();
 
 /// Whether it asks or changes the cluster alone. Files, agents' actions and other hosts are for who
-/// is at a host. `path`: "resource create".
-bool may_come_from_afar(const Command& command, std::string_view path,
-                        const Invocation& invocation);
+/// is at a host.
+bool may_come_from_afar(const Command& command, const Invocation& invocation);
 
 }  // namespace mainstay::cli

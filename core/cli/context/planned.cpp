@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/cli/context/planned.h"
 
-#include <algorithm>
-#include <array>
 #include <utility>
 
 #include "core/cib_edit/instance_limits.h"
@@ -10,11 +8,6 @@
 
 namespace mainstay::cli {
 namespace {
-
-constexpr auto kPlanned =
-    std::to_array<std::string_view>({"resource create", "resource delete", "resource master",
-                                     "resource move", "resource promotable", "resource update",
-                                     "stonith create", "stonith delete", "stonith update"});
 
 constexpr const char* kPlanFlag = "plan";
 constexpr const char* kIfVersion = "if-version";
@@ -39,10 +32,6 @@ void add_conditions(Grammar grammar, Invocation& invocation) {
   grammar.add_option(
       "--once", keep(kOnce),
       "Do nothing if you have made a change with this key lately, on whichever host");
-}
-
-bool can_be_planned(std::string_view path) {
-  return std::find(kPlanned.begin(), kPlanned.end(), path) != kPlanned.end();
 }
 
 bool is_only_planned(const Invocation& invocation) {

@@ -3,7 +3,6 @@
 #pragma once
 
 #include <optional>
-#include <string_view>
 
 #include "core/base/command_line.h"
 #include "core/cli/context/invocation.h"
@@ -16,8 +15,6 @@ inline constexpr int kOtherPlan = 4;     ///< exit code: than --if-plan wants
 /// --plan, --if-version, --if-plan and --once, in front of the command.
 void add_conditions(Grammar grammar, Invocation& invocation);
 
-/// Whether a command with a body of its own (core/cli) comes to one change.
-bool can_be_planned(std::string_view path);
 bool is_only_planned(const Invocation& invocation);
 
 /// The exit code, all being told, if `change`, built from `at`, is not to be made.

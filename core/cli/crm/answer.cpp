@@ -177,7 +177,7 @@ int Run::carry_out(const Snapshot& read, const ChangeBuilder& build) {
 
 int Run::serve(const Words& command, const CommandArgs& asked) {
   const auto snapshot = cib().load();
-  const auto answer = snapshot ? command_at(command).run(*snapshot, asked) : snapshot.error();
+  const auto answer = snapshot ? command_at(command).run.pure(*snapshot, asked) : snapshot.error();
   if (!answer) {
     return print_error(answer.error());
   }

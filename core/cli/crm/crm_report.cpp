@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // crm_report: what `mainstay cluster report` collects.
-#include "core/cli/commands/bodies.h"
+#include "core/cli/commands/commands.h"
+#include "core/cli/context/invocation.h"
 #include "core/cli/crm/answer.h"
 #include "core/cli/crm/tool.h"
 
@@ -21,7 +22,7 @@ int crm_report(int argc, char** argv) {
     return *ended;
   }
   invocation.socket = run.socket;
-  return find_body("cluster report")(invocation);
+  return run_command({"cluster", "report"}, invocation);
 }
 
 }  // namespace mainstay::cli::crm

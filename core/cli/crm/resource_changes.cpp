@@ -12,7 +12,8 @@
 #include "core/cib_edit/attributes.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cli/agents/agent_verdict.h"
-#include "core/cli/commands/bodies.h"
+#include "core/cli/commands/commands.h"
+#include "core/cli/context/invocation.h"
 #include "core/cli/crm/crm_resource.h"
 #include "core/cli/crm/resource_text.h"
 #include "core/model/operation_codes.h"
@@ -238,10 +239,10 @@ int serve_by_body(Run& run, const ResourceRequest& asked, const char* command,
   invocation.words = node.empty() ? Words{asked.resource} : Words{asked.resource, node};
   invocation.force = asked.force;
   invocation.wait = asked.timeout;
-  return find_body(command)(invocation);
+  return run_command({"resource", command}, invocation);
 }
 int restart(Run& run, const ResourceRequest& asked) {
-  return serve_by_body(run, asked, "resource restart", asked.node);
+  return serve_by_body(run, asked, "restart", asked.node);
 }
 int force_start(Run& run, const ResourceRequest& asked) {
   return serve_by_body(run, asked, "resource debug-start");

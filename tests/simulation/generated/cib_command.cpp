@@ -36,7 +36,7 @@ Result<cib_edit::CibChange> build_by_catalog(const cib_edit::Snapshot& snapshot,
     }
   }
   MAINSTAY_CHECK(chosen != nullptr);
-  const auto run = cli::choose_verb(*chosen, asked.words).run;
+  const auto run = cli::choose_verb(*chosen, asked.words).run.pure;
   MAINSTAY_CHECK(run != nullptr);
   const Result<cli::CommandResult> answer = run(snapshot, asked);
   return answer ? Result<cib_edit::CibChange>(std::get<cib_edit::CibChange>(*answer))

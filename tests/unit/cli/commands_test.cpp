@@ -186,6 +186,74 @@ void check_names(std::span<const Command> level) {
   }
 }
 
+void add_effectful(CommandList level, const std::string& above, bool Handler::*flag, Words& paths) {
+  for (const Command& command : level) {
+    const std::string path = above + names_of(command).front();
+    if (command.run.effectful != nullptr && command.run.*flag) {
+      paths.push_back(path);
+    }
+    add_effectful(command.commands, path + " ", flag, paths);
+    add_effectful(command.verbs, path + " ", flag, paths);
+  }
+}
+
+// A command that is added to this list can be run by every user of the REST API.
+TEST(Commands, AllowOnlyTheseEffectsRemotely) {
+  Words paths;
+  add_effectful(commands(), "", &Handler::allowed_remotely, paths);
+  std::ranges::sort(paths);
+  EXPECT_EQ(paths, (Words{"agents",
+                          "audit",
+                          "cluster config",
+                          "cluster config show",
+                          "cluster corosync",
+                          "cluster status",
+                          "events",
+                          "quorum",
+                          "quorum config",
+                          "quorum status",
+                          "resource",
+                          "resource agents",
+                          "resource create",
+                          "resource delete",
+                          "resource describe",
+                          "resource latency",
+                          "resource list",
+                          "resource master",
+                          "resource move",
+                          "resource promotable",
+                          "resource providers",
+                          "resource relocate run",
+                          "resource relocate show",
+                          "resource restart",
+                          "resource standards",
+                          "resource status",
+                          "resource update",
+                          "status",
+                          "status cluster",
+                          "status corosync",
+                          "status nodes",
+                          "status quorum",
+                          "status resources",
+                          "stonith confirm",
+                          "stonith create",
+                          "stonith delete",
+                          "stonith describe",
+                          "stonith fence",
+                          "stonith history cleanup",
+                          "stonith list",
+                          "stonith update"}));
+}
+
+TEST(Commands, SupportADryRunForTheseEffects) {
+  Words paths;
+  add_effectful(commands(), "", &Handler::supports_dry_run, paths);
+  std::ranges::sort(paths);
+  EXPECT_EQ(paths, (Words{"resource create", "resource delete", "resource master", "resource move",
+                          "resource promotable", "resource update", "stonith create",
+                          "stonith delete", "stonith update"}));
+}
+
 TEST(Commands, HaveNamesOfTheirOwn) {
   check_names(commands());
 }

@@ -30,7 +30,7 @@ inline Result<CommandResult> answer_to(const Snapshot& at, const Words& typed) {
     }
   }
   return command == nullptr ? usage_error("no command: " + typed.front())
-                            : choose_verb(*command, asked.words).run(at, asked);
+                            : choose_verb(*command, asked.words).run.pure(at, asked);
 }
 
 }  // namespace mainstay::cli

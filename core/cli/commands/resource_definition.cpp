@@ -16,8 +16,9 @@
 #include "core/cib_edit/resources.h"
 #include "core/cib_edit/unit_triggers.h"
 #include "core/cli/agents/agent_verdict.h"
-#include "core/cli/commands/bodies.h"
+#include "core/cli/commands/groups.h"
 #include "core/cli/commands/resource_status.h"
+#include "core/cli/context/invocation.h"
 #include "core/model/operation_codes.h"
 #include "core/report/config/resource_text.h"
 
@@ -73,7 +74,7 @@ Words triggers_of(const Invocation& invocation, const model::AgentName& name) {
   return {std::istream_iterator<std::string>(units), std::istream_iterator<std::string>()};
 }
 
-int create(const Invocation& invocation) {
+int create_resource(const Invocation& invocation) {
   auto arguments = cib_edit::parse_create(invocation.words);
   if (!arguments) {
     return print_usage_error(arguments.error().context);
@@ -120,10 +121,10 @@ int add_remote_node(const Invocation& invocation) {
   }
   Invocation connection = invocation;
   connection.words = *words;
-  return create(connection);
+  return create_resource(connection);
 }
 
-int update(const Invocation& invocation) {
+int update_resource(const Invocation& invocation) {
   Words words = invocation.words;
   if (words.size() < 2) {
     return print_usage_error("resource update wants a resource id and what is to change");
@@ -278,26 +279,100 @@ int resource_status(const Invocation& invocation) {
   return text ? kDone : print_error(text.error());
 }
 
+constexpr auto kCreateSwitches = std::to_array<OptionSpec>({
+    {"--group", "Put it into this group, made if need be"},
+    {"--before", "In the group: in front of this member"},
+    {"--after", "In the group: behind this member"},
+    {"--disabled", "Do not start it", OptionSpec::Kind::flag},
+    {"--no-default-ops", "Only monitor operations of the agent's meta-data",
+     OptionSpec::Kind::flag},
+    kAgentValidation,
+});
+
+constexpr std::array kUpdateSwitches = {kAgentValidation};
+
+constexpr const char* kCloneWords = "RESOURCE|GROUP [CLONE-ID] [meta] [NAME=VALUE]…";
+
+constexpr const char* kDebugText = "Run that action on this host, past the cluster";
+
+constexpr auto kRemoteNodeCommands = command_table({
+    {.names = "add-remote",
+     .text = "Configure a remote node; nothing runs there yet",
+     .words = "NODE [ADDRESS] [NAME=VALUE]… [op OPERATION NAME=VALUE…]… [meta NAME=VALUE…]",
+     .run = add_remote_node,
+     .switches = kOfReached,
+     .can_wait = true},
+});
+
+constexpr auto kStatusResourcesCommands = command_table({
+    {"resources", "Show the resources and where they run", "[ID] [node=NODE]",
+     remote(resource_status), kRunningOnly},
+});
+
+constexpr auto kResourceDefinitionCommands = command_table({
+    {"status", "Show the resources and where they run", "[ID] [node=NODE]", remote(resource_status),
+     kRunningOnly},
+    {.names = "create",
+     .text = "Create a resource",
+     .words = "ID CLASS:[PROVIDER:]TYPE [NAME=VALUE]… [op OPERATION [NAME=VALUE]…]… "
+              "[meta NAME=VALUE…] [clone|promotable [ID] [NAME=VALUE]… | bundle ID]",
+     .run = remote_with_dry_run(create_resource),
+     .switches = kCreateSwitches,
+     .can_wait = true},
+    {.names = "update",
+     .text = "Change parameters, operations, meta attributes",
+     .words = "ID [NAME=VALUE]… [op OPERATION NAME=VALUE…]… [meta "
+              "NAME=VALUE…]; an empty VALUE "
+              "removes",
+     .run = remote_with_dry_run(update_resource),
+     .switches = kUpdateSwitches,
+     .can_wait = true},
+    {"debug-start", kDebugText, "ID", debug<kDebugStart>, kShowSwitches},
+    {"debug-stop", kDebugText, "ID", debug<kDebugStop>, kShowSwitches},
+    {"debug-monitor", kDebugText, "ID", debug<kDebugMonitor>, kShowSwitches},
+    {"debug-promote", kDebugText, "ID", debug<kDebugPromote>, kShowSwitches},
+    {"debug-demote", kDebugText, "ID", debug<kDebugDemote>, kShowSwitches},
+    {"latency", "Show how long the monitors of this node take", "[ID]…", remote(latency)},
+    {.names = "clone",
+     .text = "Run a resource or group on several nodes",
+     .words = kCloneWords,
+     .run = clone,
+     .can_wait = true},
+    {.names = "promotable",
+     .text = "The same, with instances that can be promoted",
+     .words = kCloneWords,
+     .run = remote_with_dry_run(promotable),
+     .can_wait = true},
+    {.names = "master",
+     .text = "The older name of promotable",
+     .words = "[CLONE-ID] RESOURCE|GROUP [NAME=VALUE]…",
+     .run = remote_with_dry_run(master),
+     .can_wait = true},
+});
+
 }  // namespace
 
-std::span<const NamedBody> resource_bodies() {
-  static constexpr auto kBodies =
-      std::to_array<NamedBody>({{"resource", resource_status},
-                                {"resource status", resource_status},
-                                {"status resources", resource_status},
-                                {"resource create", create},
-                                {"cluster node add-remote", add_remote_node},
-                                {"resource update", update},
-                                {"resource clone", clone},
-                                {"resource promotable", promotable},
-                                {"resource master", master},
-                                {"resource debug-start", debug<kDebugStart>},
-                                {"resource debug-stop", debug<kDebugStop>},
-                                {"resource debug-monitor", debug<kDebugMonitor>},
-                                {"resource debug-promote", debug<kDebugPromote>},
-                                {"resource debug-demote", debug<kDebugDemote>},
-                                {"resource latency", latency}});
-  return kBodies;
+CommandList remote_node_commands() {
+  return kRemoteNodeCommands;
+}
+
+CommandList status_resources_commands() {
+  return kStatusResourcesCommands;
+}
+
+CommandList resource_definition_commands() {
+  return kResourceDefinitionCommands;
+}
+
+Command resource_command() {
+  static const std::vector<Command> all = joined(
+      {resource_definition_commands(), resource_relocation_commands(), resource_edit_commands(),
+       resource_secret_commands(), resource_agent_commands(), common_resource_commands()});
+  return {.names = "resource",
+          .text = "Manage cluster resources",
+          .run = remote(resource_status),
+          .switches = kRunningOnly,
+          .commands = all};
 }
 
 }  // namespace mainstay::cli

@@ -11,11 +11,13 @@
 #include "core/cib/patch.h"
 #include "core/cib/print.h"
 #include "core/cib/value_kind.h"
+#include "core/cib_edit/cib_changes.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/replacement.h"
 #include "core/cli/agents/agent_verdict.h"
-#include "core/cli/commands/bodies.h"
+#include "core/cli/commands/groups.h"
 #include "core/cli/context/cib_file.h"
+#include "core/cli/context/invocation.h"
 #include "core/cli/context/temporary_directory.h"
 #include "core/report/config/verify.h"
 
@@ -258,16 +260,64 @@ int verify(const Invocation& invocation) {
   return verdict.errors || verdict.warnings ? kConfigInvalid : kDone;
 }
 
+Result<CommandResult> show_cib(const Snapshot& at, const CommandArgs& /*asked*/) {
+  return CommandResult(at.cib.text());
+}
+
+Result<CommandResult> upgrade_cib(const Snapshot& at, const CommandArgs& /*asked*/) {
+  auto change = cib_edit::change_for(at.cib, {.kind = cib_edit::CibTask::Kind::upgrade});
+  if (change) {
+    change->messages.emplace_back("Cluster CIB has been upgraded to latest version");
+  }
+  return answer(std::move(change));
+}
+
+constexpr auto kConfigOnly = std::to_array<OptionSpec>(
+    {{"--config", "The configuration alone, whatever its version", OptionSpec::Kind::flag}});
+
+constexpr auto kClusterCibCommands = command_table({
+    {"cib", "Show the configuration, or write it to a file", "[FILE] [scope=SECTION]", save,
+     kConfigOnly},
+    {.names = "cib-push",
+     .text =
+         "Replace the configuration by a file's; with --config also by one that was saved long ago",
+     .words =
+         "FILE [scope=SECTION | diff-against=FILE]: the latter only what differs from that file",
+     .run = push,
+     .switches = kConfigOnly,
+     .can_wait = true},
+    {"cib-upgrade", "Name the newest schema in the configuration", "", upgrade_cib},
+    {"edit", "Change the configuration in $EDITOR", "[scope=SECTION]", edit, kConfigOnly},
+    {"verify", "Check the configuration of the cluster or a file", "[FILE]", verify, kVerifyAll},
+});
+
+constexpr auto kCibCommands = command_table({
+    {.names = "push",
+     .text = "Replace the configuration by a file's; with --force even if it is an "
+             "older one",
+     .words = "FILE",
+     .run = push,
+     .can_wait = true},
+});
+
 }  // namespace
 
-std::span<const NamedBody> cib_bodies() {
-  static constexpr auto kBodies = std::to_array<NamedBody>({{"cib push", push},
-                                                            {"cluster cib", save},
-                                                            {"cluster cib-push", push},
-                                                            {"cluster edit", edit},
-                                                            {"cluster verify", verify},
-                                                            {"verify", verify}});
-  return kBodies;
+CommandList cluster_cib_commands() {
+  return kClusterCibCommands;
+}
+
+Command cib_command() {
+  return {.names = "cib",
+          .text = "Show or replace the configuration",
+          .run = show_cib,
+          .commands = kCibCommands};
+}
+
+Command verify_command() {
+  return {.names = "verify",
+          .text = "Check the configuration of the cluster or a file",
+          .words = "[FILE]",
+          .run = verify};
 }
 
 }  // namespace mainstay::cli

@@ -5,8 +5,11 @@
 
 #include "core/cib_edit/fencing_levels.h"
 #include "core/cli/agents/description.h"
-#include "core/cli/commands/bodies.h"
+#include "core/cli/commands/commands.h"
+#include "core/cli/commands/groups.h"
+#include "core/cli/context/invocation.h"
 #include "core/cli/context/planned.h"
+#include "core/report/status/fencing_text.h"
 
 namespace mainstay::cli {
 namespace {
@@ -19,11 +22,11 @@ int create_device(const Invocation& invocation) {
     device.words[1].insert(0, kClass);
   }
   device.switches["no-default-ops"] = "true";  // but its monitor
-  return find_body("resource create")(device);
+  return run_command({"resource", "create"}, device);
 }
 
 /// As with a resource, if all that are named are devices.
-int change_devices(const Invocation& invocation, const Words& ids, std::string_view command) {
+int change_devices(const Invocation& invocation, const Words& ids, const char* command) {
   const auto snapshot = invocation.cib().load();
   if (!snapshot) {
     return print_error(snapshot.error());
@@ -34,17 +37,17 @@ int change_devices(const Invocation& invocation, const Words& ids, std::string_v
       return print_error(fail(Errc::not_found, "Stonith resource '" + id + "' does not exist"));
     }
   }
-  return find_body(command)(invocation);
+  return run_command({"resource", command}, invocation);
 }
 
 int update_device(const Invocation& invocation) {
   const auto first = invocation.words.begin();
   return change_devices(invocation, Words(first, first + (invocation.words.empty() ? 0 : 1)),
-                        "resource update");
+                        "update");
 }
 
 int delete_devices(const Invocation& invocation) {
-  return change_devices(invocation, invocation.words, "resource delete");
+  return change_devices(invocation, invocation.words, "delete");
 }
 
 int list_fence_agents(const Invocation& invocation) {
@@ -123,19 +126,79 @@ int forget_history(const Invocation& invocation) {
   return done ? kDone : print_error(done.error());
 }
 
+Result<CommandResult> show_history(const Snapshot& at, const CommandArgs& asked) {
+  if (!at.cluster) {
+    return fail(Errc::unsupported, "a file has no history of fencing");
+  }
+  const std::string node = asked.words.empty() ? "" : asked.words[0];
+  std::string text;
+  for (const fencing::Fencing& fencing : at.cluster->fencings) {
+    if (node.empty() || fencing.target == node) {
+      text += report::fencing_text(fencing) + "\n";
+    }
+  }
+  for (const std::string& line : report::fencing_history(at.cluster->past_fencings, node)) {
+    text += line + "\n";
+  }
+  return CommandResult(text);
+}
+
+constexpr auto kCreateDeviceSwitches = std::to_array<OptionSpec>({
+    {"--disabled", "Do not use it yet", OptionSpec::Kind::flag},
+    {"--group", "Put it into this group, made if need be"},
+    {"--before", "In the group: in front of this member"},
+    {"--after", "In the group: behind this member"},
+    kAgentValidation,
+    {"--no-default-ops", "Only its monitor: it never has others", OptionSpec::Kind::flag},
+});
+
+constexpr std::array kUpdateDeviceSwitches = {kAgentValidation};
+
+constexpr auto kFenceSwitches = std::to_array<OptionSpec>({
+    {"--off", "Switch it off and leave it off", OptionSpec::Kind::flag},
+});
+
+constexpr auto kHistoryVerbs = command_table({
+    {"show", "Show it", "[NODE]", show_history},
+    {"cleanup", "Forget what is over; failures count anew", "[NODE]", remote(forget_history)},
+    {"update", "Show it: all nodes know the same", "[NODE]", show_history},
+});
+
+constexpr auto kStonithDeviceCommands = command_table({
+    {.names = "create",
+     .text = "Create a fencing device",
+     .words = "ID AGENT [NAME=VALUE]… [op OPERATION [NAME=VALUE]…]… [meta NAME=VALUE…]",
+     .run = remote_with_dry_run(create_device),
+     .switches = kCreateDeviceSwitches,
+     .can_wait = true},
+    {.names = "update",
+     .text = "Change a device",
+     .words = "ID [NAME=VALUE]… [meta NAME=VALUE…]; an empty VALUE removes",
+     .run = remote_with_dry_run(update_device),
+     .switches = kUpdateDeviceSwitches,
+     .can_wait = true},
+    {.names = "delete,remove",
+     .text = "Delete devices",
+     .words = "ID [ID]…",
+     .run = remote_with_dry_run(delete_devices),
+     .can_wait = true},
+    {"list", "List the installed fence agents", "[FILTER]", remote(list_fence_agents),
+     kListSwitches},
+    {"describe", "Show what an agent understands", "AGENT", remote(describe_fence_agent), kVerbose},
+    {"fence", "Reboot a node by its device, at once", "NODE", remote(fence_node), kFenceSwitches},
+    {"confirm", "Say that a node is off, after you have switched it off by hand", "NODE",
+     remote(confirm_node_off)},
+    {.names = "history",
+     .text = "Show who was fenced, by whom and why not",
+     .words = "[show|cleanup|update] [NODE]",
+     .run = show_history,
+     .verbs = kHistoryVerbs},
+});
+
 }  // namespace
 
-std::span<const NamedBody> stonith_bodies() {
-  static constexpr auto kBodies =
-      std::to_array<NamedBody>({{"stonith create", create_device},
-                                {"stonith update", update_device},
-                                {"stonith delete", delete_devices},
-                                {"stonith list", list_fence_agents},
-                                {"stonith describe", describe_fence_agent},
-                                {"stonith fence", fence_node},
-                                {"stonith confirm", confirm_node_off},
-                                {"stonith history cleanup", forget_history}});
-  return kBodies;
+CommandList stonith_device_commands() {
+  return kStonithDeviceCommands;
 }
 
 }  // namespace mainstay::cli

@@ -7,9 +7,10 @@
 #include "core/base/format.h"
 #include "core/base/read_file.h"
 #include "core/base/write_file.h"
-#include "core/cli/commands/bodies.h"
 #include "core/cli/commands/corosync_view.h"
 #include "core/cli/commands/formats.h"
+#include "core/cli/commands/groups.h"
+#include "core/cli/context/invocation.h"
 #include "core/cli/nodes/cluster.h"
 #include "core/cli/nodes/cluster_hosts.h"
 #include "core/corosync_conf/conf_nodes.h"
@@ -174,25 +175,65 @@ int link_update(const Invocation& invocation) {
                });
 }
 
+constexpr std::array kChangeConfSwitches = {kOtherConf, kSkipOffline};
+
+constexpr std::array kShowConfSwitches = {kOutputFormat, kOtherConf};
+
+constexpr std::array kOfOtherConf = {kOtherConf};
+
+constexpr auto kClusterConfigCommands = command_table({
+    {.names = "show",
+     .text = "Show the cluster's name, nodes and options",
+     .run = remote(cluster_config),
+     .switches = kShowConfSwitches},
+    {"update", "Change options on all nodes",
+     "[transport NAME=VALUE…] [compression NAME=VALUE…] [crypto NAME=VALUE…] [totem NAME=VALUE…]; "
+     "an empty VALUE removes",
+     cluster_config_update, kChangeConfSwitches},
+    {"uuid", "Give the cluster an id that no other has", "generate", generate_uuid,
+     kChangeConfSwitches},
+});
+
+constexpr auto kLinkCommands = command_table({
+    {"add", "Give all nodes another network to reach each other",
+     "NODE=ADDRESS… [options [linknumber=N] NAME=VALUE…]", link_add, kChangeConfSwitches},
+    {"remove,delete", "Do without some of them", "LINK…", link_remove, kChangeConfSwitches},
+    {"update", "Change addresses or options, while the cluster is stopped",
+     "LINK [NODE=ADDRESS]… [options NAME=VALUE…]; an empty VALUE removes", link_update,
+     kChangeConfSwitches},
+});
+
+constexpr auto kClusterCorosyncCommands = command_table({
+    {"profile", "Set how fast a lost node is detected, also while the cluster runs", "default|fast",
+     set_profile, kChangeConfSwitches},
+    {"sync", "Send this host's corosync.conf to all nodes", "[corosync]", sync_conf, kOfReached},
+    {"reload", "Let corosync read its configuration again, on all nodes", "corosync", reload},
+    {.names = "config",
+     .text = "Show the cluster's name, nodes and options",
+     .run = remote(cluster_config),
+     .switches = kShowConfSwitches,
+     .commands = kClusterConfigCommands},
+    {.names = "link", .text = "The networks between the nodes", .commands = kLinkCommands},
+});
+
+constexpr auto kQuorumCorosyncCommands = command_table({
+    {"config", "Show what corosync.conf says of quorum", "", remote(quorum_config), kOfOtherConf},
+    {"update", "Change it, while the cluster is stopped",
+     "[auto_tie_breaker=0|1] [last_man_standing=0|1] [last_man_standing_window=MS] "
+     "[wait_for_all=0|1]",
+     quorum_update, kChangeConfSwitches},
+    {"expected-votes", "Let the running cluster expect so many votes", "VOTES", expected_votes},
+    {"unblock", "Do not wait for hosts that are off (with --force)", "", unblock},
+});
+
 }  // namespace
 
-std::span<const NamedBody> corosync_bodies() {
-  static constexpr auto kBodies =
-      std::to_array<NamedBody>({{"quorum config", quorum_config},
-                                {"quorum update", quorum_update},
-                                {"quorum expected-votes", expected_votes},
-                                {"quorum unblock", unblock},
-                                {"cluster config", cluster_config},
-                                {"cluster config show", cluster_config},
-                                {"cluster config update", cluster_config_update},
-                                {"cluster config uuid", generate_uuid},
-                                {"cluster profile", set_profile},
-                                {"cluster sync", sync_conf},
-                                {"cluster reload", reload},
-                                {"cluster link add", link_add},
-                                {"cluster link remove", link_remove},
-                                {"cluster link update", link_update}});
-  return kBodies;
+CommandList cluster_corosync_commands() {
+  return kClusterCorosyncCommands;
+}
+
+CommandList quorum_corosync_commands() {
+  return kQuorumCorosyncCommands;
 }
 
 }  // namespace mainstay::cli

@@ -10,8 +10,9 @@
 
 #include "core/base/write_file.h"
 #include "core/cib_store/cib_store.h"
-#include "core/cli/commands/bodies.h"
 #include "core/cli/commands/commands.h"
+#include "core/cli/commands/groups.h"
+#include "core/cli/context/invocation.h"
 #include "core/cli/context/temporary_directory.h"
 #include "core/cli/nodes/backup.h"
 
@@ -46,9 +47,9 @@ Result<cib::Document> checkpoint(const Invocation& invocation, const std::string
 
 Result<std::string> checkpoint_text(const Invocation& invocation, const std::string& word) {
   auto cib = checkpoint(invocation, word);
-  const auto shown =
-      cib ? command_at({"config", "show"}).run({.cib = std::move(*cib), .now = local_now()}, {})
-          : cib.error();
+  const auto shown = cib ? command_at({"config", "show"})
+                               .run.pure({.cib = std::move(*cib), .now = local_now()}, {})
+                         : cib.error();
   return shown ? Result<std::string>(std::get<std::string>(*shown)) : shown.error();
 }
 
@@ -120,15 +121,27 @@ int restore_checkpoint(const Invocation& invocation) {
   return replaced ? await_outcome(invocation) : print_error(replaced.error());
 }
 
+constexpr auto kCheckpointCommands = command_table({
+    {"view", "Show one as text", "NUMBER", view_checkpoint},
+    {"diff", "Show what differs between two", "NUMBER|live NUMBER|live", compare_checkpoints},
+    {.names = "restore",
+     .text = "Make one the configuration again",
+     .words = "NUMBER",
+     .run = restore_checkpoint,
+     .can_wait = true},
+});
+
+constexpr auto kConfigCheckpointCommands = command_table({
+    {.names = "checkpoint",
+     .text = "List the earlier configurations that this host has kept",
+     .run = list_checkpoints,
+     .commands = kCheckpointCommands},
+});
+
 }  // namespace
 
-std::span<const NamedBody> checkpoint_bodies() {
-  static constexpr auto kBodies =
-      std::to_array<NamedBody>({{"config checkpoint", list_checkpoints},
-                                {"config checkpoint view", view_checkpoint},
-                                {"config checkpoint diff", compare_checkpoints},
-                                {"config checkpoint restore", restore_checkpoint}});
-  return kBodies;
+CommandList config_checkpoint_commands() {
+  return kConfigCheckpointCommands;
 }
 
 }  // namespace mainstay::cli

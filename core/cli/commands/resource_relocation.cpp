@@ -13,8 +13,11 @@
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/bans.h"
 #include "core/cib_edit/cib_index.h"
+#include "core/cib_edit/clones.h"
+#include "core/cib_edit/operations.h"
 #include "core/cib_edit/resources.h"
-#include "core/cli/commands/bodies.h"
+#include "core/cli/commands/groups.h"
+#include "core/cli/context/invocation.h"
 #include "core/cli/context/planned.h"
 #include "core/report/plan/moves.h"
 #include "core/report/plan/places.h"
@@ -350,16 +353,60 @@ int delete_resource(const Invocation& invocation) {
   return kDone;
 }
 
+constexpr std::array kMoveSwitches = {
+    kPromotedOnly,
+    OptionSpec{"--strict", "Only if nothing happens when the constraint goes",
+               OptionSpec::Kind::flag},
+    OptionSpec{"--autodelete", "The constraint always goes", OptionSpec::Kind::flag}};
+
+Result<CommandResult> clear_relocations(const Snapshot& at, const CommandArgs& /*asked*/) {
+  CibChange change;
+  for (const pugi::xml_node each :
+       cib_edit::section(at.cib, "constraints").children("rsc_location")) {
+    if (cib_edit::id_of(each).starts_with("pcs-relocate-")) {
+      cib_edit::remove_element(change.edits, each);
+      change.messages.push_back("Removing constraint " + cib_edit::id_of(each));
+    }
+  }
+  return CommandResult(change);
+}
+
+constexpr auto kRelocateCommands = command_table({
+    {"clear", "Remove the constraints that pcs has left of it", "", clear_relocations},
+    {"show,dry-run", "Show which would move", "[ID]…", remote(show_relocation)},
+    {.names = "run",
+     .text = "Move them, one after the other",
+     .words = "[ID]…",
+     .run = remote(relocate),
+     .can_wait = true},
+});
+
+constexpr auto kResourceRelocationCommands = command_table({
+    {.names = "delete,remove",
+     .text = "Stop and delete resources and what names them",
+     .words = "ID [ID]…",
+     .run = remote_with_dry_run(delete_resource),
+     .can_wait = true},
+    {.names = "move",
+     .text = "Move a resource to another node; leaves no constraint behind",
+     .words = "ID [NODE]",
+     .run = remote_with_dry_run(move_resource),
+     .switches = kMoveSwitches,
+     .can_wait = true},
+    {.names = "relocate",
+     .text = "Move resources where they would be if they did not stay",
+     .commands = kRelocateCommands},
+    {.names = "restart",
+     .text = "Stop a resource and start it again",
+     .words = "ID [NODE]; of a clone only the instance there",
+     .run = remote(restart_resource),
+     .can_wait = true},
+});
+
 }  // namespace
 
-std::span<const NamedBody> relocation_bodies() {
-  static constexpr auto kBodies =
-      std::to_array<NamedBody>({{"resource move", move_resource},
-                                {"resource relocate show", show_relocation},
-                                {"resource relocate run", relocate},
-                                {"resource restart", restart_resource},
-                                {"resource delete", delete_resource}});
-  return kBodies;
+CommandList resource_relocation_commands() {
+  return kResourceRelocationCommands;
 }
 
 }  // namespace mainstay::cli

@@ -4,9 +4,11 @@
 
 #include <pugixml.hpp>
 
-#include "core/cli/commands/bodies.h"
+#include "core/cli/commands/groups.h"
 #include "core/cli/commands/simulate.h"
 #include "core/cli/context/cib_file.h"
+#include "core/cli/context/invocation.h"
+#include "core/report/plan/explain.h"
 #include "core/report/plan/what_if.h"
 #include "core/scheduler/read/reader.h"
 
@@ -69,12 +71,65 @@ int plan(const Invocation& invocation) {
   return kDone;
 }
 
+Result<CommandResult> explain_resource(const Snapshot& at, const CommandArgs& asked) {
+  if (asked.words.size() != 1) {
+    return usage_error("explain wants one resource");
+  }
+  const auto state = scheduler::read_cluster_state(at.cib.root(), cib_edit::moment_of(at));
+  if (!state) {
+    return state.error();
+  }
+  const auto explained = report::explain(*state, asked.words.front());
+  if (!explained) {
+    return explained.error();
+  }
+  return CommandResult(asked.has("json") ? report::explanation_json(*explained)
+                                         : report::explanation_text(*explained));
+}
+
+constexpr auto kSimulateSwitches = std::to_array<OptionSpec>({
+    {"-x,--xml-file", "The CIB", OptionSpec::Kind::required_value},
+    {"-t,--set-datetime", "Pretend that it is this time"},
+    {"-G,--save-graph", "Write the transition graph to a file"},
+    {"-O,--save-output", "Write the CIB to a file as it is afterwards (with -S)"},
+    {"-S,--simulate", "Carry it out and show the result", OptionSpec::Kind::flag},
+    {"-s,--show-scores", "Show every score that decided", OptionSpec::Kind::flag},
+    {"--json", "Decisions and actions for programs", OptionSpec::Kind::flag},
+});
+
+constexpr auto kPlanSwitches = std::to_array<OptionSpec>({
+    {"--standby", "If this node went to standby"},
+    {"--node-down", "If this node were lost"},
+    {"--fail", "If a monitor failed: RESOURCE@NODE[=EXIT CODE], 7 if not given"},
+    {"--quorum", "If there were quorum: yes or no"},
+    {"--cib", "If this file were the configuration"},
+    {"--json", "Decisions and actions for programs", OptionSpec::Kind::flag},
+});
+
+constexpr std::array kExplainSwitches = {kJson};
+
 }  // namespace
 
-std::span<const NamedBody> plan_bodies() {
-  static constexpr auto kBodies =
-      std::to_array<NamedBody>({{"simulate", simulate}, {"plan", plan}});
-  return kBodies;
+Command simulate_command() {
+  return {.names = "simulate",
+          .text = "Show what would be done with a CIB file",
+          .run = simulate,
+          .switches = kSimulateSwitches};
+}
+
+Command plan_command() {
+  return {.names = "plan",
+          .text = "Show what would happen to the cluster, and why; nothing is changed",
+          .run = plan,
+          .switches = kPlanSwitches};
+}
+
+Command explain_command() {
+  return {.names = "explain",
+          .text = "Tell why a resource is where it is: every score and what it came from",
+          .words = "RESOURCE",
+          .run = explain_resource,
+          .switches = kExplainSwitches};
 }
 
 }  // namespace mainstay::cli

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // `mainstay stonith sbd …`: hosts that switch each other off by a shared disk. See docs/fencing.md.
+#include "core/cli/nodes/sbd.h"
+
 #include <map>
 #include <sstream>
 
-#include "core/cli/commands/bodies.h"
+#include "core/cli/commands/groups.h"
+#include "core/cli/context/invocation.h"
 #include "core/cli/nodes/cluster_hosts.h"
-#include "core/cli/nodes/sbd.h"
 
 namespace mainstay::cli {
 namespace {
@@ -136,19 +138,47 @@ int test_watchdog(const Invocation& invocation) {
                                           : Words{"-w", invocation.words[0], "test-watchdog"});
 }
 
+constexpr auto kSbdStatusSwitches =
+    std::to_array<OptionSpec>({{"--full", "What is on the disks, too", OptionSpec::Kind::flag}});
+
+constexpr std::array kSbdEnableSwitches = {kNoWatchdogValidation, kSkipOffline};
+
+constexpr auto kSbdDeviceCommands = command_table({
+    {"setup", "Make disks ready; what is on them is lost (with --force)",
+     "device=PATH… [watchdog-timeout=S] [allocate-timeout=S] [loop-timeout=S] [msgwait-timeout=S]",
+     set_up_sbd_device},
+    {"message", "Write a message for a host on a disk",
+     "PATH NODE test|reset|off|crashdump|exit|clear", send_sbd_message},
+});
+
+constexpr auto kSbdWatchdogCommands = command_table({
+    {"list", "List the watchdogs of this host", "", list_watchdogs},
+    {"test", "Let one reset this host (with --force)", "[PATH]", test_watchdog},
+});
+
+constexpr auto kSbdCommands = command_table({
+    {"enable", "Let all hosts use a shared disk from the next start of the cluster on",
+     "device=PATH[@NODE]… [watchdog=PATH[@NODE]]… [SBD_WATCHDOG_TIMEOUT=S] [SBD_DELAY_START=…] "
+     "[SBD_STARTMODE=…] [SBD_TIMEOUT_ACTION=…]",
+     enable_sbd, kSbdEnableSwitches},
+    {"disable", "Do without it", "", disable_sbd, kOfReached},
+    {"status", "Show where it runs, and the messages on the disks", "", show_sbd_state,
+     kSbdStatusSwitches},
+    {"config", "Show its settings on all hosts", "", show_sbd_settings},
+    {.names = "device", .text = "The shared disks", .commands = kSbdDeviceCommands},
+    {.names = "watchdog", .text = "What resets a host", .commands = kSbdWatchdogCommands},
+});
+
+constexpr auto kStonithSbdCommands = command_table({
+    {.names = "sbd",
+     .text = "Hosts that switch each other off by a shared disk",
+     .commands = kSbdCommands},
+});
+
 }  // namespace
 
-std::span<const NamedBody> sbd_bodies() {
-  static constexpr auto kBodies =
-      std::to_array<NamedBody>({{"stonith sbd enable", enable_sbd},
-                                {"stonith sbd disable", disable_sbd},
-                                {"stonith sbd status", show_sbd_state},
-                                {"stonith sbd config", show_sbd_settings},
-                                {"stonith sbd device setup", set_up_sbd_device},
-                                {"stonith sbd device message", send_sbd_message},
-                                {"stonith sbd watchdog list", list_watchdogs},
-                                {"stonith sbd watchdog test", test_watchdog}});
-  return kBodies;
+CommandList stonith_sbd_commands() {
+  return kStonithSbdCommands;
 }
 
 }  // namespace mainstay::cli

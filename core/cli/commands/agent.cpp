@@ -11,7 +11,8 @@
 #include "core/base/json.h"
 #include "core/cli/agents/conformance_run.h"
 #include "core/cli/agents/project.h"
-#include "core/cli/commands/bodies.h"
+#include "core/cli/commands/groups.h"
+#include "core/cli/context/invocation.h"
 
 namespace mainstay::cli {
 namespace {
@@ -155,12 +156,33 @@ int new_agent(const Invocation& invocation) {
   return kDone;
 }
 
+constexpr auto kNewSwitches = std::to_array<OptionSpec>({
+    {"--directory", "Where to put it; ./NAME if not given"},
+    {"--provider", "Whose agent it is; local if not given"},
+});
+
+constexpr auto kTestSwitches = std::to_array<OptionSpec>({
+    {"--script", "The script, even if there is a native agent", OptionSpec::Kind::flag},
+    kJson,
+});
+
+constexpr auto kAgentCommands = command_table({
+    {"new", "Write the project of a new agent: source, build, test, README",
+     "NAME, the agent's type", new_agent, kNewSwitches},
+    {"test",
+     "Test an agent: start, monitor, promote, stop a resource of it many "
+     "times, here and now. "
+     "The cluster does not take part; what runs already is not touched",
+     "FILE.so|CLASS:[PROVIDER:]TYPE [NAME=VALUE]… [second NAME=VALUE…]: "
+     "parameters, and those of "
+     "a second instance that differ",
+     test_agent, kTestSwitches},
+});
+
 }  // namespace
 
-std::span<const NamedBody> agent_bodies() {
-  static constexpr auto kBodies =
-      std::to_array<NamedBody>({{"agent new", new_agent}, {"agent test", test_agent}});
-  return kBodies;
+Command agent_command() {
+  return {.names = "agent", .text = "Write and test resource agents", .commands = kAgentCommands};
 }
 
 }  // namespace mainstay::cli

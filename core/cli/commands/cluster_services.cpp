@@ -3,7 +3,8 @@
 #include <unistd.h>
 
 #include "core/cib_edit/cib_index.h"
-#include "core/cli/commands/bodies.h"
+#include "core/cli/commands/groups.h"
+#include "core/cli/context/invocation.h"
 #include "core/cli/nodes/cluster.h"
 #include "core/cli/nodes/cluster_hosts.h"
 #include "core/cli/nodes/confirmation.h"
@@ -79,11 +80,11 @@ int stop(const Invocation& invocation) {
   return on_hosts(invocation, stop_cluster, confirm_quorum_loss);
 }
 
-int enable(const Invocation& invocation) {
+int enable_at_boot(const Invocation& invocation) {
   return on_hosts(invocation, enable_cluster);
 }
 
-int disable(const Invocation& invocation) {
+int disable_at_boot(const Invocation& invocation) {
   return on_hosts(invocation, disable_cluster);
 }
 
@@ -109,16 +110,30 @@ int kill_daemons(const Invocation& /*invocation*/) {
   return kDone;
 }
 
+constexpr auto kAllHosts = std::to_array<OptionSpec>(
+    {{"--all", "All nodes of the cluster", OptionSpec::Kind::flag}, kVia});
+
+constexpr auto kStopSwitches = std::to_array<OptionSpec>({kAllHosts[0], kVia, kYes});
+
+constexpr auto kClusterServiceCommands = command_table({
+    {.names = "start",
+     .text = "Start the cluster on nodes (this one unless named)",
+     .words = "[NODE]…",
+     .run = start,
+     .switches = kAllHosts,
+     .can_wait = true},
+    {"stop", "Stop the cluster on nodes (this one unless named)", "[NODE]…", stop, kStopSwitches},
+    {"enable", "Start the cluster at boot", "[NODE]…", enable_at_boot, kAllHosts},
+    {"disable", "Do not start the cluster at boot", "[NODE]…", disable_at_boot, kAllHosts},
+    {"destroy", "Stop the cluster and remove its files", "[NODE]…", destroy, kStopSwitches},
+    {"kill", "End the cluster's daemons on this host at once; what runs stays up", "",
+     kill_daemons},
+});
+
 }  // namespace
 
-std::span<const NamedBody> cluster_bodies() {
-  static constexpr auto kBodies = std::to_array<NamedBody>({{"cluster start", start},
-                                                            {"cluster stop", stop},
-                                                            {"cluster enable", enable},
-                                                            {"cluster disable", disable},
-                                                            {"cluster destroy", destroy},
-                                                            {"cluster kill", kill_daemons}});
-  return kBodies;
+CommandList cluster_service_commands() {
+  return kClusterServiceCommands;
 }
 
 }  // namespace mainstay::cli

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // `mainstay import`: a cluster of Pacemaker becomes one of mainstay.
+#include "core/cli/nodes/import.h"
+
 #include <algorithm>
 #include <filesystem>
 #include <iterator>
@@ -10,11 +12,11 @@
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/settings.h"
 #include "core/cib_store/cib_store.h"
-#include "core/cli/commands/bodies.h"
+#include "core/cli/commands/groups.h"
 #include "core/cli/context/cib_file.h"
+#include "core/cli/context/invocation.h"
 #include "core/cli/nodes/backup.h"
 #include "core/cli/nodes/cluster_hosts.h"
-#include "core/cli/nodes/import.h"
 #include "core/report/config/import_text.h"
 #include "core/report/plan/what_if.h"
 
@@ -140,11 +142,17 @@ int import(const Invocation& invocation) {
   return take_over(invocation, *cib, hosts);
 }
 
+constexpr auto kImportSwitches = std::to_array<OptionSpec>(
+    {{"--take-over", "Put mainstay in the place of Pacemaker on all hosts",
+      OptionSpec::Kind::flag}});
+
 }  // namespace
 
-std::span<const NamedBody> import_bodies() {
-  static constexpr auto kBodies = std::to_array<NamedBody>({{"import", import}});
-  return kBodies;
+Command import_command() {
+  return {.names = "import",
+          .text = "Say what a cluster of Pacemaker would be like here, and take it over",
+          .run = import,
+          .switches = kImportSwitches};
 }
 
 }  // namespace mainstay::cli

@@ -3,7 +3,8 @@
 #include <algorithm>
 
 #include "core/base/read_file.h"
-#include "core/cli/commands/bodies.h"
+#include "core/cli/commands/groups.h"
+#include "core/cli/context/invocation.h"
 #include "core/cli/nodes/cluster_hosts.h"
 #include "core/cli/nodes/recovery_sites.h"
 #include "core/corosync_conf/packaged_conf.h"
@@ -79,15 +80,25 @@ int destroy_sites(const Invocation& invocation) {
   return there == kDone ? carry_out(forget_sites(hosts_for(invocation))) : there;
 }
 
+constexpr auto kSitesSwitches = std::to_array<OptionSpec>({
+    {"--full", "Fail counts and actions in progress, too", OptionSpec::Kind::flag},
+    kRunningOnly[0],
+});
+
+constexpr auto kRecoveryCommands = command_table({
+    {"set-recovery-site", "Make this cluster the primary site, and that of a host the other",
+     "NODE", set_recovery_site},
+    {"config", "Show the sites", "", show_sites},
+    {"status", "Show the status of each", "", sites_status, kSitesSwitches},
+    {"destroy", "Let all hosts of both forget each other's site", "", destroy_sites, kOfReached},
+});
+
 }  // namespace
 
-std::span<const NamedBody> recovery_bodies() {
-  static constexpr auto kBodies =
-      std::to_array<NamedBody>({{"dr set-recovery-site", set_recovery_site},
-                                {"dr config", show_sites},
-                                {"dr status", sites_status},
-                                {"dr destroy", destroy_sites}});
-  return kBodies;
+Command recovery_command() {
+  return {.names = "dr",
+          .text = "See this cluster and the one of a recovery site together",
+          .commands = kRecoveryCommands};
 }
 
 }  // namespace mainstay::cli

@@ -20,7 +20,6 @@
 #include "core/cib_edit/resources.h"
 #include "core/cli/commands/attributes.h"
 #include "core/cli/commands/formats.h"
-#include "core/cli/commands/groups.h"
 #include "core/report/config/config_json.h"
 #include "core/report/config/relations.h"
 #include "core/report/config/resource_commands.h"
@@ -32,21 +31,19 @@
 namespace mainstay::cli {
 namespace {
 
-using Answered = Result<CommandResult>;
-
 Words after(const Words& words, std::size_t count) {
   return {words.begin() + static_cast<std::ptrdiff_t>(count), words.end()};
 }
 
-Answered enable(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> enable(const Snapshot& at, const CommandArgs& asked) {
   return answer(cib_edit::enable_resources(at.cib, asked.words));
 }
 /// With --simulate nothing is done, with --safe only what disturbs no other resource.
-Answered disable(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> disable(const Snapshot& at, const CommandArgs& asked) {
   auto change = cib_edit::disable_resources(at.cib, asked.words);
   if (change && asked.has("simulate") && asked.has("brief")) {
     const auto affected = report::others_disturbed(at.cib, change->edits, {}, at.now);
-    return affected ? Answered(join(*affected, "\n") + (affected->empty() ? "" : "\n"))
+    return affected ? Result<CommandResult>(join(*affected, "\n") + (affected->empty() ? "" : "\n"))
                     : affected.error();
   }
   if (change && asked.has("simulate")) {
@@ -72,13 +69,13 @@ Answered disable(const Snapshot& at, const CommandArgs& asked) {
   }
   return answer(std::move(change));
 }
-Answered disable_safely(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> disable_safely(const Snapshot& at, const CommandArgs& asked) {
   CommandArgs safe = asked;
   safe.switches["safe"] = "true";
   return disable(at, safe);
 }
 
-Answered meta(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> meta(const Snapshot& at, const CommandArgs& asked) {
   if (asked.words.size() < 2) {
     return usage_error("resource meta wants a resource id and NAME=VALUE");
   }
@@ -87,10 +84,10 @@ Answered meta(const Snapshot& at, const CommandArgs& asked) {
                 : usage_error(values.error().context);
 }
 
-Answered manage(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> manage(const Snapshot& at, const CommandArgs& asked) {
   return answer(cib_edit::manage_resources(at.cib, asked.words, asked.has("monitor")));
 }
-Answered unmanage(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> unmanage(const Snapshot& at, const CommandArgs& asked) {
   return answer(cib_edit::unmanage_resources(at.cib, asked.words, asked.has("monitor")));
 }
 
@@ -109,8 +106,8 @@ Result<std::string> where_it_runs(const Snapshot& at, const std::string& id, boo
 }
 
 /// "ID [NODE] [lifetime=DURATION]".
-Answered place_resource(const Snapshot& at, const CommandArgs& asked, const char* verb,
-                        decltype(cib_edit::ban)& place) {
+Result<CommandResult> place_resource(const Snapshot& at, const CommandArgs& asked, const char* verb,
+                                     decltype(cib_edit::ban)& place) {
   constexpr std::string_view kLifetime = "lifetime=";
   Words words;
   std::optional<WallTime> until;
@@ -136,10 +133,10 @@ Answered place_resource(const Snapshot& at, const CommandArgs& asked, const char
       asked.has("promoted") ? cib_edit::BannedRole::promoted : cib_edit::BannedRole::any;
   return node ? answer(place(at.cib, words[0], *node, until, role)) : node.error();
 }
-Answered ban_resource(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> ban_resource(const Snapshot& at, const CommandArgs& asked) {
   return place_resource(at, asked, "ban", cib_edit::ban);
 }
-Answered prefer_node(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> prefer_node(const Snapshot& at, const CommandArgs& asked) {
   const bool has_node = asked.words.size() > 1 && !asked.words[1].starts_with("lifetime=");
   auto placed = place_resource(at, asked, "move-with-constraint",
                                has_node ? cib_edit::prefer : cib_edit::ban);
@@ -150,7 +147,7 @@ Answered prefer_node(const Snapshot& at, const CommandArgs& asked) {
   return placed;
 }
 
-Answered clear(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> clear(const Snapshot& at, const CommandArgs& asked) {
   const Words& words = asked.words;
   return words.empty() || words.size() > 2
              ? usage_error("resource clear wants a resource id and, at choice, a node")
@@ -159,19 +156,19 @@ Answered clear(const Snapshot& at, const CommandArgs& asked) {
                    asked.has("expired") ? std::optional(at.now) : std::nullopt));
 }
 
-Answered forget(const Snapshot& at, const CommandArgs& asked, cib_edit::Forget what) {
+Result<CommandResult> forget(const Snapshot& at, const CommandArgs& asked, cib_edit::Forget what) {
   const auto which = cib_edit::parse_failures(asked.words);
   return which ? answer(cib_edit::forget_history(at.cib, *which, what, asked.has("strict")))
                : which.error();
 }
-Answered cleanup(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> cleanup(const Snapshot& at, const CommandArgs& asked) {
   return forget(at, asked, cib_edit::Forget::failures);
 }
-Answered refresh(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> refresh(const Snapshot& at, const CommandArgs& asked) {
   return forget(at, asked, cib_edit::Forget::all);
 }
 
-Answered show_resources(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> show_resources(const Snapshot& at, const CommandArgs& asked) {
   const Words all = report::top_level_ids(at.cib);
   return in_format(
       asked,
@@ -186,20 +183,20 @@ Answered show_resources(const Snapshot& at, const CommandArgs& asked) {
        .json = [&] { return report::resources_json(at, report::Which::resources, asked.words); }});
 }
 
-Answered show_relations(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> show_relations(const Snapshot& at, const CommandArgs& asked) {
   return asked.words.size() == 1
              ? answer(report::relations_text(at.cib, asked.words[0], asked.has("full")))
              : usage_error("resource relations wants a resource id");
 }
 
-Answered group_add(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> group_add(const Snapshot& at, const CommandArgs& asked) {
   return asked.words.size() < 2
              ? usage_error("resource group add wants a group id and resource ids")
              : answer(cib_edit::add_to_group(at.cib, asked.words[0], after(asked.words, 1),
                                              asked.value_of("before"), asked.value_of("after")));
 }
 
-Answered group_remove(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> group_remove(const Snapshot& at, const CommandArgs& asked) {
   return asked.words.empty()
              ? usage_error(
                    "resource group remove wants a group "
@@ -207,7 +204,7 @@ Answered group_remove(const Snapshot& at, const CommandArgs& asked) {
              : answer(cib_edit::remove_from_group(at.cib, asked.words[0], after(asked.words, 1)));
 }
 
-Answered unclone_resource(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> unclone_resource(const Snapshot& at, const CommandArgs& asked) {
   return asked.words.size() == 1 ? answer(cib_edit::unclone(at.cib, asked.words[0]))
                                  : usage_error(
                                        "resource unclone wants the id of "
@@ -228,13 +225,13 @@ Result<NamedOperation> read_operation(const Words& words) {
   return options ? Result<NamedOperation>(NamedOperation{words[0], {words[1], *options}})
                  : usage_error(options.error().context);
 }
-Answered operation_add(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> operation_add(const Snapshot& at, const CommandArgs& asked) {
   const auto named = read_operation(asked.words);
   return named ? answer(cib_edit::add_operation(at.cib, named->resource, named->operation,
                                                 asked.force))
                : named.error();
 }
-Answered operation_remove(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> operation_remove(const Snapshot& at, const CommandArgs& asked) {
   if (asked.words.size() == 1) {
     return answer(cib_edit::remove_operation(at.cib, asked.words[0]));
   }
@@ -247,7 +244,7 @@ Answered operation_remove(const Snapshot& at, const CommandArgs& asked) {
 template <const char* const& kSection>
 struct Defaults {
   /// Without values they are shown.
-  static Answered show_or_set(const Snapshot& at, const CommandArgs& asked) {
+  static Result<CommandResult> show_or_set(const Snapshot& at, const CommandArgs& asked) {
     const auto values = parse_options(asked.words);
     if (!values) {
       return usage_error(values.error().context);
@@ -265,25 +262,25 @@ struct Defaults {
                       .json = [&] { return report::defaults_json(at, kSection); }})
                : answer(cib_edit::set_defaults(at.cib, kSection, *values));
   }
-  static Answered create(const Snapshot& at, const CommandArgs& asked) {
+  static Result<CommandResult> create(const Snapshot& at, const CommandArgs& asked) {
     return answer(cib_edit::create_default_set(at.cib, kSection, asked.words));
   }
-  static Answered update(const Snapshot& at, const CommandArgs& asked) {
+  static Result<CommandResult> update(const Snapshot& at, const CommandArgs& asked) {
     return answer(cib_edit::update_default_set(at.cib, kSection, asked.words));
   }
-  static Answered remove(const Snapshot& at, const CommandArgs& asked) {
+  static Result<CommandResult> remove(const Snapshot& at, const CommandArgs& asked) {
     return asked.words.empty()
                ? usage_error("the ids of which sets?")
                : answer(cib_edit::delete_default_sets(at.cib, kSection, asked.words));
   }
 
-  static constexpr auto kSets = std::to_array<Command>({
+  static constexpr auto kSets = command_table({
       {"create", "Create a set, which may hold for some only",
        "[id=ID] [score=SCORE] [meta NAME=VALUE…] [rule EXPRESSION]", create},
       {"update", "Change a set", "ID [meta] NAME=VALUE…; an empty VALUE removes", update},
       {"delete,remove", "Delete sets", "ID…", remove},
   });
-  static constexpr auto kVerbs = std::to_array<Command>({
+  static constexpr auto kVerbs = command_table({
       {"config", "Show them", "", show_or_set},
       {"update", "Change the first set", "NAME=VALUE…", show_or_set},
       {.names = "set",
@@ -298,35 +295,25 @@ constexpr const char* kOfOperations = "op_defaults";
 using ResourceDefaults = Defaults<kOfResources>;
 using OperationDefaults = Defaults<kOfOperations>;
 
-Answered list_groups(const Snapshot& at, const CommandArgs& /*asked*/) {
+Result<CommandResult> list_groups(const Snapshot& at, const CommandArgs& /*asked*/) {
   return CommandResult(report::group_list_text(at.cib));
 }
 
-Answered show_failcounts(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> show_failcounts(const Snapshot& at, const CommandArgs& asked) {
   const auto which = cib_edit::parse_failures(asked.words);
   return which ? answer(report::failcount_text(at.cib, at.now, *which, asked.has("full")))
                : which.error();
 }
 constexpr const char* kFailureWords = "[ID] [node=NODE] [operation=NAME [interval=DURATION]]";
-constexpr auto kFailcountVerbs = std::to_array<Command>({
+constexpr auto kFailcountVerbs = command_table({
     {"show", "Show them", kFailureWords, show_failcounts},
     {"reset", "The older name of cleanup", "ID [NODE]", cleanup},
 });
 
-Answered utilization(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> utilization(const Snapshot& at, const CommandArgs& asked) {
   return show_or_set_attributes(at, asked, cib_edit::AttributePlace::Section::capacity);
 }
 
-constexpr auto kCreateSwitches = std::to_array<OptionSpec>({
-    {"--group", "Put it into this group, made if need be"},
-    {"--before", "In the group: in front of this member"},
-    {"--after", "In the group: behind this member"},
-    {"--disabled", "Do not start it", OptionSpec::Kind::flag},
-    {"--no-default-ops", "Only monitor operations of the agent's meta-data",
-     OptionSpec::Kind::flag},
-    kAgentValidation,
-});
-constexpr std::array kUpdateSwitches = {kAgentValidation};
 constexpr auto kGroupSwitches = std::to_array<OptionSpec>({
     {"--before", "In front of this member"},
     {"--after", "Behind this member"},
@@ -342,14 +329,7 @@ constexpr std::array kDisableSwitches = {
     OptionSpec{"--safe", "Only if no other resource is disturbed by it", OptionSpec::Kind::flag},
     kSimulate, kBrief, kNoStrict};
 constexpr std::array kSafeSwitches = {kSimulate, kBrief, kNoStrict};
-constexpr OptionSpec kPromotedOnly = {"--master,--promoted", "Only what is promoted",
-                                      OptionSpec::Kind::flag};
 constexpr std::array kPromoted = {kPromotedOnly};
-constexpr std::array kMoveSwitches = {
-    kPromotedOnly,
-    OptionSpec{"--strict", "Only if nothing happens when the constraint goes",
-               OptionSpec::Kind::flag},
-    OptionSpec{"--autodelete", "The constraint always goes", OptionSpec::Kind::flag}};
 constexpr std::array kClearSwitches = {
     OptionSpec{"--expired", "Only what has outlived its lifetime", OptionSpec::Kind::flag},
     OptionSpec{"--master,--promoted", "Those of all roles are removed anyhow",
@@ -361,8 +341,6 @@ constexpr auto kDefaultsSwitches = std::to_array<OptionSpec>(
      {"--full", "Show ids of rules", OptionSpec::Kind::flag},
      {"--all", "Those whose time is over, too", OptionSpec::Kind::flag},
      {"--no-check-expired,--no-expire-check", "The same, unmarked", OptionSpec::Kind::flag}});
-constexpr auto kShowSwitches =
-    std::to_array<OptionSpec>({{"--full", "All is shown anyhow", OptionSpec::Kind::flag}});
 
 constexpr auto kStrict = std::to_array<OptionSpec>(
     {{"--full,--strict", "Only what is named, not its group or clone", OptionSpec::Kind::flag}});
@@ -372,7 +350,7 @@ constexpr auto kByOperation =
 constexpr auto kRelationSwitches = std::to_array<OptionSpec>(
     {{"--full", "With the ids of constraints and the kinds of resources", OptionSpec::Kind::flag}});
 
-constexpr auto kGroupCommands = std::to_array<Command>({
+constexpr auto kGroupCommands = command_table({
     {"add", "Put resources into a group", "GROUP RESOURCE [RESOURCE]…", group_add, kGroupSwitches,
      true},
     {"list", "Show groups and their members", "", list_groups},
@@ -384,7 +362,7 @@ constexpr auto kGroupCommands = std::to_array<Command>({
      true},
 });
 
-constexpr auto kOperationCommands = std::to_array<Command>({
+constexpr auto kOperationCommands = command_table({
     {.names = "add",
      .text = "Add an operation",
      .words = "RESOURCE OPERATION [NAME=VALUE]… (interval=, timeout=, on-fail=, role=)",
@@ -401,19 +379,19 @@ constexpr auto kOperationCommands = std::to_array<Command>({
      .verbs = OperationDefaults::kVerbs},
 });
 
-Answered make_bundle(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> make_bundle(const Snapshot& at, const CommandArgs& asked) {
   return answer(cib_edit::create_bundle(at.cib, asked.words, asked.has("disabled"), asked.force));
 }
-Answered change_bundle(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> change_bundle(const Snapshot& at, const CommandArgs& asked) {
   return answer(cib_edit::update_bundle(at.cib, asked.words, asked.force));
 }
-Answered begin_bundle_anew(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> begin_bundle_anew(const Snapshot& at, const CommandArgs& asked) {
   return answer(cib_edit::reset_bundle(at.cib, asked.words, asked.has("disabled"), asked.force));
 }
 
 constexpr auto kBundleSwitches =
     std::to_array<OptionSpec>({{"--disabled", "Do not start it", OptionSpec::Kind::flag}});
-constexpr auto kBundleCommands = std::to_array<Command>({
+constexpr auto kBundleCommands = command_table({
     {"create", "Configure containers for a resource",
      "ID container [docker|podman|rkt] image=IMAGE [NAME=VALUE]… [network NAME=VALUE…] "
      "[port-map NAME=VALUE…]… [storage-map NAME=VALUE…]… [meta NAME=VALUE…]",
@@ -429,33 +407,7 @@ constexpr auto kBundleCommands = std::to_array<Command>({
      kBundleSwitches, true},
 });
 
-Answered clear_relocations(const Snapshot& at, const CommandArgs& /*asked*/) {
-  CibChange change;
-  for (const pugi::xml_node each :
-       cib_edit::section(at.cib, "constraints").children("rsc_location")) {
-    if (cib_edit::id_of(each).starts_with("pcs-relocate-")) {
-      cib_edit::remove_element(change.edits, each);
-      change.messages.push_back("Removing constraint " + cib_edit::id_of(each));
-    }
-  }
-  return CommandResult(change);
-}
-
-constexpr auto kRelocateCommands = std::to_array<Command>({
-    {"clear", "Remove the constraints that pcs has left of it", "", clear_relocations},
-    {"show,dry-run", "Show which would move", "[ID]…"},
-    {.names = "run", .text = "Move them, one after the other", .words = "[ID]…", .can_wait = true},
-});
-
-constexpr const char* kCloneWords = "RESOURCE|GROUP [CLONE-ID] [meta] [NAME=VALUE]…";
-
-constexpr const char* kDebugText = "Run that action on this host, past the cluster";
-
-constexpr auto kDescribeAgentSwitches =
-    std::to_array<OptionSpec>({{"--json", "For programs", OptionSpec::Kind::flag},
-                               {"--full", "All is described anyhow", OptionSpec::Kind::flag}});
-
-constexpr auto kCommonCommands = std::to_array<Command>({
+constexpr auto kCommonCommands = command_table({
     {"cleanup", "Forget failures", kFailureWords, cleanup, kStrict},
     {"refresh", "Forget the history and look again", "[ID] [node=NODE]", refresh, kStrict},
     {.names = "failcount",
@@ -480,108 +432,72 @@ constexpr auto kCommonCommands = std::to_array<Command>({
      .verbs = ResourceDefaults::kVerbs},
 });
 
-constexpr auto kResourceCommands = std::to_array<Command>({
-    {"status", "Show the resources and where they run", "[ID] [node=NODE]", nullptr, kRunningOnly},
-    {.names = "create",
-     .text = "Create a resource",
-     .words = "ID CLASS:[PROVIDER:]TYPE [NAME=VALUE]… [op OPERATION [NAME=VALUE]…]… "
-              "[meta NAME=VALUE…] [clone|promotable [ID] [NAME=VALUE]… | bundle ID]",
-     .switches = kCreateSwitches,
-     .can_wait = true},
-    {.names = "delete,remove",
-     .text = "Stop and delete resources and what names them",
+constexpr auto kResourceCommands = command_table({
+    {.names = "enable",
+     .text = "Let the cluster start resources",
      .words = "ID [ID]…",
+     .run = enable,
      .can_wait = true},
-    {.names = "update",
-     .text = "Change parameters, operations, meta attributes",
-     .words = "ID [NAME=VALUE]… [op OPERATION NAME=VALUE…]… [meta "
-              "NAME=VALUE…]; an empty VALUE "
-              "removes",
-     .switches = kUpdateSwitches,
+    {.names = "disable",
+     .text = "Stop resources and keep them stopped",
+     .words = "ID [ID]…",
+     .run = disable,
+     .switches = kDisableSwitches,
      .can_wait = true},
-    {"enable", "Let the cluster start resources", "ID [ID]…", enable, {}, true},
-    {"disable", "Stop resources and keep them stopped", "ID [ID]…", disable, kDisableSwitches,
-     true},
-    {"safe-disable", "The same, if no other resource is disturbed by it", "ID [ID]…",
-     disable_safely, kSafeSwitches, true},
-    {.names = "move",
-     .text = "Move a resource to another node; leaves no constraint behind",
+    {.names = "safe-disable",
+     .text = "The same, if no other resource is disturbed by it",
+     .words = "ID [ID]…",
+     .run = disable_safely,
+     .switches = kSafeSwitches,
+     .can_wait = true},
+    {.names = "move-with-constraint",
+     .text = "Move a resource and leave the constraint that does it",
+     .words = "ID [NODE] [lifetime=DURATION]",
+     .run = prefer_node,
+     .switches = kPromoted,
+     .can_wait = true},
+    {.names = "ban",
+     .text = "Keep a resource off a node",
+     .words = "ID [NODE] [lifetime=DURATION]",
+     .run = ban_resource,
+     .switches = kPromoted,
+     .can_wait = true},
+    {.names = "clear",
+     .text = "Remove what ban and move left",
      .words = "ID [NODE]",
-     .switches = kMoveSwitches,
+     .run = clear,
+     .switches = kClearSwitches,
      .can_wait = true},
-    {"move-with-constraint", "Move a resource and leave the constraint that does it",
-     "ID [NODE] [lifetime=DURATION]", prefer_node, kPromoted, true},
-    {.names = "relocate",
-     .text = "Move resources where they would be if they did not stay",
-     .commands = kRelocateCommands},
-    {.names = "restart",
-     .text = "Stop a resource and start it again",
-     .words = "ID [NODE]; of a clone only the instance there",
-     .can_wait = true},
-    {"ban", "Keep a resource off a node", "ID [NODE] [lifetime=DURATION]", ban_resource, kPromoted,
-     true},
-    {"clear", "Remove what ban and move left", "ID [NODE]", clear, kClearSwitches, true},
     {"config", "Show how resources are configured", "[ID]…", show_resources, kFormatSwitches},
     {"show", "The older name of config", "[ID]…", show_resources, kShowSwitches},
     {"relations", "Show what a resource waits for, and what waits for it", "ID", show_relations,
      kRelationSwitches},
-    {"debug-start", kDebugText, "ID", nullptr, kShowSwitches},
-    {"debug-stop", kDebugText, "ID", nullptr, kShowSwitches},
-    {"debug-monitor", kDebugText, "ID", nullptr, kShowSwitches},
-    {"debug-promote", kDebugText, "ID", nullptr, kShowSwitches},
-    {"debug-demote", kDebugText, "ID", nullptr, kShowSwitches},
-    {"latency", "Show how long the monitors of this node take", "[ID]…"},
-    {"secret",
-     "Keep the value of a parameter, which is read from stdin, in files of the hosts and out of "
-     "the "
-     "configuration",
-     "ID PARAMETER"},
-    {"list", "List agents", "[FILTER]", nullptr, kListSwitches},
-    {"agents", "List agents", "[CLASS[:PROVIDER]]"},
-    {"standards", "List the classes of agents"},
-    {"providers", "List the providers of OCF agents"},
-    {"describe", "Describe an agent", "AGENT", nullptr, kDescribeAgentSwitches},
     {"unmanage", "Leave resources alone, whatever they do", "ID…", unmanage, kMonitorSwitch},
     {"manage", "Manage resources again", "ID…", manage, kMonitorSwitch},
     {.names = "group", .text = "Groups of resources", .commands = kGroupCommands},
     {.names = "bundle", .text = "Resources in containers", .commands = kBundleCommands},
-    {"ungroup",
-     "Take resources (or all) out of a group",
-     "GROUP [RESOURCE]…",
-     group_remove,
-     {},
-     true},
-    {.names = "clone",
-     .text = "Run a resource or group on several nodes",
-     .words = kCloneWords,
+    {.names = "ungroup",
+     .text = "Take resources (or all) out of a group",
+     .words = "GROUP [RESOURCE]…",
+     .run = group_remove,
      .can_wait = true},
-    {.names = "promotable",
-     .text = "The same, with instances that can be promoted",
-     .words = kCloneWords,
+    {.names = "unclone",
+     .text = "Run it once again",
+     .words = "CLONE|RESOURCE|GROUP",
+     .run = unclone_resource,
      .can_wait = true},
-    {.names = "master",
-     .text = "The older name of promotable",
-     .words = "[CLONE-ID] RESOURCE|GROUP [NAME=VALUE]…",
-     .can_wait = true},
-    {"unclone", "Run it once again", "CLONE|RESOURCE|GROUP", unclone_resource, {}, true},
     {"utilization", "Show or set what resources take of their node",
      "[ID [NAME=VALUE]…]; an empty VALUE removes", utilization},
 });
 
 }  // namespace
 
-std::vector<Command> with_common_commands(std::span<const Command> own) {
-  std::vector<Command> all(own.begin(), own.end());
-  all.insert(all.end(), kCommonCommands.begin(), kCommonCommands.end());
-  return all;
+CommandList common_resource_commands() {
+  return kCommonCommands;
 }
 
-Command resource_command() {
-  static const std::vector<Command> all = with_common_commands(kResourceCommands);
-  return {.names = "resource",
-          .text = "Manage cluster resources",
-          .switches = kRunningOnly,
-          .commands = all};
+CommandList resource_edit_commands() {
+  return kResourceCommands;
 }
 
 }  // namespace mainstay::cli

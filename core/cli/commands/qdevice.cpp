@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // `mainstay qdevice …`: corosync-qnetd on this host, the quorum device of clusters.
-#include "core/cli/commands/bodies.h"
+#include "core/cli/commands/groups.h"
+#include "core/cli/context/invocation.h"
 #include "core/cli/nodes/quorum_device.h"
 
 namespace mainstay::cli {
@@ -85,18 +86,32 @@ int server_status(const Invocation& invocation) {
   return code == kDone ? run_program(clusters) : code;
 }
 
+constexpr auto kServerSetupSwitches = std::to_array<OptionSpec>({
+    {"--start", "Start it afterwards", OptionSpec::Kind::flag},
+    {"--enable", "Start it at boot", OptionSpec::Kind::flag},
+});
+
+constexpr auto kServerStatusSwitches =
+    std::to_array<OptionSpec>({{"--full", "With details", OptionSpec::Kind::flag}});
+
+constexpr auto kServerCommands = command_table({
+    {"setup", "Make its certificates", "model net", set_up_server, kServerSetupSwitches},
+    {"status", "Show it, and the clusters that use it", "net [CLUSTER]", server_status,
+     kServerStatusSwitches},
+    {"start", "Start it", "net", start_server},
+    {"stop", "Stop it", "net", stop_server},
+    {"kill", "End it at once", "net", kill_server},
+    {"enable", "Start it at boot", "net", enable_server},
+    {"disable", "Do not start it at boot", "net", disable_server},
+    {"destroy", "Stop it and remove its certificates", "net", destroy_server},
+});
+
 }  // namespace
 
-std::span<const NamedBody> qdevice_bodies() {
-  static constexpr auto kBodies = std::to_array<NamedBody>({{"qdevice setup", set_up_server},
-                                                            {"qdevice status", server_status},
-                                                            {"qdevice start", start_server},
-                                                            {"qdevice stop", stop_server},
-                                                            {"qdevice kill", kill_server},
-                                                            {"qdevice enable", enable_server},
-                                                            {"qdevice disable", disable_server},
-                                                            {"qdevice destroy", destroy_server}});
-  return kBodies;
+Command qdevice_command() {
+  return {.names = "qdevice",
+          .text = "Be the quorum device of clusters, on a host outside of them",
+          .commands = kServerCommands};
 }
 
 }  // namespace mainstay::cli

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // `mainstay completion`: the functions by which shells complete, and the answers to them.
-#include "core/cli/commands/bodies.h"
 #include "core/cli/commands/completion.h"
+#include "core/cli/commands/groups.h"
+#include "core/cli/context/invocation.h"
 
 namespace mainstay::cli {
 namespace {
@@ -53,9 +54,11 @@ int complete(const Invocation& invocation) {
 
 }  // namespace
 
-std::span<const NamedBody> completion_bodies() {
-  static constexpr auto kBodies = std::to_array<NamedBody>({{"completion", complete}});
-  return kBodies;
+Command completion_command() {
+  return {.names = "completion",
+          .text = "Complete words in a shell: source <(mainstay completion bash)",
+          .words = "[bash|zsh|fish], or a line: what its last word may become",
+          .run = complete};
 }
 
 }  // namespace mainstay::cli

@@ -6,16 +6,24 @@
 #include <filesystem>
 
 #include "core/base/clock.h"
+#include "core/base/format.h"
 #include "core/base/read_file.h"
 #include "core/base/write_file.h"
+#include "core/cib_edit/cib_index.h"
+#include "core/cib_edit/fencing_levels.h"
 #include "core/cib_edit/replacement.h"
 #include "core/cib_store/cib_store.h"
-#include "core/cli/commands/bodies.h"
+#include "core/cli/commands/groups.h"
 #include "core/cli/context/cib_file.h"
+#include "core/cli/context/invocation.h"
 #include "core/cli/nodes/archive.h"
 #include "core/cli/nodes/backup.h"
 #include "core/cli/nodes/cluster_hosts.h"
 #include "core/executor/scripts.h"
+#include "core/report/config/constraint_text.h"
+#include "core/report/config/properties.h"
+#include "core/report/config/resource_text.h"
+#include "core/report/config/section_text.h"
 #include "core/report/journal/events.h"
 
 namespace mainstay::cli {
@@ -162,7 +170,7 @@ void add_configurations(const Invocation& invocation, Files& files) {
   }
 }
 
-int report(const Invocation& invocation) {
+int collect_report(const Invocation& invocation) {
   if (invocation.words.size() != 1) {
     return print_usage_error("cluster report wants the name of the archive");
   }
@@ -198,12 +206,61 @@ int report(const Invocation& invocation) {
   return written ? kDone : print_error(written.error());
 }
 
+Result<CommandResult> show_config(const Snapshot& at, const CommandArgs& /*asked*/) {
+  const auto of = [&](const Words& ids) {
+    return ids.empty()
+               ? ""
+               : report::indented(report::resource_config_text(at.cib, ids).value_or(""), "  ");
+  };
+  const std::string nodes = join(cib_edit::node_names(at.cib), " ");
+  return CommandResult(formatted(
+      "Cluster Name: {}\nCorosync Nodes:\n {}\nPacemaker Nodes:\n {}\n\nResources:\n{}\n"
+      "Stonith Devices:\n{}Fencing Levels:\n{}\n{}\n{}\nResources Defaults:\n{}Operations "
+      "Defaults:\n{}\n{}\nTags:\n{}",
+      cib_edit::property(at.cib, "cluster-name"), nodes, nodes, of(report::top_level_ids(at.cib)),
+      of(cib_edit::device_ids(at.cib)),
+      report::indented(cib_edit::fencing_levels_text(at.cib), "  "),
+      report::constraint_text(at.cib, {.full = true, .now = at.now}), report::alert_text(at.cib),
+      report::indented(report::defaults_text(at, "rsc_defaults", true), "  "),
+      report::indented(report::defaults_text(at, "op_defaults", true), "  "),
+      report::property_text(at.cib, {}),
+      report::indented(report::tag_text(at.cib, {}).value_or(""), " ")));
+}
+
+constexpr auto kRestoreSwitches = std::to_array<OptionSpec>(
+    {{"--local", "On this host only, not on all of the cluster", OptionSpec::Kind::flag}});
+
+constexpr auto kReportSwitches = std::to_array<OptionSpec>({
+    {"--from", R"(Logs from this moment on: "2026-01-31 14:05"; the last day unless given)"},
+    {"--to", "Logs until this moment"},
+    {"--overwrite", "Replace the archive", OptionSpec::Kind::flag},
+});
+
+constexpr auto kClusterReportCommands = command_table({
+    {"report", "Collect logs and state of all hosts in an archive, without passwords", "FILE",
+     collect_report, kReportSwitches},
+});
+
+constexpr auto kConfigCommands = command_table({
+    {"show", "Show the whole configuration as text", "", show_config},
+    {"backup", "Save the configuration, corosync.conf and the keys in an archive", "[FILE]",
+     backup},
+    {"restore", "Bring back what such an archive holds, also one of pcs", "[FILE]", restore,
+     kRestoreSwitches},
+});
+
 }  // namespace
 
-std::span<const NamedBody> config_bodies() {
-  static constexpr auto kBodies = std::to_array<NamedBody>(
-      {{"config backup", backup}, {"config restore", restore}, {"cluster report", report}});
-  return kBodies;
+CommandList cluster_report_commands() {
+  return kClusterReportCommands;
+}
+
+Command config_command() {
+  static const std::vector<Command> all = joined({config_checkpoint_commands(), kConfigCommands});
+  return {.names = "config",
+          .text = "Show the whole configuration as text; save it, and bring it back",
+          .run = show_config,
+          .commands = all};
 }
 
 }  // namespace mainstay::cli

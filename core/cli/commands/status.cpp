@@ -12,7 +12,8 @@
 #include "core/base/read_file.h"
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
-#include "core/cli/commands/bodies.h"
+#include "core/cli/commands/groups.h"
+#include "core/cli/context/invocation.h"
 #include "core/cli/nodes/cluster_hosts.h"
 #include "core/cli/nodes/gates.h"
 #include "core/cli/nodes/journals.h"
@@ -20,6 +21,7 @@
 #include "core/corosync_conf/corosync_conf.h"
 #include "core/report/journal/audit.h"
 #include "core/report/journal/events.h"
+#include "core/report/status/mon_view.h"
 #include "core/report/status/status_view.h"
 
 namespace mainstay::cli {
@@ -221,22 +223,79 @@ int events(const Invocation& invocation) {
   return journals.empty() ? kFailed : kDone;
 }
 
+constexpr auto kEventsSwitches = std::to_array<OptionSpec>({
+    {"--since", R"("yesterday 22:00", "2026-01-31 14:05"; the last day unless given)"},
+    {"--until", "The same, for the end"},
+    {"--json", "For programs", OptionSpec::Kind::flag},
+});
+
+constexpr auto kStatusSwitches = std::to_array<OptionSpec>({
+    {"--full", "Fail counts and actions in progress, too", OptionSpec::Kind::flag},
+    {"--json", "Everything, as JSON", OptionSpec::Kind::flag},
+    kRunningOnly[0],
+});
+
+Result<CommandResult> status_as_xml(const Snapshot& at, const CommandArgs& /*asked*/) {
+  const auto view = report::make_status_view(at.cib, cib_edit::cluster_of(at), at.now);
+  return view ? Result<CommandResult>(report::mon_xml(
+                    *view, {.sections = report::Sections::usual(true), .inactive = true},
+                    "crm_mon --one-shot --inactive --output-as xml"))
+              : view.error();
+}
+
+constexpr auto kClusterStatusCommands = command_table({
+    {"status", "Show the cluster's summary", "", remote(cluster_status)},
+    {"corosync", "Show the corosync.conf of this host or another", "[NODE]",
+     remote(show_corosync_conf)},
+});
+
+constexpr auto kStatusCommands = command_table({
+    {"cluster", "Show the cluster's summary", "", remote(cluster_status)},
+    {"nodes", "Show the nodes by state", "[corosync|both|config]", remote(status_nodes)},
+    {"xml", "Show all in crm_mon's XML", "", status_as_xml},
+    {"corosync", "Show corosync's members", "", remote(membership_status)},
+    {"quorum", "Show votes and quorum", "", remote(quorum_status)},
+});
+
+constexpr auto kQuorumCommands = command_table({
+    {"status", "Show votes and quorum", "", remote(quorum_status)},
+});
+
 }  // namespace
 
-std::span<const NamedBody> status_bodies() {
-  static constexpr auto kBodies =
-      std::to_array<NamedBody>({{"status", status},
-                                {"cluster corosync", show_corosync_conf},
-                                {"status cluster", cluster_status},
-                                {"cluster status", cluster_status},
-                                {"status nodes", status_nodes},
-                                {"audit", audit},
-                                {"events", events},
-                                {"status corosync", membership_status},
-                                {"status quorum", quorum_status},
-                                {"quorum", quorum_status},
-                                {"quorum status", quorum_status}});
-  return kBodies;
+CommandList cluster_status_commands() {
+  return kClusterStatusCommands;
+}
+
+Command status_command() {
+  static const std::vector<Command> all =
+      joined({kStatusCommands, status_resources_commands(), status_pcsd_commands()});
+  return {.names = "status",
+          .text = "Show the cluster, its nodes and resources",
+          .run = remote(status),
+          .switches = kStatusSwitches,
+          .commands = all};
+}
+
+Command quorum_command() {
+  static const std::vector<Command> all =
+      joined({kQuorumCommands, quorum_corosync_commands(), quorum_device_commands()});
+  return {.names = "quorum", .text = "Show quorum", .run = remote(quorum_status), .commands = all};
+}
+
+Command events_command() {
+  return {.names = "events",
+          .text = "Tell what happened in the cluster, from the logs of all its hosts",
+          .words = "[RESOURCE|NODE]…: only what is about them",
+          .run = remote(events),
+          .switches = kEventsSwitches};
+}
+
+Command audit_command() {
+  return {.names = "audit",
+          .text = "Tell who has done or tried what, and from where, on all hosts",
+          .run = remote(audit),
+          .switches = kEventsSwitches};
 }
 
 }  // namespace mainstay::cli

@@ -10,8 +10,9 @@
 #include "core/api/transport/tokens.h"
 #include "core/base/json.h"
 #include "core/base/read_file.h"
-#include "core/cli/commands/bodies.h"
+#include "core/cli/commands/groups.h"
 #include "core/cli/context/hidden_input.h"
+#include "core/cli/context/invocation.h"
 #include "core/cli/nodes/cluster.h"
 #include "core/cli/nodes/cluster_hosts.h"
 #include "core/cli/nodes/gates.h"
@@ -270,21 +271,89 @@ int gate_status(const Invocation& invocation) {
   return all ? kDone : kSomeAreNot;
 }
 
+constexpr auto kAuthSwitches = std::to_array<OptionSpec>({
+    {"-u", "User of those hosts: hacluster, unless it is root"},
+    {"-p", "The password; without it you are asked for it"},
+    {"--password-file", "The first line is the password; \"-\": of stdin"},
+    {"--code", "What 'mainstay host invite' has printed on that host, instead of a password"},
+    {"--replace", "Accept another key than the known one: they were installed anew",
+     OptionSpec::Kind::flag},
+});
+
+Result<CommandResult> no_local_login(const Snapshot& /*nothing*/, const CommandArgs& /*asked*/) {
+  return fail(Errc::unsupported,
+              "there is nothing to log in to: members of haclient may use the cluster as they are, "
+              "and hosts are started and stopped by root");
+}
+
+constexpr auto kClusterAuthCommands = command_table({
+    {.names = "auth",
+     .text = "Let this host manage others, by a user's password there",
+     .words = "[NODE [addr=ADDRESS[:PORT]]]…",
+     .run = auth,
+     .switches = kAuthSwitches},
+});
+
+constexpr auto kHostCommands = command_table({
+    {.names = "auth",
+     .text = "Let this host manage others, by a user's password there",
+     .words = "[NODE [addr=ADDRESS[:PORT]]]…",
+     .run = auth,
+     .switches = kAuthSwitches},
+    {"deauth", "Let hosts no longer manage those of this cluster",
+     "[NODE]…; without: all, with --force", deauth},
+    {"invite", "Print what lets another host manage this one, once and within 15 minutes", "",
+     invite},
+    {"rekey", "Give this host a new key, and tell all that know it", "", rekey},
+    {.names = "order",
+     .text = "Do what a known host orders on stdin (for mainstay-session)",
+     .run = obey,
+     .unlisted = true},
+    {.names = "journals",
+     .text = "Tell what all hosts have logged (for mainstay-journals@.service)",
+     .run = serve_journals,
+     .unlisted = true},
+});
+
+constexpr auto kPcsdCommands = command_table({
+    {"certkey", "Show browsers this certificate instead of the host's own",
+     "CERTIFICATE-FILE KEY-FILE, in PEM form", use_certificate},
+    {"sync-certificates", "Give it to all nodes", "", send_certificate},
+});
+
+constexpr auto kStatusPcsdCommands = command_table({
+    {"pcsd", "Show whose gates answer, and let this host manage them", "[NODE]…", gate_status},
+});
+
 }  // namespace
 
-std::span<const NamedBody> host_bodies() {
-  static constexpr auto kBodies =
-      std::to_array<NamedBody>({{"cluster auth", auth},
-                                {"host auth", auth},
-                                {"host deauth", deauth},
-                                {"host invite", invite},
-                                {"host journals", serve_journals},
-                                {"host rekey", rekey},
-                                {"host order", obey},
-                                {"pcsd certkey", use_certificate},
-                                {"pcsd sync-certificates", send_certificate},
-                                {"status pcsd", gate_status}});
-  return kBodies;
+CommandList cluster_auth_commands() {
+  return kClusterAuthCommands;
+}
+
+Command host_command() {
+  return {.names = "host",
+          .text = "Hosts that manage each other without ssh",
+          .commands = kHostCommands};
+}
+
+Command pcsd_command() {
+  return {.names = "pcsd", .text = "The certificate of the web page", .commands = kPcsdCommands};
+}
+
+Command client_command() {
+  static constexpr std::array kLogin = {kAuthSwitches[0], kAuthSwitches[1]};
+  return {.names = "client",
+          .text = "Not needed here",
+          .words = "local-auth",
+          .run = no_local_login,
+          .switches = kLogin,
+          .needs_cib = false,
+          .unlisted = true};
+}
+
+CommandList status_pcsd_commands() {
+  return kStatusPcsdCommands;
 }
 
 }  // namespace mainstay::cli

@@ -6,7 +6,8 @@
 #include "core/base/format.h"
 #include "core/base/read_file.h"
 #include "core/base/write_file.h"
-#include "core/cli/commands/bodies.h"
+#include "core/cli/commands/groups.h"
+#include "core/cli/context/invocation.h"
 #include "core/corosync_conf/conf_section.h"
 #include "core/corosync_conf/corosync_conf.h"
 
@@ -115,14 +116,23 @@ int remove_uidgid(const Invocation& invocation) {
                                                    id_in(*who, "uid"), id_in(*who, "gid"))));
 }
 
+constexpr auto kUidgidCommands = command_table({
+    {"add", "Let somebody speak with corosync, from its next start on", "[uid=UID] [gid=GID]",
+     add_uidgid},
+    {"delete,remove", "Do no longer let him", "[uid=UID] [gid=GID]", remove_uidgid},
+});
+
+constexpr auto kClusterUidgidCommands = command_table({
+    {.names = "uidgid",
+     .text = "Show who besides root may speak with this host's corosync",
+     .run = show_uidgids,
+     .commands = kUidgidCommands},
+});
+
 }  // namespace
 
-std::span<const NamedBody> uidgid_bodies() {
-  static constexpr auto kBodies =
-      std::to_array<NamedBody>({{"cluster uidgid", show_uidgids},
-                                {"cluster uidgid add", add_uidgid},
-                                {"cluster uidgid delete", remove_uidgid}});
-  return kBodies;
+CommandList cluster_uidgid_commands() {
+  return kClusterUidgidCommands;
 }
 
 }  // namespace mainstay::cli

@@ -7,7 +7,8 @@
 
 #include "core/base/json.h"
 #include "core/cli/agents/description.h"
-#include "core/cli/commands/bodies.h"
+#include "core/cli/commands/groups.h"
+#include "core/cli/context/invocation.h"
 
 namespace mainstay::cli {
 namespace {
@@ -23,7 +24,7 @@ std::string language() {
   return {};
 }
 
-int describe(const Invocation& invocation) {
+int describe_agent(const Invocation& invocation) {
   if (invocation.words.size() != 1) {
     tell("Error: resource describe wants one agent; see --help");
     return kBadUsage;
@@ -74,7 +75,7 @@ int list_unlisted(const Invocation& invocation) {
   return kDone;
 }
 
-int list(const Invocation& invocation) {
+int list_agents(const Invocation& invocation) {
   if (invocation.has("json")) {
     return list_unlisted(invocation);
   }
@@ -145,16 +146,33 @@ int providers(const Invocation& invocation) {
   return list_part(invocation, true);
 }
 
+constexpr auto kDescribeAgentSwitches =
+    std::to_array<OptionSpec>({{"--json", "For programs", OptionSpec::Kind::flag},
+                               {"--full", "All is described anyhow", OptionSpec::Kind::flag}});
+
+constexpr auto kAgentsSwitches = std::to_array<OptionSpec>(
+    {{"--json", "For programs, with fence agents", OptionSpec::Kind::flag}});
+
+constexpr auto kResourceAgentCommands = command_table({
+    {"list", "List agents", "[FILTER]", remote(list_agents), kListSwitches},
+    {"agents", "List agents", "[CLASS[:PROVIDER]]", remote(list_types)},
+    {"standards", "List the classes of agents", "", remote(standards)},
+    {"providers", "List the providers of OCF agents", "", remote(providers)},
+    {"describe", "Describe an agent", "AGENT", remote(describe_agent), kDescribeAgentSwitches},
+});
+
 }  // namespace
 
-std::span<const NamedBody> agent_list_bodies() {
-  static constexpr auto kBodies = std::to_array<NamedBody>({{"resource list", list},
-                                                            {"resource agents", list_types},
-                                                            {"resource standards", standards},
-                                                            {"resource providers", providers},
-                                                            {"resource describe", describe},
-                                                            {"agents", list}});
-  return kBodies;
+CommandList resource_agent_commands() {
+  return kResourceAgentCommands;
+}
+
+Command agents_command() {
+  return {.names = "agents",
+          .text = "List the agents of this host",
+          .words = "[FILTER]",
+          .run = remote(list_agents),
+          .switches = kAgentsSwitches};
 }
 
 }  // namespace mainstay::cli

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // `mainstay booth …`: Booth's files, its daemon and its command.
+#include "core/cli/nodes/booth.h"
+
 #include <unistd.h>
 
 #include <filesystem>
@@ -7,8 +9,9 @@
 #include "core/base/read_file.h"
 #include "core/cib_edit/create_resource.h"
 #include "core/cib_edit/tickets.h"
-#include "core/cli/commands/bodies.h"
-#include "core/cli/nodes/booth.h"
+#include "core/cli/commands/commands.h"
+#include "core/cli/commands/groups.h"
+#include "core/cli/context/invocation.h"
 #include "core/cli/nodes/cluster_hosts.h"
 
 namespace mainstay::cli {
@@ -242,7 +245,7 @@ int for_site(const Invocation& invocation, const Booth& booth, const char* comma
   if (with_address && !site.address_resource.empty()) {
     resources.words.push_back(site.address_resource);
   }
-  return find_body(command)(resources);
+  return run_command({"resource", command}, resources);
 }
 int delete_site(const Invocation& invocation, const Booth& booth) {
   const auto snapshot = invocation.cib().load();
@@ -255,10 +258,10 @@ int delete_site(const Invocation& invocation, const Booth& booth) {
                          ticket)));
     }
   }
-  return for_site(invocation, booth, "resource delete", true);
+  return for_site(invocation, booth, "delete", true);
 }
 int restart_site(const Invocation& invocation, const Booth& booth) {
-  return for_site(invocation, booth, "resource restart", false);
+  return for_site(invocation, booth, "restart", false);
 }
 
 int booth_status(const Invocation& /*invocation*/, const Booth& booth) {
@@ -296,28 +299,98 @@ int disable_arbitrator(const Invocation& /*invocation*/, const Booth& booth) {
   return for_arbitrator(booth, {"disable"});
 }
 
+Result<CommandResult> one_ticket(const CommandArgs& asked, const Options& values) {
+  return asked.words.size() == 1 ? answer(cib_edit::change_ticket(asked.words[0], values))
+                                 : usage_error("which ticket?");
+}
+
+Result<CommandResult> ticket_standby(const Snapshot& /*at*/, const CommandArgs& asked) {
+  return one_ticket(asked, {{"standby", "true"}});
+}
+
+Result<CommandResult> ticket_unstandby(const Snapshot& /*at*/, const CommandArgs& asked) {
+  return one_ticket(asked, {{"standby", "false"}});
+}
+
+Result<CommandResult> ticket_cleanup(const Snapshot& at, const CommandArgs& asked) {
+  if (asked.words.size() != 1) {
+    return usage_error("which ticket?");
+  }
+  return cib_edit::is_granted(at.cib, asked.words[0]) && !asked.force
+             ? fail(Errc::conflict,
+                    "ticket '" + asked.words[0] +
+                        "' is granted here, and what needs it would lose it; first: "
+                        "mainstay booth ticket revoke, or use --force")
+             : answer(cib_edit::forget_ticket(asked.words[0]));
+}
+
+constexpr OptionSpec kBoothName = {"--name",
+                                   "Of this configuration in /etc/booth; booth unless given"};
+
+constexpr std::array kOfBooth = {kBoothName};
+
+constexpr std::array kBoothSyncSwitches = {kBoothName, kSkipOffline};
+
+constexpr auto kBoothTicketCommands = command_table({
+    {"add", "Add one to this host's configuration", "TICKET [NAME=VALUE]…", with_booth<add_ticket>,
+     kOfBooth},
+    {"delete,remove", "Take it out", "TICKET", with_booth<remove_ticket>, kOfBooth},
+    {"grant", "Give it to a site, this one unless named", "TICKET [ADDRESS]",
+     with_booth<grant_ticket>, kOfBooth},
+    {"revoke", "Take it from the site that has it", "TICKET [ADDRESS]", with_booth<revoke_ticket>,
+     kOfBooth},
+    {.names = "standby",
+     .text = "Stop in order what needs it here, before it is revoked",
+     .words = "TICKET",
+     .run = ticket_standby,
+     .can_wait = true},
+    {.names = "unstandby",
+     .text = "Use it again",
+     .words = "TICKET",
+     .run = ticket_unstandby,
+     .can_wait = true},
+    {"cleanup", "Forget what this cluster knows of it", "TICKET", ticket_cleanup},
+});
+
+constexpr auto kBoothCommands = command_table({
+    {"setup", "Write a configuration and its key on this host",
+     "sites ADDRESS ADDRESS… [arbitrators ADDRESS…]", with_booth<set_up_booth>, kOfBooth},
+    {"destroy", "Remove both", "", with_booth<destroy_booth>, kOfBooth},
+    {"config", "Show that of this host or another", "[NODE]", with_booth<show_booth>, kOfBooth},
+    {"sync", "Send it to all nodes of this cluster", "", with_booth<sync_booth>,
+     kBoothSyncSwitches},
+    {"pull", "Fetch it from a host", "NODE", with_booth<pull_booth>, kOfBooth},
+    {.names = "ticket", .text = "What one site has at a time", .commands = kBoothTicketCommands},
+    {.names = "create",
+     .text = "Let this cluster run Booth, on the address of its site",
+     .words = "ip ADDRESS",
+     .run = with_booth<create_site>,
+     .switches = kOfBooth,
+     .can_wait = true},
+    {.names = "delete,remove",
+     .text = "Delete those resources",
+     .run = with_booth<delete_site>,
+     .switches = kOfBooth,
+     .can_wait = true},
+    {.names = "restart",
+     .text = "Restart them, so that they read the configuration",
+     .run = with_booth<restart_site>,
+     .switches = kOfBooth,
+     .can_wait = true},
+    {"status", "Show tickets, peers and this host's daemon", "", with_booth<booth_status>,
+     kOfBooth},
+    {"start", "Start the arbitrator on this host", "", with_booth<start_arbitrator>, kOfBooth},
+    {"stop", "Stop it", "", with_booth<stop_arbitrator>, kOfBooth},
+    {"enable", "Start it at boot", "", with_booth<enable_arbitrator>, kOfBooth},
+    {"disable", "Do not start it at boot", "", with_booth<disable_arbitrator>, kOfBooth},
+});
+
 }  // namespace
 
-std::span<const NamedBody> booth_bodies() {
-  static constexpr auto kBodies =
-      std::to_array<NamedBody>({{"booth setup", with_booth<set_up_booth>},
-                                {"booth destroy", with_booth<destroy_booth>},
-                                {"booth config", with_booth<show_booth>},
-                                {"booth sync", with_booth<sync_booth>},
-                                {"booth pull", with_booth<pull_booth>},
-                                {"booth ticket add", with_booth<add_ticket>},
-                                {"booth ticket delete", with_booth<remove_ticket>},
-                                {"booth ticket grant", with_booth<grant_ticket>},
-                                {"booth ticket revoke", with_booth<revoke_ticket>},
-                                {"booth create", with_booth<create_site>},
-                                {"booth delete", with_booth<delete_site>},
-                                {"booth restart", with_booth<restart_site>},
-                                {"booth status", with_booth<booth_status>},
-                                {"booth start", with_booth<start_arbitrator>},
-                                {"booth stop", with_booth<stop_arbitrator>},
-                                {"booth enable", with_booth<enable_arbitrator>},
-                                {"booth disable", with_booth<disable_arbitrator>}});
-  return kBodies;
+Command booth_command() {
+  return {.names = "booth",
+          .text = "Tickets between sites, by the package booth",
+          .commands = kBoothCommands};
 }
 
 }  // namespace mainstay::cli

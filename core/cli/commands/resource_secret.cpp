@@ -4,8 +4,10 @@
 #include <pugixml.hpp>
 
 #include "core/cib_edit/cib_index.h"
-#include "core/cli/commands/bodies.h"
+#include "core/cli/commands/commands.h"
+#include "core/cli/commands/groups.h"
 #include "core/cli/context/hidden_input.h"
+#include "core/cli/context/invocation.h"
 #include "core/cli/nodes/cluster_hosts.h"
 #include "core/cli/nodes/secrets.h"
 
@@ -40,14 +42,21 @@ int keep_secret(const Invocation& invocation) {
   Invocation update = invocation;
   update.words = {id, name + "=" + kSecretMark};
   update.force = true;  // its agent could not judge this value
-  return find_body("resource update")(update);
+  return run_command({"resource", "update"}, update);
 }
+
+constexpr auto kResourceSecretCommands = command_table({
+    {"secret",
+     "Keep the value of a parameter, which is read from stdin, in files of the hosts and out of "
+     "the "
+     "configuration",
+     "ID PARAMETER", keep_secret},
+});
 
 }  // namespace
 
-std::span<const NamedBody> secret_bodies() {
-  static constexpr auto kBodies = std::to_array<NamedBody>({{"resource secret", keep_secret}});
-  return kBodies;
+CommandList resource_secret_commands() {
+  return kResourceSecretCommands;
 }
 
 }  // namespace mainstay::cli
