@@ -71,12 +71,12 @@ bool lists_target(const std::string& output, const agent::AgentCall& call) {
 /// Whether a device that was asked can fence the target; none: it has not answered. A plug that is
 /// off is one that it knows.
 std::optional<agent::ActionResult> answer_of(const agent::AgentCall& call,
-                                             const std::string& action, const ProcessEnd& end) {
+                                             const std::string& action, const ProcessResult& end) {
   constexpr int kOff = 2;
-  if (action == "status" && end.signal == 0 && (end.exit_code == 0 || end.exit_code == kOff)) {
-    return agent::result_of_status(call, end.exit_code == kOff);
+  if (action == "status" && end.signal == 0 && (end.exit_status == 0 || end.exit_status == kOff)) {
+    return agent::result_of_status(call, end.exit_status == kOff);
   }
-  if (end.signal != 0 || end.exit_code != 0) {
+  if (end.signal != 0 || end.exit_status != 0) {
     return std::nullopt;
   }
   if (action == "list" && !lists_target(end.output, call)) {
@@ -170,11 +170,11 @@ class FenceLines {
 };
 
 ProcessRequest process_for(const std::string& path, std::string options, milliseconds timeout) {
-  ProcessRequest process;
+  ProcessRequest process = script_request();
   process.arguments = {path};
   process.environment = inheritable_environment();
   // Says that somebody else watches the time: the agent's own limits would end it sooner.
-  process.environment.emplace_back("PCMK_service=pacemaker-fenced");
+  process.environment->emplace_back("PCMK_service=pacemaker-fenced");
   process.input = std::move(options);
   process.timeout = timeout;
   process.grace = milliseconds{0};
@@ -207,11 +207,11 @@ std::string replacement_for(const std::string& type) {
                                        : "";
 }
 
-std::string fault_of(const ProcessEnd& end, const std::string& reason) {
+std::string fault_of(const ProcessResult& end, const std::string& reason) {
   if (end.signal != 0) {
     return formatted("the agent was ended by signal {}", end.signal);
   }
-  return reason.empty() ? formatted("the agent ended with exit code {}", end.exit_code) : reason;
+  return reason.empty() ? formatted("the agent ended with exit code {}", end.exit_status) : reason;
 }
 
 }  // namespace
@@ -243,11 +243,11 @@ Result<agent::AgentInfo> describe_fence_agent(const Installation& installation,
                 "agent stonith:" + type + " is not installed" + replacement_for(type));
   }
   ProcessRequest process = process_for(path, "action=metadata\n", timeout);
-  const Result<ProcessEnd> end = run_process(process);
+  const Result<ProcessResult> end = run_process(process);
   if (!end) {
     return end.error();
   }
-  if (end->timed_out || end->signal != 0 || end->exit_code != 0) {
+  if (end->timed_out || end->signal != 0 || end->exit_status != 0) {
     return fail(Errc::unavailable, end->timed_out
                                        ? path + " does not describe itself in time"
                                        : path + " does not describe itself: " + fault_of(*end, ""));
@@ -312,7 +312,7 @@ ShellOutcome run_fence_agent(const agent::AgentCall& call, const agent::AgentInf
         path, *options, std::chrono::duration_cast<milliseconds>(deadline - Clock::now()));
     process.on_group = on_group;
     process.on_error_line = [&](std::string_view line) { lines.take(line); };
-    const Result<ProcessEnd> end = run_process(process);
+    const Result<ProcessResult> end = run_process(process);
     if (!end) {
       return {false, agent::ActionResult::not_installed(end.error().context)};
     }

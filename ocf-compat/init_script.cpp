@@ -88,7 +88,7 @@ ShellOutcome run_init_script(const agent::AgentCall& call, const Installation& i
             agent::ActionResult::not_installed("init script " + call.type + " is not installed")};
   }
   const std::string action(lsb_action(call.action));
-  ProcessRequest process;
+  ProcessRequest process = script_request();
   process.arguments = {init_script_path(installation, call.type), action};
   process.environment = inheritable_environment();
   process.timeout = call.timeout;
@@ -99,7 +99,7 @@ ShellOutcome run_init_script(const agent::AgentCall& call, const Installation& i
       log(agent::LogSeverity::info, std::string(line));
     }
   };
-  const Result<ProcessEnd> end = run_process(process);
+  const Result<ProcessResult> end = run_process(process);
   if (!end) {
     return {false, agent::ActionResult::not_installed(end.error().context)};
   }
@@ -110,12 +110,12 @@ ShellOutcome run_init_script(const agent::AgentCall& call, const Installation& i
     return {false, agent::ActionResult::failed("the init script was ended by signal " +
                                                std::to_string(end->signal))};
   }
-  const OcfExitCode code = ocf_code_of(action, end->exit_code);
+  const OcfExitCode code = ocf_code_of(action, end->exit_status);
   return {
       false,
       {code, code == OcfExitCode::success ? std::string()
                                           : "init script: " + action + " ended with exit code " +
-                                                std::to_string(end->exit_code)}};
+                                                std::to_string(end->exit_status)}};
 }
 
 agent::AgentInfo describe_init_script(const std::string& type, std::string_view script) {

@@ -19,7 +19,7 @@ constexpr std::string_view kReasonPrefix = "ocf-exit-reason:";
 constexpr std::size_t kMaxReason = 1024;
 
 ProcessRequest process_of(const agent::AgentCall& call, const Installation& installation) {
-  ProcessRequest process;
+  ProcessRequest process = script_request();
   process.arguments = {script_path(installation, call.provider, call.type), call.action};
   process.environment = environment(call, installation, inheritable_environment());
   process.timeout = call.timeout;
@@ -55,16 +55,16 @@ bool is_ocf_code(int code) {
          told == degraded_promoted;
 }
 
-agent::ActionResult result_of(const ProcessEnd& end, const std::string& reason) {
+agent::ActionResult result_of(const ProcessResult& end, const std::string& reason) {
   if (end.signal != 0) {
     return agent::ActionResult::failed("the agent was ended by signal " +
                                        std::to_string(end.signal));
   }
-  if (!is_ocf_code(end.exit_code)) {
-    const std::string code = "exit code " + std::to_string(end.exit_code) + " is none of OCF's";
+  if (!is_ocf_code(end.exit_status)) {
+    const std::string code = "exit code " + std::to_string(end.exit_status) + " is none of OCF's";
     return agent::ActionResult::failed(reason.empty() ? code : reason + " (" + code + ")");
   }
-  return {static_cast<agent::OcfExitCode>(end.exit_code), reason};
+  return {static_cast<agent::OcfExitCode>(end.exit_status), reason};
 }
 
 }  // namespace
@@ -124,7 +124,7 @@ ShellOutcome run_shell_action(const agent::AgentCall& call, const Installation& 
   ProcessRequest process = process_of(call, installation);
   process.on_group = on_group;
   process.on_error_line = [&](std::string_view line) { lines.take(line); };
-  const Result<ProcessEnd> end = run_process(process);
+  const Result<ProcessResult> end = run_process(process);
   if (!end) {
     return {false, agent::ActionResult::not_installed(end.error().context)};
   }
@@ -147,17 +147,17 @@ Result<std::string> script_metadata(const Installation& installation, const std:
   call.timeout = timeout;
   ProcessRequest process = process_of(call, installation);
   process.max_output = 1024 * 1024;
-  Result<ProcessEnd> end = run_process(process);
+  Result<ProcessResult> end = run_process(process);
   if (!end) {
     return end.error();
   }
-  if (end->timed_out || end->signal != 0 || end->exit_code != 0) {
+  if (end->timed_out || end->signal != 0 || end->exit_status != 0) {
     return fail(
         Errc::unavailable,
         process.arguments.front() + " meta-data " +
             (end->timed_out     ? "did not end in time"
              : end->signal != 0 ? "was ended by signal " + std::to_string(end->signal)
-                                : "failed with exit code " + std::to_string(end->exit_code)));
+                                : "failed with exit code " + std::to_string(end->exit_status)));
   }
   return std::move(end->output);
 }

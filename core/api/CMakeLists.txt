@@ -3,7 +3,7 @@ find_library(MAINSTAY_PAM pam REQUIRED)
 find_package(OpenSSL 3.0 REQUIRED)
 
 mainstay_library(api_transport
-  SOURCES transport/connections.cpp transport/host_request.cpp transport/http.cpp transport/invitation.cpp transport/known_hosts.cpp
+  SOURCES transport/connections.cpp transport/host_request.cpp transport/invitation.cpp transport/known_hosts.cpp
           transport/tokens.cpp
   DEPENDS mainstay_base)
 target_link_libraries(mainstay_api_transport PRIVATE PkgConfig::nettle)
@@ -27,8 +27,8 @@ set_source_files_properties(${page_source} PROPERTIES SKIP_UNITY_BUILD_INCLUSION
 
 # What both programs and their tests are made of.
 mainstay_library(api
-  SOURCES server/browser.cpp server/login_pace.cpp server/logins.cpp session/change_watch.cpp session/command_run.cpp
-          session/frame_socket.cpp session/messages.cpp session/routes.cpp
+  SOURCES server/browser.cpp server/login_pace.cpp server/logins.cpp session/change_watch.cpp
+          session/messages.cpp session/routes.cpp
   DEPENDS mainstay_ipc mainstay_base Boost::headers)
 
 mainstay_program(mainstay-gate DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/mainstay

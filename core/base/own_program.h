@@ -9,6 +9,10 @@ namespace mainstay {
 
 std::filesystem::path own_program();
 
+/// One of our helper programs: in $MAINSTAY_LIBEXEC, beside this program in a build tree, or else
+/// the installed one.
+std::string libexec_program(const std::string& name);
+
 /// The folder of crm_attribute and its like, which agents are to find first; empty: there is none.
 std::string tools_directory();
 

@@ -48,32 +48,20 @@ std::int64_t iso_unit(char designator, bool after_t) {
 }
 
 std::optional<Duration> parse_iso_duration(std::string_view text) {
-  Duration total{0};
-  bool after_t = false;
-  bool any = false;
-  const char* next = text.data() + 1;
-  const char* const end = text.data() + text.size();
-  while (next != end) {
-    if (*next == 'T') {
-      after_t = true;
-      ++next;
-      continue;
-    }
-    std::int64_t number = 0;
-    const auto [rest, error] = std::from_chars(next, end, number);
-    if (error != std::errc() || rest == end) {
-      return std::nullopt;
-    }
-    const std::int64_t unit = iso_unit(*rest, after_t);
-    const auto part = unit == 0 ? std::nullopt : times(number, unit);
-    if (!part) {
-      return std::nullopt;
-    }
-    total += *part;
-    any = true;
-    next = rest + 1;
+  const auto parts = split_iso_duration(text);
+  if (!parts || parts->empty()) {
+    return std::nullopt;
   }
-  return any ? std::optional(total) : std::nullopt;
+  Duration total{0};
+  for (const DurationPart& part : *parts) {
+    const std::int64_t unit = iso_unit(part.unit, part.after_t);
+    const auto length = unit == 0 ? std::nullopt : times(part.count, unit);
+    if (!length) {
+      return std::nullopt;
+    }
+    total += *length;
+  }
+  return total;
 }
 
 /// 0: no such unit. As Pacemaker, only the beginning of the word counts.
@@ -96,6 +84,29 @@ std::string_view trimmed(std::string_view text) {
 }
 
 }  // namespace
+
+std::optional<std::vector<DurationPart>> split_iso_duration(std::string_view text) {
+  if (text.size() < 2 || text.front() != 'P') {
+    return std::nullopt;
+  }
+  std::vector<DurationPart> parts;
+  DurationPart part;
+  const char* const end = text.data() + text.size();
+  for (const char* next = text.data() + 1; next != end; ++next) {
+    if (*next == 'T') {
+      part.after_t = true;
+      continue;
+    }
+    const auto [rest, error] = std::from_chars(next, end, part.count);
+    if (error != std::errc() || rest == end) {
+      return std::nullopt;
+    }
+    next = rest;
+    part.unit = *next;
+    parts.push_back(part);
+  }
+  return parts;
+}
 
 std::optional<Duration> parse_duration(std::string_view text) {
   const auto begin = text.find_first_not_of(" \t");

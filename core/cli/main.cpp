@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // The command `mainstay`.
+#include <unistd.h>
+
 #include <algorithm>
 #include <cstdio>
+#include <cstdlib>
 #include <exception>
 #include <span>
 #include <string>
@@ -30,6 +33,14 @@ void hide_login(std::span<char*> arguments) {
   }
 }
 
+/// mainstay-session receives messages, warnings and the error as data.
+int run_with_report(int argc, char** argv, int descriptor) {
+  const mainstay::cli::OutputCapture capture(false);
+  const int code = mainstay::cli::run_command_line(argc, argv);
+  const std::string report = mainstay::ipc::encode(capture.report);
+  return ::write(descriptor, report.data(), report.size()) < 0 ? mainstay::cli::kFailed : code;
+}
+
 }  // namespace
 
 int main(int argc, char** argv) {
@@ -47,6 +58,12 @@ int main(int argc, char** argv) {
   try {
     if (const auto tool = argc > 0 ? mainstay::cli::crm::tool_named(copies[0]) : nullptr) {
       return tool(argc, copies.data());
+    }
+    // NOLINTNEXTLINE(concurrency-mt-unsafe): one thread
+    if (const char* const given = std::getenv(mainstay::ipc::kReportVariable)) {
+      const int descriptor = std::stoi(given);
+      ::unsetenv(mainstay::ipc::kReportVariable);  // NOLINT(concurrency-mt-unsafe)
+      return run_with_report(argc, copies.data(), descriptor);
     }
     return mainstay::cli::run_command_line(argc, copies.data());
   } catch (const std::exception& error) {

@@ -230,7 +230,7 @@ int run_command_line(int argc, char** argv) {
     if (stop->served) {
       return kDone;
     }
-    print_to(stderr, "Error: {}\n\n{}", stop->fault, stop->help);
+    print_error(stop->fault + "\n\n" + stop->help.substr(0, stop->help.rfind('\n')));
     return kBadUsage;
   }
   if (choice.command == nullptr) {

@@ -3,36 +3,76 @@
 
 #include <algorithm>
 
+#include "core/base/format.h"
 #include "core/corosync_conf/corosync_conf.h"
 #include "core/corosync_conf/corosync_conf_line.h"
 
 namespace mainstay::corosync_conf {
+namespace {
+
+constexpr std::size_t kLongestPath = 254;  // "totem.interface.bindnetaddr"
+
+std::string path_below(const std::string& above, std::string_view name) {
+  return formatted("{}{}{}", above, above.empty() ? "" : ".", name);
+}
+
+/// `above`: the path of the open section.
+Status check_line(const ConfLine& line, const std::string& above) {
+  if (line.kind == ConfLine::Kind::closes && above.empty()) {
+    return fail(Errc::invalid_input, "'}' closes no section");
+  }
+  if (!line.name.empty() && path_below(above, line.name).size() > kLongestPath) {
+    return fail(Errc::invalid_input, "the sections and the name are too long together");
+  }
+  if (line.kind == ConfLine::Kind::sets && above == "nodelist.node" && line.name == "nodeid" &&
+      !parse_node_id(line.value)) {
+    return fail(Errc::invalid_input,
+                formatted("nodeid '{}' is no number from 1 to 4294967295", line.value));
+  }
+  return Done{};
+}
+
+}  // namespace
 
 Result<ConfSection> ConfSection::parse(std::string_view text) {
-  if (const auto fits = parse_corosync_conf(text); !fits) {
-    return fits.error();
+  if (text.size() > kMaxCorosyncConf) {
+    return fail(Errc::limit_exceeded, "corosync.conf is longer than 1 MiB");
   }
   ConfSection root;
-  std::vector<ConfSection*> open{&root};
-  while (!text.empty()) {
+  std::vector<std::pair<ConfSection*, std::string>> open{{&root, ""}};
+  for (std::size_t number = 1; !text.empty(); ++number) {
     const std::string line(take_until(text, '\n'));
     const auto read = read_conf_line(line);
-    if (!read) {
-      return read.error();
+    const auto [section, path] = open.back();
+    if (const Status valid = read ? check_line(*read, path) : read.error(); !valid) {
+      return within(formatted("corosync.conf line {}", number), valid.error());
     }
     if (read->kind == ConfLine::Kind::closes) {
-      open.back()->end_ = line;
+      section->end_ = line;
       open.pop_back();
       continue;
     }
-    Entry& entry = open.back()->entries_.emplace_back(
+    Entry& entry = section->entries_.emplace_back(
         Entry{.line = line, .name = std::string(read->name), .value = std::string(read->value)});
     if (read->kind == ConfLine::Kind::opens) {
       entry.inner.emplace_back().depth_ = open.size();
-      open.push_back(&entry.inner.front());
+      open.emplace_back(&entry.inner.front(), path_below(path, read->name));
     }
   }
+  if (open.size() > 1) {
+    return fail(Errc::invalid_input,
+                formatted("corosync.conf: section '{}' is not closed", open.back().second));
+  }
   return root;
+}
+
+void ConfSection::visit(const Visitor& visitor, const std::string& path) const {
+  visitor(path, *this);
+  for (const Entry& entry : entries_) {
+    for (const ConfSection& inner : entry.inner) {
+      inner.visit(visitor, path_below(path, entry.name));
+    }
+  }
 }
 
 std::string ConfSection::text() const {

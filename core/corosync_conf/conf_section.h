@@ -3,6 +3,7 @@
 // stays as somebody has written it.
 #pragma once
 
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -17,6 +18,10 @@ class ConfSection {
   /// The whole file. Errors: what corosync would refuse, with its line.
   static Result<ConfSection> parse(std::string_view text);
   std::string text() const;
+
+  using Visitor = std::function<void(const std::string& path, const ConfSection& section)>;
+  /// This section and all inside, in the file's order, with paths such as "nodelist.node".
+  void visit(const Visitor& visitor, const std::string& path = {}) const;
 
   /// Its own settings; of two with one name the last one counts.
   Options settings() const;

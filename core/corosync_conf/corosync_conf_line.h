@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string_view>
 
 #include "core/base/result.h"
@@ -18,5 +19,7 @@ struct ConfLine {
 
 /// Errors: what corosync refuses.
 Result<ConfLine> read_conf_line(std::string_view line);
+
+std::optional<std::uint32_t> parse_node_id(std::string_view text);
 
 }  // namespace mainstay::corosync_conf

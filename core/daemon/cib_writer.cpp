@@ -41,16 +41,17 @@ void CibWriter::next() {
 
 void CibWriter::run(const Job& job) {
   constexpr int kAfterStandardOnes = 3;
-  program_.run({.arguments = {place_.program, place_.directory, job.kind},
-                .fds = {{place_.lock.get(), kAfterStandardOnes}}},
-               job.text, [this, done = job.done](const Result<std::string>& output) {
-                 next();
-                 if (output) {
-                   done(output->substr(0, output->find('\n')));
-                 } else {
-                   done(within("write the CIB to " + place_.directory, output.error()));
-                 }
-               });
+  program_.run_for_output({.arguments = {place_.program, place_.directory, job.kind},
+                           .fds = {{place_.lock.get(), kAfterStandardOnes}},
+                           .input = job.text},
+                          [this, done = job.done](const Result<std::string>& output) {
+                            next();
+                            if (output) {
+                              done(output->substr(0, output->find('\n')));
+                            } else {
+                              done(within("write the CIB to " + place_.directory, output.error()));
+                            }
+                          });
 }
 
 }  // namespace mainstay::daemon

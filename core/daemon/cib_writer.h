@@ -10,10 +10,10 @@
 
 #include <boost/asio/io_context.hpp>
 
+#include "core/base/async_process.h"
 #include "core/base/result.h"
 #include "core/base/unique_fd.h"
 #include "core/cib/document.h"
-#include "core/daemon/short_program.h"
 
 namespace mainstay::daemon {
 
@@ -51,7 +51,7 @@ class CibWriter {
   struct Job {
     std::string text;
     std::string kind;  ///< the program's second argument
-    ShortProgram::Ended done;
+    AsyncProcess::Printed done;
   };
 
   void next();
@@ -61,7 +61,7 @@ class CibWriter {
   Stored stored_;
   std::deque<Job> asides_;
   std::optional<Job> generation_;
-  ShortProgram program_;
+  AsyncProcess program_;
 };
 
 }  // namespace mainstay::daemon

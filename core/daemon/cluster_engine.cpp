@@ -39,13 +39,13 @@ void ClusterEngine::bind(bool corosync) {
   if (!managed_ || bound == corosync) {
     return;
   }
-  systemctl_.run({.arguments = {"systemctl", "daemon-reload"}, .search_path = true}, {},
-                 [](const Result<std::string>& done) {
-                   if (!done) {
-                     log(LogLevel::warning, "systemd does not read its units again",
-                         {{"reason", done.error().context}});
-                   }
-                 });
+  systemctl_.run_for_output({.arguments = {"systemctl", "daemon-reload"}, .search_path = true},
+                            [](const Result<std::string>& done) {
+                              if (!done) {
+                                log(LogLevel::warning, "systemd does not read its units again",
+                                    {{"reason", done.error().context}});
+                              }
+                            });
 }
 
 void ClusterEngine::revive() {
@@ -54,15 +54,16 @@ void ClusterEngine::revive() {
     return;
   }
   if (!systemctl_.running()) {
-    systemctl_.run({.arguments = {"systemctl", "start", "corosync.service"}, .search_path = true},
-                   {}, [this](const Result<std::string>& done) {
-                     const std::string complaint = done ? "" : done.error().context;
-                     if (!complaint.empty() && complaint != complaint_) {
-                       log(LogLevel::error, "corosync cannot be started, trying again",
-                           {{"reason", complaint}});
-                     }
-                     complaint_ = complaint;
-                   });
+    systemctl_.run_for_output(
+        {.arguments = {"systemctl", "start", "corosync.service"}, .search_path = true},
+        [this](const Result<std::string>& done) {
+          const std::string complaint = done ? "" : done.error().context;
+          if (!complaint.empty() && complaint != complaint_) {
+            log(LogLevel::error, "corosync cannot be started, trying again",
+                {{"reason", complaint}});
+          }
+          complaint_ = complaint;
+        });
   }
   retry_.expires_after(kRetry);
   retry_.async_wait(while_alive_([this](const boost::system::error_code& error) {
@@ -75,10 +76,10 @@ void ClusterEngine::revive() {
 void ClusterEngine::found() {
   let_go();
   if (!cmapctl_.running()) {
-    cmapctl_.run({.arguments = {"corosync-cmapctl", kTotem}, .search_path = true}, {},
-                 [this](const Result<std::string>& settings) {
-                   until_missed_ = time_until_missed(settings.value_or(""));
-                 });
+    cmapctl_.run_for_output({.arguments = {"corosync-cmapctl", kTotem}, .search_path = true},
+                            [this](const Result<std::string>& settings) {
+                              until_missed_ = time_until_missed(settings.value_or(""));
+                            });
   }
 }
 
@@ -91,9 +92,9 @@ void ClusterEngine::let_go() {
 void ClusterEngine::stop() {
   let_go();
   if (managed_ && !systemctl_.running()) {
-    systemctl_.run(
+    systemctl_.run_for_output(
         {.arguments = {"systemctl", "stop", "--no-block", "corosync.service"}, .search_path = true},
-        {}, [](const Result<std::string>&) {});
+        [](const Result<std::string>&) {});
   }
 }
 

@@ -8,10 +8,10 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/steady_timer.hpp>
 
+#include "core/base/async_process.h"
 #include "core/base/time.h"
 #include "core/base/while_alive.h"
 #include "core/daemon/options.h"
-#include "core/daemon/short_program.h"
 
 namespace mainstay::daemon {
 
@@ -60,9 +60,9 @@ class ClusterEngine {
   bool wanted_ = false;
   Duration until_missed_ = time_until_missed({});
   std::string complaint_;
-  ShortProgram systemctl_;
+  AsyncProcess systemctl_;
   boost::asio::steady_timer retry_;
-  ShortProgram cmapctl_;
+  AsyncProcess cmapctl_;
   WhileAlive while_alive_;
 };
 

@@ -7,19 +7,18 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <array>
 #include <chrono>
 #include <utility>
 #include <variant>
 #include <vector>
 
 #include <boost/asio/buffer.hpp>
-#include <boost/asio/read.hpp>
 #include <boost/asio/write.hpp>
 
+#include "core/base/async_process.h"
 #include "core/base/log.h"
 #include "core/base/memory.h"
-#include "core/daemon/short_program.h"
+#include "core/ipc/frame_socket.h"
 
 namespace mainstay::daemon {
 namespace {
@@ -73,25 +72,25 @@ class ControlSocket::Session : public std::enable_shared_from_this<Session> {
     peer_.process = peer.pid;
     peer_.login = login_of(peer.pid);
     if (peer.uid == 0 || peer.uid == ::geteuid()) {
-      read_header();
+      read_request();
       return;
     }
-    names_.run({.arguments = identity_command(peer.uid), .search_path = true}, {},
-               [this, uid = peer.uid](const Result<std::string>& identity) {
-                 auto user = user_of(uid, identity);
-                 if (!user) {
-                   write({.error = user.error()}, true);
-                   return;
-                 }
-                 peer_.user = std::move(*user);
-                 read_header();
-               });
+    names_.run_for_output({.arguments = identity_command(peer.uid), .search_path = true},
+                          [this, uid = peer.uid](const Result<std::string>& identity) {
+                            auto user = user_of(uid, identity);
+                            if (!user) {
+                              write({.error = user.error()}, true);
+                              return;
+                            }
+                            peer_.user = std::move(*user);
+                            read_request();
+                          });
   }
 
-  void read_header() {
-    boost::asio::async_read(socket_, boost::asio::buffer(header_),
-                            [self = shared_from_this()](const boost::system::error_code& error,
-                                                        std::size_t) { self->on_header(error); });
+  void read_request() {
+    ipc::read_frame(socket_, ipc::kMaxFrame, [self = shared_from_this()](Result<std::string> body) {
+      self->on_frame(std::move(body));
+    });
   }
 
   /// Writes a reply, then reads the next request, or ends the connection.
@@ -104,7 +103,7 @@ class ControlSocket::Session : public std::enable_shared_from_this<Session> {
                                if (error || then_close) {
                                  self->end();
                                } else {
-                                 self->read_header();
+                                 self->read_request();
                                }
                              });
   }
@@ -132,36 +131,17 @@ class ControlSocket::Session : public std::enable_shared_from_this<Session> {
     }
   }
 
-  void on_header(const boost::system::error_code& error) {
-    if (error || owner_ == nullptr) {
+  void on_frame(Result<std::string> body) {
+    if (owner_ == nullptr || (!body && body.error().code != Errc::limit_exceeded)) {
       end();
       return;
     }
-    std::size_t size = 0;
-    for (const unsigned char byte : header_) {
-      size = (size << 8U) | byte;
-    }
-    if (size == 0 || size > ipc::kMaxFrame) {
-      write({.error = fail(Errc::limit_exceeded, "request of " + std::to_string(size) +
-                                                     " bytes; the limit is " +
-                                                     std::to_string(ipc::kMaxFrame))},
-            true);
+    if (!body) {
+      write({.error = body.error()}, true);
       return;
     }
-    in_.resize(size);
-    boost::asio::async_read(socket_, boost::asio::buffer(in_),
-                            [self = shared_from_this()](const boost::system::error_code& failed,
-                                                        std::size_t) { self->on_body(failed); });
-  }
-
-  void on_body(const boost::system::error_code& error) {
-    if (error || owner_ == nullptr) {
-      end();
-      return;
-    }
-    Result<ipc::Request> request = ipc::decode_request(in_);
-    in_.clear();
-    in_.shrink_to_fit();
+    // The text is freed first, because it may be a whole CIB.
+    Result<ipc::Request> request = ipc::decode_request(std::string(std::move(*body)));
     if (!request) {
       write({.error = request.error()}, false);
       return;
@@ -197,10 +177,8 @@ class ControlSocket::Session : public std::enable_shared_from_this<Session> {
   ControlSocket* owner_;
   std::uint64_t id_;
   stream_protocol::socket socket_;
-  ShortProgram names_;
+  AsyncProcess names_;
   Peer peer_;
-  std::array<unsigned char, 4> header_{};
-  std::string in_;
   std::string out_;
   bool watching_ = false;
 };

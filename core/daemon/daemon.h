@@ -114,7 +114,7 @@ class Daemon final : public membership::Listener {
   std::chrono::seconds told_watchdog_{0};  // what the cluster knows of it
   std::optional<std::string> watchdog_obstacle_;
   ClusterEngine engine_;
-  ShortProgram list_jobs_;
+  AsyncProcess list_jobs_;
   alerts::AlertAgents alert_agents_;
   std::uint64_t alert_calls_ = 0;
   metrics::Counters counters_;

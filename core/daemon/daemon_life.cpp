@@ -48,8 +48,8 @@ void Daemon::on_signal(int signal) {
 /// A service manager ends a service by the same signal for a stop and for a restart. Where the
 /// cluster waits for a daemon that is gone, a restart need not stop anything.
 void Daemon::stop_or_hand_over() {
-  list_jobs_.run(
-      {.arguments = {"systemctl", "list-jobs", "--plain", "--no-legend"}, .search_path = true}, {},
+  list_jobs_.run_for_output(
+      {.arguments = {"systemctl", "list-jobs", "--plain", "--no-legend"}, .search_path = true},
       [this](const Result<std::string>& jobs) {
         if (shutting_down_) {
           return;

@@ -3,10 +3,10 @@
 #pragma once
 
 #include <functional>
-#include <memory>
 #include <string>
 #include <vector>
 
+#include "core/base/async_process.h"
 #include "core/executor/catalog.h"
 #include "core/executor/timer_service.h"
 
@@ -24,8 +24,12 @@ class CatalogReader {
   CatalogReader& operator=(const CatalogReader&) = delete;
 
  private:
-  struct State;
-  std::shared_ptr<State> state_;
+  void finish(Result<Catalog> catalog);
+
+  TimerService& timers_;
+  Callback done_;
+  AsyncProcess process_;
+  timer::TimerId timer_;
 };
 
 }  // namespace mainstay::executor

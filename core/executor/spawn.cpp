@@ -12,7 +12,6 @@
 #include <utility>
 
 namespace mainstay::executor {
-namespace {
 
 std::vector<std::string> environment_for_child() {
   constexpr std::array<std::string_view, 5> kOurs = {
@@ -27,8 +26,6 @@ std::vector<std::string> environment_for_child() {
   }
   return out;
 }
-
-}  // namespace
 
 Result<Child> spawn(const std::vector<std::string>& arguments, const std::vector<ChildFd>& fds) {
   const Result<pid_t> pid = start_child({.arguments = arguments,

@@ -14,6 +14,9 @@ struct Child {
   UniqueFd pidfd;
 };
 
+/// This process's environment without the variables that are meant for this service alone.
+std::vector<std::string> environment_for_child();
+
 /// Runs arguments[0] in a process group of its own, with the given descriptors, and without the
 /// environment that is meant for this service alone (NOTIFY_SOCKET and the like).
 Result<Child> spawn(const std::vector<std::string>& arguments, const std::vector<ChildFd>& fds);

@@ -36,14 +36,6 @@ Error cannot_connect(const std::string& path, int reason) {
   return fail_errno("cannot connect to " + path, reason);
 }
 
-std::size_t frame_length(const std::string& header) {
-  std::size_t length = 0;
-  for (const char c : header) {
-    length = (length << 8U) | static_cast<unsigned char>(c);
-  }
-  return length;
-}
-
 }  // namespace
 
 Result<DaemonClient> DaemonClient::connect(const std::string& socket_path) {

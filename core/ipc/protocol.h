@@ -107,5 +107,8 @@ Result<Reply> decode_reply(std::string_view json);
 
 /// Prefixes the frame's length.
 std::string frame(std::string_view body);
+inline constexpr std::size_t kFrameHeaderSize = 4;
+/// The length of the body that follows that header.
+std::size_t frame_length(std::string_view header);
 
 }  // namespace mainstay::ipc

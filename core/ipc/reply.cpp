@@ -197,6 +197,14 @@ Result<Reply> decode_reply(std::string_view json) {
   return decode<Reply>(json, "reply", reply_from);
 }
 
+std::size_t frame_length(std::string_view header) {
+  std::size_t length = 0;
+  for (const char c : header) {
+    length = (length << 8U) | static_cast<unsigned char>(c);
+  }
+  return length;
+}
+
 std::string frame(std::string_view body) {
   std::string out;
   out.reserve(body.size() + 4);

@@ -18,7 +18,7 @@
 
 #include "core/base/clock.h"
 #include "core/base/format.h"
-#include "core/base/helper_process.h"
+#include "core/base/process.h"
 #include "core/ipc/daemon_client.h"
 #include "core/metrics/families.h"
 #include "core/report/status/mon_view.h"
@@ -31,7 +31,7 @@ namespace http = boost::beast::http;
 using Clock = std::chrono::steady_clock;
 
 constexpr Duration kDaemonPatience{5'000};
-constexpr const char* kCorosyncPatience = "3";  // seconds
+constexpr std::chrono::seconds kCorosyncTimeout{3};
 constexpr std::chrono::seconds kRequestPatience{10};
 constexpr std::uint32_t kMostHeader = 8192;
 constexpr unsigned kNobody = 65534;
@@ -62,10 +62,14 @@ Status add_cluster(metrics::Exposition& to) {
 }
 
 Status add_corosync(metrics::Exposition& to) {
-  auto quorum = start_captured({"timeout", kCorosyncPatience, "corosync-quorumtool", "-s"});
-  auto links = start_captured({"timeout", kCorosyncPatience, "corosync-cfgtool", "-s"});
-  const Ended of_quorum = quorum ? finish(std::move(*quorum)) : Ended{};
-  const Ended of_links = links ? finish(std::move(*links)) : Ended{};
+  const auto query = [](const char* program) {
+    return Process::start(
+        {.arguments = {program, "-s"}, .search_path = true, .timeout = kCorosyncTimeout});
+  };
+  auto quorum = query("corosync-quorumtool");
+  auto links = query("corosync-cfgtool");
+  const ProcessResult of_quorum = quorum ? quorum->wait() : ProcessResult{};
+  const ProcessResult of_links = links ? links->wait() : ProcessResult{};
   return metrics::add_corosync(to, of_quorum.output, of_links.output);
 }
 

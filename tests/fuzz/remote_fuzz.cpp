@@ -46,9 +46,6 @@ void read_request(std::string_view input) {
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   const std::string_view input(reinterpret_cast<const char*>(data), size);  // NOLINT
   read_request(input);
-  if (const auto response = parse_response(input)) {
-    MAINSTAY_CHECK(input.ends_with(response->body));
-  }
   if (const auto hosts = parse_known_hosts(input)) {
     const auto again = parse_known_hosts(known_hosts_text(*hosts));
     MAINSTAY_CHECK(again.has_value() && *again == *hosts);

@@ -58,8 +58,8 @@ ROOMS = {
 LIBRARIES = {
     r"pugixml\.hpp": ("core/cib/", "core/scheduler/", "core/report/", "core/fencing/", "core/cib_edit/", "core/cli/",
                        "core/daemon/alerts/", "core/metrics/", "ocf-compat/", "core/controller/real_planner.cpp"),
-    r"boost/asio.*": ("core/membership/", "core/executor/", "core/daemon/", "core/ipc/", "core/metrics/main.cpp", "core/api/", "core/cli/",
-                      "plugins/"),
+    r"boost/asio.*": ("core/base/async_process", "core/membership/", "core/executor/", "core/daemon/", "core/ipc/", "core/metrics/main.cpp",
+                      "core/api/", "core/cli/", "plugins/"),
     r"boost/asio/ssl.*": ("core/api/transport/", "plugins/fence_redfish/"),
     r"openssl/.*": ("core/api/transport/", "plugins/fence_redfish/"),
     r"security/pam.*": ("core/api/session/password",),
@@ -74,7 +74,7 @@ BANNED = [
     ("the clock is read only where time enters", r"\b(steady_clock|high_resolution_clock)::now\b",
      ("core/daemon/", "core/cli/", "core/executor/host/", "core/executor/timer_service", "core/api/server/gate_main.cpp",
       "core/api/session/session_main.cpp", "core/api/transport/connections.cpp", "core/ipc/daemon_client.cpp", "core/metrics/main.cpp",
-      "core/membership/corosync_main.cpp", "plugins/", "ocf-compat/",
+      "core/base/process.cpp", "core/membership/corosync_main.cpp", "plugins/", "ocf-compat/",
       "tests/component/", "tests/bench/", "tests/lab/", "tests/unit/plugins/")),
     ("sleeping instead of waiting for an event", r"\b(sleep|usleep|nanosleep|sleep_for|sleep_until)\s*\(",
      # No event exists for a random retry delay, or for a route that returns with its link.

@@ -13,15 +13,15 @@ using boost::system::error_code;
 
 void SessionLink::log_in(const std::string& socket_path, const ToSession& who, Answered answered,
                          std::function<void()> ended) {
-  FrameSocket::Socket socket(io_);
+  ipc::FrameSocket::Socket socket(io_);
   error_code failure;
-  socket.connect(FrameSocket::Socket::endpoint_type(socket_path), failure);
+  socket.connect(ipc::FrameSocket::Socket::endpoint_type(socket_path), failure);
   if (failure) {
     answered(refusal(503, "the login service does not answer: " + failure.message(),
                      "systemctl start mainstay-session.socket"));
     return;
   }
-  socket_ = std::make_shared<FrameSocket>(std::move(socket), kMaxMessage);
+  socket_ = std::make_shared<ipc::FrameSocket>(std::move(socket), kMaxMessage);
   ended_ = std::move(ended);
   asked_[next_id_++] = std::move(answered);
   const std::weak_ptr<SessionLink> weak = weak_from_this();

@@ -12,9 +12,9 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/steady_timer.hpp>
 
-#include "core/api/session/frame_socket.h"
 #include "core/api/session/messages.h"
 #include "core/api/transport/https_server.h"
+#include "core/ipc/frame_socket.h"
 
 namespace mainstay::api {
 
@@ -51,7 +51,7 @@ class SessionLink : public std::enable_shared_from_this<SessionLink> {
 
   boost::asio::io_context& io_;
   boost::asio::steady_timer patience_;
-  std::shared_ptr<FrameSocket> socket_;
+  std::shared_ptr<ipc::FrameSocket> socket_;
   std::function<void()> ended_;
   std::uint64_t next_id_ = 0;
   std::map<std::uint64_t, Answered> asked_;

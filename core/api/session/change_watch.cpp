@@ -29,14 +29,14 @@ void ChangeWatch::turn(bool on) {
 }
 
 void ChangeWatch::connect() {
-  FrameSocket::Socket socket(io_);
+  ipc::FrameSocket::Socket socket(io_);
   error_code failure;
-  socket.connect(FrameSocket::Socket::endpoint_type(path_), failure);
+  socket.connect(ipc::FrameSocket::Socket::endpoint_type(path_), failure);
   if (failure) {
     on_silence();
     return;
   }
-  socket_ = std::make_shared<FrameSocket>(std::move(socket), kLongestAnswer);
+  socket_ = std::make_shared<ipc::FrameSocket>(std::move(socket), kLongestAnswer);
   socket_->start({.on_frame = [this](const std::string& frame) { on_answer(frame); },
                   .on_end = [this] { on_silence(); }});
   ask_after(seen_);

@@ -9,7 +9,7 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/steady_timer.hpp>
 
-#include "core/api/session/frame_socket.h"
+#include "core/ipc/frame_socket.h"
 
 namespace mainstay::api {
 
@@ -43,7 +43,7 @@ class ChangeWatch {
   boost::asio::steady_timer pause_;
   std::string path_;
   Told told_;
-  std::shared_ptr<FrameSocket> socket_;
+  std::shared_ptr<ipc::FrameSocket> socket_;
   std::string seen_;
   bool told_once_ = false;
 };

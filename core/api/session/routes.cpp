@@ -9,6 +9,7 @@
 #include <string_view>
 #include <utility>
 
+#include "core/base/format.h"
 #include "core/base/json.h"
 #include "core/base/secrets.h"
 #include "core/ipc/json_fields.h"
@@ -48,24 +49,10 @@ ApiResponse xml(const CommandResult& result) {
 
 /// What the command tells while it works: its warnings, and all else.
 ApiResponse done(const CommandResult& result) {
-  Json messages = Json::array();
-  Json warnings = Json::array();
-  Json answer;
-  std::string_view rest = result.complaints;
-  while (!rest.empty()) {
-    const std::size_t end = std::min(rest.find('\n'), rest.size());
-    const std::string line(rest.substr(0, end));
-    rest.remove_prefix(std::min(end + 1, rest.size()));
-    if (constexpr std::string_view kMark = "Version: "; line.starts_with(kMark)) {
-      answer["version"] = line.substr(kMark.size());
-    } else if (constexpr std::string_view kWarning = "Warning: "; line.starts_with(kWarning)) {
-      warnings.push_back(line.substr(kWarning.size()));
-    } else if (!line.empty()) {
-      messages.push_back(line);
-    }
+  Json answer{{"messages", result.report.messages}, {"warnings", result.report.warnings}};
+  if (!result.report.version.empty()) {
+    answer["version"] = result.report.version;
   }
-  answer["messages"] = std::move(messages);
-  answer["warnings"] = std::move(warnings);
   if (!result.output.empty()) {
     answer["output"] = result.output;
   }
@@ -227,46 +214,22 @@ Result<Call> order_for(const ApiRequest& request) {
   return call;
 }
 
-struct Complaint {
-  int code = 0;  ///< an Errc's; 0: none of ours
-  std::string message;
-};
-
-/// From the line that says what is wrong: "Error: …", or "Error 5: …" with the number of an Errc.
-std::optional<Complaint> complaint_in(const std::string& complaints) {
-  constexpr std::string_view kMark = "\nError";
-  const std::string text = "\n" + complaints;
-  const std::size_t begin = text.find(kMark);
-  const std::size_t colon = text.find(": ", begin);
-  if (begin == std::string::npos || colon == std::string::npos) {
-    return std::nullopt;
-  }
-  Complaint complaint;
-  const std::size_t number = begin + kMark.size() + 1;
-  if (number < colon) {
-    std::from_chars(text.data() + number, text.data() + colon, complaint.code);
-  }
-  complaint.message = text.substr(colon + 2);
-  complaint.message.erase(complaint.message.find_last_not_of('\n') + 1);
-  return complaint;
-}
-
 ApiResponse refusal_of(const CommandResult& result) {
-  const auto complaint = complaint_in(result.complaints);
-  if (!complaint) {
-    return refusal(500, result.complaints.empty() ? "mainstay has failed" : result.complaints);
+  if (!result.report.error) {
+    return refusal(500, result.report.messages.empty() ? "mainstay has failed"
+                                                       : join(result.report.messages, "\n"));
   }
+  const Error& error = *result.report.error;
   if (result.exit_status == kOtherVersion) {
-    return refusal(412, complaint->message, "look at the new state, and ask again");
+    return refusal(412, error.context, "look at the new state, and ask again");
   }
   if (result.exit_status == kOtherPlan) {
-    Json body = parse_json(refusal(409, complaint->message, "look at the new plan").body);
+    Json body = parse_json(refusal(409, error.context, "look at the new plan").body);
     body["plan"] = parse_json(result.output);
     return {.status = 409, .body = to_line(body)};
   }
-  const Errc code =
-      result.exit_status == kBadUsage ? Errc::invalid_input : static_cast<Errc>(complaint->code);
-  return refusal(fail(code, complaint->message));
+  return refusal(result.exit_status == kBadUsage ? fail(Errc::invalid_input, error.context)
+                                                 : error);
 }
 
 }  // namespace

@@ -6,11 +6,17 @@
 #include <string>
 #include <vector>
 
-#include "core/api/session/command_run.h"
 #include "core/api/session/messages.h"
 #include "core/base/result.h"
+#include "core/ipc/command_report.h"
 
 namespace mainstay::api {
+
+struct CommandResult {
+  int exit_status = -1;
+  std::string output = {};
+  ipc::CommandReport report = {};
+};
 
 struct Call {
   std::vector<std::string> words;                                 ///< for `mainstay`

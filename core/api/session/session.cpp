@@ -25,12 +25,30 @@ AuditEntry read_order(const Json& outcome) {
           .reason = well ? "" : ipc::text(outcome, "complaints")};
 }
 
+constexpr int kReportFd = 3;
+constexpr std::size_t kMaxCommandOutput = 32UL << 20U;
+constexpr std::size_t kMaxReport = 1UL << 20U;
+
+/// A command that crashed has written no report; its stderr is then the only explanation.
+CommandResult command_result(const Result<ProcessResult>& result, const UniqueFd& report) {
+  if (!result) {
+    return {.report = {.messages = {result.error().context}}};
+  }
+  ipc::CommandReport fallback;
+  if (!result->errors.empty()) {
+    fallback.messages = {result->errors.substr(0, kMaxReport)};
+  }
+  return {.exit_status = result->exit_status,
+          .output = result->output,
+          .report = ipc::decode_command_report(content_of(report, kMaxReport)).value_or(fallback)};
+}
+
 }  // namespace
 
-Session::Session(boost::asio::io_context& io, FrameSocket::Socket gate, Settings settings)
+Session::Session(boost::asio::io_context& io, ipc::FrameSocket::Socket gate, Settings settings)
     : io_(io),
       settings_(std::move(settings)),
-      gate_(std::make_shared<FrameSocket>(std::move(gate), kMaxMessage)),
+      gate_(std::make_shared<ipc::FrameSocket>(std::move(gate), kMaxMessage)),
       watch_(io, settings_.control_socket,
              [this](const std::string& version) { tell(Changed{version}); }) {
   gate_->start({.on_frame =
@@ -183,39 +201,44 @@ void Session::start(Waiting request) {
 }
 
 void Session::run_next() {
+  // NOLINTNEXTLINE(concurrency-mt-unsafe): one thread
+  ::setenv(ipc::kReportVariable, std::to_string(kReportFd).c_str(), 1);
   while (!waiting_.empty() && running_.size() < kMostCommands) {
     const Waiting next = std::move(waiting_.front());
     waiting_.pop_front();
-    auto run = std::make_unique<CommandRun>(io_);
-    std::vector<std::string> arguments = {settings_.command};
-    arguments.insert(arguments.end(), next.call.words.begin(), next.call.words.end());
-    const Status started =
-        run->start(arguments, next.input, [this, next](const CommandResult& result) {
-          const auto done = running_.extract(next.id);  // which holds this very function
-          finish(next, result);
-          run_next();
-        });
-    if (started) {
-      running_[next.id] = std::move(run);
-    } else {
-      finish(next, {.complaints = "Error: " + started.error().context});
+    auto file = file_in_memory({});
+    if (!file) {
+      finish(next, {.report = {.error = file.error()}});
+      continue;
     }
+    const auto report = std::make_shared<UniqueFd>(std::move(*file));
+    ProcessRequest request{.arguments = {settings_.command},
+                           .fds = {{report->get(), kReportFd}},
+                           .input = next.input,
+                           .max_output = kMaxCommandOutput};
+    request.arguments.insert(request.arguments.end(), next.call.words.begin(),
+                             next.call.words.end());
+    running_[next.id] = std::make_unique<AsyncProcess>(io_);
+    running_[next.id]->run(request, [this, next, report](const Result<ProcessResult>& result) {
+      running_.erase(next.id);
+      finish(next, command_result(result, *report), result ? result->pid : 0);
+      run_next();
+    });
   }
 }
 
-void Session::finish(const Waiting& request, const CommandResult& result) {
+void Session::finish(const Waiting& request, const CommandResult& result, pid_t process) {
   ApiResponse response = response_of(request.call, result);
   if (!host_.empty()) {
     log_order(response);
   } else if (!request.call.change.empty()) {
-    log_audit(
-        {.user = login_.user,
-         .from = login_.from,
-         .did = request.call.change,
-         .result = response.status == 200   ? "done"
-                   : response.status == 403 ? "denied"
-                                            : "refused",
-         .details = {{"purpose", request.call.reason}, {"pid", std::to_string(result.process)}}});
+    log_audit({.user = login_.user,
+               .from = login_.from,
+               .did = request.call.change,
+               .result = response.status == 200   ? "done"
+                         : response.status == 403 ? "denied"
+                                                  : "refused",
+               .details = {{"purpose", request.call.reason}, {"pid", std::to_string(process)}}});
   }
   for (Past& past : past_) {
     if (!past.repetition.empty() && past.repetition == request.repetition) {

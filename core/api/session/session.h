@@ -14,10 +14,10 @@
 #include <boost/asio/io_context.hpp>
 
 #include "core/api/session/change_watch.h"
-#include "core/api/session/command_run.h"
-#include "core/api/session/frame_socket.h"
 #include "core/api/session/routes.h"
+#include "core/base/async_process.h"
 #include "core/base/time.h"
+#include "core/ipc/frame_socket.h"
 
 namespace mainstay::api {
 
@@ -37,7 +37,7 @@ class Session {
     std::function<TimePoint()> clock;
   };
 
-  Session(boost::asio::io_context& io, FrameSocket::Socket gate, Settings settings);
+  Session(boost::asio::io_context& io, ipc::FrameSocket::Socket gate, Settings settings);
 
  private:
   struct Waiting {
@@ -62,21 +62,21 @@ class Session {
   bool is_repeated(const ApiRequest& request);
   void start(Waiting request);
   void run_next();
-  void finish(const Waiting& request, const CommandResult& result);
+  void finish(const Waiting& request, const CommandResult& result, pid_t process = 0);
   void log_order(const ApiResponse& response) const;
   void answer(std::uint64_t id, ApiResponse response);
   void tell(const ToGate& message);
 
   boost::asio::io_context& io_;
   Settings settings_;
-  std::shared_ptr<FrameSocket> gate_;
+  std::shared_ptr<ipc::FrameSocket> gate_;
   ChangeWatch watch_;
   bool greeted_ = false;
   Login login_;       ///< without the password; no user: it is no person
   std::string host_;  ///< the name of a known host
   std::deque<Past> past_;
   std::deque<Waiting> waiting_;
-  std::map<std::uint64_t, std::unique_ptr<CommandRun>> running_;
+  std::map<std::uint64_t, std::unique_ptr<AsyncProcess>> running_;
 };
 
 }  // namespace mainstay::api

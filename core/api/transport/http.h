@@ -8,8 +8,6 @@
 #include <utility>
 #include <vector>
 
-#include "core/base/result.h"
-
 namespace mainstay::api {
 
 /// What hosts say that they speak (ALPN): who does shows a certificate.
@@ -36,9 +34,5 @@ struct HttpResponse {
   std::vector<std::pair<std::string, std::string>> fields = {};
   std::string body = {};
 };
-
-/// Its status and its body, which goes on until the end; the fields are left out. Errors:
-/// Errc::invalid_input, it is none.
-Result<HttpResponse> parse_response(std::string_view text);
 
 }  // namespace mainstay::api

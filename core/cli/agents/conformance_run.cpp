@@ -4,7 +4,7 @@
 #include <filesystem>
 
 #include "core/base/format.h"
-#include "core/base/helper_process.h"
+#include "core/base/process.h"
 #include "core/cli/agents/metadata_rules.h"
 #include "core/cli/agents/test_host.h"
 #include "core/cli/context/agent_descriptions.h"
@@ -37,7 +37,7 @@ Result<std::string> output_of(const std::vector<std::string>& command) {
     return ended.error();
   }
   if (ended->exit_status != 0) {
-    return fail(Errc::not_found, ended->complaints.substr(0, ended->complaints.find('\n')));
+    return fail(Errc::not_found, ended->errors.substr(0, ended->errors.find('\n')));
   }
   return ended->output;
 }

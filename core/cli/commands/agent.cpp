@@ -81,7 +81,7 @@ int report(const Invocation& invocation, const TestedAgent& agent) {
 int test_agent(const Invocation& invocation) {
   const Words& words = invocation.words;
   if (words.empty()) {
-    tell("Error: agent test wants an agent; see --help");
+    print_error("agent test wants an agent; see --help");
     return kBadUsage;
   }
   const auto second = std::find(words.begin() + 1, words.end(), "second");
@@ -132,7 +132,7 @@ Status write_files(const std::string& directory, const std::map<std::string, std
 
 int new_agent(const Invocation& invocation) {
   if (invocation.words.size() != 1) {
-    tell("Error: agent new wants one name; see --help");
+    print_error("agent new wants one name; see --help");
     return kBadUsage;
   }
   const std::string& name = invocation.words.front();

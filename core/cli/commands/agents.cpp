@@ -26,7 +26,7 @@ std::string language() {
 
 int describe_agent(const Invocation& invocation) {
   if (invocation.words.size() != 1) {
-    tell("Error: resource describe wants one agent; see --help");
+    print_error("resource describe wants one agent; see --help");
     return kBadUsage;
   }
   const AgentDescriptions agents = invocation.agents();

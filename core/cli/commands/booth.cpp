@@ -46,7 +46,7 @@ std::string key_file_of(const std::string& conf) {
   const std::string name = std::filesystem::path(path).filename();
   const bool is_there = path == kBoothDirectory + name && check_booth_file(name);
   if (!is_there && !path.empty()) {
-    tell("Warning: the key " + path + " is not in " + kBoothDirectory + ": it is left alone");
+    print_warning("the key " + path + " is not in " + kBoothDirectory + ": it is left alone");
   }
   return is_there ? name : "";
 }
@@ -270,9 +270,9 @@ int booth_status(const Invocation& /*invocation*/, const Booth& booth) {
                                       std::pair("DAEMON STATUS", "status")}) {
     const auto ended = run_captured({"booth", verb, "-c", booth.name});
     if (!ended || (ended->exit_status != 0 && ended->exit_status != kNotRunning)) {
-      return print_error(ended ? fail(Errc::unavailable,
-                                      formatted("booth {}: {}", verb, last_line(ended->complaints)))
-                               : ended.error());
+      return print_error(
+          ended ? fail(Errc::unavailable, formatted("booth {}: {}", verb, last_line(ended->errors)))
+                : ended.error());
     }
     print(formatted("{}:\n{}\n", heading, ended->output));
   }

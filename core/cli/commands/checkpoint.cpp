@@ -101,7 +101,7 @@ int compare_checkpoints(const Invocation& invocation) {
   }
   const auto ended = run_captured(diff);
   if (!ended || ended->exit_status > 1) {
-    return print_error(ended ? fail(Errc::internal, last_line(ended->complaints)) : ended.error());
+    return print_error(ended ? fail(Errc::internal, last_line(ended->errors)) : ended.error());
   }
   print(formatted("Differences between {} (-) and {} (+):\n{}", names[0], names[1], ended->output));
   return kDone;

@@ -5,7 +5,7 @@
 #include <pugixml.hpp>
 
 #include "core/base/format.h"
-#include "core/base/helper_process.h"
+#include "core/base/process.h"
 #include "core/base/write_file.h"
 #include "core/cib/node_names.h"
 #include "core/cib/patch.h"
@@ -130,7 +130,7 @@ Status push_whole(const Invocation& invocation, cib::Document saved, const std::
   Status replaced = any_version ? invocation.cib().overwrite(std::move(saved))
                                 : invocation.cib().replace(saved.text());
   for (const std::string& sentence : replaced ? renamed : Words{}) {
-    tell("Warning: " + sentence);
+    print_warning(sentence);
   }
   return replaced;
 }

@@ -189,7 +189,7 @@ int collect_report(const Invocation& invocation) {
   for (const auto& outcome : outcomes) {
     const auto told = outcome.error ? Result<Files>(*outcome.error) : unpack(outcome.output);
     if (!told) {  // the others' reports are what tells why
-      tell("Warning: " + told.error().context);
+      print_warning(told.error().context);
       files[outcome.host + "/unreachable.txt"] = told.error().context + "\n";
       continue;
     }

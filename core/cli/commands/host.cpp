@@ -50,7 +50,7 @@ bool all_answer(const std::vector<HostResponse>& responses) {
   bool well = true;
   for (const HostResponse& response : responses) {
     if (response.error) {
-      tell("Error: " + response.error->context);
+      print_error(response.error->context);
       well = false;
     }
   }
@@ -88,7 +88,7 @@ int log_in_everywhere(const std::vector<HostRequest>& requests, KnownHosts known
       print(host + ": Authorized\n");
     } else if (!responses[i].error) {
       well = false;
-      tell("Error: " + host + ": " + reason_in(responses[i]));
+      print_error(host + ": " + reason_in(responses[i]));
     }
   }
   const Status written = api::write_known_hosts(api::kKnownHostsPath, known);

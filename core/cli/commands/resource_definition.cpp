@@ -37,7 +37,7 @@ Result<std::optional<agent::AgentInfo>> described(const Invocation& invocation,
     error.context += ", use --force to override";
     return error;
   }
-  tell("Warning: " + info.error().context);
+  print_warning(info.error().context);
   return std::optional<agent::AgentInfo>();
 }
 

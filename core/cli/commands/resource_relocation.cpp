@@ -333,7 +333,7 @@ int delete_one(Invocation invocation, const std::string& id) {
 
 int delete_resource(const Invocation& invocation) {
   if (invocation.words.empty()) {
-    tell("Error: must specify a resource to delete; see --help");
+    print_error("must specify a resource to delete; see --help");
     return kBadUsage;
   }
   if (is_only_planned(invocation) && invocation.words.size() > 1) {

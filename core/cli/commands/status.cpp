@@ -8,7 +8,8 @@
 #include <sstream>
 
 #include "core/base/clock.h"
-#include "core/base/helper_process.h"
+#include "core/base/own_program.h"
+#include "core/base/process.h"
 #include "core/base/read_file.h"
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
@@ -188,7 +189,7 @@ int show_quorum(const Invocation& invocation, const char* table) {
     print("This node runs alone (standalone membership): it is always quorate.\n");
     return kDone;
   }
-  tell("Error: Unable to get quorum status: " + last_line(ended->complaints));
+  print_error("Unable to get quorum status: " + last_line(ended->errors));
   return kFailed;
 }
 

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <sstream>
 
-#include "core/base/helper_process.h"
+#include "core/base/process.h"
 #include "core/base/words.h"
 #include "core/cib_edit/fencing_levels.h"
 #include "core/executor/catalog.h"
@@ -26,7 +26,7 @@ Result<std::vector<std::string>> AgentDescriptions::list() const {
     return ended.error();
   }
   if (ended->exit_status != 0) {
-    return fail(Errc::unavailable, "cannot list the agents: " + last_line(ended->complaints));
+    return fail(Errc::unavailable, "cannot list the agents: " + last_line(ended->errors));
   }
   std::vector<std::string> names;
   std::istringstream lines(ended->output);
@@ -44,7 +44,7 @@ Result<agent::AgentInfo> AgentDescriptions::metadata(const model::AgentName& nam
     return within(blame(name), ended.error());
   }
   if (ended->exit_status != 0) {
-    return fail(Errc::not_found, blame(name) + ": " + last_line(ended->complaints));
+    return fail(Errc::not_found, blame(name) + ": " + last_line(ended->errors));
   }
   auto info = ocf::parse_metadata(ended->output);
   return info ? info : within(blame(name), info.error());

@@ -94,7 +94,7 @@ Status CibAccess::tell(const ipc::Request& request) const {
   }
   // "0.7.1; this partition has no quorum: ...": the new version, and what it is worth.
   if (const auto caveat = reply->detail.find("; "); caveat != std::string::npos) {
-    cli::tell("Warning: " + reply->detail.substr(caveat + 2));
+    print_warning(reply->detail.substr(caveat + 2));
   }
   return Done{};
 }

@@ -12,26 +12,6 @@
 
 namespace mainstay::cli {
 
-void print(const std::string& text) {
-  print_to(stdout, "{}", text);
-}
-void tell(const std::string& line) {
-  std::fflush(stdout);  // what was printed before stands before it
-  print_to(stderr, "{}\n", line);
-}
-
-int print_error(const Error& error) {
-  const bool ours = error.code.category() == make_error_code(Errc::internal).category();
-  tell((is_from_afar() && ours ? formatted("Error {}: ", error.code.value()) : "Error: ") +
-       error.context);
-  return kFailed;
-}
-
-int print_usage_error(const std::string& message) {
-  tell("Error: " + message + "; see --help");
-  return kBadUsage;
-}
-
 int run_program(const Words& words) {
   std::fflush(stdout);
   const auto status = run_attached(words);
@@ -52,14 +32,14 @@ int carry_out(const Invocation& invocation, const Snapshot& read, const ChangeBu
     return *end;
   }
   for (const std::string& warning : change.warnings) {
-    tell("Warning: " + warning);
+    print_warning(warning);
   }
   for (const std::string& message : change.messages) {
     tell(message);
   }
   const CibAccess cib = invocation.cib();
   if (const auto now = is_from_afar() ? cib.load_now() : Result<Snapshot>(Error{}); now) {
-    tell("Version: " + report::configuration_version(now->cib));
+    report_version(report::configuration_version(now->cib));
   }
   return await_outcome(invocation, change.expected);
 }

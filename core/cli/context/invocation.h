@@ -5,19 +5,16 @@
 #include <optional>
 #include <string>
 
-#include "core/base/helper_process.h"
+#include "core/base/own_program.h"
+#include "core/base/process.h"
 #include "core/cli/context/agent_descriptions.h"
 #include "core/cli/context/cib_access.h"
 #include "core/cli/context/command.h"
+#include "core/cli/context/output.h"
 
 namespace mainstay::cli {
 
 using cib_edit::CibChange;
-
-inline constexpr int kDone = 0;
-inline constexpr int kFailed = 1;
-inline constexpr int kBadUsage = 2;
-inline constexpr int kConfigInvalid = 78;  ///< crm_verify's
 
 /// Filled by the command line.
 struct Invocation : CommandArgs {
@@ -30,13 +27,6 @@ struct Invocation : CommandArgs {
     return AgentDescriptions(libexec_program("mainstay-agent-host"));
   }
 };
-
-/// "Error: …" on stderr; kFailed.
-int print_error(const Error& error);
-/// The same for words that make no sense together; kBadUsage.
-int print_usage_error(const std::string& message);
-void print(const std::string& text);
-void tell(const std::string& line);  ///< one line on stderr
 
 /// Runs a program that says itself what it did and what went wrong; kDone or kFailed.
 int run_program(const Words& words);

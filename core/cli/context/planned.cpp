@@ -67,7 +67,7 @@ AgreedChange apply_as_agreed(const Invocation& invocation, const Snapshot& read,
 
 void record_once(const Invocation& invocation) {
   if (const Status done = invocation.cib().record_done(invocation.value_of(kOnce)); !done) {
-    tell("Warning: cannot record the key of --once: " + done.error().context);
+    print_warning("cannot record the key of --once: " + done.error().context);
   }
 }
 

@@ -9,6 +9,7 @@
 
 #include "core/base/format.h"
 #include "core/base/unix_time.h"
+#include "core/cib/duration.h"
 #include "core/scheduler/read/date.h"
 
 namespace mainstay::cli::crm {
@@ -88,28 +89,14 @@ bool add_unit(IsoDuration& duration, int count, char unit, bool of_day) {
 }  // namespace
 
 std::optional<IsoDuration> IsoDuration::parse(const std::string& text) {
-  std::string_view rest = text;
-  if (rest.size() < 2 || rest.front() != 'P') {
+  const auto parts = cib::split_iso_duration(text);
+  if (!parts) {
     return std::nullopt;
   }
-  rest.remove_prefix(1);
   IsoDuration duration;
-  bool of_day = false;
-  while (!rest.empty()) {
-    if (rest.front() == 'T' && !of_day) {
-      of_day = true;
-      rest.remove_prefix(1);
-      continue;
-    }
-    int count = 0;
-    const auto [end, error] = std::from_chars(rest.data(), rest.data() + rest.size(), count);
-    const auto length = static_cast<std::size_t>(end - rest.data());
-    if (error != std::errc() || length == rest.size() || count < 0 || count > 1'000'000) {
-      return std::nullopt;
-    }
-    const char unit = rest[length];
-    rest.remove_prefix(length + 1);
-    if (!add_unit(duration, count, unit, of_day)) {
+  for (const auto& [count, unit, after_t] : *parts) {
+    if (count < 0 || count > 1'000'000 ||
+        !add_unit(duration, static_cast<int>(count), unit, after_t)) {
       return std::nullopt;
     }
   }

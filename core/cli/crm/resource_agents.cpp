@@ -5,7 +5,8 @@
 #include <set>
 
 #include "core/base/format.h"
-#include "core/base/helper_process.h"
+#include "core/base/own_program.h"
+#include "core/base/process.h"
 #include "core/cli/context/agent_descriptions.h"
 #include "core/cli/crm/crm_resource.h"
 

@@ -3,7 +3,7 @@
 
 #include <filesystem>
 
-#include "core/base/helper_process.h"
+#include "core/base/process.h"
 #include "core/base/read_file.h"
 #include "core/base/write_file.h"
 #include "core/cib/document.h"
@@ -24,7 +24,7 @@ Status run_tar(const std::vector<std::string>& arguments) {
     return ended.error();
   }
   // The first line is the reason, the last one that there was one.
-  const std::string& said = ended->complaints;
+  const std::string& said = ended->errors;
   return ended->exit_status == 0 ? Status(Done{})
                                  : fail(Errc::invalid_input, said.substr(0, said.find('\n')));
 }

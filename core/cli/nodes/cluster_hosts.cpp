@@ -7,7 +7,7 @@
 #include <optional>
 
 #include "core/api/transport/known_hosts.h"
-#include "core/base/helper_process.h"
+#include "core/base/process.h"
 #include "core/base/read_file.h"
 #include "core/base/write_file.h"
 #include "core/cli/context/cib_access.h"
@@ -70,17 +70,18 @@ Result<std::string> script_for(const HostAction& action) {
   return order != nullptr ? script_of(*order) : Result<std::string>(std::get<Script>(action));
 }
 
-Result<Running> begin_here(const HostAction& action) {
+Result<Process> begin_here(const HostAction& action) {
   const auto script = script_for(action);
-  return script ? start_captured({"sh", "-c", *script}) : Result<Running>(script.error());
+  return script ? Process::start({.arguments = {"sh", "-c", *script}, .search_path = true})
+                : Result<Process>(script.error());
 }
 
-HostOutcome end_here(Result<Running> running) {
+HostOutcome end_here(Result<Process> running) {
   if (!running) {
     return {.exit_status = 1, .complaints = running.error().context};
   }
-  Ended ended = finish(std::move(*running));
-  return {ended.exit_status, std::move(ended.output), std::move(ended.complaints)};
+  ProcessResult ended = running->wait();
+  return {ended.exit_status, std::move(ended.output), std::move(ended.errors)};
 }
 
 /// corosync.conf knows the address of a node whose name does not resolve.
@@ -149,7 +150,7 @@ Words those_reached(const Invocation& invocation, Words hosts) {
   if (invocation.has("skip-offline")) {
     for (const RemoteOutcome& outcome : do_everywhere(hosts, HostOrder{"show-conf"})) {
       if (outcome.error) {
-        tell("Warning: " + outcome.error->context + "; it is left out, and keeps what it has");
+        print_warning(outcome.error->context + "; it is left out, and keeps what it has");
         std::erase(hosts, outcome.host);
       }
     }
@@ -272,7 +273,7 @@ std::vector<RemoteOutcome> do_everywhere(const Words& nodes, const HostAction& a
     }
   }
   // This host's own is begun first: it may take as long as the others'.
-  std::optional<Result<Running>> here;
+  std::optional<Result<Process>> here;
   if (!std::holds_alternative<HostFile>(action) &&
       std::any_of(nodes.begin(), nodes.end(), is_this_host)) {
     here = begin_here(action);
@@ -308,7 +309,7 @@ bool all_well(const std::vector<RemoteOutcome>& outcomes, const std::string& wha
   bool well = true;
   for (const RemoteOutcome& outcome : outcomes) {
     if (outcome.error) {
-      tell("Error: " + what + ": " + outcome.error->context);
+      print_error(what + ": " + outcome.error->context);
       well = false;
     }
   }

@@ -12,7 +12,7 @@
 namespace mainstay::cli {
 
 bool confirm(const Invocation& invocation, const std::string& consequence) {
-  tell("Warning: " + consequence);
+  print_warning(consequence);
   const bool is_terminal = ::isatty(STDIN_FILENO) != 0 && ::isatty(STDERR_FILENO) != 0;
   if (!is_terminal || invocation.force || invocation.has("yes")) {
     return true;
@@ -23,7 +23,7 @@ bool confirm(const Invocation& invocation, const std::string& consequence) {
   if (cib::is_one_of(reply, {"y", "Y", "yes"})) {
     return true;
   }
-  tell("Error: not confirmed, so nothing was changed. Use --yes to skip this question");
+  print_error("not confirmed, so nothing was changed. Use --yes to skip this question");
   return false;
 }
 

@@ -18,14 +18,14 @@ constexpr std::size_t kLongestResponses = 512UL << 20U;  // reports of 32 hosts
 
 Result<std::string> by_tls_program(Words words, const std::string& input = {}) {
   words.insert(words.begin(), libexec_program("mainstay-tls"));
-  auto running = start_captured(words, input);
-  if (!running) {
-    return running.error();
+  auto result =
+      run_process({.arguments = std::move(words), .input = input, .max_output = kLongestResponses});
+  if (!result) {
+    return result.error();
   }
-  Ended ended = finish(std::move(*running), kLongestResponses);
-  const std::string said = last_line(ended.complaints);
-  return ended.exit_status == 0
-             ? Result<std::string>(std::move(ended.output))
+  const std::string said = last_line(result->errors);
+  return result->exit_status == 0
+             ? Result<std::string>(std::move(result->output))
              : fail(Errc::internal, said.empty() ? "mainstay-tls has failed" : said);
 }
 
@@ -102,9 +102,10 @@ int forget_gates(const Words& hosts, const Words& cluster) {
 }
 
 void warn_of_corosync_key(const std::string& host) {
-  tell("Warning: with corosync's key " + host +
-       " can still join the cluster, and change all in it. If it is not to be trusted: mainstay "
-       "cluster stop --all, then mainstay cluster authkey corosync, once it is no node any more");
+  print_warning(
+      "with corosync's key " + host +
+      " can still join the cluster, and change all in it. If it is not to be trusted: mainstay "
+      "cluster stop --all, then mainstay cluster authkey corosync, once it is no node any more");
 }
 
 Result<std::vector<GateState>> gate_states(const Words& hosts, const api::HostPatience& patience) {

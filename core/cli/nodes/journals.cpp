@@ -13,7 +13,7 @@
 #include <sstream>
 #include <string_view>
 
-#include "core/base/helper_process.h"
+#include "core/base/process.h"
 #include "core/base/read_file.h"
 #include "core/base/unique_fd.h"
 #include "core/cli/context/from_afar.h"
@@ -34,7 +34,7 @@ std::vector<RemoteOutcome> ask_hosts_directly(const Words& hosts, const HostOrde
   return do_everywhere(hosts, order,
                        {.connect_timeout = std::chrono::seconds(2),
                         .timeout = std::chrono::seconds(15),
-                        .max_output = kMaxCaptured});
+                        .max_output = kMaxProcessOutput});
 }
 
 /// Nothing: there is no such service, or not for this user.
@@ -63,8 +63,8 @@ std::optional<std::string> ask_journal_service(const std::string& order) {
     answer.append(piece.data(), static_cast<std::size_t>(got));
   }
   if (answer.size() >= kMaxJournals) {
-    tell(
-        "Warning: the journals are too large together, so some nodes are left out. Choose a "
+    print_warning(
+        "the journals are too large together, so some nodes are left out. Choose a "
         "shorter period with --since and --until");
   }
   return answer.empty() ? std::nullopt : std::optional(answer);
@@ -107,11 +107,11 @@ std::map<std::string, std::string> journals_of_cluster(const HostOrder& order) {
   std::map<std::string, std::string> journals;
   for (RemoteOutcome& outcome : outcomes_of(order)) {
     if (outcome.error) {
-      tell("Warning: " + outcome.error->context);
+      print_warning(outcome.error->context);
     }
     if (const std::string cut = report::note_truncation(outcome.host, outcome.output);
         !cut.empty()) {
-      tell("Warning: " + cut);
+      print_warning(cut);
     }
     if (!outcome.error || !outcome.output.empty()) {
       journals[outcome.host] = std::move(outcome.output);

@@ -9,10 +9,8 @@
 #include <utility>
 
 #include <boost/asio/io_context.hpp>
-#include <boost/asio/posix/stream_descriptor.hpp>
 
-#include "core/base/result.h"
-#include "core/base/while_alive.h"
+#include "core/base/async_process.h"
 #include "core/daemon/alerts/calls.h"
 
 namespace mainstay::alerts {
@@ -35,23 +33,14 @@ class AlertAgents {
   std::uint64_t dropped() const { return dropped_; }
 
  private:
-  struct Running {
-    Running(boost::asio::io_context& io, Call made) : call(std::move(made)), exited(io) {}
-    Call call;
-    pid_t pid = 0;
-    boost::asio::posix::stream_descriptor exited;
-  };
-
   void start_waiting();
-  Status start(Running& running);
-  void on_exit(std::list<Running>::iterator running);
+  void start(const Call& call);
 
   boost::asio::io_context& io_;
   std::string starter_;
   std::deque<Call> waiting_;
-  std::list<Running> running_;
+  std::list<AsyncProcess> running_;
   std::uint64_t dropped_ = 0;
-  WhileAlive while_alive_;
 };
 
 }  // namespace mainstay::alerts

@@ -45,7 +45,7 @@ Result<std::vector<std::string>> plugin_files(const std::string& directory) {
 
 /// The Plugin, or the reason why the file is none.
 Result<Plugin> look_at(const Places& places, const std::string& file, bool with_types) {
-  ocf::ProcessRequest process;
+  ProcessRequest process = ocf::script_request();
   process.arguments = {places.program, "--inspect", file};
   if (with_types) {
     process.arguments.emplace_back("--types");
@@ -53,7 +53,7 @@ Result<Plugin> look_at(const Places& places, const std::string& file, bool with_
   process.environment = ocf::inheritable_environment();
   process.timeout = kInspectTimeout;
   process.max_output = std::size_t{4} << 20U;
-  const Result<ocf::ProcessEnd> end = ocf::run_process(process);
+  const Result<ProcessResult> end = run_process(process);
   if (!end) {
     return end.error();
   }
@@ -64,9 +64,9 @@ Result<Plugin> look_at(const Places& places, const std::string& file, bool with_
     return fail(Errc::unsupported,
                 "signal " + std::to_string(end->signal) + " ended the process that loaded it");
   }
-  if (end->exit_code != 0) {
+  if (end->exit_status != 0) {
     return fail(Errc::unsupported, "the process that loaded it ended with exit code " +
-                                       std::to_string(end->exit_code));
+                                       std::to_string(end->exit_status));
   }
   return parse_inspection(file, end->output);
 }

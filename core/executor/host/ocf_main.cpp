@@ -16,7 +16,7 @@
 #include <vector>
 
 #include "core/agent/agent_info.h"
-#include "core/base/child_process.h"
+#include "core/base/process.h"
 #include "core/executor/host/installed.h"
 #include "core/executor/host/plugin_library.h"
 #include "ocf-compat/environment.h"
@@ -55,9 +55,7 @@ void tell_attribute(const std::string& name, const std::optional<std::string>& v
   } else {
     words.emplace_back("-D");
   }
-  const Result<pid_t> child = start_child({.arguments = words, .search_path = true});
-  const bool told = child && wait_for_child(*child) == 0;
-  if (!told) {
+  if (run_attached(words).value_or(1) != 0) {
     log_line(agent::LogSeverity::warning, "attrd_updater did not take the attribute " + name);
   }
 }

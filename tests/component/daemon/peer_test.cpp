@@ -12,7 +12,7 @@
 #include <cstdlib>
 #include <numeric>
 
-#include "core/daemon/short_program.h"
+#include "core/base/async_process.h"
 
 namespace mainstay::daemon {
 namespace {
@@ -25,10 +25,10 @@ Result<cib::User> look_up_in_german(uid_t uid) {
   std::vector<std::string> command = identity_command(uid);
   command.insert(command.begin(), {"env", "LANG=C.UTF-8", "LANGUAGE=de"});
   boost::asio::io_context io;
-  ShortProgram program(io);
+  AsyncProcess program(io);
   Result<cib::User> user = Error{};
-  program.run({.arguments = command, .search_path = true}, {},
-              [&](const Result<std::string>& output) { user = user_of(uid, output); });
+  program.run_for_output({.arguments = command, .search_path = true},
+                         [&](const Result<std::string>& output) { user = user_of(uid, output); });
   io.run();
   return user;
 }

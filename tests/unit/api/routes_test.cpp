@@ -76,11 +76,13 @@ TEST(Api, ACommandIsDoneUnderItsConditionsAndLoggedWithoutValues) {
                                                    "create", "f", "fence_ipmilan", "password=x"}));
   EXPECT_EQ(call->change, "stonith create f fence_ipmilan password");
   EXPECT_EQ(call->reason, "new BMC");
-  EXPECT_EQ(response_of(*call, {.exit_status = 0,
-                                .output = "",
-                                .complaints = "Warning: careful\ndone\nVersion: 0.43\n"})
-                .body,
-            R"({"messages":["done"],"version":"0.43","warnings":["careful"]})");
+  EXPECT_EQ(
+      response_of(*call,
+                  {.exit_status = 0,
+                   .output = "",
+                   .report = {.messages = {"done"}, .warnings = {"careful"}, .version = "0.43"}})
+          .body,
+      R"({"messages":["done"],"version":"0.43","warnings":["careful"]})");
 }
 
 TEST(Api, APasswordIsNotLoggedWhereverItStands) {
@@ -96,11 +98,14 @@ TEST(Api, APasswordIsNotLoggedWhereverItStands) {
 TEST(Api, WhatHasChangedMeanwhileIsToldApart) {
   const auto call = call_for(post("/commands", R"({"words":["node","standby"]})"));
   ASSERT_TRUE(call);
-  EXPECT_EQ(
-      response_of(*call, {.exit_status = 3, .output = "", .complaints = "Error 6: alice\n"}).status,
-      412U);
-  const ApiResponse other = response_of(
-      *call, {.exit_status = 4, .output = R"({"plan":"7f"})", .complaints = "Error 6: else\n"});
+  EXPECT_EQ(response_of(*call, {.exit_status = 3,
+                                .output = "",
+                                .report = {.error = fail(Errc::conflict, "alice")}})
+                .status,
+            412U);
+  const ApiResponse other = response_of(*call, {.exit_status = 4,
+                                                .output = R"({"plan":"7f"})",
+                                                .report = {.error = fail(Errc::conflict, "else")}});
   EXPECT_EQ(other.status, 409U);
   EXPECT_NE(other.body.find(R"("plan":{"plan":"7f"})"), std::string::npos);
 }
@@ -115,18 +120,20 @@ TEST(Api, WhatIsNoCommandIsRefused) {
 TEST(Api, ErrorsKeepTheirKindAndSentence) {
   const auto call = call_for(get("/status"));
   ASSERT_TRUE(call);
-  const auto said = [&](int status, const std::string& complaints) {
-    return response_of(*call, {.exit_status = status, .output = "", .complaints = complaints});
+  const auto said = [&](int status, std::optional<Error> error) {
+    const std::string sent = ipc::encode(ipc::CommandReport{.error = std::move(error)});
+    return response_of(*call,
+                       {.exit_status = status, .report = ipc::decode_command_report(sent).value()});
   };
   const ApiResponse stopped =
-      said(1, "Warning: x\nError 5: cluster is not currently running on this node\n");
+      said(1, fail(Errc::unavailable, "cluster is not currently running on this node"));
   EXPECT_EQ(stopped.status, 503U);
   EXPECT_EQ(
       stopped.body,
       R"({"error":{"code":"unavailable","message":"cluster is not currently running on this node"}})");
-  EXPECT_EQ(said(2, "Error: 'x' makes no sense; see --help\n").status, 400U);
-  EXPECT_EQ(said(1, "Error: an exception\n").status, 500U);
-  EXPECT_EQ(said(-1, "").status, 500U);
+  EXPECT_EQ(said(2, usage_error("'x' makes no sense")).status, 400U);
+  EXPECT_EQ(said(1, fail_errno("open", EIO)).status, 500U);
+  EXPECT_EQ(said(-1, std::nullopt).status, 500U);
 }
 
 }  // namespace

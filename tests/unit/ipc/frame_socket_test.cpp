@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/api/session/frame_socket.h"
+#include "core/ipc/frame_socket.h"
 
 #include <gtest/gtest.h>
 
@@ -9,7 +9,7 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/local/connect_pair.hpp>
 
-namespace mainstay::api {
+namespace mainstay::ipc {
 namespace {
 
 constexpr std::size_t kLongest = 1UL << 20U;
@@ -55,4 +55,4 @@ TEST_F(FrameSocketTest, KeepsNoMoreForAReaderThatDoesNotRead) {
 }
 
 }  // namespace
-}  // namespace mainstay::api
+}  // namespace mainstay::ipc

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// Frames (core/ipc) over a local socket, for an event loop.
+// Frames over a local socket, for an event loop.
 #pragma once
 
-#include <array>
 #include <functional>
 #include <memory>
 #include <string>
@@ -10,7 +9,15 @@
 
 #include <boost/asio/local/stream_protocol.hpp>
 
-namespace mainstay::api {
+#include "core/base/result.h"
+
+namespace mainstay::ipc {
+
+/// Reads one frame, then calls `done`. The socket must outlive the call.
+/// Errors: Errc::limit_exceeded if the frame is longer than `longest`, Errc::unavailable if the
+/// connection has ended.
+void read_frame(boost::asio::local::stream_protocol::socket& socket, std::size_t longest,
+                std::function<void(Result<std::string> body)> done);
 
 /// Threading: reactor only. Lives as long as it is open or somebody holds it; the callbacks are
 /// never called from inside send() or close(), and not after close().
@@ -31,19 +38,16 @@ class FrameSocket : public std::enable_shared_from_this<FrameSocket> {
   void close();
 
  private:
-  void read_header();
-  void read_body();
+  void read();
   void write();
   void fail();
 
   Socket socket_;
   std::size_t longest_;
   Handlers handlers_;
-  std::array<unsigned char, 4> header_{};
-  std::string in_;
   std::string out_;      // being written
   std::string waiting_;  // to be written next
   bool open_ = true;
 };
 
-}  // namespace mainstay::api
+}  // namespace mainstay::ipc

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // One child process: its output, its end, its limits.
-#include "ocf-compat/process.h"
+#include "core/base/process.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -9,13 +9,13 @@
 
 namespace {
 
-using mainstay::ocf::ProcessRequest;
-using mainstay::ocf::run_process;
+using mainstay::ProcessRequest;
+using mainstay::run_process;
 
 ProcessRequest shell(const std::string& script) {
   ProcessRequest request;
   request.arguments = {"/bin/sh", "-c", script};
-  request.environment = {"PATH=/usr/bin:/bin"};
+  request.own_group = true;
   return request;
 }
 
@@ -25,7 +25,7 @@ TEST(RunProcess, TellsOutputAndExitCode) {
   request.on_error_line = [&](std::string_view line) { lines.emplace_back(line); };
   const auto end = run_process(request);
   ASSERT_TRUE(end);
-  EXPECT_EQ(end->exit_code, 7);
+  EXPECT_EQ(end->exit_status, 7);
   EXPECT_EQ(end->output, "out\n");
   EXPECT_EQ(lines, (std::vector<std::string>{"one", "two"}));
 }
@@ -59,8 +59,27 @@ TEST(RunProcess, BoundsOutput) {
   request.max_output = 1000;
   const auto end = run_process(request);
   ASSERT_TRUE(end);
-  EXPECT_EQ(end->exit_code, 0);
+  EXPECT_EQ(end->exit_status, 0);
   EXPECT_EQ(end->output.size(), 1000U);
+}
+
+TEST(RunProcess, PassesInputAndMergesStreams) {
+  ProcessRequest request = shell("wc -c; echo warning >&2");
+  request.input = std::string(1'000'000, 'x');
+  request.errors = mainstay::Stream::merged;
+  EXPECT_EQ(run_process(request).value().output, "1000000\nwarning\n");
+}
+
+TEST(RunProcess, GivesEachOfSeveralItsOwnTimeout) {
+  ProcessRequest hanging = shell("sleep 1000");
+  hanging.timeout = std::chrono::milliseconds(20);
+  std::vector<mainstay::Process> all;
+  all.push_back(*mainstay::Process::start(hanging));
+  all.push_back(*mainstay::Process::start(shell("head -c 500000 /dev/zero; exit 3")));
+  const auto results = mainstay::Process::wait_all(all);
+  EXPECT_TRUE(results[0].timed_out);
+  EXPECT_EQ(results[1].ending(), "exit status 3");
+  EXPECT_EQ(results[1].output.size(), 500'000U);
 }
 
 TEST(RunProcess, FailsForAProgramThatIsNotThere) {

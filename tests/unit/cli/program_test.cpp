@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+// Whole command lines on a CIB file, without a daemon and without a terminal.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <filesystem>
+
+#include "core/base/write_file.h"
+#include "core/cli/context/invocation.h"
+#include "tests/unit/cib_edit/small_cluster.h"
+
+namespace mainstay::cli {
+namespace {
+
+class Program : public testing::Test {
+ protected:
+  void SetUp() override { ASSERT_TRUE(write_file(file_, cib_edit::two_nodes().text())); }
+  void TearDown() override { std::filesystem::remove(file_); }
+
+  int run(Words arguments) {
+    arguments.insert(arguments.begin(), {"mainstay", "-f", file_});
+    std::vector<char*> pointers;
+    for (std::string& argument : arguments) {
+      pointers.push_back(argument.data());
+    }
+    return run_command_line(static_cast<int>(pointers.size()), pointers.data());
+  }
+
+  OutputCapture output{true};
+
+ private:
+  std::string file_ = testing::TempDir() + "program_test-" + std::to_string(::getpid()) + ".xml";
+};
+
+TEST_F(Program, AnEffectfulHandlerSeesAnEarlierChange) {
+  ASSERT_EQ(run({"node", "standby", "node2"}), kDone);
+  ASSERT_EQ(run({"cluster", "cib", "scope=nodes"}), kDone);
+  EXPECT_THAT(output.text, testing::HasSubstr(R"(name="standby" value="on")"));
+}
+
+TEST_F(Program, ReportsAnErrorWithItsCode) {
+  EXPECT_EQ(run({"stonith", "delete", "none"}), kFailed);
+  ASSERT_TRUE(output.report.error);
+  EXPECT_EQ(output.report.error->code, Errc::not_found);
+  EXPECT_EQ(output.report.error->context, "Stonith resource 'none' does not exist");
+}
+
+TEST_F(Program, ReportsAUsageError) {
+  EXPECT_EQ(run({"resource", "nonsense"}), kBadUsage);
+  EXPECT_TRUE(output.report.error);
+  EXPECT_EQ(output.text, "");
+}
+
+}  // namespace
+}  // namespace mainstay::cli
