@@ -31,11 +31,11 @@ void log_audit(const AuditEntry& entry) {
     }
   }
   std::copy(entry.details.begin(), entry.details.end(), std::back_inserter(fields));
-  log(entry.result == "denied" ? LogLevel::warning : LogLevel::notice, kMessage, fields);
+  log(entry.result == "denied" ? LogLevel::warning : LogLevel::notice, "audit", kMessage, fields);
 }
 
 std::optional<AuditEntry> audit_entry(const LogLine& line) {
-  if (line.message != kMessage) {
+  if (line.event != "audit") {
     return std::nullopt;
   }
   AuditEntry entry;

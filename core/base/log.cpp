@@ -61,7 +61,8 @@ LogLevel log_level() noexcept {
   return g_level;
 }
 
-void log(LogLevel level, std::string_view message, const LogFields& fields) noexcept {
+void log(LogLevel level, std::string_view event, std::string_view message,
+         const LogFields& fields) noexcept {
   if (level > g_level) {
     return;
   }
@@ -72,7 +73,7 @@ void log(LogLevel level, std::string_view message, const LogFields& fields) noex
       line += ' ';
       line += render_fields(fields);
     }
-    line += '\n';
+    line.append(" event=").append(event) += '\n';
     if (g_outlet != nullptr) {
       const std::lock_guard lock(g_outlet_use);
       g_outlet->write(line);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Log lines: a constant message and fields, to stderr with the journal's priority prefix.
+// Log lines: a constant message, fields and an event name, to stderr with the journal's priority
+// prefix.
 #pragma once
 
 #include <initializer_list>
@@ -24,7 +25,9 @@ std::string render_fields(const LogFields& fields);
 void set_log_level(LogLevel level) noexcept;
 LogLevel log_level() noexcept;
 
-/// Writes one line with a single write(2). Never throws; safe from any thread.
-void log(LogLevel level, std::string_view message, const LogFields& fields = {}) noexcept;
+/// Writes one line with a single write(2). Never throws; safe from any thread. `event` becomes the
+/// last field. Programs recognize a line by it, so it never changes, whereas the message may.
+void log(LogLevel level, std::string_view event, std::string_view message,
+         const LogFields& fields = {}) noexcept;
 
 }  // namespace mainstay

@@ -59,6 +59,14 @@ LogLine parse_log_line(std::string_view line) {
     parsed.fields.emplace_back(std::move(name), take_value(line));
     line.remove_prefix(std::min(line.find_first_not_of(' '), line.size()));
   }
+  if (!parsed.fields.empty() && parsed.fields.back().first == "event") {
+    parsed.event = std::move(parsed.fields.back().second);
+    parsed.fields.pop_back();
+  } else if (parsed.message == "planned" || parsed.message == "audit") {
+    parsed.event = parsed.message;
+  } else if (parsed.message == "an action failed") {
+    parsed.event = "action_failed";
+  }
   return parsed;
 }
 

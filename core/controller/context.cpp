@@ -24,8 +24,8 @@ void Context::emit(std::vector<Effect> effects) {
   std::move(effects.begin(), effects.end(), std::back_inserter(out_));
 }
 
-void Context::note(LogLevel level, std::string message, LogFields fields) {
-  emit(Note{level, std::move(message), std::move(fields)});
+void Context::note(LogLevel level, const char* event, std::string message, LogFields fields) {
+  emit(Note{level, event, std::move(message), std::move(fields)});
 }
 
 /// A member's own word counts; others go by the cluster engine's, else by the configuration's.

@@ -58,7 +58,7 @@ class Context {
   void emit(Kind effect) {
     out_.emplace_back(std::move(effect));
   }
-  void note(LogLevel level, std::string message, LogFields fields = {});
+  void note(LogLevel level, const char* event, std::string message, LogFields fields = {});
   void arm(Timer timer, Duration delay) { emit(ArmTimer{timer, now_.steady + delay}); }
 
   /// Empty if the node's name is not known yet.

@@ -156,8 +156,8 @@ void Controller::State::on(const Disconnected& event) {
   if (missed) {
     emit(ArmTimer{outage, missed->stop_at});
   }
-  note(LogLevel::error, "the cluster engine is gone; resources are left as they are",
-       {{"reason", event.reason}});
+  note(LogLevel::error, "corosync_lost",
+       "the cluster engine is gone; resources are left as they are", {{"reason", event.reason}});
   phase_ = Outside{missed};
   behind_ = false;
   note_delivery();
@@ -177,7 +177,8 @@ void Controller::State::on(const Disconnected& event) {
 /// Orders in what is heard next may be void by now: the others went on.
 void Controller::State::on(const Resumed&) {
   if (!is<Outside>() && !is<Solo>()) {
-    note(LogLevel::warning, "this daemon stood still; it acts again when it knows what was missed");
+    note(LogLevel::warning, "daemon_stalled",
+         "this daemon stood still; it acts again when it knows what was missed");
     behind_ = true;
     send_barrier();
   }
@@ -220,7 +221,7 @@ void Controller::State::note_delivery() {
     emit(CancelTimer{heartbeat_overdue});
   }
   if (std::exchange(stale_, false)) {
-    note(LogLevel::notice, "corosync responds again");
+    note(LogLevel::notice, "corosync_responds", "corosync responds again");
   }
 }
 
@@ -228,7 +229,7 @@ void Controller::State::note_silence() {
   stale_ = heartbeat_sent_.has_value();
   if (stale_) {
     note(
-        LogLevel::error,
+        LogLevel::error, "corosync_silent",
         "corosync delivers no messages; membership, quorum and resource states may be out of date");
   }
 }
@@ -245,7 +246,8 @@ void Controller::State::on(const MessageArrived& event) {
 void Controller::State::deliver(std::uint32_t from, const std::string& payload) {
   Result<std::optional<std::string>> message = transport_.receive(from, payload);
   if (!message) {
-    note(LogLevel::warning, "a message was refused", {{"reason", message.error().context}});
+    note(LogLevel::warning, "message_refused", "a message was refused",
+         {{"reason", message.error().context}});
     return;
   }
   if (!*message) {
@@ -253,7 +255,7 @@ void Controller::State::deliver(std::uint32_t from, const std::string& payload) 
   }
   Result<Envelope> envelope = decode(**message);
   if (!envelope) {
-    note(LogLevel::warning, "a message was refused",
+    note(LogLevel::warning, "message_refused", "a message was refused",
          {{"node", name_of(from)}, {"reason", envelope.error().context}});
     return;
   }
@@ -325,7 +327,8 @@ void Controller::State::forget_missing_agents() {
 
 void Controller::State::on(const AttributeSet& event) {
   if (!attributes_.set(event.update, now_.steady)) {
-    note(LogLevel::warning, "this node has too many attributes", {{"name", event.update.name}});
+    note(LogLevel::warning, "too_many_attributes", "this node has too many attributes",
+         {{"name", event.update.name}});
   }
   if (event.update.name == fencing::kWatchdogAttribute) {
     record_watchdog();

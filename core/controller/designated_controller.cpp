@@ -81,7 +81,7 @@ bool DesignatedController::correct_names() {
     return false;
   }
   node_.note(
-      LogLevel::warning,
+      LogLevel::warning, "node_list_corrected",
       "the configuration lists nodes otherwise than the cluster knows them; it is corrected");
   own.tried_names = change;
   own.correcting_names = true;
@@ -95,7 +95,8 @@ void DesignatedController::own_edit_applied(const cib::Change& change, const Sta
     return;
   }
   if (!done) {
-    node_.note(LogLevel::error, "the configuration's list of nodes could not be corrected",
+    node_.note(LogLevel::error, "node_list_not_corrected",
+               "the configuration's list of nodes could not be corrected",
                {{"reason", done.error().context}});
   }
   term_->correcting_names = false;
@@ -208,7 +209,7 @@ void DesignatedController::plan(bool alone) {
   const bool exhausted = log_.pace.exhausted();
   if (exhausted && !log_.hurry) {
     node_.note(
-        LogLevel::warning,
+        LogLevel::warning, "scheduler_throttled",
         "plans follow each other without end; they are made more slowly now. Something fails or "
         "changes as soon as it is done");
   }
@@ -224,7 +225,8 @@ void DesignatedController::plan(bool alone) {
   if (!made) {
     if (log_.error != made.error().context) {
       log_.error = made.error().context;
-      node_.note(LogLevel::error, "no plan can be made", {{"reason", log_.error}});
+      node_.note(LogLevel::error, "scheduler_failed", "no plan can be made",
+                 {{"reason", log_.error}});
     }
     return;
   }
@@ -256,7 +258,7 @@ void DesignatedController::note_decisions() {
   for (const model::Decision& decision : graph.decisions) {
     decisions.insert(decision);
     if (!log_.decisions.contains(decision)) {
-      node_.note(LogLevel::notice, "planned",
+      node_.note(LogLevel::notice, "planned", "planned",
                  {{"action", verb_text(decision.verb)},
                   {"resource", decision.subject},
                   {"details", details_text(decision)},
@@ -268,7 +270,7 @@ void DesignatedController::note_decisions() {
   for (const std::string& warning : graph.warnings) {
     const std::vector<std::string>& known = log_.warnings;
     if (std::find(known.begin(), known.end(), warning) == known.end()) {
-      node_.note(LogLevel::warning, warning);
+      node_.note(LogLevel::warning, "scheduler_warning", warning);
     }
   }
   log_.warnings = graph.warnings;
@@ -366,7 +368,7 @@ void DesignatedController::watch_lost() {
     }
     if (due <= node_.now().steady) {
       term_->given_up.insert(id);
-      node_.note(LogLevel::error,
+      node_.note(LogLevel::error, "daemon_lost",
                  "a node's mainstayd did not come back; what it ran counts as lost",
                  {{"node", member.name}});
       node_.send(GiveUp{id});

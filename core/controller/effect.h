@@ -102,6 +102,7 @@ struct Happened {
 /// A log line. Decisions are told as data; writing them is the daemon's business.
 struct Note {
   LogLevel level = LogLevel::info;
+  const char* event = "";
   std::string message;
   LogFields fields;
 };

@@ -32,7 +32,7 @@ void Controller::State::act(std::uint32_t, WallTime, const FenceAsked& message) 
   if (record->second.id != message.id) {
     dc_.replan();  // it joins one that is under way
   } else {
-    note(LogLevel::warning, "a node is to be fenced",
+    note(LogLevel::warning, "fencing_requested", "a node is to be fenced",
          {{"node", message.target}, {"action", message.action}, {"for", message.client}});
   }
 }
@@ -48,7 +48,8 @@ void Controller::State::act(std::uint32_t from, WallTime, const FenceStep& messa
   const fencing::Fencing& record = *replica_.fencing_by_id(message.id);
   if (attempt.kind == fencing::DeviceKind::watchdog && record.target == self_.name &&
       record.session == session_) {
-    note(LogLevel::error, "the cluster fences this node by its watchdog: this host is reset");
+    note(LogLevel::error, "watchdog_reset",
+         "the cluster fences this node by its watchdog: this host is reset");
     emit(ResetHost{});
   }
   if (attempt.executor != self_.name) {
@@ -91,7 +92,7 @@ void Controller::State::act(std::uint32_t from, WallTime sent, const FenceEnded&
     }
     return;
   }
-  note(result.succeeded || needless ? LogLevel::notice : LogLevel::error,
+  note(result.succeeded || needless ? LogLevel::notice : LogLevel::error, "fencing_ended",
        result.succeeded ? "a node is fenced"
        : needless       ? "a node need not be fenced any more"
                         : "a node could not be fenced",
@@ -130,7 +131,7 @@ void Controller::State::act(std::uint32_t from, WallTime sent, const PowerOnEnde
     fencer_.delivered(message.id);
   }
   if (replica_.apply(message, sent) && !message.failure.empty()) {
-    note(LogLevel::error, "a fenced node could not be switched on",
+    note(LogLevel::error, "power_on_failed", "a fenced node could not be switched on",
          {{"node", replica_.past_fencings().back().target}, {"reason", message.failure}});
   }
 }
@@ -168,7 +169,7 @@ void Controller::State::act(std::uint32_t from, WallTime, const Returned& messag
 /// The cluster has fenced this node, and the others start what runs here.
 void Controller::State::react_to_own_fencing() {
   const bool panics = cib::cluster_option(cib(), "fence-reaction") == "panic";
-  note(LogLevel::error,
+  note(LogLevel::error, "self_fenced",
        "the cluster has fenced this node, and it still runs. Reboot it. If the device should have "
        "powered it off, check the device's configuration",
        {{"reaction", panics ? "this host is reset" : "what runs here is stopped"}});

@@ -329,7 +329,7 @@ void FencingCoordinator::await_step(const fencing::Fencing& fencing) {
 
 void FencingCoordinator::accept_step(const FenceStep& step, const std::string& target) {
   const fencing::Attempt& attempt = step.attempt;
-  node_.note(LogLevel::notice, "this node fences another",
+  node_.note(LogLevel::notice, "fence_device_started", "this node fences another",
              {{"node", target},
               {"device", attempt.device},
               {"action", attempt.action},
@@ -447,8 +447,8 @@ std::optional<FenceStepEnded> FencingCoordinator::agent_finished(
   const bool succeeded = outcome.status == model::OperationStatus::done && outcome.exit_code == 0;
   for (PendingStep& waiting : steps_) {
     if (succeeded && waiting.query == outcome.call_id && !waiting.call) {
-      node_.note(LogLevel::notice, "the node is off already, so the delay is skipped",
-                 {{"node", waiting.target}});
+      node_.note(LogLevel::notice, "fence_delay_skipped",
+                 "the node is off already, so the delay is skipped", {{"node", waiting.target}});
       waiting.due = node_.now().steady;
     }
   }

@@ -81,7 +81,8 @@ void Controller::State::note_departure() {
     return;
   }
   if (std::string waits = waits_for(self_.name); waits != departure_->waited_for) {
-    note(LogLevel::notice, "this node has not left yet", {{"waits_for", waits}});
+    note(LogLevel::notice, "shutdown_waiting", "this node has not left yet",
+         {{"waits_for", waits}});
     departure_->waited_for = std::move(waits);
   }
   arm(departure, kRemindInterval);
@@ -104,7 +105,8 @@ void Controller::State::say_farewell() {
       return;
     }
     if (departure_->stage == Departure::Stage::asked) {
-      note(LogLevel::warning, "this node cannot finish its shutdown alone; it joins the cluster",
+      note(LogLevel::warning, "shutdown_rejoins",
+           "this node cannot finish its shutdown alone; it joins the cluster",
            {{"waits_for", waits_for(self_.name)}});
       begin_departure_anew();
       end_solo();
@@ -129,7 +131,7 @@ void Controller::State::say_farewell() {
     departure_->stage = Departure::Stage::said;
     send(Leaving{});
   } else if (held != departure_->held_by) {
-    note(LogLevel::error,
+    note(LogLevel::error, "shutdown_blocked",
          "this node does not leave yet: what it could not stop may still be active, and the other "
          "nodes would start it too. Stop it by hand and clean it up",
          {{"resources", held}});
@@ -146,7 +148,7 @@ void Controller::State::ask_to_leave() {
 
 /// `missed`: it stays, and only its engine is gone.
 void Controller::State::go_solo(std::optional<Missed> missed) {
-  note(LogLevel::error,
+  note(LogLevel::error, "local_shutdown",
        missed ? "corosync does not come back: what runs here is stopped, as other nodes start it"
               : "leaving without the cluster: this node's resources are stopped by itself");
   phase_ = Solo{.missed = missed, .view = is<Outside>() ? std::nullopt : std::optional(view_)};
@@ -177,7 +179,7 @@ void Controller::State::judge_outage() {
   auto* solo = std::get_if<Solo>(&phase_);
   if (solo != nullptr && solo->missed && solo->missed->started_elsewhere <= now_.steady) {
     solo->late = true;
-    note(LogLevel::error,
+    note(LogLevel::error, "local_shutdown_late",
          "what still runs here may run on another node, too, which only fencing prevents: stop it "
          "by hand or switch this node off",
          {{"waits_for", waits_for(self_.name)}});
@@ -186,7 +188,8 @@ void Controller::State::judge_outage() {
 
 /// Only the cluster engine was missing.
 void Controller::State::come_back() {
-  note(LogLevel::notice, "this node has stopped what it could; it joins when corosync is back");
+  note(LogLevel::notice, "local_shutdown_done",
+       "this node has stopped what it could; it joins when corosync is back");
   departure_.reset();
   for (const Timer timer : {escalation, outage, departure}) {
     emit(CancelTimer{timer});
@@ -209,8 +212,8 @@ void Controller::State::end_solo() {
 
 void Controller::State::leave(const std::string& why_early) {
   if (!why_early.empty()) {
-    note(LogLevel::error, "leaving although resources may still be active here",
-         {{"reason", why_early}});
+    note(LogLevel::error, "shutdown_incomplete",
+         "leaving although resources may still be active here", {{"reason", why_early}});
   }
   emit(local_.abandon());
   const auto* solo = std::get_if<Solo>(&phase_);

@@ -244,6 +244,7 @@ bool LocalOperations::tolerated(const model::ActionOutcome& outcome, Recurring& 
     return false;
   }
   effects.emplace_back(Note{LogLevel::warning,
+                            "monitor_timeout_tolerated",
                             "a monitor timed out, which is tolerated",
                             {{"resource", std::string(entry.action.resource())},
                              {"in_a_row", std::to_string(entry.timeouts)},
@@ -258,6 +259,7 @@ void LocalOperations::remark(const model::ActionOutcome& outcome, Recurring& ent
     return;
   }
   effects.emplace_back(Note{LogLevel::warning,
+                            "monitor_slow",
                             made == Latency::Remark::rising
                                 ? "a monitor takes longer and longer"
                                 : "a monitor took almost as long as it may take",

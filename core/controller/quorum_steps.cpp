@@ -111,7 +111,7 @@ void Controller::State::take_authority_from(const Facts& facts) {
     return;
   }
   if (const std::vector<std::string> silent = silent_hosts(); !silent.empty()) {
-    note(LogLevel::error,
+    note(LogLevel::error, "unsynced_nodes_ignored",
          "the cluster continues without hosts whose mainstayd does not respond; if they have a "
          "newer configuration, it takes effect when they join",
          {{"hosts", join(silent, " ")}});

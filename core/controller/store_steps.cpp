@@ -50,7 +50,8 @@ void Controller::State::on(const CibStored& event) {
   not_stored_ = event.error ? event.error->context : "";
   report_disk({.version = version, .ring = storing_copy_.accepted.ring, .error = not_stored_});
   if (event.error) {
-    note(LogLevel::error, "the configuration could not be stored; it will be tried again",
+    note(LogLevel::error, "store_failed",
+         "the configuration could not be stored; it will be tried again",
          {{"reason", not_stored_}});
     storing_ = version;  // nothing else is written until the retry
     arm(store, kStoreRetry);
@@ -101,7 +102,7 @@ void Controller::State::watch_disks() {
   }
   std::vector<std::string> lagging = disks_.lagging(watched_version_, self_.id, replica_);
   if (!lagging.empty() && lagging != lagging_) {
-    note(LogLevel::warning, "waiting for nodes to write the configuration to disk",
+    note(LogLevel::warning, "store_lagging", "waiting for nodes to write the configuration to disk",
          {{"nodes", join(lagging, " ")}});
   }
   lagging_ = std::move(lagging);

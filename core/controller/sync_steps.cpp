@@ -72,7 +72,7 @@ void Controller::State::on(const ViewChanged& event) {
     }
     return join(all, " ");
   };
-  note(LogLevel::notice, "the membership changed",
+  note(LogLevel::notice, "membership_changed", "the membership changed",
        {{"members", names(view_.members)},
         {"hosts", names(view_.hosts)},
         {"quorum", view_.quorate ? "yes" : "no"}});
@@ -264,7 +264,7 @@ void Controller::State::conclude_round(const std::vector<std::uint32_t>& silent)
     disks_.forget(id);
   }
   if (result.level < level_) {
-    note(LogLevel::notice,
+    note(LogLevel::notice, "mixed_versions",
          "an older version runs on some nodes; what it does not know begins when all are upgraded",
          {{"level", std::to_string(result.level)}});
   }
@@ -296,7 +296,7 @@ void Controller::State::conclude_round(const std::vector<std::uint32_t>& silent)
 /// A new history: what ran before is found by probes.
 void Controller::State::begin_anew(const Member& self) {
   if (self.name != self_.name) {
-    note(LogLevel::warning,
+    note(LogLevel::warning, "duplicate_node_name",
          "another node has this host's name, too; give nodes names in corosync.conf",
          {{"name", self_.name}, {"now", self.name}});
     self_.name = self.name;
@@ -331,7 +331,7 @@ void Controller::State::receive_snapshot(const Snapshot& snapshot) {
   }
   Result<Replica> cluster = Replica::decode(snapshot.replica);
   if (!cluster) {
-    note(LogLevel::error, "the cluster's state cannot be used; asking again",
+    note(LogLevel::error, "sync_invalid", "the cluster's state cannot be used; asking again",
          {{"reason", cluster.error().context}});
     begin_round(ballot_ + 1);
     return;
@@ -364,7 +364,8 @@ void Controller::State::keep_aside_if_diverged(const Replica& cluster, bool was_
   const std::string why = "this node had configuration " + ours.text() +
                           ", which is not part of the history of the cluster's configuration " +
                           theirs.text();
-  note(LogLevel::error, "a configuration that lost against the cluster's is kept aside",
+  note(LogLevel::error, "cib_diverged",
+       "a configuration that lost against the cluster's is kept aside",
        {{"ours", ours.text()}, {"cluster", theirs.text()}});
   emit(KeepAside{.text = cib().configuration_text(), .why = why});
 }
@@ -382,7 +383,7 @@ void Controller::State::enter_cluster(bool knows_all, std::vector<std::uint32_t>
   if (replica_.config_digest() == on_disk_.digest && !storing_) {
     report_disk({.version = cib().version(), .ring = on_disk_.accepted.ring});
   }
-  note(LogLevel::notice, "this node has the cluster's state",
+  note(LogLevel::notice, "sync_done", "this node has the cluster's state",
        {{"version", cib().version().text()}, {"dc", name_of(replica_.standing().front())}});
 }
 
@@ -400,7 +401,7 @@ void Controller::State::sync_overdue() {
   if (departure_ && !synced()) {
     go_solo();
   } else if (is<Receiving>()) {
-    note(LogLevel::warning, "the cluster's state did not arrive; asking again");
+    note(LogLevel::warning, "sync_timeout", "the cluster's state did not arrive; asking again");
     begin_round(ballot_ + 1);
   } else if (is<Joining>() && round()->silent().size() + 1 == view_.members.size()) {
     // Members of the first release that saw nobody come ignore a newcomer's low ballots.
@@ -428,7 +429,7 @@ void Controller::State::go_on_without_silent() {
   for (const std::uint32_t id : silent) {
     names += (names.empty() ? "" : " ") + name_of(id);
   }
-  note(LogLevel::error,
+  note(LogLevel::error, "join_stalled",
        "joining takes too long: no word from some members; their mainstayd may hang",
        {{"silent", names}});
   if (may_close_round()) {

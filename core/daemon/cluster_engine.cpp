@@ -42,7 +42,8 @@ void ClusterEngine::bind(bool corosync) {
   systemctl_.run_for_output({.arguments = {"systemctl", "daemon-reload"}, .search_path = true},
                             [](const Result<std::string>& done) {
                               if (!done) {
-                                log(LogLevel::warning, "systemd does not read its units again",
+                                log(LogLevel::warning, "daemon_reload_failed",
+                                    "systemd does not read its units again",
                                     {{"reason", done.error().context}});
                               }
                             });
@@ -59,8 +60,8 @@ void ClusterEngine::revive() {
         [this](const Result<std::string>& done) {
           const std::string complaint = done ? "" : done.error().context;
           if (!complaint.empty() && complaint != complaint_) {
-            log(LogLevel::error, "corosync cannot be started, trying again",
-                {{"reason", complaint}});
+            log(LogLevel::error, "corosync_start_failed",
+                "corosync cannot be started, trying again", {{"reason", complaint}});
           }
           complaint_ = complaint;
         });

@@ -209,7 +209,7 @@ Status ControlSocket::listen(const std::string& path) {
   }
   const gid_t group = allowed_group();
   if (group != 0 && ::chown(path.c_str(), 0, group) != 0) {
-    log(LogLevel::warning, "control socket stays with root only",
+    log(LogLevel::warning, "socket_group_failed", "control socket stays with root only",
         {{"group", kGroup}, {"reason", fail_errno("chown").context}});
   }
   if (::chmod(path.c_str(), group != 0 ? 0660 : 0600) != 0) {

@@ -81,7 +81,8 @@ Daemon::Daemon(const Parts& parts, Store store, bool corosync)
 
 Status Daemon::start() {
   for (const std::string& warning : parts_.options.warnings) {
-    log(LogLevel::warning, "the configuration file has a fault", {{"reason", warning}});
+    log(LogLevel::warning, "config_invalid", "the configuration file has a fault",
+        {{"reason", warning}});
     notice(warning);
   }
   if (auto listening = socket_.listen(parts_.options.socket_path()); !listening) {
@@ -189,7 +190,7 @@ struct Daemon::Performer {
     if (auto sent = self.parts_.membership.broadcast(std::move(effect.payload)); !sent) {
       // The controller's state rests on every broadcast arriving: going on without one would let
       // copies differ.
-      log(LogLevel::error,
+      log(LogLevel::error, "cluster_unreachable",
           "cannot reach the cluster: leaving it so as to rejoin with a clean state",
           {{"reason", sent.error().context}});
       self.exit_code_ = 1;
@@ -248,7 +249,8 @@ struct Daemon::Performer {
     const std::string path = self.restart_record_path();
     if (const Status written = write_file(path, effect.record, 0600); !written) {
       ::unlink(path.c_str());  // an outdated record would be believed
-      log(LogLevel::warning, "transient attributes may not survive a restart of mainstayd",
+      log(LogLevel::warning, "restart_record_failed",
+          "transient attributes may not survive a restart of mainstayd",
           {{"reason", written.error().context}});
     }
   }
@@ -272,7 +274,8 @@ struct Daemon::Performer {
   void operator()(const controller::ResetHost&) const {
     self.watchdog_.starve();
     flush_log();
-    log(LogLevel::error, "this host cannot be reset", {{"reason", reset_host().context}});
+    log(LogLevel::error, "reset_failed", "this host cannot be reset",
+        {{"reason", reset_host().context}});
   }
   void operator()(const controller::Condition& effect) const {
     self.manager_.tell("STATUS=" + effect.text);
@@ -289,7 +292,7 @@ struct Daemon::Performer {
     }
   }
   void operator()(const controller::Note& effect) const {
-    log(effect.level, effect.message, effect.fields);
+    log(effect.level, effect.event, effect.message, effect.fields);
   }
 };
 
@@ -365,7 +368,8 @@ void Daemon::notice_agent_note(const std::string& resource, const std::string& n
       agent_notes_.erase(known);
     }
   } else if (known == agent_notes_.end() || known->second != note) {
-    log(LogLevel::notice, "agent is not run natively", {{"resource", resource}, {"why", note}});
+    log(LogLevel::notice, "agent_not_native", "agent is not run natively",
+        {{"resource", resource}, {"why", note}});
     agent_notes_[resource] = note;
     notes_fit_.reset();
   }
@@ -505,7 +509,7 @@ void Daemon::tell_onlookers() {
 }
 
 void Daemon::notice(std::string text) {
-  log(LogLevel::warning, text);
+  log(LogLevel::warning, "daemon_notice", text);
   if (notices_.size() >= kMaxNotices) {
     notices_.erase(notices_.begin());
   }

@@ -66,7 +66,7 @@ void Daemon::shut_down() {
   shutting_down_ = true;
   handing_over_ = false;
   engine_.let_go();
-  log(LogLevel::notice, "leaving the cluster in order");
+  log(LogLevel::notice, "shutdown_started", "leaving the cluster in order");
   manager_.tell("STOPPING=1");
   for (controller::RunAction& action : std::exchange(postponed_, {})) {
     run(std::move(action));
@@ -77,7 +77,8 @@ void Daemon::shut_down() {
 /// The next daemon finds what runs; only what is half started or stopped it could not judge.
 void Daemon::hand_over() {
   if (!std::exchange(handing_over_, true)) {
-    log(LogLevel::notice, "restarting: resources go on, and the next mainstayd takes them over");
+    log(LogLevel::notice, "restart_started",
+        "restarting: resources go on, and the next mainstayd takes them over");
     manager_.tell("STOPPING=1\nSTATUS=Waiting for actions that run");
   }
   if (changing_ == 0) {
@@ -90,9 +91,11 @@ void Daemon::reload() {
   manager_.tell("RELOADING=1");
   if (const auto options = read_again(parts_.options)) {
     set_log_level(options->log_level);
-    log(LogLevel::notice, "the log level is read again; other options are read at a start");
+    log(LogLevel::notice, "config_reloaded",
+        "the log level is read again; other options are read at a start");
   } else {
-    log(LogLevel::error, "the options are wrong and stay as they were", {{"file", kConfigFile}});
+    log(LogLevel::error, "config_reload_failed", "the options are wrong and stay as they were",
+        {{"file", kConfigFile}});
   }
   manager_.tell("READY=1");
 }
@@ -123,7 +126,8 @@ void Daemon::beat() {
 /// The membership is chosen at the start, so the service manager must start the daemon again.
 void Daemon::await_corosync_conf() {
   if (uses_corosync(parts_.options.membership, corosync_conf::kCorosyncConfPath)) {
-    log(LogLevel::notice, "corosync.conf is back; mainstayd exits to be restarted with it");
+    log(LogLevel::notice, "corosync_conf_restored",
+        "corosync.conf is back; mainstayd exits to be restarted with it");
     exit_code_ = 1;
     leave();
   }
@@ -145,7 +149,7 @@ void Daemon::leave() {
   if (parts_.executor.started().empty() && !(controller_ && controller_->expects_migration())) {
     watchdog_.release();
   } else if (!handing_over_ && watchdog_.timeout() > std::chrono::seconds(0)) {
-    log(LogLevel::error,
+    log(LogLevel::error, "watchdog_stays_armed",
         "resources are still active and the cluster relies on the watchdog: this host will be "
         "reset");
   }

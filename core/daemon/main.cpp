@@ -86,7 +86,7 @@ Result<int> serve(boost::asio::io_context& io, const Options& options,
   if (auto started = daemon.start(); !started) {
     return started.error();
   }
-  log(LogLevel::notice, "mainstayd runs",
+  log(LogLevel::notice, "daemon_started", "mainstayd runs",
       {{"version", kVersion}, {"membership", corosync ? "corosync" : "standalone"}});
   io.run();
   return daemon.exit_code();
@@ -99,7 +99,7 @@ Daemon::Store without_configuration(const std::string& directory, UniqueFd lock,
       "the stored configuration was damaged, so this node takes it from the cluster. " +
       (copy ? "The damaged files are in " + *copy
             : "The damaged files could not be saved: " + copy.error().context);
-  log(LogLevel::error, notice, {{"reason", why.context}});
+  log(LogLevel::error, "daemon_notice", notice, {{"reason", why.context}});
   return {std::move(lock), {.document = {}, .accepted = {}, .notices = {std::move(notice)}}, true};
 }
 
@@ -116,7 +116,7 @@ Result<Daemon::Store> open_store(const std::string& directory, bool corosync) {
     return within("load the CIB", loaded.error());
   }
   for (const std::string& notice : loaded->notices) {
-    log(LogLevel::error, notice);
+    log(LogLevel::error, "daemon_notice", notice);
   }
   return Daemon::Store{std::move(*lock), std::move(*loaded)};
 }
@@ -186,7 +186,8 @@ int main(int argc, char** argv) {  // NOLINT(bugprone-exception-escape)
            1);  // NOLINT(concurrency-mt-unsafe)
   const auto ended = mainstay::daemon::run(parsed.options);
   if (!ended) {
-    mainstay::log(LogLevel::error, "mainstayd cannot run: " + ended.error().context);
+    mainstay::log(LogLevel::error, "daemon_failed",
+                  "mainstayd cannot run: " + ended.error().context);
   }
   mainstay::flush_log();
   return ended.value_or(1);

@@ -93,7 +93,8 @@ void Watchdog::write_record() const {
   const UniqueFd file(::open(record_.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0600));
   const std::string text = std::to_string(uptime_ms());  // never shorter than the one before
   if (!file || ::write(file.get(), text.data(), text.size()) < 0) {
-    log(LogLevel::error, "the watchdog's record cannot be written", {{"file", record_}});
+    log(LogLevel::error, "watchdog_record_failed", "the watchdog's record cannot be written",
+        {{"file", record_}});
   }
 }
 
@@ -110,7 +111,7 @@ void Watchdog::feed() {
   if (!starves_ && (is_proven || !had_quorum_)) {
     is_shortened_ = is_shortened_ && !set_timeout(device_, timeout_.count());
     if (::ioctl(device_.get(), WDIOC_KEEPALIVE, 0) != 0) {
-      log(LogLevel::error, "the watchdog cannot be fed",
+      log(LogLevel::error, "watchdog_feed_failed", "the watchdog cannot be fed",
           {{"reason", fail_errno("feed it").context}});
     }
     if (had_quorum_) {
@@ -135,7 +136,8 @@ void Watchdog::release() {
   int disable = WDIOS_DISABLECARD;
   const bool is_locked = ::ioctl(device_.get(), WDIOC_SETOPTIONS, &disable) != 0 && errno == EBUSY;
   if (::write(device_.get(), "V", 1) != 1 || is_locked) {
-    log(LogLevel::error, "the watchdog cannot be stopped and resets this host");
+    log(LogLevel::error, "watchdog_stop_failed",
+        "the watchdog cannot be stopped and resets this host");
   }
   device_.reset();
   timeout_ = std::chrono::seconds(0);

@@ -125,11 +125,11 @@ class AgentExecutor::Engine {
       catalog_ = renewed(catalog_, std::move(*catalog),
                          [this](const std::string& file) { return host_pid(file) != 0; });
     } else {
-      log(LogLevel::error, "the native agents cannot be listed",
+      log(LogLevel::error, "catalog_failed", "the native agents cannot be listed",
           {{"directory", options_.plugin_directory}, {"reason", catalog.error().context}});
     }
     for (const BadPlugin& bad : catalog_.bad) {
-      log(LogLevel::warning, "a file is no usable plugin",
+      log(LogLevel::warning, "plugin_unusable", "a file is no usable plugin",
           {{"file", bad.file}, {"reason", bad.reason}});
     }
     const bool again = std::exchange(catalog_known_, true);

@@ -162,7 +162,7 @@ void HostSlot::start_host() {
     refusal_ = process.error().context;
     not_before_ = steady_now() + std::max(backoff(crashes_), kFirstBackoff);
     pump_at(not_before_);
-    log(LogLevel::error, "an agent host cannot be started",
+    log(LogLevel::error, "agent_host_start_failed", "an agent host cannot be started",
         {{"host", setup_.name}, {"reason", process.error().context}});
     return;
   }
@@ -297,7 +297,7 @@ void HostSlot::on_gone(const std::string& fault) {
     }
     (job->timed_out || job->aborted ? guilty : others).push_back(job);
   }
-  log(LogLevel::warning, "an agent host ended",
+  log(LogLevel::warning, "agent_host_exited", "an agent host ended",
       {{"host", setup_.name},
        {"fault", refusal_.empty() ? fault : refusal_},
        {"running", std::to_string(guilty.size() + others.size())}});

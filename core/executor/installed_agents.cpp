@@ -39,7 +39,8 @@ struct InstalledAgents::State {
       changes.assign(fd);
       await_change();
     } else {
-      log(LogLevel::warning, "agents that are installed later will not be noticed",
+      log(LogLevel::warning, "agent_watch_failed",
+          "agents that are installed later will not be noticed",
           {{"reason", fail_errno("inotify").context}});
     }
     read_catalog();

@@ -168,7 +168,8 @@ StartedResources::StartedResources(std::string directory) : directory_(std::move
   std::error_code failure;
   std::filesystem::create_directories(directory_, failure);
   if (::chmod(directory_.c_str(), 0700) != 0) {
-    log(LogLevel::error, "what is started here is known only as long as this mainstayd runs",
+    log(LogLevel::error, "started_records_unavailable",
+        "what is started here is known only as long as this mainstayd runs",
         {{"directory", directory_}, {"reason", fail_errno("chmod").context}});
   }
   std::vector<std::string> files;
@@ -204,7 +205,8 @@ void StartedResources::read(const std::string& path) {
       interrupted_.insert(resource);
     }
   } catch (const std::exception& error) {
-    log(LogLevel::warning, "it is not known with what a resource was started",
+    log(LogLevel::warning, "started_record_unreadable",
+        "it is not known with what a resource was started",
         {{"file", path}, {"reason", error.what()}});
   }
 }
@@ -315,14 +317,15 @@ void StartedResources::keep(const std::string& resource, Started entry) {
     return;
   }
   if (known == entries_.end() && entries_.size() >= kMost) {
-    log(LogLevel::warning, "too much runs here to keep with what a resource was started",
+    log(LogLevel::warning, "started_records_full",
+        "too much runs here to keep with what a resource was started",
         {{"resource", resource}, {"most", std::to_string(kMost)}});
     return;
   }
   if (!directory_.empty()) {
     if (const Status written = write_file(file_of(resource), text_of(resource, entry), 0600);
         !written) {
-      log(LogLevel::error,
+      log(LogLevel::error, "started_record_not_saved",
           "with what a resource was started is known only as long as this mainstayd runs",
           {{"resource", resource}, {"reason", written.error().context}});
     }

@@ -159,7 +159,7 @@ void Connection::publish() {
 void Connection::watch_agreement(TimePoint now) {
   if (!agreement_.waiting()) {
     if (std::exchange(complained_, false)) {
-      log(LogLevel::notice, "corosync has agreed on its quorum");
+      log(LogLevel::notice, "quorum_confirmed", "corosync has agreed on its quorum");
     }
     complain_at_.reset();
   } else if (!complain_at_ && !complained_) {
@@ -213,7 +213,7 @@ Status Connection::wake(TimePoint now) {
   if (complain_at_ && *complain_at_ <= now) {
     complain_at_.reset();
     complained_ = true;
-    log(LogLevel::warning,
+    log(LogLevel::warning, "quorum_delayed",
         "corosync takes longer than its settings allow to say whether there is quorum; waiting "
         "(is the quorum device reachable?)",
         {{"state", agreement_.describe()}});

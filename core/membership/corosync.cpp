@@ -185,8 +185,8 @@ void CorosyncMembership::State::not_connected(const Error& reason) {
     last_complaint_ = reason.context;
     const bool operator_must_act =
         reason.code == Errc::already_exists || reason.code == Errc::unsupported;
-    log(operator_must_act ? LogLevel::error : LogLevel::warning, "not in the cluster, trying again",
-        {{"reason", reason.context}});
+    log(operator_must_act ? LogLevel::error : LogLevel::warning, "corosync_connect_failed",
+        "not in the cluster, trying again", {{"reason", reason.context}});
   }
   arm(retry_delay_, &State::connect);
   retry_delay_ = std::min(2 * retry_delay_, kLastRetry);

@@ -116,7 +116,7 @@ int main(int argc, char** argv) try {
   std::signal(SIGPIPE, SIG_IGN);
   const Status ended = api::Program(options).run(options);
   if (!ended) {
-    log(LogLevel::error, "mainstay-gate cannot run: " + ended.error().context);
+    log(LogLevel::error, "gate_failed", "mainstay-gate cannot run: " + ended.error().context);
   }
   return ended ? 0 : 1;
 } catch (const std::exception& error) {

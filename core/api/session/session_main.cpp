@@ -65,7 +65,8 @@ int main(int argc, char** argv) try {
   boost::system::error_code failure;
   gate.assign(boost::asio::local::stream_protocol(), ::dup(STDIN_FILENO), failure);
   if (failure) {
-    log(LogLevel::error, "mainstay-session is started by mainstay-session.socket for each login");
+    log(LogLevel::error, "session_misused",
+        "mainstay-session is started by mainstay-session.socket for each login");
     return 2;
   }
   const api::Session session(io, std::move(gate),

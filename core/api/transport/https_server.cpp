@@ -88,7 +88,8 @@ class BrowsersCertificate {
       pem_ = std::move(now);
       auto made = server_context(pem_);
       if (!made && !pem_.empty()) {
-        log(LogLevel::warning, "browsers are shown this host's own certificate",
+        log(LogLevel::warning, "browser_certificate_unusable",
+            "browsers are shown this host's own certificate",
             {{"file", path}, {"why", made.error().context}});
       }
       context_ = made ? std::move(*made) : nullptr;

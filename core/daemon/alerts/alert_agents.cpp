@@ -12,7 +12,7 @@ namespace {
 constexpr int kTimedOut = 124;  ///< coreutils' timeout
 
 void complain(const Call& call, const std::string& reason) {
-  log(LogLevel::warning, "an alert agent failed",
+  log(LogLevel::warning, "alert_failed", "an alert agent failed",
       {{"alert", call.alert}, {"path", call.path}, {"reason", reason}});
 }
 
@@ -22,8 +22,8 @@ void AlertAgents::call(Call call) {
   if (waiting_.size() >= kMostWaiting) {
     waiting_.pop_front();
     if (dropped_++ == 0) {
-      log(LogLevel::error, "alert agents are too slow: the oldest alerts are dropped",
-          {{"path", call.path}});
+      log(LogLevel::error, "alerts_dropped",
+          "alert agents are too slow: the oldest alerts are dropped", {{"path", call.path}});
     }
   }
   waiting_.push_back(std::move(call));

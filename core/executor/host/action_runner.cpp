@@ -44,7 +44,7 @@ agent::AgentCall call_of(executor::RunFrame&& frame, const std::string& state_di
 
 agent::LogSink log_for(const agent::AgentCall& call) {
   return [&call](agent::LogSeverity severity, const std::string& line) {
-    log(static_cast<LogLevel>(severity), line.substr(0, 4096),
+    log(static_cast<LogLevel>(severity), "agent_output", line.substr(0, 4096),
         {{"resource", call.resource}, {"action", call.action}});
   };
 }

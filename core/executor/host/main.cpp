@@ -71,7 +71,7 @@ void end_without_destructors() {
 int serve_plugin(const Options& options) {
   if (!options.cgroup.empty()) {
     if (const Status entered = enter_cgroup(options.cgroup); !entered) {
-      log(LogLevel::warning, entered.error().context);
+      log(LogLevel::warning, "confinement_failed", entered.error().context);
     }
   }
   prepare_to_serve(options);
@@ -102,7 +102,7 @@ int serve_plugin(const Options& options) {
                 std::chrono::milliseconds dampening) {
         const model::AttributeUpdate update{name, value, dampening};
         if (const std::string wrong = model::defect(update); !wrong.empty()) {
-          log(LogLevel::error, "an agent's attribute is refused: " + wrong);
+          log(LogLevel::error, "attribute_refused", "an agent's attribute is refused: " + wrong);
           return;
         }
         send_frame(socket, executor::AttributeFrame{update});

@@ -47,7 +47,7 @@ void send_frame(const UniqueFd& socket, const executor::Frame& frame) {
   const Result<std::string> bytes =
       spoken == executor::kProtocol ? executor::encode(frame) : executor::encode(as_spoken(frame));
   if (!bytes) {
-    log(LogLevel::error, bytes.error().context);
+    log(LogLevel::error, "agent_host_io_failed", bytes.error().context);
     return;
   }
   // A peer that is gone is noticed by the reading side.
@@ -95,7 +95,7 @@ class Workers {
     while (const std::optional<std::string_view> bytes = receive(socket_, buffer)) {
       Result<executor::Frame> frame = executor::decode(*bytes);
       if (!frame) {
-        log(LogLevel::error, frame.error().context);
+        log(LogLevel::error, "agent_host_io_failed", frame.error().context);
         break;
       }
       if (auto* run = std::get_if<executor::RunFrame>(&*frame)) {

@@ -123,7 +123,7 @@ agent::abi::WatchInput Watches::input_for(Entry& entry) {
   input.lost = [](void* watch, const char* why) {
     auto& one = *static_cast<Entry*>(watch);
     if (!one.lost.exchange(true)) {
-      log(LogLevel::warning, "a watch was lost and is begun anew",
+      log(LogLevel::warning, "watch_restarted", "a watch was lost and is begun anew",
           {{"resource", one.resource}, {"reason", why == nullptr ? "" : why}});
     }
     one.owner.changed(one);

@@ -27,10 +27,10 @@ struct Event {
 };
 
 const char* kind_of(const LogLine& line) {
-  return line.message == "planned"            ? "plan"
-         : line.message == "an action failed" ? "failure"
-         : audit_entry(line)                  ? "change"
-                                              : "other";
+  return line.event == "planned"         ? "plan"
+         : line.event == "action_failed" ? "failure"
+         : audit_entry(line)             ? "change"
+                                         : "other";
 }
 
 std::string sentence(const LogLine& line) {
@@ -42,12 +42,12 @@ std::string sentence(const LogLine& line) {
   const auto with = [](const char* before, const std::string& text, const char* behind = "") {
     return text.empty() ? text : before + text + behind;
   };
-  if (line.message == "planned") {
+  if (line.event == "planned") {
     return formatted("{}: {}{}{}{}", field("resource"), field("action"),
                      with(" (", field("details"), ")"), with(", due to ", field("reason")),
                      field("blocked") == "yes" ? "; it cannot be done" : "");
   }
-  if (line.message == "an action failed") {
+  if (line.event == "action_failed") {
     return formatted("{}: {} failed, exit code {}{}", field("resource"), field("action"),
                      field("rc"), with(": ", field("reason")));
   }

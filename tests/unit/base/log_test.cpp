@@ -26,5 +26,13 @@ TEST(Log, IsReadAsItWasWritten) {
   EXPECT_EQ(parse_log_line("cut reason=\"short").fields[0].second, "short");
 }
 
+TEST(LogLine, IsRecognizedByItsEventOrByTheTextOfAnOlderRelease) {
+  const LogLine current = parse_log_line("reworded rc=1 event=action_failed");
+  EXPECT_EQ(current.event, "action_failed");
+  EXPECT_EQ(current.fields, (LogFields{{"rc", "1"}}));
+  EXPECT_EQ(parse_log_line("an action failed rc=1").event, "action_failed");
+  EXPECT_EQ(parse_log_line(R"(other reason="x event=audit")").event, "");
+}
+
 }  // namespace
 }  // namespace mainstay

@@ -21,8 +21,8 @@ TEST(Printable, ReplacesWhatJournalctlCallsBinary) {
 
 TEST(Printable, IsEveryLineOfTheLog) {
   testing::internal::CaptureStderr();
-  log(LogLevel::error, "two\nlines", {{"reason", "Ger\xE4t"}});
-  EXPECT_EQ(testing::internal::GetCapturedStderr(), "<3>two\\nlines reason=\"Ger?t\"\n");
+  log(LogLevel::error, "test", "two\nlines", {{"reason", "Ger\xE4t"}});
+  EXPECT_EQ(testing::internal::GetCapturedStderr(), "<3>two\\nlines reason=\"Ger?t\" event=test\n");
 }
 
 }  // namespace
