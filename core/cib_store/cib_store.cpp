@@ -124,7 +124,8 @@ Result<UniqueFd> lock_directory(const std::string& directory) {
     return fd;
   }
   if (errno == EWOULDBLOCK) {
-    log(LogLevel::notice, "waiting until an earlier change of the configuration is on disk",
+    log(LogLevel::notice, "store_waiting",
+        "waiting until an earlier change of the configuration is on disk",
         {{"directory", directory}});
   }
   while (::flock(fd.get(), LOCK_EX) != 0) {

@@ -16,6 +16,10 @@ file(READ agents/template.cpp.in text)
 string(REPLACE "@agent_template_files@" "${agent_template_files}" text "${text}")
 file(GENERATE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/agent_template.cpp CONTENT "${text}")
 
+file(READ nodes/orders.sh orders)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS nodes/orders.sh)
+configure_file(nodes/orders.cpp.in ${CMAKE_CURRENT_BINARY_DIR}/orders.cpp @ONLY)
+
 mainstay_library(cli
   SOURCES context/agent_descriptions.cpp context/cib_access.cpp context/cib_file.cpp context/command.cpp context/conditional_change.cpp
           context/from_afar.cpp context/hidden_input.cpp context/invocation.cpp context/output.cpp context/planned.cpp
@@ -38,7 +42,7 @@ mainstay_library(cli
           crm/crm_standby.cpp crm/crm_ticket.cpp crm/crm_verify.cpp crm/crmadmin.cpp crm/daemon_metadata.cpp crm/dates.cpp
           crm/dlm_stonith.cpp crm/injections.cpp crm/iso8601.cpp crm/pacemaker_daemons.cpp crm/resource_agents.cpp crm/resource_changes.cpp
           crm/resource_queries.cpp crm/resource_text.cpp crm/simulation_xml.cpp crm/stonith_admin.cpp crm/tool.cpp
-          program.cpp ${CMAKE_CURRENT_BINARY_DIR}/agent_template.cpp
+          program.cpp ${CMAKE_CURRENT_BINARY_DIR}/agent_template.cpp ${CMAKE_CURRENT_BINARY_DIR}/orders.cpp
   DEPENDS mainstay_report mainstay_cib_store mainstay_corosync_conf mainstay_membership mainstay_executor mainstay_ocf_compat
           mainstay_api_transport)
 target_link_libraries(mainstay_cli PRIVATE mainstay_bzip2)

@@ -61,7 +61,7 @@ int main(int argc, char** argv) try {
   leave_no_core();
   std::signal(SIGPIPE, SIG_IGN);
   boost::asio::io_context io(1);
-  api::ipc::FrameSocket::Socket gate(io);
+  ipc::FrameSocket::Socket gate(io);
   boost::system::error_code failure;
   gate.assign(boost::asio::local::stream_protocol(), ::dup(STDIN_FILENO), failure);
   if (failure) {

@@ -303,7 +303,7 @@ Status add_device_files(std::vector<HostFile>& files, Afterwards& then,
   if (quorum_device(corosync_conf).model.empty()) {
     return Done{};
   }
-  const auto shown = run_captured({"sh", "-c", show_device_files()});
+  const auto shown = run_captured({"cat", kQdeviceServerFile, kQdeviceKeyFile});
   const std::size_t line = shown ? shown->output.find('\n') : std::string::npos;
   if (!shown || shown->exit_status != 0 || line == std::string::npos) {
     return fail(Errc::not_found,
@@ -332,7 +332,7 @@ Result<Procedure> take_sbd_steps(const std::string& host, Words& words) {
                           : fail(Errc::invalid_input,
                                  "this cluster does not use sbd, so a host has no device for it");
   }
-  return join_sbd(host, do_here(sbd_settings()).output, of_sbd);
+  return join_sbd(host, do_here(HostOrder{"show-sbd-settings"}).output, of_sbd);
 }
 
 /// The first node reloads corosync.conf for all and edits the CIB. On a stopped node both steps

@@ -2,7 +2,7 @@
 // `mainstay qdevice …`: corosync-qnetd on this host, the quorum device of clusters.
 #include "core/cli/commands/groups.h"
 #include "core/cli/context/invocation.h"
-#include "core/cli/nodes/quorum_device.h"
+#include "core/cli/nodes/verbs.h"
 
 namespace mainstay::cli {
 namespace {
@@ -53,7 +53,7 @@ int set_up_server(const Invocation& invocation) {
   }
   Invocation server = invocation;
   server.words = {"net"};
-  int code = run_and_tell({"sh", "-c", prepare_quorum_server()}, "Quorum device 'net' initialized");
+  int code = run_and_tell(orders_command("qnetd-prepare"), "Quorum device 'net' initialized");
   code = code == kDone && invocation.has("enable") ? enable_server(server) : code;
   return code == kDone && invocation.has("start") ? start_server(server) : code;
 }
@@ -69,7 +69,7 @@ int destroy_server(const Invocation& invocation) {
              "clusters use this quorum device just now (mainstay qdevice status net), "
              "use --force to override"));
   }
-  return run_and_tell({"sh", "-c", destroy_quorum_server()},
+  return run_and_tell(orders_command("qnetd-destroy"),
                       "Quorum device 'net' configuration files removed");
 }
 

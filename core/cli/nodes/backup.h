@@ -14,10 +14,6 @@ inline constexpr const char* kStoredCib = "/var/lib/mainstay/cib/cib.xml";
 /// Refused on hosts where a cluster runs.
 Procedure restore_cluster(const Words& hosts, const std::vector<HostFile>& files);
 
-/// Writes an archive of that host's logs, versions and state to its standard output. `since`,
-/// `until`: as journalctl takes them; empty: all.
-std::string report_of_host(const std::string& since, const std::string& until);
-
 /// The CIB's text, with stars for the values of passwords and the like.
 std::string without_secrets(const cib::Document& cib);
 

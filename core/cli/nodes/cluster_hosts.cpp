@@ -64,16 +64,10 @@ Status write_with_folder(const HostFile& file) {
                  : write_file(file.path, file.content, file.mode);
 }
 
-/// Of all but files.
-Result<std::string> script_for(const HostAction& action) {
-  const auto* const order = std::get_if<HostOrder>(&action);
-  return order != nullptr ? script_of(*order) : Result<std::string>(std::get<Script>(action));
-}
-
-Result<Process> begin_here(const HostAction& action) {
-  const auto script = script_for(action);
-  return script ? Process::start({.arguments = {"sh", "-c", *script}, .search_path = true})
-                : Result<Process>(script.error());
+Result<Process> begin_here(const HostAction& order) {
+  const auto command = command_for(std::get<HostOrder>(order));
+  return command ? Process::start({.arguments = *command, .search_path = true})
+                 : Result<Process>(command.error());
 }
 
 HostOutcome end_here(Result<Process> running) {
@@ -198,8 +192,7 @@ RemoteCommand over_ssh(const std::string& node, const HostAction& action) {
   if (const auto* const file = std::get_if<HostFile>(&action)) {
     return remote_file(node, file->path, file->mode, file->content);
   }
-  const auto script = script_for(action);
-  return {node, {"sh", "-c", script.value_or("false")}, ""};
+  return {node, command_for(std::get<HostOrder>(action)).value_or({"false"}), ""};
 }
 
 /// Those whose gate's key is known, and what they are asked.

@@ -10,9 +10,6 @@
 
 namespace mainstay::cli {
 
-/// What sh does there, as root. Only over ssh: hosts let others order the things of verbs.h alone.
-using Script = std::string;
-
 /// One of the fixed things that are done to hosts (verbs.h).
 struct HostOrder {
   std::string verb = {};
@@ -27,7 +24,7 @@ struct HostFile {
   std::string content;
 };
 
-using HostAction = std::variant<Script, HostOrder, HostFile>;
+using HostAction = std::variant<HostOrder, HostFile>;
 
 /// Done on all its hosts at the same time. The next step begins when it has ended well on each.
 struct HostStep {

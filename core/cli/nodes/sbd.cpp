@@ -13,10 +13,6 @@
 namespace mainstay::cli {
 namespace {
 
-/// Debian has it in one place, others in the other.
-constexpr std::string_view kFile =
-    "file=/etc/default/sbd; [ ! -e /etc/sysconfig/sbd ] || file=/etc/sysconfig/sbd; ";
-
 constexpr std::array<std::string_view, 4> kOptions = {"SBD_DELAY_START", "SBD_STARTMODE",
                                                       "SBD_TIMEOUT_ACTION", "SBD_WATCHDOG_TIMEOUT"};
 
@@ -35,32 +31,6 @@ Words paths_for(const Paths& paths, const std::string& host) {
   const auto own = paths.find(host);
   const auto found = own == paths.end() ? paths.find("") : own;
   return found == paths.end() ? Words() : found->second;
-}
-
-/// sbd with an unusable disk would keep the cluster from starting.
-std::string disk_checks(std::string_view disks) {
-  std::string script;
-  while (!disks.empty()) {
-    script += formatted(
-        "sbd -d '{0}' dump >/dev/null 2>&1 || {{ echo '{0} is not an sbd device; create it with: "
-        "mainstay stonith sbd device setup' >&2; exit 1; }}; ",
-        take_until(disks, ';'));
-  }
-  return script;
-}
-
-Script enabling_script(const Options& settings) {
-  std::string names;
-  std::string lines;
-  for (const auto& [name, value] : settings) {
-    names += (names.empty() ? "" : "|") + name;
-    lines += formatted(" '{}=\"{}\"'", name, value);
-  }
-  return formatted(
-      "command -v sbd >/dev/null || {{ echo 'the package sbd is not installed' >&2; exit 1; }}; "
-      "{}{}{{ grep -vE '^({})=' \"$file\" 2>/dev/null; printf '%s\\n'{}; }} >\"$file.new\" && "
-      "mv \"$file.new\" \"$file\" && systemctl enable --quiet sbd",
-      disk_checks(settings.at("SBD_DEVICE")), kFile, names, lines);
 }
 
 struct SbdWishes {
@@ -194,26 +164,21 @@ Procedure disable_sbd(const Words& hosts) {
           needs_a_start()};
 }
 
-Script sbd_enabling(const std::string& lines) {
+Result<Words> sbd_enabling_arguments(const std::string& lines) {
   const Options settings = sbd_settings_in(lines);
   const auto is_safe = [](const auto& setting) {
     std::string paths = setting.second;
     std::erase(paths, ';');
     return setting.first.starts_with("SBD_") && is_plain(setting.first) && is_plain(paths);
   };
-  return settings.contains("SBD_DEVICE") && std::ranges::all_of(settings, is_safe)
-             ? enabling_script(settings)
-             : "echo 'these are not valid settings for sbd' >&2; exit 1";
-}
-
-Script sbd_state() {
-  return "say() { \"$@\" >/dev/null 2>&1 && echo YES || echo ' NO'; }; "
-         "echo \"$(say command -v sbd) | $(say systemctl is-enabled sbd) | "
-         "$(say systemctl is-active sbd)\"";
-}
-
-Script sbd_settings() {
-  return std::string(kFile) + "cat \"$file\"";
+  if (!settings.contains("SBD_DEVICE") || !std::ranges::all_of(settings, is_safe)) {
+    return fail(Errc::invalid_input, "these are not valid settings for sbd");
+  }
+  Words arguments = {settings.at("SBD_DEVICE")};
+  for (const auto& [name, value] : settings) {
+    arguments.push_back(formatted("{}=\"{}\"", name, value));
+  }
+  return arguments;
 }
 
 }  // namespace mainstay::cli

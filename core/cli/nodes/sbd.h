@@ -16,14 +16,10 @@ Result<Procedure> enable_sbd(const Words& hosts, const Words& words);
 Result<Procedure> join_sbd(const std::string& host, const std::string& settings, Words words);
 Procedure disable_sbd(const Words& hosts);
 
-/// The scripts of the verbs (verbs.h). `lines` are NAME=VALUE, and may come from another host: the
-/// script only fails unless all are plain settings of sbd.
-Script sbd_enabling(const std::string& lines);
-/// Prints "YES |  NO |  NO": installed, enabled, running.
-Script sbd_state();
-/// Prints the file.
-Script sbd_settings();
-/// NAME=VALUE of that file, without quotes.
+/// The arguments of "enable-sbd" in orders.sh, from lines NAME=VALUE that another host may have
+/// sent. Errors: Errc::invalid_input unless all are plain settings of sbd.
+Result<Words> sbd_enabling_arguments(const std::string& lines);
+/// NAME=VALUE of sbd's configuration file, without quotes.
 Options sbd_settings_in(const std::string& text);
 
 }  // namespace mainstay::cli

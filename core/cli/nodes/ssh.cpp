@@ -7,6 +7,7 @@
 #include "core/base/format.h"
 #include "core/base/process.h"
 #include "core/base/shell_quote.h"
+#include "core/cli/nodes/verbs.h"
 
 namespace mainstay::cli {
 namespace {
@@ -76,14 +77,8 @@ std::vector<RemoteOutcome> run_remote(const std::vector<RemoteCommand>& commands
 
 RemoteCommand remote_file(std::string host, const std::string& path, unsigned mode,
                           std::string content) {
-  const std::string folder = path.substr(0, std::max<std::size_t>(path.rfind('/'), 1));
-  // The size is compared because a broken connection ends the input just as its end does.
-  const std::string script = formatted(
-      "umask 077; mkdir -p {0} && t=$(mktemp {1}.XXXXXX) && trap 'rm -f \"$t\"' EXIT && "
-      "cat >\"$t\" && [ $(wc -c <\"$t\") -eq {2} ] && chmod {3:04o} \"$t\" && "
-      "sync \"$t\" && mv -f \"$t\" {1} && sync {0}",
-      shell_quote(folder), shell_quote(path), content.size(), mode);
-  return {std::move(host), {"sh", "-c", script}, std::move(content)};
+  const Words arguments = {path, formatted("{:04o}", mode), std::to_string(content.size())};
+  return {std::move(host), orders_command("write-file", arguments), std::move(content)};
 }
 
 }  // namespace mainstay::cli

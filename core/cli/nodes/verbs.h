@@ -11,11 +11,16 @@
 
 namespace mainstay::cli {
 
-/// What sh does for it, as root. Errors: Errc::invalid_input, there is no such verb, or it wants
-/// another number of arguments.
-Result<std::string> script_of(const HostOrder& order);
+/// The command line that carries out the order, as root.
+/// Errors: Errc::invalid_input for an unknown verb or invalid arguments.
+Result<Words> command_for(const HostOrder& order);
 
-/// For the log of the host that is told to; empty: it is only asked. No Script.
+/// The same for any verb of orders.sh, also one that other hosts may not order. Checks nothing.
+Words orders_command(const std::string& verb, const Words& arguments = {});
+/// The text of orders.sh.
+const char* orders_script();
+
+/// For the log of the host that is told to; empty: it is only asked.
 std::string deed_of(const HostAction& action);
 
 /// One of the files that make a cluster, by its label: where it lies is not for others to say.

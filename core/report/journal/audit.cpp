@@ -68,11 +68,6 @@ std::vector<Deed> deeds_in(const std::map<std::string, std::string>& journals) {
 
 }  // namespace
 
-std::string audit_script(const std::string& since, const std::string& until) {
-  return journal_script("-u mainstayd -u 'mainstay-session@*'", since, until,
-                        "sed -n '/]: audit /p'");
-}
-
 std::string audit_sentence(const AuditEntry& entry) {
   const std::string purpose = detail(entry, "purpose");
   return formatted("{}{}{}: {}: {}{}{}", entry.user,

@@ -9,9 +9,6 @@
 
 namespace mainstay::report {
 
-/// What a host is asked for: its lines of log_audit(), as journal_script() prints them.
-std::string audit_script(const std::string& since, const std::string& until);
-
 /// "alice from 192.0.2.7: node standby node2: denied: why".
 std::string audit_sentence(const AuditEntry& entry);
 

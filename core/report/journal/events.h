@@ -14,7 +14,7 @@ namespace mainstay::report {
 /// it knows itself stays.
 std::string journal_moment(const std::string& said, LocalTime now);
 
-/// `journals`: what journal_script() printed, by host. `about`: only what mentions one of these
+/// `journals`: the output of the order "journal", by host. `about`: only what mentions one of these
 /// words.
 std::string events_text(const std::map<std::string, std::string>& journals, const Words& about);
 std::string events_json(const std::map<std::string, std::string>& journals, const Words& about);

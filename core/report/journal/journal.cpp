@@ -9,24 +9,9 @@
 
 #include "core/base/format.h"
 #include "core/base/printable.h"
-#include "core/base/shell_quote.h"
 #include "core/base/unix_time.h"
 
 namespace mainstay::report {
-
-std::string journal_script(const std::string& units, const std::string& since,
-                           const std::string& until, const std::string& filter) {
-  // Without --all, a message that an older release logged with invalid UTF-8 is "blob data".
-  std::string script =
-      "journalctl " + units + " --all --priority=notice --output=short-unix --no-pager";
-  for (const auto& [option, moment] : {std::pair("--since", since), std::pair("--until", until)}) {
-    script += moment.empty() ? "" : std::string(" ") + option + " " + shell_quote(moment);
-  }
-  // sh has no pipefail, so descriptor 3 carries journalctl's exit status past the pipe.
-  return formatted(
-      "{{ code=$({{ {{ {}; echo $? >&3; }} | {} | tail -c {} >&4; }} 3>&1); }} 4>&1; exit $code",
-      script, filter, kMaxJournalBytes);
-}
 
 std::string note_truncation(const std::string& host, std::string& journal) {
   if (journal.size() < kMaxJournalBytes) {

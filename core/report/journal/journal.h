@@ -10,23 +10,19 @@
 
 namespace mainstay::report {
 
-/// A node returns at most this much of its journal: the newest part.
+/// A node returns at most this much of its journal: the newest part. orders.sh has the same number.
 inline constexpr std::size_t kMaxJournalBytes = 15UL << 20U;
 
-/// `units`: "-u mainstayd". The period as journalctl takes it; empty: all. `filter` is a shell
-/// command that selects lines before the limit applies. The script exits as journalctl did.
-std::string journal_script(const std::string& units, const std::string& since,
-                           const std::string& until, const std::string& filter = "cat");
-
-/// If `journal`, the script's output from `host`, has reached the limit: removes its partial first
-/// line and returns a warning that says which entries are missing. Otherwise returns "".
+/// If `journal`, the output of the order "journal" or "audit" on `host`, has reached the limit:
+/// removes its partial first line and returns a warning that says which entries are missing.
+/// Otherwise returns "".
 std::string note_truncation(const std::string& host, std::string& journal);
 
 struct JournalLine {
   WallTime at;
   LogLine told;
 };
-/// What that script has printed.
+/// The output of those orders.
 std::vector<JournalLine> read_journal(const std::string& journal);
 
 }  // namespace mainstay::report

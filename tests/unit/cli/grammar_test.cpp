@@ -216,11 +216,11 @@ TEST(GrammarOfSbd, GivesEachHostItsDisks) {
                                                "SBD_WATCHDOG_TIMEOUT=7"));
   ASSERT_TRUE(steps) << steps.error().context;
   ASSERT_EQ(steps->size(), 3U);
-  EXPECT_THAT(*script_of(std::get<HostOrder>(steps->front().action)),
-              HasSubstr("'SBD_DEVICE=\"/dev/a;/dev/c\"'"));
+  EXPECT_THAT(*command_for(std::get<HostOrder>(steps->front().action)),
+              testing::Contains("SBD_DEVICE=\"/dev/a;/dev/c\""));
   EXPECT_THAT(steps->front().hosts, testing::ElementsAre("n1"));
-  EXPECT_THAT(*script_of(std::get<HostOrder>((*steps)[1].action)),
-              HasSubstr("'SBD_WATCHDOG_TIMEOUT=\"7\"'"));
+  EXPECT_THAT(*command_for(std::get<HostOrder>((*steps)[1].action)),
+              testing::Contains("SBD_WATCHDOG_TIMEOUT=\"7\""));
   for (const char* const wrong : {"", "device=/dev/a@n3", "device=$(x)", "SBD_OPTS=-v"}) {
     EXPECT_FALSE(enable_sbd({"n1", "n2"}, cib_edit::words(wrong))) << wrong;
   }
@@ -230,13 +230,13 @@ TEST(GrammarOfSbd, ANewHostTakesTheSettingsOfAnOldOne) {
   const auto script = [](const char* given) {
     const auto steps = join_sbd("n3", "SBD_DEVICE=\"/dev/a;/dev/b\"\nSBD_WATCHDOG_TIMEOUT=7\n",
                                 cib_edit::words(given));
-    return steps && steps->size() == 1 ? *script_of(std::get<HostOrder>(steps->front().action))
-                                       : "";
+    return steps && steps->size() == 1 ? *command_for(std::get<HostOrder>(steps->front().action))
+                                       : Words{};
   };
-  EXPECT_THAT(script(""), HasSubstr("'SBD_DEVICE=\"/dev/a;/dev/b\"'"));
-  EXPECT_THAT(script(""), HasSubstr("'SBD_WATCHDOG_TIMEOUT=\"7\"'"));
-  EXPECT_THAT(script("device=/dev/c"), HasSubstr("'SBD_DEVICE=\"/dev/c\"'"));
-  EXPECT_THAT(script("watchdog=/dev/w"), HasSubstr("'SBD_WATCHDOG_DEV=\"/dev/w\"'"));
+  EXPECT_THAT(script(""), testing::Contains("SBD_DEVICE=\"/dev/a;/dev/b\""));
+  EXPECT_THAT(script(""), testing::Contains("SBD_WATCHDOG_TIMEOUT=\"7\""));
+  EXPECT_THAT(script("device=/dev/c"), testing::Contains("SBD_DEVICE=\"/dev/c\""));
+  EXPECT_THAT(script("watchdog=/dev/w"), testing::Contains("SBD_WATCHDOG_DEV=\"/dev/w\""));
 }
 
 }  // namespace

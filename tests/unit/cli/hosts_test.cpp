@@ -7,6 +7,7 @@
 #include <numeric>
 #include <sstream>
 
+#include "core/base/process.h"
 #include "core/cli/nodes/backup.h"
 #include "core/cli/nodes/cluster.h"
 #include "core/cli/nodes/import.h"
@@ -26,8 +27,7 @@ std::string text_of(const HostAction& action) {
   if (const auto* const file = std::get_if<HostFile>(&action)) {
     return "write " + file->label;
   }
-  const auto* const order = std::get_if<HostOrder>(&action);
-  return order != nullptr ? text_of(*order) : std::get<Script>(action);
+  return text_of(std::get<HostOrder>(action));
 }
 
 /// "node3: what is done there", a line for each step.
@@ -54,9 +54,9 @@ TEST(Hosts, OneThatLeavesIsStoppedBeforeItIsForgotten) {
   EXPECT_THAT(procedure.front().hosts, ElementsAre("it's 3"));
   EXPECT_TRUE(procedure.front().may_fail);
   EXPECT_THAT(procedure.back().hosts, ElementsAre("node1"));
-  const auto script = script_of(std::get<HostOrder>(procedure.back().action));
+  const auto script = command_for(std::get<HostOrder>(procedure.back().action));
   ASSERT_TRUE(script);
-  EXPECT_THAT(*script, testing::EndsWith("--force --remove 'it'\\''s 3'"));
+  EXPECT_EQ(script->back(), "it's 3");
 }
 
 TEST(Hosts, AreRestoredOnlyWhereNothingRuns) {
@@ -78,7 +78,7 @@ TEST(Hosts, KnowAllOrders) {
       if (order == nullptr || step.hosts.empty()) {
         continue;
       }
-      EXPECT_TRUE(script_of(*order)) << order->verb;
+      EXPECT_TRUE(command_for(*order)) << order->verb;
       const auto text = encode(step.action);
       ASSERT_TRUE(text);
       const auto read = decode_host_action(*text);
@@ -103,8 +103,8 @@ TEST(Hosts, TakeTheFilesOfAClusterAndNoOthers) {
         "{\"file\":\"cib.xml\",\"content\":\"\u20ac\"}"}) {
     EXPECT_FALSE(decode_host_action(wrong)) << wrong;
   }
-  EXPECT_FALSE(script_of({"rm -rf /"}));
-  EXPECT_FALSE(script_of({"start", {"too", "much"}}));
+  EXPECT_FALSE(command_for({"rm -rf /"}));
+  EXPECT_FALSE(command_for({"start", {"too", "much"}}));
 }
 
 TEST(Hosts, TellWhatBecameOfAnOrder) {
@@ -119,10 +119,10 @@ std::string list_after(const HostOrder& order, const std::string& list) {
   std::string directory = (std::filesystem::temp_directory_path() / "hosts-XXXXXX").string();
   EXPECT_NE(::mkdtemp(directory.data()), nullptr);
   std::ofstream(directory + "/known-hosts") << list;
-  std::string script = script_of(order).value_or("false");
-  const std::string usual = "/var/lib/mainstay";
-  script.replace(script.find(usual), usual.size(), directory);
-  EXPECT_EQ(std::system(script.c_str()), 0) << script;  // NOLINT(concurrency-mt-unsafe)
+  Words command = command_for(order).value();
+  const std::string usual = "cd /var/lib/mainstay ";
+  command[2].replace(command[2].find(usual), usual.size(), "cd " + directory + " ");
+  EXPECT_EQ(run_attached(command).value(), 0);
   std::ostringstream after;
   after << std::ifstream(directory + "/known-hosts").rdbuf();
   std::filesystem::remove_all(directory);
@@ -140,6 +140,25 @@ TEST(Hosts, OneGetsANewKeyWithoutAGap) {
   EXPECT_EQ(list_after({"accept-only-key", {"new"}}, both), "# Hosts\nnode1 new\nnode2 other\n");
 }
 
+TEST(Hosts, PassATimeAsOneArgumentAndExitAsJournalctlDid) {
+  std::string directory = (std::filesystem::temp_directory_path() / "hosts-XXXXXX").string();
+  ASSERT_NE(::mkdtemp(directory.data()), nullptr);
+  std::ofstream(directory + "/journalctl") << "#!/bin/sh\nprintf '[%s]' \"$@\"; echo; exit 3\n";
+  std::filesystem::permissions(directory + "/journalctl", std::filesystem::perms::owner_all);
+  const auto result =
+      run_process({.arguments = command_for({"journal", {"1 o'clock; $(id)", ""}}).value(),
+                   .search_path = true,
+                   .environment = Words{"PATH=" + directory + ":/usr/bin:/bin"}});
+  std::filesystem::remove_all(directory);
+  EXPECT_THAT(result.value().output, testing::EndsWith("[--since][1 o'clock; $(id)]\n"));
+  EXPECT_EQ(result->exit_status, 3);
+}
+
+TEST(Hosts, CannotOrderTheVerbsThatAreForThisHostAlone) {
+  EXPECT_FALSE(command_for({"write-file", {"/etc/shadow", "0600", "0"}}));
+  EXPECT_FALSE(command_for({"qnetd-destroy"}));
+}
+
 TEST(Hosts, LogWhatAnOrderChanges) {
   EXPECT_EQ(deed_of(HostOrder{"stop-manager"}), "stop-manager");
   EXPECT_EQ(deed_of(kConf), "write corosync.conf");
@@ -154,8 +173,6 @@ TEST(Hosts, AReportHasNoPasswords) {
   const std::string text = without_secrets(cib);
   EXPECT_THAT(text, testing::HasSubstr("name=\"ip\" value=\"10.0.0.3\""));
   EXPECT_THAT(text, testing::Not(testing::ContainsRegex("\"(one|two)\"")));
-  EXPECT_EQ(report_of_host("1 o'clock", "").find("--until"), std::string::npos);
-  EXPECT_THAT(report_of_host("1 o'clock", ""), testing::HasSubstr("--since '1 o'\\''clock'"));
 }
 
 }  // namespace

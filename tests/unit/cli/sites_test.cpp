@@ -55,7 +55,7 @@ TEST(Booth, OtherHostsReachItsFolderAlone) {
   EXPECT_EQ(cluster_file("booth/b.key", "")->mode, 0600U);
   for (const std::string name : {"../passwd", "..", "", "a b", "a;b"}) {
     EXPECT_FALSE(cluster_file("booth/" + name, "")) << name;
-    EXPECT_EQ(*script_of({"show-booth-file", {name}}), "false");
+    EXPECT_FALSE(command_for({"show-booth-file", {name}})) << name;
   }
 }
 

@@ -26,11 +26,7 @@ TEST(UntrustedText, MakesNoSecondLineInAuditOrEvents) {
   }
 }
 
-TEST(UntrustedText, IsQuotedForTheShell) {
-  for (const Script& script : {sign_certificate("a b", "c d"), take_certificate("a b", "c d")}) {
-    EXPECT_THAT(script, AllOf(HasSubstr("printf %s 'c d'"), HasSubstr("cluster-'a b'.crt")));
-  }
-  EXPECT_THAT(request_certificate("a b"), HasSubstr("-n 'a b'"));
+TEST(UntrustedText, IsAcceptedAsACertificateOnlyIfItIsBase64) {
   EXPECT_EQ(base64_output("node1", "QUI=\n").value_or(""), "QUI=");
   EXPECT_FALSE(base64_output("node1", "Welcome\nQUI="));
 }

@@ -30,12 +30,12 @@ TEST(DlmFencing, CountsOnlyASuccessAfterTheLossOfANodeThatIsStillAway) {
 
 TEST(SbdOrder, PutsOnlyPlainSettingsIntoTheScript) {
   const auto script = [](const std::string& lines) {
-    return *cli::script_of({"enable-sbd", {lines}});
+    return cli::command_for({"enable-sbd", {lines}});
   };
-  EXPECT_THAT(script("SBD_DEVICE=/dev/a;/dev/b\n"), testing::HasSubstr("systemctl enable"));
+  EXPECT_EQ(script("SBD_DEVICE=/dev/a;/dev/b\n").value().back(), R"(SBD_DEVICE="/dev/a;/dev/b")");
   for (const char* wrong : {"", "SBD_DEVICE=/dev/a'b", "SBD_DEVICE=$(id)",
                             "SBD_DEVICE=/dev/a\nPATH=/tmp", "SBD_DEVICE=/dev/a\nSBD_'=1"}) {
-    EXPECT_THAT(script(wrong), testing::StartsWith("echo 'these are not valid")) << wrong;
+    EXPECT_FALSE(script(wrong)) << wrong;
   }
 }
 

@@ -1,0 +1,235 @@
+#!/bin/sh
+# SPDX-License-Identifier: Apache-2.0
+# Everything that `mainstay` does to a host as root: orders.sh VERB [ARGUMENT]...
+# The text is compiled into `mainstay`, and travels with each order over ssh. verbs.cpp checks the arguments.
+
+QDEVICE=/etc/corosync/qdevice/net
+RECOVERY_SITES=/var/lib/mainstay/disaster-recovery
+SBD_FILE=/etc/default/sbd
+[ ! -e /etc/sysconfig/sbd ] || SBD_FILE=/etc/sysconfig/sbd
+
+fail() {
+  echo "$1" >&2
+  exit 1
+}
+# require PROGRAM PACKAGE
+require() { command -v "$1" >/dev/null || fail "the package $2 is not installed"; }
+is_active() { systemctl is-active --quiet "$@"; }
+yes_or_no() { if "$@" >/dev/null 2>&1; then echo YES; else echo ' NO'; fi; }
+
+# for_services VERB: the cluster's daemons, with the quorum device's if there is one.
+for_services() {
+  if grep -qsE '^[[:space:]]*device[[:space:]:]*[{]' /etc/corosync/corosync.conf; then
+    systemctl "$1" corosync mainstayd corosync-qdevice
+  else
+    systemctl "$1" corosync mainstayd
+  fi
+}
+
+# destroy [FILE]...
+destroy() {
+  systemctl stop mainstayd 2>/dev/null
+  systemctl stop corosync 2>/dev/null
+  systemctl disable corosync-qdevice 2>/dev/null
+  rm -rf "$QDEVICE" /var/lib/mainstay/cib/* /etc/corosync/corosync.conf /var/lib/corosync/ringid_* "$RECOVERY_SITES" "$@"
+}
+
+# One running corosync notifies all others. It refuses while hosts join or leave.
+reload_corosync() {
+  is_active corosync || return 0
+  tries=0
+  until corosync-cfgtool -R >/dev/null; do
+    tries=$((tries + 1))
+    [ $tries -lt 15 ] || return 1
+    sleep 1
+  done
+}
+
+# write_file PATH MODE SIZE: from stdin. A broken connection ends the input too, so the size is compared.
+write_file() {
+  directory=$(dirname "$1")
+  umask 077
+  mkdir -p "$directory" && temporary=$(mktemp "$1.XXXXXX") || return 1
+  trap 'rm -f "$temporary"' EXIT
+  cat >"$temporary" && [ "$(wc -c <"$temporary")" -eq "$3" ] && chmod "$2" "$temporary" &&
+    sync "$temporary" && mv -f "$temporary" "$1" && sync "$directory"
+}
+
+# edit_known_hosts AWK-ARGUMENT...: awk reads the file twice. Readers always see a whole file.
+edit_known_hosts() {
+  cd /var/lib/mainstay || return 1
+  [ -e known-hosts ] || return 0
+  umask 077
+  awk "$@" known-hosts known-hosts >known-hosts.new && mv known-hosts.new known-hosts
+}
+
+# read_journal SINCE UNTIL OPTION...: an empty time is no limit.
+read_journal() {
+  since=$1 until=$2
+  shift 2
+  journalctl --no-pager "$@" ${since:+--since "$since"} ${until:+--until "$until"}
+}
+
+# recent_lines PATTERN SINCE UNTIL OPTION...: at most the newest 15 MiB (kMaxJournalBytes). Exits as journalctl did: sh has no
+# pipefail, so descriptor 3 carries the status past the pipe. Without --all, invalid UTF-8 of an older release is "blob data".
+recent_lines() {
+  pattern=$1
+  shift
+  { code=$({
+    {
+      read_journal "$@" --all --priority=notice --output=short-unix
+      echo $? >&3
+    } | sed -n "/$pattern/p" | tail -c 15728640 >&4
+  } 3>&1); } 4>&1
+  return "$code"
+}
+
+# keep FILE COMMAND...: into the directory of a report.
+keep() {
+  file=$1
+  shift
+  "$@" 2>&1 | tail -n 200000 >"$directory/$file"
+}
+
+# report SINCE UNTIL: prints an archive.
+report() {
+  directory=$(mktemp -d) || return 1
+  trap 'rm -rf "$directory"' EXIT
+  keep journal.txt read_journal "$1" "$2" -o short-iso-precise -u mainstayd -u corosync -u 'mainstay*'
+  keep status.txt mainstay status --full
+  keep quorum.txt corosync-quorumtool -s
+  keep links.txt corosync-cfgtool -s
+  keep network.txt ip address
+  keep disks.txt df -h
+  keep host.txt sh -c 'date; uptime; uname -a; cat /etc/os-release'
+  keep packages.txt sh -c 'dpkg-query -W 2>/dev/null || rpm -qa | sort'
+  cp /etc/corosync/corosync.conf "$directory" 2>/dev/null
+  tar -cjf - -C "$directory" .
+}
+
+# enable_sbd DEVICES NAME="VALUE"...: sbd with an unusable disk would keep the cluster from starting.
+enable_sbd() {
+  require sbd sbd
+  for disk in $(echo "$1" | tr ';' ' '); do
+    sbd -d "$disk" dump >/dev/null 2>&1 || fail "$disk is not an sbd device; create it with: mainstay stonith sbd device setup"
+  done
+  shift
+  names=$(printf '%s\n' "$@" | cut -d= -f1 | paste -sd'|')
+  {
+    grep -vE "^($names)=" "$SBD_FILE" 2>/dev/null
+    printf '%s\n' "$@"
+  } >"$SBD_FILE.new" && mv "$SBD_FILE.new" "$SBD_FILE" && systemctl enable --quiet sbd
+}
+
+# Debian runs corosync-qnetd as a user of its own, which must be able to read the certificates.
+prepare_qnetd() {
+  require corosync-qnetd-certutil corosync-qnetd
+  cd /etc/corosync/qnetd || return 1
+  [ ! -e nssdb/cert9.db ] || return 0
+  output=$(corosync-qnetd-certutil -i 2>&1) || fail "$output"
+  user=$(systemctl show -P User corosync-qnetd)
+  chgrp "${user:-root}" nssdb nssdb/cert9.db nssdb/key4.db
+}
+
+# sign_request CLUSTER REQUEST
+sign_request() {
+  request=$(mktemp) || return 1
+  trap 'rm -f "$request"' EXIT
+  printf %s "$2" | base64 -d >"$request" && corosync-qnetd-certutil -s -c "$request" -n "$1" >/dev/null &&
+    base64 -w0 "/etc/corosync/qnetd/nssdb/cluster-$1.crt"
+}
+
+# A new certificate database that trusts the quorum server.
+create_qdevice_database() {
+  require corosync-qdevice-net-certutil corosync-qdevice
+  cd "$QDEVICE" && rm -rf nssdb && base64 -d server.base64 >qnetd-cacert.crt &&
+    corosync-qdevice-net-certutil -i -c qnetd-cacert.crt >/dev/null
+}
+
+verb=$1
+shift
+# shellcheck disable=SC2016 # the quoted programs are awk's
+case $verb in
+  write-file) write_file "$@" ;;
+  show-conf) cat /etc/corosync/corosync.conf 2>/dev/null || true ;;
+  start | enable | disable) for_services "$verb" ;;
+  await-start) timeout "$1" sh -c 'until mainstay node attribute >/dev/null 2>&1; do sleep 0.3; done' ;;
+  start-alone) systemctl start mainstayd ;;
+  start-for-good) systemctl enable --now mainstayd ;;
+  stop-manager) systemctl stop mainstayd ;;
+  stop-corosync) ! is_active corosync || systemctl stop corosync ;;
+  destroy) destroy /etc/corosync/authkey ;;
+  destroy-but-key) destroy ;;
+  reload-corosync) reload_corosync ;;
+  check-stopped) ! is_active mainstayd corosync pacemaker || fail 'the cluster runs here; first: mainstay cluster stop --all' ;;
+  forget-node)
+    is_active mainstayd || exit 0
+    "$(readlink -f "$(command -v mainstay)" | sed 's,bin/mainstay$,libexec/mainstay,')/crm/crm_node" --force --remove "$1"
+    ;;
+  keep-cib-aside) # the store gives such files numbers that grow
+    [ ! -e /var/lib/mainstay/cib/cib.xml ] || mv /var/lib/mainstay/cib/cib.xml "/var/lib/mainstay/cib/cib-aside-$(date +%s).xml"
+    ;;
+  status)
+    full="" active=""
+    [ "$1" != yes ] || full=--full
+    [ "$2" != yes ] || active=--hide-inactive
+    mainstay status ${full:+"$full"} ${active:+"$active"}
+    ;;
+  journal) recent_lines '^' "$1" "$2" -u mainstayd ;;
+  audit) recent_lines ']: audit ' "$1" "$2" -u mainstayd -u 'mainstay-session@*' ;;
+  report) report "$@" ;;
+
+  check-takeover)
+    command -v mainstay >/dev/null || fail 'mainstay is not installed here'
+    is_active corosync || fail 'corosync does not run here'
+    ! is_active mainstayd || fail 'mainstayd runs here already'
+    ;;
+  calm-pacemaker) # Pacemaker finishes its actions, and then leaves the resources running
+    is_active pacemaker || exit 0
+    /usr/sbin/crm_attribute -t crm_config -n maintenance-mode -v true && /usr/sbin/crm_resource --wait --timeout=120
+    ;;
+  stop-pacemaker) mkdir -p /var/lib/mainstay/cib && systemctl disable --now pacemaker ;;
+
+  accept-second-key) # the host with the first key also has the second one
+    edit_known_hosts -v old="$1" -v new="$2" 'NR == FNR || $2 == new { next } { print } $2 == old { $2 = new; print }'
+    ;;
+  accept-only-key) # the host with this key has no other
+    edit_known_hosts -v new="$1" 'NR == FNR { if ($2 == new) renewed[$1] = 1; next } $2 == new || !($1 in renewed)'
+    ;;
+  use-next-key) cd /var/lib/mainstay-gate && mv next.pem host.pem && systemctl try-restart mainstay-gate ;;
+  show-certificate) chown --no-dereference mainstay-gate /var/lib/mainstay-gate/browser.pem ;;
+
+  show-booth-file) cat "/etc/booth/$1" ;;
+  forget-sites) rm -f "$RECOVERY_SITES" ;;
+
+  enable-sbd) enable_sbd "$@" ;;
+  disable-sbd) systemctl disable --quiet sbd ;;
+  show-sbd-state) echo "$(yes_or_no command -v sbd) | $(yes_or_no systemctl is-enabled sbd) | $(yes_or_no systemctl is-active sbd)" ;;
+  show-sbd-settings) cat "$SBD_FILE" ;;
+
+  qnetd-prepare) prepare_qnetd ;;
+  qnetd-destroy) systemctl disable --now --quiet corosync-qnetd && rm -rf /etc/corosync/qnetd/nssdb ;;
+  qdevice-serve) prepare_qnetd && systemctl enable --now --quiet corosync-qnetd && base64 -w0 nssdb/qnetd-cacert.crt ;;
+  qdevice-sign) sign_request "$@" ;;
+  qdevice-request)
+    create_qdevice_database && corosync-qdevice-net-certutil -r -n "$1" >/dev/null && base64 -w0 nssdb/qdevice-net-node.crq
+    ;;
+  qdevice-take)
+    cd "$QDEVICE" && printf %s "$2" | base64 -d >"nssdb/cluster-$1.crt" &&
+      corosync-qdevice-net-certutil -M -c "nssdb/cluster-$1.crt" >/dev/null && base64 -w0 nssdb/qdevice-net-node.p12
+    ;;
+  qdevice-use-files)
+    create_qdevice_database && (umask 077 && base64 -d key.base64 >nssdb/qdevice-net-node.p12) &&
+      corosync-qdevice-net-certutil -m -c nssdb/qdevice-net-node.p12 >/dev/null
+    ;;
+  qdevice-start)
+    ! systemctl is-enabled --quiet corosync || systemctl enable --quiet corosync-qdevice
+    ! is_active corosync || systemctl start corosync-qdevice
+    ;;
+  qdevice-restart) systemctl try-restart corosync-qdevice ;;
+  qdevice-stop)
+    systemctl disable --now --quiet corosync-qdevice
+    rm -rf "$QDEVICE"
+    ;;
+  *) fail "unknown order: $verb" ;;
+esac
