@@ -1,12 +1,15 @@
 # SPDX-License-Identifier: Apache-2.0
-find_library(MAINSTAY_PAM pam REQUIRED)
-find_package(OpenSSL 3.0 REQUIRED)
-
 mainstay_library(api_transport
   SOURCES transport/connections.cpp transport/host_request.cpp transport/invitation.cpp transport/known_hosts.cpp
           transport/tokens.cpp
   DEPENDS mainstay_base)
 target_link_libraries(mainstay_api_transport PRIVATE PkgConfig::nettle)
+
+if(MAINSTAY_DEMO)
+  return()
+endif()
+find_library(MAINSTAY_PAM pam REQUIRED)
+find_package(OpenSSL 3.0 REQUIRED)
 
 # Apart: who links it loads OpenSSL.
 mainstay_library(api_tls SOURCES transport/host_client.cpp transport/host_key.cpp transport/https_server.cpp DEPENDS mainstay_api_transport)

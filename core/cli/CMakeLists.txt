@@ -51,7 +51,9 @@ target_compile_definitions(mainstay_cli PRIVATE MAINSTAY_VERSION="${PROJECT_VERS
 mainstay_program(mainstay DESTINATION ${CMAKE_INSTALL_BINDIR} SOURCES main.cpp late_libm.cpp DEPENDS mainstay_cli)
 mainstay_carries_libraries(mainstay)
 target_link_options(mainstay PRIVATE -Wl,--wrap=fmod) # late_libm.cpp
-add_dependencies(mainstay mainstay-tls)
+if(NOT MAINSTAY_DEMO)
+  add_dependencies(mainstay mainstay-tls)
+endif()
 
 # Under the names of Pacemaker's tools and daemons, for agents only: a host may have those as well.
 set(tools crm_attribute crm_master attrd_updater crm_node pacemakerd crm_resource crm_mon cibadmin crm_standby

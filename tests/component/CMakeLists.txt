@@ -43,3 +43,7 @@ mainstay_test(component_netlink LABEL component SOURCES netlink_test.cpp DEPENDS
 mainstay_test(component_systemd LABEL component TIMEOUT 300 SOURCES systemd_test.cpp
               DEPENDS mainstay_agent ${CMAKE_DL_LIBS})
 add_dependencies(component_systemd mainstay_plugin_systemd mainstay_plugin_apache)
+
+# What ./demo runs where it cannot boot hosts.
+add_test(NAME component_standalone_demo COMMAND ${CMAKE_SOURCE_DIR}/tests/lab/standalone-demo ${CMAKE_BINARY_DIR})
+set_tests_properties(component_standalone_demo PROPERTIES LABELS component TIMEOUT 300)

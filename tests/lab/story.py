@@ -18,7 +18,7 @@ from lab.errors import LabError  # noqa: E402
 from lab.events import journal_since, wait_for_answer  # noqa: E402
 from lab.figures import Figures, cpu_milliseconds, resident_megabytes  # noqa: E402
 from lab.narrator import complaints  # noqa: E402
-from lab.running import run_script  # noqa: E402
+from lab.running import chosen_debs, run_lab, script_options  # noqa: E402
 
 VIP = "192.168.56.10"
 ONLINE = (r"\* Online: \[ node1 node2 \]", r"\* Current DC: node[12] .*- partition with quorum")
@@ -39,10 +39,12 @@ class Story:
         self.client = lab.client
         self.bmcs = lab.bmcs
 
-    def tell(self):
+    def tell(self, brief):
         for step in (self.boot, self.set_up_and_start, self.create_resources, self.planned_move, self.stop_a_node, self.kill_apache,
-                     self.remove_the_address, self.power_failure, self.shell_agents, self.fencing, self.costs):
+                     self.remove_the_address, self.power_failure, self.shell_agents, self.fencing):
             step()
+        if not brief:
+            self.costs()
         print(self.figures.table(), flush=True)
 
     def boot(self):
@@ -103,10 +105,10 @@ class Story:
         self.figures.add("planned move (node standby)", gap, 0.5, peer="2.5 - 2.8 s")
         self.admin.type_until("node1", "mainstay status", expect=(
             r"\* Node node1: standby", r"\* Online: \[ node2 \]", started("VIP", "node2"), started("Web", "node2")))
-        self.admin.say("without stickiness the preference for node1 takes the resources back:")
+        self.admin.say("node1 leaves standby; without stickiness the resources return to it")
         gap = self.gap_of("node1", "mainstay node unstandby node1", to="node1")
         self.figures.add("planned move (back by preference)", gap, 0.5, peer="2.5 - 2.8 s")
-        self.admin.say("with a stickiness above that preference they stay:")
+        self.admin.say("with a stickiness above the preference for node1, they stay on node2 until they are moved")
         self.silent("node1", "mainstay resource update VIP meta resource-stickiness=100")
         gap = self.gap_of("node1", "mainstay node standby node1", to="node2")
         self.figures.add("planned move (node standby, again)", gap, 0.5, peer="2.5 - 2.8 s")
@@ -165,7 +167,7 @@ class Story:
         fenced, _ = journal_since(self.lab.hosts["node1"], when, "a node is fenced", unit="mainstayd")
         self.client.wait_answer(begin, "node1")
         gap = self.client.longest_gap(begin)
-        self.admin.say(f"the longest time without a page: {gap:.2f} s, of which corosync took {detected - when:.2f} s")
+        self.admin.say(f"downtime: {gap:.2f} s, of which corosync took {detected - when:.2f} s")
         self.figures.add("power failure of the active node", gap, None, peer="13.3 s")
         self.figures.add("  corosync's own detection", detected - when, None, peer="6.6 s")
         self.figures.add("  fence_ipmilan", fenced - detected, None)
@@ -193,7 +195,7 @@ class Story:
         both = (started("Shell", "node2"), started("VIP2", "node2"))
         self.admin.type_until("node1", "mainstay status", expect=both)
         self.admin.type("node2", "ip addr show eth1", expect=r"inet 192\.168\.56\.11/24 brd 192\.168\.56\.255 scope global secondary eth1")
-        self.admin.say("what they guard is taken away; they notice and put it back:")
+        self.admin.say("a state file and an address are removed; the scripts detect that, and both are recovered")
         self.admin.type("node2", "ls /run/resource-agents/*Shell*")
         self.admin.type("node2", "rm /run/resource-agents/*Shell*; ip addr del 192.168.56.11/24 dev eth1")
         self.admin.type_until("node2", "ip addr show eth1", expect=r"inet 192\.168\.56\.11/24")
@@ -221,7 +223,7 @@ class Story:
         self.client.wait_answer(gone, "node1")
         gap = self.client.longest_gap(begin)
         self.admin.claim(self.bmcs.switched[before:][:1] == [("node2", "off")], "node1 fenced node2 before it served the page")
-        self.admin.say(f"the longest time without a page: {gap:.2f} s")
+        self.admin.say(f"downtime: {gap:.2f} s")
         self.figures.add("pulled cable: without a page", gap, None, peer="7.1 s")
         self.admin.say("node2 boots again, with its cable, and rejoins")
         self.admin.type_until("node1", "mainstay status", expect=ONLINE, timeout=90)
@@ -251,7 +253,7 @@ class Story:
         self.client.wait_answer(self.client.wait_outage(before[0]) if before[1] == to else begin, to)
         self.settled(to)
         gap = self.client.longest_gap(begin)
-        self.admin.say(f"the longest time without a page: {gap * 1000:.0f} ms")
+        self.admin.say(f"downtime: {gap * 1000:.0f} ms")
         return gap
 
     def settled(self, node):
@@ -283,9 +285,18 @@ class OnlineWatch:
             self._error = answer.out
 
 
-def tell(lab, narrator):
-    Story(lab, narrator).tell()
+def main():
+    def add(parser):
+        parser.add_argument("--brief", action="store_true", help="for an unoptimized build: no commands, and no CPU or memory figures")
+        parser.add_argument("--verbose", action="store_true", help="show the commands even with --brief")
+
+    def tell(lab, narrator):
+        narrator.shows_commands = options.verbose or not options.brief
+        Story(lab, narrator).tell(options.brief)
+
+    options = script_options(__doc__.split("\n", maxsplit=1)[0], add)
+    return run_lab(["node1", "node2"], tell, chosen_debs(options), options.keep)
 
 
 if __name__ == "__main__":
-    sys.exit(run_script(__doc__.split("\n", maxsplit=1)[0], ["node1", "node2"], tell))
+    sys.exit(main())

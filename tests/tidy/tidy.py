@@ -57,7 +57,7 @@ ROOMS = {
 # In which product folders a costly or telling library header may be seen, also by way of our own headers.
 LIBRARIES = {
     r"pugixml\.hpp": ("core/cib/", "core/scheduler/", "core/report/", "core/fencing/", "core/cib_edit/", "core/cli/",
-                       "core/daemon/alerts/", "core/metrics/", "ocf-compat/", "core/controller/real_planner.cpp"),
+                      "core/daemon/alerts/", "core/metrics/", "ocf-compat/", "core/controller/real_planner.cpp"),
     r"boost/asio.*": ("core/base/async_process", "core/membership/", "core/executor/", "core/daemon/", "core/ipc/", "core/metrics/main.cpp",
                       "core/api/", "core/cli/", "plugins/"),
     r"boost/asio/ssl.*": ("core/api/transport/", "plugins/fence_redfish/"),

@@ -19,6 +19,7 @@ class Narrator:
         self.lab = lab
         self._bold, self._plain = ("\033[1m", "\033[0m") if sys.stdout.isatty() else ("", "")
         self._begin = time.monotonic()
+        self.shows_commands = True
 
     def chapter(self, text):
         seconds = time.monotonic() - self._begin
@@ -30,7 +31,8 @@ class Narrator:
     def type(self, host, command, code=0, expect=(), reject=(), timeout=120):
         """Types a command on a host, shows it and its answer, and checks exit code and text."""
         answer = self.lab.hosts[host].run(command, check=False, timeout=timeout)
-        self._show(host, answer)
+        if self.shows_commands or complaints(answer, code, expect, reject):
+            self._show(host, answer)
         self._check(host, answer, code, expect, reject)
         return answer
 
@@ -48,7 +50,8 @@ class Narrator:
             answer = last
             self.say(f"(only after more than {timeout} s)")
             raise
-        self._show(host, answer)
+        if self.shows_commands:
+            self._show(host, answer)
         return answer
 
     def configure_fencing(self, nodes, program="mainstay"):
