@@ -29,7 +29,7 @@ std::optional<std::string> recorded_watchdog(const cib::Document& document,
   const pugi::xml_node entry = entry_of(document, node);
   const pugi::xml_node pair =
       entry.find_child_by_attribute("instance_attributes", "id", set_id(entry).c_str())
-          .child("nvpair");
+          .find_child_by_attribute("nvpair", "id", (set_id(entry) + "-timeout").c_str());
   return pair ? std::optional<std::string>(pair.attribute("value").value()) : std::nullopt;
 }
 
@@ -41,17 +41,17 @@ cib::Change record_watchdog(const cib::Document& document, const std::string& no
   }
   const std::string path =
       formatted("/cib/configuration/nodes/node[@id='{}']", entry.attribute("id").as_uint());
-  cib::Change change = {
-      {.kind = cib::Edit::Kind::remove_all,
-       .path = formatted("{}/instance_attributes[@id='{}']", path, set_id(entry))}};
-  if (timeout) {
-    change.push_back(
-        {.path = path,
-         .xml = formatted("<instance_attributes id='{0}'><nvpair id='{0}-timeout' "
-                          "name='mainstay-watchdog-timeout' value='{1}'/></instance_attributes>",
-                          set_id(entry), std::strtoul(timeout->c_str(), nullptr, 10))});
+  // The set stays, because commands put other attributes into a node's first set.
+  if (!timeout) {
+    return {{.kind = cib::Edit::Kind::remove_all,
+             .path = formatted("{0}/instance_attributes[@id='{1}']/nvpair[@id='{1}-timeout']", path,
+                               set_id(entry))}};
   }
-  return change;
+  return {{.kind = cib::Edit::Kind::merge,
+           .path = path,
+           .xml = formatted("<instance_attributes id='{0}'><nvpair id='{0}-timeout' "
+                            "name='mainstay-watchdog-timeout' value='{1}'/></instance_attributes>",
+                            set_id(entry), std::strtoul(timeout->c_str(), nullptr, 10))}};
 }
 
 std::optional<std::string> watchdog_obstacle(const model::View& view) {

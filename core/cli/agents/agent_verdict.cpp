@@ -158,7 +158,8 @@ Result<conformance::Answer> query_device_here(const fencing::Device& device,
   conformance::Step step{.action = action, .resource = device.id, .timeout = request.timeout};
   step.parameters = {request.parameters.begin(), request.parameters.end()};
   step.meta = {request.meta.begin(), request.meta.end()};
-  return ask(Invocation{}, device.agent, step, false, true);
+  const Invocation invocation;
+  return ask(invocation, device.agent, step, false, true);
 }
 
 Result<Words> judged_by_agent(const Invocation& invocation, const cib::Document& cib,

@@ -213,9 +213,10 @@ int query_device(Run& run, const StonithOptions& asked) {
   }
   const fencing::Means means = fencing::means_of(known->snapshot.cib, known->state, "");
   const auto device = std::ranges::find(means.devices, asked.query, &fencing::Device::id);
+  const Invocation here;
   // A disabled device is not among the means, but it can be tested.
   const auto answer = device == means.devices.end()
-                          ? act_here(Invocation{}, known->snapshot.cib, asked.query, "monitor")
+                          ? act_here(here, known->snapshot.cib, asked.query, "monitor")
                           : query_device_here(*device, "monitor", "", timeout_of(asked, means));
   if (!answer) {
     return run.print_error(answer.error());

@@ -23,6 +23,23 @@ TEST(WatchdogRecord, FollowsTheTimeoutOfOneNode) {
   EXPECT_TRUE(record_watchdog(*document, "unlisted", "5").empty());
 }
 
+TEST(WatchdogRecord, KeepsOtherAttributesInItsSet) {
+  auto document = cib::Document::parse(
+      "<cib epoch='1' admin_epoch='0' num_updates='0'><configuration><crm_config/><nodes>"
+      "<node id='1' uname='a'><instance_attributes id='nodes-1-watchdog'>"
+      "<nvpair id='rack' name='rack' value='7'/></instance_attributes></node></nodes>"
+      "<resources/><constraints/></configuration><status/></cib>",
+      "test");
+  ASSERT_TRUE(document);
+  using Timeout = std::optional<std::string>;
+  EXPECT_EQ(recorded_watchdog(*document, "a"), std::nullopt);
+  for (const Timeout& timeout : {Timeout("5"), Timeout("10"), Timeout()}) {
+    ASSERT_TRUE(document->apply(record_watchdog(*document, "a", timeout), {}, {}));
+    EXPECT_EQ(recorded_watchdog(*document, "a"), timeout);
+    EXPECT_NE(document->text().find("rack"), std::string::npos);
+  }
+}
+
 TEST(WatchdogObstacle, ALostNodeMustLoseQuorum) {
   const auto obstacle = [](std::size_t nodes, model::QuorumOptions options) {
     model::View view;
