@@ -170,6 +170,9 @@ def protects_the_configuration(cluster, admin):
     tool = f"{MAINSTAY.tools}/stonith_admin"
     admin.type("node1", "mainstay stonith create own fence_table_bmc op start timeout=90s op stop timeout=90s --wait=60")
     admin.type("node1", "mainstay verify", code=78, expect="own fences no node")
+    admin.type("node1", "mainstay cib >cib.xml && mainstay -f cib.xml import", code=None, expect="own fences no node")
+    admin.type("node1", "mainstay stonith create old external/ipmi", code=1, expect="use fence_ipmilan")
+    admin.type("node1", "mainstay stonith level add 1 typo own --force && mainstay verify", code=78, expect="typo, which is not a node")
     admin.type("node1", "mainstay stonith level add 1 node1 own")
     for arguments in ("-D own", "-R own -a fence_table", "-r node1 -i 1 -v other", "-d node1 -i 1"):
         admin.type("node1", f"{tool} {arguments}", code=1, expect="was not registered by stonith_admin")

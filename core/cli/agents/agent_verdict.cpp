@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <iterator>
 #include <optional>
 #include <utility>
 
@@ -122,6 +123,13 @@ Words device_complaints(const Invocation& invocation, const cib::Document& cib) 
       lines.push_back("the agent of " + id + " refuses its parameters: " + (*complaint)->text);
     }
   }
+  std::ranges::copy(devices_without_targets(invocation, cib), std::back_inserter(lines));
+  return lines;
+}
+
+Words devices_without_targets(const Invocation& invocation, const cib::Document& cib) {
+  Words lines;
+  const auto state = scheduler::read_cluster_state(cib.root(), local_now());
   const auto devices = state && state->options.fencing_enabled
                            ? fencing::means_of(cib, *state, "", fencing::Places::all).devices
                            : std::vector<fencing::Device>();

@@ -23,6 +23,10 @@ Result<Words> judged_by_agent(const Invocation& invocation, const cib::Document&
 /// have worked with them are not asked: it takes a tenth of a second each.
 Words device_complaints(const Invocation& invocation, const cib::Document& cib);
 
+/// One sentence for each fence device that Pacemaker would use for every node and mainstay for
+/// none.
+Words devices_without_targets(const Invocation& invocation, const cib::Document& cib);
+
 /// Runs an action of a resource on this host, whatever the cluster makes of it.
 Result<conformance::Answer> act_here(const Invocation& invocation, const cib::Document& cib,
                                      const std::string& id, const std::string& action);

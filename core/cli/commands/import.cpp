@@ -12,6 +12,7 @@
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/settings.h"
 #include "core/cib_store/cib_store.h"
+#include "core/cli/agents/agent_verdict.h"
 #include "core/cli/commands/groups.h"
 #include "core/cli/context/cib_file.h"
 #include "core/cli/context/invocation.h"
@@ -129,6 +130,8 @@ int import(const Invocation& invocation) {
   }
   std::ranges::copy(report::settings_left_behind(this_host()),
                     std::back_inserter(findings->differences));
+  std::ranges::copy(devices_without_targets(invocation, *cib),
+                    std::back_inserter(findings->obstacles));
   print(report::import_text(*cib, hosts, *findings));
   if (!invocation.has("take-over")) {
     print(
