@@ -559,6 +559,9 @@ void SimulatedCluster::begin_action(std::uint32_t id, const std::string& resourc
       at(late,
          [this, request] { switch_power(request.meta.at(agent::kTargetMeta), request.action); });
     }
+    if (!later.controller) {
+      return;  // The node has switched itself off.
+    }
     auto& queue = later.queues[resource];
     queue.pop_front();
     if (!queue.empty()) {

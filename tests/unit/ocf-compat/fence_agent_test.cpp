@@ -25,7 +25,7 @@ AgentInfo power_switch(std::vector<std::string> parameters) {
   for (std::string& name : parameters) {
     info.parameters.push_back({.name = std::move(name)});
   }
-  for (const char* action : {"off", "on", "reboot", "status", "monitor"}) {
+  for (const char* action : {"off", "on", "reboot", "list", "status", "monitor"}) {
     info.actions.push_back({.name = action});
   }
   return info;
