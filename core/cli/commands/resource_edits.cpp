@@ -20,6 +20,7 @@
 #include "core/cib_edit/resources.h"
 #include "core/cli/commands/attributes.h"
 #include "core/cli/commands/formats.h"
+#include "core/cli/commands/groups.h"
 #include "core/report/config/config_json.h"
 #include "core/report/config/relations.h"
 #include "core/report/config/resource_commands.h"
