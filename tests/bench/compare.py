@@ -16,10 +16,10 @@ import time
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "lab"))
-from lab.errors import CannotRun, LabError  # noqa: E402
-from lab.events import wait_for_answer  # noqa: E402
-from lab.lab import Lab  # noqa: E402
-from lab.running import built_package  # noqa: E402
+from harness.errors import CannotRun, LabError  # noqa: E402
+from harness.events import wait_for_answer  # noqa: E402
+from harness.lab import Lab  # noqa: E402
+from harness.running import built_package  # noqa: E402
 
 VIP = "192.168.56.10"
 IDLE_S = 60

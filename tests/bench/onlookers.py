@@ -19,8 +19,8 @@ sys.dont_write_bytecode = True
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [f"{HERE}/../browser", f"{HERE}/../lab"]
 from browser import inside_network  # noqa: E402
-from lab.process import call, poll  # noqa: E402
-from lab.running import run_lab, script_options  # noqa: E402
+from harness.process import call, poll  # noqa: E402
+from harness.running import run_lab, script_options  # noqa: E402
 
 VIP = "192.168.56.10"
 HOST = "192.168.56.1"

@@ -12,9 +12,9 @@ import time
 sys.dont_write_bytecode = True
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [HERE, f"{HERE}/../lab"]
-from lab.events import journal_since  # noqa: E402
-from lab.errors import LabError  # noqa: E402
-from lab.running import ROOT, run_lab, script_options  # noqa: E402
+from harness.events import journal_since  # noqa: E402
+from harness.errors import LabError  # noqa: E402
+from harness.running import ROOT, run_lab, script_options  # noqa: E402
 
 PASSWORD = "correct horse"
 ADDRESS = "192.168.56.10"

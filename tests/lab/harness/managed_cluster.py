@@ -9,8 +9,8 @@ from dataclasses import dataclass
 
 from .errors import LabError
 from .process import poll
+from .running import AGENT_SOURCES
 
-SCRIPTS = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 FENCE_LOG, FAILURE_LOG, WITNESS = "/var/log/fenced", "/var/log/witness", "/run/witness"
 TIMEOUT_S = 150
 POLL_S = 0.5
@@ -45,8 +45,8 @@ class ManagedCluster:
     def set_up(self):
         for host in self.lab.hosts.values():
             os.makedirs(f"{host.root}/usr/lib/ocf/resource.d/lab")
-            shutil.copy(f"{SCRIPTS}/witness", f"{host.root}/usr/lib/ocf/resource.d/lab/Witness")
-            shutil.copy(f"{SCRIPTS}/fence_recorder", f"{host.root}/usr/sbin/fence_recorder")
+            shutil.copy(f"{AGENT_SOURCES}/witness", f"{host.root}/usr/lib/ocf/resource.d/lab/Witness")
+            shutil.copy(f"{AGENT_SOURCES}/fence_recorder", f"{host.root}/usr/sbin/fence_recorder")
         self.lab.boot_all()
         self.lab.hosts["node1"].run(f"mainstay cluster setup parity {' '.join(self.lab.hosts)}")
         self.start(*self.lab.hosts)

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""How a lab script begins and ends: packages, skipping, journals of a failed run, --keep, exit codes (77: skipped)."""
+"""Paths of the tree and the build, and run_lab() for programs that use a lab without pytest: the demo, benchmarks, browser tests."""
 
 import argparse
 import glob
@@ -14,7 +14,8 @@ from .lab import Lab
 from .narrator import Narrator
 
 ROOT = os.path.abspath(os.path.join(os.path.dirname(__file__), "..", "..", ".."))
-BUILD = os.environ.get("MAINSTAY_BUILD", f"{ROOT}/build/dev")
+BUILD = os.path.abspath(os.environ.get("MAINSTAY_BUILD", f"{ROOT}/build/release"))
+AGENT_SOURCES = f"{ROOT}/tests/lab/harness/agents"
 TESTS = "/opt/mainstay-tests"  # on a host that runs some of what was built
 
 
@@ -43,19 +44,13 @@ def script_options(description, add=None):
     return parser.parse_args()
 
 
-def run_script(description, hosts, tell, install_deb=True):
-    """Makes a lab of `hosts`, calls tell(lab, narrator) and returns the exit code of the script."""
-    options = script_options(description)
-    return run_lab(hosts, tell, chosen_debs(options) if install_deb else [], options.keep)
-
-
 def chosen_debs(options):
     """The `debs` of run_lab() for --package."""
     return [options.package] if options.package else None
 
 
 def run_lab(hosts, tell, debs=None, keep=False, kind=Host):
-    """The same for a script with options of its own; `debs`: what to install, None for what was built last."""
+    """Creates a lab, calls tell(lab, narrator) and returns an exit code (77: skipped). `debs` defaults to the newest package."""
     try:
         with Lab(hosts, debs=[built_package("mainstay_*.deb")] if debs is None else debs, kind=kind) as lab:
             narrator = Narrator(lab)

@@ -1,23 +1,19 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """What an OCF agent is told: the same resources live the same life under Pacemaker and under mainstay, with an agent that
 records the environment of its every action; the records are compared.
 
 A primitive, one that can migrate, a group, a clone, a unique clone and a promotable clone with notifications are started,
-driven off a node, let back and stopped. Exit 0 only if what agents are told is the same but for DIFFERENCES, 77 if this
-machine cannot boot hosts or has no Pacemaker.
+driven off a node, let back and stopped.
 """
 
 import os
 import re
 import shutil
-import sys
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from lab.running import run_script  # noqa: E402
+import pytest
 
-HERE = os.path.dirname(os.path.abspath(__file__))
+from harness.running import AGENT_SOURCES
+
 RECORDS = "/var/log/recorded"
 
 # Variables that differ, and why.
@@ -147,10 +143,11 @@ def compare(of_pacemaker, of_mainstay):
     return complaints
 
 
-def tell(lab, admin):
+@pytest.mark.requires("pacemakerd")
+def test_agent_environment(lab, admin):
     for host in lab.hosts.values():
         os.makedirs(f"{host.root}/usr/lib/ocf/resource.d/lab")
-        shutil.copy(f"{HERE}/recorder", f"{host.root}/usr/lib/ocf/resource.d/lab/Recorder")
+        shutil.copy(f"{AGENT_SOURCES}/recorder", f"{host.root}/usr/lib/ocf/resource.d/lab/Recorder")
         os.makedirs(host.root + RECORDS)
     lab.boot_all()
     admin.type("node1", "mainstay cluster setup field node1 node2")
@@ -173,10 +170,3 @@ def tell(lab, admin):
     for complaint in complaints:
         admin.say(complaint)
     admin.claim(not complaints, f"{sum(len(found) for found in of_pacemaker.values())} kinds of actions were told the same")
-
-
-if __name__ == "__main__":
-    if shutil.which("pacemakerd", path="/usr/sbin:/usr/bin") is None:
-        print("skipped: no pacemaker here (Debian: pacemaker)")
-        sys.exit(77)
-    sys.exit(run_script(__doc__.split("\n", maxsplit=1)[0], ["node1", "node2"], tell))

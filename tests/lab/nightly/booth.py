@@ -1,20 +1,13 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""Two sites and an arbitrator with Debian's Booth: a service runs where its ticket is, and goes to the other site when one is lost.
+"""Two sites and an arbitrator with Debian's Booth: a service runs where its ticket is, and goes to the other site when one is lost."""
 
-MAINSTAY_BUILD names the build folder (default: build/dev). Exit 0 only if it did, 77 if this machine cannot boot hosts or has no
-way to get the packages.
-"""
-
-import os
 import re
 import shutil
-import sys
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from lab import packages  # noqa: E402
-from lab.running import BUILD, ROOT, run_script  # noqa: E402
+import pytest
+
+from harness import packages
+from harness.running import BUILD, ROOT
 
 PACKAGES = f"{ROOT}/out/lab/booth-packages"
 BOOTH = ("booth", "booth-pacemaker")
@@ -45,7 +38,8 @@ def set_up(admin):
         admin.type(host, "mainstay status", reject="WARNINGS")
 
 
-def tell(lab, admin):
+@pytest.mark.hosts("east1", "east2", "west", "arbiter")
+def test_booth(lab, admin):
     packages.fetch(BOOTH, PACKAGES)
     lab.boot_all()
     for host in lab.hosts.values():
@@ -85,7 +79,3 @@ def tell(lab, admin):
     admin.type("east1", "mainstay booth remove && mainstay booth destroy")
     admin.type("east1", "mainstay resource status; ls /etc/booth", reject="booth")
     admin.type("arbiter", "mainstay booth stop && mainstay booth disable && mainstay booth destroy")
-
-
-if __name__ == "__main__":
-    sys.exit(run_script(__doc__.split("\n", maxsplit=1)[0], ["east1", "east2", "west", "arbiter"], tell))

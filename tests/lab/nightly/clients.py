@@ -1,23 +1,18 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """Debian's pcs and crmsh, unmodified, make and run a cluster of two, as tutorials tell it. The same lines are typed on a cluster of
 Pacemaker beside; after each, both must have the same configuration and the same resources on the same nodes in the same roles.
-
-Exit 0 only if every line did what it says, 77 if this machine cannot boot hosts or has no way to get their packages.
 """
 
-import os
 import re
-import sys
 from concurrent.futures import ThreadPoolExecutor
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from lab import cluster_state, packages  # noqa: E402
-from lab.errors import LabError  # noqa: E402
-from lab.lab import Lab  # noqa: E402
-from lab.process import poll  # noqa: E402
-from lab.running import ROOT, built_package, run_lab, script_options  # noqa: E402
+import pytest
+
+from harness import cluster_state, packages
+from harness.errors import LabError
+from harness.lab import Lab
+from harness.process import poll
+from harness.running import ROOT
 
 CLIENTS = ("pcs", "crmsh")
 PACKAGES = f"{ROOT}/out/lab/packages"
@@ -218,7 +213,8 @@ def use_crm(crm):
     crm.type("crm cluster status", "corosync")
 
 
-def tell(lab, admin):
+@pytest.mark.hosts("node1", "node2", debs=["mainstay", "mainstay-pacemaker-compat"])
+def test_clients(lab, admin):
     packages.fetch(CLIENTS, PACKAGES)
     with Lab(lab.hosts) as pacemaker:
         for each in (lab, pacemaker):
@@ -252,8 +248,3 @@ def use(admin, client):
     admin.type("node1", "ls /etc/systemd/system/multi-user.target.wants", reject="pacemaker")
     admin.say(f"{pcs_lines} lines of pcs, {client.lines - pcs_lines} of crmsh and of the end")
     admin.claim(not client.different, "both clusters came to the same states")
-
-
-if __name__ == "__main__":
-    sys.exit(run_lab(["node1", "node2"], tell, [built_package("mainstay_*.deb"), built_package("mainstay-pacemaker-compat_*.deb")],
-                     script_options(__doc__.split("\n", maxsplit=1)[0]).keep))

@@ -1,17 +1,10 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""A second link and a quorum device, Debian's, come to a running cluster and leave it.
+"""A second link and a quorum device, Debian's, come to a running cluster and leave it."""
 
-Exit 0 only if each did, 77 if this machine cannot boot hosts or has no way to get corosync-qdevice and corosync-qnetd.
-"""
+import pytest
 
-import os
-import sys
-
-sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from lab import packages  # noqa: E402
-from lab.running import ROOT, run_script  # noqa: E402
+from harness import packages
+from harness.running import ROOT
 
 PACKAGES = f"{ROOT}/out/lab/packages"
 VOTES = "corosync-quorumtool"
@@ -62,7 +55,8 @@ def use_device(lab, admin):
     admin.type("arbiter", "mainstay qdevice stop net && mainstay qdevice disable net && systemctl is-active corosync-qnetd", code=3)
 
 
-def tell(lab, admin):
+@pytest.mark.hosts("node1", "node2", "arbiter")
+def test_corosync_settings(lab, admin):
     packages.fetch(("corosync-qdevice", "corosync-qnetd"), PACKAGES)
     lab.boot_all()
     for name, host in lab.hosts.items():
@@ -70,7 +64,3 @@ def tell(lab, admin):
     set_up(admin)
     change_links(admin)
     use_device(lab, admin)
-
-
-if __name__ == "__main__":
-    sys.exit(run_script(__doc__.split("\n", maxsplit=1)[0], ["node1", "node2", "arbiter"], tell))

@@ -1,18 +1,12 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """DRBD's handlers of drbd-utils, unmodified, keep a cluster of two from promoting old data: crm-fence-peer places a constraint,
 crm-unfence-peer takes it away. The kernel's part is not there: a stand-in for drbdsetup says how the disks are.
-
-Exit 0 only if every step held, 77 if this machine cannot boot hosts or has no way to get the package.
 """
 
-import os
-import sys
+import pytest
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from lab import files, packages  # noqa: E402
-from lab.running import ROOT, built_package, run_lab, script_options  # noqa: E402
+from harness import files, packages
+from harness.running import ROOT
 
 PACKAGES = f"{ROOT}/out/lab/packages"
 NODES = ("node1", "node2")
@@ -87,7 +81,6 @@ class Story:
         self.admin.type("node1", "mainstay resource create Data ocf:linbit:drbd drbd_resource=r0 promotable notify=true --disabled")
 
 
-if __name__ == "__main__":
-    sys.exit(run_lab(NODES, lambda lab, admin: Story(lab, admin).tell(),
-                     [built_package("mainstay_*.deb"), built_package("mainstay-pacemaker-compat_*.deb")],
-                     script_options(__doc__.split("\n", maxsplit=1)[0]).keep))
+@pytest.mark.hosts(*NODES, debs=["mainstay", "mainstay-pacemaker-compat"])
+def test_drbd(lab, admin):
+    Story(lab, admin).tell()

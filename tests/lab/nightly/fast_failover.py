@@ -1,20 +1,15 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """Node loss with the fast profile and the native fence agents, on two hosts; a third is added at the end.
 
-With --load MINUTES it only counts the membership changes and fencings under CPU and I/O load.
-Exit 0 only if every step held, 77 if this machine cannot boot hosts.
+test_load counts the membership changes and fencings under CPU and I/O load.
 """
 
-import os
-import sys
 import time
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from lab.figures import Figures  # noqa: E402
-from lab.process import poll  # noqa: E402
-from lab.running import chosen_debs, run_lab, script_options  # noqa: E402
+import pytest
+
+from harness.figures import Figures
+from harness.process import poll
 
 VIP = "192.168.56.10"
 NODES = ["node1", "node2"]
@@ -183,18 +178,14 @@ class Story:
         journals = [self.lab.hosts[node].run(f"journalctl -u corosync --since @{since}").out for node in NODES]
         print(f"profile {profile}: {sum(text.count('A processor failed') for text in journals)} token timeouts, "
               f"{sum(what == 'off' for _, what in self.bmcs.switched)} false fencings", flush=True)
+        self.admin.claim(not self.bmcs.switched, "no node was fenced")
 
 
-def main():
-    def add(parser):
-        parser.add_argument("--load", type=int, metavar="MINUTES", help="only count false fencing under load")
-        parser.add_argument("--profile", default="fast", choices=("fast", "default"), help="for --load")
-
-    options = script_options(__doc__.split("\n", maxsplit=1)[0], add)
-    if options.load:
-        return run_lab(NODES, lambda lab, admin: Story(lab, admin).endure_load(options.profile, options.load), chosen_debs(options))
-    return run_lab([*NODES, "node3"], lambda lab, admin: Story(lab, admin).tell(), chosen_debs(options), options.keep)
+@pytest.mark.hosts(*NODES, "node3")
+def test_fast_failover(lab, admin):
+    Story(lab, admin).tell()
 
 
-if __name__ == "__main__":
-    sys.exit(main())
+@pytest.mark.parametrize("profile", ["fast", "default"])
+def test_load(lab, admin, profile, pytestconfig):
+    Story(lab, admin).endure_load(profile, pytestconfig.option.load_minutes)

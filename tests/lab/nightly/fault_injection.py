@@ -1,38 +1,33 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""Random bad days of a cluster: daemons die or hang, cables are pulled, hosts lose power, disks are full.
+"""Random fault injection: daemons die or hang, cables are pulled, hosts lose power, disks are full.
 
 Meanwhile an administrator types commands, and a writer on each node changes the configuration. A client asks for the page all
 the time, and the service network tells whether the address is ever on two hosts. After each day the administrator reverts the
 commands. Everything else must recover by itself, and every acknowledged change must be in the CIB and on the disk of every node.
 Nothing excuses an address on two hosts, or a host that wants the lock on a shared file system that another one holds.
-With --no-fencing the address may be on two hosts where only fencing could prevent it.
-
-Exit 0 only if every day held, 77 if this machine cannot boot hosts.
+Without fencing the address may be on two hosts where only fencing could prevent it.
 """
 
-import argparse
 import random
 import shutil
 import statistics
 import subprocess
-import sys
 import os
 import time
 from dataclasses import dataclass, field
 from functools import partial
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from lab.commands import COMMANDS  # noqa: E402
-from lab.errors import LabError  # noqa: E402
-from lab.faults import KINDS, STORE, Kind  # noqa: E402
-from lab.process import call, poll  # noqa: E402
-from lab.running import ROOT, chosen_debs, run_lab, script_options  # noqa: E402
-from lab.writers import MAY_BE_LOST, Writers  # noqa: E402
+import pytest
+
+from harness.commands import COMMANDS
+from harness.errors import LabError
+from harness.faults import KINDS, STORE, Kind
+from harness.narrator import Narrator
+from harness.process import call, poll
+from harness.running import AGENT_SOURCES, ROOT
+from harness.writers import MAY_BE_LOST, Writers
 
 VIP = "192.168.56.10"
-HERE = os.path.dirname(os.path.abspath(__file__))
 AGENTS, SHARED = "/usr/lib/ocf/resource.d/lab", "/srv/shared"
 TOKEN_S = 5.0  # longer than a boot takes: a host can be back before it is missed
 BACK_S = 150  # lost-daemon-timeout, a fencing and a boot
@@ -128,7 +123,7 @@ class Cluster:
         os.makedirs(host.root + SHARED, exist_ok=True)
         call("mount", "--bind", self.shared, host.root + SHARED)
         os.makedirs(host.root + AGENTS)
-        shutil.copy(f"{HERE}/locker", f"{host.root}{AGENTS}/Locker")
+        shutil.copy(f"{AGENT_SOURCES}/locker", f"{host.root}{AGENTS}/Locker")
 
     def _fencing(self):
         if not self.bmcs:
@@ -346,7 +341,7 @@ def needs_fencing(double, faults):
     return None
 
 
-def table(reports, options):
+def table(reports, repeat_command):
     accepted = sum(report.accepted for report in reports if not report.wrong)
     rows = [("fault", "days", "page away: median", "worst")]
     for kind in KINDS:
@@ -371,47 +366,36 @@ def table(reports, options):
     lines += excused
     failed = [report.day for report in reports if report.wrong]
     lines.append(f"{len(reports) - len(failed)} of {len(reports)} days held")
-    lines += [f"  again: tests/lab/bad_days.py --seed {options.seed} --nodes {options.nodes} --day {day}"
-              + ("" if options.fencing else " --no-fencing") for day in failed]
+    lines += [f"  again: {repeat_command} --day {day}" for day in failed]
     return "\n".join(lines)
 
 
-def main():
-    def add(parser):
-        parser.add_argument("--days", type=int, default=50)
-        parser.add_argument("--seed", type=int, default=random.SystemRandom().randrange(1_000_000))
-        parser.add_argument("--day", type=int, help="only this one")
-        parser.add_argument("--nodes", type=int, default=3)
-        parser.add_argument("--fencing", action=argparse.BooleanOptionalAction, default=True)
-
-    options = script_options(__doc__.split("\n", maxsplit=1)[0], add)
+@pytest.mark.parametrize("node_count, fencing", [(2, True), (3, True), (3, False)], ids=["2", "3", "without_fencing"])
+def test_fault_injection(request, open_lab, host_names, debs, fencing):
+    options = request.config.option
+    seed = random.SystemRandom().randrange(1_000_000) if options.seed is None else options.seed
     left = [options.day] if options.day else list(range(1, options.days + 1))
-    print(f"{len(left)} days from seed {options.seed}", flush=True)
+    print(f"{len(left)} days from seed {seed}", flush=True)
     reports = []
 
     def live(lab, admin):
-        cluster = Cluster(lab, admin, options.fencing)
+        cluster = Cluster(lab, admin, fencing)
         cluster.set_up()
         while left:
-            report = cluster.live_through(options.seed, left.pop(0))
+            report = cluster.live_through(seed, left.pop(0))
             reports.append(report)
             what = "; ".join([*map(str, report.faults), *(command.line.format(node=host) for _, host, command in report.commands)])
             print(f"day {report.day}: {what}: page away {report.away:.2f} s, all back after {report.back:.1f} s"
                   + "".join(f"; {double}" for double in report.doubles), flush=True)
             if report.wrong:
-                folder = f"{ROOT}/out/lab/bad_days/{options.seed}-{report.day}"
+                folder = f"{ROOT}/out/lab/fault_injection/{seed}-{report.day}"
                 print(f"  FAILED: {report.wrong}\n{cluster.story(report)}", flush=True)
                 admin.save_journals(folder, shown=0)
                 return
 
     while left:
         # After a day that failed, a new cluster.
-        code = run_lab([f"node{number + 1}" for number in range(options.nodes)], live, chosen_debs(options), options.keep)
-        if code != 0:
-            return code
-    print("\n" + table(reports, options))
-    return 1 if any(report.wrong for report in reports) else 0
-
-
-if __name__ == "__main__":
-    sys.exit(main())
+        with open_lab(request.node, host_names, debs) as lab:
+            live(lab, Narrator(lab))
+    print("\n" + table(reports, f"pytest 'tests/lab/{request.node.nodeid}' --seed {seed}"))
+    assert not [report.day for report in reports if report.wrong]

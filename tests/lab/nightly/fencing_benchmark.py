@@ -1,20 +1,13 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""Client downtime after a power loss, with fence_ipmilan: Pacemaker and mainstay on the same two hosts, with both profiles.
+"""Client downtime after a power loss, with fence_ipmilan: Pacemaker and mainstay on the same two hosts, with both profiles."""
 
-Exit 0 if every failover happened, 77 if this machine cannot boot hosts.
-"""
-
-import os
 import statistics
-import sys
 import time
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from fencing_parity import MANAGERS, VIP, Trial, service  # noqa: E402
-from lab.process import poll  # noqa: E402
-from lab.running import run_script  # noqa: E402
+from nightly.fencing_parity import MANAGERS, VIP, Trial, service
+import pytest
+
+from harness.process import poll
 
 NODES = ["node1", "node2"]
 ROUNDS = 3
@@ -65,13 +58,10 @@ def measure(trial):
     return rows
 
 
-def tell(lab, admin):
+@pytest.mark.requires("pacemakerd")
+def test_fencing_benchmark(lab, admin):
     lab.boot_all()
     admin.type("node1", "mainstay cluster setup field node1 node2")
     lab.client.start(VIP)
     rows = [row for manager in MANAGERS for row in measure(Trial(lab, admin, lab.bmcs, manager))]
     print("| manager | profile | device without a delay | device with a delay of 5 s |\n|---|---|--:|--:|", *rows, sep="\n", flush=True)
-
-
-if __name__ == "__main__":
-    sys.exit(run_script(__doc__.split("\n", maxsplit=1)[0], NODES, tell))

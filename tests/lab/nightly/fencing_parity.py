@@ -1,26 +1,22 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """Ten situations in which a node is fenced, under Pacemaker and under mainstay with one CIB: the same devices must be asked for
 the same actions in the same order, and node states and history must be the same afterwards.
 
-It prints a table with the time without a page beside, and leaves it in out/lab/fencing_parity.md. Exit 0 only if nothing
-differs but what has its reason in DIFFERENCES, 77 if this machine cannot boot hosts or has no Pacemaker.
+It prints a table with the time without a page beside, and leaves it in out/lab/fencing_parity.md.
 """
 
 import os
 import re
 import shutil
-import sys
 import time
 import xml.etree.ElementTree as ET
 from dataclasses import dataclass, field
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from lab.process import poll  # noqa: E402
-from lab.running import ROOT, run_script  # noqa: E402
+import pytest
 
-HERE = os.path.dirname(os.path.abspath(__file__))
+from harness.process import poll
+from harness.running import AGENT_SOURCES, ROOT
+
 VIP = "192.168.56.10"
 RECORD = "/var/log/fenced"
 HISTORY = "stonith_admin --history '*' --verbose --output-as xml"
@@ -303,9 +299,10 @@ def compare(found):
     return "\n".join(rows) + "\n", complaints
 
 
-def tell(lab, admin):
+@pytest.mark.requires("pacemakerd")
+def test_fencing_parity(lab, admin):
     for host in lab.hosts.values():
-        shutil.copy(f"{HERE}/fence_recorder", f"{host.root}/usr/sbin/fence_recorder")
+        shutil.copy(f"{AGENT_SOURCES}/fence_recorder", f"{host.root}/usr/sbin/fence_recorder")
     lab.boot_all()
     for node in lab.hosts:
         admin.type(node, r"sed 's,^dummy_stop() {,&\n  test ! -e /run/stubborn || exit 1,' "
@@ -331,10 +328,3 @@ def tell(lab, admin):
         file.write(table)
     admin.claim(not lab.owners.doubles(0), "the address was never on two hosts")
     admin.claim(not complaints, "mainstay fences as Pacemaker does" if not complaints else "\n".join(complaints))
-
-
-if __name__ == "__main__":
-    if shutil.which("pacemakerd", path="/usr/sbin:/usr/bin") is None:
-        print("skipped: no pacemaker here (Debian: pacemaker)")
-        sys.exit(77)
-    sys.exit(run_script(__doc__.split("\n", maxsplit=1)[0], ["node1", "node2"], tell))

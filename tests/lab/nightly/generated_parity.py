@@ -1,30 +1,24 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """Generated configurations, commands and faults under Pacemaker and under mainstay, side by side.
 
 After each step the same resources must run on the same nodes, in the same roles and with the same parameters, and the same fence
 actions must have run. The evidence is what the agents recorded.
-
-Exit 0 only if nothing differs, 77 if this machine cannot boot hosts or has no Pacemaker.
 """
 
-import os
 import random
 import re
-import shutil
-import sys
 from concurrent.futures import ThreadPoolExecutor
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from lab import parity_steps  # noqa: E402
-from lab.errors import LabError  # noqa: E402
-from lab.files import write  # noqa: E402
-from lab.lab import Lab  # noqa: E402
-from lab.managed_cluster import MAINSTAY, PACEMAKER, POLL_S, ManagedCluster  # noqa: E402
-from lab.narrator import Narrator  # noqa: E402
-from lab.process import poll  # noqa: E402
-from lab.running import ROOT, chosen_debs, run_lab, script_options  # noqa: E402
+import pytest
+
+from harness import parity_steps
+from harness.errors import LabError
+from harness.files import write
+from harness.lab import Lab
+from harness.managed_cluster import MAINSTAY, PACEMAKER, POLL_S, ManagedCluster
+from harness.narrator import Narrator
+from harness.process import poll
+from harness.running import ROOT
 
 STEPS = ("fault", "fault", "command", "command", "command", "command")
 AGREEMENT_S = 30
@@ -95,16 +89,14 @@ class Pair:
         print(f"  same: {', '.join(self.ours.places())}; fenced: {', '.join(self.ours.fence_actions()) or 'no node'}", flush=True)
 
 
-def main():
-    def add(parser):
-        parser.add_argument("--runs", type=int, default=15)
-        parser.add_argument("--seed", type=int, default=1, help="of the first run")
-        parser.add_argument("--nodes", type=int, default=3)
+@pytest.mark.requires("pacemakerd")
+@pytest.mark.parametrize("node_count", [2, 3])
+def test_generated_parity(request, open_lab, host_names, debs, node_count):
+    options = request.config.option
+    first_seed, runs = 1 if options.seed is None else options.seed, options.runs
+    left, failed = list(range(first_seed, first_seed + runs)), []
 
-    options = script_options(__doc__.split("\n", maxsplit=1)[0], add)
-    left, failed = list(range(options.seed, options.seed + options.runs)), []
-
-    spare_seeds = iter(range(options.seed + options.runs, options.seed + 2 * options.runs + 2))
+    spare_seeds = iter(range(first_seed + runs, first_seed + 2 * runs + 2))
 
     def run_until_failure(lab, admin):
         with Lab(lab.hosts, lab.debs) as beside:
@@ -122,7 +114,7 @@ def main():
                 except LabError as error:
                     print(f"  FAILED: {error}", flush=True)
                     failed.append(seed)
-                    folder = f"{ROOT}/out/lab/generated_parity/{options.nodes}-{seed}"
+                    folder = f"{ROOT}/out/lab/generated_parity/{node_count}-{seed}"
                     admin.save_journals(f"{folder}/mainstay", shown=0)
                     Narrator(beside).save_journals(f"{folder}/pacemaker", shown=0)
                     for cluster in (pair.ours, pair.theirs):
@@ -130,17 +122,9 @@ def main():
                     return
 
     while left:
-        code = run_lab([f"node{number + 1}" for number in range(options.nodes)], run_until_failure, chosen_debs(options))
-        if code != 0:
-            return code
-    print(f"{options.runs - len(failed)} of {options.runs} runs were the same")
+        with open_lab(request.node, host_names, debs) as lab:
+            run_until_failure(lab, Narrator(lab))
+    print(f"{runs - len(failed)} of {runs} runs were the same")
     for seed in failed:
-        print(f"  again: tests/lab/generated_parity.py --nodes {options.nodes} --runs 1 --seed {seed}")
-    return 1 if failed else 0
-
-
-if __name__ == "__main__":
-    if shutil.which("pacemakerd", path="/usr/sbin:/usr/bin") is None:
-        print("skipped: no pacemaker here (Debian: pacemaker)")
-        sys.exit(77)
-    sys.exit(main())
+        print(f"  again: pytest 'tests/lab/{request.node.nodeid}' --runs 1 --seed {seed}")
+    assert not failed

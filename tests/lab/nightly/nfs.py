@@ -1,17 +1,18 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """The stories of Filesystem with nfs, where this machine's kernel has none: in a virtual machine with Debian's kernel.
 
 Its root is this machine's own, read-only, under a layer of the packages that are needed besides and a layer in memory.
-usage: nfs.py [BUILD-FOLDER [GTEST-FILTER]]. By hand, as root: it downloads packages (apt-get download) into
-/var/lib/mainstay-lab/nfs. Exit 0 if the stories held, 77 if this machine cannot tell them.
+It downloads packages (apt-get download) into /var/lib/mainstay-lab/nfs.
 """
 
 import os
 import pathlib
 import shutil
 import subprocess
-import sys
+
+import pytest
+
+from harness.running import BUILD
 
 FOLDER = pathlib.Path(os.environ.get("MAINSTAY_LAB_DIR", "/var/lib/mainstay-lab")) / "nfs"
 KERNEL = "linux-image-amd64"
@@ -52,11 +53,6 @@ busybox poweroff -f
 """
 
 
-def skip(reason):
-    print(f"skipped: {reason}")
-    sys.exit(77)
-
-
 def output(*words):
     return subprocess.run(words, check=True, capture_output=True, text=True).stdout
 
@@ -70,7 +66,7 @@ def download(folder):
         try:
             subprocess.run(["apt-get", "-q", "download", *missing], cwd=folder, check=True)
         except subprocess.CalledProcessError:
-            skip("Debian's packages cannot be downloaded: " + " ".join(missing))
+            pytest.skip("Debian's packages cannot be downloaded: " + " ".join(missing))
     return kernel.removeprefix("linux-image-"), sorted(folder.glob("*.deb"))
 
 
@@ -133,33 +129,28 @@ def console(root, kernel, first):
          "-no-user-config", "-no-reboot", "-display", "none", "-serial", "stdio", "-kernel", kernel, "-initrd", first,
          "-append", "console=ttyS0 quiet panic=-1", *share("/", "machine"), *share(root, "packages")],
         stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, text=True, errors="replace")
-    for line in machine.stdout:
-        print(line, end="", flush=True)
-        yield line
-    machine.wait()
+    try:
+        for line in machine.stdout:
+            print(line, end="", flush=True)
+            yield line
+    finally:
+        machine.terminate()
+        machine.wait()
 
 
 def need(*programs):
     if os.geteuid() != 0:
-        skip("needs root, to show the whole of this machine to the virtual one")
+        pytest.skip("needs root, to show the whole of this machine to the virtual one")
     for program in ("qemu-system-x86_64", "apt-get", "dpkg-deb", "depmod", *programs):
         if not shutil.which(program):
-            skip(f"{program} is not installed")
+            pytest.skip(f"{program} is not installed")
 
 
-def main():
-    folder = pathlib.Path(sys.argv[1] if len(sys.argv) > 1 else "build/dev").resolve()
-    test = folder / "tests/component_parity"
+def test_nfs(pytestconfig):
+    test = pathlib.Path(BUILD) / "tests/component_parity"
     need()
     if not test.exists():
-        skip(f"{test} is not built")
-    wanted = sys.argv[2] if len(sys.argv) > 2 else "Nfs*:Fuse*"
-    ended = 1
-    for line in console(*build(TELL_STORIES.format(test=test, filter=wanted, done=DONE))):
-        if DONE in line:
-            ended = int(line.partition(DONE)[2])
-    sys.exit(ended)
-
-
-if __name__ == "__main__":
-    main()
+        pytest.skip(f"{test} is not built")
+    script = TELL_STORIES.format(test=test, filter=pytestconfig.option.gtest_filter, done=DONE)
+    codes = [int(line.partition(DONE)[2]) for line in console(*build(script)) if DONE in line]
+    assert codes == [0]

@@ -1,20 +1,12 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """Pacemaker itself, on two booted hosts, with mainstay's agents as OCF executables: ocf:mainstay:IPaddr2 is started,
 monitored, recovered and moved, ocf:mainstay:ping sets its attribute by way of attrd_updater. Then mainstay takes the cluster
 over, as docs/administration.md tells, while its resources run on.
-
-Exit 0 only if every step went as told, 77 if this machine cannot boot hosts or has no Pacemaker.
 """
 
-import os
-import shutil
-import sys
+import pytest
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from lab.process import call  # noqa: E402
-from lab.running import run_script  # noqa: E402
+from harness.process import call
 
 VIP = "192.168.56.10"
 RESOURCES = f"""<resources>
@@ -30,7 +22,8 @@ RESOURCES = f"""<resources>
 </resources>"""
 
 
-def tell(lab, admin):
+@pytest.mark.requires("pacemakerd")
+def test_pacemaker(lab, admin):
     admin.chapter("A cluster of Pacemaker")
     lab.boot_all()
     admin.type("node1", "mainstay cluster setup field node1 node2")
@@ -50,6 +43,8 @@ def tell(lab, admin):
     admin.type(home, "ip -brief addr show eth1", expect=rf"\b{VIP}/24\b")
     admin.type(other, "ip -brief addr show eth1", reject=rf"\b{VIP}/24\b")
     admin.type_until(home, "crm_mon -1 --operations", expect=r'monitor: interval="1000ms"')
+    # Pacemaker does not recover a failed resource while another start is pending.
+    admin.type_until(home, "crm_mon -1", reject="Starting", timeout=120)
 
     admin.chapter("A monitor that notices")
     admin.type(home, f"ip addr del {VIP}/24 dev eth1")
@@ -98,10 +93,3 @@ def take_over(lab, admin):
     admin.type_until("node1", "crm_mon -1", expect=rf"VIP.*Started {home}$")
     admin.type_until(home, f"ip addr add 127.0.0.9/8 dev lo 2>&-; grep 127.0.0.9/ {changes}")
     admin.type(home, f"grep {VIP}/ {changes}", code=1)
-
-
-if __name__ == "__main__":
-    if shutil.which("pacemakerd", path="/usr/sbin:/usr/bin") is None:
-        print("skipped: no pacemaker here (Debian: pacemaker)")
-        sys.exit(77)
-    sys.exit(run_script(__doc__.split("\n", maxsplit=1)[0], ["node1", "node2"], tell))

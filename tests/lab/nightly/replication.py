@@ -1,22 +1,18 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """A replicated database under its shell agent, unmodified, with Debian's software: a client writes all the time, the primary is
 killed, then its whole host; every write that was acknowledged is on the new primary, and the old one returns as a replica.
 
-The argument names one of replication_list.py. Exit 0 only if every step held, 77 if this machine cannot boot hosts or has no way
-to get packages.
+replication_list.py defines the databases.
 """
 
-import os
-import sys
 from concurrent.futures import ThreadPoolExecutor
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from lab import files, packages  # noqa: E402
-from lab.process import poll  # noqa: E402
-from lab.running import ROOT, run_lab, script_options  # noqa: E402
-from replication_list import DATABASES  # noqa: E402
+import pytest
+
+from harness import files, packages
+from harness.process import poll
+from harness.running import ROOT
+from nightly.replication_list import DATABASES
 
 PACKAGES = f"{ROOT}/out/lab/packages"
 NODES = ("node1", "node2")
@@ -116,20 +112,15 @@ class Story:
         return "node1" if "Promoted: [ node1 ]" in answer else "node2"
 
 
-def tell(lab, admin):
-    packages.fetch(DATABASE.packages, PACKAGES)
+@pytest.mark.hosts(*NODES, CLIENT)
+@pytest.mark.parametrize("database", DATABASES, ids=lambda database: database.name)
+def test_replication(lab, admin, database):
+    packages.fetch(database.packages, PACKAGES)
     lab.boot_all()
     with ThreadPoolExecutor() as workers:  # it mostly waits for the disk
-        list(workers.map(lambda host: packages.install(host, DATABASE.packages, PACKAGES), lab.hosts.values()))
+        list(workers.map(lambda host: packages.install(host, database.packages, PACKAGES), lab.hosts.values()))
     admin.type("node1", "mainstay cluster setup field node1 node2")
     admin.type("node1", "mainstay cluster start --all")
     admin.type_until("node1", "mainstay status", expect=r"Online: \[ node1 node2 \]", timeout=120)
     admin.configure_fencing(NODES)
-    Story(lab, admin, DATABASE).tell()
-
-
-if __name__ == "__main__":
-    OPTIONS = script_options(__doc__.split("\n", maxsplit=1)[0],
-                             lambda parser: parser.add_argument("database", choices=[each.name for each in DATABASES]))
-    DATABASE = next(each for each in DATABASES if each.name == OPTIONS.database)
-    sys.exit(run_lab([*NODES, CLIENT], tell, keep=OPTIONS.keep))
+    Story(lab, admin, database).tell()

@@ -1,32 +1,25 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""Situations that test the safety rules of ARCHITECTURE.md on booted hosts, each on a new cluster with fencing.
+"""Situations that test the safety rules of ARCHITECTURE.md on booted hosts, each on a new cluster with fencing."""
 
-Exit 0 only if every case held, 77 if this machine cannot boot hosts.
-"""
-
-import os
-import sys
 import time
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from lab.events import journal_since  # noqa: E402
-from lab.faults import STORE  # noqa: E402
-from lab.process import call  # noqa: E402
-from lab.running import chosen_debs, run_lab, script_options  # noqa: E402
-from lab.writers import MAY_BE_LOST  # noqa: E402
+import pytest
+
+from harness.events import journal_since
+from harness.faults import STORE
+from harness.process import call
+from harness.writers import MAY_BE_LOST
 
 VIP = "192.168.56.10"
 CRM = "/usr/libexec/mainstay/crm"
 AGENTS = "/usr/lib/ocf/resource.d/heartbeat"
-CASES = {}
+CASES = []
 
 
 def case(hosts, members=None):
     """Registers a case with that many hosts, of which the first `members` form the cluster."""
     def register(function):
-        CASES[function.__name__] = (function, hosts, members or hosts)
+        CASES.append(pytest.param(function, hosts, members or hosts, id=function.__name__))
         return function
 
     return register
@@ -296,27 +289,9 @@ def unknown_setting(lab, admin):
     admin.type_until("node2", "mainstay status", expect=(online(*lab.hosts), r"mainstay\.conf.*watchdg"), timeout=20)
 
 
-def main():
-    options = script_options(__doc__.split("\n", maxsplit=1)[0],
-                             lambda parser: parser.add_argument("cases", nargs="*", help=f"of: {' '.join(CASES)}"))
-    codes = {}
-    for name in options.cases or CASES:
-        function, hosts, members = CASES[name]
-        nodes = [f"node{number + 1}" for number in range(hosts)]
-
-        def tell(lab, admin):
-            admin.chapter(name)
-            set_up(lab, admin, nodes[:members])
-            function(lab, admin)
-            admin.claim(not lab.owners.doubles(0), "the address was never on two hosts")
-
-        codes[name] = run_lab(nodes, tell, chosen_debs(options), options.keep)
-        if codes[name] not in (0, 1):
-            return codes[name]
-    for name, code in codes.items():
-        print(f"{name}: {'FAILED' if code else 'held'}")
-    return max(codes.values())
-
-
-if __name__ == "__main__":
-    sys.exit(main())
+@pytest.mark.parametrize("function, node_count, members", CASES)
+def test_safety(lab, admin, function, members):
+    admin.chapter(function.__name__)
+    set_up(lab, admin, list(lab.hosts)[:members])
+    function(lab, admin)
+    admin.claim(not lab.owners.doubles(0), "the address was never on two hosts")

@@ -1,21 +1,15 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """Fencing by a shared disk: Debian's sbd and fence_sbd, unmodified, on two hosts that see one block device.
 
-There is no watchdog here, so that a host is reset by its sbd alone. Exit 0 only if every step held, 77 if this machine cannot
-boot hosts, has no loop devices or no way to get the package.
+There is no watchdog here, so that a host is reset by its sbd alone.
 """
 
-import os
-import sys
 import time
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from lab import files, packages  # noqa: E402
-from lab.errors import CannotRun  # noqa: E402
-from lab.running import ROOT, run_script  # noqa: E402
-from lab.shared_disk import DISK, SharedDisk  # noqa: E402
+from harness import files, packages
+from harness.errors import CannotRun
+from harness.running import ROOT
+from harness.shared_disk import DISK, SharedDisk
 
 VIP = "192.168.56.10"
 PACKAGES = f"{ROOT}/out/lab/packages"
@@ -96,7 +90,7 @@ def power(lab, admin):
     all_is_well(lab, admin)
 
 
-def tell(lab, admin):
+def test_sbd(lab, admin):
     packages.fetch(["sbd"], PACKAGES)
     disk = SharedDisk(lab)
     try:
@@ -107,7 +101,3 @@ def tell(lab, admin):
             step(lab, admin)
     finally:
         disk.close()
-
-
-if __name__ == "__main__":
-    sys.exit(run_script(__doc__.split("\n", maxsplit=1)[0], ["node1", "node2"], tell))

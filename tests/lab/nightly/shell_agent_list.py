@@ -3,7 +3,7 @@
 
 from dataclasses import dataclass, field
 
-from lab.shared_disk import DISK
+from harness.shared_disk import DISK
 
 
 @dataclass(frozen=True)

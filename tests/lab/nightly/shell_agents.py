@@ -1,24 +1,22 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """Shell agents of resource-agents, and units, with the real software of Debian, on two booted hosts: each is judged alone by
 `mainstay agent test` and then lives in the cluster. Prints a table; README.md has the last one.
 
-Names as arguments choose agents. Exit 0 only if every step of every agent went well but for those that the agent itself
-gets wrong (Agent.own_faults), 77 if this machine cannot boot hosts or has no way to get packages.
+The selected agents share one cluster. A step may fail only if Agent.own_faults lists it.
 """
 
+import contextlib
 import json
-import os
 import re
-import sys
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from lab import packages  # noqa: E402
-from lab.errors import LabError  # noqa: E402
-from lab.running import ROOT, run_script  # noqa: E402
-from lab.shared_disk import SharedDisk  # noqa: E402
-from shell_agent_list import AGENTS  # noqa: E402
+import pytest
+
+from harness import packages
+from harness.errors import LabError
+from harness.narrator import Narrator
+from harness.running import ROOT
+from harness.shared_disk import SharedDisk
+from nightly.shell_agent_list import AGENTS
 
 STEPS = ("start", "monitor", "found again", "failure", "recovery", "move", "stop")
 PACKAGES = f"{ROOT}/out/lab/packages"
@@ -140,38 +138,42 @@ def live(admin, agent):
     return results
 
 
-def tell(lab, admin):
-    disk = SharedDisk(lab, megabytes=64)
-    try:
-        for host in lab.hosts.values():
-            disk.plug_into(host)
-        live_all(lab, admin)
-    finally:
-        disk.close()
-
-
-def live_all(lab, admin):
-    chosen = [agent for agent in AGENTS if not CHOSEN or agent.type in CHOSEN]
+@pytest.fixture(scope="module")
+def admin(request, open_lab, package):
+    """One cluster with a shared disk and the software of all selected agents."""
+    chosen = [item.callspec.params["agent"] for item in request.session.items if item.module is request.module]
     names = sorted({name for agent in chosen for name in agent.packages})
     packages.fetch(names, PACKAGES)
-    lab.boot_all()
-    for host in lab.hosts.values():
-        packages.install(host, names, PACKAGES)
-    admin.type("node1", "mainstay cluster setup field node1 node2")
-    admin.type("node1", "mainstay cluster start --all")
-    admin.type_until("node1", "mainstay status", expect=r"Online: \[ node1 node2 \]", timeout=120)
-    admin.configure_fencing(["node1", "node2"])
-    rows, wrong = [], []
-    for agent in chosen:
-        admin.chapter(agent.type)
-        findings = judge(admin, agent)
-        results = live(admin, agent)
-        rows.append((agent, findings, results))
-        save(rows)
-        wrong += [f"{agent.type}, {step}: {what}" for step, what in results.items() if what and step not in agent.own_faults]
-    admin.chapter("The table")
-    print(as_table(rows), flush=True)
-    admin.claim(not wrong, "every agent lived as it should" if not wrong else "; ".join(wrong))
+    with open_lab(request.node, ["node1", "node2"], [package]) as lab, contextlib.closing(SharedDisk(lab, megabytes=64)) as disk:
+        for host in lab.hosts.values():
+            disk.plug_into(host)
+        lab.boot_all()
+        for host in lab.hosts.values():
+            packages.install(host, names, PACKAGES)
+        admin = Narrator(lab)
+        admin.type("node1", "mainstay cluster setup field node1 node2")
+        admin.type("node1", "mainstay cluster start --all")
+        admin.type_until("node1", "mainstay status", expect=r"Online: \[ node1 node2 \]", timeout=120)
+        admin.configure_fencing(["node1", "node2"])
+        yield admin
+
+
+@pytest.fixture(scope="module")
+def rows():
+    """The rows of the table, which is printed after the last agent."""
+    collected = []
+    yield collected
+    print("\n" + as_table(collected), flush=True)
+
+
+@pytest.mark.parametrize("agent", AGENTS, ids=lambda agent: agent.type)
+def test_shell_agent(admin, rows, agent):
+    admin.chapter(agent.type)
+    findings = judge(admin, agent)
+    results = live(admin, agent)
+    rows.append((agent, findings, results))
+    save(rows)
+    assert not [f"{step}: {what}" for step, what in results.items() if what and step not in agent.own_faults]
 
 
 def save(rows):
@@ -186,9 +188,3 @@ def as_table(rows):
                  else "**no**" for step in STEPS]
         lines.append(f"| {agent.title} | {agent.form} | " + " | ".join(cells) + f" | {'; '.join(findings) or 'all rules'} |")
     return "\n".join(lines) + "\n"
-
-
-if __name__ == "__main__":
-    CHOSEN = [word for word in sys.argv[1:] if not word.startswith("-")]
-    sys.argv = [word for word in sys.argv if word not in CHOSEN]
-    sys.exit(run_script(__doc__.split("\n", maxsplit=1)[0], ["node1", "node2"], tell))

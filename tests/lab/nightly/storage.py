@@ -1,23 +1,17 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""Runs the how-tos of docs/storage.md on virtual machines, and each stack through five faults of node2 under a writer.
+"""Runs the how-tos of docs/storage.md on virtual machines, and each stack through five faults of node2 under a writer."""
 
-Exit 0 only if every requirement held, 77 if this machine cannot run virtual machines.
-"""
-
-import os
 import re
-import sys
 import time
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from lab.ledger import Ledger  # noqa: E402
-from lab.process import call, poll  # noqa: E402
-from lab.running import ROOT, built_package, run_lab, script_options  # noqa: E402
-from lab.virtual_host import VirtualHost  # noqa: E402
+import pytest
+
+from harness.ledger import Ledger
+from harness.process import call, poll
+from harness.running import ROOT
+from harness.virtual_host import VirtualHost
 
 PAIR = ("node1", "node2")
 SURVIVOR, VICTIM = PAIR
@@ -204,34 +198,27 @@ class Trial:
         self.check_writes(self.stack.writers[-1])
 
 
-def main():
-    def add(parser):
-        parser.add_argument("stacks", nargs="*", help=f"of: {' '.join(STACKS)}")
-        parser.add_argument("--fault", action="append", choices=FAULTS, help="only this fault; may be repeated")
-
-    options = script_options(__doc__.split("\n", maxsplit=1)[0], add)
-    faults = options.fault or FAULTS
-    debs = [options.package or built_package("mainstay_*.deb"), built_package("mainstay-pacemaker-compat_*.deb")]
-    rows, worst = [], 0
-    for name in options.stacks or STACKS:
-        stack, gaps = STACKS[name], []
-
-        def tell(lab, admin):
-            trial = Trial(lab, admin, stack)
-            trial.set_up()
-            trial.restart_daemons()
-            for fault in faults:
-                gaps.append(f"{trial.run(fault):.0f} s")
-                admin.say(f"{name}, {fault}: no write for {gaps[-1]}")
-
-        code = run_lab((*stack.nodes, *stack.others), tell, debs, options.keep, VirtualHost)
-        if code not in (0, 1):
-            return code
-        worst = max(worst, code)
-        rows.append(f"| {name} | {' | '.join(gaps + ['FAILED'] * code)} |")
-    print("\n".join([f"| stack | {' | '.join(faults)} |", *rows]))
-    return worst
+@pytest.fixture
+def faults(pytestconfig):
+    chosen = pytestconfig.option.fault or FAULTS
+    if not set(chosen) <= set(FAULTS):
+        pytest.fail(f"--fault must be one of: {', '.join(FAULTS)}", pytrace=False)
+    return chosen
 
 
-if __name__ == "__main__":
-    sys.exit(main())
+@pytest.fixture
+def host_names(name):
+    return (*STACKS[name].nodes, *STACKS[name].others)
+
+
+@pytest.mark.hosts(debs=["mainstay", "mainstay-pacemaker-compat"], kind=VirtualHost)
+@pytest.mark.parametrize("name", STACKS)
+def test_storage(faults, lab, admin, name):
+    trial = Trial(lab, admin, STACKS[name])
+    trial.set_up()
+    trial.restart_daemons()
+    gaps = []
+    for fault in faults:
+        gaps.append(f"{trial.run(fault):.0f} s")
+        admin.say(f"{name}, {fault}: no write for {gaps[-1]}")
+    print(f"| stack | {' | '.join(faults)} |\n| {name} | {' | '.join(gaps)} |")

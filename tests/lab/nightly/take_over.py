@@ -1,18 +1,12 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""A tutorial's cluster of Pacemaker, made by Debian's pcs, is taken over by mainstay while a client asks for its page.
+"""A tutorial's cluster of Pacemaker, made by Debian's pcs, is taken over by mainstay while a client asks for its page."""
 
-Exit 0 only if no request was lost and the configuration is the same, 77 if this machine cannot boot hosts or get pcs.
-"""
-
-import os
-import sys
 import time
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from lab import packages  # noqa: E402
-from lab.running import ROOT, run_script  # noqa: E402
+import pytest
+
+from harness import packages
+from harness.running import ROOT
 
 VIP = "192.168.56.10"
 PACKAGES = f"{ROOT}/out/lab/packages"
@@ -32,7 +26,8 @@ SERVICES = (
 )
 
 
-def tell(lab, admin):
+@pytest.mark.requires("pacemakerd")
+def test_take_over(lab, admin):
     admin.chapter("A tutorial's cluster, made by pcs")
     packages.fetch(("pcs",), PACKAGES)
     lab.boot_all()
@@ -59,7 +54,3 @@ def tell(lab, admin):
     admin.claim(not lost, f"no request was lost {lost[:3] or ''}")
     admin.say("the configuration is the same; resources are heard of sooner")
     admin.type("node1", "diff <(mainstay -f before.xml config | grep -v Monitoring:) <(mainstay config | grep -v Monitoring:)")
-
-
-if __name__ == "__main__":
-    sys.exit(run_script(__doc__.split("\n", maxsplit=1)[0], ["node1", "node2"], tell))

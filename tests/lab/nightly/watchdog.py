@@ -1,18 +1,11 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""Watchdog fencing on three virtual machines with Debian's kernel and softdog, with the fast profile.
+"""Watchdog fencing on three virtual machines with Debian's kernel and softdog, with the fast profile."""
 
-Exit 0 only if every requirement held, 77 if this machine cannot run virtual machines.
-"""
-
-import os
-import sys
 import time
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from lab.running import chosen_debs, run_lab, script_options  # noqa: E402
-from lab.virtual_host import VirtualHost  # noqa: E402
+import pytest
+
+from harness.virtual_host import VirtualHost
 
 NODES = ("node1", "node2", "node3")
 TIMEOUT = 15  # of the watchdog, in seconds; the cluster waits twice as long
@@ -130,22 +123,13 @@ class Scenario:
 STEPS = ("killed_corosync", "hung_daemon", "restarts_without_quorum", "maintenance", "cold_start", "quorum_device")
 
 
-def main():
-    options = script_options(__doc__.split("\n", maxsplit=1)[0],
-                             lambda parser: parser.add_argument("--step", action="append", choices=STEPS, help="may be repeated"))
-
-    def tell(lab, admin):
-        scenario = Scenario(lab, admin)
-        lab.boot_all()
-        for node in NODES:
-            scenario.type(node, "echo softdog >/etc/modules-load.d/watchdog.conf && modprobe softdog && "
-                                f"printf 'watchdog = \"/dev/watchdog\"\\nwatchdog-timeout = {TIMEOUT}\\n' >>/etc/mainstay/mainstay.conf")
-        scenario.create_cluster(NODES)
-        for step in options.step or STEPS:
-            getattr(scenario, step)()
-
-    return run_lab(NODES, tell, chosen_debs(options), options.keep, VirtualHost)
-
-
-if __name__ == "__main__":
-    sys.exit(main())
+@pytest.mark.hosts(*NODES, kind=VirtualHost)
+@pytest.mark.parametrize("step", STEPS)
+def test_watchdog(lab, admin, step):
+    scenario = Scenario(lab, admin)
+    lab.boot_all()
+    for node in NODES:
+        scenario.type(node, "echo softdog >/etc/modules-load.d/watchdog.conf && modprobe softdog && "
+                            f"printf 'watchdog = \"/dev/watchdog\"\\nwatchdog-timeout = {TIMEOUT}\\n' >>/etc/mainstay/mainstay.conf")
+    scenario.create_cluster(NODES)
+    getattr(scenario, step)()

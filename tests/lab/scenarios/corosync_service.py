@@ -1,22 +1,16 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """mainstayd and corosync as services of a cluster: what a restart, an upgrade, a stop and a death of each do.
 
 A new mainstayd takes over what runs. corosync is started with it, started again when it dies, and restarted only after
 the resources have moved away.
-
-Exit 0 only if every step held, 77 if this machine cannot boot hosts.
 """
 
 import os
 import shutil
-import sys
 import time
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from lab.events import wait_for_answer  # noqa: E402
-from lab.running import built_package, run_script  # noqa: E402
+from harness.events import wait_for_answer
+from harness.running import built_package
 
 VIP = "192.168.56.10"
 ONLINE = r"\* Online: \[ node1 node2 \]"
@@ -38,7 +32,7 @@ def stays(lab, admin, command):
     admin.claim(where == {("node1",)}, "the address was on node1 all the time")
 
 
-def tell(lab, admin):
+def test_corosync_service(lab, admin):
     lab.boot_all()
     admin.chapter("Started with mainstayd")
     admin.type("node1", "mainstay cluster setup testcluster node1 node2")
@@ -113,7 +107,3 @@ def tell(lab, admin):
                    expect="a node wants to leave node=node1")
         admin.type("node2", "ip -brief -4 addr show eth1", expect=r"192\.168\.56\.10/")
     admin.claim(not lab.bmcs.switched, "no node was fenced")
-
-
-if __name__ == "__main__":
-    sys.exit(run_script(__doc__.split("\n", maxsplit=1)[0], ["node1", "node2"], tell))

@@ -1,17 +1,9 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """pcs's words that need a running cluster of several hosts: roles and instances that move and restart, earlier configurations, a change
 that is repeated through another host, two sites that see each other.
-
-Exit 0 only if every line did what it says, 77 if this machine cannot boot hosts.
 """
 
-import os
-import sys
-
-sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from lab.running import run_script  # noqa: E402
+import pytest
 
 
 def set_up(admin):
@@ -80,14 +72,11 @@ def see_two_sites(lab, admin):
     admin.type("node1", "mainstay dr config", code=1, expect="not configured")
 
 
-def tell(lab, admin):
+@pytest.mark.hosts("node1", "node2", "far")
+def test_everyday(lab, admin):
     lab.boot_all()
     set_up(admin)
     move_and_restart(admin)
     go_back(admin)
     repeat(admin)
     see_two_sites(lab, admin)
-
-
-if __name__ == "__main__":
-    sys.exit(run_script(__doc__.split("\n", maxsplit=1)[0], ["node1", "node2", "far"], tell))

@@ -1,22 +1,20 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """Each option of the fencer and each statement of an agent's metadata, as a table of commands and the agent calls that they cause.
 
-With --pacemaker the same table runs against Pacemaker's fencer. Exit 0 only if every row held, 77 if this machine cannot boot hosts.
+nightly/fencer_options.py runs the same table against Pacemaker's fencer.
 """
 
 import os
 import shlex
 import shutil
-import sys
 import time
 from dataclasses import dataclass, replace
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from lab.managed_cluster import FENCE_LOG, MAINSTAY, PACEMAKER, SCRIPTS, ManagedCluster, read_lines  # noqa: E402
-from lab.process import poll  # noqa: E402
-from lab.running import chosen_debs, run_lab, script_options  # noqa: E402
+import pytest
+
+from harness.managed_cluster import FENCE_LOG, MAINSTAY, PACEMAKER, ManagedCluster, read_lines
+from harness.process import poll
+from harness.running import AGENT_SOURCES
 
 VARIANTS = ("port", "nodeid", "library", "bmc", "kdump", "no_list", "no_reboot", "no_on", "automatic", "required", "on_target")
 LISTED = "pcmk_host_list=vm"
@@ -189,9 +187,9 @@ def protects_the_configuration(cluster, admin):
     admin.type_until("node1", "systemctl is-active mainstayd", code=3)
 
 
-def tell(lab, admin, manager):
+def check_table(lab, admin, manager):
     sbin = f"{lab.hosts['node1'].root}/usr/sbin"
-    shutil.copy(f"{SCRIPTS}/fence_table", f"{sbin}/fence_table")
+    shutil.copy(f"{AGENT_SOURCES}/fence_table", f"{sbin}/fence_table")
     for variant in VARIANTS:
         os.symlink("fence_table", f"{sbin}/fence_table_{variant}")
     cluster = ManagedCluster(lab, manager)
@@ -204,15 +202,6 @@ def tell(lab, admin, manager):
         protects_the_configuration(cluster, admin)
 
 
-def main():
-    options = script_options(__doc__.split("\n", maxsplit=1)[0],
-                             lambda parser: parser.add_argument("--pacemaker", action="store_true", help="test Pacemaker's fencer"))
-    if options.pacemaker and shutil.which("pacemakerd", path="/usr/sbin:/usr/bin") is None:
-        print("skipped: no pacemaker here (Debian: pacemaker)")
-        return 77
-    manager = PACEMAKER if options.pacemaker else MAINSTAY
-    return run_lab(["node1"], lambda lab, admin: tell(lab, admin, manager), chosen_debs(options), options.keep)
-
-
-if __name__ == "__main__":
-    sys.exit(main())
+@pytest.mark.hosts("node1")
+def test_fencer_options(lab, admin):
+    check_table(lab, admin, MAINSTAY)

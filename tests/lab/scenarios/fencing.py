@@ -1,22 +1,15 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """Fencing with real parts: Debian's fence_ipmilan, a BMC for each host, hosts that really lose their power.
 
-Watched from outside: the address of the cluster is never on two hosts. Without --all two hosts and a power failure only.
-Exit 0 only if every step held, 77 if this machine cannot boot hosts.
+Watched from outside: the address of the cluster is never on two hosts. nightly/fencing.py runs the remaining steps.
 """
 
-import os
-import sys
 import time
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from lab.bmc import PASSWORD  # noqa: E402
-from lab.faults import suspend  # noqa: E402
-from lab.figures import Figures  # noqa: E402
-from lab.process import poll  # noqa: E402
-from lab.running import run_lab, script_options  # noqa: E402
+from harness.bmc import PASSWORD
+from harness.faults import suspend
+from harness.figures import Figures
+from harness.process import poll
 
 VIP = "192.168.56.10"
 TYPED = "tYpEdOnCe"  # a password on a command line
@@ -243,16 +236,5 @@ class StoryOfThree(Story):
         self.all_is_well("node1")
 
 
-def main():
-    def add(parser):
-        parser.add_argument("--all", action="store_true", help="every chapter, not only the first")
-
-    options = script_options(__doc__.split("\n", maxsplit=1)[0], add)
-    code = run_lab(["node1", "node2"], lambda lab, admin: Story(lab, admin).tell(options.all), keep=options.keep)
-    if code == 0 and options.all:
-        code = run_lab(["node1", "node2", "node3"], lambda lab, admin: StoryOfThree(lab, admin).tell(True), keep=options.keep)
-    return code
-
-
-if __name__ == "__main__":
-    sys.exit(main())
+def test_power_failure(lab, admin):
+    Story(lab, admin).tell(everything=False)

@@ -1,20 +1,18 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """README's installation and first cluster, typed word by word, and what docs/administration.md says of the time after; then the
 package goes, comes again, and is purged.
 
-Only the access data of the BMCs are those of the lab. Exit 0 only if every step held, 77 if this machine cannot boot hosts.
+Only the access data of the BMCs are those of the lab.
 """
 
 import os
 import re
 import shutil
-import sys
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from lab.footprint import Footprint  # noqa: E402
-from lab.running import ROOT, built_package, run_script  # noqa: E402
+import pytest
+
+from harness.footprint import Footprint
+from harness.running import ROOT, built_package
 
 ONLINE = r"\* Online: \[ node1 node2 \]"
 # What corosync, apache and the administrator write.
@@ -85,7 +83,8 @@ def administrate(lab, admin):
     admin.type("node1", "tar tf help.tar.bz2", expect="node2")
 
 
-def tell(lab, admin):
+@pytest.mark.hosts("node1", "node2", debs=[])
+def test_first_cluster(lab, admin):
     lab.boot_all()
     before = {}
     for name, host in lab.hosts.items():
@@ -130,7 +129,3 @@ def nothing_runs(admin):
     admin.type("node2", "pgrep -a mainstay", code=1)
     admin.type("node2", "systemctl list-units --all --plain --no-legend 'mainstay*'", reject="mainstay")
     admin.type("node2", "ip -brief -4 addr show eth1", reject=ADDRESS)
-
-
-if __name__ == "__main__":
-    sys.exit(run_script(__doc__.split("\n", maxsplit=1)[0], ["node1", "node2"], tell, install_deb=False))

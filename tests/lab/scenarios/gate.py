@@ -1,22 +1,14 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """Two hosts without ssh, made a cluster from one of them by a password, in the words of a tutorial for pcs; then what strangers and
 old keys can do, which is nothing.
-
-Exit 0 only if every line did what it says, 77 if this machine cannot boot hosts.
 """
 
-import os
-import sys
+import pytest
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from lab.bmc import PASSWORD as BMC_PASSWORD  # noqa: E402
-from lab.running import built_package, run_lab, script_options  # noqa: E402
+from harness.bmc import PASSWORD as BMC_PASSWORD
 
 VIP = "192.168.56.10"
 PASSWORD = "correct-horse"
-PACKAGES = ("mainstay_*.deb", "mainstay-pacemaker-compat_*.deb", "mainstay-pcs_*.deb")
 
 
 def runs_on(node):
@@ -81,7 +73,8 @@ def show_certificate(admin):
     admin.type("node1", "pcs host deauth twin")
 
 
-def tell(lab, admin):
+@pytest.mark.hosts("node1", "node2", debs=["mainstay", "mainstay-pacemaker-compat", "mainstay-pcs"])
+def test_gate(lab, admin):
     lab.boot_all()
     for host in lab.hosts.values():
         host.run("systemctl disable --now ssh")
@@ -142,8 +135,3 @@ def tell(lab, admin):
     admin.chapter("Who leaves the cluster manages it no longer")
     admin.type("node1", "pcs cluster node remove node2")
     admin.type("node2", "pcs cluster stop node1 --via gate", code=1, expect="does not know the one that asks")
-
-
-if __name__ == "__main__":
-    options = script_options(__doc__.split("\n", maxsplit=1)[0])
-    sys.exit(run_lab(["node1", "node2"], tell, [built_package(name) for name in PACKAGES], options.keep))

@@ -1,16 +1,5 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""Those who watch a cluster of two: Pacemaker's sample alert agent, a scrape as Prometheus does it, users with and without rights.
-
-Exit 0 only if every step held, 77 if this machine cannot boot hosts.
-"""
-
-import os
-import sys
-
-sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from lab.running import run_script  # noqa: E402
+"""Those who watch a cluster of two: Pacemaker's sample alert agent, a scrape as Prometheus does it, users with and without rights."""
 
 SAMPLE = "/usr/share/pacemaker/alerts/alert_file.sh.sample"
 AGENT = "/usr/local/bin/alert_file.sh"
@@ -82,7 +71,7 @@ def rights(lab, admin):
         "alice: .*maintenance-mode=true.*: done", "alice: .*: denied", "bob: .*: denied"))
 
 
-def tell(lab, admin):
+def test_monitoring(lab, admin):
     lab.boot_all()
     admin.chapter("Two hosts")
     admin.type("node1", "mainstay cluster setup testcluster node1 node2 --start")
@@ -91,7 +80,3 @@ def tell(lab, admin):
     alerts(lab, admin)
     metrics(admin)
     rights(lab, admin)
-
-
-if __name__ == "__main__":
-    sys.exit(run_script(__doc__.split("\n", maxsplit=1)[0], ["node1", "node2"], tell))

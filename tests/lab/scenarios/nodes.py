@@ -1,16 +1,7 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""A third host comes into a cluster of two and leaves it again, while the cluster works. A backup brings back what was.
+"""A third host comes into a cluster of two and leaves it again, while the cluster works. A backup brings back what was."""
 
-Exit 0 only if every step held, 77 if this machine cannot boot hosts.
-"""
-
-import os
-import sys
-
-sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from lab.running import run_script  # noqa: E402
+import pytest
 
 VIP = "192.168.56.10"
 CONF = "cat /etc/corosync/corosync.conf"
@@ -20,7 +11,8 @@ def vip_on(node):
     return rf"\* VIP\s+\(ocf:heartbeat:IPaddr2\):\s+Started {node}\s*$"
 
 
-def tell(lab, admin):
+@pytest.mark.hosts("node1", "node2", "node3")
+def test_nodes(lab, admin):
     lab.boot_all()
     admin.chapter("Two hosts")
     admin.type("node1", "mainstay cluster setup testcluster node1 node2 --start")
@@ -88,7 +80,3 @@ def tell(lab, admin):
     admin.type("node1", "mainstay cluster report /root/report")
     admin.type("node1", "tar tf /root/report.tar.bz2", expect=("node1/journal.txt", "node2/status.txt", "cib.xml", "checkpoints/"))
     admin.claim(not lab.owners.doubles(0), "the address was never on two hosts")
-
-
-if __name__ == "__main__":
-    sys.exit(run_script(__doc__.split("\n", maxsplit=1)[0], ["node1", "node2", "node3"], tell))

@@ -1,19 +1,14 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""The rpm packages: installed into a host, started, and removed again: the cluster's configuration stays, and nothing else.
-
-Exit 0 only if every step held, 77 if this machine cannot boot hosts.
-"""
+"""The rpm packages: installed into a host, started, and removed again: the cluster's configuration stays, and nothing else."""
 
 import os
 import re
 import shutil
-import sys
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from lab.footprint import Footprint  # noqa: E402
-from lab.running import built_package, run_script  # noqa: E402
+import pytest
+
+from harness.footprint import Footprint
+from harness.running import built_package
 
 RPM = "rpm --force-debian --dbpath=/root/rpmdb"
 PACKAGES = ("mainstay", "mainstay-devel", "mainstay-doc")
@@ -31,7 +26,8 @@ def without_manual(files):
     return sorted(set(names) - pages - {"crm"})
 
 
-def tell(lab, admin):
+@pytest.mark.hosts("node1", debs=[])
+def test_rpm_package(lab, admin):
     lab.boot_all()
     host = lab.hosts["node1"]
     files = {}
@@ -101,7 +97,3 @@ def tell(lab, admin):
     admin.chapter("Installed again: the cluster is as it was")
     admin.type("node1", f"{RPM} -i --nodeps {names} && systemctl start mainstayd")
     admin.type_until("node1", "ip -brief -4 addr show eth1", expect=r"192\.168\.56\.10/24")
-
-
-if __name__ == "__main__":
-    sys.exit(run_script(__doc__.split("\n", maxsplit=1)[0], ["node1"], tell, install_deb=False))

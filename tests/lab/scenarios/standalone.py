@@ -1,21 +1,16 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """One host alone, as `apt install` leaves it: the same commands, resources and monitors.
 
 Its daemon is killed, hangs and is restarted while the resources go on; at last the package is removed and purged.
-
-Exit 0 only if every step held, 77 if this machine cannot boot hosts.
 """
 
 import os
 import shutil
-import sys
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from lab.events import wait_for_answer  # noqa: E402
-from lab.files import link, write  # noqa: E402
-from lab.running import run_script  # noqa: E402
+import pytest
+
+from harness.events import wait_for_answer
+from harness.files import link, write
 
 VIP_STARTED = r"\* VIP\s+\(ocf:heartbeat:IPaddr2\):\s+Started alone\s*$"
 WEB_STARTED = r"\* Web\s+\(systemd:apache2\):\s+Started alone\s*$"
@@ -86,7 +81,8 @@ def change_the_address(host, admin):
     admin.type("alone", "curl -s http://192.168.56.10/", expect="comes from alone")
 
 
-def tell(lab, admin):
+@pytest.mark.hosts("alone")
+def test_standalone(lab, admin):
     host = lab.hosts["alone"]
     admin.chapter("One host, with the corosync.conf of Debian's package")
     install_corosync_as_apt_does(host.root)
@@ -181,7 +177,3 @@ def remove_the_package(admin):
     admin.type_until("alone", "mainstay status", expect=(VIP_STARTED, WEB_STARTED))
     admin.type("alone", "dpkg --purge mainstay")
     admin.type("alone", "ls -d /{etc,run,var/lib,usr/libexec}/mainstay /usr/lib/*/mainstay", code=2, reject="^/")
-
-
-if __name__ == "__main__":
-    sys.exit(run_script(__doc__.split("\n", maxsplit=1)[0], ["alone"], tell))

@@ -1,24 +1,18 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""The story of a two-node cluster that keeps a virtual IP and a web server up: told by ./demo, checked by ctest.
+"""The story of a two-node cluster that keeps a virtual IP and a web server up: shown by ./demo, checked by test_story.
 
 Each step types what an administrator would type and checks what came back; the client's stopwatch runs all the time.
-Exit 0 only if every step held, 77 if this machine cannot boot hosts.
+This module must not import pytest, because ./demo does not install it.
 """
 
-import os
-import sys
 import threading
 import time
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from lab.bmc import PASSWORD  # noqa: E402
-from lab.errors import LabError  # noqa: E402
-from lab.events import journal_since, wait_for_answer  # noqa: E402
-from lab.figures import Figures, cpu_milliseconds, resident_megabytes  # noqa: E402
-from lab.narrator import complaints  # noqa: E402
-from lab.running import chosen_debs, run_lab, script_options  # noqa: E402
+from harness.bmc import PASSWORD
+from harness.errors import LabError
+from harness.events import journal_since, wait_for_answer
+from harness.figures import Figures, cpu_milliseconds, resident_megabytes
+from harness.narrator import complaints
 
 VIP = "192.168.56.10"
 ONLINE = (r"\* Online: \[ node1 node2 \]", r"\* Current DC: node[12] .*- partition with quorum")
@@ -285,18 +279,5 @@ class OnlineWatch:
             self._error = answer.out
 
 
-def main():
-    def add(parser):
-        parser.add_argument("--brief", action="store_true", help="for an unoptimized build: no commands, and no CPU or memory figures")
-        parser.add_argument("--verbose", action="store_true", help="show the commands even with --brief")
-
-    def tell(lab, narrator):
-        narrator.shows_commands = options.verbose or not options.brief
-        Story(lab, narrator).tell(options.brief)
-
-    options = script_options(__doc__.split("\n", maxsplit=1)[0], add)
-    return run_lab(["node1", "node2"], tell, chosen_debs(options), options.keep)
-
-
-if __name__ == "__main__":
-    sys.exit(main())
+def test_story(lab, admin):
+    Story(lab, admin).tell(brief=False)

@@ -1,22 +1,18 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """The systemd and apache plugins on the systemd of a booted host: runs component_systemd and ocf-tester there. And mainstayd
 as a unit whose cgroup is delegated: agent hosts get cgroups of their own.
-
-MAINSTAY_BUILD names the build folder (default: build/dev). Exit 0 only if every test passed, 77 if this machine cannot
-boot hosts.
 """
 
 import os
 import shutil
-import sys
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from lab.running import BUILD, TESTS, bring_built, run_script  # noqa: E402
+import pytest
+
+from harness.running import BUILD, TESTS, bring_built
 
 
-def tell(lab, admin):
+@pytest.mark.hosts("alone")
+def test_units(lab, admin):
     host = lab.hosts["alone"]
     bring_built(host, "tests/component_systemd", "lib/mainstay/agents/systemd.so", "lib/mainstay/agents/apache.so")
     for part in ("bin", "lib/mainstay"):
@@ -88,7 +84,3 @@ def work_beside_the_cluster(admin):
     admin.type("alone", "echo Nonsense >> /etc/apache2/ports.conf; systemctl kill -s KILL apache2")
     admin.type_until("alone", "mainstay status --full", expect="Syntax error on line .* of /etc/apache2/ports.conf")
     admin.type("alone", "systemctl stop mainstayd")
-
-
-if __name__ == "__main__":
-    sys.exit(run_script(__doc__.split("\n", maxsplit=1)[0], ["alone"], tell))

@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """A running cluster of an earlier release is upgraded host by host, on two and on three hosts.
 
@@ -7,24 +6,22 @@ where they stay. From later releases the package restarts the daemon and nothing
 support it. A client asks for the page every 5 ms: no request is lost but those of the planned move, and none while the
 new release's daemon is killed again and again. The service network tells whether the address is ever on two hosts.
 
-FOLDER has the earlier release's packages; if it has none, the script skips.
-Exit 0 only if every step held, 77 if it skips or this machine cannot boot hosts.
+This module upgrades from 0.2.0, and nightly/upgrade_from_first.py from 0.1.0. Both skip if --released lacks the packages.
 """
 
 import glob
 import os
 import re
 import shutil
-import sys
 import time
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from lab.events import wait_for_answer  # noqa: E402
-from lab.running import built_package, run_lab, script_options  # noqa: E402
+import pytest
+
+from harness.events import wait_for_answer
 
 VIP = "192.168.56.10"
 FIRST_RELEASE = "0.1.0"
+PREVIOUS_RELEASE = "0.2.0"
 KILLS = 5  # of the daemon, on a cluster whose services stayed
 AGENT = "/usr/lib/x86_64-linux-gnu/mainstay/agents/hello.so"
 
@@ -227,22 +224,18 @@ class Upgrade:
                              f"{node} kept no configuration aside")
 
 
-def main():
-    options = script_options(__doc__.split("\n", maxsplit=1)[0], lambda parser: parser.add_argument(
-        "folder", help="has the earlier release's mainstay_*.deb and libmainstay-dev_*.deb"))
-    old = glob.glob(f"{options.folder}/mainstay_*.deb") + glob.glob(f"{options.folder}/libmainstay-dev_*.deb")
-    if not old:
-        print(f"skipped: no packages of an earlier release in {options.folder}")
-        return 77
-    release = os.path.basename(old[0]).split("_")[1]
-    for moving in (False, True) if release == FIRST_RELEASE else (False,):
-        for hosts in (["node1", "node2"], ["node1", "node2", "node3"]):
-            code = run_lab(hosts, lambda lab, admin, moving=moving: Upgrade(
-                lab, admin, options.package or built_package("mainstay_*.deb"), release, moving).tell(), old, options.keep)
-            if code != 0:
-                return code
-    return 0
+def released_debs(directory):
+    debs = glob.glob(f"{directory}/mainstay_*.deb") + glob.glob(f"{directory}/libmainstay-dev_*.deb")
+    if not debs:
+        pytest.skip(f"no packages of an earlier release in {directory}")
+    return debs
 
 
-if __name__ == "__main__":
-    sys.exit(main())
+@pytest.fixture
+def debs(pytestconfig):
+    return released_debs(f"{pytestconfig.option.released}/{PREVIOUS_RELEASE}")
+
+
+@pytest.mark.parametrize("node_count", [2, 3])
+def test_upgrade(lab, admin, package):
+    Upgrade(lab, admin, package, PREVIOUS_RELEASE, moving=False).tell()

@@ -1,0 +1,144 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Options, fixtures and hooks of the tests on booted hosts. README.md describes their use."""
+
+import contextlib
+import re
+import shutil
+import signal
+import sys
+
+import pytest
+
+from harness import CannotRun, Lab, cannot_run_reason
+from harness.host import Host
+from harness.narrator import Narrator
+from harness.running import ROOT, built_package, say_how_to_log_in
+
+SKIP_RETURN_CODE = 77
+OPEN_LABS = pytest.StashKey()
+
+
+def pytest_addoption(parser):
+    add = parser.getgroup("mainstay lab").addoption
+    add("--package", help="the mainstay_*.deb to test (default: the newest in out/)")
+    add("--keep", action="store_true", help="leave the hosts running and print how to log in")
+    add("--released", default=f"{ROOT}/../shared/released", metavar="DIRECTORY",
+        help="upgrade: contains the packages of 0.1.0, and those of 0.2.0 in the subdirectory 0.2.0")
+    add("--seed", type=int, help="fault_injection (default: random); generated_parity: seed of the first run (default: 1)")
+    add("--days", type=int, default=25, help="fault_injection: number of runs (default: 25)")
+    add("--day", type=int, help="fault_injection: only the run with this number")
+    add("--runs", type=int, default=15, help="generated_parity: number of runs (default: 15)")
+    add("--fault", action="append", help="storage: only this fault; may be repeated")
+    add("--load-minutes", type=int, default=10, help="fast_failover: duration of the load (default: 10)")
+    add("--gtest-filter", default="Nfs*:Fuse*", help="nfs: the cases of component_parity to run")
+
+
+def pytest_configure(config):
+    config.stash[OPEN_LABS] = []
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
+    # Python cached this file and its imports before any hook could prevent it.
+    sys.dont_write_bytecode = True
+    for directory in (".", "harness"):
+        shutil.rmtree(config.rootpath / directory / "__pycache__", ignore_errors=True)
+
+
+def pytest_runtest_setup(item):
+    for marker in item.iter_markers("requires"):
+        if shutil.which(marker.args[0], path="/usr/sbin:/usr/bin") is None:
+            pytest.skip(f"{marker.args[0]} is not installed: packaging/install-deps lab")
+
+
+@pytest.hookimpl(hookwrapper=True)
+def pytest_runtest_makereport(item, call):
+    """Reports CannotRun as a skip, and saves the journals of a failed test while its hosts still run."""
+    report = (yield).get_result()
+    if call.excinfo and call.excinfo.errisinstance(CannotRun):
+        report.outcome = "skipped"
+        report.longrepr = (str(item.path), item.location[1] + 1, str(call.excinfo.value))
+    elif report.failed:
+        for lab in item.config.stash[OPEN_LABS]:
+            save_journals(lab, item)
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_sessionfinish(session, exitstatus):
+    """Removes the hosts of an interrupted run despite --keep. Lets ctest show a run as skipped if all tests were skipped."""
+    if exitstatus == pytest.ExitCode.INTERRUPTED:
+        session.config.option.keep = False
+    outcomes = session.config.pluginmanager.get_plugin("terminalreporter").stats
+    if exitstatus == pytest.ExitCode.OK and "skipped" in outcomes and "passed" not in outcomes:
+        session.exitstatus = SKIP_RETURN_CODE
+
+
+def save_journals(lab, node):
+    name = re.sub(r"\W+", "-", node.name.removeprefix("test_")).strip("-")
+    Narrator(lab).save_journals(f"{ROOT}/out/lab/{name}")
+
+
+@pytest.fixture(scope="session")
+def bootable():
+    """Skips the test if this machine cannot boot hosts."""
+    if reason := cannot_run_reason():
+        raise CannotRun(f"cannot boot hosts here: {reason}")
+
+
+@pytest.fixture(scope="session")
+def package(bootable, pytestconfig):
+    """The path of the mainstay_*.deb under test."""
+    return pytestconfig.option.package or built_package("mainstay_*.deb")
+
+
+@pytest.fixture(scope="session")
+def open_lab(bootable, pytestconfig):
+    """A context manager that creates and removes a lab: `with open_lab(request.node, names, debs) as lab`."""
+    @contextlib.contextmanager
+    def manager(node, names, debs, kind=Host):
+        with Lab(names, debs, kind) as lab:
+            pytestconfig.stash[OPEN_LABS].append(lab)
+            try:
+                yield lab
+            except Exception:
+                save_journals(lab, node)
+                raise
+            finally:
+                pytestconfig.stash[OPEN_LABS].remove(lab)
+            if pytestconfig.option.keep:
+                say_how_to_log_in(lab)
+
+    return manager
+
+
+def hosts_marker(request):
+    return request.node.get_closest_marker("hosts", pytest.mark.hosts.mark)
+
+
+@pytest.fixture
+def node_count():
+    """A test overrides this fixture with a parameter of the same name."""
+    return 2
+
+
+@pytest.fixture
+def host_names(request, node_count):
+    """The names in the marker `hosts`, or else node1 to node<node_count>."""
+    return hosts_marker(request).args or [f"node{number + 1}" for number in range(node_count)]
+
+
+@pytest.fixture
+def debs(request):
+    """The paths of the packages that `lab` installs. A module may override this fixture."""
+    return [request.getfixturevalue("package") if name == "mainstay" else built_package(f"{name}_*.deb")
+            for name in hosts_marker(request).kwargs.get("debs", ["mainstay"])]
+
+
+@pytest.fixture
+def lab(request, open_lab, host_names, debs):
+    """Hosts with their packages installed. The test may change their disks before it calls lab.boot_all()."""
+    with open_lab(request.node, host_names, debs, hosts_marker(request).kwargs.get("kind", Host)) as lab:
+        yield lab
+
+
+@pytest.fixture
+def admin(lab):
+    """Runs commands on the hosts of `lab` and checks their output."""
+    return Narrator(lab)
