@@ -71,6 +71,15 @@ function(mainstay_library name)
   target_precompile_headers(mainstay_${name} REUSE_FROM mainstay_headers)
 endfunction()
 
+# mainstay_embed_script(<library> <file> <namespace> <function>): the library gets `const char* function()`, which returns the
+# file's text. A shell program thus stays in a file that shellcheck reads.
+function(mainstay_embed_script library file namespace function)
+  file(READ ${file} text)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${file})
+  configure_file(${CMAKE_SOURCE_DIR}/cmake/embedded_script.cpp.in ${function}.cpp @ONLY)
+  target_sources(${library} PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/${function}.cpp)
+endfunction()
+
 # mainstay_inline_freely(<library>): for what every plan runs through. g++ lets inlining grow a large unit by 40 % only, and
 # sources that are compiled together reach that long before their hot calls. Precompiled headers would bring their own limit.
 function(mainstay_inline_freely library)

@@ -20,7 +20,7 @@ namespace mainstay::netlink {
 namespace {
 
 /// More than the queue holds: neighbours that talk without end keep nobody here.
-constexpr int kMostPackets = 4096;
+constexpr int kMaxPackets = 4096;
 
 sockaddr* as_generic(sockaddr_ll& address) {
   // NOLINTNEXTLINE(cppcoreguidelines-pro-type-reinterpret-cast): the sockets interface is made so
@@ -116,7 +116,7 @@ Result<std::unique_ptr<ArpSocket::Listener>> ArpSocket::listen(const Link& link,
 }
 
 void ArpSocket::receive() {
-  for (int packets = 0; packets < kMostPackets; ++packets) {
+  for (int packets = 0; packets < kMaxPackets; ++packets) {
     std::array<std::uint8_t, 64> packet{};
     sockaddr_ll from{};
     socklen_t size_of_from = sizeof from;
@@ -132,7 +132,7 @@ void ArpSocket::receive() {
     }
     const auto [begin, end] = heard_.equal_range({from.sll_ifindex, sender->ip});
     for (auto entry = begin; entry != end; ++entry) {
-      if (entry->second.size() < kMostSenders) {
+      if (entry->second.size() < kMaxSenders) {
         entry->second.insert(sender->mac);
       }
     }

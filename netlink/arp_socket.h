@@ -26,7 +26,7 @@ class ArpSocket : public std::enable_shared_from_this<ArpSocket> {
   /// Hardware addresses: "02:00:00:00:00:09".
   using Senders = std::set<std::string>;
   /// Kept for one listener; further ones are not heard.
-  static constexpr std::size_t kMostSenders = 64;
+  static constexpr std::size_t kMaxSenders = 64;
   class Listener;
 
   /// To all neighbours of the link. Does not wait.

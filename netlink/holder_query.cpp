@@ -15,7 +15,7 @@ namespace {
 
 /// Another interface of this host in the same network answers, too. Not by getifaddrs(), which
 /// lists every IP address as well.
-std::optional<std::string> stranger_among(std::set<std::string> answered) {
+std::optional<std::string> unknown_among(std::set<std::string> answered) {
   if (answered.empty()) {
     return std::nullopt;
   }
@@ -40,8 +40,8 @@ Result<HolderQuery> HolderQuery::begin(ArpSocket& arp, const Link& link, const I
   if (const Status listens = query.listen(); !listens) {
     return listens.error();
   }
-  const Status asked = query.ask();
-  return asked ? Result<HolderQuery>(std::move(query)) : Result<HolderQuery>(asked.error());
+  const Status requested = query.ask();
+  return requested ? Result<HolderQuery>(std::move(query)) : Result<HolderQuery>(requested.error());
 }
 
 Status HolderQuery::listen() {
@@ -62,7 +62,7 @@ Status HolderQuery::listen() {
 }
 
 Status HolderQuery::ask() {
-  asked_ = Clock::now();
+  requested_ = Clock::now();
   return by_arp_ ? arp_->broadcast(link_, encode_arp_probe(ip_, link_.mac))
                  : send_solicitation(by_discovery_, link_, ip_);
 }
@@ -75,18 +75,18 @@ std::optional<std::string> HolderQuery::answer(Clock::time_point until) {
   constexpr std::chrono::seconds kPause{1};
   const int socket = by_arp_ ? by_arp_->descriptor() : by_discovery_.get();
   while (socket >= 0) {
-    if (auto holder = stranger_among(take_answers())) {
+    if (auto holder = unknown_among(take_answers())) {
       return holder;
     }
     const auto now = Clock::now();
     if (now >= until) {
       break;
     }
-    if (now >= asked_ + kPause) {
+    if (now >= requested_ + kPause) {
       (void)ask();  // one question was sent at least
     }
     const auto left =
-        std::chrono::ceil<std::chrono::milliseconds>(std::min(until, asked_ + kPause) - now);
+        std::chrono::ceil<std::chrono::milliseconds>(std::min(until, requested_ + kPause) - now);
     pollfd waiting{socket, POLLIN, 0};
     (void)::poll(&waiting, 1, static_cast<int>(left.count()));
   }

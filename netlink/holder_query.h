@@ -41,7 +41,7 @@ class HolderQuery {
   IpAddress ip_;
   std::unique_ptr<ArpSocket::Listener> by_arp_;
   UniqueFd by_discovery_;
-  Clock::time_point asked_;
+  Clock::time_point requested_;
 };
 
 }  // namespace mainstay::netlink

@@ -91,9 +91,9 @@ Status send_solicitation(const UniqueFd& socket, const Link& link, const IpAddre
 }
 
 std::set<std::string> take_advertisers(const UniqueFd& socket, const IpAddress& ip) {
-  constexpr int kMostPackets = 4096;  // neighbours that talk without end keep nobody here
+  constexpr int kMaxPackets = 4096;  // neighbours that talk without end keep nobody here
   std::set<std::string> all;
-  for (int packets = 0; packets < kMostPackets; ++packets) {
+  for (int packets = 0; packets < kMaxPackets; ++packets) {
     std::array<std::uint8_t, 256> packet{};
     const ssize_t size = ::recv(socket.get(), packet.data(), packet.size(), MSG_DONTWAIT);
     if (size < 0) {

@@ -28,7 +28,7 @@ using std::chrono::milliseconds;
 
 constexpr std::string_view kPrefix = "fence_";
 constexpr int kUsualTries = 2;
-constexpr int kMostTries = 20;
+constexpr int kMaxTries = 20;
 constexpr milliseconds kPause{1'000};  ///< a device that was busy may be free by then
 constexpr std::size_t kMaxFenceReason = 300;
 constexpr std::size_t kMaxOutput = std::size_t{8} << 20U;  ///< a list of 100,000 virtual machines
@@ -92,9 +92,9 @@ std::optional<agent::ActionResult> answer_of(const agent::AgentCall& call,
 
 /// The parameter that tells the agent whom to fence; empty: nodename does.
 std::string target_parameter(const agent::AgentCall& call, const agent::AgentInfo& info) {
-  const std::string told = value_of(call.parameters, "pcmk_host_argument");
-  if (!told.empty()) {
-    return lower_case(told) == "none" ? "" : told;
+  const std::string reported = value_of(call.parameters, "pcmk_host_argument");
+  if (!reported.empty()) {
+    return lower_case(reported) == "none" ? "" : reported;
   }
   for (const char* name : {"plug", "port"}) {
     if (knows_parameter(info, name)) {
@@ -111,10 +111,10 @@ bool is_target(const std::string& name, const std::string& parameter) {
 }
 
 int tries_of(const agent::AgentCall& call, const std::string& action) {
-  const std::string told = value_of(call.parameters, "pcmk_" + action + "_retries");
+  const std::string reported = value_of(call.parameters, "pcmk_" + action + "_retries");
   int tries = 0;
-  std::from_chars(told.data(), told.data() + told.size(), tries);
-  return tries < 1 ? kUsualTries : std::min(tries, kMostTries);
+  std::from_chars(reported.data(), reported.data() + reported.size(), tries);
+  return tries < 1 ? kUsualTries : std::min(tries, kMaxTries);
 }
 
 /// An agent's lines, without the device's passwords: some agents print the commands that they run.

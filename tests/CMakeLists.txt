@@ -1,4 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
+add_subdirectory(bench)
+
+# To optimize a test takes longer than to run it. The product's libraries keep their own flags.
+if(CMAKE_BUILD_TYPE STREQUAL "Release")
+  add_compile_options(-O0)
+endif()
+
 # GoogleTest's headers cost more than most tests; lint compiles each test without this.
 file(CONFIGURE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/headers.cpp CONTENT "int main() {}\n")
 add_executable(mainstay_test_headers ${CMAKE_CURRENT_BINARY_DIR}/headers.cpp)
@@ -12,7 +19,6 @@ add_subdirectory(bad_plugins)
 add_subdirectory(plugins)
 add_subdirectory(component)
 add_subdirectory(differential)
-add_subdirectory(bench)
 add_subdirectory(fuzz)
 add_subdirectory(tidy)
 add_subdirectory(lab)

@@ -30,7 +30,7 @@ set_source_files_properties(${page_source} PROPERTIES SKIP_UNITY_BUILD_INCLUSION
 
 # What both programs and their tests are made of.
 mainstay_library(api
-  SOURCES server/browser.cpp server/login_pace.cpp server/logins.cpp session/change_watch.cpp
+  SOURCES server/browser.cpp server/login_rate_limiter.cpp server/logins.cpp session/change_watch.cpp
           session/messages.cpp session/routes.cpp
   DEPENDS mainstay_ipc mainstay_base Boost::headers)
 

@@ -16,7 +16,7 @@ namespace mainstay {
 namespace {
 
 constexpr std::size_t kMaxErrorLine = 4096;
-constexpr Duration kLongestPoll{60'000};
+constexpr Duration kMaxPoll{60'000};
 
 Result<Pipe> pipe_for(Stream stream) {
   Result<Pipe> pipe = stream == Stream::captured ? make_pipe() : Pipe{};
@@ -132,7 +132,7 @@ std::vector<ProcessResult> Process::wait_all(std::span<Process> processes) {
   const auto is_finished = [](const Process& it) { return it.stage_ == Stage::finished; };
   std::vector<pollfd> watched;
   while (!std::ranges::all_of(processes, is_finished)) {
-    Duration pause = kLongestPoll;
+    Duration pause = kMaxPoll;
     watched.clear();
     for (const Process& it : processes) {
       for (const UniqueFd* fd : {&it.exited_, &it.output_, &it.errors_}) {

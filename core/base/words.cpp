@@ -11,7 +11,7 @@ std::string_view take_until(std::string_view& text, char separator) {
   return taken;
 }
 
-std::string quoted_list(const Words& words) {
+std::string quoted_list(const Strings& words) {
   std::string result;
   for (const std::string& word : words) {
     result += (result.empty() ? "'" : ", '") + word + "'";
@@ -30,7 +30,7 @@ Result<std::pair<std::string, std::string>> split_option(const std::string& toke
   return std::pair{token.substr(0, equals), token.substr(equals + 1)};
 }
 
-Result<Options> parse_options(const Words& tokens) {
+Result<Options> parse_options(const Strings& tokens) {
   Options options;
   for (const std::string& token : tokens) {
     auto pair = split_option(token);

@@ -12,7 +12,8 @@
 
 namespace mainstay {
 
-using Words = std::vector<std::string>;
+using Strings = std::vector<std::string>;
+using Words = Strings;  ///< New code uses Strings.
 using Options = std::map<std::string, std::string>;
 
 /// Takes off what stands before the separator, or all, and the separator: "a:b" becomes "b".

@@ -13,7 +13,7 @@
 namespace mainstay::cib {
 namespace {
 
-constexpr std::size_t kMostShown = 6;
+constexpr std::size_t kMaxShown = 6;
 
 const char* word_of(Edit::Kind kind) {
   switch (kind) {
@@ -119,7 +119,7 @@ std::string change_text(const Change& change) {
     if (is_unchanged_since(edit)) {
       continue;
     }
-    if (texts.size() < kMostShown) {
+    if (texts.size() < kMaxShown) {
       texts.push_back(text_of(edit));
     } else {
       ++omitted;

@@ -265,8 +265,8 @@ Status remove(const pugi::xml_node& root, const pugi::xml_node& change) {
   return Done{};
 }
 
-Status carry_out(const pugi::xml_node& root, const pugi::xml_node& change,
-                 std::vector<Placement>& later) {
+Status apply_operation(const pugi::xml_node& root, const pugi::xml_node& change,
+                       std::vector<Placement>& later) {
   const std::string_view operation = value_of(change, "operation");
   const auto found = subject(root, change);
   if (!found) {
@@ -335,7 +335,7 @@ Result<Document> patched(Document document, const std::string& patch) {
     for (const pugi::xml_node& change : diff.children("change")) {
       const Status done = is_removal(change) != removals ? Status(Done{})
                           : removals                     ? remove(tree.cib(), change)
-                                                         : carry_out(tree.cib(), change, later);
+                                     : apply_operation(tree.cib(), change, later);
       if (!done) {
         return done.error();
       }

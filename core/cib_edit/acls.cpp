@@ -23,12 +23,12 @@ Error no_such_role(const std::string& id) {
 
 /// "read xpath /cib write id VIP".
 Status append_permissions(const cib::Document& cib, pugi::xml_node role, const std::string& role_id,
-                          const Words& words) {
-  if (words.size() % 3 != 0) {
+                          const Strings& args) {
+  if (args.size() % 3 != 0) {
     return fail(Errc::invalid_input, "write read|write|deny xpath|id WHAT");
   }
   FreshIds ids(cib);
-  for (auto word = words.begin(); word != words.end(); word += 3) {
+  for (auto word = args.begin(); word != args.end(); word += 3) {
     const std::string& kind = word[0];
     const std::string& scope = word[1];
     if (!cib::is_one_of(kind, {"read", "write", "deny"}) ||
@@ -53,29 +53,29 @@ struct Assignment {
   std::string name;
 };
 
-Result<Assignment> read_assignment(const Words& words, std::string_view preposition) {
-  Words rest = words;
+Result<Assignment> read_assignment(const Strings& args, std::string_view preposition) {
+  Strings rest = args;
   if (rest.size() > 2 && rest[1] == preposition) {
     rest.erase(rest.begin() + 1);
   }
-  Assignment asked;
+  Assignment request;
   if (rest.size() == 3 && cib::is_one_of(rest[1], {"user", "group"})) {
-    asked.tag = rest[1] == "user" ? "acl_target" : "acl_group";
+    request.tag = rest[1] == "user" ? "acl_target" : "acl_group";
     rest.erase(rest.begin() + 1);
   }
   if (rest.size() != 2) {
     return fail(Errc::invalid_input,
                 "write ROLE " + std::string(preposition) + " [user|group] NAME");
   }
-  asked.role = rest[0];
-  asked.name = rest[1];
-  return asked;
+  request.role = rest[0];
+  request.name = rest[1];
+  return request;
 }
 
-pugi::xml_node holder_of(const cib::Document& cib, const Assignment& asked) {
+pugi::xml_node holder_of(const cib::Document& cib, const Assignment& request) {
   for (const char* tag : {"acl_target", "acl_group"}) {
-    const pugi::xml_node found = find_in_acls(cib, tag, asked.name);
-    if (found && (asked.tag == nullptr || std::string_view(tag) == asked.tag)) {
+    const pugi::xml_node found = find_in_acls(cib, tag, request.name);
+    if (found && (request.tag == nullptr || std::string_view(tag) == request.tag)) {
       return found;
     }
   }
@@ -96,25 +96,25 @@ void remove_role_of(cib::Change& change, const pugi::xml_node& holder, const std
 
 }  // namespace
 
-Result<CibChange> create_acl_role(const cib::Document& cib, const Words& words) {
-  if (words.empty()) {
+Result<CibChange> create_acl_role(const cib::Document& cib, const Strings& args) {
+  if (args.empty()) {
     return fail(Errc::invalid_input, "write acl role create ROLE [description=TEXT] …");
   }
-  if (const Status usable = check_id(words[0], "ACL role"); !usable) {
+  if (const Status usable = check_id(args[0], "ACL role"); !usable) {
     return usable.error();
   }
-  if (find_by_id(cib, words[0])) {
-    return fail(Errc::already_exists, "'" + words[0] + "' already exists");
+  if (find_by_id(cib, args[0])) {
+    return fail(Errc::already_exists, "'" + args[0] + "' already exists");
   }
   pugi::xml_document scratch;
   pugi::xml_node role = scratch.append_child("acl_role");
-  role.append_attribute("id") = words[0].c_str();
-  auto rest = words.begin() + 1;
+  role.append_attribute("id") = args[0].c_str();
+  auto rest = args.begin() + 1;
   constexpr std::string_view kDescription = "description=";
-  if (rest != words.end() && rest->starts_with(kDescription)) {
+  if (rest != args.end() && rest->starts_with(kDescription)) {
     role.append_attribute("description") = (rest++)->substr(kDescription.size()).c_str();
   }
-  if (const Status done = append_permissions(cib, role, words[0], Words(rest, words.end()));
+  if (const Status done = append_permissions(cib, role, args[0], Strings(rest, args.end()));
       !done) {
     return done.error();
   }
@@ -123,18 +123,18 @@ Result<CibChange> create_acl_role(const cib::Document& cib, const Words& words) 
   return change;
 }
 
-Result<CibChange> add_acl_permissions(const cib::Document& cib, const Words& words) {
-  const std::string id = words.empty() ? "" : words[0];
+Result<CibChange> add_acl_permissions(const cib::Document& cib, const Strings& args) {
+  const std::string id = args.empty() ? "" : args[0];
   const pugi::xml_node role = find_in_acls(cib, "acl_role", id);
-  if (words.size() < 4) {
+  if (args.size() < 4) {
     return fail(Errc::invalid_input, "write ROLE read|write|deny xpath|id WHAT");
   }
   if (!role) {
-    return create_acl_role(cib, words);
+    return create_acl_role(cib, args);
   }
   pugi::xml_document scratch;
   const Status done = append_permissions(cib, scratch.append_child("acl_role"), id,
-                                         Words(words.begin() + 1, words.end()));
+                                         Strings(args.begin() + 1, args.end()));
   if (!done) {
     return done.error();
   }
@@ -158,7 +158,7 @@ Result<CibChange> delete_acl_permission(const cib::Document& cib, const std::str
   return change;
 }
 
-void release_acl_permissions(CibChange& change, const cib::Document& cib, const Words& ids) {
+void release_acl_permissions(CibChange& change, const cib::Document& cib, const Strings& ids) {
   for (const pugi::xml_node role : section(cib, "acls").children("acl_role")) {
     for (const pugi::xml_node permission : role.children("acl_permission")) {
       if (std::find(ids.begin(), ids.end(), permission.attribute("reference").value()) !=
@@ -185,21 +185,22 @@ Result<CibChange> delete_acl_role(const cib::Document& cib, const std::string& i
   return change;
 }
 
-Result<CibChange> create_acl_holder(const cib::Document& cib, const char* tag, const Words& words) {
-  if (words.empty()) {
+Result<CibChange> create_acl_holder(const cib::Document& cib, const char* tag,
+                                    const Strings& args) {
+  if (args.empty()) {
     return fail(Errc::invalid_input, "wants a name and, at choice, roles");
   }
-  if (find_by_id(cib, words[0])) {
-    return fail(Errc::already_exists, "'" + words[0] + "' already exists");
+  if (find_by_id(cib, args[0])) {
+    return fail(Errc::already_exists, "'" + args[0] + "' already exists");
   }
   pugi::xml_document scratch;
   pugi::xml_node holder = scratch.append_child(tag);
-  holder.append_attribute("id") = words[0].c_str();
-  for (auto role = words.begin() + 1; role != words.end(); ++role) {
+  holder.append_attribute("id") = args[0].c_str();
+  for (auto role = args.begin() + 1; role != args.end(); ++role) {
     if (!find_in_acls(cib, "acl_role", *role)) {
       return no_such_role(*role);
     }
-    if (std::find(words.begin() + 1, role, *role) != role) {
+    if (std::find(args.begin() + 1, role, *role) != role) {
       return fail(Errc::invalid_input, "Role '" + *role + "' is named twice");
     }
     holder.append_child("role").append_attribute("id") = role->c_str();
@@ -222,24 +223,24 @@ Result<CibChange> delete_acl_holder(const cib::Document& cib, const char* tag,
   return change;
 }
 
-Result<CibChange> assign_acl_role(const cib::Document& cib, const Words& words) {
-  const auto asked = read_assignment(words, "to");
-  if (!asked) {
-    return asked.error();
+Result<CibChange> assign_acl_role(const cib::Document& cib, const Strings& args) {
+  const auto request = read_assignment(args, "to");
+  if (!request) {
+    return request.error();
   }
-  if (!find_in_acls(cib, "acl_role", asked->role)) {
-    return no_such_role(asked->role);
+  if (!find_in_acls(cib, "acl_role", request->role)) {
+    return no_such_role(request->role);
   }
-  const pugi::xml_node holder = holder_of(cib, *asked);
+  const pugi::xml_node holder = holder_of(cib, *request);
   if (!holder) {
-    return fail(Errc::not_found, "ACL user or group '" + asked->name + "' does not exist");
+    return fail(Errc::not_found, "ACL user or group '" + request->name + "' does not exist");
   }
-  if (holder.find_child_by_attribute("role", "id", asked->role.c_str())) {
+  if (holder.find_child_by_attribute("role", "id", request->role.c_str())) {
     return fail(Errc::already_exists,
-                "Role '" + asked->role + "' is already assigned to '" + asked->name + "'");
+                "Role '" + request->role + "' is already assigned to '" + request->name + "'");
   }
   pugi::xml_document scratch;
-  scratch.append_child("role").append_attribute("id") = asked->role.c_str();
+  scratch.append_child("role").append_attribute("id") = request->role.c_str();
   cib::Edit edit;
   edit.path = path_of(holder);
   edit.xml = xml_text(scratch.first_child());
@@ -248,18 +249,19 @@ Result<CibChange> assign_acl_role(const cib::Document& cib, const Words& words) 
   return change;
 }
 
-Result<CibChange> unassign_acl_role(const cib::Document& cib, const Words& words, Emptied emptied) {
-  const auto asked = read_assignment(words, "from");
-  if (!asked) {
-    return asked.error();
+Result<CibChange> unassign_acl_role(const cib::Document& cib, const Strings& args,
+                                    Emptied emptied) {
+  const auto request = read_assignment(args, "from");
+  if (!request) {
+    return request.error();
   }
-  const pugi::xml_node holder = holder_of(cib, *asked);
-  if (!holder || !holder.find_child_by_attribute("role", "id", asked->role.c_str())) {
+  const pugi::xml_node holder = holder_of(cib, *request);
+  if (!holder || !holder.find_child_by_attribute("role", "id", request->role.c_str())) {
     return fail(Errc::not_found,
-                "Role '" + asked->role + "' is not assigned to '" + asked->name + "'");
+                "Role '" + request->role + "' is not assigned to '" + request->name + "'");
   }
   CibChange change;
-  remove_role_of(change.edits, holder, asked->role, emptied);
+  remove_role_of(change.edits, holder, request->role, emptied);
   return change;
 }
 

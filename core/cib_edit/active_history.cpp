@@ -52,10 +52,10 @@ bool may_be_active(const pugi::xml_node& lrm_resource) {
   return latest && !proves_stopped(latest);
 }
 
-Words active_while_offline(const cib::Document& cib, const std::string& node) {
+Strings active_while_offline(const cib::Document& cib, const std::string& node) {
   const pugi::xml_node state =
       cib.root().child("status").find_child_by_attribute("node_state", "uname", node.c_str());
-  Words active;
+  Strings active;
   for (const pugi::xml_node history :
        state.child("lrm").child("lrm_resources").children("lrm_resource")) {
     if (is_offline(state) && may_be_active(history)) {
@@ -65,7 +65,7 @@ Words active_while_offline(const cib::Document& cib, const std::string& node) {
   return active;
 }
 
-std::string offline_active_text(const std::string& node, const Words& resources) {
+std::string offline_active_text(const std::string& node, const Strings& resources) {
   return formatted("{} is offline and {} may still be active there", node, quoted_list(resources));
 }
 

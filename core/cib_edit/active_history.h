@@ -18,10 +18,10 @@ bool is_offline(const pugi::xml_node& node_state);
 bool may_be_active(const pugi::xml_node& lrm_resource);
 
 /// The resources that may be active on `node` if it is offline; empty if it is online or unknown.
-Words active_while_offline(const cib::Document& cib, const std::string& node);
+Strings active_while_offline(const cib::Document& cib, const std::string& node);
 
 /// "node1 is offline and 'VIP' may still be active there".
-std::string offline_active_text(const std::string& node, const Words& resources);
+std::string offline_active_text(const std::string& node, const Strings& resources);
 
 /// The sentence that tells how to prove that an offline node runs nothing.
 std::string offline_active_remedy(const std::string& node);

@@ -18,10 +18,10 @@ struct Parts {
 };
 
 /// `main`: the attribute that it is all about, "path" or "value".
-Result<Parts> read_parts(const Words& words, const std::string& main) {
+Result<Parts> read_parts(const Strings& args, const std::string& main) {
   Parts parts;
   Options* list = &parts.own;
-  for (const std::string& word : words) {
+  for (const std::string& word : args) {
     if (word == "options" || word == "meta") {
       list = word == "options" ? &parts.options : &parts.meta;
       continue;
@@ -52,8 +52,8 @@ Error no_such_part(const std::string& tag, const std::string& id) {
 }
 
 Status append_part(const cib::Document& cib, pugi::xml_node parent, const char* tag,
-                   const std::string& main, const std::string& wanted, const Words& words) {
-  const auto parts = read_parts(words, main);
+                   const std::string& main, const std::string& wanted, const Strings& args) {
+  const auto parts = read_parts(args, main);
   if (!parts) {
     return parts.error();
   }
@@ -82,10 +82,9 @@ Status append_part(const cib::Document& cib, pugi::xml_node parent, const char* 
 
 }  // namespace
 
-Result<CibChange> create_alert(const cib::Document& cib, const Words& words) {
+Result<CibChange> create_alert(const cib::Document& cib, const Strings& args) {
   pugi::xml_document scratch;
-  if (const Status done = append_part(cib, scratch.root(), "alert", "path", "alert", words);
-      !done) {
+  if (const Status done = append_part(cib, scratch.root(), "alert", "path", "alert", args); !done) {
     return done.error();
   }
   CibChange change;
@@ -93,15 +92,15 @@ Result<CibChange> create_alert(const cib::Document& cib, const Words& words) {
   return change;
 }
 
-Result<CibChange> add_recipient(const cib::Document& cib, const Words& words, bool force) {
-  const std::string id = words.empty() ? "" : words[0];
+Result<CibChange> add_recipient(const cib::Document& cib, const Strings& args, bool force) {
+  const std::string id = args.empty() ? "" : args[0];
   const pugi::xml_node alert = find_part(cib, "alert", id);
   if (!alert) {
     return no_such_part("alert", id);
   }
   pugi::xml_document scratch;
   if (const Status done = append_part(cib, scratch.root(), "recipient", "value", id + "-recipient",
-                                      Words(words.begin() + 1, words.end()));
+                                      Strings(args.begin() + 1, args.end()));
       !done) {
     return done.error();
   }
@@ -118,13 +117,14 @@ Result<CibChange> add_recipient(const cib::Document& cib, const Words& words, bo
   return change;
 }
 
-Result<CibChange> update_alert_part(const cib::Document& cib, const char* tag, const Words& words) {
-  const std::string id = words.empty() ? "" : words[0];
+Result<CibChange> update_alert_part(const cib::Document& cib, const char* tag,
+                                    const Strings& args) {
+  const std::string id = args.empty() ? "" : args[0];
   const pugi::xml_node part = find_part(cib, tag, id);
   if (!part) {
     return no_such_part(tag, id);
   }
-  const auto parts = read_parts(Words(words.begin() + 1, words.end()),
+  const auto parts = read_parts(Strings(args.begin() + 1, args.end()),
                                 std::string_view(tag) == "alert" ? "path" : "value");
   if (!parts) {
     return parts.error();
@@ -147,7 +147,8 @@ Result<CibChange> update_alert_part(const cib::Document& cib, const char* tag, c
   return change;
 }
 
-Result<CibChange> delete_alert_parts(const cib::Document& cib, const char* tag, const Words& ids) {
+Result<CibChange> delete_alert_parts(const cib::Document& cib, const char* tag,
+                                     const Strings& ids) {
   CibChange change;
   for (const std::string& id : ids) {
     const pugi::xml_node part = find_part(cib, tag, id);

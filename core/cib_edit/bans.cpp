@@ -18,7 +18,7 @@ struct Place {
   std::string resource;
   std::string node;
   std::string score;
-  Words rule_ids;  ///< of the rule, and of what it says of the node and of the time
+  Strings rule_ids;  ///< of the rule, and of what it says of the node and of the time
   BannedRole role = BannedRole::any;
 };
 
@@ -123,8 +123,8 @@ Result<CibChange> ban(const cib::Document& cib, const std::string& resource,
 Result<CibChange> prefer(const cib::Document& cib, const std::string& resource,
                          const std::string& node, const std::optional<WallTime>& until,
                          BannedRole role) {
-  const Words rule_ids = {"cli-prefer-rule-" + resource, "cli-prefer-expr-" + resource,
-                          "cli-prefer-lifetime-end-" + resource};
+  const Strings rule_ids = {"cli-prefer-rule-" + resource, "cli-prefer-expr-" + resource,
+                            "cli-prefer-lifetime-end-" + resource};
   auto change =
       place(cib, {"cli-prefer-" + resource, resource, node, "INFINITY", rule_ids, role}, until);
   if (change) {

@@ -44,16 +44,16 @@ constexpr auto kStorageMapOptions = std::to_array<BundleOption>(
 constexpr std::array kRuntimes = {"docker", "podman", "rkt"};
 constexpr std::array kParts = {"container", "network", "port-map", "storage-map", "meta"};
 
-bool is_number(std::string_view text, int least, int most) {
+bool is_number(std::string_view text, int least, int limit) {
   int number = -1;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
   return error == std::errc() && end == text.data() + text.size() && number >= least &&
-         number <= most;
+         number <= limit;
 }
 
 /// What would be right; null: it is.
 const char* wanted_instead(Value kind, const std::string& value) {
-  constexpr int kMostPorts = 65'535;
+  constexpr int kMaxPorts = 65'535;
   constexpr int kMany = 1'000'000;
   const auto unless = [](bool good, const char* wanted) { return good ? nullptr : wanted; };
   switch (kind) {
@@ -64,14 +64,14 @@ const char* wanted_instead(Value kind, const std::string& value) {
     case Value::positive:
       return unless(is_number(value, 1, kMany), "a positive integer");
     case Value::port:
-      return unless(is_number(value, 1, kMostPorts), "a port number (1..65535)");
+      return unless(is_number(value, 1, kMaxPorts), "a port number (1..65535)");
     case Value::netmask:
       return unless(is_number(value, 1, 32), "a number of bits of the mask (1..32)");
     case Value::port_range: {
       const std::size_t dash = value.find('-');
       return unless(dash != std::string::npos &&
-                        is_number(std::string_view(value).substr(0, dash), 1, kMostPorts) &&
-                        is_number(std::string_view(value).substr(dash + 1), 1, kMostPorts),
+                        is_number(std::string_view(value).substr(0, dash), 1, kMaxPorts) &&
+                        is_number(std::string_view(value).substr(dash + 1), 1, kMaxPorts),
                     "port-port");
     }
   }
@@ -80,13 +80,13 @@ const char* wanted_instead(Value kind, const std::string& value) {
 
 struct Part {
   std::string name;
-  Words words;
+  Strings args;
 };
 
 /// Each of the keywords begins one.
-Result<std::vector<Part>> parts_of(const Words& words) {
+Result<std::vector<Part>> parts_of(const Strings& args) {
   std::vector<Part> parts;
-  for (auto word = words.begin() + 1; word != words.end(); ++word) {
+  for (auto word = args.begin() + 1; word != args.end(); ++word) {
     if (std::find(kParts.begin(), kParts.end(), *word) != kParts.end()) {
       parts.push_back({*word, {}});
     } else if (parts.empty()) {
@@ -94,7 +94,7 @@ Result<std::vector<Part>> parts_of(const Words& words) {
                                            "come the parts " +
                                            quoted_list({kParts.begin(), kParts.end()}));
     } else {
-      parts.back().words.push_back(*word);
+      parts.back().args.push_back(*word);
     }
   }
   return parts;
@@ -131,7 +131,7 @@ class BundleWriter {
                                : fail(Errc::invalid_input, join(complaints_, "\nError: "));
   }
 
-  Words warnings() && { return std::move(warnings_); }
+  Strings warnings() && { return std::move(warnings_); }
 
  private:
   Status write(const Part& part, bool changes) {
@@ -139,11 +139,11 @@ class BundleWriter {
     if (is_map && changes) {
       return change_maps(part);
     }
-    Words words = part.words;
-    if (part.name == "container" && !words.empty() && words[0].find('=') == std::string::npos) {
-      words.erase(words.begin());  // the type
+    Strings args = part.args;
+    if (part.name == "container" && !args.empty() && args[0].find('=') == std::string::npos) {
+      args.erase(args.begin());  // the type
     }
-    const auto options = parse_options(words);
+    const auto options = parse_options(args);
     if (!options) {
       return options.error();
     }
@@ -160,8 +160,8 @@ class BundleWriter {
   }
 
   Status change_maps(const Part& part) {
-    const Words rest(part.words.begin() + (part.words.empty() ? 0 : 1), part.words.end());
-    const std::string what = part.words.empty() ? "" : part.words[0];
+    const Strings rest(part.args.begin() + (part.args.empty() ? 0 : 1), part.args.end());
+    const std::string what = part.args.empty() ? "" : part.args[0];
     if (what == "add") {
       const auto options = parse_options(rest);
       if (options) {
@@ -225,7 +225,7 @@ class BundleWriter {
       const auto option = std::find_if(known.begin(), known.end(),
                                        [&](const BundleOption& each) { return each.name == name; });
       if (option == known.end() && !value.empty()) {
-        Words names;
+        Strings names;
         for (const BundleOption& each : known) {
           names.emplace_back(each.name);
         }
@@ -268,17 +268,17 @@ class BundleWriter {
   std::string id_;
   FreshIds ids_;
   bool force_;
-  Words complaints_;
-  Words warnings_;
+  Strings complaints_;
+  Strings warnings_;
 };
 
-Result<pugi::xml_node> bundle_in(const cib::Document& cib, const Words& words) {
-  if (words.empty()) {
+Result<pugi::xml_node> bundle_in(const cib::Document& cib, const Strings& args) {
+  if (args.empty()) {
     return fail(Errc::invalid_input, "which bundle?");
   }
-  const pugi::xml_node bundle = find_resource(cib, words[0]);
+  const pugi::xml_node bundle = find_resource(cib, args[0]);
   if (!bundle || std::string_view(bundle.name()) != "bundle") {
-    return fail(Errc::not_found, "bundle '" + words[0] + "' does not exist");
+    return fail(Errc::not_found, "bundle '" + args[0] + "' does not exist");
   }
   return bundle;
 }
@@ -303,33 +303,33 @@ Result<CibChange> write_parts(const cib::Document& cib, pugi::xml_node bundle,
   change.warnings = std::move(writer).warnings();
   edit.xml = xml_text(bundle);
   change.edits.push_back(std::move(edit));
-  const Words unsupported = newly_unsupported(cib, change.edits);
+  const Strings unsupported = newly_unsupported(cib, change.edits);
   change.warnings.insert(change.warnings.end(), unsupported.begin(), unsupported.end());
   return change;
 }
 
 }  // namespace
 
-Result<CibChange> create_bundle(const cib::Document& cib, const Words& words, bool disabled,
+Result<CibChange> create_bundle(const cib::Document& cib, const Strings& args, bool disabled,
                                 bool force) {
-  if (words.empty()) {
+  if (args.empty()) {
     return fail(Errc::invalid_input, "the new bundle needs an id");
   }
-  if (const Status usable = check_id(words[0], "bundle name"); !usable) {
+  if (const Status usable = check_id(args[0], "bundle name"); !usable) {
     return usable.error();
   }
-  if (find_by_id(cib, words[0])) {
-    return fail(Errc::already_exists, "'" + words[0] + "' already exists");
+  if (find_by_id(cib, args[0])) {
+    return fail(Errc::already_exists, "'" + args[0] + "' already exists");
   }
-  const auto parts = parts_of(words);
+  const auto parts = parts_of(args);
   if (!parts) {
     return parts.error();
   }
   std::string runtime = "docker";
   for (const Part& part : *parts) {
-    if (part.name == "container" && !part.words.empty() &&
-        part.words[0].find('=') == std::string::npos) {
-      runtime = part.words[0];
+    if (part.name == "container" && !part.args.empty() &&
+        part.args[0].find('=') == std::string::npos) {
+      runtime = part.args[0];
     }
   }
   if (std::find(kRuntimes.begin(), kRuntimes.end(), runtime) == kRuntimes.end()) {
@@ -339,15 +339,15 @@ Result<CibChange> create_bundle(const cib::Document& cib, const Words& words, bo
   }
   pugi::xml_document scratch;
   pugi::xml_node bundle = scratch.append_child("bundle");
-  bundle.append_attribute("id") = words[0].c_str();
+  bundle.append_attribute("id") = args[0].c_str();
   bundle.append_child(runtime.c_str());
   return write_parts(cib, bundle, *parts, false, disabled, force,
                      {.path = "/cib/configuration/resources"});
 }
 
-Result<CibChange> update_bundle(const cib::Document& cib, const Words& words, bool force) {
-  const auto bundle = bundle_in(cib, words);
-  const auto parts = bundle ? parts_of(words) : bundle.error();
+Result<CibChange> update_bundle(const cib::Document& cib, const Strings& args, bool force) {
+  const auto bundle = bundle_in(cib, args);
+  const auto parts = bundle ? parts_of(args) : bundle.error();
   if (!parts) {
     return parts.error();
   }
@@ -356,10 +356,10 @@ Result<CibChange> update_bundle(const cib::Document& cib, const Words& words, bo
                      {.kind = cib::Edit::Kind::replace, .path = path_of(*bundle)});
 }
 
-Result<CibChange> reset_bundle(const cib::Document& cib, const Words& words, bool disabled,
+Result<CibChange> reset_bundle(const cib::Document& cib, const Strings& args, bool disabled,
                                bool force) {
-  const auto bundle = bundle_in(cib, words);
-  const auto parts = bundle ? parts_of(words) : bundle.error();
+  const auto bundle = bundle_in(cib, args);
+  const auto parts = bundle ? parts_of(args) : bundle.error();
   if (!parts) {
     return parts.error();
   }

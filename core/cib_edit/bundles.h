@@ -9,15 +9,15 @@ namespace mainstay::cib_edit {
 
 /// ID [container [TYPE] NAME=VALUE…] [network NAME=VALUE…] [port-map NAME=VALUE…]…
 /// [storage-map NAME=VALUE…]… [meta NAME=VALUE…]. `force`: names that nobody knows are warnings.
-Result<CibChange> create_bundle(const cib::Document& cib, const Words& words, bool disabled,
+Result<CibChange> create_bundle(const cib::Document& cib, const Strings& args, bool disabled,
                                 bool force);
 
 /// The same without a type; maps are changed by "port-map add NAME=VALUE…" and "port-map remove
 /// ID…". An empty value removes.
-Result<CibChange> update_bundle(const cib::Document& cib, const Words& words, bool force);
+Result<CibChange> update_bundle(const cib::Document& cib, const Strings& args, bool force);
 
 /// As if it was made anew, around the resource that is in it.
-Result<CibChange> reset_bundle(const cib::Document& cib, const Words& words, bool disabled,
+Result<CibChange> reset_bundle(const cib::Document& cib, const Strings& args, bool disabled,
                                bool force);
 
 }  // namespace mainstay::cib_edit

@@ -22,8 +22,8 @@ struct Expectation {
 /// Edits, and what is to be told about them.
 struct CibChange {
   cib::Change edits;
-  Words warnings;                          ///< "Warning: …" without the prefix
-  Words messages;                          ///< said as they are, once it is done
+  Strings warnings;                        ///< "Warning: …" without the prefix
+  Strings messages;                        ///< said as they are, once it is done
   std::vector<Expectation> expected = {};  ///< for who waits
 };
 

@@ -24,7 +24,7 @@ bool is_role(std::string_view word) {
   return !role_word(word).empty();
 }
 
-/// "[ROLE-or-ACTION] ID" at the front of `words`.
+/// "[ROLE-or-ACTION] ID" at the front of `args`.
 struct Side {
   std::string qualifier;
   std::string id;
@@ -33,30 +33,29 @@ struct Side {
 struct Pair {
   Side left;
   Side right;
-  Words rest;
+  Strings rest;
 };
 
 /// Both resources are there, and constraints may name them.
-Result<Pair> split_pair(const cib::Document& cib, const Words& words, const std::string& between,
+Result<Pair> split_pair(const cib::Document& cib, const Strings& args, const std::string& between,
                         const std::string& usage, bool (*is_qualifier)(std::string_view),
                         bool force) {
-  const auto middle = std::find(words.begin(), words.end(), between);
-  const auto before = std::distance(words.begin(), middle);
-  if (middle == words.end() || before < 1 || before > 2 || std::distance(middle, words.end()) < 2) {
+  const auto middle = std::find(args.begin(), args.end(), between);
+  const auto before = std::distance(args.begin(), middle);
+  if (middle == args.end() || before < 1 || before > 2 || std::distance(middle, args.end()) < 2) {
     return fail(Errc::invalid_input, usage);
   }
   Pair pair;
   pair.left.id = *(middle - 1);
   if (before == 2) {
-    pair.left.qualifier = words[0];
+    pair.left.qualifier = args[0];
   }
   auto next = middle + 1;
-  if (is_qualifier(*next) && next + 1 != words.end() &&
-      (next + 1)->find('=') == std::string::npos) {
+  if (is_qualifier(*next) && next + 1 != args.end() && (next + 1)->find('=') == std::string::npos) {
     pair.right.qualifier = *next++;
   }
   pair.right.id = *next++;
-  pair.rest = Words(next, words.end());
+  pair.rest = Strings(next, args.end());
   if (!pair.left.qualifier.empty() && !is_qualifier(pair.left.qualifier)) {
     return fail(Errc::invalid_input, "invalid word '" + pair.left.qualifier + "'; " + usage);
   }
@@ -100,11 +99,11 @@ Status check_order_option(const std::string& name, const std::string& value) {
 
 namespace {
 
-Result<Options> order_options(Words words) {
+Result<Options> order_options(Strings args) {
   // The older way to say it.
-  std::ranges::replace(words, std::string("symmetrical"), std::string("symmetrical=true"));
-  std::ranges::replace(words, std::string("nonsymmetrical"), std::string("symmetrical=false"));
-  auto options = parse_options(words);
+  std::ranges::replace(args, std::string("symmetrical"), std::string("symmetrical=true"));
+  std::ranges::replace(args, std::string("nonsymmetrical"), std::string("symmetrical=false"));
+  auto options = parse_options(args);
   if (!options) {
     return options;
   }
@@ -137,8 +136,8 @@ Status check_colocation_option(const std::string& name, const std::string& value
 
 }  // namespace
 
-Result<CibChange> add_order(const cib::Document& cib, const Words& words, bool force) {
-  auto pair = split_pair(cib, words, "then",
+Result<CibChange> add_order(const cib::Document& cib, const Strings& args, bool force) {
+  auto pair = split_pair(cib, args, "then",
                          "write constraint order [ACTION] RESOURCE then [ACTION] RESOURCE "
                          "[kind=Optional|Mandatory|Serialize] [symmetrical=true|false]; actions "
                          "are start, stop, promote, demote",
@@ -152,9 +151,10 @@ Result<CibChange> add_order(const cib::Document& cib, const Words& words, bool f
   }
   const std::string first_action = pair->left.qualifier.empty() ? "start" : pair->left.qualifier;
   const std::string then_action = pair->right.qualifier.empty() ? "start" : pair->right.qualifier;
-  std::string told = "first-action=" + first_action + " then-action=" + then_action;
+  std::string reported = "first-action=" + first_action + " then-action=" + then_action;
   for (const auto& [name, value] : *options) {
-    told += name == "symmetrical" || name == "require-all" ? formatted(" {}={}", name, value) : "";
+    reported +=
+        name == "symmetrical" || name == "require-all" ? formatted(" {}={}", name, value) : "";
   }
   // A score is the older way to say it.
   const std::string strength = options->contains("score") ? "score" : "kind";
@@ -190,13 +190,13 @@ Result<CibChange> add_order(const cib::Document& cib, const Words& words, bool f
     return fail(Errc::conflict, join(change.warnings, "\nError: ") + ", use --force to override");
   }
   change.messages.push_back("Adding " + pair->left.id + " " + pair->right.id + " (" + strength +
-                            ": " + (given.empty() ? "Mandatory" : given) + ") (Options: " + told +
-                            ")");
+                            ": " + (given.empty() ? "Mandatory" : given) +
+                            ") (Options: " + reported + ")");
   return change;
 }
 
-Result<CibChange> add_colocation(const cib::Document& cib, const Words& words, bool force) {
-  auto pair = split_pair(cib, words, "with",
+Result<CibChange> add_colocation(const cib::Document& cib, const Strings& args, bool force) {
+  auto pair = split_pair(cib, args, "with",
                          "write constraint colocation add [ROLE] RESOURCE with [ROLE] RESOURCE "
                          "[SCORE] [id=ID]",
                          is_role, force);
@@ -204,7 +204,7 @@ Result<CibChange> add_colocation(const cib::Document& cib, const Words& words, b
     return pair.error();
   }
   std::string score = "INFINITY";  // by which the id is made
-  Words rest = pair->rest;
+  Strings rest = pair->rest;
   if (!rest.empty() && rest[0].find('=') == std::string::npos) {
     score = rest[0];
     rest.erase(rest.begin());
@@ -264,26 +264,26 @@ Result<CibChange> add_colocation(const cib::Document& cib, const Words& words, b
   return change;
 }
 
-Result<CibChange> add_ticket(const cib::Document& cib, const Words& words, bool force) {
-  const auto first_option = std::find_if(words.begin(), words.end(), [](const std::string& word) {
+Result<CibChange> add_ticket(const cib::Document& cib, const Strings& args, bool force) {
+  const auto first_option = std::find_if(args.begin(), args.end(), [](const std::string& word) {
     return word.find('=') != std::string::npos;
   });
-  const auto named = std::distance(words.begin(), first_option);
-  if (named < 2 || named > 3 || (named == 3 && !is_role(words[1]))) {
+  const auto named = std::distance(args.begin(), first_option);
+  if (named < 2 || named > 3 || (named == 3 && !is_role(args[1]))) {
     return fail(Errc::invalid_input,
                 "write constraint ticket add TICKET [ROLE] RESOURCE "
                 "[loss-policy=fence|stop|freeze|demote] [id=ID]");
   }
   const std::string& resource = *(first_option - 1);
-  const std::string role = named == 3 ? role_word(words[1]) : "";
+  const std::string role = named == 3 ? role_word(args[1]) : "";
   if (const Status fits = check_constrained(cib, resource, force); !fits) {
     return fits.error();
   }
-  const auto options = parse_options(Words(first_option, words.end()));
+  const auto options = parse_options(Strings(first_option, args.end()));
   if (!options) {
     return options.error();
   }
-  Attributes attributes = {{"ticket", words[0]}, {"rsc", resource}};
+  Attributes attributes = {{"ticket", args[0]}, {"rsc", resource}};
   if (!role.empty()) {
     attributes.emplace_back("rsc-role", role);
   }
@@ -299,14 +299,14 @@ Result<CibChange> add_ticket(const cib::Document& cib, const Words& words, bool 
     }
   }
   for (const pugi::xml_node constraint : section(cib, "constraints").children("rsc_ticket")) {
-    if (!force && words[0] == constraint.attribute("ticket").value() &&
+    if (!force && args[0] == constraint.attribute("ticket").value() &&
         resource == constraint.attribute("rsc").value() &&
         role == role_word(constraint.attribute("rsc-role").value())) {
-      return duplicate(resource + " needs ticket " + words[0], constraint);
+      return duplicate(resource + " needs ticket " + args[0], constraint);
     }
   }
   const auto id = chosen_id(
-      cib, *options, "ticket-" + words[0] + "-" + resource + (role.empty() ? "" : "-" + role));
+      cib, *options, "ticket-" + args[0] + "-" + resource + (role.empty() ? "" : "-" + role));
   if (!id) {
     return id.error();
   }
@@ -332,7 +332,7 @@ Result<CibChange> delete_colocations(const cib::Document& cib, const std::string
              : change;
 }
 
-Result<CibChange> delete_orders(const cib::Document& cib, const Words& resources) {
+Result<CibChange> delete_orders(const cib::Document& cib, const Strings& resources) {
   CibChange change;
   release_constraints(change, cib, resources, [](const pugi::xml_node& constraint) {
     return std::string_view(constraint.name()) == "rsc_order";
@@ -354,10 +354,10 @@ Result<CibChange> delete_tickets(const cib::Document& cib, const std::string& ti
              : change;
 }
 
-Result<CibChange> delete_constraints(const cib::Document& cib, const Words& ids,
+Result<CibChange> delete_constraints(const cib::Document& cib, const Strings& ids,
                                      std::string_view tag) {
   CibChange change;
-  Words lost;
+  Strings lost;
   for (const std::string& id : ids) {
     const pugi::xml_node all = section(cib, "constraints");
     pugi::xml_node found = all.find_node([&](const pugi::xml_node& node) {
@@ -382,7 +382,7 @@ Result<CibChange> delete_constraints(const cib::Document& cib, const Words& ids,
   return change;
 }
 
-Result<CibChange> delete_rules(const cib::Document& cib, const Words& ids) {
+Result<CibChange> delete_rules(const cib::Document& cib, const Strings& ids) {
   for (const std::string& id : ids) {
     if (std::string_view(find_by_id(cib, id).name()) != "rule") {
       return fail(Errc::not_found, "unable to find rule with id: " + id);

@@ -23,10 +23,10 @@ Error no_such_set(const std::string& id) {
   return fail(Errc::not_found, "Specified options set '" + id + "' does not exist");
 }
 
-Words warnings_about(const std::string& section_name, const Options& values) {
-  Words warnings = {
+Strings warnings_about(const std::string& section_name, const Options& values) {
+  Strings warnings = {
       "Defaults do not apply to resources which override them with their own defined values"};
-  const Words doubts = doubts_about(
+  const Strings doubts = doubts_about(
       section_name == "op_defaults" ? cib::OptionOwner::operation : cib::OptionOwner::resource,
       values);
   warnings.insert(warnings.end(), doubts.begin(), doubts.end());
@@ -53,12 +53,12 @@ Result<CibChange> set_defaults(const cib::Document& cib, const std::string& sect
 }
 
 Result<CibChange> create_default_set(const cib::Document& cib, const std::string& section_name,
-                                     const Words& words) {
-  const auto rule_word = std::find(words.begin(), words.end(), "rule");
-  const auto meta_word = std::find(words.begin(), rule_word, "meta");
-  const auto own = parse_options(Words(words.begin(), meta_word));
+                                     const Strings& args) {
+  const auto rule_word = std::find(args.begin(), args.end(), "rule");
+  const auto meta_word = std::find(args.begin(), rule_word, "meta");
+  const auto own = parse_options(Strings(args.begin(), meta_word));
   const auto values =
-      parse_options(meta_word == rule_word ? Words() : Words(meta_word + 1, rule_word));
+      parse_options(meta_word == rule_word ? Strings() : Strings(meta_word + 1, rule_word));
   for (const auto* options : {&own, &values}) {
     if (!*options) {
       return options->error();
@@ -83,8 +83,8 @@ Result<CibChange> create_default_set(const cib::Document& cib, const std::string
   }
   FreshIds ids(cib);
   ids.next(*id);
-  if (rule_word != words.end()) {
-    const auto rule = parse_rule(Words(rule_word + 1, words.end()),
+  if (rule_word != args.end()) {
+    const auto rule = parse_rule(Strings(rule_word + 1, args.end()),
                                  {.nodes = section_name == "op_defaults",
                                   .agents = true,
                                   .operations = section_name == "op_defaults"});
@@ -110,14 +110,14 @@ Result<CibChange> create_default_set(const cib::Document& cib, const std::string
 }
 
 Result<CibChange> update_default_set(const cib::Document& cib, const std::string& section_name,
-                                     const Words& words) {
-  const std::string id = words.empty() ? "" : words[0];
+                                     const Strings& args) {
+  const std::string id = args.empty() ? "" : args[0];
   const pugi::xml_node set = find_set(cib, section_name, id);
   if (!set) {
     return no_such_set(id);
   }
-  const auto first = words.begin() + (words.size() > 1 && words[1] == "meta" ? 2 : 1);
-  const auto values = parse_options(Words(first, words.end()));
+  const auto first = args.begin() + (args.size() > 1 && args[1] == "meta" ? 2 : 1);
+  const auto values = parse_options(Strings(first, args.end()));
   if (!values) {
     return values.error();
   }
@@ -129,7 +129,7 @@ Result<CibChange> update_default_set(const cib::Document& cib, const std::string
 }
 
 Result<CibChange> delete_default_sets(const cib::Document& cib, const std::string& section_name,
-                                      const Words& ids) {
+                                      const Strings& ids) {
   CibChange change;
   for (const std::string& id : ids) {
     const pugi::xml_node set = find_set(cib, section_name, id);

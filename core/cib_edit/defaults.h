@@ -13,11 +13,11 @@ Result<CibChange> set_defaults(const cib::Document& cib, const std::string& sect
 
 /// "[id=…] [score=…] [meta NAME=VALUE…] [rule EXPRESSION]".
 Result<CibChange> create_default_set(const cib::Document& cib, const std::string& section,
-                                     const Words& words);
+                                     const Strings& args);
 /// "ID [meta] NAME=VALUE…".
 Result<CibChange> update_default_set(const cib::Document& cib, const std::string& section,
-                                     const Words& words);
+                                     const Strings& args);
 Result<CibChange> delete_default_sets(const cib::Document& cib, const std::string& section,
-                                      const Words& ids);
+                                      const Strings& ids);
 
 }  // namespace mainstay::cib_edit

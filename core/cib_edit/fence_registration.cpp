@@ -84,7 +84,7 @@ Result<CibChange> register_device(const cib::Document& cib, const std::string& i
 }
 
 Result<CibChange> register_level(const cib::Document& cib, const std::string& target, int index,
-                                 const Words& devices) {
+                                 const Strings& devices) {
   if (index < 1 || index > kMaxLevel || devices.empty()) {
     return fail(Errc::invalid_input, "a level requires an --index from 1 to 9 and a --device");
   }

@@ -22,7 +22,7 @@ Result<CibChange> deregister_device(const cib::Document& cib, const std::string&
 /// Errors: Errc::invalid_input for an index outside 1 to 9 or without devices; Errc::already_exists
 /// if an administrator has configured that level.
 Result<CibChange> register_level(const cib::Document& cib, const std::string& target, int index,
-                                 const Words& devices);
+                                 const Strings& devices);
 /// Index 0 stands for all levels of the target. Errors: Errc::already_exists as above.
 Result<CibChange> deregister_level(const cib::Document& cib, const std::string& target, int index);
 

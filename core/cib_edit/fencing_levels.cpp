@@ -13,7 +13,7 @@
 namespace mainstay::cib_edit {
 namespace {
 
-constexpr int kMostLevels = 9;
+constexpr int kMaxLevels = 9;
 
 /// Whom a fencing-level is for.
 struct Target {
@@ -45,9 +45,9 @@ Result<Target> target_of(const std::string& word) {
 }
 
 /// "f1 f2" or "f1,f2", as a fencing-level has it.
-std::string device_list(const Words& words) {
-  Words devices;
-  for (const std::string& word : words) {
+std::string device_list(const Strings& args) {
+  Strings devices;
+  for (const std::string& word : args) {
     std::istringstream list(word);
     for (std::string device; std::getline(list, device, ',');) {
       devices.push_back(device);
@@ -70,7 +70,7 @@ Result<int> level_number(const std::string& word) {
   int level = 0;
   const auto [end, failure] = std::from_chars(word.data(), word.data() + word.size(), level);
   if (failure != std::errc() || end != word.data() + word.size() || level < 1 ||
-      level > kMostLevels) {
+      level > kMaxLevels) {
     return fail(Errc::invalid_input, "'" + word + "' is not a level, use 1 to 9");
   }
   return level;
@@ -93,30 +93,30 @@ struct Chosen {
 
 /// "[target TARGET] [stonith DEVICE…]". Without these words, as older releases had it, a word alone
 /// may be either, and several are a target and its devices, or devices.
-Result<std::vector<Chosen>> chosen_levels(const Words& words) {
-  if (words.empty()) {
+Result<std::vector<Chosen>> chosen_levels(const Strings& args) {
+  if (args.empty()) {
     return std::vector<Chosen>{{}};
   }
-  if (words[0] != "target" && words[0] != "stonith") {
-    const auto target = target_of(words[0]);
+  if (args[0] != "target" && args[0] != "stonith") {
+    const auto target = target_of(args[0]);
     if (!target) {
       return target.error();
     }
     return std::vector<Chosen>{
-        {target->attributes, device_list(Words(words.begin() + 1, words.end()))},
-        {{}, device_list(words)}};
+        {target->attributes, device_list(Strings(args.begin() + 1, args.end()))},
+        {{}, device_list(args)}};
   }
   Chosen chosen;
-  const auto devices = std::find(words.begin(), words.end(), "stonith");
-  if (words[0] == "target") {
-    const auto target = target_of(words.size() > 1 ? words[1] : "");
-    if (!target || devices - words.begin() != 2) {
+  const auto devices = std::find(args.begin(), args.end(), "stonith");
+  if (args[0] == "target") {
+    const auto target = target_of(args.size() > 1 ? args[1] : "");
+    if (!target || devices - args.begin() != 2) {
       return target ? fail(Errc::invalid_input, "'target' wants one target") : target.error();
     }
     chosen.target = target->attributes;
   }
-  if (devices != words.end()) {
-    chosen.devices = device_list(Words(devices + 1, words.end()));
+  if (devices != args.end()) {
+    chosen.devices = device_list(Strings(devices + 1, args.end()));
     if (chosen.devices.empty()) {
       return fail(Errc::invalid_input, "'stonith' wants devices");
     }
@@ -179,15 +179,15 @@ agent::AgentInfo as_device(agent::AgentInfo info) {
   return info;
 }
 
-Result<CibChange> add_fencing_level(const cib::Document& cib, const Words& words, bool force) {
-  if (words.size() < 3) {
+Result<CibChange> add_fencing_level(const cib::Document& cib, const Strings& args, bool force) {
+  if (args.size() < 3) {
     return fail(Errc::invalid_input, "a level wants its number, a target and its devices");
   }
-  const auto level = level_number(words[0]);
+  const auto level = level_number(args[0]);
   if (!level) {
     return level.error();
   }
-  const auto target = target_of(words[1]);
+  const auto target = target_of(args[1]);
   if (!target) {
     return target.error();
   }
@@ -197,8 +197,8 @@ Result<CibChange> add_fencing_level(const cib::Document& cib, const Words& words
     error.context += ", use --force to override";
     return error;
   }
-  const Words known = device_ids(cib);
-  const std::string devices = device_list(Words(words.begin() + 2, words.end()));
+  const Strings known = device_ids(cib);
+  const std::string devices = device_list(Strings(args.begin() + 2, args.end()));
   std::istringstream each_device(devices);
   for (std::string device; std::getline(each_device, device, ',');) {
     if (std::find(known.begin(), known.end(), device) == known.end() && !force) {
@@ -209,7 +209,7 @@ Result<CibChange> add_fencing_level(const cib::Document& cib, const Words& words
   for (const pugi::xml_node& each : section(cib, "fencing-topology").children("fencing-level")) {
     if (each.attribute("index").as_int() == *level && own_target(each) == target->attributes) {
       return fail(Errc::already_exists,
-                  "level " + words[0] + " for " + words[1] + " exists already: remove it first");
+                  "level " + args[0] + " for " + args[1] + " exists already: remove it first");
     }
   }
   pugi::xml_document scratch;
@@ -231,15 +231,15 @@ Result<CibChange> add_fencing_level(const cib::Document& cib, const Words& words
   return change;
 }
 
-Result<CibChange> remove_fencing_level(const cib::Document& cib, const Words& words) {
-  if (words.empty()) {
+Result<CibChange> remove_fencing_level(const cib::Document& cib, const Strings& args) {
+  if (args.empty()) {
     return fail(Errc::invalid_input, "which level? LEVEL [target TARGET] [stonith DEVICE…]");
   }
-  const auto level = level_number(words[0]);
+  const auto level = level_number(args[0]);
   if (!level) {
     return level.error();
   }
-  const auto chosen = chosen_levels(Words(words.begin() + 1, words.end()));
+  const auto chosen = chosen_levels(Strings(args.begin() + 1, args.end()));
   if (!chosen) {
     return chosen.error();
   }
@@ -248,21 +248,21 @@ Result<CibChange> remove_fencing_level(const cib::Document& cib, const Words& wo
                               : Result<CibChange>(std::move(change));
 }
 
-Result<CibChange> clear_fencing_levels(const cib::Document& cib, const Words& words) {
-  const auto chosen = chosen_levels(words);
+Result<CibChange> clear_fencing_levels(const cib::Document& cib, const Strings& args) {
+  const auto chosen = chosen_levels(args);
   if (!chosen) {
     return chosen.error();
   }
   CibChange change = remove_levels(cib, 0, *chosen);
-  return change.edits.empty() && chosen->size() == 1 && !words.empty()
-             ? fail(Errc::not_found, "there is no fencing level of " + join(words, " "))
+  return change.edits.empty() && chosen->size() == 1 && !args.empty()
+             ? fail(Errc::not_found, "there is no fencing level of " + join(args, " "))
              : Result<CibChange>(std::move(change));
 }
 
-void release_fencing_levels(CibChange& change, const cib::Document& cib, const Words& devices) {
+void release_fencing_levels(CibChange& change, const cib::Document& cib, const Strings& devices) {
   for (const pugi::xml_node& level : section(cib, "fencing-topology").children("fencing-level")) {
     const std::string all = level.attribute("devices").value();
-    Words left;
+    Strings left;
     std::istringstream list(all);
     for (std::string device; std::getline(list, device, ',');) {
       if (std::find(devices.begin(), devices.end(), device) == devices.end()) {
@@ -302,9 +302,9 @@ std::string fencing_levels_text(const cib::Document& cib) {
   return text;
 }
 
-Words fencing_level_faults(const cib::Document& cib) {
-  Words faults;
-  const Words known = device_ids(cib);
+Strings fencing_level_faults(const cib::Document& cib) {
+  Strings faults;
+  const Strings known = device_ids(cib);
   const auto add = [&](std::string fault) {
     if (std::find(faults.begin(), faults.end(), fault) == faults.end()) {
       faults.push_back(std::move(fault));
@@ -331,8 +331,8 @@ bool is_in_fencing_level(const cib::Document& cib, const std::string& device) {
   return !without.edits.empty();
 }
 
-Words device_ids(const cib::Document& cib) {
-  Words ids;
+Strings device_ids(const cib::Document& cib) {
+  Strings ids;
   for (const pugi::xml_node& primitive : primitives_of(section(cib, "resources"))) {
     if (std::string_view(primitive.attribute("class").value()) == "stonith") {
       ids.emplace_back(primitive.attribute("id").value());

@@ -11,23 +11,23 @@ namespace mainstay::cib_edit {
 agent::AgentInfo as_device(agent::AgentInfo info);
 
 /// LEVEL TARGET DEVICE…; a target is [node%]NODE, regexp%PATTERN or attrib%NAME=VALUE.
-Result<CibChange> add_fencing_level(const cib::Document& cib, const Words& words, bool force);
+Result<CibChange> add_fencing_level(const cib::Document& cib, const Strings& args, bool force);
 /// LEVEL [target TARGET] [stonith DEVICE…].
-Result<CibChange> remove_fencing_level(const cib::Document& cib, const Words& words);
+Result<CibChange> remove_fencing_level(const cib::Document& cib, const Strings& args);
 /// [target TARGET] [stonith DEVICE…]; without them, every level.
-Result<CibChange> clear_fencing_levels(const cib::Document& cib, const Words& words);
+Result<CibChange> clear_fencing_levels(const cib::Document& cib, const Strings& args);
 /// Adds to `change` what takes these devices out of all levels.
-void release_fencing_levels(CibChange& change, const cib::Document& cib, const Words& devices);
+void release_fencing_levels(CibChange& change, const cib::Document& cib, const Strings& devices);
 
 /// "Target: node1" and its levels below; "" if there is no topology.
 std::string fencing_levels_text(const cib::Document& cib);
 
 /// Nodes and devices that it names and that do not exist.
-Words fencing_level_faults(const cib::Document& cib);
+Strings fencing_level_faults(const cib::Document& cib);
 
 bool is_in_fencing_level(const cib::Document& cib, const std::string& device);
 
 /// Ids of all devices, in the CIB's order.
-Words device_ids(const cib::Document& cib);
+Strings device_ids(const cib::Document& cib);
 
 }  // namespace mainstay::cib_edit

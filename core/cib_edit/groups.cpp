@@ -20,7 +20,7 @@ bool is_group(const pugi::xml_node& element) {
 }
 
 /// Removes groups whose members have all been taken elsewhere, with the clones around them.
-Status remove_emptied(CibChange& change, const cib::Document& cib, const Words& moved,
+Status remove_emptied(CibChange& change, const cib::Document& cib, const Strings& moved,
                       const pugi::xml_node& target) {
   for (const pugi::xpath_node& found : section(cib, "resources").select_nodes(".//group")) {
     const pugi::xml_node group = found.node();
@@ -50,7 +50,7 @@ namespace {
 
 /// The member in front of which they go; empty: at the end.
 Result<std::string> place_among(const pugi::xml_node& existing, const std::string& group,
-                                const Words& ids, const std::string& before,
+                                const Strings& ids, const std::string& before,
                                 const std::string& after) {
   pugi::xml_node neighbour;
   const std::string& beside = before.empty() ? after : before;
@@ -71,7 +71,7 @@ Result<std::string> place_among(const pugi::xml_node& existing, const std::strin
   return in_front_of;
 }
 
-Status check_member(const cib::Document& cib, const std::string& id, const Words& ids) {
+Status check_member(const cib::Document& cib, const std::string& id, const Strings& ids) {
   const pugi::xml_node primitive = find_resource(cib, id);
   if (!primitive || std::string_view(primitive.name()) != "primitive") {
     return fail(Errc::not_found, primitive
@@ -89,8 +89,9 @@ Status check_member(const cib::Document& cib, const std::string& id, const Words
 
 }  // namespace
 
-Result<CibChange> add_to_group(const cib::Document& cib, const std::string& group, const Words& ids,
-                               const std::string& before, const std::string& after) {
+Result<CibChange> add_to_group(const cib::Document& cib, const std::string& group,
+                               const Strings& ids, const std::string& before,
+                               const std::string& after) {
   if (ids.empty()) {
     return fail(Errc::invalid_input,
                 "Cannot modify group '" + group + "', no resources to add or remove specified");
@@ -151,12 +152,12 @@ Result<CibChange> add_to_group(const cib::Document& cib, const std::string& grou
 }
 
 Result<CibChange> remove_from_group(const cib::Document& cib, const std::string& group,
-                                    const Words& ids) {
+                                    const Strings& ids) {
   const pugi::xml_node existing = find_resource(cib, group);
   if (!is_group(existing)) {
     return fail(Errc::not_found, "Group '" + group + "' does not exist");
   }
-  Words leaving = ids;
+  Strings leaving = ids;
   for (const pugi::xml_node member : existing.children("primitive")) {
     if (ids.empty()) {
       leaving.push_back(id_of(member));

@@ -7,9 +7,10 @@
 namespace mainstay::cib_edit {
 
 /// Puts resources at the end of a group (or beside `before`/`after`), made if need be.
-Result<CibChange> add_to_group(const cib::Document& cib, const std::string& group, const Words& ids,
-                               const std::string& before, const std::string& after);
+Result<CibChange> add_to_group(const cib::Document& cib, const std::string& group,
+                               const Strings& ids, const std::string& before,
+                               const std::string& after);
 Result<CibChange> remove_from_group(const cib::Document& cib, const std::string& group,
-                                    const Words& ids);
+                                    const Strings& ids);
 
 }  // namespace mainstay::cib_edit

@@ -78,13 +78,13 @@ Status check_node(const cib::Document& cib, const std::string& node, bool force)
 /// What stands before the expression.
 struct RuleOptions {
   Options options;
-  Words expression;
+  Strings expression;
 };
 
-RuleOptions split_rule(const Words& words, std::initializer_list<std::string_view> known) {
+RuleOptions split_rule(const Strings& args, std::initializer_list<std::string_view> known) {
   RuleOptions split;
-  auto word = words.begin();
-  for (; word != words.end(); ++word) {
+  auto word = args.begin();
+  for (; word != args.end(); ++word) {
     const std::size_t equals = word->find('=');
     if (equals == std::string::npos ||
         std::find(known.begin(), known.end(), word->substr(0, equals)) == known.end()) {
@@ -92,15 +92,15 @@ RuleOptions split_rule(const Words& words, std::initializer_list<std::string_vie
     }
     split.options[word->substr(0, equals)] = word->substr(equals + 1);
   }
-  split.expression = Words(word, words.end());
+  split.expression = Strings(word, args.end());
   return split;
 }
 
 /// The rule, inside of `constraint`.
-Status put_rule(const cib::Document& cib, pugi::xml_node constraint, const RuleOptions& asked) {
+Status put_rule(const cib::Document& cib, pugi::xml_node constraint, const RuleOptions& request) {
   const auto value_of = [&](const char* name) {
-    const auto found = asked.options.find(name);
-    return found == asked.options.end() ? std::string() : found->second;
+    const auto found = request.options.find(name);
+    return found == request.options.end() ? std::string() : found->second;
   };
   const std::string score = value_of("score");
   const std::string attribute = value_of("score-attribute");
@@ -115,7 +115,7 @@ Status put_rule(const cib::Document& cib, pugi::xml_node constraint, const RuleO
     return fail(Errc::invalid_input,
                 "invalid role '" + value_of("role") + "', use Promoted or Unpromoted");
   }
-  auto rule = parse_rule(asked.expression, {.nodes = true});
+  auto rule = parse_rule(request.expression, {.nodes = true});
   if (!rule) {
     return rule.error();
   }
@@ -144,18 +144,18 @@ Status put_rule(const cib::Document& cib, pugi::xml_node constraint, const RuleO
 
 }  // namespace
 
-Result<CibChange> add_location(const cib::Document& cib, const Words& words, bool force) {
-  if (words.size() < 3 || (words[1] != "prefers" && words[1] != "avoids")) {
+Result<CibChange> add_location(const cib::Document& cib, const Strings& args, bool force) {
+  if (args.size() < 3 || (args[1] != "prefers" && args[1] != "avoids")) {
     return fail(Errc::invalid_input,
                 "write constraint location RESOURCE prefers|avoids NODE[=SCORE] [NODE[=SCORE]]…, "
                 "or RESOURCE rule …");
   }
-  const auto subject = subject_of(cib, words[0], force);
+  const auto subject = subject_of(cib, args[0], force);
   if (!subject) {
     return subject.error();
   }
   CibChange change;
-  for (auto word = words.begin() + 2; word != words.end(); ++word) {
+  for (auto word = args.begin() + 2; word != args.end(); ++word) {
     const std::size_t equals = word->find('=');
     const std::string node = word->substr(0, equals);
     std::string score = equals == std::string::npos ? "INFINITY" : word->substr(equals + 1);
@@ -165,9 +165,9 @@ Result<CibChange> add_location(const cib::Document& cib, const Words& words, boo
     if (const Status known = check_node(cib, node, force); !known) {
       return known.error();
     }
-    if (words[1] == "avoids" && score[0] == '-') {
+    if (args[1] == "avoids" && score[0] == '-') {
       score.erase(0, 1);
-    } else if (words[1] == "avoids") {
+    } else if (args[1] == "avoids") {
       score.insert(0, 1, '-');
     }
     replace_location(change, cib, *subject, node,
@@ -176,16 +176,16 @@ Result<CibChange> add_location(const cib::Document& cib, const Words& words, boo
   return change;
 }
 
-Result<CibChange> add_location_with_id(const cib::Document& cib, const Words& words, bool force) {
-  if (words.size() < 4) {
+Result<CibChange> add_location_with_id(const cib::Document& cib, const Strings& args, bool force) {
+  if (args.size() < 4) {
     return fail(Errc::invalid_input,
                 "write constraint location add ID RESOURCE NODE SCORE [resource-discovery=…]");
   }
-  const auto subject = subject_of(cib, words[1], force);
+  const auto subject = subject_of(cib, args[1], force);
   if (!subject) {
     return subject.error();
   }
-  const auto options = parse_options(Words(words.begin() + 4, words.end()));
+  const auto options = parse_options(Strings(args.begin() + 4, args.end()));
   if (!options) {
     return options.error();
   }
@@ -197,31 +197,31 @@ Result<CibChange> add_location_with_id(const cib::Document& cib, const Words& wo
       return fits.error();
     }
   }
-  for (const Status& fits : {check_id(words[0], "constraint id"), check_node(cib, words[2], force),
-                             check_score(words[3])}) {
+  for (const Status& fits : {check_id(args[0], "constraint id"), check_node(cib, args[2], force),
+                             check_score(args[3])}) {
     if (!fits) {
       return fits.error();
     }
   }
-  const pugi::xml_node taken = find_by_id(cib, words[0]);
+  const pugi::xml_node taken = find_by_id(cib, args[0]);
   if (taken && std::string_view(taken.name()) != "rsc_location") {
-    return fail(Errc::already_exists, "id '" + words[0] + "' is already in use");
+    return fail(Errc::already_exists, "id '" + args[0] + "' is already in use");
   }
   CibChange change;
-  replace_location(change, cib, *subject, words[2], words[0], words[3], *options);
+  replace_location(change, cib, *subject, args[2], args[0], args[3], *options);
   return change;
 }
 
-Result<CibChange> add_location_rule(const cib::Document& cib, const Words& words, bool force) {
-  const auto subject = subject_of(cib, words.empty() ? "" : words[0], force);
+Result<CibChange> add_location_rule(const cib::Document& cib, const Strings& args, bool force) {
+  const auto subject = subject_of(cib, args.empty() ? "" : args[0], force);
   if (!subject) {
     return subject.error();
   }
-  RuleOptions asked =
-      split_rule(Words(words.begin() + 2, words.end()),
+  RuleOptions request =
+      split_rule(Strings(args.begin() + 2, args.end()),
                  {"id", "role", "score", "score-attribute", "constraint-id", "resource-discovery"});
   Options named;
-  if (const auto id = asked.options.extract("constraint-id")) {
+  if (const auto id = request.options.extract("constraint-id")) {
     named["id"] = id.mapped();
   }
   const auto id = chosen_id(cib, named, as_id("location-" + subject->value));
@@ -232,13 +232,13 @@ Result<CibChange> add_location_rule(const cib::Document& cib, const Words& words
   pugi::xml_node constraint = scratch.append_child("rsc_location");
   constraint.append_attribute("id") = id->c_str();
   constraint.append_attribute(subject->attribute) = subject->value.c_str();
-  if (const auto discovery = asked.options.extract("resource-discovery")) {
+  if (const auto discovery = request.options.extract("resource-discovery")) {
     if (const Status fits = check_discovery(discovery.mapped()); !fits) {
       return fits.error();
     }
     constraint.append_attribute("resource-discovery") = discovery.mapped().c_str();
   }
-  if (const Status put = put_rule(cib, constraint, asked); !put) {
+  if (const Status put = put_rule(cib, constraint, request); !put) {
     return put.error();
   }
   const std::string text = rule_text(constraint.child("rule"));
@@ -253,8 +253,8 @@ Result<CibChange> add_location_rule(const cib::Document& cib, const Words& words
   return change;
 }
 
-Result<CibChange> add_rule_to_location(const cib::Document& cib, const Words& words) {
-  const std::string id = words.empty() ? "" : words[0];
+Result<CibChange> add_rule_to_location(const cib::Document& cib, const Strings& args) {
+  const std::string id = args.empty() ? "" : args[0];
   const pugi::xml_node found =
       section(cib, "constraints").find_child_by_attribute("rsc_location", "id", id.c_str());
   if (!found) {
@@ -266,7 +266,7 @@ Result<CibChange> add_rule_to_location(const cib::Document& cib, const Words& wo
   constraint.remove_attribute("score");
   constraint.remove_attribute("node");
   const Status put = put_rule(cib, constraint,
-                              split_rule(Words(words.begin() + 1, words.end()),
+                              split_rule(Strings(args.begin() + 1, args.end()),
                                          {"id", "role", "score", "score-attribute"}));
   if (!put) {
     return put.error();

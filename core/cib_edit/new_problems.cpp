@@ -14,29 +14,29 @@
 namespace mainstay::cib_edit {
 namespace {
 
-using Finder = Words(const model::ClusterState&);
+using Finder = Strings(const model::ClusterState&);
 
-Words contradictions(const model::ClusterState& state) {
-  Words sentences;
+Strings contradictions(const model::ClusterState& state) {
+  Strings sentences;
   for (const scheduler::Contradiction& each : scheduler::find_contradictions(state)) {
     sentences.push_back(each.text());
   }
   return sentences;
 }
 
-Words found_in(const cib::Document& cib, Finder* find) {
+Strings found_in(const cib::Document& cib, Finder* find) {
   const auto state = scheduler::read_cluster_state(cib.root(), LocalTime{});
-  return state ? find(*state) : Words{};
+  return state ? find(*state) : Strings{};
 }
 
-Words new_sentences(const cib::Document& cib, const cib::Change& change, Finder* find) {
+Strings new_sentences(const cib::Document& cib, const cib::Change& change, Finder* find) {
   cib::Document changed = cib;
   if (!changed.apply(change, {}, WallTime{}) || !check_instance_limits(cib, changed)) {
     return {};  // whoever applies it says why
   }
-  Words fresh = found_in(changed, find);
+  Strings fresh = found_in(changed, find);
   if (!fresh.empty()) {
-    const Words known = found_in(cib, find);
+    const Strings known = found_in(cib, find);
     std::erase_if(fresh, [&](const std::string& sentence) {
       return std::find(known.begin(), known.end(), sentence) != known.end();
     });
@@ -46,15 +46,15 @@ Words new_sentences(const cib::Document& cib, const cib::Change& change, Finder*
 
 }  // namespace
 
-Words new_contradictions(const cib::Document& cib, const cib::Change& change) {
+Strings new_contradictions(const cib::Document& cib, const cib::Change& change) {
   return new_sentences(cib, change, contradictions);
 }
 
-Words newly_shared_addresses(const cib::Document& cib, const cib::Change& change) {
+Strings newly_shared_addresses(const cib::Document& cib, const cib::Change& change) {
   return new_sentences(cib, change, shared_addresses);
 }
 
-Words newly_unsupported(const cib::Document& cib, const cib::Change& change) {
+Strings newly_unsupported(const cib::Document& cib, const cib::Change& change) {
   return new_sentences(cib, change, unsupported);
 }
 

@@ -8,12 +8,12 @@
 namespace mainstay::cib_edit {
 
 /// Sentences about orderings that would contradict each other, or a group.
-Words new_contradictions(const cib::Document& cib, const cib::Change& change);
+Strings new_contradictions(const cib::Document& cib, const cib::Change& change);
 
 /// Sentences about addresses that would be another resource's, too.
-Words newly_shared_addresses(const cib::Document& cib, const cib::Change& change);
+Strings newly_shared_addresses(const cib::Document& cib, const cib::Change& change);
 
 /// Sentences about what this release does not run.
-Words newly_unsupported(const cib::Document& cib, const cib::Change& change);
+Strings newly_unsupported(const cib::Document& cib, const cib::Change& change);
 
 }  // namespace mainstay::cib_edit

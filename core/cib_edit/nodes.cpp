@@ -41,8 +41,8 @@ Result<CibChange> and_forget(Result<CibChange> change, const cib::Document& cib,
   return change;
 }
 
-Words unmanaged_on(const cib::Document& cib, const std::string& name, LocalTime now) {
-  Words ids;
+Strings unmanaged_on(const cib::Document& cib, const std::string& name, LocalTime now) {
+  Strings ids;
   const auto state = scheduler::read_cluster_state(cib.root(), now);
   const int node = state ? state->find_node(name) : -1;
   if (node < 0) {
@@ -65,7 +65,7 @@ CibChange forget_node(const cib::Document& cib, const std::string& name) {
   if (node == nullptr) {
     return change;
   }
-  if (const Words active = active_while_offline(cib, name); !active.empty()) {
+  if (const Strings active = active_while_offline(cib, name); !active.empty()) {
     change.warnings.push_back(offline_active_text(name, active) +
                               ". The cluster may now start a second instance");
   }
@@ -76,12 +76,12 @@ CibChange forget_node(const cib::Document& cib, const std::string& name) {
 }
 
 Status check_node_removal(const cib::Document& cib, const std::string& name, LocalTime now) {
-  if (const Words active = active_while_offline(cib, name); !active.empty()) {
+  if (const Strings active = active_while_offline(cib, name); !active.empty()) {
     return fail(Errc::conflict,
                 formatted("cannot remove the node: {}. {}. Use --force to override",
                           offline_active_text(name, active), offline_active_remedy(name)));
   }
-  if (const Words unmanaged = unmanaged_on(cib, name, now); !unmanaged.empty()) {
+  if (const Strings unmanaged = unmanaged_on(cib, name, now); !unmanaged.empty()) {
     return fail(Errc::conflict,
                 formatted("cannot remove the node: the cluster would not stop {} on {}, because of "
                           "maintenance mode or is-managed=false. End that first, or use --force to "
@@ -91,17 +91,17 @@ Status check_node_removal(const cib::Document& cib, const std::string& name, Loc
   return Done{};
 }
 
-Result<Words> remote_node_as_resource(const cib::Document& cib, const Words& words) {
-  if (words.empty()) {
+Result<Strings> remote_node_as_resource(const cib::Document& cib, const Strings& args) {
+  if (args.empty()) {
     return usage_error("cluster node add-remote wants the name of a node");
   }
-  if (const Status free = check_new_node(cib, words[0]); !free) {
+  if (const Status free = check_new_node(cib, args[0]); !free) {
     return free.error();
   }
-  const bool has_address = words.size() > 1 && words[1].find('=') == std::string::npos &&
-                           !cib::is_one_of(words[1], {"op", "meta"});
-  Words resource = {words[0], "ocf:pacemaker:remote", "server=" + words[has_address ? 1 : 0]};
-  resource.insert(resource.end(), words.begin() + (has_address ? 2 : 1), words.end());
+  const bool has_address = args.size() > 1 && args[1].find('=') == std::string::npos &&
+                           !cib::is_one_of(args[1], {"op", "meta"});
+  Strings resource = {args[0], "ocf:pacemaker:remote", "server=" + args[has_address ? 1 : 0]};
+  resource.insert(resource.end(), args.begin() + (has_address ? 2 : 1), args.end());
   return resource;
 }
 
@@ -114,18 +114,18 @@ Result<CibChange> remove_remote_node(const cib::Document& cib, const std::string
                : fail(Errc::not_found, "remote node '" + which + "' does not exist");
 }
 
-Result<CibChange> add_guest_node(const cib::Document& cib, const Words& words) {
-  auto meta = words.size() < 2 ? usage_error("cluster node add-guest wants a name and a resource")
-                               : parse_options({words.begin() + 2, words.end()});
-  if (const Status free = meta ? check_new_node(cib, words[0]) : meta.error(); !free) {
+Result<CibChange> add_guest_node(const cib::Document& cib, const Strings& args) {
+  auto meta = args.size() < 2 ? usage_error("cluster node add-guest wants a name and a resource")
+                              : parse_options({args.begin() + 2, args.end()});
+  if (const Status free = meta ? check_new_node(cib, args[0]) : meta.error(); !free) {
     return free.error();
   }
-  const pugi::xml_node resource = find_resource(cib, words[1]);
+  const pugi::xml_node resource = find_resource(cib, args[1]);
   if (resource.name() != std::string_view("primitive")) {
-    return no_such_resource(words[1]);
+    return no_such_resource(args[1]);
   }
   if (!guest_of(resource).empty()) {
-    return fail(Errc::conflict, "the resource '" + words[1] + "' is already a guest node");
+    return fail(Errc::conflict, "the resource '" + args[1] + "' is already a guest node");
   }
   for (const auto& [name, value] : *meta) {
     if (!cib::is_one_of(name, {"remote-addr", "remote-connect-timeout", "remote-port"})) {
@@ -134,9 +134,9 @@ Result<CibChange> add_guest_node(const cib::Document& cib, const Words& words) {
                                            "'remote-connect-timeout', 'remote-port'");
     }
   }
-  meta->emplace("remote-addr", words[0]);
-  meta->emplace("remote-node", words[0]);
-  return set_meta(cib, {words[1]}, *meta);
+  meta->emplace("remote-addr", args[0]);
+  meta->emplace("remote-node", args[0]);
+  return set_meta(cib, {args[1]}, *meta);
 }
 
 Result<CibChange> remove_guest_node(const cib::Document& cib, const std::string& which) {

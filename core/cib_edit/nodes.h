@@ -16,12 +16,12 @@ CibChange forget_node(const cib::Document& cib, const std::string& name);
 Status check_node_removal(const cib::Document& cib, const std::string& name, LocalTime now);
 
 /// "NODE [ADDRESS] [NAME=VALUE]… [op …] [meta …]" as the words of `resource create`.
-Result<Words> remote_node_as_resource(const cib::Document& cib, const Words& words);
+Result<Strings> remote_node_as_resource(const cib::Document& cib, const Strings& args);
 /// By its name or address.
 Result<CibChange> remove_remote_node(const cib::Document& cib, const std::string& which);
 
 /// "NODE RESOURCE [NAME=VALUE]…".
-Result<CibChange> add_guest_node(const cib::Document& cib, const Words& words);
+Result<CibChange> add_guest_node(const cib::Document& cib, const Strings& args);
 /// By its name, address or resource.
 Result<CibChange> remove_guest_node(const cib::Document& cib, const std::string& which);
 

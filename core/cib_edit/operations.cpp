@@ -22,16 +22,15 @@ constexpr const char* kCheckLevel = "OCF_CHECK_LEVEL";
 
 /// Mistyped names would be written and never run.
 Status check_operation(const OperationArguments& operation, bool force) {
-  Words complaints = operation_complaints(operation);
+  Strings errors = operation_complaints(operation);
   if (!force &&
       !cib::is_one_of(operation.name, {"start", "stop", "monitor", "promote", "demote", "notify",
                                        "migrate_to", "migrate_from", "reload", "reload-agent"})) {
-    complaints.push_back(formatted(
+    errors.push_back(formatted(
         "'{}' is not a valid operation name value: no cluster runs it, use --force to override",
         operation.name));
   }
-  return complaints.empty() ? Status(Done{})
-                            : fail(Errc::invalid_input, join(complaints, "\nError: "));
+  return errors.empty() ? Status(Done{}) : fail(Errc::invalid_input, join(errors, "\nError: "));
 }
 
 /// Whatever their roles, operations of one name are told apart by their intervals.
@@ -89,24 +88,24 @@ std::string interval_of(const OperationArguments& operation) {
   return operation.name == "monitor" ? "60s" : "0s";
 }
 
-Words operation_complaints(const OperationArguments& operation) {
-  Words complaints;
+Strings operation_complaints(const OperationArguments& operation) {
+  Strings errors;
   for (const auto& [name, value] : operation.options) {
     const cib::Option* const option = cib::find_option(cib::OptionOwner::operation, name);
-    const std::string complaint =
+    const std::string problem =
         option == nullptr
             ? "invalid resource operation option '" + name +
                   "', allowed options are: " + known_names(cib::OptionOwner::operation)
-            : value_complaint(*option, name, value);
-    if (!complaint.empty()) {
-      complaints.push_back(complaint);
+            : value_error(*option, name, value);
+    if (!problem.empty()) {
+      errors.push_back(problem);
     }
   }
   if (operation.options.contains("interval-origin") && operation.options.contains("start-delay")) {
-    complaints.emplace_back(
+    errors.emplace_back(
         "Only one of resource operation options 'interval-origin' and 'start-delay' can be used");
   }
-  return complaints;
+  return errors;
 }
 
 void append_operation(pugi::xml_node operations, const OperationArguments& operation,

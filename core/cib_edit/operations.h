@@ -22,7 +22,7 @@ struct OperationArguments {
 std::string interval_of(const OperationArguments& operation);
 
 /// Names and values of one operation's options, and what does not go together.
-Words operation_complaints(const OperationArguments& operation);
+Strings operation_complaints(const OperationArguments& operation);
 
 /// Appends <op>. An id that was given goes before `id`.
 void append_operation(pugi::xml_node operations, const OperationArguments& operation,

@@ -28,12 +28,12 @@ std::string hint_at(cib::ValueKind kind) {
     default:
       break;
   }
-  const auto words = cib::words_of(kind);
-  return quoted_list(Words(words.begin(), words.end()));
+  const auto args = cib::words_of(kind);
+  return quoted_list(Strings(args.begin(), args.end()));
 }
 
-Words names_of(cib::OptionOwner owner) {
-  Words names;
+Strings names_of(cib::OptionOwner owner) {
+  Strings names;
   for (const cib::Option& option : cib::options_of(owner)) {
     names.emplace_back(option.name);
     if (!option.older.empty()) {
@@ -57,13 +57,13 @@ std::string doubt_about(cib::OptionOwner owner, const std::string& name, const s
                    "'{}' is accepted and of no effect: mainstay does not "
                    "use it",
                    name)
-             : value_complaint(*option, name, value);
+             : value_error(*option, name, value);
 }
 
 }  // namespace
 
-std::string value_complaint(const cib::Option& option, const std::string& name,
-                            const std::string& value) {
+std::string value_error(const cib::Option& option, const std::string& name,
+                        const std::string& value) {
   return cib::fits(option.kind, value)
              ? ""
              : formatted("'{}' is not a valid {} value, use {}", value, name, hint_at(option.kind));
@@ -73,8 +73,8 @@ std::string known_names(cib::OptionOwner owner) {
   return quoted_list(names_of(owner));
 }
 
-Words doubts_about(cib::OptionOwner owner, const Options& values) {
-  Words doubts;
+Strings doubts_about(cib::OptionOwner owner, const Options& values) {
+  Strings doubts;
   for (const auto& [name, value] : values) {
     const std::string doubt = value.empty() ? "" : doubt_about(owner, name, value);
     if (!doubt.empty()) {

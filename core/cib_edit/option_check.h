@@ -11,14 +11,14 @@ namespace mainstay::cib_edit {
 
 /// "'x' is not a valid batch-limit value, use an integer"; empty: nothing is wrong. `name`: the one
 /// that was used.
-std::string value_complaint(const cib::Option& option, const std::string& name,
-                            const std::string& value);
+std::string value_error(const cib::Option& option, const std::string& name,
+                        const std::string& value);
 
 /// "'a', 'b'": every name that an option of this owner has or had.
 std::string known_names(cib::OptionOwner owner);
 
 /// Sentences about what is allowed and hardly meant: options of no effect, names that are nearly
 /// those of others, values that will not be understood.
-Words doubts_about(cib::OptionOwner owner, const Options& values);
+Strings doubts_about(cib::OptionOwner owner, const Options& values);
 
 }  // namespace mainstay::cib_edit

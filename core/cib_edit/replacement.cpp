@@ -21,7 +21,7 @@ Status require_sections(const std::string& xml, const std::string& source,
   }
   const bool is_whole = scope.empty() || scope == "configuration";
   for (const std::string& name :
-       is_whole ? Words{"crm_config", "nodes", "resources", "constraints"} : Words{scope}) {
+       is_whole ? Strings{"crm_config", "nodes", "resources", "constraints"} : Strings{scope}) {
     if (!configuration.child(name.c_str())) {
       const std::string missing = is_whole && !configuration ? "configuration" : name;
       return fail(Errc::not_found,

@@ -19,14 +19,14 @@ using cib::fits;
 using cib::ValueKind;
 
 struct Set {
-  Words resources;
+  Strings resources;
   Options options;
 };
 
-Result<Set> read_set(const cib::Document& cib, const Words& words, bool force) {
+Result<Set> read_set(const cib::Document& cib, const Strings& args, bool force) {
   Set set;
-  Words options;
-  for (const std::string& word : words) {
+  Strings options;
+  for (const std::string& word : args) {
     (word.find('=') == std::string::npos ? set.resources : options).push_back(word);
   }
   if (set.resources.empty()) {
@@ -84,8 +84,8 @@ Status check_set_options(std::string_view tag, const Options& options) {
              : Status(Done{});
 }
 
-std::vector<Words> sets_of(const pugi::xml_node& constraint) {
-  std::vector<Words> sets;
+std::vector<Strings> sets_of(const pugi::xml_node& constraint) {
+  std::vector<Strings> sets;
   for (const pugi::xml_node set : constraint.children("resource_set")) {
     sets.emplace_back();
     for (const pugi::xml_node reference : set.children("resource_ref")) {
@@ -108,13 +108,13 @@ std::string id_for_sets(std::string_view tag, const std::vector<Set>& sets) {
 
 }  // namespace
 
-Result<CibChange> add_resource_sets(const cib::Document& cib, const char* tag, const Words& words,
+Result<CibChange> add_resource_sets(const cib::Document& cib, const char* tag, const Strings& args,
                                     bool force) {
-  const auto end = std::find(words.begin(), words.end(), "setoptions");
+  const auto end = std::find(args.begin(), args.end(), "setoptions");
   std::vector<Set> sets;
-  for (auto word = words.begin();;) {
+  for (auto word = args.begin();;) {
     const auto next = std::find(word, end, "set");
-    auto set = read_set(cib, Words(word, next), force);
+    auto set = read_set(cib, Strings(word, next), force);
     if (!set) {
       return set.error();
     }
@@ -124,7 +124,7 @@ Result<CibChange> add_resource_sets(const cib::Document& cib, const char* tag, c
     }
     word = next + 1;
   }
-  auto options = parse_options(end == words.end() ? Words() : Words(end + 1, words.end()));
+  auto options = parse_options(end == args.end() ? Strings() : Strings(end + 1, args.end()));
   if (!options) {
     return options.error();
   }
@@ -171,7 +171,7 @@ Result<CibChange> add_resource_sets(const cib::Document& cib, const char* tag, c
   return change;
 }
 
-void release_constraints(CibChange& change, const cib::Document& cib, const Words& resources,
+void release_constraints(CibChange& change, const cib::Document& cib, const Strings& resources,
                          const std::function<bool(const pugi::xml_node&)>& is_meant) {
   const auto goes = [&](const pugi::xml_node& reference) {
     return std::find(resources.begin(), resources.end(), id_of(reference)) != resources.end();

@@ -14,12 +14,12 @@ namespace mainstay::cib_edit {
 
 /// "A B [sequential=…] [require-all=…] [action=…] [role=…] [set C D …]… [setoptions NAME=VALUE…]".
 /// `tag`: "rsc_order", "rsc_colocation" or "rsc_ticket".
-Result<CibChange> add_resource_sets(const cib::Document& cib, const char* tag, const Words& words,
+Result<CibChange> add_resource_sets(const cib::Document& cib, const char* tag, const Strings& args,
                                     bool force);
 
 /// Takes resources out of the constraints that are meant, or of all: a set without resources goes,
 /// and a constraint without sets. Says so in the messages.
-void release_constraints(CibChange& change, const cib::Document& cib, const Words& resources,
+void release_constraints(CibChange& change, const cib::Document& cib, const Strings& resources,
                          const std::function<bool(const pugi::xml_node&)>& is_meant = nullptr);
 
 }  // namespace mainstay::cib_edit

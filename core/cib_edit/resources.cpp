@@ -17,11 +17,11 @@
 namespace mainstay::cib_edit {
 namespace {
 
-Words ids_below(const pugi::xml_node& element) {
-  Words ids = {id_of(element)};
+Strings ids_below(const pugi::xml_node& element) {
+  Strings ids = {id_of(element)};
   for (const pugi::xml_node child : element.children()) {
     if (is_resource(child)) {
-      const Words more = ids_below(child);
+      const Strings more = ids_below(child);
       ids.insert(ids.end(), more.begin(), more.end());
     }
   }
@@ -33,12 +33,12 @@ bool is_kind(const pugi::xml_node& element, std::string_view kind) {
 }
 
 /// The resources, those of a tag for a tag. `verb`: what is to be done to them.
-Result<std::vector<pugi::xml_node>> named_resources(const cib::Document& cib, const Words& ids,
+Result<std::vector<pugi::xml_node>> named_resources(const cib::Document& cib, const Strings& ids,
                                                     const std::string& verb) {
   if (ids.empty()) {
     return fail(Errc::invalid_input, "You must specify resource(s) to " + verb);
   }
-  Words missing;
+  Strings missing;
   std::vector<pugi::xml_node> found;
   const auto add = [&](const std::string& id) {
     const pugi::xml_node resource = find_resource(cib, id);
@@ -126,7 +126,7 @@ std::vector<pugi::xml_node> with_members(const pugi::xml_node& resource) {
 
 void warn_of_guest(CibChange& change, const cib::Document& cib, const Options& meta) {
   if (meta.contains("remote-node")) {
-    const Words unsupported = newly_unsupported(cib, change.edits);
+    const Strings unsupported = newly_unsupported(cib, change.edits);
     change.warnings.insert(change.warnings.end(), unsupported.begin(), unsupported.end());
   }
 }
@@ -143,7 +143,7 @@ Result<CibChange> update_resource(const cib::Document& cib, const CreateArgument
   Options given = arguments.parameters;
   std::erase_if(given, [](const auto& pair) { return pair.second.empty(); });
   if (metadata) {
-    Words findings = parameter_complaints(*metadata, given, false);
+    Strings findings = parameter_complaints(*metadata, given, false);
     for (const agent::ParameterInfo& parameter : metadata->parameters) {
       const auto emptied = arguments.parameters.find(parameter.name);
       if (parameter.required && emptied != arguments.parameters.end() && emptied->second.empty()) {
@@ -156,7 +156,7 @@ Result<CibChange> update_resource(const cib::Document& cib, const CreateArgument
     }
     change.warnings = findings;
   }
-  const Words doubts = doubts_about(cib::OptionOwner::resource, arguments.meta);
+  const Strings doubts = doubts_about(cib::OptionOwner::resource, arguments.meta);
   change.warnings.insert(change.warnings.end(), doubts.begin(), doubts.end());
   if (const Status possible =
           update_operations(change, cib, primitive, arguments.operations, arguments.force);
@@ -167,14 +167,14 @@ Result<CibChange> update_resource(const cib::Document& cib, const CreateArgument
               arguments.id + "-instance_attributes", arguments.parameters);
   set_nvpairs(change.edits, cib, primitive, "meta_attributes", arguments.id + "-meta_attributes",
               arguments.meta);
-  const Words shared = newly_shared_addresses(cib, change.edits);
+  const Strings shared = newly_shared_addresses(cib, change.edits);
   change.warnings.insert(change.warnings.end(), shared.begin(), shared.end());
   warn_of_guest(change, cib, arguments.meta);
   change.expected = {{arguments.id}};
   return change;
 }
 
-Result<CibChange> set_meta(const cib::Document& cib, const Words& ids, const Options& values) {
+Result<CibChange> set_meta(const cib::Document& cib, const Strings& ids, const Options& values) {
   CibChange change;
   change.warnings = doubts_about(cib::OptionOwner::resource, values);
   for (const std::string& id : ids) {
@@ -189,7 +189,7 @@ Result<CibChange> set_meta(const cib::Document& cib, const Words& ids, const Opt
   return change;
 }
 
-Result<CibChange> enable_resources(const cib::Document& cib, const Words& ids) {
+Result<CibChange> enable_resources(const cib::Document& cib, const Strings& ids) {
   const auto resources = named_resources(cib, ids, "enable");
   if (!resources) {
     return resources.error();
@@ -215,7 +215,7 @@ Result<CibChange> enable_resources(const cib::Document& cib, const Words& ids) {
   return change;
 }
 
-Result<CibChange> disable_resources(const cib::Document& cib, const Words& ids) {
+Result<CibChange> disable_resources(const cib::Document& cib, const Strings& ids) {
   const auto resources = named_resources(cib, ids, "disable");
   if (!resources) {
     return resources.error();
@@ -228,7 +228,7 @@ Result<CibChange> disable_resources(const cib::Document& cib, const Words& ids) 
   return change;
 }
 
-Result<CibChange> manage_resources(const cib::Document& cib, const Words& ids, bool monitors) {
+Result<CibChange> manage_resources(const cib::Document& cib, const Strings& ids, bool monitors) {
   const auto resources = named_resources(cib, ids, "manage");
   if (!resources) {
     return resources.error();
@@ -252,7 +252,7 @@ Result<CibChange> manage_resources(const cib::Document& cib, const Words& ids, b
   return change;
 }
 
-Result<CibChange> unmanage_resources(const cib::Document& cib, const Words& ids, bool monitors) {
+Result<CibChange> unmanage_resources(const cib::Document& cib, const Strings& ids, bool monitors) {
   const auto resources = named_resources(cib, ids, "unmanage");
   if (!resources) {
     return resources.error();
@@ -286,7 +286,7 @@ Result<CibChange> delete_resource(const cib::Document& cib, const std::string& i
     }
     resource = parent;
   }
-  const Words leaving = ids_below(resource);
+  const Strings leaving = ids_below(resource);
   for (const pugi::xml_node tag : section(cib, "tags").children("tag")) {
     for (const pugi::xml_node reference : tag.children("obj_ref")) {
       if (std::find(leaving.begin(), leaving.end(), id_of(reference)) != leaving.end()) {

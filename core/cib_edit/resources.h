@@ -11,16 +11,16 @@ Result<CibChange> update_resource(const cib::Document& cib, const CreateArgument
                                   const std::optional<agent::AgentInfo>& metadata);
 
 /// Sets (or, with an empty value, removes) meta attributes of each resource.
-Result<CibChange> set_meta(const cib::Document& cib, const Words& ids, const Options& values);
+Result<CibChange> set_meta(const cib::Document& cib, const Strings& ids, const Options& values);
 
 /// Meta attribute target-role; enable also opens the groups and clones around. A tag stands for its
 /// resources, here and below.
-Result<CibChange> enable_resources(const cib::Document& cib, const Words& ids);
-Result<CibChange> disable_resources(const cib::Document& cib, const Words& ids);
+Result<CibChange> enable_resources(const cib::Document& cib, const Strings& ids);
+Result<CibChange> disable_resources(const cib::Document& cib, const Strings& ids);
 
 /// Meta attribute is-managed; with `monitors` their monitors are switched, too.
-Result<CibChange> manage_resources(const cib::Document& cib, const Words& ids, bool monitors);
-Result<CibChange> unmanage_resources(const cib::Document& cib, const Words& ids, bool monitors);
+Result<CibChange> manage_resources(const cib::Document& cib, const Strings& ids, bool monitors);
+Result<CibChange> unmanage_resources(const cib::Document& cib, const Strings& ids, bool monitors);
 
 /// The element, what is left empty around it, and what constraints say of it. Not one that has a
 /// tag.

@@ -81,19 +81,19 @@ bool fits_type(std::string_view type, const std::string& value) {
 }
 
 /// Newer pcs has it as one word of the shell's; a value with blanks stands in quotes there.
-Words split_expression(const std::string& text) {
-  Words words;
+Strings split_expression(const std::string& text) {
+  Strings args;
   std::istringstream in(text);
   for (std::string word; in >> std::quoted(word);) {
-    words.push_back(word);
+    args.push_back(word);
   }
-  return words;
+  return args;
 }
 
 /// "(rack" is typed for "( rack".
-Words with_parentheses_apart(const Words& words) {
-  Words tokens;
-  for (const std::string& word : words) {
+Strings with_parentheses_apart(const Strings& args) {
+  Strings tokens;
+  for (const std::string& word : args) {
     std::string token;
     for (const char c : word) {
       if (c != '(' && c != ')') {
@@ -114,8 +114,8 @@ Words with_parentheses_apart(const Words& words) {
 
 class Parser {
  public:
-  Parser(const Words& words, const RuleSubjects& subjects)
-      : tokens_(with_parentheses_apart(words)), subjects_(subjects) {}
+  Parser(const Strings& args, const RuleSubjects& subjects)
+      : tokens_(with_parentheses_apart(args)), subjects_(subjects) {}
 
   Result<Rule> parse() {
     auto rule = expression();
@@ -316,7 +316,7 @@ class Parser {
 
   static constexpr int kDeepest = 32;
 
-  Words tokens_;
+  Strings tokens_;
   RuleSubjects subjects_;
   std::size_t next_ = 0;
   int depth_ = 0;
@@ -330,14 +330,14 @@ void put_attributes(pugi::xml_node element, const Rule::Attributes& attributes) 
 
 }  // namespace
 
-Result<Rule> parse_rule(const Words& typed, const RuleSubjects& subjects) {
-  const Words words = typed.size() == 1 ? split_expression(typed.front()) : typed;
-  if (words.empty()) {
+Result<Rule> parse_rule(const Strings& typed, const RuleSubjects& subjects) {
+  const Strings args = typed.size() == 1 ? split_expression(typed.front()) : typed;
+  if (args.empty()) {
     return fail(Errc::invalid_input, "no rule expression was specified");
   }
-  auto rule = Parser(words, subjects).parse();
+  auto rule = Parser(args, subjects).parse();
   if (!rule) {
-    return within("'" + join(words, " ") + "' is not a valid rule expression", rule.error());
+    return within("'" + join(args, " ") + "' is not a valid rule expression", rule.error());
   }
   return rule->element == "rule" ? *rule : Rule{.parts = {*rule}};
 }

@@ -31,7 +31,7 @@ struct Rule {
 };
 
 /// Always a <rule>, also around one expression.
-Result<Rule> parse_rule(const Words& typed, const RuleSubjects& subjects);
+Result<Rule> parse_rule(const Strings& typed, const RuleSubjects& subjects);
 
 /// Appends it with a score of its own, "score" or "score-attribute".
 void append_rule(pugi::xml_node parent, const Rule& rule, const std::string& id,

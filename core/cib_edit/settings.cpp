@@ -15,34 +15,33 @@ Result<CibChange> set_properties(const cib::Document& cib, const Options& values
   if (values.empty()) {
     return fail(Errc::invalid_input, "property set wants NAME=VALUE [NAME=VALUE]…");
   }
-  Words complaints;
+  Strings errors;
   for (const auto& [name, value] : values) {
     const cib::Option* const known = cib::find_option(cib::OptionOwner::cluster, name);
     if (known != nullptr) {
-      const std::string complaint = value.empty() ? "" : value_complaint(*known, name, value);
-      if (!complaint.empty()) {
-        complaints.push_back(complaint);
+      const std::string problem = value.empty() ? "" : value_error(*known, name, value);
+      if (!problem.empty()) {
+        errors.push_back(problem);
       }
     } else if (!value.empty() || property(cib, name).empty()) {  // whatever is there may be removed
-      complaints.push_back("invalid cluster property option '" + name +
-                           "', allowed options are: " + known_names(cib::OptionOwner::cluster));
+      errors.push_back("invalid cluster property option '" + name +
+                       "', allowed options are: " + known_names(cib::OptionOwner::cluster));
     }
   }
-  if (!complaints.empty() && !force) {
-    return fail(Errc::invalid_input, join(complaints, ", use --force to override\nError: ") +
-                                         ", use --force to override");
+  if (!errors.empty() && !force) {
+    return fail(Errc::invalid_input,
+                join(errors, ", use --force to override\nError: ") + ", use --force to override");
   }
   CibChange change;
-  change.warnings =
-      complaints.empty() ? doubts_about(cib::OptionOwner::cluster, values) : complaints;
+  change.warnings = errors.empty() ? doubts_about(cib::OptionOwner::cluster, values) : errors;
   set_nvpairs(change.edits, cib, section(cib, "crm_config"), "cluster_property_set",
               "cib-bootstrap-options", values);
   return change;
 }
 
-Result<CibChange> unset_properties(const cib::Document& cib, const Words& names, bool force) {
+Result<CibChange> unset_properties(const cib::Document& cib, const Strings& names, bool force) {
   Options values;
-  Words unset;
+  Strings unset;
   for (const std::string& name : names) {
     if (property(cib, name).empty()) {
       unset.push_back(name);
@@ -62,10 +61,10 @@ Result<CibChange> unset_properties(const cib::Document& cib, const Words& names,
   return set_properties(cib, values, true);
 }
 
-Result<CibChange> set_node_attribute(const cib::Document& cib, const Words& nodes,
+Result<CibChange> set_node_attribute(const cib::Document& cib, const Strings& nodes,
                                      const std::string& name, const std::string& value) {
   CibChange change;
-  Words lost;
+  Strings lost;
   for (const std::string& uname : nodes) {
     const pugi::xml_node node = find_node(cib, uname);
     if (!node) {

@@ -8,10 +8,10 @@ namespace mainstay::cib_edit {
 
 /// An empty value removes. Unknown names and values that do not fit are refused unless `force`.
 Result<CibChange> set_properties(const cib::Document& cib, const Options& values, bool force);
-Result<CibChange> unset_properties(const cib::Document& cib, const Words& names, bool force);
+Result<CibChange> unset_properties(const cib::Document& cib, const Strings& names, bool force);
 
 /// A permanent attribute of each node; an empty value removes it.
-Result<CibChange> set_node_attribute(const cib::Document& cib, const Words& nodes,
+Result<CibChange> set_node_attribute(const cib::Document& cib, const Strings& nodes,
                                      const std::string& name, const std::string& value);
 
 }  // namespace mainstay::cib_edit

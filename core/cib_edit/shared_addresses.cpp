@@ -56,17 +56,17 @@ std::set<std::string> addresses_of(const model::Resource& resource, std::size_t 
 
 }  // namespace
 
-Words shared_addresses(const model::ClusterState& state) {
-  std::map<std::string, Words> holders;
+Strings shared_addresses(const model::ClusterState& state) {
+  std::map<std::string, Strings> holders;
   for (const model::Resource& resource : state.resources) {
     for (const std::string& address : addresses_of(resource, state.nodes.size())) {
-      Words& known = holders[address];
+      Strings& known = holders[address];
       if (std::find(known.begin(), known.end(), resource.base) == known.end()) {
         known.push_back(resource.base);
       }
     }
   }
-  Words sentences;
+  Strings sentences;
   for (const auto& [address, resources] : holders) {
     if (resources.size() > 1) {
       sentences.push_back(formatted(

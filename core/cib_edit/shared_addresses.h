@@ -9,6 +9,6 @@ namespace mainstay::cib_edit {
 
 /// A sentence for each address that several resources would bring up. Not where at most one of them
 /// may run, nor for the instances of a clone.
-Words shared_addresses(const model::ClusterState& state);
+Strings shared_addresses(const model::ClusterState& state);
 
 }  // namespace mainstay::cib_edit

@@ -18,13 +18,13 @@ ipc::ClusterStatus cluster_of(const Snapshot& snapshot) {
   if (snapshot.cluster) {
     return *snapshot.cluster;
   }
-  ipc::ClusterStatus told;
+  ipc::ClusterStatus reported;
   const std::string stack = property(snapshot.cib, "cluster-infrastructure");
-  told.membership = stack.empty() ? "unknown" : stack;
-  told.daemon_version = property(snapshot.cib, "dc-version");
-  told.view.quorate = snapshot.cib.attribute("have-quorum") == "1";
-  told.connected = told.synced = true;
-  return told;
+  reported.membership = stack.empty() ? "unknown" : stack;
+  reported.daemon_version = property(snapshot.cib, "dc-version");
+  reported.view.quorate = snapshot.cib.attribute("have-quorum") == "1";
+  reported.connected = reported.synced = true;
+  return reported;
 }
 
 }  // namespace mainstay::cib_edit

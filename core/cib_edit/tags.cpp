@@ -14,8 +14,8 @@ pugi::xml_node find_tag(const cib::Document& cib, const std::string& id) {
   return section(cib, "tags").find_child_by_attribute("tag", "id", id.c_str());
 }
 
-Status check_members(const cib::Document& cib, const Words& ids) {
-  Words seen;
+Status check_members(const cib::Document& cib, const Strings& ids) {
+  Strings seen;
   for (const std::string& id : ids) {
     if (!find_resource(cib, id)) {
       return fail(Errc::not_found, "bundle/clone/group/resource '" + id + "' does not exist");
@@ -28,7 +28,7 @@ Status check_members(const cib::Document& cib, const Words& ids) {
   return Done{};
 }
 
-pugi::xml_node append_tag(pugi::xml_node parent, const std::string& id, const Words& members) {
+pugi::xml_node append_tag(pugi::xml_node parent, const std::string& id, const Strings& members) {
   pugi::xml_node tag = parent.append_child("tag");
   tag.append_attribute("id") = id.c_str();
   for (const std::string& member : members) {
@@ -39,34 +39,34 @@ pugi::xml_node append_tag(pugi::xml_node parent, const std::string& id, const Wo
 
 }  // namespace
 
-Result<CibChange> create_tag(const cib::Document& cib, const Words& words) {
-  if (words.size() < 2) {
+Result<CibChange> create_tag(const cib::Document& cib, const Strings& args) {
+  if (args.size() < 2) {
     return fail(Errc::invalid_input, "write tag create TAG RESOURCE [RESOURCE]…");
   }
-  const Words members(words.begin() + 1, words.end());
-  if (const Status usable = check_id(words[0], "tag id"); !usable) {
+  const Strings members(args.begin() + 1, args.end());
+  if (const Status usable = check_id(args[0], "tag id"); !usable) {
     return usable.error();
   }
-  if (find_by_id(cib, words[0])) {
-    return fail(Errc::already_exists, "'" + words[0] + "' already exists");
+  if (find_by_id(cib, args[0])) {
+    return fail(Errc::already_exists, "'" + args[0] + "' already exists");
   }
   if (const Status usable = check_members(cib, members); !usable) {
     return usable.error();
   }
   pugi::xml_document scratch;
   CibChange change;
-  append_to_section(change.edits, cib, "tags", append_tag(scratch.root(), words[0], members));
+  append_to_section(change.edits, cib, "tags", append_tag(scratch.root(), args[0], members));
   return change;
 }
 
 namespace {
 
 /// "TAG [add ID…] [remove ID…]".
-Result<std::pair<Words, Words>> added_and_removed(const Words& words) {
-  Words added;
-  Words removed;
-  Words* list = nullptr;
-  for (auto word = words.begin() + 1; word != words.end(); ++word) {
+Result<std::pair<Strings, Strings>> added_and_removed(const Strings& args) {
+  Strings added;
+  Strings removed;
+  Strings* list = nullptr;
+  for (auto word = args.begin() + 1; word != args.end(); ++word) {
     if (*word == "add" || *word == "remove") {
       list = *word == "add" ? &added : &removed;
     } else if (list == nullptr) {
@@ -83,19 +83,19 @@ Result<std::pair<Words, Words>> added_and_removed(const Words& words) {
 
 }  // namespace
 
-Result<CibChange> update_tag(const cib::Document& cib, const Words& words,
+Result<CibChange> update_tag(const cib::Document& cib, const Strings& args,
                              const std::string& before, const std::string& after) {
-  const pugi::xml_node tag = find_tag(cib, words.empty() ? "" : words[0]);
+  const pugi::xml_node tag = find_tag(cib, args.empty() ? "" : args[0]);
   if (!tag) {
     return fail(Errc::not_found,
-                "tag '" + (words.empty() ? std::string() : words[0]) + "' does not exist");
+                "tag '" + (args.empty() ? std::string() : args[0]) + "' does not exist");
   }
-  const auto lists = added_and_removed(words);
+  const auto lists = added_and_removed(args);
   if (!lists) {
     return lists.error();
   }
-  const Words& added = lists->first;
-  const Words& removed = lists->second;
+  const Strings& added = lists->first;
+  const Strings& removed = lists->second;
   if (!before.empty() && !after.empty()) {
     return fail(Errc::invalid_input, "Cannot specify both --before and --after");
   }
@@ -107,37 +107,37 @@ Result<CibChange> update_tag(const cib::Document& cib, const Words& words,
   if (const Status usable = check_members(cib, added); !usable) {
     return usable.error();
   }
-  Words members;
+  Strings members;
   for (const pugi::xml_node reference : tag.children("obj_ref")) {
     members.push_back(id_of(reference));
   }
   for (const std::string& id : removed) {
     if (std::erase(members, id) == 0) {
-      return fail(Errc::not_found, "Tag '" + words[0] + "' does not contain id: '" + id + "'");
+      return fail(Errc::not_found, "Tag '" + args[0] + "' does not contain id: '" + id + "'");
     }
   }
   const bool any_there = std::erase_if(members, [&](const std::string& id) {
                            return std::find(added.begin(), added.end(), id) != added.end();
                          }) > 0;
   if (any_there && beside.empty()) {  // with a place beside another they move
-    return fail(Errc::already_exists, "Cannot add reference id already in the tag '" + words[0] +
+    return fail(Errc::already_exists, "Cannot add reference id already in the tag '" + args[0] +
                                           "': " + quoted_list(added));
   }
   auto place = std::find(members.begin(), members.end(), beside);
   if (!beside.empty() && place == members.end()) {
-    return fail(Errc::not_found, "There is no id '" + beside + "' in the tag '" + words[0] + "'");
+    return fail(Errc::not_found, "There is no id '" + beside + "' in the tag '" + args[0] + "'");
   }
   members.insert(place == members.end() || before == beside ? place : place + 1, added.begin(),
                  added.end());
   if (members.empty()) {
-    return fail(Errc::conflict, "There would be no references left in the tag '" + words[0] +
-                                    "'; delete it: mainstay tag delete " + words[0]);
+    return fail(Errc::conflict, "There would be no references left in the tag '" + args[0] +
+                                    "'; delete it: mainstay tag delete " + args[0]);
   }
   pugi::xml_document scratch;
   cib::Edit edit;
   edit.kind = cib::Edit::Kind::replace;
   edit.path = path_of(tag);
-  edit.xml = xml_text(append_tag(scratch.root(), words[0], members));
+  edit.xml = xml_text(append_tag(scratch.root(), args[0], members));
   CibChange change;
   change.edits.push_back(edit);
   return change;
@@ -153,7 +153,7 @@ std::vector<pugi::xml_node> tags_of(const cib::Document& cib, const std::string&
   return found;
 }
 
-Result<CibChange> delete_tags(const cib::Document& cib, const Words& ids) {
+Result<CibChange> delete_tags(const cib::Document& cib, const Strings& ids) {
   CibChange change;
   for (const std::string& id : ids) {
     const pugi::xml_node tag = find_tag(cib, id);

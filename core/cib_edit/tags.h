@@ -11,15 +11,15 @@ class xml_node;
 namespace mainstay::cib_edit {
 
 /// "TAG RESOURCE [RESOURCE]…".
-Result<CibChange> create_tag(const cib::Document& cib, const Words& words);
+Result<CibChange> create_tag(const cib::Document& cib, const Strings& args);
 
 /// "TAG [add RESOURCE…] [remove RESOURCE…]"; `before` and `after` are members beside which those
 /// that are added go.
-Result<CibChange> update_tag(const cib::Document& cib, const Words& words,
+Result<CibChange> update_tag(const cib::Document& cib, const Strings& args,
                              const std::string& before, const std::string& after);
 
 /// Not those that constraints name.
-Result<CibChange> delete_tags(const cib::Document& cib, const Words& ids);
+Result<CibChange> delete_tags(const cib::Document& cib, const Strings& ids);
 
 /// Tags that a resource has.
 std::vector<pugi::xml_node> tags_of(const cib::Document& cib, const std::string& resource);

@@ -8,8 +8,9 @@
 
 namespace mainstay::cib_edit {
 
-Words unmanaged_triggers(const cib::Document& cib, const std::string& unit, const Words& triggers) {
-  Words warnings;
+Strings unmanaged_triggers(const cib::Document& cib, const std::string& unit,
+                           const Strings& triggers) {
+  Strings warnings;
   for (const std::string& trigger : triggers) {
     const auto is_its_resource = [&trigger](const pugi::xml_node& element) {
       return is_resource(element) && trigger == element.attribute("type").value();

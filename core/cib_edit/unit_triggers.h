@@ -11,6 +11,7 @@ namespace mainstay::cib_edit {
 
 /// A warning for each of `triggers`, the TriggeredBy units of `unit`, that is not a resource
 /// itself.
-Words unmanaged_triggers(const cib::Document& cib, const std::string& unit, const Words& triggers);
+Strings unmanaged_triggers(const cib::Document& cib, const std::string& unit,
+                           const Strings& triggers);
 
 }  // namespace mainstay::cib_edit

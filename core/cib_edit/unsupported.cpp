@@ -3,8 +3,8 @@
 
 namespace mainstay::cib_edit {
 
-Words unsupported(const model::ClusterState& state) {
-  Words sentences;
+Strings unsupported(const model::ClusterState& state) {
+  Strings sentences;
   for (const model::Resource& resource : state.resources) {
     if (resource.variant == model::Variant::bundle && !resource.removed) {
       sentences.push_back("'" + resource.id +

@@ -8,6 +8,6 @@
 namespace mainstay::cib_edit {
 
 /// A sentence for each bundle, remote node and guest node.
-Words unsupported(const model::ClusterState& state);
+Strings unsupported(const model::ClusterState& state);
 
 }  // namespace mainstay::cib_edit

@@ -16,13 +16,9 @@ file(READ agents/template.cpp.in text)
 string(REPLACE "@agent_template_files@" "${agent_template_files}" text "${text}")
 file(GENERATE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/agent_template.cpp CONTENT "${text}")
 
-file(READ nodes/orders.sh orders)
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS nodes/orders.sh)
-configure_file(nodes/orders.cpp.in ${CMAKE_CURRENT_BINARY_DIR}/orders.cpp @ONLY)
-
 mainstay_library(cli
   SOURCES context/agent_descriptions.cpp context/cib_access.cpp context/cib_file.cpp context/command.cpp context/conditional_change.cpp
-          context/from_afar.cpp context/hidden_input.cpp context/invocation.cpp context/output.cpp context/planned.cpp
+          context/remote_session.cpp context/hidden_input.cpp context/invocation.cpp context/output.cpp context/planned.cpp
           context/temporary_directory.cpp
           nodes/archive.cpp nodes/backup.cpp nodes/booth.cpp nodes/cluster.cpp nodes/cluster_hosts.cpp nodes/confirmation.cpp
           nodes/gates.cpp nodes/import.cpp nodes/journals.cpp nodes/quorum_device.cpp nodes/recovery_sites.cpp nodes/sbd.cpp
@@ -33,7 +29,7 @@ mainstay_library(cli
           commands/cluster.cpp commands/cluster_services.cpp commands/cluster_setup.cpp commands/commands.cpp commands/completion.cpp
           commands/completion_scripts.cpp commands/config.cpp commands/constraint.cpp commands/corosync.cpp commands/corosync_view.cpp
           commands/dr.cpp commands/formats.cpp commands/host.cpp commands/import.cpp commands/labels.cpp commands/node.cpp
-          commands/older_words.cpp commands/plan.cpp commands/property.cpp commands/qdevice.cpp commands/quorum_device.cpp
+          commands/older_syntax.cpp commands/plan.cpp commands/property.cpp commands/qdevice.cpp commands/quorum_device.cpp
           commands/resource_definition.cpp commands/resource_edits.cpp commands/resource_relocation.cpp commands/resource_secret.cpp
           commands/resource_status.cpp commands/sbd.cpp commands/simulate.cpp commands/status.cpp commands/stonith.cpp
           commands/stonith_devices.cpp commands/uidgid.cpp
@@ -42,9 +38,10 @@ mainstay_library(cli
           crm/crm_standby.cpp crm/crm_ticket.cpp crm/crm_verify.cpp crm/crmadmin.cpp crm/daemon_metadata.cpp crm/dates.cpp
           crm/dlm_stonith.cpp crm/injections.cpp crm/iso8601.cpp crm/pacemaker_daemons.cpp crm/resource_agents.cpp crm/resource_changes.cpp
           crm/resource_queries.cpp crm/resource_text.cpp crm/simulation_xml.cpp crm/stonith_admin.cpp crm/tool.cpp
-          program.cpp ${CMAKE_CURRENT_BINARY_DIR}/agent_template.cpp ${CMAKE_CURRENT_BINARY_DIR}/orders.cpp
+          program.cpp ${CMAKE_CURRENT_BINARY_DIR}/agent_template.cpp
   DEPENDS mainstay_report mainstay_cib_store mainstay_corosync_conf mainstay_membership mainstay_executor mainstay_ocf_compat
           mainstay_api_transport)
+mainstay_embed_script(mainstay_cli nodes/orders.sh mainstay::cli orders_script)
 target_link_libraries(mainstay_cli PRIVATE mainstay_bzip2)
 target_compile_definitions(mainstay_cli PRIVATE MAINSTAY_VERSION="${PROJECT_VERSION}")
 

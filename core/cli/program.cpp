@@ -10,9 +10,9 @@
 #include "core/base/format.h"
 #include "core/cib/value_kind.h"
 #include "core/cli/commands/commands.h"
-#include "core/cli/context/from_afar.h"
 #include "core/cli/context/invocation.h"
 #include "core/cli/context/planned.h"
+#include "core/cli/context/remote_session.h"
 
 namespace mainstay::cli {
 namespace {
@@ -51,10 +51,10 @@ std::string key_of(std::string_view names) {
   return std::string(last.substr(last.find_first_not_of('-')));
 }
 
-void add_switches(Grammar grammar, Invocation& invocation, const Command& command) {
-  for (const OptionSpec& one : command.switches) {
+void add_options(Grammar grammar, Invocation& invocation, const Command& command) {
+  for (const OptionSpec& one : command.options) {
     const auto keep = [&invocation, key = key_of(one.names)](const std::string& value) {
-      invocation.switches[key] = value;
+      invocation.options[key] = value;
     };
     if (one.kind == OptionSpec::Kind::flag) {
       grammar.add_flag(
@@ -70,9 +70,9 @@ void add_switches(Grammar grammar, Invocation& invocation, const Command& comman
 
 /// What may follow a command, a line for each of its verbs.
 std::string words_of(const Command& command) {
-  std::string text = command.words;
+  std::string text = command.args;
   for (const Command& verb : command.verbs) {
-    text += formatted("\n| {} {}", join(names_of(verb), ", "), verb.words);
+    text += formatted("\n| {} {}", join(names_of(verb), ", "), verb.args);
   }
   return text;
 }
@@ -86,7 +86,7 @@ void add(Grammar parent, Choice& choice, const Command& command, const std::stri
 /// The one that the next word calls, else all: to build all of them takes longer than most run.
 void add_some(Grammar parent, Choice& choice, std::span<const Command> all,
               const std::string& above, Rest rest) {
-  static const Words unknown = {""};  // whichever is chosen then has all its commands
+  static const Strings unknown = {""};  // whichever is chosen then has all its commands
   const auto named = std::ranges::find_if(all, [&](const Command& command) {
     return !rest.empty() && is_called(command, rest.front());
   });
@@ -106,7 +106,7 @@ void add(Grammar parent, Choice& choice, const Command& command, const std::stri
   if (!command.commands.empty()) {
     const auto fill = [&choice, &command, path, rest, can_run](Grammar group) {
       add_cib_file(group, choice.invocation);
-      add_switches(group, choice.invocation, command);
+      add_options(group, choice.invocation, command);
       if (!can_run || !rest.empty()) {
         add_some(group, choice, command.commands, path + " ", rest);
       }
@@ -120,12 +120,12 @@ void add(Grammar parent, Choice& choice, const Command& command, const std::stri
   if (command.unlisted) {
     added.leave_out_of_help();
   }
-  if (const std::string words = words_of(command); !words.empty()) {
-    added.add_words(choice.invocation.words, words.c_str());
+  if (const std::string args = words_of(command); !args.empty()) {
+    added.add_words(choice.invocation.args, args.c_str());
   }
   add_cib_file(added, choice.invocation);
   added.add_flag("--force", choice.invocation.force, "Override checks and errors");
-  add_switches(added, choice.invocation, command);
+  add_options(added, choice.invocation, command);
   if (command.can_wait) {
     added.add_flag("--wait{3600}", choice.invocation.wait,
                    "Wait for the cluster to settle, at most N seconds (3600)");
@@ -133,7 +133,7 @@ void add(Grammar parent, Choice& choice, const Command& command, const std::stri
 }
 
 /// Without "-f FILE" and the like, which stand in front.
-Rest command_in(const Words& arguments) {
+Rest command_in(const Strings& arguments) {
   Rest rest = arguments;
   while (rest.size() > 1 && rest.front().starts_with('-')) {
     const bool is_whole = rest.front().find('=') != std::string::npos || rest.front() == "--plan";
@@ -144,16 +144,16 @@ Rest command_in(const Words& arguments) {
 
 /// "resource defaults", said with "set create", is "resource defaults set create".
 void choose_verbs(Choice& choice) {
-  const Words said = choice.invocation.words;
-  choice.command = &choose_verb(*choice.command, choice.invocation.words);
-  const auto chosen = said.size() - choice.invocation.words.size();
+  const Strings output = choice.invocation.args;
+  choice.command = &choose_verb(*choice.command, choice.invocation.args);
+  const auto chosen = output.size() - choice.invocation.args.size();
   for (std::size_t i = 0; i < chosen; ++i) {
-    choice.path += " " + said[i];
+    choice.path += " " + output[i];
   }
 }
 
 /// Said before anything is done.
-std::string wait_complaint(const Invocation& invocation) {
+std::string wait_error(const Invocation& invocation) {
   if (invocation.wait.empty()) {
     return {};
   }
@@ -168,7 +168,7 @@ std::string wait_complaint(const Invocation& invocation) {
 int run_effectful(const Choice& choice) {
   const Handler& handler = choice.command->run;
   if (!handler.is_set) {
-    return print_usage_error(choice.path + " wants " + choice.command->words);
+    return print_usage_error(choice.path + " wants " + choice.command->args);
   }
   if (is_only_planned(choice.invocation) && !handler.supports_dry_run) {
     return print_error(fail(Errc::unsupported, "'" + choice.path + "' cannot be planned"));
@@ -178,7 +178,7 @@ int run_effectful(const Choice& choice) {
 
 int run(const Choice& choice) {
   const Invocation& invocation = choice.invocation;
-  if (is_from_afar() && !may_come_from_afar(*choice.command, invocation)) {
+  if (is_remote_session() && !is_allowed_remotely(*choice.command, invocation)) {
     return print_error(
         fail(Errc::permission_denied,
              "'" + choice.path + "' is for who is at a host: it works on files or hosts"));
@@ -204,9 +204,8 @@ int run(const Choice& choice) {
     return kDone;
   }
   MAINSTAY_CHECK(choice.command->needs_cib);  // A change is conditional on the CIB that was read.
-  return carry_out(
-      invocation, *snapshot,
-      builder_for(*choice.command, invocation, *snapshot, std::get<CibChange>(*answer)));
+  return execute(invocation, *snapshot,
+                 builder_for(*choice.command, invocation, *snapshot, std::get<CibChange>(*answer)));
 }
 
 }  // namespace
@@ -221,9 +220,9 @@ int run_command_line(int argc, char** argv) {
   app.add_option("--socket", choice.invocation.socket, "Control socket of mainstayd")
       .from_environment("MAINSTAY_SOCKET");
   add_conditions(app, choice.invocation);
-  Words arguments = in_todays_words({argv + std::min(argc, 1), argv + argc});
+  Strings arguments = in_current_syntax({argv + std::min(argc, 1), argv + argc});
   std::transform(arguments.begin(), arguments.end(), arguments.begin(), protect_score);
-  if (arguments != Words{"--version"}) {
+  if (arguments != Strings{"--version"}) {
     add_some(app, choice, commands(), "", command_in(arguments));
   }
   if (const auto stop = command_line.read(arguments)) {
@@ -236,9 +235,9 @@ int run_command_line(int argc, char** argv) {
   if (choice.command == nullptr) {
     return kBadUsage;
   }
-  std::for_each(choice.invocation.words.begin(), choice.invocation.words.end(), uncover);
+  std::for_each(choice.invocation.args.begin(), choice.invocation.args.end(), uncover);
   choose_verbs(choice);
-  if (const std::string wrong = wait_complaint(choice.invocation); !wrong.empty()) {
+  if (const std::string wrong = wait_error(choice.invocation); !wrong.empty()) {
     return print_usage_error(wrong);
   }
   return run(choice);

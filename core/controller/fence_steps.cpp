@@ -7,7 +7,7 @@
 #include "core/cib/query.h"
 #include "core/controller/controller_state.h"
 #include "core/fencing/choice.h"
-#include "core/fencing/means.h"
+#include "core/fencing/fencing_config.h"
 
 namespace mainstay::controller {
 namespace {
@@ -152,8 +152,9 @@ void Controller::State::report_return(bool runs_resources) {
   }
   bool survived = false;
   if (runs_resources) {
-    const Result<fencing::Means> means = fencing::read_means(cib(), self_.name, now_.local());
-    survived = means && !means->unfenced_attributes.empty();
+    const Result<fencing::FencingConfig> config =
+        fencing::read_fencing_config(cib(), self_.name, now_.local());
+    survived = config && !config->unfenced_attributes.empty();
   }
   send(Returned{survived});
 }

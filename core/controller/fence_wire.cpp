@@ -114,10 +114,10 @@ fencing::PastFencing read_past_fencing(const Json& json) {
           .ended = WallTime{Duration{json.at("ended").get<std::int64_t>()}}};
 }
 
-Json to_json(const FenceAsked& asked) {
-  return {{"id", asked.id},         {"target", asked.target},
-          {"action", asked.action}, {"client", asked.client},
-          {"origin", asked.origin}, {"timing", timing_to_json(asked.timing)}};
+Json to_json(const FenceAsked& requested) {
+  return {{"id", requested.id},         {"target", requested.target},
+          {"action", requested.action}, {"client", requested.client},
+          {"origin", requested.origin}, {"timing", timing_to_json(requested.timing)}};
 }
 
 FenceAsked read_fence_asked(const Json& json) {

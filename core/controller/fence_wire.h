@@ -13,7 +13,7 @@ fencing::Fencing read_fencing(const Json& json);
 Json to_json(const fencing::PastFencing& past);
 fencing::PastFencing read_past_fencing(const Json& json);
 
-Json to_json(const FenceAsked& asked);
+Json to_json(const FenceAsked& requested);
 FenceAsked read_fence_asked(const Json& json);
 Json to_json(const FenceStep& step);
 FenceStep read_fence_step(const Json& json);

@@ -46,10 +46,11 @@ const fencing::PastFencing* last_of(const std::vector<fencing::PastFencing>& pas
   return last == past.rend() ? nullptr : &*last;
 }
 
-const fencing::Device* device_of(const fencing::Attempt& attempt, const fencing::Means& means) {
-  const auto found = std::find_if(means.devices.begin(), means.devices.end(),
+const fencing::Device* device_of(const fencing::Attempt& attempt,
+                                 const fencing::FencingConfig& config) {
+  const auto found = std::find_if(config.devices.begin(), config.devices.end(),
                                   [&](const fencing::Device& it) { return uses(attempt, it); });
-  return found == means.devices.end() ? nullptr : &*found;
+  return found == config.devices.end() ? nullptr : &*found;
 }
 
 bool completes_reboot(const fencing::Fencing& fencing, const fencing::Attempt& attempt) {
@@ -187,24 +188,25 @@ void FencingCoordinator::advance() {
   begin_due_steps();
 }
 
-Result<fencing::Means> FencingCoordinator::means_for(const fencing::Fencing& fencing) const {
-  Result<fencing::Means> means =
-      fencing::read_means(node_.cib(), fencing.target, node_.now().local());
-  if (means) {
-    means->defers_power_on = node_.replica().supports(Feature::deferred_power_on);
-    means->by_operator = fencing.client != kCluster;
-    if (means->by_operator) {
-      means->delay = Duration{0};  // an operator has decided who is to survive
+Result<fencing::FencingConfig> FencingCoordinator::config_for(
+    const fencing::Fencing& fencing) const {
+  Result<fencing::FencingConfig> config =
+      fencing::read_fencing_config(node_.cib(), fencing.target, node_.now().local());
+  if (config) {
+    config->defers_power_on = node_.replica().supports(Feature::deferred_power_on);
+    config->by_operator = fencing.client != kCluster;
+    if (config->by_operator) {
+      config->delay = Duration{0};  // an operator has decided who is to survive
     }
-    if (means->by_operator && node_.replica().supports(Feature::operator_fencing)) {
-      means->runs_automatic_on = true;
+    if (config->by_operator && node_.replica().supports(Feature::operator_fencing)) {
+      config->runs_automatic_on = true;
       // A node that switches itself off cannot confirm that, so every other member is preferred.
       if (fencing.action == "on" || node_.replica().standing().size() == 1) {
-        fencing::add_target_as_executor(*means, fencing.target);
+        fencing::add_target_as_executor(*config, fencing.target);
       }
     }
   }
-  return means;
+  return config;
 }
 
 void FencingCoordinator::complete_reboot(const fencing::Fencing& reboot) {
@@ -212,11 +214,11 @@ void FencingCoordinator::complete_reboot(const fencing::Fencing& reboot) {
     await_step(reboot);
     return;
   }
-  const Result<fencing::Means> means = means_for(reboot);
+  const Result<fencing::FencingConfig> config = config_for(reboot);
   const fencing::Next next =
-      means ? fencing::next_power_on(reboot, *means) : fencing::Failed{means.error().context};
+      config ? fencing::next_power_on(reboot, *config) : fencing::Failed{config.error().context};
   if (const auto* attempt = std::get_if<fencing::Attempt>(&next)) {
-    send_step(reboot, *attempt, *means);
+    send_step(reboot, *attempt, *config);
     return;
   }
   const auto* failed = std::get_if<fencing::Failed>(&next);
@@ -227,8 +229,8 @@ void FencingCoordinator::complete_reboot(const fencing::Fencing& reboot) {
 
 /// If the device is busy, the step is decided again when one of its actions has ended.
 void FencingCoordinator::send_step(const fencing::Fencing& fencing, const fencing::Attempt& attempt,
-                                   const fencing::Means& means) {
-  if (!is_busy(attempt, means)) {
+                                   const fencing::FencingConfig& config) {
+  if (!is_busy(attempt, config)) {
     undelivered_[fencing.id] = attempt;
     node_.send(FenceStep{.id = fencing.id, .number = fencing.attempts.size(), .attempt = attempt});
   }
@@ -255,20 +257,20 @@ void FencingCoordinator::coordinate(const fencing::Fencing& fencing) {
     await_step(fencing);
     return;
   }
-  const Result<fencing::Means> means = means_for(fencing);
-  if (!means) {
-    end(false, "", means.error().context);
+  const Result<fencing::FencingConfig> config = config_for(fencing);
+  if (!config) {
+    end(false, "", config.error().context);
     return;
   }
   const std::uint64_t random =
       fingerprint(fencing.id + "/" + std::to_string(fencing.attempts.size()));
-  const fencing::Next next = fencing::next(fencing, *means, random >> 8U);
+  const fencing::Next next = fencing::next(fencing, *config, random >> 8U);
   if (const auto* attempt = std::get_if<fencing::Attempt>(&next)) {
-    send_step(fencing, *attempt, *means);
+    send_step(fencing, *attempt, *config);
   } else if (const auto* done = std::get_if<fencing::Succeeded>(&next)) {
     if (fencing.action == "on" && done->delegate == fencing.target &&
-        (!means->by_operator || !means->unfenced_attributes.empty())) {
-      mark_as_unfenced(fencing.target, means->unfenced_attributes);
+        (!config->by_operator || !config->unfenced_attributes.empty())) {
+      mark_as_unfenced(fencing.target, config->unfenced_attributes);
     }
     end(true, done->delegate, "");
   } else if (const auto* failed = std::get_if<fencing::Failed>(&next)) {
@@ -277,7 +279,8 @@ void FencingCoordinator::coordinate(const fencing::Fencing& fencing) {
 }
 
 /// Many devices let in one client at a time.
-bool FencingCoordinator::is_busy(const fencing::Attempt& next, const fencing::Means& means) const {
+bool FencingCoordinator::is_busy(const fencing::Attempt& next,
+                                 const fencing::FencingConfig& config) const {
   std::size_t running = 0;
   const auto count = [&](const fencing::Attempt& it) {
     running += it.outcome == fencing::Outcome::running && it.device == next.device &&
@@ -295,7 +298,7 @@ bool FencingCoordinator::is_busy(const fencing::Attempt& next, const fencing::Me
       count(*sent);
     }
   }
-  const fencing::Device* device = device_of(next, means);
+  const fencing::Device* device = device_of(next, config);
   return device != nullptr && running >= fencing::action_limit(*device);
 }
 
@@ -347,9 +350,9 @@ void FencingCoordinator::accept_step(const FenceStep& step, const std::string& t
 void FencingCoordinator::query_power(PendingStep& step) {
   const fencing::Fencing& record = *node_.replica().fencing_by_id(step.id);
   const fencing::Attempt& attempt = record.attempts[step.number];
-  const Result<fencing::Means> means = means_for(record);
-  const fencing::Device* device = means ? device_of(attempt, *means) : nullptr;
-  if (device == nullptr || !fencing::proves_target_off(*device, *means)) {
+  const Result<fencing::FencingConfig> config = config_for(record);
+  const fencing::Device* device = config ? device_of(attempt, *config) : nullptr;
+  if (device == nullptr || !fencing::proves_target_off(*device, *config)) {
     return;
   }
   // The query ends with the delay, because the attempt waits for it.
@@ -423,8 +426,8 @@ void FencingCoordinator::begin_step(PendingStep& step) {
   const fencing::Fencing& record = *node_.replica().fencing_by_id(step.id);
   const fencing::Attempt& attempt = record.attempts[step.number];
   step.call = next_call_++;
-  const Result<fencing::Means> means = means_for(record);
-  const fencing::Device* device = means ? device_of(attempt, *means) : nullptr;
+  const Result<fencing::FencingConfig> config = config_for(record);
+  const fencing::Device* device = config ? device_of(attempt, *config) : nullptr;
   if (device != nullptr && device->kind == fencing::DeviceKind::agent) {
     model::ActionRequest request = request_for(record, attempt, *device);
     request.call_id = *step.call;

@@ -13,7 +13,7 @@
 #include "core/base/time.h"
 #include "core/controller/context.h"
 #include "core/controller/transition.h"
-#include "core/fencing/means.h"
+#include "core/fencing/fencing_config.h"
 #include "core/fencing/record.h"
 
 namespace mainstay::controller {
@@ -68,16 +68,16 @@ class FencingCoordinator {
 
   std::string circumstances() const;
   bool coordinates(const std::string& target) const;
-  Result<fencing::Means> means_for(const fencing::Fencing& fencing) const;
+  Result<fencing::FencingConfig> config_for(const fencing::Fencing& fencing) const;
   void coordinate(const fencing::Fencing& fencing);
   void complete_reboot(const fencing::Fencing& reboot);
   void send_step(const fencing::Fencing& fencing, const fencing::Attempt& attempt,
-                 const fencing::Means& means);
+                 const fencing::FencingConfig& config);
   void query_power(PendingStep& step);
   bool is_wanted(const PendingStep& step) const;
   model::ActionRequest request_for(const fencing::Fencing& fencing, const fencing::Attempt& attempt,
                                    const fencing::Device& device) const;
-  bool is_busy(const fencing::Attempt& next, const fencing::Means& means) const;
+  bool is_busy(const fencing::Attempt& next, const fencing::FencingConfig& config) const;
   void mark_as_unfenced(const std::string& node, const model::Values& marks);
   void await_step(const fencing::Fencing& fencing);
   void begin_due_steps();

@@ -104,7 +104,7 @@ void Controller::State::say_farewell() {
       leave("this node cannot proceed: it waits for " + waits_for(self_.name));
       return;
     }
-    if (departure_->stage == Departure::Stage::asked) {
+    if (departure_->stage == Departure::Stage::requested) {
       note(LogLevel::warning, "shutdown_rejoins",
            "this node cannot finish its shutdown alone; it joins the cluster",
            {{"waits_for", waits_for(self_.name)}});
@@ -141,7 +141,7 @@ void Controller::State::say_farewell() {
 
 void Controller::State::ask_to_leave() {
   if (departure_ && departure_->stage == Departure::Stage::wanted && synced()) {
-    departure_->stage = Departure::Stage::asked;
+    departure_->stage = Departure::Stage::requested;
     send(ShutdownNode{});
   }
 }

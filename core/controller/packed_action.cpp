@@ -83,8 +83,8 @@ struct Unpacker {
     }
   }
   void operator()(Names& into) {
-    if (const std::size_t told = number(); told > 0) {
-      for (std::string& name : into.emplace(told - 1)) {
+    if (const std::size_t reported = number(); reported > 0) {
+      for (std::string& name : into.emplace(reported - 1)) {
         name = text();
       }
     }

@@ -86,7 +86,7 @@ using Phase = std::variant<Outside, Joining, Receiving, InCluster, Solo, Gone>;
 
 /// The way out in order: ask the cluster to move everything away, be released, say farewell.
 struct Departure {
-  enum class Stage { wanted, asked, released, said };
+  enum class Stage { wanted, requested, released, said };
   Stage stage = Stage::wanted;
   std::string held_by = {};     ///< failed stops that hold it up, as last told
   std::string waited_for = {};  ///< as last told

@@ -11,7 +11,7 @@
 namespace mainstay::controller {
 namespace {
 
-constexpr std::size_t kMostPast = 500;  ///< Pacemaker's; then the older half goes
+constexpr std::size_t kMaxPast = 500;  ///< Pacemaker's; then the older half goes
 constexpr const char* kFencedSession = "fenced";
 constexpr const char* kCutOffSession = "cut off";  ///< fenced in a cluster with fabric devices
 
@@ -52,30 +52,30 @@ void Replica::cancel_power_on(const std::string& target) {
   }
 }
 
-void Replica::apply(const FenceAsked& asked) {
+void Replica::apply(const FenceAsked& requested) {
   ++position_;
-  if (asked.action == "off") {
-    cancel_power_on(asked.target);
+  if (requested.action == "off") {
+    cancel_power_on(requested.target);
   }
-  const auto known = fencings_.find(asked.target);
+  const auto known = fencings_.find(requested.target);
   if (known != fencings_.end()) {
-    if (asked.action == "off" || known->second.action == "on") {
-      known->second.action = asked.action;  // the stronger one
+    if (requested.action == "off" || known->second.action == "on") {
+      known->second.action = requested.action;  // the stronger one
     }
-    if (known->second.timing != asked.timing) {
+    if (known->second.timing != requested.timing) {
       known->second.timing = {};  // Neither request may impose its times on the other.
     }
     return;
   }
-  const auto* member = find_member(asked.target);
-  fencings_[asked.target] = {.id = asked.id,
-                             .target = asked.target,
-                             .session = member == nullptr ? "" : member->second.session,
-                             .action = asked.action,
-                             .client = asked.client,
-                             .origin = asked.origin,
-                             .attempts = {},
-                             .timing = asked.timing};
+  const auto* member = find_member(requested.target);
+  fencings_[requested.target] = {.id = requested.id,
+                                 .target = requested.target,
+                                 .session = member == nullptr ? "" : member->second.session,
+                                 .action = requested.action,
+                                 .client = requested.client,
+                                 .origin = requested.origin,
+                                 .attempts = {},
+                                 .timing = requested.timing};
 }
 
 bool Replica::apply(const FenceStep& step) {
@@ -122,8 +122,8 @@ void Replica::lose_executor(const std::string& name) {
 void Replica::remember(fencing::PastFencing result, WallTime ended) {
   result.ended = ended;
   past_fencings_.push_back(std::move(result));
-  if (past_fencings_.size() > kMostPast) {
-    past_fencings_.erase(past_fencings_.begin(), past_fencings_.begin() + kMostPast / 2);
+  if (past_fencings_.size() > kMaxPast) {
+    past_fencings_.erase(past_fencings_.begin(), past_fencings_.begin() + kMaxPast / 2);
   }
 }
 

@@ -56,10 +56,10 @@ Status check_heuristics(const Options& options) {
 }
 
 /// What was said of the device; `model` is known where it is changed.
-Result<QuorumDevice> device_words(const Words& words, const std::string& model) {
+Result<QuorumDevice> device_args(const Strings& args, const std::string& model) {
   QuorumDevice device{.model = model, .generic = {}, .of_model = {}, .heuristics = {}};
-  for (const KeywordWords& part : by_keyword(words, {"model", "heuristics"})) {
-    Words given = part.words;
+  for (const KeywordArgs& part : by_keyword(args, {"model", "heuristics"})) {
+    Strings given = part.args;
     if (part.keyword == "model" && model.empty() && !given.empty()) {
       device.model = given.front();
       given.erase(given.begin());
@@ -127,11 +127,11 @@ QuorumDevice quorum_device(const ConfSection& conf) {
   return device;
 }
 
-Status add_device(ConfSection& conf, const Words& words) {
+Status add_device(ConfSection& conf, const Strings& args) {
   if (device_of(conf) != nullptr) {
     return fail(Errc::already_exists, "quorum device is already defined");
   }
-  const auto device = device_words(words, "");
+  const auto device = device_args(args, "");
   if (!device) {
     return device.error();
   }
@@ -154,12 +154,12 @@ Status add_device(ConfSection& conf, const Words& words) {
   return Done{};
 }
 
-Status update_device(ConfSection& conf, const Words& words) {
+Status update_device(ConfSection& conf, const Strings& args) {
   ConfSection* const section = device_of(conf);
   if (section == nullptr) {
     return no_device();
   }
-  const auto device = device_words(words, section->value_of("model"));
+  const auto device = device_args(args, section->value_of("model"));
   if (!device) {
     return device.error();
   }

@@ -18,9 +18,9 @@ struct QuorumDevice {
 /// Without a model there is none.
 QuorumDevice quorum_device(const ConfSection& conf);
 
-/// `words`: "[NAME=VALUE…] model MODEL NAME=VALUE… [heuristics NAME=VALUE…]".
-Status add_device(ConfSection& conf, const Words& words);
-Status update_device(ConfSection& conf, const Words& words);
+/// `args`: "[NAME=VALUE…] model MODEL NAME=VALUE… [heuristics NAME=VALUE…]".
+Status add_device(ConfSection& conf, const Strings& args);
+Status update_device(ConfSection& conf, const Strings& args);
 Status remove_device(ConfSection& conf);
 Status remove_heuristics(ConfSection& conf);
 

@@ -15,7 +15,7 @@
 namespace mainstay::corosync_conf {
 namespace {
 
-constexpr int kMostLinks = 8;
+constexpr int kMaxLinks = 8;
 
 constexpr std::array<std::string_view, 7> kLink = {
     "link_priority", "mcastport",  "ping_interval", "ping_precision",
@@ -76,7 +76,7 @@ Result<int> link_number(const std::string& word) {
   int number = 0;
   const auto [end, failure] = std::from_chars(word.data(), word.data() + word.size(), number);
   return failure == std::errc() && end == word.data() + word.size() && number >= 0 &&
-                 number < kMostLinks
+                 number < kMaxLinks
              ? Result<int>(number)
              : fail(Errc::invalid_input, "'" + word + "' is no link number, use 0 to 7");
 }
@@ -150,17 +150,17 @@ void put_link_options(ConfSection& conf, int link, const Options& options) {
   }
 }
 
-struct LinkWords {
+struct LinkArgs {
   Options addresses;
   Options options;
 };
 
 /// `with_number`: "linknumber" is an option, too.
-Result<LinkWords> link_words(const Words& words, bool with_number) {
-  LinkWords read;
-  for (const KeywordWords& part : by_keyword(words, {"options"})) {
+Result<LinkArgs> link_args(const Strings& args, bool with_number) {
+  LinkArgs read;
+  for (const KeywordArgs& part : by_keyword(args, {"options"})) {
     if (part.keyword.empty()) {
-      const auto addresses = parse_options(part.words);
+      const auto addresses = parse_options(part.args);
       if (!addresses) {
         return addresses.error();
       }
@@ -171,7 +171,7 @@ Result<LinkWords> link_words(const Words& words, bool with_number) {
     if (with_number) {
       known.insert(known.begin() + 1, "linknumber");
     }
-    const auto options = known_options(part.words, "link", known);
+    const auto options = known_options(part.args, "link", known);
     if (!options) {
       return options.error();
     }
@@ -184,7 +184,7 @@ Result<LinkWords> link_words(const Words& words, bool with_number) {
 
 std::vector<int> links_of(const ConfSection& conf) {
   std::vector<int> links;
-  for (int link = 0; link < kMostLinks; ++link) {
+  for (int link = 0; link < kMaxLinks; ++link) {
     if (!addresses_at(conf, link).empty()) {
       links.push_back(link);
     }
@@ -215,11 +215,11 @@ Options link_options(const ConfSection& conf, int link) {
   return options;
 }
 
-Status add_link(ConfSection& conf, const Words& words) {
+Status add_link(ConfSection& conf, const Strings& args) {
   if (Status fits = check_links(conf); !fits) {
     return fits;
   }
-  auto link = link_words(words, true);
+  auto link = link_args(args, true);
   if (!link) {
     return link.error();
   }
@@ -239,8 +239,8 @@ Status add_link(ConfSection& conf, const Words& words) {
       ++number;
     }
   }
-  if (number >= kMostLinks || is_used(number)) {
-    return number < kMostLinks
+  if (number >= kMaxLinks || is_used(number)) {
+    return number < kMaxLinks
                ? fail(Errc::already_exists, formatted("Cannot add link '{}': it exists", number))
                : fail(Errc::limit_exceeded, "a cluster has at most 8 links");
   }
@@ -257,9 +257,9 @@ Status add_link(ConfSection& conf, const Words& words) {
   return Done{};
 }
 
-Status update_link(ConfSection& conf, const std::string& link, const Words& words) {
+Status update_link(ConfSection& conf, const std::string& link, const Strings& args) {
   const auto number = link_number(link);
-  const auto changes = link_words(words, false);
+  const auto changes = link_args(args, false);
   if (!number || !changes) {
     return number ? changes.error() : number.error();
   }
@@ -273,7 +273,7 @@ Status update_link(ConfSection& conf, const std::string& link, const Words& word
   return Done{};
 }
 
-Status remove_links(ConfSection& conf, const Words& links) {
+Status remove_links(ConfSection& conf, const Strings& links) {
   if (Status fits = check_links(conf); !fits) {
     return fits;
   }
@@ -302,7 +302,7 @@ Status remove_links(ConfSection& conf, const Words& links) {
   return Done{};
 }
 
-Status add_node(ConfSection& conf, const std::string& name, const Words& addresses) {
+Status add_node(ConfSection& conf, const std::string& name, const Strings& addresses) {
   const auto known = parse_corosync_conf(conf.text());
   if (!known) {
     return known.error();
@@ -343,7 +343,7 @@ Status add_node(ConfSection& conf, const std::string& name, const Words& address
   return Done{};
 }
 
-Status remove_nodes(ConfSection& conf, const Words& names) {
+Status remove_nodes(ConfSection& conf, const Strings& names) {
   if (nodes_of(conf).empty()) {
     return no_nodelist();
   }

@@ -11,20 +11,20 @@ namespace mainstay::corosync_conf {
 
 /// A node more, which gets an id of its own. Errors: its name or an address is taken; the nodes
 /// have another number of addresses; Errc::unsupported without a nodelist.
-Status add_node(ConfSection& conf, const std::string& name, const Words& addresses);
+Status add_node(ConfSection& conf, const std::string& name, const Strings& addresses);
 /// Errors: there is no such node, or would be none.
-Status remove_nodes(ConfSection& conf, const Words& names);
+Status remove_nodes(ConfSection& conf, const Strings& names);
 
 /// The links that nodes have addresses for, by their number, and the nodes' addresses there.
 std::vector<int> links_of(const ConfSection& conf);
 Options addresses_at(const ConfSection& conf, int link);
 Options link_options(const ConfSection& conf, int link);
 
-/// `words`: "NODE=ADDRESS… [options NAME=VALUE…]". Errors: a node without an address or that is not
+/// `args`: "NODE=ADDRESS… [options NAME=VALUE…]". Errors: a node without an address or that is not
 /// there, an address that is taken, an unknown option.
-Status add_link(ConfSection& conf, const Words& words);
-Status update_link(ConfSection& conf, const std::string& link, const Words& words);
-Status remove_links(ConfSection& conf, const Words& links);
+Status add_link(ConfSection& conf, const Strings& args);
+Status update_link(ConfSection& conf, const std::string& link, const Strings& args);
+Status remove_links(ConfSection& conf, const Strings& links);
 
 /// After a change of nodes or quorum: two nodes alone must get on without each other; a device, or
 /// a tie breaker, decides for them.

@@ -10,7 +10,7 @@
 namespace mainstay::corosync_conf {
 namespace {
 
-constexpr std::size_t kLongestPath = 254;  // "totem.interface.bindnetaddr"
+constexpr std::size_t kMaxPath = 254;  // "totem.interface.bindnetaddr"
 
 std::string path_below(const std::string& above, std::string_view name) {
   return formatted("{}{}{}", above, above.empty() ? "" : ".", name);
@@ -21,7 +21,7 @@ Status check_line(const ConfLine& line, const std::string& above) {
   if (line.kind == ConfLine::Kind::closes && above.empty()) {
     return fail(Errc::invalid_input, "'}' closes no section");
   }
-  if (!line.name.empty() && path_below(above, line.name).size() > kLongestPath) {
+  if (!line.name.empty() && path_below(above, line.name).size() > kMaxPath) {
     return fail(Errc::invalid_input, "the sections and the name are too long together");
   }
   if (line.kind == ConfLine::Kind::sets && above == "nodelist.node" && line.name == "nodeid" &&

@@ -6,7 +6,7 @@
 namespace mainstay::corosync_conf {
 namespace {
 
-constexpr std::size_t kLongestLine = 510;  // bytes, without its end
+constexpr std::size_t kMaxLine = 510;  // bytes, without its end
 constexpr std::string_view kBlanks = " \t";
 
 std::string_view trim(std::string_view text, std::string_view behind = kBlanks) {
@@ -38,10 +38,10 @@ Result<ConfLine> opening(std::string_view name, std::string_view behind) {
 }  // namespace
 
 Result<ConfLine> read_conf_line(std::string_view line) {
-  if (line.size() > kLongestLine) {
+  if (line.size() > kMaxLine) {
     return fail(Errc::invalid_input, formatted("the line is longer than the {} characters that "
                                                "corosync reads",
-                                               kLongestLine));
+                                               kMaxLine));
   }
   line = trim(line.ends_with('\r') ? line.substr(0, line.size() - 1) : line);
   if (line.empty() || line.front() == '#') {

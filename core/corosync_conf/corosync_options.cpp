@@ -66,9 +66,9 @@ Status check_option(const std::string& name, const std::string& value, const std
                     formatted("corosync would not read '{}' as it is meant", written));
 }
 
-Result<Options> known_options(const Words& words, const std::string& what,
+Result<Options> known_options(const Strings& args, const std::string& what,
                               std::span<const std::string_view> known) {
-  auto options = parse_options(words);
+  auto options = parse_options(args);
   for (const auto& each : options ? *options : Options()) {
     if (const Status fits = check_option(each.first, each.second, what, known); !fits) {
       return fits.error();
@@ -77,14 +77,14 @@ Result<Options> known_options(const Words& words, const std::string& what,
   return options;
 }
 
-std::vector<KeywordWords> by_keyword(const Words& words,
-                                     std::initializer_list<std::string_view> keywords) {
-  std::vector<KeywordWords> parts(1);
-  for (const std::string& word : words) {
+std::vector<KeywordArgs> by_keyword(const Strings& args,
+                                    std::initializer_list<std::string_view> keywords) {
+  std::vector<KeywordArgs> parts(1);
+  for (const std::string& word : args) {
     if (std::find(keywords.begin(), keywords.end(), word) != keywords.end()) {
       parts.push_back({word, {}});
     } else {
-      parts.back().words.push_back(word);
+      parts.back().args.push_back(word);
     }
   }
   return parts;
@@ -107,14 +107,14 @@ Options options_in(const ConfSection& conf, const OptionGroup& group) {
   return options;
 }
 
-Status put_options(ConfSection& conf, const std::string& keyword, const Words& words) {
+Status put_options(ConfSection& conf, const std::string& keyword, const Strings& args) {
   const auto* const group =
       std::find_if(kGroups.begin(), kGroups.end(),
                    [&](const OptionGroup& each) { return each.keyword == keyword; });
   if (group == kGroups.end()) {
-    return fail(Errc::invalid_input, "'" + join(words, " ") + "' is not understood here");
+    return fail(Errc::invalid_input, "'" + join(args, " ") + "' is not understood here");
   }
-  const auto options = known_options(words, keyword, group->names);
+  const auto options = known_options(args, keyword, group->names);
   if (!options) {
     return options.error();
   }
@@ -131,12 +131,12 @@ Status put_options(ConfSection& conf, const std::string& keyword, const Words& w
   return Done{};
 }
 
-bool need_a_start(const std::string& keyword, const Words& words) {
-  return keyword == "quorum" ||
-         (keyword == "transport" &&
-          std::any_of(words.begin(), words.end(), [](const std::string& word) {
-            return word.starts_with("ip_version=") || word.starts_with("netmtu=");
-          }));
+bool need_a_start(const std::string& keyword, const Strings& args) {
+  return keyword == "quorum" || (keyword == "transport" &&
+                                 std::any_of(args.begin(), args.end(), [](const std::string& word) {
+                                   return word.starts_with("ip_version=") ||
+                                          word.starts_with("netmtu=");
+                                 }));
 }
 
 }  // namespace mainstay::corosync_conf

@@ -14,12 +14,12 @@
 namespace mainstay::corosync_conf {
 
 /// "totem token=10000 crypto cipher=aes128": keywords and what follows each; without one first.
-struct KeywordWords {
+struct KeywordArgs {
   std::string keyword;
-  Words words;
+  Strings args;
 };
-std::vector<KeywordWords> by_keyword(const Words& words,
-                                     std::initializer_list<std::string_view> keywords);
+std::vector<KeywordArgs> by_keyword(const Strings& args,
+                                    std::initializer_list<std::string_view> keywords);
 
 /// Options that stand in one section behind one prefix: "cipher" of "crypto" is "crypto_cipher".
 struct OptionGroup {
@@ -32,13 +32,13 @@ std::span<const OptionGroup> option_groups();
 
 Options options_in(const ConfSection& conf, const OptionGroup& group);
 /// Errors: an unknown keyword or option; a value that corosync would read otherwise.
-Status put_options(ConfSection& conf, const std::string& keyword, const Words& words);
+Status put_options(ConfSection& conf, const std::string& keyword, const Strings& args);
 /// Whether corosync reads them only when it starts.
-bool need_a_start(const std::string& keyword, const Words& words);
+bool need_a_start(const std::string& keyword, const Strings& args);
 
 /// What the words NAME=VALUE set. `what` names them in errors: an option that is not `known`, a
 /// value that corosync would read otherwise.
-Result<Options> known_options(const Words& words, const std::string& what,
+Result<Options> known_options(const Strings& args, const std::string& what,
                               std::span<const std::string_view> known);
 Status check_option(const std::string& name, const std::string& value, const std::string& what,
                     std::span<const std::string_view> known);

@@ -86,7 +86,7 @@ Status check_option_value(const std::string& group, const std::string& name,
       (rule.range && is_in_range(value, *rule.range))) {
     return Done{};
   }
-  Words valid;
+  Strings valid;
   for (std::string_view rest = rule.choices; !rest.empty();) {
     const std::string_view choice = take_until(rest, ' ');
     if (choice == value) {

@@ -7,6 +7,7 @@ mainstay_library(daemon SOURCES audit.cpp cib_writer.cpp cluster_engine.cpp conf
   options.cpp peer.cpp service_manager.cpp versions.cpp watchdog.cpp
   DEPENDS mainstay_controller mainstay_executor mainstay_membership mainstay_corosync_conf mainstay_ipc mainstay_cib_store
           mainstay_alerts mainstay_metrics Boost::headers)
+mainstay_embed_script(mainstay_daemon identity.sh mainstay::daemon identity_script)
 target_include_directories(mainstay_daemon PUBLIC ${CMAKE_BINARY_DIR}/generated)
 
 # Alone, as packages of another kind have other folders.

@@ -10,52 +10,53 @@
 namespace mainstay::daemon {
 namespace {
 
-struct Deed {
+struct AuditedAction {
   std::string text;    ///< empty: nothing that is worth a line
   std::string client;  ///< the program, as it calls itself
 };
 
-Deed deed_of(const ipc::ChangeCib& asked) {
-  return {cib::change_text(asked.change), asked.origin.client};
+AuditedAction audited_action_of(const ipc::ChangeCib& requested) {
+  return {cib::change_text(requested.change), requested.origin.client};
 }
-Deed deed_of(const ipc::ReplaceCib& asked) {
-  return {"replace the configuration", asked.origin.client};
+AuditedAction audited_action_of(const ipc::ReplaceCib& requested) {
+  return {"replace the configuration", requested.origin.client};
 }
-Deed deed_of(const ipc::ChangeAttribute& asked) {
-  return {formatted("{} the attribute {} of {}", asked.update.value ? "set" : "delete",
-                    asked.update.name, asked.node.empty() ? "this node" : asked.node),
+AuditedAction audited_action_of(const ipc::ChangeAttribute& requested) {
+  return {formatted("{} the attribute {} of {}", requested.update.value ? "set" : "delete",
+                    requested.update.name, requested.node.empty() ? "this node" : requested.node),
           ""};
 }
-Deed deed_of(const ipc::FenceNode& asked) {
-  return {asked.action + " " + asked.node, asked.client};
+AuditedAction audited_action_of(const ipc::FenceNode& requested) {
+  return {requested.action + " " + requested.node, requested.client};
 }
-Deed deed_of(const ipc::ConfirmFenced& asked) {
-  return {"confirm that " + asked.node + " is off", asked.client};
+AuditedAction audited_action_of(const ipc::ConfirmFenced& requested) {
+  return {"confirm that " + requested.node + " is off", requested.client};
 }
-Deed deed_of(const ipc::ForgetFencings& asked) {
-  return {"forget past fencings" + (asked.node.empty() ? "" : " of " + asked.node), ""};
+AuditedAction audited_action_of(const ipc::ForgetFencings& requested) {
+  return {"forget past fencings" + (requested.node.empty() ? "" : " of " + requested.node), ""};
 }
-template <class Question>
-Deed deed_of(const Question& /*changes nothing*/) {
+template <class Query>
+AuditedAction audited_action_of(const Query& /*changes nothing*/) {
   return {};
 }
 
 }  // namespace
 
-void Audit::asked(std::uint64_t id, const ipc::Request& request, const Peer& peer) {
+void Audit::record_request(std::uint64_t id, const ipc::Request& request, const Peer& peer) {
   // Agents, which are root's, set attributes with every monitor; changed ones are logged anyhow.
   if (std::holds_alternative<ipc::ChangeAttribute>(request) && peer.user.privileged) {
     return;
   }
-  Deed deed = std::visit([](const auto& asked) { return deed_of(asked); }, request);
-  if (deed.text.empty()) {
+  AuditedAction audited =
+      std::visit([](const auto& requested) { return audited_action_of(requested); }, request);
+  if (audited.text.empty()) {
     return;
   }
-  AuditEntry entry{.user = peer.user.name, .did = std::move(deed.text)};
+  AuditEntry entry{.user = peer.user.name, .did = std::move(audited.text)};
   if (!peer.login.empty()) {
     entry.details.emplace_back("login-uid", peer.login);
   }
-  entry.details.emplace_back("client", deed.client);
+  entry.details.emplace_back("client", audited.client);
   entry.details.emplace_back("pid", std::to_string(peer.process));
   open_[id] = std::move(entry);
 }

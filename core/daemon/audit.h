@@ -14,7 +14,7 @@ namespace mainstay::daemon {
 
 class Audit {
  public:
-  void asked(std::uint64_t id, const ipc::Request& request, const Peer& peer);
+  void record_request(std::uint64_t id, const ipc::Request& request, const Peer& peer);
   void answered(std::uint64_t id, const ipc::Reply& reply);
   /// Its client did not wait for the answer.
   void abandoned(std::uint64_t id);

@@ -58,12 +58,12 @@ void ClusterEngine::revive() {
     systemctl_.run_for_output(
         {.arguments = {"systemctl", "start", "corosync.service"}, .search_path = true},
         [this](const Result<std::string>& done) {
-          const std::string complaint = done ? "" : done.error().context;
-          if (!complaint.empty() && complaint != complaint_) {
+          const std::string problem = done ? "" : done.error().context;
+          if (!problem.empty() && problem != problem_) {
             log(LogLevel::error, "corosync_start_failed",
-                "corosync cannot be started, trying again", {{"reason", complaint}});
+                "corosync cannot be started, trying again", {{"reason", problem}});
           }
-          complaint_ = complaint;
+          problem_ = problem;
         });
   }
   retry_.expires_after(kRetry);
@@ -86,7 +86,7 @@ void ClusterEngine::found() {
 
 void ClusterEngine::let_go() {
   wanted_ = false;
-  complaint_.clear();
+  problem_.clear();
   retry_.cancel();
 }
 

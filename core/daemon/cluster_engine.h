@@ -50,7 +50,7 @@ class ClusterEngine {
   /// Has systemd stop corosync once this daemon has exited.
   void stop();
   /// systemd cannot start it.
-  bool is_refused() const { return !complaint_.empty(); }
+  bool is_refused() const { return !problem_.empty(); }
 
   /// As corosync said when it was last found.
   Duration until_missed() const { return until_missed_; }
@@ -59,7 +59,7 @@ class ClusterEngine {
   bool managed_;
   bool wanted_ = false;
   Duration until_missed_ = time_until_missed({});
-  std::string complaint_;
+  std::string problem_;
   AsyncProcess systemctl_;
   boost::asio::steady_timer retry_;
   AsyncProcess cmapctl_;

@@ -107,14 +107,14 @@ Status Daemon::start() {
   parts_.executor.on_agents([this] { handle(controller::AgentsChanged{}); });
   if (awaits_corosync_conf_) {
     notice(kNoCorosyncConf);
-    manager_.tell("READY=1\nSTATUS=Waiting for corosync.conf");
+    manager_.notify("READY=1\nSTATUS=Waiting for corosync.conf");
     beat();
     return Done{};
   }
   if (auto joined = parts_.membership.join(*this); !joined) {
     return within("join the cluster", joined.error());
   }
-  manager_.tell("READY=1\nSTATUS=Waiting for the cluster");
+  manager_.notify("READY=1\nSTATUS=Waiting for the cluster");
   engine_.bind(corosync_);
   if (corosync_) {
     engine_.revive();
@@ -278,7 +278,7 @@ struct Daemon::Performer {
         {{"reason", reset_host().context}});
   }
   void operator()(const controller::Condition& effect) const {
-    self.manager_.tell("STATUS=" + effect.text);
+    self.manager_.notify("STATUS=" + effect.text);
   }
   void operator()(const controller::Happened& effect) const {
     const Now now = executor::read_clocks();
@@ -386,7 +386,7 @@ std::string key_of(const cib::User& user, const std::string& key) {
 
 /// What the kernel says of a client counts; root may speak for others.
 void Daemon::on_request(std::uint64_t id, ipc::Request&& request, const Peer& peer) {
-  audit_.asked(id, request, peer);
+  audit_.record_request(id, request, peer);
   const cib::User& user = peer.user;
   const auto origin = [&user](cib::Origin told) {
     told.user = user.name == "root" ? told.user : user.name;

@@ -67,7 +67,7 @@ void Daemon::shut_down() {
   handing_over_ = false;
   engine_.let_go();
   log(LogLevel::notice, "shutdown_started", "leaving the cluster in order");
-  manager_.tell("STOPPING=1");
+  manager_.notify("STOPPING=1");
   for (controller::RunAction& action : std::exchange(postponed_, {})) {
     run(std::move(action));
   }
@@ -79,7 +79,7 @@ void Daemon::hand_over() {
   if (!std::exchange(handing_over_, true)) {
     log(LogLevel::notice, "restart_started",
         "restarting: resources go on, and the next mainstayd takes them over");
-    manager_.tell("STOPPING=1\nSTATUS=Waiting for actions that run");
+    manager_.notify("STOPPING=1\nSTATUS=Waiting for actions that run");
   }
   if (changing_ == 0) {
     leave();
@@ -88,7 +88,7 @@ void Daemon::hand_over() {
 
 /// Who is in the cluster, and where things lie, is settled for as long as the daemon lives.
 void Daemon::reload() {
-  manager_.tell("RELOADING=1");
+  manager_.notify("RELOADING=1");
   if (const auto options = read_again(parts_.options)) {
     set_log_level(options->log_level);
     log(LogLevel::notice, "config_reloaded",
@@ -97,7 +97,7 @@ void Daemon::reload() {
     log(LogLevel::error, "config_reload_failed", "the options are wrong and stay as they were",
         {{"file", kConfigFile}});
   }
-  manager_.tell("READY=1");
+  manager_.notify("READY=1");
 }
 
 /// The loop turns: the service manager hears it, and the log is offered what it did not take.
@@ -105,9 +105,9 @@ void Daemon::beat() {
   flush_log();
   const bool has_watchdog = watchdog_.timeout() > std::chrono::seconds(0);
   std::chrono::microseconds pause = has_watchdog ? Watchdog::kFeedInterval : kSlowestBeat;
-  if (const auto patience = manager_.patience()) {
-    manager_.tell("WATCHDOG=1");
-    pause = std::min(pause, *patience / kBeats);
+  if (const auto timeout = manager_.time_limit()) {
+    manager_.notify("WATCHDOG=1");
+    pause = std::min(pause, *time_limit / kBeats);
   }
   heartbeat_.expires_after(pause);
   heartbeat_.async_wait(while_alive_([this](const boost::system::error_code& error) {

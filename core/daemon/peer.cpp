@@ -19,13 +19,17 @@ constexpr std::string_view kEndOfIdentity = "end";
 
 }  // namespace
 
-/// The output is the user's name and its groups' names, each followed by a zero byte, and an end
-/// marker. `id` exits with 1 for a group without a name, and prints its number.
+const char* identity_script();  // The build generates it from identity.sh.
+
 std::vector<std::string> identity_command(uid_t uid) {
-  const std::string script =
-      formatted("id -zun {0} && {{ id -zGn {0} 2>/dev/null; [ $? -le 1 ]; }} && printf {1}", uid,
-                kEndOfIdentity);
-  return {"timeout", "10", "sh", "-c", script};
+  return {"timeout",
+          "10",
+          "sh",
+          "-c",
+          identity_script(),
+          "identity.sh",
+          std::to_string(uid),
+          std::string(kEndOfIdentity)};
 }
 
 Result<cib::User> user_of(uid_t uid, const Result<std::string>& identity) {

@@ -51,23 +51,23 @@ UniqueFd connect_to(std::string_view name) {
 ServiceManager::ServiceManager()
     : socket_(connect_to(variable("NOTIFY_SOCKET"))),
       is_systemd_(variable("NOTIFY_SOCKET") == "/run/systemd/notify") {
-  const auto patience = number(variable("WATCHDOG_USEC"));
+  const auto timeout = number(variable("WATCHDOG_USEC"));
   const std::string_view meant = variable("WATCHDOG_PID");
-  if (patience.value_or(0) > 0 && (meant.empty() || number(meant) == ::getpid())) {
-    patience_ = std::chrono::microseconds(*patience);
+  if (timeout.value_or(0) > 0 && (meant.empty() || number(meant) == ::getpid())) {
+    timeout_ = std::chrono::microseconds(*timeout);
   }
   ::unsetenv("NOTIFY_SOCKET");  // NOLINT(concurrency-mt-unsafe): programs that we start are not us
 }
 
-void ServiceManager::tell(const std::string& assignments) {
+void ServiceManager::notify(const std::string& assignments) {
   if (!socket_) {
     return;
   }
-  const std::string text = untold_ + assignments;
+  const std::string text = unreported_ + assignments;
   if (::send(socket_.get(), text.data(), text.size(), MSG_DONTWAIT | MSG_NOSIGNAL) >= 0) {
-    untold_.clear();
-  } else if (text.size() < kMaxUntold) {
-    untold_ = text + "\n";
+    unreported_.clear();
+  } else if (text.size() < kMaxUnreported) {
+    unreported_ = text + "\n";
   }
 }
 

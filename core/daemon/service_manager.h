@@ -19,21 +19,21 @@ class ServiceManager {
   ServiceManager();
 
   /// "READY=1\nSTATUS=In the cluster". What is not taken at once is told again with what follows.
-  void tell(const std::string& assignments);
+  void notify(const std::string& assignments);
 
   /// The systemd that runs this machine: it answers systemctl, too.
   bool is_systemd() const { return is_systemd_; }
 
   /// How long the manager waits for a sign of life before it ends and restarts the service.
-  std::optional<std::chrono::microseconds> patience() const { return patience_; }
+  std::optional<std::chrono::microseconds> timeout() const { return timeout_; }
 
  private:
-  static constexpr std::size_t kMaxUntold = 4096;
+  static constexpr std::size_t kMaxUnreported = 4096;
 
   UniqueFd socket_;
   bool is_systemd_ = false;
-  std::optional<std::chrono::microseconds> patience_;
-  std::string untold_;
+  std::optional<std::chrono::microseconds> timeout_;
+  std::string unreported_;
 };
 
 }  // namespace mainstay::daemon

@@ -16,9 +16,9 @@ std::string differing_versions(const controller::ClusterInfo& info) {
   std::set<std::string> versions;
   for (const model::Node& member : info.view.members) {
     std::string version = info.level == 0 ? kFirstRelease : "";
-    const auto told = info.private_attributes.find(member.name);
-    if (told != info.private_attributes.end() && told->second.contains(kVersionAttribute)) {
-      version = told->second.at(kVersionAttribute);
+    const auto reported = info.private_attributes.find(member.name);
+    if (reported != info.private_attributes.end() && reported->second.contains(kVersionAttribute)) {
+      version = reported->second.at(kVersionAttribute);
     }
     if (!version.empty()) {  // else it has just come, and will tell
       versions.insert(version);

@@ -33,7 +33,7 @@ struct InstalledAgents::State {
       : reactor(io),
         timers(service),
         places(std::move(where)),
-        told(std::move(callback)),
+        reported(std::move(callback)),
         changes(io) {
     if (const int fd = ::inotify_init1(IN_NONBLOCK | IN_CLOEXEC); fd >= 0) {
       changes.assign(fd);
@@ -81,25 +81,25 @@ struct InstalledAgents::State {
 
   void read_catalog() {
     changed = false;
-    watch_folders();
+    watch_directories();
     reader.emplace(reactor, timers,
                    std::vector<std::string>{places.host_program, "--catalog", places.plugins},
                    [this](Result<Catalog> catalog) {
                      reader.reset();
-                     told(std::move(catalog));
+                     reported(std::move(catalog));
                    });
   }
 
   /// New folders of providers, too. Those that are watched already stay so.
-  void watch_folders() {
+  void watch_directories() {
     if (!changes.is_open()) {
       return;
     }
     const std::string providers = places.scripts.ocf_root + "/resource.d";
     watch(places.plugins);
     watch(places.scripts.init_directory());
-    for (const std::string& folder : places.scripts.unit_directories()) {
-      watch(folder);
+    for (const std::string& directory : places.scripts.unit_directories()) {
+      watch(directory);
     }
     watch(providers);
     std::error_code failure;
@@ -109,15 +109,15 @@ struct InstalledAgents::State {
     }
   }
 
-  void watch(const std::string& folder) {
+  void watch(const std::string& directory) {
     // A folder that is not there has no agents.
-    (void)::inotify_add_watch(changes.native_handle(), folder.c_str(), kChanges);
+    (void)::inotify_add_watch(changes.native_handle(), directory.c_str(), kChanges);
   }
 
   boost::asio::io_context& reactor;
   TimerService& timers;
   Places places;
-  CatalogReader::Callback told;
+  CatalogReader::Callback reported;
   boost::asio::posix::stream_descriptor changes;
   timer::TimerId timer;
   std::optional<CatalogReader> reader;
@@ -126,8 +126,8 @@ struct InstalledAgents::State {
 };
 
 InstalledAgents::InstalledAgents(boost::asio::io_context& reactor, TimerService& timers,
-                                 Places places, CatalogReader::Callback told)
-    : state_(std::make_unique<State>(reactor, timers, std::move(places), std::move(told))) {}
+                                 Places places, CatalogReader::Callback reported)
+    : state_(std::make_unique<State>(reactor, timers, std::move(places), std::move(reported))) {}
 
 InstalledAgents::~InstalledAgents() = default;
 

@@ -21,7 +21,7 @@ class InstalledAgents {
   /// soon after something has happened to a plugin, a script or a unit. What happens together is
   /// told once.
   InstalledAgents(boost::asio::io_context& reactor, TimerService& timers, Places places,
-                  CatalogReader::Callback told);
+                  CatalogReader::Callback reported);
   ~InstalledAgents();
   InstalledAgents(const InstalledAgents&) = delete;
   InstalledAgents& operator=(const InstalledAgents&) = delete;

@@ -76,10 +76,10 @@ bool is_gone(const model::ActionRequest& action) {
 }
 
 /// Mostly so, and asked before each monitor: copies nothing.
-bool is_as_started(const model::ActionRequest& asked, const Started& entry) {
+bool is_as_started(const model::ActionRequest& requested, const Started& entry) {
   std::size_t equal = 0;
-  for (const auto& [name, value] : asked.parameters) {
-    if (!is_own(asked, name, entry.parameters)) {
+  for (const auto& [name, value] : requested.parameters) {
+    if (!is_own(requested, name, entry.parameters)) {
       const auto known = entry.parameters.find(name);
       if (known == entry.parameters.end() || known->second != value) {
         return false;
@@ -87,11 +87,11 @@ bool is_as_started(const model::ActionRequest& asked, const Started& entry) {
       ++equal;
     }
   }
-  const bool is_told =
-      !is_gone(asked) || std::all_of(entry.meta.begin(), entry.meta.end(), [&](const auto& value) {
-        return asked.meta.contains(value.first);
-      });
-  return is_told && asked.agent == entry.agent && equal == entry.parameters.size();
+  const bool is_told = !is_gone(requested) ||
+                       std::all_of(entry.meta.begin(), entry.meta.end(), [&](const auto& value) {
+                         return requested.meta.contains(value.first);
+                       });
+  return is_told && requested.agent == entry.agent && equal == entry.parameters.size();
 }
 
 /// What a clone's agent must know to end an instance, and who runs the agent. The rest is of one
@@ -174,7 +174,7 @@ StartedResources::StartedResources(std::string directory) : directory_(std::move
   }
   std::vector<std::string> files;
   for (std::filesystem::directory_iterator file(directory_, failure), end;
-       !failure && file != end && files.size() < kMost; file.increment(failure)) {
+       !failure && file != end && files.size() < kMaxCount; file.increment(failure)) {
     if (file->path().extension() == kSuffix) {
       files.push_back(file->path());
     }
@@ -212,26 +212,26 @@ void StartedResources::read(const std::string& path) {
 }
 
 std::optional<model::ActionRequest> StartedResources::fitted(
-    const model::ActionRequest& asked) const {
-  const auto found = entries_.find(asked.resource);
-  const Effect effect = effect_of(asked);
+    const model::ActionRequest& requested) const {
+  const auto found = entries_.find(requested.resource);
+  const Effect effect = effect_of(requested);
   if (found == entries_.end() || effect == Effect::starts || effect == Effect::reloads ||
-      is_as_started(asked, found->second)) {
+      is_as_started(requested, found->second)) {
     return std::nullopt;
   }
   const Started& entry = found->second;
-  if (entry.refused && !is_gone(asked)) {
+  if (entry.refused && !is_gone(requested)) {
     return std::nullopt;
   }
-  model::ActionRequest fitting = asked;
+  model::ActionRequest fitting = requested;
   fitting.agent = entry.agent;
   fitting.parameters = entry.parameters;
-  for (const auto& [name, value] : asked.parameters) {
-    if (is_own(asked, name, entry.parameters)) {
+  for (const auto& [name, value] : requested.parameters) {
+    if (is_own(requested, name, entry.parameters)) {
       fitting.parameters[name] = value;
     }
   }
-  if (is_gone(asked)) {
+  if (is_gone(requested)) {
     fitting.meta.insert(entry.meta.begin(), entry.meta.end());
     fitting.force_shell = fitting.force_shell || entry.force_shell;
   }
@@ -316,10 +316,10 @@ void StartedResources::keep(const std::string& resource, Started entry) {
   if (known != entries_.end() && known->second == entry) {
     return;
   }
-  if (known == entries_.end() && entries_.size() >= kMost) {
+  if (known == entries_.end() && entries_.size() >= kMaxCount) {
     log(LogLevel::warning, "started_records_full",
         "too much runs here to keep with what a resource was started",
-        {{"resource", resource}, {"most", std::to_string(kMost)}});
+        {{"resource", resource}, {"most", std::to_string(kMaxCount)}});
     return;
   }
   if (!directory_.empty()) {

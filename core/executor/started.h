@@ -35,14 +35,14 @@ struct Started {
 /// in /run, which is memory, so that nothing waits for a disk.
 class StartedResources {
  public:
-  static constexpr std::size_t kMost = 10'000;
+  static constexpr std::size_t kMaxCount = 10'000;
   static constexpr std::size_t kMaxFile = 262'144;  ///< more than a packet to an agent host holds
 
   /// Reads what an earlier daemon left. An empty `directory`: entries live as long as this does.
   explicit StartedResources(std::string directory);
 
   /// The action as what runs here needs it; nothing where that is as it was asked for.
-  std::optional<model::ActionRequest> fitted(const model::ActionRequest& asked) const;
+  std::optional<model::ActionRequest> fitted(const model::ActionRequest& requested) const;
   /// Whether a probe that was fitted has found that this does not run: it has to look for what was
   /// asked for, too.
   static bool is_over(const model::ActionRequest& fitting, model::OperationStatus status,

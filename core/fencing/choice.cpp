@@ -13,24 +13,24 @@ namespace {
 
 constexpr std::size_t kMostAttempts = 64;
 
-bool is_question(const Attempt& attempt) {
+bool is_query(const Attempt& attempt) {
   return attempt.action == "list" || attempt.action == "status";
 }
 
 class Choice {
  public:
-  Choice(const Fencing& fencing, const Means& means, std::uint64_t random)
-      : fencing_(fencing), means_(means), random_(random) {}
+  Choice(const Fencing& fencing, const FencingConfig& config, std::uint64_t random)
+      : fencing_(fencing), config_(config), random_(random) {}
 
   Next next() const {
     if (is_running()) {
       return Wait{};
     }
-    std::optional<Next> found = unfences_member()       ? by_all_that_unfence()
-                                : means_.levels.empty() ? by_any_device()
-                                                        : by_level();
+    std::optional<Next> found = unfences_member()        ? by_all_that_unfence()
+                                : config_.levels.empty() ? by_any_device()
+                                                         : by_level();
     if (found && std::holds_alternative<Succeeded>(*found) && fencing_.action == "on" &&
-        means_.runs_automatic_on && !unfences_member()) {
+        config_.runs_automatic_on && !unfences_member()) {
       found = by_all_automatic(*found);
     }
     return found ? *found : Next(Failed{reason()});
@@ -41,7 +41,7 @@ class Choice {
       return Wait{};
     }
     bool is_on = true;
-    for (const Device& it : means_.devices) {
+    for (const Device& it : config_.devices) {
       if (!awaits_power_on(it) || has_succeeded(it, "on")) {
         continue;
       }
@@ -63,15 +63,15 @@ class Choice {
   bool unfences_member() const {
     const auto unfences = [this](const Device& it) { return it.unfences && is_for_target(it); };
     return fencing_.action == "on" &&
-           (!means_.by_operator ||
+           (!config_.by_operator ||
             (!fencing_.session.empty() &&
-             std::any_of(means_.devices.begin(), means_.devices.end(), unfences)));
+             std::any_of(config_.devices.begin(), config_.devices.end(), unfences)));
   }
 
   const Device* device(const std::string& id) const {
-    const auto found = std::find_if(means_.devices.begin(), means_.devices.end(),
+    const auto found = std::find_if(config_.devices.begin(), config_.devices.end(),
                                     [&](const Device& it) { return it.id == id; });
-    return found == means_.devices.end() ? nullptr : &*found;
+    return found == config_.devices.end() ? nullptr : &*found;
   }
 
   /// The last that is known of the device; nobody knows what a lost one did.
@@ -120,8 +120,8 @@ class Choice {
         .action = action,
         .executor = place,
         .delay = (waits ? delay_of(there, fencing_.target, action, random_) : Duration{0}) +
-                 (is_first && harms ? means_.delay + timing.delay : Duration{0}),
-        .timeout = timeout_of(there, action, timing.timeout.value_or(means_.timeout)),
+                 (is_first && harms ? config_.delay + timing.delay : Duration{0}),
+        .timeout = timeout_of(there, action, timing.timeout.value_or(config_.timeout)),
         .kind = by.kind};
   }
 
@@ -138,7 +138,7 @@ class Choice {
   /// Whether it can fence the target, as far as that node knows; none: it must ask.
   std::optional<bool> is_capable(const Device& by, const std::string& place) const {
     const Device there = as_on_node(by, place);
-    const std::string question = question_of(there);
+    const std::string question = query_of(there);
     if (question.empty()) {
       return can_fence(there, fencing_.target);
     }
@@ -153,18 +153,18 @@ class Choice {
       }
     }
     std::optional<Next> next = by_any_agent();
-    const Device* watchdog = watchdog_in(means_);
+    const Device* watchdog = watchdog_in(config_);
     return next || watchdog == nullptr ? next : attempt(*watchdog, fencing_.action);
   }
 
   /// One node after the other; where a device does not answer in time, it does for nobody.
   std::optional<Next> by_any_agent() const {
-    std::size_t most = 0;
-    for (const Device& it : means_.devices) {
-      most = std::max(most, it.places.size());
+    std::size_t limit = 0;
+    for (const Device& it : config_.devices) {
+      limit = std::max(limit, it.places.size());
     }
-    for (std::size_t rank = 0; rank < most; ++rank) {
-      for (const Device& it : means_.devices) {
+    for (std::size_t rank = 0; rank < limit; ++rank) {
+      for (const Device& it : config_.devices) {
         if (rank >= it.places.size() || it.kind == DeviceKind::watchdog) {
           continue;
         }
@@ -175,8 +175,8 @@ class Choice {
         if (silent || !capable.value_or(true)) {
           continue;
         }
-        if (auto next = attempt(it, capable ? fencing_.action : question_of(as_on_node(it, place)),
-                                place)) {
+        if (auto next =
+                attempt(it, capable ? fencing_.action : query_of(as_on_node(it, place)), place)) {
           return next;
         }
       }
@@ -187,7 +187,7 @@ class Choice {
   /// Each of them guards something else.
   std::optional<Next> by_all_that_unfence() const {
     bool any = false;
-    for (const Device& it : means_.devices) {
+    for (const Device& it : config_.devices) {
       if (!it.unfences || !is_for_target(it)) {
         continue;
       }
@@ -202,7 +202,7 @@ class Choice {
 
   /// Each fabric device guards its own path to the data, so one device's "on" is not enough.
   std::optional<Next> by_all_automatic(const Next& success) const {
-    for (const Device& it : means_.devices) {
+    for (const Device& it : config_.devices) {
       const std::string action = it.unfences ? "on" : kAutomaticOn;
       const bool is_usable = it.kind == DeviceKind::agent && (it.unfences || !it.places.empty());
       if (is_usable && is_for_target(it) && !has_succeeded(it, "on") &&
@@ -215,11 +215,11 @@ class Choice {
 
   /// The topology's word is enough for a device that does not name its targets itself.
   bool is_for_target(const Device& by) const {
-    return !question_of(by).empty() || can_fence(by, fencing_.target);
+    return !query_of(by).empty() || can_fence(by, fencing_.target);
   }
 
   std::optional<Next> by_level() const {
-    for (const Level& level : means_.levels) {
+    for (const Level& level : config_.levels) {
       const bool in_parts = fencing_.action == "reboot" && level.devices.size() > 1;
       const std::string action = in_parts ? "off" : fencing_.action;
       bool fails = level.devices.empty();
@@ -245,7 +245,7 @@ class Choice {
 
   /// The target was off, which is what counts: whether it comes back does not.
   Next switch_on(const std::string& delegate) const {
-    const Next next = means_.defers_power_on ? Next(Succeeded{}) : next_power_on();
+    const Next next = config_.defers_power_on ? Next(Succeeded{}) : next_power_on();
     return std::holds_alternative<Attempt>(next) ? next : Succeeded{delegate};
   }
 
@@ -253,7 +253,7 @@ class Choice {
   /// deferred reboot has left the target off.
   bool awaits_power_on(const Device& by) const {
     return fencing_.action == "reboot" && !stays_off(by) &&
-           (has_succeeded(by, "off") || (means_.defers_power_on && has_succeeded(by, "reboot")));
+           (has_succeeded(by, "off") || (config_.defers_power_on && has_succeeded(by, "reboot")));
   }
 
   /// A fabric device leaves the target running, so "on" would give it access to the data again.
@@ -261,34 +261,34 @@ class Choice {
     if (device.unfences || device.kind == DeviceKind::watchdog) {
       return true;
     }
-    const auto told = device.parameters.find("pcmk_reboot_action");
-    return told != device.parameters.end() && told->second == "off";
+    const auto reported = device.parameters.find("pcmk_reboot_action");
+    return reported != device.parameters.end() && reported->second == "off";
   }
 
   /// `action`: only the attempts of that action count.
   std::string reason(const std::string& action = {}) const {
-    std::vector<std::string> said;
+    std::vector<std::string> output;
     for (const Attempt& it : fencing_.attempts) {
       // Also of devices that do not know the target.
       if (it.outcome != Outcome::succeeded && (action.empty() || it.action == action)) {
-        said.push_back(formatted("{} from {}: {}", it.device, it.executor,
-                                 it.reason.empty() ? "failed" : it.reason));
+        output.push_back(formatted("{} from {}: {}", it.device, it.executor,
+                                   it.reason.empty() ? "failed" : it.reason));
       }
     }
-    return said.empty() ? why_none() : join(said, "; ");
+    return output.empty() ? why_none() : join(output, "; ");
   }
 
   /// Nothing was tried.
   std::string why_none() const {
     std::vector<std::string> why;
-    for (const Device& it : means_.devices) {
+    for (const Device& it : config_.devices) {
       const auto names_it = [&](const Level& level) {
         return std::find(level.devices.begin(), level.devices.end(), it.id) != level.devices.end();
       };
-      const bool in_topology = std::any_of(means_.levels.begin(), means_.levels.end(), names_it);
+      const bool in_topology = std::any_of(config_.levels.begin(), config_.levels.end(), names_it);
       if (in_topology && !is_for_target(it)) {
         why.push_back(it.id + " is in its topology and names other nodes as its targets");
-      } else if (in_topology || (means_.levels.empty() && is_for_target(it))) {
+      } else if (in_topology || (config_.levels.empty() && is_for_target(it))) {
         why.push_back("no other node that is online may run " + it.id);
       }
     }
@@ -296,33 +296,33 @@ class Choice {
   }
 
   const Fencing& fencing_;
-  const Means& means_;
+  const FencingConfig& config_;
   std::uint64_t random_;
 };
 
 }  // namespace
 
-Next next(const Fencing& fencing, const Means& means, std::uint64_t random) {
-  return Choice(fencing, means, random).next();
+Next next(const Fencing& fencing, const FencingConfig& config, std::uint64_t random) {
+  return Choice(fencing, config, random).next();
 }
 
 bool reached_device(const Fencing& fencing) {
   return std::ranges::any_of(fencing.attempts,
-                             [](const Attempt& it) { return !is_question(it) && !it.declined; });
+                             [](const Attempt& it) { return !is_query(it) && !it.declined; });
 }
 
-Next next_power_on(const Fencing& reboot, const Means& means) {
-  return Choice(reboot, means, 0).next_power_on();
+Next next_power_on(const Fencing& reboot, const FencingConfig& config) {
+  return Choice(reboot, config, 0).next_power_on();
 }
 
 /// A host with two power supplies runs on while one outlet is off.
-bool proves_target_off(const Device& device, const Means& means) {
+bool proves_target_off(const Device& device, const FencingConfig& config) {
   const auto shares_level = [&](const Level& level) {
     return level.devices.size() > 1 &&
            std::find(level.devices.begin(), level.devices.end(), device.id) != level.devices.end();
   };
   return device.kind == DeviceKind::agent && !device.unfences &&
-         std::none_of(means.levels.begin(), means.levels.end(), shares_level);
+         std::none_of(config.levels.begin(), config.levels.end(), shares_level);
 }
 
 }  // namespace mainstay::fencing

@@ -7,7 +7,7 @@
 #include <string>
 #include <variant>
 
-#include "core/fencing/means.h"
+#include "core/fencing/fencing_config.h"
 #include "core/fencing/record.h"
 
 namespace mainstay::fencing {
@@ -30,17 +30,17 @@ using Next = std::variant<Wait, Attempt, Succeeded, Failed>;
 /// "off" for all and then "on". Without: each device that can fence the target, from the best node,
 /// then from the others; one whose parameters do not name its targets is asked for them first.
 /// `random` is for the delay of the attempt.
-Next next(const Fencing& fencing, const Means& means, std::uint64_t random);
+Next next(const Fencing& fencing, const FencingConfig& config, std::uint64_t random);
 
 /// Whether a device was told to switch the target. False if no device was usable for it.
 bool reached_device(const Fencing& fencing);
 
 /// Completes a reboot that succeeded with Means::defers_power_on: each device that switched the
 /// target off switches it on, from one node after the other. Failed: the target is still off.
-Next next_power_on(const Fencing& reboot, const Means& means);
+Next next_power_on(const Fencing& reboot, const FencingConfig& config);
 
 /// Whether a power state "off" on this device proves that the target cannot fence anyone, so that
 /// the attempt's delay has no purpose.
-bool proves_target_off(const Device& device, const Means& means);
+bool proves_target_off(const Device& device, const FencingConfig& config);
 
 }  // namespace mainstay::fencing

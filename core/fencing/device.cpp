@@ -58,10 +58,10 @@ std::optional<std::string> mapped(const std::string& map, std::string_view targe
 }
 
 std::string check_of(const Device& device) {
-  const std::string told = lower_case(parameter(device, "pcmk_host_check"));
+  const std::string reported = lower_case(parameter(device, "pcmk_host_check"));
   const bool listed =
       !parameter(device, "pcmk_host_list").empty() || !parameter(device, "pcmk_host_map").empty();
-  return !told.empty() ? told : listed ? "static-list" : "dynamic-list";
+  return !reported.empty() ? reported : listed ? "static-list" : "dynamic-list";
 }
 
 /// One length of time for all, or one for each target.
@@ -87,7 +87,7 @@ Device as_on_node(Device device, const std::string& node) {
   return device;
 }
 
-std::string question_of(const Device& device) {
+std::string query_of(const Device& device) {
   const std::string check = check_of(device);
   return check == "dynamic-list" ? "list" : check == "status" ? "status" : "";
 }
@@ -114,13 +114,13 @@ Duration delay_of(const Device& device, const std::string& target, std::string_v
     return Duration{0};
   }
   const Duration base = base_delay(device, target);
-  const Duration most =
+  const Duration maximum =
       cib::parse_duration(parameter(device, "pcmk_delay_max")).value_or(Duration{0});
-  if (most <= Duration{0}) {
+  if (maximum <= Duration{0}) {
     return base;
   }
-  const auto room = static_cast<std::uint64_t>(std::max(most - base, Duration{0}).count());
-  return std::min(base, most) + Duration{static_cast<std::int64_t>(random % (room + 1))};
+  const auto room = static_cast<std::uint64_t>(std::max(maximum - base, Duration{0}).count());
+  return std::min(base, maximum) + Duration{static_cast<std::int64_t>(random % (room + 1))};
 }
 
 Duration timeout_of(const Device& device, std::string_view action, Duration usual) {

@@ -50,7 +50,7 @@ inline bool uses(const Attempt& attempt, const Device& device) {
 
 /// The action by which the device itself says whether it can fence a node: "list" or "status".
 /// Empty: its parameters say it. An agent that cannot list is of use for none.
-std::string question_of(const Device& device);
+std::string query_of(const Device& device);
 /// What its parameters say; false where the device must be asked.
 bool can_fence(const Device& device, std::string_view target);
 

@@ -14,21 +14,21 @@ namespace mainstay::ipc {
 
 using boost::system::error_code;
 
-void read_frame(FrameSocket::Socket& socket, std::size_t longest,
+void read_frame(FrameSocket::Socket& socket, std::size_t maximum,
                 std::function<void(Result<std::string> body)> done) {
   const auto bytes = std::make_shared<std::string>(kFrameHeaderSize, '\0');
   auto on_body = [bytes, done](const error_code& failure, std::size_t) {
     done(failure ? fail(Errc::unavailable, failure.message())
                  : Result<std::string>(std::move(*bytes)));
   };
-  auto on_header = [&socket, longest, bytes, on_body, done = std::move(done)](
+  auto on_header = [&socket, maximum, bytes, on_body, done = std::move(done)](
                        const error_code& failure, std::size_t) {
     const std::size_t size = frame_length(*bytes);
     if (failure) {
       on_body(failure, 0);
-    } else if (size > longest) {
+    } else if (size > maximum) {
       done(fail(Errc::limit_exceeded,
-                formatted("request of {} bytes; the limit is {}", size, longest)));
+                formatted("request of {} bytes; the limit is {}", size, maximum)));
     } else {
       bytes->resize(size);
       boost::asio::async_read(socket, boost::asio::buffer(*bytes), on_body);
@@ -43,7 +43,7 @@ void FrameSocket::start(Handlers handlers) {
 }
 
 bool FrameSocket::send(std::string_view body) {
-  if (body.size() > longest_ || waiting_.size() > longest_ - body.size()) {
+  if (body.size() > maximum_ || waiting_.size() > maximum_ - body.size()) {
     return false;
   }
   if (open_) {
@@ -62,7 +62,7 @@ void FrameSocket::close() {
 }
 
 void FrameSocket::read() {
-  read_frame(socket_, longest_, [self = shared_from_this()](const Result<std::string>& body) {
+  read_frame(socket_, maximum_, [self = shared_from_this()](const Result<std::string>& body) {
     if (!body || !self->open_) {
       self->fail();
       return;

@@ -16,7 +16,7 @@ namespace mainstay::ipc {
 /// Reads one frame, then calls `done`. The socket must outlive the call.
 /// Errors: Errc::limit_exceeded if the frame is longer than `longest`, Errc::unavailable if the
 /// connection has ended.
-void read_frame(boost::asio::local::stream_protocol::socket& socket, std::size_t longest,
+void read_frame(boost::asio::local::stream_protocol::socket& socket, std::size_t maximum,
                 std::function<void(Result<std::string> body)> done);
 
 /// Threading: reactor only. Lives as long as it is open or somebody holds it; the callbacks are
@@ -26,7 +26,7 @@ class FrameSocket : public std::enable_shared_from_this<FrameSocket> {
   using Socket = boost::asio::local::stream_protocol::socket;
 
   /// `longest`: of one frame, and of all that wait to be written.
-  FrameSocket(Socket socket, std::size_t longest) : socket_(std::move(socket)), longest_(longest) {}
+  FrameSocket(Socket socket, std::size_t maximum) : socket_(std::move(socket)), maximum_(maximum) {}
 
   struct Handlers {
     std::function<void(const std::string& frame)> on_frame;
@@ -43,7 +43,7 @@ class FrameSocket : public std::enable_shared_from_this<FrameSocket> {
   void fail();
 
   Socket socket_;
-  std::size_t longest_;
+  std::size_t maximum_;
   Handlers handlers_;
   std::string out_;      // being written
   std::string waiting_;  // to be written next

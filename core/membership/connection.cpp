@@ -32,8 +32,8 @@ Status Connection::begin(TimePoint now) {
 }
 
 void Connection::configure(Link::Configuration configuration) {
-  patience_ = configuration.patience;
-  agreement_.gathering_is(configuration.patience);
+  timeout_ = configuration.timeout;
+  agreement_.gathering_is(configuration.timeout);
   agreement_.set_quorum_options(configuration.quorum);
   for (const model::Node& node : configuration.nodes) {
     if (node.id == self_.id) {
@@ -158,12 +158,12 @@ void Connection::publish() {
 // nothing for corosync and cost this node its history.
 void Connection::watch_agreement(TimePoint now) {
   if (!agreement_.waiting()) {
-    if (std::exchange(complained_, false)) {
+    if (std::exchange(warned_, false)) {
       log(LogLevel::notice, "quorum_confirmed", "corosync has agreed on its quorum");
     }
-    complain_at_.reset();
-  } else if (!complain_at_ && !complained_) {
-    complain_at_ = now + patience_;
+    next_warning_at_.reset();
+  } else if (!next_warning_at_ && !warned_) {
+    next_warning_at_ = now + timeout_;
   }
 }
 
@@ -201,7 +201,7 @@ Status Connection::leave(TimePoint now) {
 
 std::optional<TimePoint> Connection::wakes_at() const {
   std::optional<TimePoint> first;
-  for (const auto& due : {join_at_, resend_at_, complain_at_}) {
+  for (const auto& due : {join_at_, resend_at_, next_warning_at_}) {
     if (due && (!first || *due < *first)) {
       first = due;
     }
@@ -210,9 +210,9 @@ std::optional<TimePoint> Connection::wakes_at() const {
 }
 
 Status Connection::wake(TimePoint now) {
-  if (complain_at_ && *complain_at_ <= now) {
-    complain_at_.reset();
-    complained_ = true;
+  if (next_warning_at_ && *next_warning_at_ <= now) {
+    next_warning_at_.reset();
+    warned_ = true;
     log(LogLevel::warning, "quorum_delayed",
         "corosync takes longer than its settings allow to say whether there is quorum; waiting "
         "(is the quorum device reachable?)",

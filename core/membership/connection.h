@@ -65,7 +65,7 @@ class Connection {
   Outlet outlet_;
   Agreement agreement_;
   model::Node self_;
-  Duration patience_{0};
+  Duration timeout_{0};
   bool in_group_ = false;
   bool leaving_ = false;
   bool left_ = false;
@@ -73,8 +73,8 @@ class Connection {
   Duration resend_delay_;
   std::optional<TimePoint> join_at_;
   std::optional<TimePoint> resend_at_;
-  std::optional<TimePoint> complain_at_;  // corosync takes longer than its settings allow
-  bool complained_ = false;
+  std::optional<TimePoint> next_warning_at_;  // corosync takes longer than its settings allow
+  bool warned_ = false;
 };
 
 }  // namespace mainstay::membership

@@ -282,7 +282,7 @@ Result<Link::Configuration> CorosyncLink::configuration() {
   if (!nodes) {
     return nodes.error();
   }
-  Configuration configuration{.nodes = identities(*nodes), .votes = {}, .patience = patience()};
+  Configuration configuration{.nodes = identities(*nodes), .votes = {}, .timeout = patience()};
   std::uint32_t node_votes = 0;
   for (const ListedNode& node : *nodes) {
     node_votes += node.votes;

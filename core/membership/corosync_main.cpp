@@ -32,7 +32,7 @@ TimePoint now() {
 }
 
 /// Waits for a daemon that is slow; ends when there is none.
-void tell(const Frame& frame) {
+void send_event(const Frame& frame) {
   const std::string bytes = encode(frame);
   for (std::size_t sent = 0; sent < bytes.size();) {
     const ssize_t count = ::send(kDaemon, bytes.data() + sent, bytes.size() - sent, MSG_NOSIGNAL);
@@ -49,11 +49,11 @@ class Engine {
       : link_(link),
         connection_(link, {.on_view =
                                [this](const model::View& view) {
-                                 tell(ViewFrame{connection_.self(), view});
+                                 send_event(ViewFrame{connection_.self(), view});
                                },
                            .on_message =
                                [](std::uint32_t from, std::string_view payload) {
-                                 tell(MessageFrame{from, payload});
+                                 send_event(MessageFrame{from, payload});
                                }}) {}
 
   Status run() {
@@ -154,7 +154,7 @@ Status serve(std::string_view protocol) {
   char byte = 0;
   if (::recv(kDaemon, &byte, 1, MSG_PEEK | MSG_DONTWAIT) != 0) {  // it lives
     if (const Status served = serve(protocol); !served) {
-      tell(EndFrame{served.error()});
+      send_event(EndFrame{served.error()});
     }
   }
   std::_Exit(0);  // closes everything at once; the libraries would ask corosync for leave

@@ -69,7 +69,7 @@ class Link {
   struct Configuration {
     std::vector<model::Node> nodes;
     std::map<std::uint32_t, std::uint32_t> votes = {};  ///< as in model::View
-    Duration patience{0};  ///< how long corosync may need to agree on a ring and its quorum
+    Duration timeout{0};  ///< how long corosync may need to agree on a ring and its quorum
     model::QuorumOptions quorum = {};
   };
   virtual Result<Configuration> configuration() = 0;

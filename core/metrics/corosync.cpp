@@ -108,8 +108,8 @@ Status add_corosync(Exposition& to, const std::string& quorumtool, const std::st
         {{"local", member.local ? "true" : "false"}, {"node", member.name}, {"node_id", member.id}},
         to_number(member.votes));
   }
-  to.tell("ha_cluster_corosync_quorate", "Whether or not the cluster is quorate",
-          quorate == "Yes" ? 1 : 0);
+  to.add_gauge("ha_cluster_corosync_quorate", "Whether or not the cluster is quorate",
+               quorate == "Yes" ? 1 : 0);
   to.begin("ha_cluster_corosync_quorum_votes", "gauge", "Cluster quorum votes; one line per type");
   constexpr auto kTypes =
       std::to_array<std::pair<const char*, const char*>>({{"expected_votes", "Expected votes"},
@@ -129,9 +129,9 @@ Status add_corosync(Exposition& to, const std::string& quorumtool, const std::st
             {"ring_id", value_of(quorumtool, "Ring ID")}},
            link.faulty ? 0 : 1);
   }
-  to.tell("ha_cluster_corosync_ring_errors", "The total number of faulty corosync rings",
-          static_cast<double>(std::count_if(links.begin(), links.end(),
-                                            [](const Link& link) { return link.faulty; })));
+  to.add_gauge("ha_cluster_corosync_ring_errors", "The total number of faulty corosync rings",
+               static_cast<double>(std::count_if(links.begin(), links.end(),
+                                                 [](const Link& link) { return link.faulty; })));
   return Done{};
 }
 

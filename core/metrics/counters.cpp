@@ -35,10 +35,10 @@ void Counters::count_result(const model::ResourceEvent& event, TimePoint now) {
   }
   if (model::is_failure(event)) {
     const std::tuple key{event.resource, event.task, result_of(event)};
-    if (failures_.size() < kMostRows || failures_.contains(key)) {
+    if (failures_.size() < kMaxRows || failures_.contains(key)) {
       ++failures_[key];
     }
-    if (failing_.size() < kMostRows) {
+    if (failing_.size() < kMaxRows) {
       failing_.emplace(event.resource, now);
     }
     return;
@@ -49,7 +49,7 @@ void Counters::count_result(const model::ResourceEvent& event, TimePoint now) {
   }
   const double seconds = std::chrono::duration<double>(now - failing->second).count();
   failing_.erase(failing);
-  if (recoveries_.size() >= kMostRows && !recoveries_.contains(event.resource)) {
+  if (recoveries_.size() >= kMaxRows && !recoveries_.contains(event.resource)) {
     return;
   }
   Recoveries& recoveries = recoveries_[event.resource];

@@ -17,7 +17,7 @@ namespace mainstay::metrics {
 class Counters {
  public:
   /// Of each kind; what exceeds them is not counted.
-  static constexpr std::size_t kMostRows = 2000;
+  static constexpr std::size_t kMaxRows = 2000;
 
   void count(const model::ClusterEvent& event, TimePoint now);
 

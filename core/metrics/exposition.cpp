@@ -47,7 +47,7 @@ void Exposition::add(const std::string& suffix, const Labels& labels, double val
   }
 }
 
-void Exposition::tell(const std::string& name, const char* help, double value) {
+void Exposition::add_gauge(const std::string& name, const char* help, double value) {
   begin(name, "gauge", help);
   add(value);
 }

@@ -22,7 +22,7 @@ class Exposition {
   void add(double value) { add({}, value); }
   void add(const std::string& suffix, const Labels& labels, double value);
   /// A whole family of one value.
-  void tell(const std::string& name, const char* help, double value);
+  void add_gauge(const std::string& name, const char* help, double value);
   /// Families that were written by somebody else.
   void append(const std::string& text) { text_ += text; }
 

@@ -30,10 +30,10 @@ namespace {
 namespace http = boost::beast::http;
 using Clock = std::chrono::steady_clock;
 
-constexpr Duration kDaemonPatience{5'000};
+constexpr Duration kDaemonTimeout{5'000};
 constexpr std::chrono::seconds kCorosyncTimeout{3};
-constexpr std::chrono::seconds kRequestPatience{10};
-constexpr std::uint32_t kMostHeader = 8192;
+constexpr std::chrono::seconds kRequestTimeout{10};
+constexpr std::uint32_t kMaxHeader = 8192;
 constexpr unsigned kNobody = 65534;
 
 Status add_cluster(metrics::Exposition& to) {
@@ -42,9 +42,9 @@ Status add_cluster(metrics::Exposition& to) {
   if (!daemon) {
     return daemon.error();
   }
-  const auto status = daemon->call(ipc::QueryStatus{}, kDaemonPatience);
-  const auto times = status ? daemon->call(ipc::QueryTimes{}, kDaemonPatience) : status;
-  const auto counters = times ? daemon->call(ipc::QueryCounters{}, kDaemonPatience) : times;
+  const auto status = daemon->call(ipc::QueryStatus{}, kDaemonTimeout);
+  const auto times = status ? daemon->call(ipc::QueryTimes{}, kDaemonTimeout) : status;
+  const auto counters = times ? daemon->call(ipc::QueryCounters{}, kDaemonTimeout) : times;
   if (!counters) {
     return counters.error();
   }
@@ -97,50 +97,50 @@ bool give_up_rights() {
          (::setgroups(0, nullptr) == 0 && ::setgid(kNobody) == 0 && ::setuid(kNobody) == 0);
 }
 
-struct Answer {
+struct Response {
   const char* status;
   std::string body;
   const char* type = "text/plain; charset=utf-8";
 };
 
 /// Nothing: the other end is gone, or too slow.
-std::optional<Answer> refusal_of_request() {
+std::optional<Response> refusal_of_request() {
   http::request_parser<http::empty_body> parser;
-  parser.header_limit(kMostHeader);
-  const Clock::time_point end = Clock::now() + kRequestPatience;
+  parser.header_limit(kMaxHeader);
+  const Clock::time_point end = Clock::now() + kRequestTimeout;
   std::string text;
   while (!parser.is_header_done()) {
     const auto left = std::chrono::duration_cast<std::chrono::milliseconds>(end - Clock::now());
     pollfd input{STDIN_FILENO, POLLIN, 0};
     if (left.count() <= 0 || ::poll(&input, 1, static_cast<int>(left.count())) <= 0) {
-      return Answer{"408 Request Timeout", "no request within 10 seconds\n"};
+      return Response{"408 Request Timeout", "no request within 10 seconds\n"};
     }
     std::array<char, 4096> block{};
     const ssize_t size = ::read(STDIN_FILENO, block.data(), block.size());
     if (size <= 0) {
-      return Answer{"400 Bad Request", "the request ends too early\n"};
+      return Response{"400 Bad Request", "the request ends too early\n"};
     }
     text.append(block.data(), static_cast<std::size_t>(size));
     boost::system::error_code error;
     const std::size_t used = parser.put(boost::asio::buffer(text), error);
     if (error && error != http::error::need_more) {
       return error == http::error::header_limit
-                 ? Answer{"431 Request Header Fields Too Large", "at most 8192 bytes\n"}
-                 : Answer{"400 Bad Request", "this is not HTTP\n"};
+                 ? Response{"431 Request Header Fields Too Large", "at most 8192 bytes\n"}
+                 : Response{"400 Bad Request", "this is not HTTP\n"};
     }
     text.erase(0, used);
   }
   if (parser.get().method() != http::verb::get) {
-    return Answer{"405 Method Not Allowed", "only GET is understood\n"};
+    return Response{"405 Method Not Allowed", "only GET is understood\n"};
   }
   const std::string_view target(parser.get().target().data(), parser.get().target().size());
   if (target.substr(0, target.find('?')) != "/metrics") {
-    return Answer{"404 Not Found", "metrics are at /metrics\n"};
+    return Response{"404 Not Found", "metrics are at /metrics\n"};
   }
   return std::nullopt;
 }
 
-void send(const Answer& answer) {
+void send(const Response& answer) {
   const std::string text = formatted(
       "HTTP/1.1 {}\r\nContent-Type: {}\r\nContent-Length: {}\r\nConnection: close\r\n\r\n{}",
       answer.status, answer.type, answer.body.size(), answer.body);
@@ -164,7 +164,7 @@ int main() {
     return 1;
   }
   const auto refusal = refusal_of_request();
-  send(refusal ? *refusal : Answer{"200 OK", std::move(text), mainstay::metrics::kContentType});
+  send(refusal ? *refusal : Response{"200 OK", std::move(text), mainstay::metrics::kContentType});
   // Nobody's process may not look into itself, which sanitizers want to at a normal end.
   std::_Exit(0);
 }

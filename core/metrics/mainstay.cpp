@@ -40,16 +40,18 @@ void add_mainstay(Exposition& to, const ipc::ClusterStatus& cluster,
                   const std::vector<model::MonitorTimes>& times) {
   to.begin("mainstay_build_info", "gauge", "The release of this host's mainstayd");
   to.add({{"version", cluster.daemon_version}}, 1);
-  to.tell("mainstay_synced", "Whether this host takes part in the cluster's decisions",
-          cluster.synced ? 1 : 0);
-  to.tell("mainstay_status_stale", "Whether corosync has stopped delivering messages to this node",
-          cluster.stale ? 1 : 0);
-  to.tell("mainstay_notices", "What an operator should know, as `mainstay status` tells it",
-          static_cast<double>(cluster.notices.size()));
-  to.tell("mainstay_blocked_decisions", "What the cluster wants to do and cannot",
-          static_cast<double>(cluster.blocked.size()));
-  to.tell("mainstay_actions_in_flight", "Actions that run or are ordered, in the whole cluster",
-          static_cast<double>(cluster.in_flight.size()));
+  to.add_gauge("mainstay_synced", "Whether this host takes part in the cluster's decisions",
+               cluster.synced ? 1 : 0);
+  to.add_gauge("mainstay_status_stale",
+               "Whether corosync has stopped delivering messages to this node",
+               cluster.stale ? 1 : 0);
+  to.add_gauge("mainstay_notices", "What an operator should know, as `mainstay status` tells it",
+               static_cast<double>(cluster.notices.size()));
+  to.add_gauge("mainstay_blocked_decisions", "What the cluster wants to do and cannot",
+               static_cast<double>(cluster.blocked.size()));
+  to.add_gauge("mainstay_actions_in_flight",
+               "Actions that run or are ordered, in the whole cluster",
+               static_cast<double>(cluster.in_flight.size()));
   add_times(to, times);
 }
 

@@ -143,11 +143,11 @@ Status add_pacemaker(Exposition& to, const std::string& crm_mon, const cib::Docu
   }
   const pugi::xml_node status = document.document_element();
   const pugi::xml_node options = status.child("summary").child("cluster_options");
-  to.tell("ha_cluster_pacemaker_stonith_enabled", "Whether or not stonith is enabled",
-          value(options, "stonith-enabled") == "true" ? 1 : 0);
-  to.tell("ha_cluster_pacemaker_maintenance_mode_enabled",
-          "Whether or not cluster wide maintenance-mode is enabled",
-          value(options, "maintenance-mode") == "true" ? 1 : 0);
+  to.add_gauge("ha_cluster_pacemaker_stonith_enabled", "Whether or not stonith is enabled",
+               value(options, "stonith-enabled") == "true" ? 1 : 0);
+  to.add_gauge("ha_cluster_pacemaker_maintenance_mode_enabled",
+               "Whether or not cluster wide maintenance-mode is enabled",
+               value(options, "maintenance-mode") == "true" ? 1 : 0);
   add_nodes(to, status.child("nodes"));
   add_node_attributes(to, status.child("node_attributes"));
   to.begin("ha_cluster_pacemaker_resources", "gauge",

@@ -11,12 +11,12 @@ namespace {
 
 using Kind = Reason::Kind;
 
-struct Words {
+struct Strings {
   Kind kind;
   std::string_view text;  ///< after the resource's name, where the reason has one
 };
 
-constexpr auto kWords = std::to_array<Words>({
+constexpr auto kWords = std::to_array<Strings>({
     {Kind::no_quorum, "no quorum"},
     {Kind::quorum_freeze, "quorum freeze"},
     {Kind::no_node, "node availability"},
@@ -38,7 +38,7 @@ constexpr auto kWords = std::to_array<Words>({
     {Kind::node_unseen, "peer has not been seen by the cluster"},
     {Kind::node_unexpectedly_down, "peer is unexpectedly down"},
     {Kind::node_banned, "peer failed Pacemaker membership criteria"},
-    {Kind::node_asked_for, "fencing was requested"},
+    {Kind::requested_node, "fencing was requested"},
     {Kind::node_pending_too_long, "peer pending timed out on joining the process group"},
     {Kind::node_left, "peer is no longer part of the cluster"},
     {Kind::node_process_gone, "peer process is no longer available"},
@@ -81,7 +81,7 @@ std::string summary_text(const Reason& reason) {
     default:
       break;
   }
-  for (const Words& words : kWords) {
+  for (const Strings& words : kWords) {
     if (words.kind == reason.kind) {
       return joined(reason.resource, words.text);
     }

@@ -45,7 +45,7 @@ struct Reason {
     node_unseen,
     node_unexpectedly_down,
     node_banned,
-    node_asked_for,
+    requested_node,
     node_pending_too_long,
     node_left,
     node_process_gone,

@@ -4,7 +4,7 @@ mainstay_library(report
           status/advice.cpp status/crm_codes.cpp status/crm_result.cpp status/fence_history.cpp status/fencing_text.cpp
           status/history_view.cpp status/history_xml.cpp status/interval_text.cpp status/mon_sections.cpp status/mon_text.cpp
           status/mon_xml.cpp status/node_text.cpp status/status_collectives.cpp status/status_json.cpp status/status_text.cpp
-          status/status_view.cpp status/status_xml.cpp status/verdict.cpp
+          status/status_view.cpp status/status_xml.cpp status/health_summary.cpp
           plan/change_plan.cpp plan/decision_text.cpp plan/explain.cpp plan/fencing_faults.cpp plan/fencing_forecast.cpp plan/graph_dot.cpp
           plan/graph_xml.cpp plan/moves.cpp plan/places.cpp plan/reason_text.cpp plan/score_text.cpp plan/transition_text.cpp
           plan/what_if.cpp

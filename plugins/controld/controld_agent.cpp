@@ -25,7 +25,7 @@ using agent::ActionResult;
 using agent::OcfExitCode;
 using agent::Parameter;
 using agent::ParameterType;
-using Words = std::vector<std::string>;
+using Strings = std::vector<std::string>;
 
 constexpr auto kParameters = std::to_array<Parameter>({
     {.name = "args",
@@ -117,7 +117,7 @@ bool wait_for(const ActionContext& context, Condition holds) {
 }
 
 /// The program's output; an error unless it succeeds.
-Result<std::string> run(const ActionContext& context, Words words) {
+Result<std::string> run(const ActionContext& context, Strings words) {
   const std::string program = words.front();
   words.insert(words.begin(), {"env", kSearchPath});
   const auto end =
@@ -163,8 +163,8 @@ Status prepare_kernel(const ActionContext& context) {
   return Done{};
 }
 
-Words command_line(const ActionContext& context) {
-  Words words = {std::string(context.parameter("daemon"))};
+Strings command_line(const ActionContext& context) {
+  Strings words = {std::string(context.parameter("daemon"))};
   std::istringstream options{std::string(context.parameter("args"))};
   for (std::string option; options >> option;) {
     words.push_back(option);

@@ -108,7 +108,7 @@ class Session final : public power::PowerSwitch {
   }
 
  private:
-  using Answer = std::shared_ptr<std::optional<Bytes>>;
+  using Response = std::shared_ptr<std::optional<Bytes>>;
 
   bool start(Login& login) {
     std::array addresses{login.address.data()};
@@ -143,12 +143,12 @@ class Session final : public power::PowerSwitch {
 
   /// OpenIPMI calls this once for each command, possibly after its sender has given up.
   static int on_answer(ipmi_con_t* /*connection*/, ipmi_msgi_t* item) {
-    const std::unique_ptr<Answer> answer(static_cast<Answer*>(item->data1));
+    const std::unique_ptr<Response> answer(static_cast<Response*>(item->data1));
     **answer = Bytes(item->msg.data, item->msg.data + item->msg.data_len);
     return IPMI_MSG_ITEM_NOT_USED;
   }
 
-  bool send(unsigned char code, Bytes& data, const Answer& answer) {
+  bool send(unsigned char code, Bytes& data, const Response& answer) {
     const ipmi_system_interface_addr_t bmc{IPMI_SYSTEM_INTERFACE_ADDR_TYPE, IPMI_BMC_CHANNEL, 0};
     ipmi_addr_t address{};
     std::memcpy(&address, &bmc, sizeof bmc);
@@ -159,10 +159,10 @@ class Session final : public power::PowerSwitch {
     if (item == nullptr) {
       return false;
     }
-    item->data1 = std::make_unique<Answer>(answer).release();
+    item->data1 = std::make_unique<Response>(answer).release();
     if (connection_->send_command(connection_, &address, sizeof bmc, &message, on_answer, item) !=
         0) {
-      const std::unique_ptr<Answer> unsent(static_cast<Answer*>(item->data1));
+      const std::unique_ptr<Response> unsent(static_cast<Response*>(item->data1));
       ipmi_free_msg_item(item);
       return false;
     }
@@ -171,7 +171,7 @@ class Session final : public power::PowerSwitch {
 
   /// The answer begins with the completion code, which is 0.
   Result<Bytes> command(unsigned char code, Bytes data, Clock::time_point deadline) {
-    const Answer answer = std::make_shared<std::optional<Bytes>>();
+    const Response answer = std::make_shared<std::optional<Bytes>>();
     if (!send(code, data, answer) ||
         !library_.run_until([&] { return answer->has_value(); }, deadline)) {
       return fail(Errc::timed_out, "the BMC does not answer");

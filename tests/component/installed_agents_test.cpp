@@ -16,7 +16,7 @@ class InstalledAgents : public ExecutorTest {
     fs::create_directories(scripts());
     fs::create_directories(units());
     start(plugins(), directory_ + "/ocf", directory_);
-    executor_->on_agents([this] { ++told_; });
+    executor_->on_agents([this] { ++reported_; });
   }
 
   std::string plugins() const { return directory_ + "/plugins"; }
@@ -31,9 +31,9 @@ class InstalledAgents : public ExecutorTest {
     fs::rename(to + ".new", to);
   }
   void install_dummy() { install(AGENT_PLUGIN_DIR "/dummy.so", dummy()); }
-  void wait_until_told() {
-    run_until([this] { return told_ > 0; });
-    told_ = 0;
+  void wait_until_reported() {
+    run_until([this] { return reported_ > 0; });
+    reported_ = 0;
   }
   int exit_code(const char* agent, const char* action, Duration interval = Duration(0)) {
     model::ActionRequest wanted = request(agent, "r", action);
@@ -41,33 +41,33 @@ class InstalledAgents : public ExecutorTest {
     return perform(wanted).exit_code;
   }
 
-  int told_ = 0;
+  int reported_ = 0;
 };
 
 TEST_F(InstalledAgents, AreUsedAsSoonAsTheyAreThere) {
   EXPECT_EQ(exit_code(kDummy, "monitor"), 5);
   install_dummy();
-  wait_until_told();
+  wait_until_reported();
   EXPECT_EQ(exit_code(kDummy, "monitor"), 7);
 
   EXPECT_EQ(exit_code("ocf:test:Scripted", "monitor"), 5);
   install(TEST_OCF_ROOT + std::string("/resource.d/test/Scripted"), scripts() + "/test/Scripted");
-  wait_until_told();
+  wait_until_reported();
   EXPECT_EQ(exit_code("ocf:test:Scripted", "monitor"), 0);
 }
 
 TEST_F(InstalledAgents, AreAlsoUnits) {
   install("/etc/hostname", units() + "/new.service");
-  wait_until_told();
+  wait_until_reported();
 }
 
 TEST_F(InstalledAgents, AreReplacedByTheNextStart) {
   install_dummy();
-  wait_until_told();
+  wait_until_reported();
   ASSERT_EQ(exit_code(kDummy, "start"), 0);
   const int host = executor_->host_pid(dummy());
   install_dummy();
-  wait_until_told();
+  wait_until_reported();
   EXPECT_EQ(exit_code(kDummy, "monitor", Duration(10'000)), 0);
   EXPECT_EQ(executor_->host_pid(dummy()), host);
   EXPECT_EQ(exit_code(kDummy, "start"), 0);
@@ -77,10 +77,10 @@ TEST_F(InstalledAgents, AreReplacedByTheNextStart) {
 
 TEST_F(InstalledAgents, StopWhatTheyHaveStartedAlsoOnceTheyAreGone) {
   install_dummy();
-  wait_until_told();
+  wait_until_reported();
   ASSERT_EQ(exit_code(kDummy, "start"), 0);
   fs::remove(dummy());
-  wait_until_told();
+  wait_until_reported();
   EXPECT_EQ(exit_code(kDummy, "monitor", Duration(10'000)), 0);
   EXPECT_EQ(exit_code(kDummy, "stop"), 0);
   EXPECT_EQ(exit_code(kDummy, "start"), 5);

@@ -18,7 +18,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     MAINSTAY_CHECK(again.has_value() && api::encode(*again) == text);
     if (const auto* const request = std::get_if<api::ApiRequest>(&*message)) {
       const auto call = api::call_for(*request);
-      MAINSTAY_CHECK(!call || !call->words.empty());
+      MAINSTAY_CHECK(!call || !call->args.empty());
     }
   }
   if (const auto message = api::decode_to_gate(input)) {

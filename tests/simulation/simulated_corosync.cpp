@@ -83,7 +83,7 @@ class SimulatedCorosync::Client final : public Link {
     }
     Configuration configuration{.nodes = {},
                                 .votes = {{1, corosync_->settings_.votes_of_first}},
-                                .patience = Duration{60'000}};
+                                .timeout = Duration{60'000}};
     for (const auto& [id, engine] : corosync_->engines_) {
       configuration.nodes.push_back({id, "node" + std::to_string(id)});
     }
@@ -385,11 +385,12 @@ void SimulatedCorosync::synchronise(const std::shared_ptr<Ring>& ring) {
     activate(host, *ring);
   }
   // A device is asked only by who had a ring with it before.
-  const bool asked = settings_.device > Duration{0} &&
-                     std::any_of(ring->runs.begin(), ring->runs.end(), [this](const auto& member) {
-                       return !engines_.at(member.first).survivors.empty();
-                     });
-  later(asked ? jitter(static_cast<std::uint64_t>(settings_.device.count())) : jitter(10), ring,
+  const bool requested =
+      settings_.device > Duration{0} &&
+      std::any_of(ring->runs.begin(), ring->runs.end(), [this](const auto& member) {
+        return !engines_.at(member.first).survivors.empty();
+      });
+  later(requested ? jitter(static_cast<std::uint64_t>(settings_.device.count())) : jitter(10), ring,
         &SimulatedCorosync::decide_quorum);
 }
 

@@ -53,7 +53,7 @@ std::string login_cookie(std::string_view cookies) {
 std::string set_cookie(const std::string& token) {
   const auto life = token.empty()
                         ? std::chrono::seconds(0)
-                        : std::chrono::duration_cast<std::chrono::seconds>(Logins::kLongest);
+                        : std::chrono::duration_cast<std::chrono::seconds>(Logins::kMaxAge);
   return formatted("{}{}; Path=/; Max-Age={}; Secure; HttpOnly; SameSite=Lax", std::string(kCookie),
                    token, life.count());
 }

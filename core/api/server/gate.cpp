@@ -17,7 +17,7 @@
 namespace mainstay::api {
 namespace {
 
-constexpr std::size_t kLongestFile = 1UL << 20U;
+constexpr std::size_t kMaxFile = 1UL << 20U;
 
 void answer(const Gate::Exchange& exchange, const ApiResponse& response,
             const std::string& if_none_match = {}) {
@@ -160,7 +160,7 @@ void Gate::log_in(const HttpRequest& request, const Exchange& exchange) {
     exchange->answer(later);
     return;
   }
-  if (checks_ >= kMostChecks) {
+  if (checks_ >= kMaxChecks) {
     answer(exchange, refusal(503, "too many log in at once; try again"));
     return;
   }
@@ -212,7 +212,7 @@ ApiResponse Gate::page(const std::string& path) const {
   };
   if (!settings_.page_directory.empty() && !name.starts_with('.') &&
       name.find('/') == std::string::npos) {
-    if (auto content = read_file(settings_.page_directory + "/" + name, kLongestFile)) {
+    if (auto content = read_file(settings_.page_directory + "/" + name, kMaxFile)) {
       return found(std::move(*content));
     }
   }

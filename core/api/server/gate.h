@@ -9,7 +9,7 @@
 
 #include <boost/asio/io_context.hpp>
 
-#include "core/api/server/login_pace.h"
+#include "core/api/server/login_rate_limiter.h"
 #include "core/api/server/logins.h"
 #include "core/api/session/messages.h"
 #include "core/api/transport/https_server.h"
@@ -20,7 +20,7 @@ namespace mainstay::api {
 class Gate {
  public:
   using Exchange = std::shared_ptr<HttpsServer::Exchange>;
-  static constexpr int kMostChecks = 4;  ///< of passwords, at once
+  static constexpr int kMaxChecks = 4;  ///< of passwords, at once
 
   struct Settings {
     std::string session_socket;
@@ -49,7 +49,7 @@ class Gate {
   boost::asio::io_context& io_;
   Settings settings_;
   Logins logins_;
-  LoginPace pace_;
+  LoginRateLimiter pace_;
   int checks_ = 0;
 };
 

@@ -7,7 +7,7 @@ namespace mainstay::api {
 
 void Logins::add(const std::string& key, std::string user, std::shared_ptr<SessionLink> session,
                  TimePoint now) {
-  if (entries_.size() >= kMost) {
+  if (entries_.size() >= kMaxCount) {
     entries_.erase(std::min_element(entries_.begin(), entries_.end(), [](auto& a, auto& b) {
       return a.second.used < b.second.used;
     }));
@@ -31,7 +31,7 @@ void Logins::remove_session(const SessionLink* session) {
 
 void Logins::expire(TimePoint now) {
   std::erase_if(entries_, [&](const auto& entry) {
-    return now - entry.second.used > kIdle || now - entry.second.began > kLongest;
+    return now - entry.second.used > kIdle || now - entry.second.began > kMaxAge;
   });
 }
 

@@ -19,10 +19,10 @@ class SessionLink;
 class Logins {
  public:
   static constexpr Duration kIdle = std::chrono::hours(1);
-  static constexpr Duration kLongest = std::chrono::hours(12);
+  static constexpr Duration kMaxAge = std::chrono::hours(12);
   /// Each may keep a connection to mainstayd, which has 64 for all; then the one that was not used
   /// for longest ends.
-  static constexpr std::size_t kMost = 24;
+  static constexpr std::size_t kMaxCount = 24;
 
   struct Entry {
     std::string user;

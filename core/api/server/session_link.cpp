@@ -23,7 +23,7 @@ void SessionLink::log_in(const std::string& socket_path, const ToSession& who, A
   }
   socket_ = std::make_shared<ipc::FrameSocket>(std::move(socket), kMaxMessage);
   ended_ = std::move(ended);
-  asked_[next_id_++] = std::move(answered);
+  requested_[next_id_++] = std::move(answered);
   const std::weak_ptr<SessionLink> weak = weak_from_this();
   socket_->start({.on_frame =
                       [weak](const std::string& frame) {
@@ -38,8 +38,8 @@ void SessionLink::log_in(const std::string& socket_path, const ToSession& who, A
                         }
                       }});
   socket_->send(encode(who));
-  patience_.expires_after(kLoginPatience);
-  patience_.async_wait([weak](const error_code& stopped) {
+  timeout_.expires_after(kLoginTimeout);
+  timeout_.async_wait([weak](const error_code& stopped) {
     const auto self = weak.lock();
     if (self && !stopped) {
       self->on_end(refusal(504, "the login service does not answer within 20 seconds",
@@ -49,7 +49,7 @@ void SessionLink::log_in(const std::string& socket_path, const ToSession& who, A
 }
 
 void SessionLink::ask(ApiRequest request, Answered answered) {
-  if (asked_.size() >= kMostRequests) {
+  if (requested_.size() >= kMaxRequests) {
     answered(refusal(429, "too many requests at once"));
     return;
   }
@@ -59,11 +59,11 @@ void SessionLink::ask(ApiRequest request, Answered answered) {
     answered(refusal(503, "too much is being asked already", "ask again in a moment"));
     return;
   }
-  asked_[id] = std::move(answered);
+  requested_[id] = std::move(answered);
 }
 
 void SessionLink::listen(Listener listener) {
-  if (listeners_.size() >= kMostListeners) {
+  if (listeners_.size() >= kMaxListeners) {
     listener->answer(http_response(refusal(429, "too many pages listen already"), ""));
     return;
   }
@@ -99,7 +99,7 @@ SessionLink::~SessionLink() {
 }
 
 void SessionLink::close() {
-  patience_.cancel();
+  timeout_.cancel();
   if (socket_) {
     socket_->close();
   }
@@ -119,21 +119,21 @@ void SessionLink::on_frame(const std::string& frame) {
     return;
   }
   const auto& response = std::get<ApiResponse>(*message);
-  const auto asked = asked_.find(response.id);
-  if (asked == asked_.end()) {
+  const auto requested = requested_.find(response.id);
+  if (requested == requested_.end()) {
     return;
   }
   if (response.id == 0) {
-    patience_.cancel();
+    timeout_.cancel();
   }
-  const Answered answered = std::move(asked->second);
-  asked_.erase(asked);
+  const Answered answered = std::move(requested->second);
+  requested_.erase(requested);
   answered(response);
 }
 
 void SessionLink::on_end(const ApiResponse& reason) {
   close();
-  for (const auto& [id, answered] : std::exchange(asked_, {})) {
+  for (const auto& [id, answered] : std::exchange(requested_, {})) {
     answered(reason);
   }
   if (const auto ended = std::exchange(ended_, nullptr)) {

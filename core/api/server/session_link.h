@@ -23,11 +23,11 @@ class SessionLink : public std::enable_shared_from_this<SessionLink> {
  public:
   using Answered = std::function<void(const ApiResponse& response)>;
   using Listener = std::shared_ptr<HttpsServer::Exchange>;
-  static constexpr std::chrono::seconds kLoginPatience{20};
-  static constexpr std::size_t kMostRequests = 32;  ///< at once
-  static constexpr std::size_t kMostListeners = 8;
+  static constexpr std::chrono::seconds kLoginTimeout{20};
+  static constexpr std::size_t kMaxRequests = 32;  ///< at once
+  static constexpr std::size_t kMaxListeners = 8;
 
-  explicit SessionLink(boost::asio::io_context& io) : io_(io), patience_(io) {}
+  explicit SessionLink(boost::asio::io_context& io) : io_(io), timeout_(io) {}
   SessionLink(const SessionLink&) = delete;
   SessionLink& operator=(const SessionLink&) = delete;
   ~SessionLink();
@@ -50,11 +50,11 @@ class SessionLink : public std::enable_shared_from_this<SessionLink> {
   void on_end(const ApiResponse& reason);
 
   boost::asio::io_context& io_;
-  boost::asio::steady_timer patience_;
+  boost::asio::steady_timer timeout_;
   std::shared_ptr<ipc::FrameSocket> socket_;
   std::function<void()> ended_;
   std::uint64_t next_id_ = 0;
-  std::map<std::uint64_t, Answered> asked_;
+  std::map<std::uint64_t, Answered> requested_;
   std::vector<Listener> listeners_;
   std::string change_;  ///< the last event; empty: none yet
 };

@@ -8,7 +8,7 @@ namespace mainstay::api {
 using boost::system::error_code;
 
 namespace {
-constexpr std::size_t kLongestAnswer = 64UL << 10U;
+constexpr std::size_t kMaxAnswer = 64UL << 10U;
 }
 
 void ChangeWatch::hang_up() {
@@ -22,7 +22,7 @@ void ChangeWatch::turn(bool on) {
   pause_.cancel();
   hang_up();
   seen_.clear();
-  told_once_ = false;
+  reported_once_ = false;
   if (on) {
     connect();
   }
@@ -36,7 +36,7 @@ void ChangeWatch::connect() {
     on_silence();
     return;
   }
-  socket_ = std::make_shared<ipc::FrameSocket>(std::move(socket), kLongestAnswer);
+  socket_ = std::make_shared<ipc::FrameSocket>(std::move(socket), kMaxAnswer);
   socket_->start({.on_frame = [this](const std::string& frame) { on_answer(frame); },
                   .on_end = [this] { on_silence(); }});
   ask_after(seen_);
@@ -53,18 +53,18 @@ void ChangeWatch::on_answer(const std::string& frame) {
     on_silence();
     return;
   }
-  pause_.expires_after(told_once_ ? kPause : std::chrono::milliseconds::zero());
+  pause_.expires_after(reported_once_ ? kPause : std::chrono::milliseconds::zero());
   pause_.async_wait([this, version = reply->detail](const error_code& stopped) {
     if (!stopped && socket_) {  // a timer that has run out cannot be cancelled
       ask_after(version);
-      tell(version);
+      notify(version);
     }
   });
 }
 
 void ChangeWatch::on_silence() {
   socket_.reset();
-  tell("");
+  notify("");
   pause_.expires_after(kRetry);
   pause_.async_wait([this](const error_code& stopped) {
     if (!stopped) {
@@ -73,11 +73,11 @@ void ChangeWatch::on_silence() {
   });
 }
 
-void ChangeWatch::tell(const std::string& version) {
-  if (version != seen_ || !told_once_) {
+void ChangeWatch::notify(const std::string& version) {
+  if (version != seen_ || !reported_once_) {
     seen_ = version;
-    told_once_ = true;
-    told_(version);
+    reported_once_ = true;
+    listener_(version);
   }
 }
 

@@ -17,14 +17,14 @@ namespace mainstay::api {
 class ChangeWatch {
  public:
   /// `version` is empty while mainstayd does not answer.
-  using Told = std::function<void(const std::string& version)>;
+  using Listener = std::function<void(const std::string& version)>;
   /// A change is told this much later, with those that followed it: a recovery is many, each page
   /// asks for all of the state, and the host has better things to do just then.
   static constexpr std::chrono::milliseconds kPause{400};
   static constexpr std::chrono::seconds kRetry{2};
 
-  ChangeWatch(boost::asio::io_context& io, std::string socket_path, Told told)
-      : io_(io), pause_(io), path_(std::move(socket_path)), told_(std::move(told)) {}
+  ChangeWatch(boost::asio::io_context& io, std::string socket_path, Listener listener)
+      : io_(io), pause_(io), path_(std::move(socket_path)), listener_(std::move(listener)) {}
   ChangeWatch(const ChangeWatch&) = delete;
   ChangeWatch& operator=(const ChangeWatch&) = delete;
   ~ChangeWatch() { hang_up(); }
@@ -37,15 +37,15 @@ class ChangeWatch {
   void ask_after(const std::string& version);
   void on_answer(const std::string& frame);
   void on_silence();
-  void tell(const std::string& version);
+  void notify(const std::string& version);
 
   boost::asio::io_context& io_;
   boost::asio::steady_timer pause_;
   std::string path_;
-  Told told_;
+  Listener listener_;
   std::shared_ptr<ipc::FrameSocket> socket_;
   std::string seen_;
-  bool told_once_ = false;
+  bool reported_once_ = false;
 };
 
 }  // namespace mainstay::api

@@ -17,14 +17,14 @@
 namespace mainstay::api {
 namespace {
 
-using Words = std::vector<std::string>;
+using Strings = std::vector<std::string>;
 
 // Exit codes of the command, as its manual has them.
 constexpr int kBadUsage = 2;
 constexpr int kOtherVersion = 3;
 constexpr int kOtherPlan = 4;
 
-constexpr std::size_t kMostWords = 1024;
+constexpr std::size_t kMaxArgs = 1024;
 
 /// Equal for equal states: the moment of the question is none of them.
 std::string tag_of_status(const std::string& json) {
@@ -82,8 +82,8 @@ std::string unescaped(std::string_view text) {
 }
 
 /// "--since=…" for each of the names that the query has.
-Words options_of(std::string_view query, std::span<const std::string_view> names) {
-  Words options;
+Strings options_of(std::string_view query, std::span<const std::string_view> names) {
+  Strings options;
   while (!query.empty()) {
     const std::size_t end = std::min(query.find('&'), query.size());
     const std::string_view part = query.substr(0, end);
@@ -97,62 +97,62 @@ Words options_of(std::string_view query, std::span<const std::string_view> names
   return options;
 }
 
-struct Question {
+struct Query {
   std::string_view path;  ///< one that ends in "/" is followed by a name
-  Words words;            ///< the name takes the place of "*"
+  Strings args;           ///< the name takes the place of "*"
   ApiResponse (*respond)(const CommandResult& result) = json;
 };
 
-const std::vector<Question>& questions() {
-  static const std::vector<Question> all = {{"/status", {"status", "--json"}, status},
-                                            {"/history", {"events", "--json"}},
-                                            {"/explain/", {"explain", "*", "--json"}},
-                                            {"/agents", {"agents", "--json"}},
-                                            {"/agents/", {"resource", "describe", "*", "--json"}},
-                                            {"/options", {"property", "describe", "--json"}},
-                                            {"/cib", {"cib"}, xml}};
+const std::vector<Query>& queries() {
+  static const std::vector<Query> all = {{"/status", {"status", "--json"}, status},
+                                         {"/history", {"events", "--json"}},
+                                         {"/explain/", {"explain", "*", "--json"}},
+                                         {"/agents", {"agents", "--json"}},
+                                         {"/agents/", {"resource", "describe", "*", "--json"}},
+                                         {"/options", {"property", "describe", "--json"}},
+                                         {"/cib", {"cib"}, xml}};
   return all;
 }
 
-bool is_asked(const Question& question, const std::string& path) {
+bool is_requested(const Query& question, const std::string& path) {
   return question.path.ends_with('/')
              ? path.size() > question.path.size() && path.starts_with(question.path)
              : path == question.path;
 }
 
-Result<Call> question_for(const ApiRequest& request) {
-  const auto question =
-      std::find_if(questions().begin(), questions().end(),
-                   [&](const Question& each) { return is_asked(each, request.path); });
-  if (question == questions().end()) {
+Result<Call> query_for(const ApiRequest& request) {
+  const auto question = std::find_if(queries().begin(), queries().end(), [&](const Query& each) {
+    return is_requested(each, request.path);
+  });
+  if (question == queries().end()) {
     return fail(Errc::not_found, "/api/v1" + request.path + " does not exist");
   }
   if (request.method != "GET" && request.method != "HEAD") {
     return fail(Errc::invalid_input, "/api/v1" + request.path + " can only be read (GET)");
   }
-  Call call{question->words, question->respond};
+  Call call{question->args, question->respond};
   const std::string name = unescaped(request.path.substr(question->path.size()));
   if (name.starts_with('-')) {
     return fail(Errc::not_found, "there is nothing named '" + name + "'");
   }
-  std::replace(call.words.begin(), call.words.end(), std::string("*"), name);
+  std::replace(call.args.begin(), call.args.end(), std::string("*"), name);
   static constexpr auto kPeriod = std::to_array<std::string_view>({"since", "until"});
   if (request.path == "/history") {
-    const Words period = options_of(request.query, kPeriod);
-    call.words.insert(call.words.end(), period.begin(), period.end());
+    const Strings period = options_of(request.query, kPeriod);
+    call.args.insert(call.args.end(), period.begin(), period.end());
   }
   return call;
 }
 
-struct Order {
-  Words words;
+struct CommandRequest {
+  Strings args;
   std::string plan;
   std::string reason;
 };
 
-Order read_order(const Json& json) {
-  Order order{.words = ipc::texts(json, "words"), .plan = {}, .reason = {}};
-  if (order.words.empty() || order.words.size() > kMostWords) {
+CommandRequest read_order(const Json& json) {
+  CommandRequest order{.args = ipc::texts(json, "words"), .plan = {}, .reason = {}};
+  if (order.args.empty() || order.args.size() > kMaxArgs) {
     throw ipc::Malformed{R"('words' is a command, such as ["node","standby","node2"])"};
   }
   for (auto [name, value] : {std::pair("plan", &order.plan), std::pair("reason", &order.reason)}) {
@@ -173,10 +173,10 @@ std::string version_in(std::string_view if_match) {
 }
 
 /// For the log: values may be secrets, and mainstayd logs those that are none.
-std::string summary_of(const Words& words) {
+std::string summary_of(const Strings& args) {
   std::string summary;
   bool is_secret = false;  // of `host auth`, which is refused but logged all the same
-  for (const std::string& word : words) {
+  for (const std::string& word : args) {
     const std::string shown = is_secret                ? kHiddenSecret
                               : word.starts_with("-p") ? "-p"
                                                        : word.substr(0, word.find('='));
@@ -196,21 +196,21 @@ Result<Call> order_for(const ApiRequest& request) {
   }
   if (request.path == "/plan") {
     Call plan{{"--plan=json"}, json};
-    plan.words.insert(plan.words.end(), order->words.begin(), order->words.end());
+    plan.args.insert(plan.args.end(), order->args.begin(), order->args.end());
     return plan;
   }
   Call call{
-      .words = {}, .respond = done, .change = summary_of(order->words), .reason = order->reason};
+      .args = {}, .respond = done, .change = summary_of(order->args), .reason = order->reason};
   if (const std::string version = version_in(request.if_match); !version.empty()) {
-    call.words.push_back("--if-version=" + version);
+    call.args.push_back("--if-version=" + version);
   }
   if (!request.repetition.empty()) {
-    call.words.push_back("--once=" + request.repetition);
+    call.args.push_back("--once=" + request.repetition);
   }
   if (!order->plan.empty()) {
-    call.words.push_back("--if-plan=" + order->plan);
+    call.args.push_back("--if-plan=" + order->plan);
   }
-  call.words.insert(call.words.end(), order->words.begin(), order->words.end());
+  call.args.insert(call.args.end(), order->args.begin(), order->args.end());
   return call;
 }
 
@@ -236,7 +236,7 @@ ApiResponse refusal_of(const CommandResult& result) {
 
 Result<Call> call_for(const ApiRequest& request) {
   return request.path == "/plan" || request.path == "/commands" ? order_for(request)
-                                                                : question_for(request);
+                                                                : query_for(request);
 }
 
 ApiResponse response_of(const Call& call, const CommandResult& result) {

@@ -19,7 +19,7 @@ struct CommandResult {
 };
 
 struct Call {
-  std::vector<std::string> words;                                 ///< for `mainstay`
+  std::vector<std::string> args;                                  ///< for `mainstay`
   ApiResponse (*respond)(const CommandResult& result) = nullptr;  ///< where it has exited with 0
   /// What it changes, without values; empty: it only asks. Changes are logged, and done once for
   /// one Idempotency-Key.

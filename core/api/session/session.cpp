@@ -50,7 +50,7 @@ Session::Session(boost::asio::io_context& io, ipc::FrameSocket::Socket gate, Set
       settings_(std::move(settings)),
       gate_(std::make_shared<ipc::FrameSocket>(std::move(gate), kMaxMessage)),
       watch_(io, settings_.control_socket,
-             [this](const std::string& version) { tell(Changed{version}); }) {
+             [this](const std::string& version) { notify(Changed{version}); }) {
   gate_->start({.on_frame =
                     [this](const std::string& frame) {
                       const auto message = decode_to_session(frame);
@@ -75,7 +75,7 @@ void Session::on_message(const ToSession& message) {
     log_in(*login);
   } else if (host != nullptr) {
     log_in(*host);
-  } else if (request != nullptr && waiting_.size() >= kMostWaiting) {
+  } else if (request != nullptr && waiting_.size() >= kMaxWaiting) {
     answer(request->id, refusal(429, "too many requests at once"));
   } else if (request != nullptr && is_person) {
     on_request(*request);
@@ -170,7 +170,7 @@ void Session::on_request(const ApiRequest& request) {
       return;
     }
     past_.push_back({repetition, std::nullopt, {}});
-    if (past_.size() > kMostPast) {
+    if (past_.size() > kMaxPast) {
       past_.pop_front();
     }
   }
@@ -187,7 +187,7 @@ bool Session::is_repeated(const ApiRequest& request) {
   }
   if (past->response) {
     answer(request.id, *past->response);
-  } else if (past->waiting.size() < kMostWaiting) {
+  } else if (past->waiting.size() < kMaxWaiting) {
     past->waiting.push_back(request.id);
   } else {
     answer(request.id, refusal(429, "too many requests at once"));
@@ -203,7 +203,7 @@ void Session::start(Waiting request) {
 void Session::run_next() {
   // NOLINTNEXTLINE(concurrency-mt-unsafe): one thread
   ::setenv(ipc::kReportVariable, std::to_string(kReportFd).c_str(), 1);
-  while (!waiting_.empty() && running_.size() < kMostCommands) {
+  while (!waiting_.empty() && running_.size() < kMaxCommands) {
     const Waiting next = std::move(waiting_.front());
     waiting_.pop_front();
     auto file = file_in_memory({});
@@ -216,8 +216,7 @@ void Session::run_next() {
                            .fds = {{report->get(), kReportFd}},
                            .input = next.input,
                            .max_output = kMaxCommandOutput};
-    request.arguments.insert(request.arguments.end(), next.call.words.begin(),
-                             next.call.words.end());
+    request.arguments.insert(request.arguments.end(), next.call.args.begin(), next.call.args.end());
     running_[next.id] = std::make_unique<AsyncProcess>(io_);
     running_[next.id]->run(request, [this, next, report](const Result<ProcessResult>& result) {
       running_.erase(next.id);
@@ -265,12 +264,12 @@ void Session::answer(std::uint64_t id, ApiResponse response) {
   if (!gate_->send(encode(ToGate(std::move(response))))) {
     ApiResponse too_long = refusal(413, "the answer is too long");
     too_long.id = id;
-    tell(too_long);
+    notify(too_long);
   }
 }
 
 /// A gate that does not even read what is short has ended in effect.
-void Session::tell(const ToGate& message) {
+void Session::notify(const ToGate& message) {
   if (!gate_->send(encode(message))) {
     io_.stop();
   }

@@ -24,9 +24,9 @@ namespace mainstay::api {
 /// Threading: reactor only. The loop ends with the connection to the gate.
 class Session {
  public:
-  static constexpr std::size_t kMostCommands = 4;  ///< at once; others wait
-  static constexpr std::size_t kMostWaiting = 32;
-  static constexpr std::size_t kMostPast = 64;
+  static constexpr std::size_t kMaxCommands = 4;  ///< at once; others wait
+  static constexpr std::size_t kMaxWaiting = 32;
+  static constexpr std::size_t kMaxPast = 64;
 
   struct Settings {
     std::string command;         ///< the program `mainstay`
@@ -65,7 +65,7 @@ class Session {
   void finish(const Waiting& request, const CommandResult& result, pid_t process = 0);
   void log_order(const ApiResponse& response) const;
   void answer(std::uint64_t id, ApiResponse response);
-  void tell(const ToGate& message);
+  void notify(const ToGate& message);
 
   boost::asio::io_context& io_;
   Settings settings_;

@@ -69,8 +69,8 @@ Result<UniqueFd> connect_to_one(const std::string& address, Deadline due) {
 /// A thread for each, since nothing else ends the wait for a silent name server: getaddrinfo_a may
 /// write to a list that gai_suspend has left.
 std::vector<Result<UniqueFd>> connect_to(const std::vector<HostRequest>& requests,
-                                         Duration patience) {
-  const Deadline due = std::chrono::steady_clock::now() + patience;
+                                         Duration timeout) {
+  const Deadline due = std::chrono::steady_clock::now() + timeout;
   std::vector<std::future<Result<UniqueFd>>> begun;
   for (const HostRequest& request : requests) {
     std::packaged_task<Result<UniqueFd>()> task(
@@ -85,7 +85,7 @@ std::vector<Result<UniqueFd>> connect_to(const std::vector<HostRequest>& request
     Result<UniqueFd> socket =
         begun[i].wait_until(due) == std::future_status::ready
             ? begun[i].get()
-            : fail(Errc::timed_out, formatted("no answer within {} s", patience.count() / 1000));
+            : fail(Errc::timed_out, formatted("no answer within {} s", timeout.count() / 1000));
     sockets.push_back(socket ? std::move(socket) : within(requests[i].host, socket.error()));
   }
   return sockets;

@@ -12,6 +12,6 @@ namespace mainstay::api {
 /// In the order of the requests: a socket that never blocks, or why there is none, with the host's
 /// name. Proxies are never used. Blocks for `patience` at most: for the command line.
 std::vector<Result<UniqueFd>> connect_to(const std::vector<HostRequest>& requests,
-                                         Duration patience);
+                                         Duration timeout);
 
 }  // namespace mainstay::api

@@ -30,7 +30,7 @@ namespace asio = boost::asio;
 namespace http = boost::beast::http;
 using boost::system::error_code;
 
-constexpr std::size_t kLongestResponse = 16UL << 20U;
+constexpr std::size_t kMaxResponse = 16UL << 20U;
 
 constexpr const char* kNoGate = "what answers on its port is no mainstay-gate";
 
@@ -122,7 +122,7 @@ class Exchange {
   }
 
   void receive() {
-    parser_.body_limit(kLongestResponse);
+    parser_.body_limit(kMaxResponse);
     buffer_.reserve(std::size_t{16} << 10U);  // Beast otherwise reads 512 bytes at a time
     http::async_read(stream_, buffer_, parser_, [this](const error_code& failure, std::size_t) {
       if (failure == http::error::body_limit) {
@@ -149,22 +149,22 @@ class Exchange {
 }  // namespace
 
 std::vector<HostResponse> ask_hosts(const std::vector<HostRequest>& requests, const HostKey& own,
-                                    const HostPatience& patience) {
+                                    const HostTimeouts& timeout) {
   auto context = client_context(own);
   if (!context) {
     return std::vector<HostResponse>(requests.size(), HostResponse{.error = context.error()});
   }
-  std::vector<Result<UniqueFd>> sockets = connect_to(requests, patience.connect);
+  std::vector<Result<UniqueFd>> sockets = connect_to(requests, timeout.connect);
   asio::io_context io;
   asio::ssl::context tls(context->release());
   std::list<Exchange> exchanges;
   for (std::size_t i = 0; i < requests.size(); ++i) {
     exchanges.emplace_back(io, tls, requests[i]).start(std::move(sockets[i]));
   }
-  io.run_for(patience.all);
+  io.run_for(timeout.all);
   std::vector<HostResponse> responses;
   for (Exchange& exchange : exchanges) {
-    responses.push_back(exchange.take_response(patience.all));
+    responses.push_back(exchange.take_response(timeout.all));
   }
   return responses;
 }

@@ -11,6 +11,6 @@ namespace mainstay::api {
 
 /// POSTs. Responses stand in the order of the requests. Blocks: for the command line.
 std::vector<HostResponse> ask_hosts(const std::vector<HostRequest>& requests, const HostKey& own,
-                                    const HostPatience& patience = {});
+                                    const HostTimeouts& timeout = {});
 
 }  // namespace mainstay::api

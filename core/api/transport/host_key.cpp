@@ -25,7 +25,7 @@
 namespace mainstay::api {
 namespace {
 
-constexpr std::size_t kLongestPem = 64UL * 1024;
+constexpr std::size_t kMaxPem = 64UL * 1024;
 constexpr long kSecondsOfLife = 10L * 365 * 24 * 3600;  // browsers alone look at it
 
 using Extension = std::unique_ptr<X509_EXTENSION, Freed<&X509_EXTENSION_free>>;
@@ -145,7 +145,7 @@ Result<HostKey> open_host_key(const std::string& directory, const char* file) {
       return made.error();
     }
   }
-  auto pem = read_file(path, kLongestPem);
+  auto pem = read_file(path, kMaxPem);
   if (!pem) {
     return pem.error();
   }

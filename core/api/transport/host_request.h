@@ -36,7 +36,7 @@ struct HostResponse {
   std::string body = {};
 };
 
-struct HostPatience {
+struct HostTimeouts {
   Duration connect = std::chrono::seconds(5);
   Duration all = std::chrono::seconds(60);
 };

@@ -83,8 +83,8 @@ class BrowsersCertificate {
 
   /// Null: there is none that can be used.
   SSL_CTX* context() {
-    constexpr std::size_t kLongest = 64UL * 1024;
-    if (std::string now = read_file(path, kLongest).value_or(""); now != pem_) {
+    constexpr std::size_t kMaxSize = 64UL * 1024;
+    if (std::string now = read_file(path, kMaxSize).value_or(""); now != pem_) {
       pem_ = std::move(now);
       auto made = server_context(pem_);
       if (!made && !pem_.empty()) {
@@ -171,7 +171,7 @@ class HttpsServer::Connection final : public Exchange,
   bool is_waiting() const { return waiting_; }
 
   void start() {
-    socket().expires_after(kHeadPatience);
+    socket().expires_after(kHeadTimeout);
     stream_.async_handshake(asio::ssl::stream_base::server,
                             [self = shared_from_this()](const error_code& failure) {
                               if (failure) {
@@ -248,7 +248,7 @@ class HttpsServer::Connection final : public Exchange,
   void read_request() {
     waiting_ = true;
     parser_.emplace(kMaxHead, kMaxBody);
-    socket().expires_after(kHeadPatience);
+    socket().expires_after(kHeadTimeout);
     http::async_read_header(stream_, buffer_, *parser_,
                             [self = shared_from_this()](const error_code& failure, std::size_t) {
                               if (failure) {
@@ -260,7 +260,7 @@ class HttpsServer::Connection final : public Exchange,
   }
 
   void read_body() {
-    socket().expires_after(kBodyPatience);
+    socket().expires_after(kBodyTimeout);
     http::async_read(stream_, buffer_, *parser_,
                      [self = shared_from_this()](const error_code& failure, std::size_t) {
                        if (failure) {
@@ -306,7 +306,7 @@ class HttpsServer::Connection final : public Exchange,
     }
     writing_ = true;
     out_ = std::move(text);
-    socket().expires_after(kBodyPatience + std::chrono::seconds(out_.size() / kSlowestReader));
+    socket().expires_after(kBodyTimeout + std::chrono::seconds(out_.size() / kSlowestReader));
     asio::async_write(stream_, asio::buffer(out_),
                       [self = shared_from_this(), then = std::move(then)](const error_code& failure,
                                                                           std::size_t) {
@@ -389,8 +389,8 @@ void HttpsServer::State::admit(const std::shared_ptr<State>& self, tcp::socket s
     return;
   }
   // A phone that has left its network says no goodbye.
-  const unsigned patience = std::chrono::milliseconds(kBodyPatience).count();
-  ::setsockopt(socket.native_handle(), IPPROTO_TCP, TCP_USER_TIMEOUT, &patience, sizeof patience);
+  const unsigned timeout = std::chrono::milliseconds(kBodyTimeout).count();
+  ::setsockopt(socket.native_handle(), IPPROTO_TCP, TCP_USER_TIMEOUT, &timeout, sizeof timeout);
   const std::uint64_t id = next++;
   const auto connection = std::make_shared<Connection>(self, id, std::move(socket));
   connections[id] = connection;

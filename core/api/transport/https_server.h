@@ -29,8 +29,8 @@ class HttpsServer {
   static constexpr std::uint32_t kMaxHead = 8192;
   static constexpr std::uint64_t kMaxBody = 1UL << 20U;
   static constexpr std::size_t kMaxUnsent = 64UL * 1024;  ///< of a stream whose reader is slow
-  static constexpr std::chrono::seconds kHeadPatience{10};
-  static constexpr std::chrono::seconds kBodyPatience{30};  ///< either way
+  static constexpr std::chrono::seconds kHeadTimeout{10};
+  static constexpr std::chrono::seconds kBodyTimeout{30};  ///< either way
 
   /// A request that waits for its response: answer(), or begin() and then as many pieces as wanted.
   /// Whatever is said after the other end has gone is lost.

@@ -18,7 +18,7 @@ namespace {
 
 constexpr std::size_t kSecretDigits = 16;
 constexpr std::size_t kShownKeyDigits = 24;
-constexpr std::size_t kLongestFile = 64;
+constexpr std::size_t kMaxFile = 64;
 
 /// Named by the secret's digest: neither the directory nor the time of a search tells a secret.
 std::string file_of(const std::string& directory, std::string_view secret) {
@@ -26,7 +26,7 @@ std::string file_of(const std::string& directory, std::string_view secret) {
 }
 
 bool is_valid(const std::string& path, TimePoint now) {
-  const std::string text = read_file(path, kLongestFile).value_or("");
+  const std::string text = read_file(path, kMaxFile).value_or("");
   std::int64_t end = 0;
   std::from_chars(text.data(), text.data() + text.size(), end);
   return now < TimePoint(Duration(end));

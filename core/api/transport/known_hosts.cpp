@@ -16,7 +16,7 @@ namespace {
 
 constexpr std::size_t kLongestName = 255;
 constexpr std::size_t kKeyDigits = 64;
-constexpr std::size_t kLongestList = 1UL << 20U;
+constexpr std::size_t kMaxList = 1UL << 20U;
 
 bool is_name(std::string_view word) {
   return !word.empty() && word.size() <= kLongestName &&
@@ -91,7 +91,7 @@ std::string known_hosts_text(const KnownHosts& hosts) {
 }
 
 Result<KnownHosts> read_known_hosts(const std::string& path) {
-  const auto text = read_file(path, kLongestList);
+  const auto text = read_file(path, kMaxList);
   if (!text) {
     return text.error().code == std::errc::no_such_file_or_directory
                ? Result<KnownHosts>(KnownHosts{})

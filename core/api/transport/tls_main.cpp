@@ -14,27 +14,27 @@
 namespace mainstay::api {
 namespace {
 
-constexpr std::size_t kLongestInput = 256UL << 20U;
+constexpr std::size_t kMaxInput = 256UL << 20U;
 
 Duration milliseconds_in(const std::string& word) {
   return Duration(std::atoll(word.c_str()));
 }
 
-Result<std::string> ask(const std::string& input, const HostPatience& patience) {
+Result<std::string> ask(const std::string& input, const HostTimeouts& timeout) {
   const auto requests = decode_requests(input);
   const auto own = requests ? open_host_key(kGateDirectory) : requests.error();
-  return own ? Result<std::string>(encode(ask_hosts(*requests, *own, patience))) : own.error();
+  return own ? Result<std::string>(encode(ask_hosts(*requests, *own, timeout))) : own.error();
 }
 
-Result<std::string> serve(const std::vector<std::string>& words, const std::string& input) {
-  if (words.size() == 2 && words[0] == "key") {
-    const auto key = open_host_key(kGateDirectory, words[1].c_str());
+Result<std::string> serve(const std::vector<std::string>& args, const std::string& input) {
+  if (args.size() == 2 && args[0] == "key") {
+    const auto key = open_host_key(kGateDirectory, args[1].c_str());
     return key ? Result<std::string>(key->digest) : key.error();
   }
-  if (words.size() == 3 && words[0] == "ask") {
-    return ask(input, {.connect = milliseconds_in(words[1]), .all = milliseconds_in(words[2])});
+  if (args.size() == 3 && args[0] == "ask") {
+    return ask(input, {.connect = milliseconds_in(args[1]), .all = milliseconds_in(args[2])});
   }
-  if (words.size() == 1 && words[0] == "check") {
+  if (args.size() == 1 && args[0] == "check") {
     const Status checked = check_certificate(input);
     return checked ? Result<std::string>("") : checked.error();
   }
@@ -48,7 +48,7 @@ Result<std::string> serve(const std::vector<std::string>& words, const std::stri
 int main(int argc, char** argv) {
   using namespace mainstay;
   leave_no_core();
-  const auto input = argc > 1 ? read_file("-", api::kLongestInput) : Result<std::string>("");
+  const auto input = argc > 1 ? read_file("-", api::kMaxInput) : Result<std::string>("");
   const auto answer = input ? api::serve({argv + 1, argv + argc}, *input) : input;
   print_to(answer ? stdout : stderr, "{}", answer ? *answer : answer.error().context + "\n");
   return answer ? 0 : 1;

@@ -15,7 +15,7 @@
 #include "core/cib_edit/fencing_levels.h"
 #include "core/cib_edit/instance_limits.h"
 #include "core/cli/agents/test_host.h"
-#include "core/fencing/means.h"
+#include "core/fencing/fencing_config.h"
 #include "core/model/operation_codes.h"
 #include "core/report/plan/fencing_faults.h"
 #include "core/scheduler/read/reader.h"
@@ -24,7 +24,7 @@
 namespace mainstay::cli {
 namespace {
 
-constexpr Duration kPatience{20'000};
+constexpr Duration kTimeout{20'000};
 constexpr Duration kGrace{3'000};
 
 struct Complaint {
@@ -47,7 +47,7 @@ std::optional<std::pair<model::AgentName, conformance::Step>> question(const cib
   if (found == state->resources.end()) {
     return std::nullopt;
   }
-  conformance::Step step{.action = action, .resource = found->id, .timeout = kPatience};
+  conformance::Step step{.action = action, .resource = found->id, .timeout = kTimeout};
   const model::Values& parameters = found->parameters.on(state->find_node(host_name()));
   step.parameters = {parameters.begin(), parameters.end()};
   const model::Values meta = scheduler::told_meta(*state, *found);
@@ -89,15 +89,14 @@ Result<conformance::Answer> ask(const Invocation& invocation, const model::Agent
 }
 
 /// Nothing where the agent has none, or was not asked.
-Result<std::optional<Complaint>> complaint_of(const Invocation& invocation,
-                                              const cib::Document& cib, const std::string& id,
-                                              bool fresh, bool scripts) {
-  const auto asked = question(cib, id, "validate-all");
-  const bool fences = asked && asked->first.standard == "stonith";
-  if (!asked || (asked->first.standard != "ocf" && !(fences && scripts))) {
+Result<std::optional<Complaint>> problem_of(const Invocation& invocation, const cib::Document& cib,
+                                            const std::string& id, bool fresh, bool scripts) {
+  const auto command_args = question(cib, id, "validate-all");
+  const bool fences = command_args && command_args->first.standard == "stonith";
+  if (!command_args || (command_args->first.standard != "ocf" && !(fences && scripts))) {
     return std::optional<Complaint>();
   }
-  const auto answer = ask(invocation, asked->first, asked->second, fresh, scripts);
+  const auto answer = ask(invocation, command_args->first, command_args->second, fresh, scripts);
   if (!answer) {
     return answer.error();
   }
@@ -114,27 +113,27 @@ Result<std::optional<Complaint>> complaint_of(const Invocation& invocation,
 
 }  // namespace
 
-Words device_complaints(const Invocation& invocation, const cib::Document& cib) {
-  Words lines;
+Strings device_errors(const Invocation& invocation, const cib::Document& cib) {
+  Strings lines;
   const auto state = scheduler::read_cluster_state(cib.root(), local_now());
-  for (const std::string& id : state ? report::untried_devices(*state) : Words()) {
-    const auto complaint = complaint_of(invocation, cib, id, false, true);
-    if (complaint && *complaint) {  // where the agent is not installed it cannot be asked
-      lines.push_back("the agent of " + id + " refuses its parameters: " + (*complaint)->text);
+  for (const std::string& id : state ? report::untried_devices(*state) : Strings()) {
+    const auto problem = problem_of(invocation, cib, id, false, true);
+    if (problem && *problem) {  // where the agent is not installed it cannot be asked
+      lines.push_back("the agent of " + id + " refuses its parameters: " + (*problem)->text);
     }
   }
   std::ranges::copy(devices_without_targets(invocation, cib), std::back_inserter(lines));
   return lines;
 }
 
-Words devices_without_targets(const Invocation& invocation, const cib::Document& cib) {
-  Words lines;
+Strings devices_without_targets(const Invocation& invocation, const cib::Document& cib) {
+  Strings lines;
   const auto state = scheduler::read_cluster_state(cib.root(), local_now());
   const auto devices = state && state->options.fencing_enabled
-                           ? fencing::means_of(cib, *state, "", fencing::Places::all).devices
+                           ? fencing::config_of(cib, *state, "", fencing::Places::all).devices
                            : std::vector<fencing::Device>();
   for (const fencing::Device& device : devices) {
-    if (fencing::question_of(device) != "list" || cib_edit::is_in_fencing_level(cib, device.id)) {
+    if (fencing::query_of(device) != "list" || cib_edit::is_in_fencing_level(cib, device.id)) {
       continue;
     }
     const auto info = invocation.agents().describe(device.agent);
@@ -151,10 +150,11 @@ Words devices_without_targets(const Invocation& invocation, const cib::Document&
 
 Result<conformance::Answer> act_here(const Invocation& invocation, const cib::Document& cib,
                                      const std::string& id, const std::string& action) {
-  const auto asked = question(cib, id, action);
-  return asked ? ask(invocation, asked->first, asked->second, false, true)
-               : Result<conformance::Answer>(
-                     fail(Errc::not_found, "unable to find a resource with its own agent: " + id));
+  const auto command_args = question(cib, id, action);
+  return command_args
+             ? ask(invocation, command_args->first, command_args->second, false, true)
+             : Result<conformance::Answer>(
+                   fail(Errc::not_found, "unable to find a resource with its own agent: " + id));
 }
 
 Result<conformance::Answer> query_device_here(const fencing::Device& device,
@@ -170,32 +170,32 @@ Result<conformance::Answer> query_device_here(const fencing::Device& device,
   return ask(invocation, device.agent, step, false, true);
 }
 
-Result<Words> judged_by_agent(const Invocation& invocation, const cib::Document& cib,
-                              const cib::Change& edits, const std::string& id) {
+Result<Strings> judged_by_agent(const Invocation& invocation, const cib::Document& cib,
+                                const cib::Change& edits, const std::string& id) {
   cib::Document after = cib;
   if (!after.apply(edits, {}, wall_now()) || !cib_edit::check_instance_limits(cib, after)) {
-    return Words{};  // Applying the change reports the error.
+    return Strings{};  // Applying the change reports the error.
   }
   const bool fresh = !cib_edit::find_resource(cib, id);
   const bool scripts = invocation.has("agent-validation");
-  const auto complaint = complaint_of(invocation, after, id, fresh, scripts);
-  const std::string said = "Validation result from agent";
-  if (!complaint) {
-    return scripts ? Words{said + ": " + complaint.error().context} : Words{};
+  const auto problem = problem_of(invocation, after, id, fresh, scripts);
+  const std::string output = "Validation result from agent";
+  if (!problem) {
+    return scripts ? Strings{output + ": " + problem.error().context} : Strings{};
   }
-  if (!*complaint) {
-    return Words{};
+  if (!*problem) {
+    return Strings{};
   }
-  const std::string words = ":\n  " + (*complaint)->text;
+  const std::string args = ":\n  " + (*problem)->text;
   const bool counts =
-      invocation.has("agent-validation") || (*complaint)->exit_code == model::kOcfErrConfigured;
+      invocation.has("agent-validation") || (*problem)->exit_code == model::kOcfErrConfigured;
   if (counts && !invocation.force) {
-    const auto before = complaint_of(invocation, cib, id, false, scripts);
-    if (!before || !*before || (*before)->exit_code != (*complaint)->exit_code) {
-      return fail(Errc::invalid_input, said + " (use --force to override)" + words);
+    const auto before = problem_of(invocation, cib, id, false, scripts);
+    if (!before || !*before || (*before)->exit_code != (*problem)->exit_code) {
+      return fail(Errc::invalid_input, output + " (use --force to override)" + args);
     }
   }
-  return Words{said + words};
+  return Strings{output + args};
 }
 
 }  // namespace mainstay::cli

@@ -16,16 +16,16 @@ namespace mainstay::cli {
 /// calls a wrong configuration: it would be banned from all nodes. With --agent-validation every
 /// complaint counts, and scripts are asked, too, many of which complain of what is only not there
 /// yet. --force makes warnings of them all; so does an error that was there before the change.
-Result<Words> judged_by_agent(const Invocation& invocation, const cib::Document& cib,
-                              const cib::Change& edits, const std::string& id);
+Result<Strings> judged_by_agent(const Invocation& invocation, const cib::Document& cib,
+                                const cib::Change& edits, const std::string& id);
 
 /// What the agents of fencing devices say against their parameters, a line for each. Those that
 /// have worked with them are not asked: it takes a tenth of a second each.
-Words device_complaints(const Invocation& invocation, const cib::Document& cib);
+Strings device_errors(const Invocation& invocation, const cib::Document& cib);
 
 /// One sentence for each fence device that Pacemaker would use for every node and mainstay for
 /// none.
-Words devices_without_targets(const Invocation& invocation, const cib::Document& cib);
+Strings devices_without_targets(const Invocation& invocation, const cib::Document& cib);
 
 /// Runs an action of a resource on this host, whatever the cluster makes of it.
 Result<conformance::Answer> act_here(const Invocation& invocation, const cib::Document& cib,

@@ -79,7 +79,7 @@ int report(const Invocation& invocation, const TestedAgent& agent) {
 }
 
 int test_agent(const Invocation& invocation) {
-  const Words& words = invocation.words;
+  const Words& words = invocation.args;
   if (words.empty()) {
     print_error("agent test wants an agent; see --help");
     return kBadUsage;
@@ -131,11 +131,11 @@ Status write_files(const std::string& directory, const std::map<std::string, std
 }
 
 int new_agent(const Invocation& invocation) {
-  if (invocation.words.size() != 1) {
+  if (invocation.args.size() != 1) {
     print_error("agent new wants one name; see --help");
     return kBadUsage;
   }
-  const std::string& name = invocation.words.front();
+  const std::string& name = invocation.args.front();
   const std::string provider =
       invocation.value_of("provider").empty() ? "local" : invocation.value_of("provider");
   const auto files = agent_project(name, provider);

@@ -25,12 +25,12 @@ std::string language() {
 }
 
 int describe_agent(const Invocation& invocation) {
-  if (invocation.words.size() != 1) {
+  if (invocation.args.size() != 1) {
     print_error("resource describe wants one agent; see --help");
     return kBadUsage;
   }
   const AgentDescriptions agents = invocation.agents();
-  const auto name = agents.complete(invocation.words[0]);
+  const auto name = agents.complete(invocation.args[0]);
   if (!name) {
     return print_error(name.error());
   }
@@ -83,7 +83,7 @@ int list_agents(const Invocation& invocation) {
   if (!names) {
     return print_error(names.error());
   }
-  const std::string filter = invocation.words.empty() ? "" : invocation.words[0];
+  const std::string filter = invocation.args.empty() ? "" : invocation.args[0];
   // Every service has another name already: only who asks for these wants to see them.
   if (filter.starts_with("service")) {
     const std::set<std::string> services = services_of(*names);
@@ -103,7 +103,7 @@ int list_types(const Invocation& invocation) {
   if (!names) {
     return print_error(names.error());
   }
-  const std::string filter = invocation.words.empty() ? "" : invocation.words[0] + ":";
+  const std::string filter = invocation.args.empty() ? "" : invocation.args[0] + ":";
   std::set<std::string> types;
   for (const std::string& text : *names) {
     const auto name = model::AgentName::parse(text);
@@ -170,9 +170,9 @@ CommandList resource_agent_commands() {
 Command agents_command() {
   return {.names = "agents",
           .text = "List the agents of this host",
-          .words = "[FILTER]",
+          .args = "[FILTER]",
           .run = remote(list_agents),
-          .switches = kAgentsSwitches};
+          .options = kAgentsSwitches};
 }
 
 }  // namespace mainstay::cli

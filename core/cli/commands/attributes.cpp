@@ -19,8 +19,8 @@ const char* heading_of(cib_edit::AttributePlace::Section section) {
                                                                      : "Resource Utilization";
 }
 
-Words resource_names(const cib::Document& cib) {
-  Words names;
+Strings resource_names(const cib::Document& cib) {
+  Strings names;
   for (const pugi::xml_node resource : cib_edit::section(cib, "resources").children()) {
     for (const pugi::xml_node primitive : cib_edit::primitives_of(resource)) {
       names.emplace_back(primitive.attribute("id").value());
@@ -31,7 +31,7 @@ Words resource_names(const cib::Document& cib) {
 
 /// " node1: loc=office", a line for each owner that has any.
 std::string attributes_text(const cib::Document& cib, cib_edit::AttributePlace::Section section,
-                            const Words& owners, const std::string& only) {
+                            const Strings& owners, const std::string& only) {
   std::string text = formatted("{}:\n", heading_of(section));
   for (const std::string& owner : owners) {
     std::string line;
@@ -47,24 +47,24 @@ std::string attributes_text(const cib::Document& cib, cib_edit::AttributePlace::
 
 }  // namespace
 
-Result<CommandResult> show_or_set_attributes(const Snapshot& at, const CommandArgs& asked,
+Result<CommandResult> show_or_set_attributes(const Snapshot& at, const CommandArgs& request,
                                              cib_edit::AttributePlace::Section section) {
-  const Words& words = asked.words;
-  if (words.empty()) {
+  const Strings& args = request.args;
+  if (args.empty()) {
     return CommandResult(attributes_text(at.cib, section,
                                          section == cib_edit::AttributePlace::Section::capacity
                                              ? resource_names(at.cib)
                                              : cib_edit::node_names(at.cib),
-                                         asked.value_of("name")));
+                                         request.value_of("name")));
   }
-  if (words.size() == 1) {
-    return CommandResult(attributes_text(at.cib, section, words, asked.value_of("name")));
+  if (args.size() == 1) {
+    return CommandResult(attributes_text(at.cib, section, args, request.value_of("name")));
   }
   if (section == cib_edit::AttributePlace::Section::capacity &&
-      std::string_view(cib_edit::find_resource(at.cib, words[0]).name()) != "primitive") {
-    return fail(Errc::not_found, "Unable to find a resource: " + words[0]);
+      std::string_view(cib_edit::find_resource(at.cib, args[0]).name()) != "primitive") {
+    return fail(Errc::not_found, "Unable to find a resource: " + args[0]);
   }
-  const auto values = parse_options(Words(words.begin() + 1, words.end()));
+  const auto values = parse_options(Strings(args.begin() + 1, args.end()));
   if (section != cib_edit::AttributePlace::Section::nodes && values) {
     for (const auto& [name, value] : *values) {
       if (!value.empty() && !cib::fits(cib::ValueKind::integer, value)) {
@@ -74,7 +74,7 @@ Result<CommandResult> show_or_set_attributes(const Snapshot& at, const CommandAr
       }
     }
   }
-  return values ? answer(cib_edit::set_attributes(at.cib, {section, words[0], ""}, *values))
+  return values ? answer(cib_edit::set_attributes(at.cib, {section, args[0], ""}, *values))
                 : values.error();
 }
 

@@ -8,7 +8,7 @@
 namespace mainstay::cli {
 
 /// Nothing given: shows all; an owner alone: its own; with NAME=VALUE: sets.
-Result<CommandResult> show_or_set_attributes(const Snapshot& at, const CommandArgs& asked,
+Result<CommandResult> show_or_set_attributes(const Snapshot& at, const CommandArgs& request,
                                              cib_edit::AttributePlace::Section section);
 
 }  // namespace mainstay::cli

@@ -17,7 +17,7 @@
 namespace mainstay::cli {
 namespace {
 
-constexpr std::size_t kLongestBoothFile = 256UL * 1024;
+constexpr std::size_t kMaxBoothFile = 256UL * 1024;
 constexpr std::size_t kBoothKeyBytes = 64;  // it takes no more
 
 /// The configuration that a command is about.
@@ -28,7 +28,7 @@ struct Booth {
   std::string path() const { return kBoothDirectory + file(); }
   std::string unit() const { return "booth@" + name; }
   Result<std::string> conf() const {
-    auto text = read_file(path(), kLongestBoothFile);
+    auto text = read_file(path(), kMaxBoothFile);
     return text ? text : within("first: mainstay booth setup, or pull", text.error());
   }
 };
@@ -66,7 +66,7 @@ int write_conf(const Booth& booth, const Result<std::string>& conf) {
 }
 
 Result<std::string> file_of(const std::string& host, const std::string& name) {
-  const auto outcome = do_everywhere({host}, HostOrder{"show-booth-file", {name}}).front();
+  const auto outcome = do_everywhere({host}, NodeCommand{"show-booth-file", {name}}).front();
   return outcome.error ? Result<std::string>(*outcome.error) : outcome.output;
 }
 
@@ -85,7 +85,7 @@ Result<Options> files_of(const std::string& host, const Booth& booth) {
 
 int set_up_booth(const Invocation& invocation, const Booth& booth) {
   const std::string key_file = booth.name + ".key";
-  const auto conf = new_booth_conf(kBoothDirectory + key_file, invocation.words);
+  const auto conf = new_booth_conf(kBoothDirectory + key_file, invocation.args);
   const auto key = conf ? corosync_conf::make_authkey() : conf;
   if (!key) {
     return print_error(key.error());
@@ -129,26 +129,26 @@ int destroy_booth(const Invocation& invocation, const Booth& booth) {
 
 int show_booth(const Invocation& invocation, const Booth& booth) {
   const auto conf =
-      invocation.words.empty() ? booth.conf() : file_of(invocation.words[0], booth.file());
+      invocation.args.empty() ? booth.conf() : file_of(invocation.args[0], booth.file());
   print(conf.value_or(""));
   return conf ? kDone : print_error(conf.error());
 }
 
 int sync_booth(const Invocation& invocation, const Booth& booth) {
   const auto files = files_of(host_name(), booth);
-  return files ? carry_out(send_booth_files(hosts_for(invocation), *files))
+  return files ? execute(send_booth_files(hosts_for(invocation), *files))
                : print_error(files.error());
 }
 
 int pull_booth(const Invocation& invocation, const Booth& booth) {
-  if (invocation.words.size() != 1) {
+  if (invocation.args.size() != 1) {
     return print_usage_error("booth pull wants the host that has the configuration");
   }
-  tell("Fetching booth config from node '" + invocation.words[0] + "'...");
-  const auto files = files_of(invocation.words[0], booth);
+  print_notice("Fetching booth config from node '" + invocation.args[0] + "'...");
+  const auto files = files_of(invocation.args[0], booth);
   const int code = files ? write_here(*files) : print_error(files.error());
   if (code == kDone) {
-    tell("Booth config saved");
+    print_notice("Booth config saved");
   }
   return code;
 }
@@ -156,27 +156,27 @@ int pull_booth(const Invocation& invocation, const Booth& booth) {
 int add_ticket(const Invocation& invocation, const Booth& booth) {
   const auto conf = booth.conf();
   return write_conf(booth,
-                    conf ? with_booth_ticket(*conf, invocation.words, invocation.force) : conf);
+                    conf ? with_booth_ticket(*conf, invocation.args, invocation.force) : conf);
 }
 
 int remove_ticket(const Invocation& invocation, const Booth& booth) {
-  if (invocation.words.size() != 1) {
+  if (invocation.args.size() != 1) {
     return print_usage_error("which ticket?");
   }
   const auto conf = booth.conf();
-  return write_conf(booth, conf ? without_booth_ticket(*conf, invocation.words[0]) : conf);
+  return write_conf(booth, conf ? without_booth_ticket(*conf, invocation.args[0]) : conf);
 }
 
 int order_ticket(const Invocation& invocation, const Booth& booth, const char* verb) {
-  const Words& words = invocation.words;
-  if (words.empty() || words.size() > 2) {
+  const Strings& args = invocation.args;
+  if (args.empty() || args.size() > 2) {
     return print_usage_error("wants a ticket and, at choice, the address of a site");
   }
-  const std::string site = words.size() == 2 ? words[1] : site_of(invocation, booth).address;
+  const std::string site = args.size() == 2 ? args[1] : site_of(invocation, booth).address;
   if (site.empty()) {
     return print_usage_error("no cluster here runs a site of Booth: name the address of one");
   }
-  return run_program({"booth", verb, "-c", booth.name, "-s", site, words[0]});
+  return run_program({"booth", verb, "-c", booth.name, "-s", site, args[0]});
 }
 int grant_ticket(const Invocation& invocation, const Booth& booth) {
   return order_ticket(invocation, booth, "grant");
@@ -207,10 +207,10 @@ Result<CibChange> new_site(const Invocation& invocation, const Booth& booth, cib
   }
   const std::string id = "booth-" + booth.name;
   CibChange change;
-  for (const Words& words :
-       {Words{id + "-ip", "ocf:heartbeat:IPaddr2", "ip=" + invocation.words[1]},
-        Words{id + "-service", "ocf:pacemaker:booth-site", "config=" + booth.path()}}) {
-    cib_edit::CreateArguments member = *cib_edit::parse_create(words);
+  for (const Strings& args :
+       {Strings{id + "-ip", "ocf:heartbeat:IPaddr2", "ip=" + invocation.args[1]},
+        Strings{id + "-service", "ocf:pacemaker:booth-site", "config=" + booth.path()}}) {
+    cib_edit::CreateArguments member = *cib_edit::parse_create(args);
     member.group = id + "-group";
     if (const Status added = add_member(invocation, cib, change, member); !added) {
       return added.error();
@@ -220,12 +220,12 @@ Result<CibChange> new_site(const Invocation& invocation, const Booth& booth, cib
 }
 
 int create_site(const Invocation& invocation, const Booth& booth) {
-  if (invocation.words.size() != 2 || invocation.words[0] != "ip") {
+  if (invocation.args.size() != 2 || invocation.args[0] != "ip") {
     return print_usage_error("booth create wants: ip ADDRESS");
   }
   const auto snapshot = invocation.cib().load();
   const auto build = [&](const Snapshot& at) { return new_site(invocation, booth, at.cib); };
-  return snapshot ? carry_out(invocation, *snapshot, build) : print_error(snapshot.error());
+  return snapshot ? execute(invocation, *snapshot, build) : print_error(snapshot.error());
 }
 
 /// What `resource delete` or `restart` does, to its daemon and perhaps to its address.
@@ -241,9 +241,9 @@ int for_site(const Invocation& invocation, const Booth& booth, const char* comma
         fail(Errc::not_found, "booth instance '" + booth.name + "' not found in cib"));
   }
   Invocation resources = invocation;
-  resources.words = {site.service};
+  resources.args = {site.service};
   if (with_address && !site.address_resource.empty()) {
-    resources.words.push_back(site.address_resource);
+    resources.args.push_back(site.address_resource);
   }
   return run_command({"resource", command}, resources);
 }
@@ -279,7 +279,7 @@ int booth_status(const Invocation& /*invocation*/, const Booth& booth) {
   return kDone;
 }
 
-int for_arbitrator(const Booth& booth, Words systemctl) {
+int for_arbitrator(const Booth& booth, Strings systemctl) {
   systemctl.insert(systemctl.begin(), "systemctl");
   systemctl.push_back(booth.unit());
   const auto conf = booth.conf();  // without it the unit does nothing, and says nothing
@@ -299,29 +299,29 @@ int disable_arbitrator(const Invocation& /*invocation*/, const Booth& booth) {
   return for_arbitrator(booth, {"disable"});
 }
 
-Result<CommandResult> one_ticket(const CommandArgs& asked, const Options& values) {
-  return asked.words.size() == 1 ? answer(cib_edit::change_ticket(asked.words[0], values))
-                                 : usage_error("which ticket?");
+Result<CommandResult> one_ticket(const CommandArgs& request, const Options& values) {
+  return request.args.size() == 1 ? answer(cib_edit::change_ticket(request.args[0], values))
+                                  : usage_error("which ticket?");
 }
 
-Result<CommandResult> ticket_standby(const Snapshot& /*at*/, const CommandArgs& asked) {
-  return one_ticket(asked, {{"standby", "true"}});
+Result<CommandResult> ticket_standby(const Snapshot& /*at*/, const CommandArgs& request) {
+  return one_ticket(request, {{"standby", "true"}});
 }
 
-Result<CommandResult> ticket_unstandby(const Snapshot& /*at*/, const CommandArgs& asked) {
-  return one_ticket(asked, {{"standby", "false"}});
+Result<CommandResult> ticket_unstandby(const Snapshot& /*at*/, const CommandArgs& request) {
+  return one_ticket(request, {{"standby", "false"}});
 }
 
-Result<CommandResult> ticket_cleanup(const Snapshot& at, const CommandArgs& asked) {
-  if (asked.words.size() != 1) {
+Result<CommandResult> ticket_cleanup(const Snapshot& at, const CommandArgs& request) {
+  if (request.args.size() != 1) {
     return usage_error("which ticket?");
   }
-  return cib_edit::is_granted(at.cib, asked.words[0]) && !asked.force
+  return cib_edit::is_granted(at.cib, request.args[0]) && !request.force
              ? fail(Errc::conflict,
-                    "ticket '" + asked.words[0] +
+                    "ticket '" + request.args[0] +
                         "' is granted here, and what needs it would lose it; first: "
                         "mainstay booth ticket revoke, or use --force")
-             : answer(cib_edit::forget_ticket(asked.words[0]));
+             : answer(cib_edit::forget_ticket(request.args[0]));
 }
 
 constexpr OptionSpec kBoothName = {"--name",
@@ -329,7 +329,7 @@ constexpr OptionSpec kBoothName = {"--name",
 
 constexpr std::array kOfBooth = {kBoothName};
 
-constexpr std::array kBoothSyncSwitches = {kBoothName, kSkipOffline};
+constexpr std::array kBoothSyncOptions = {kBoothName, kSkipOffline};
 
 constexpr auto kBoothTicketCommands = command_table({
     {"add", "Add one to this host's configuration", "TICKET [NAME=VALUE]…", with_booth<add_ticket>,
@@ -341,12 +341,12 @@ constexpr auto kBoothTicketCommands = command_table({
      kOfBooth},
     {.names = "standby",
      .text = "Stop in order what needs it here, before it is revoked",
-     .words = "TICKET",
+     .args = "TICKET",
      .run = ticket_standby,
      .can_wait = true},
     {.names = "unstandby",
      .text = "Use it again",
-     .words = "TICKET",
+     .args = "TICKET",
      .run = ticket_unstandby,
      .can_wait = true},
     {"cleanup", "Forget what this cluster knows of it", "TICKET", ticket_cleanup},
@@ -357,25 +357,24 @@ constexpr auto kBoothCommands = command_table({
      "sites ADDRESS ADDRESS… [arbitrators ADDRESS…]", with_booth<set_up_booth>, kOfBooth},
     {"destroy", "Remove both", "", with_booth<destroy_booth>, kOfBooth},
     {"config", "Show that of this host or another", "[NODE]", with_booth<show_booth>, kOfBooth},
-    {"sync", "Send it to all nodes of this cluster", "", with_booth<sync_booth>,
-     kBoothSyncSwitches},
+    {"sync", "Send it to all nodes of this cluster", "", with_booth<sync_booth>, kBoothSyncOptions},
     {"pull", "Fetch it from a host", "NODE", with_booth<pull_booth>, kOfBooth},
     {.names = "ticket", .text = "What one site has at a time", .commands = kBoothTicketCommands},
     {.names = "create",
      .text = "Let this cluster run Booth, on the address of its site",
-     .words = "ip ADDRESS",
+     .args = "ip ADDRESS",
      .run = with_booth<create_site>,
-     .switches = kOfBooth,
+     .options = kOfBooth,
      .can_wait = true},
     {.names = "delete,remove",
      .text = "Delete those resources",
      .run = with_booth<delete_site>,
-     .switches = kOfBooth,
+     .options = kOfBooth,
      .can_wait = true},
     {.names = "restart",
      .text = "Restart them, so that they read the configuration",
      .run = with_booth<restart_site>,
-     .switches = kOfBooth,
+     .options = kOfBooth,
      .can_wait = true},
     {"status", "Show tickets, peers and this host's daemon", "", with_booth<booth_status>,
      kOfBooth},

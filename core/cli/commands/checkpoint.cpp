@@ -20,11 +20,11 @@ namespace mainstay::cli {
 namespace {
 
 Result<std::vector<cib_store::Generation>> checkpoints() {
-  const std::string folder = std::filesystem::path(kStoredCib).parent_path();
-  if (::access(folder.c_str(), R_OK | X_OK) != 0 && errno != ENOENT) {
-    return fail_errno("read " + folder);
+  const std::string directory = std::filesystem::path(kStoredCib).parent_path();
+  if (::access(directory.c_str(), R_OK | X_OK) != 0 && errno != ENOENT) {
+    return fail_errno("read " + directory);
   }
-  return cib_store::past_generations(folder);
+  return cib_store::past_generations(directory);
 }
 
 /// A number of the list, or "live".
@@ -72,28 +72,28 @@ int list_checkpoints(const Invocation& /*invocation*/) {
 }
 
 int view_checkpoint(const Invocation& invocation) {
-  if (invocation.words.size() != 1) {
+  if (invocation.args.size() != 1) {
     return print_usage_error("which checkpoint?");
   }
-  const auto text = checkpoint_text(invocation, invocation.words[0]);
+  const auto text = checkpoint_text(invocation, invocation.args[0]);
   print(text.value_or(""));
   return text ? kDone : print_error(text.error());
 }
 
 int compare_checkpoints(const Invocation& invocation) {
-  const Words& words = invocation.words;
-  if (words.size() != 2) {
+  const Strings& args = invocation.args;
+  if (args.size() != 2) {
     return print_usage_error("config checkpoint diff wants two: numbers, or live");
   }
-  const TemporaryDirectory folder;
-  Words diff = {"diff", "--unchanged-line-format=  %L", "--old-line-format=- %L",
-                "--new-line-format=+ %L"};
-  Words names;
-  for (const std::string& word : words) {
-    const auto text = folder.path().empty()
+  const TemporaryDirectory directory;
+  Strings diff = {"diff", "--unchanged-line-format=  %L", "--old-line-format=- %L",
+                  "--new-line-format=+ %L"};
+  Strings names;
+  for (const std::string& word : args) {
+    const auto text = directory.path().empty()
                           ? fail(Errc::unavailable, "there is no room for temporary files")
                           : checkpoint_text(invocation, word);
-    diff.push_back(formatted("{}/{}", folder.path(), names.size()));
+    diff.push_back(formatted("{}/{}", directory.path(), names.size()));
     if (const Status written = text ? write_file(diff.back(), *text) : text.error(); !written) {
       return print_error(written.error());
     }
@@ -108,10 +108,10 @@ int compare_checkpoints(const Invocation& invocation) {
 }
 
 int restore_checkpoint(const Invocation& invocation) {
-  if (invocation.words.size() != 1) {
+  if (invocation.args.size() != 1) {
     return print_usage_error("which checkpoint?");
   }
-  auto past = checkpoint(invocation, invocation.words[0]);
+  auto past = checkpoint(invocation, invocation.args[0]);
   const auto now = past ? invocation.cib().load() : past.error();
   if (!now) {
     return print_error(now.error());
@@ -126,7 +126,7 @@ constexpr auto kCheckpointCommands = command_table({
     {"diff", "Show what differs between two", "NUMBER|live NUMBER|live", compare_checkpoints},
     {.names = "restore",
      .text = "Make one the configuration again",
-     .words = "NUMBER",
+     .args = "NUMBER",
      .run = restore_checkpoint,
      .can_wait = true},
 });

@@ -25,15 +25,15 @@ namespace mainstay::cli {
 namespace {
 
 struct FileAndScope {
-  Words files;
+  Strings files;
   std::string scope;     ///< "configuration", or a section of it; empty: all
   std::string original;  ///< the file that a change was made from
 };
 
 Result<FileAndScope> read_scope(const Invocation& invocation) {
-  FileAndScope asked{
+  FileAndScope request{
       .files = {}, .scope = invocation.has("config") ? "configuration" : "", .original = ""};
-  for (const std::string& word : invocation.words) {
+  for (const std::string& word : invocation.args) {
     const auto [name, value] = split_option(word).value_or({});
     if (name == "scope" &&
         !cib::is_one_of(value, {"acls", "alerts", "configuration", "constraints", "crm_config",
@@ -44,13 +44,13 @@ Result<FileAndScope> read_scope(const Invocation& invocation) {
           "invalid CIB scope '" + value + "': configuration, or a section of it such as resources");
     }
     if (name == "scope" || name == "diff-against") {
-      (name == "scope" ? asked.scope : asked.original) = value;
+      (name == "scope" ? request.scope : request.original) = value;
     } else {
-      asked.files.push_back(word);
+      request.files.push_back(word);
     }
   }
-  return asked.scope.empty() || asked.original.empty()
-             ? Result<FileAndScope>(asked)
+  return request.scope.empty() || request.original.empty()
+             ? Result<FileAndScope>(request)
              : fail(Errc::invalid_input, "Cannot use both scope and diff-against");
 }
 
@@ -87,7 +87,7 @@ Status push_difference(const CibAccess& access, cib::Document changed, const std
   };
   const std::string patch = cib::patch_between(without_status(*before), without_status(changed));
   if (patch.empty()) {
-    tell("The new CIB is the same as the original CIB, nothing to push.");
+    print_notice("The new CIB is the same as the original CIB, nothing to push.");
   }
   return patch.empty() ? Done{} : access.patch(patch);
 }
@@ -107,14 +107,14 @@ Status push_section(const CibAccess& access, const cib::Document& saved, const s
 
 Status push_whole(const Invocation& invocation, cib::Document saved, const std::string& file,
                   bool any_version) {
-  Words renamed;
+  Strings renamed;
   if (!invocation.cib().is_file()) {
     const auto present = invocation.cib().load();
     if (!present) {
       return present.error();
     }
     const std::vector<model::Member>& hosts = present->cluster->view.members;
-    if (const Words clashes = cib::clashing_names(saved, hosts); !clashes.empty()) {
+    if (const Strings clashes = cib::clashing_names(saved, hosts); !clashes.empty()) {
       return fail(Errc::conflict, join(clashes, "; "));
     }
     renamed = cib::other_names(saved, hosts);
@@ -129,73 +129,73 @@ Status push_whole(const Invocation& invocation, cib::Document saved, const std::
   }
   Status replaced = any_version ? invocation.cib().overwrite(std::move(saved))
                                 : invocation.cib().replace(saved.text());
-  for (const std::string& sentence : replaced ? renamed : Words{}) {
+  for (const std::string& sentence : replaced ? renamed : Strings{}) {
     print_warning(sentence);
   }
   return replaced;
 }
 
-int push_file(const Invocation& invocation, const FileAndScope& asked) {
-  auto saved = read_saved(asked.files[0], asked.scope);
+int push_file(const Invocation& invocation, const FileAndScope& request) {
+  auto saved = read_saved(request.files[0], request.scope);
   if (!saved) {
     return print_error(saved.error());
   }
-  const bool is_whole = asked.scope.empty() || asked.scope == "configuration";
+  const bool is_whole = request.scope.empty() || request.scope == "configuration";
   const Status pushed =
-      !asked.original.empty()
-          ? push_difference(invocation.cib(), std::move(*saved), asked.original, asked.scope)
-      : is_whole ? push_whole(invocation, std::move(*saved), asked.files[0],
-                              invocation.force || !asked.scope.empty())
-                 : push_section(invocation.cib(), *saved, asked.scope);
+      !request.original.empty()
+          ? push_difference(invocation.cib(), std::move(*saved), request.original, request.scope)
+      : is_whole ? push_whole(invocation, std::move(*saved), request.files[0],
+                              invocation.force || !request.scope.empty())
+                 : push_section(invocation.cib(), *saved, request.scope);
   if (!pushed) {
     return print_error(pushed.error());
   }
-  tell("CIB updated");
+  print_notice("CIB updated");
   return await_outcome(invocation);
 }
 
 int push(const Invocation& invocation) {
-  const auto asked = read_scope(invocation);
-  if (!asked || asked->files.size() != 1) {
-    return asked ? print_usage_error("push wants one file") : print_error(asked.error());
+  const auto request = read_scope(invocation);
+  if (!request || request->files.size() != 1) {
+    return request ? print_usage_error("push wants one file") : print_error(request.error());
   }
-  return push_file(invocation, *asked);
+  return push_file(invocation, *request);
 }
 
 int save(const Invocation& invocation) {
-  const auto asked = read_scope(invocation);
-  if (!asked || asked->files.size() > 1) {
-    return asked ? print_usage_error("cib wants at most one file") : print_error(asked.error());
+  const auto request = read_scope(invocation);
+  if (!request || request->files.size() > 1) {
+    return request ? print_usage_error("cib wants at most one file") : print_error(request.error());
   }
   const auto snapshot = invocation.cib().load();
   if (!snapshot) {
     return print_error(snapshot.error());
   }
-  const pugi::xml_node part = asked->scope == "configuration"
+  const pugi::xml_node part = request->scope == "configuration"
                                   ? snapshot->cib.root().child("configuration")
-                                  : cib_edit::section(snapshot->cib, asked->scope.c_str());
-  if (!asked->scope.empty() && !part) {
-    return print_error(fail(Errc::not_found, "the configuration has no " + asked->scope));
+                                  : cib_edit::section(snapshot->cib, request->scope.c_str());
+  if (!request->scope.empty() && !part) {
+    return print_error(fail(Errc::not_found, "the configuration has no " + request->scope));
   }
-  std::string text = asked->scope.empty() ? snapshot->cib.text() : "";
-  if (!asked->scope.empty()) {
+  std::string text = request->scope.empty() ? snapshot->cib.text() : "";
+  if (!request->scope.empty()) {
     cib::print(text, part, 0);
   }
-  if (asked->files.empty()) {
+  if (request->files.empty()) {
     print(text);
     return kDone;
   }
-  const Status written = write_file(asked->files[0], text);
+  const Status written = write_file(request->files[0], text);
   return written ? kDone : print_error(written.error());
 }
 
 /// What an editor leaves is pushed; what cannot be is kept in this file.
 int edit(const Invocation& invocation) {
   constexpr const char* kKept = "cib.edited.xml";
-  const TemporaryDirectory folder;
-  const std::string path = folder.path() + "/cib.xml";
+  const TemporaryDirectory directory;
+  const std::string path = directory.path() + "/cib.xml";
   Invocation file = invocation;
-  file.words.insert(file.words.begin(), path);
+  file.args.insert(file.args.begin(), path);
   if (const int saved = save(file); saved != kDone) {
     return saved;
   }
@@ -206,31 +206,33 @@ int edit(const Invocation& invocation) {
     return print_error(!edited ? edited.error() : before ? after.error() : before.error());
   }
   if (*edited != 0 || *before == *after) {
-    tell(*edited == 0 ? "CIB not updated, no changes detected" : "Error: the editor has failed");
+    print_notice(*edited == 0 ? "CIB not updated, no changes detected"
+                              : "Error: the editor has failed");
     return *edited == 0 ? kDone : kFailed;
   }
   // A section has no version that would reveal the changes that others made during the editing, so
   // only the differences are pushed.
-  FileAndScope asked = *read_scope(file);
-  if (!asked.scope.empty()) {
-    asked.original = folder.path() + "/original.xml";
-    if (const Status written = write_file(asked.original, *before, 0600); !written) {
+  FileAndScope request = *read_scope(file);
+  if (!request.scope.empty()) {
+    request.original = directory.path() + "/original.xml";
+    if (const Status written = write_file(request.original, *before, 0600); !written) {
       return print_error(written.error());
     }
   }
-  const int pushed = push_file(file, asked);
+  const int pushed = push_file(file, request);
   if (pushed != kDone && write_file(kKept, *after, 0600)) {
-    tell(formatted("What you have written is kept: mend {}, then: mainstay cluster cib-push {}",
-                   kKept, kKept));
+    print_notice(
+        formatted("What you have written is kept: mend {}, then: mainstay cluster cib-push {}",
+                  kKept, kKept));
   }
   return pushed;
 }
 
 Result<Snapshot> snapshot_of(const Invocation& invocation) {
-  if (invocation.words.empty()) {
+  if (invocation.args.empty()) {
     return invocation.cib().load();
   }
-  auto document = read_cib_file(invocation.words[0]);
+  auto document = read_cib_file(invocation.args[0]);
   return document ? Result<Snapshot>(Snapshot{.cib = std::move(*document)})
                   : Result<Snapshot>(document.error());
 }
@@ -244,18 +246,18 @@ int verify(const Invocation& invocation) {
     return malformed ? kConfigInvalid : kFailed;
   }
   report::Verdict verdict = report::verify_cib(
-      snapshot->cib, invocation.words.empty() ? "cib" : invocation.words[0], local_now(),
+      snapshot->cib, invocation.args.empty() ? "cib" : invocation.args[0], local_now(),
       snapshot->cluster ? snapshot->cluster->view.members : std::vector<model::Member>());
-  for (const std::string& complaint : device_complaints(invocation, snapshot->cib)) {
-    report::add_fencing_fault(verdict, complaint);
+  for (const std::string& problem : device_errors(invocation, snapshot->cib)) {
+    report::add_fencing_fault(verdict, problem);
   }
   for (const std::string& line : verdict.lines) {
-    tell(line);
+    print_notice(line);
   }
   if (verdict.errors) {
-    tell("Errors found during check: config not valid");
+    print_notice("Errors found during check: config not valid");
   } else if (verdict.warnings) {
-    tell("Warnings found during check: config may be valid");
+    print_notice("Warnings found during check: config may be valid");
   }
   return verdict.errors || verdict.warnings ? kConfigInvalid : kDone;
 }
@@ -281,10 +283,10 @@ constexpr auto kClusterCibCommands = command_table({
     {.names = "cib-push",
      .text =
          "Replace the configuration by a file's; with --config also by one that was saved long ago",
-     .words =
+     .args =
          "FILE [scope=SECTION | diff-against=FILE]: the latter only what differs from that file",
      .run = push,
-     .switches = kConfigOnly,
+     .options = kConfigOnly,
      .can_wait = true},
     {"cib-upgrade", "Name the newest schema in the configuration", "", upgrade_cib},
     {"edit", "Change the configuration in $EDITOR", "[scope=SECTION]", edit, kConfigOnly},
@@ -295,7 +297,7 @@ constexpr auto kCibCommands = command_table({
     {.names = "push",
      .text = "Replace the configuration by a file's; with --force even if it is an "
              "older one",
-     .words = "FILE",
+     .args = "FILE",
      .run = push,
      .can_wait = true},
 });
@@ -316,7 +318,7 @@ Command cib_command() {
 Command verify_command() {
   return {.names = "verify",
           .text = "Check the configuration of the cluster or a file",
-          .words = "[FILE]",
+          .args = "[FILE]",
           .run = verify};
 }
 

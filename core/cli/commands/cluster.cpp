@@ -9,30 +9,30 @@
 namespace mainstay::cli {
 namespace {
 
-Result<CommandResult> add_guest(const Snapshot& at, const CommandArgs& asked) {
-  return answer(cib_edit::add_guest_node(at.cib, asked.words));
+Result<CommandResult> add_guest(const Snapshot& at, const CommandArgs& request) {
+  return answer(cib_edit::add_guest_node(at.cib, request.args));
 }
-Result<CommandResult> remove_guest(const Snapshot& at, const CommandArgs& asked) {
-  return asked.words.size() == 1
-             ? answer(cib_edit::remove_guest_node(at.cib, asked.words[0]))
+Result<CommandResult> remove_guest(const Snapshot& at, const CommandArgs& request) {
+  return request.args.size() == 1
+             ? answer(cib_edit::remove_guest_node(at.cib, request.args[0]))
              : usage_error("wants the name, address or resource of a guest node");
 }
-Result<CommandResult> remove_remote(const Snapshot& at, const CommandArgs& asked) {
-  return asked.words.size() == 1 ? answer(cib_edit::remove_remote_node(at.cib, asked.words[0]))
-                                 : usage_error("wants the name or address of a remote node");
+Result<CommandResult> remove_remote(const Snapshot& at, const CommandArgs& request) {
+  return request.args.size() == 1 ? answer(cib_edit::remove_remote_node(at.cib, request.args[0]))
+                                  : usage_error("wants the name or address of a remote node");
 }
-Result<CommandResult> clear_node(const Snapshot& at, const CommandArgs& asked) {
-  if (asked.words.size() != 1) {
+Result<CommandResult> clear_node(const Snapshot& at, const CommandArgs& request) {
+  if (request.args.size() != 1) {
     return usage_error("cluster node clear wants the name of a node");
   }
-  const std::string& name = asked.words[0];
+  const std::string& name = request.args[0];
   const auto is_it = [&name](const model::Node& node) { return node.name == name; };
   if (at.cluster && std::ranges::any_of(at.cluster->view.configured, is_it)) {
     return fail(Errc::conflict, "node '" + name +
                                     "' seems to be still in the cluster; this command is for "
                                     "nodes that have been removed: mainstay cluster node remove");
   }
-  const Status safe = asked.force ? Done{} : cib_edit::check_node_removal(at.cib, name, at.now);
+  const Status safe = request.force ? Done{} : cib_edit::check_node_removal(at.cib, name, at.now);
   return safe ? Result<CommandResult>(cib_edit::forget_node(at.cib, name)) : safe.error();
 }
 
@@ -41,16 +41,16 @@ constexpr auto kClusterNodeCommands = command_table({
     {"remove-remote,delete-remote", "Take it out", "NODE|ADDRESS", remove_remote, kOfReached},
     {.names = "add-guest",
      .text = "Configure a resource as a guest node; nothing runs there yet",
-     .words =
+     .args =
          "NODE RESOURCE [remote-addr=ADDRESS] [remote-port=PORT] [remote-connect-timeout=DURATION]",
      .run = add_guest,
-     .switches = kOfReached,
+     .options = kOfReached,
      .can_wait = true},
     {.names = "remove-guest,delete-guest",
      .text = "Make it a plain resource again",
-     .words = "NODE|ADDRESS|RESOURCE",
+     .args = "NODE|ADDRESS|RESOURCE",
      .run = remove_guest,
-     .switches = kOfReached,
+     .options = kOfReached,
      .can_wait = true},
 });
 

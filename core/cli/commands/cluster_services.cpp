@@ -14,7 +14,7 @@ namespace {
 
 /// Every node of the cluster. Without a nodelist corosync finds its hosts by multicast, and only a
 /// running cluster knows them.
-Result<Words> all_hosts(const Invocation& invocation) {
+Result<Strings> all_hosts(const Invocation& invocation) {
   const auto conf = configured_cluster();
   if (!conf) {
     return conf.error();
@@ -23,7 +23,7 @@ Result<Words> all_hosts(const Invocation& invocation) {
     return names_of(*conf);
   }
   const auto snapshot = CibAccess(invocation.socket, "").load();
-  Words members = snapshot ? cib_edit::node_names(snapshot->cib) : Words();
+  Strings members = snapshot ? cib_edit::node_names(snapshot->cib) : Strings();
   if (members.empty()) {
     return fail(Errc::not_found,
                 std::string("No nodes found in ") + corosync_conf::kCorosyncConfPath +
@@ -34,23 +34,23 @@ Result<Words> all_hosts(const Invocation& invocation) {
 }
 
 /// The nodes named, all of the cluster with --all, else this host.
-Result<Words> hosts_of(const Invocation& invocation) {
+Result<Strings> hosts_of(const Invocation& invocation) {
   if (!invocation.has("all")) {
-    return invocation.words.empty() ? Words{host_name()} : invocation.words;
+    return invocation.args.empty() ? Strings{host_name()} : invocation.args;
   }
-  if (!invocation.words.empty()) {
+  if (!invocation.args.empty()) {
     return fail(Errc::invalid_input, "Cannot specify both --all and a list of nodes");
   }
   return all_hosts(invocation);
 }
 
-bool is_here_alone(const Words& nodes) {
+bool is_here_alone(const Strings& nodes) {
   return nodes.size() == 1 && is_this_host(nodes[0]);
 }
 
 /// `make` says what is to be done on them, unless `may_proceed` declines.
-int on_hosts(const Invocation& invocation, Procedure (*make)(const Words&),
-             bool (*may_proceed)(const Invocation&, const Words&) = nullptr) {
+int on_hosts(const Invocation& invocation, Procedure (*make)(const Strings&),
+             bool (*may_proceed)(const Invocation&, const Strings&) = nullptr) {
   const auto nodes = hosts_of(invocation);
   const auto way = way_of(invocation);
   if (!nodes || !way) {
@@ -59,19 +59,19 @@ int on_hosts(const Invocation& invocation, Procedure (*make)(const Words&),
   if (may_proceed != nullptr && !may_proceed(invocation, *nodes)) {
     return kFailed;
   }
-  return carry_out(make(*nodes), *way);
+  return execute(make(*nodes), *way);
 }
 
 int start(const Invocation& invocation) {
   const auto nodes = hosts_of(invocation);
   if (nodes && is_here_alone(*nodes) && ::access(corosync_conf::kCorosyncConfPath, F_OK) != 0) {
-    return carry_out(start_alone(nodes->front()));
+    return execute(start_alone(nodes->front()));
   }
-  if (const auto limit = nodes ? patience(invocation) : std::nullopt) {
+  if (const auto limit = nodes ? wait_timeout(invocation) : std::nullopt) {
     const auto way = way_of(invocation);
     Procedure steps = start_cluster(*nodes);
     steps.push_back(await_start(*nodes, *limit));
-    return way ? carry_out(steps, *way) : print_error(way.error());
+    return way ? execute(steps, *way) : print_error(way.error());
   }
   return on_hosts(invocation, start_cluster);
 }
@@ -88,7 +88,7 @@ int disable_at_boot(const Invocation& invocation) {
   return on_hosts(invocation, disable_cluster);
 }
 
-bool confirm_destruction(const Invocation& invocation, const Words& nodes) {
+bool confirm_destruction(const Invocation& invocation, const Strings& nodes) {
   return confirm(invocation, "this stops the cluster on " + quoted_list(nodes) +
                                  " and permanently removes its configuration there");
 }
@@ -98,9 +98,9 @@ int destroy(const Invocation& invocation) {
 }
 
 int kill_daemons(const Invocation& /*invocation*/) {
-  const Words units = {"mainstayd", "corosync"};
-  for (const Words& verb : {Words{"kill", "--signal=KILL"}, Words{"stop"}}) {
-    Words argv = {"systemctl"};
+  const Strings units = {"mainstayd", "corosync"};
+  for (const Strings& verb : {Strings{"kill", "--signal=KILL"}, Strings{"stop"}}) {
+    Strings argv = {"systemctl"};
     argv.insert(argv.end(), verb.begin(), verb.end());
     argv.insert(argv.end(), units.begin(), units.end());
     if (const auto ended = run_attached(argv); !ended) {
@@ -113,19 +113,19 @@ int kill_daemons(const Invocation& /*invocation*/) {
 constexpr auto kAllHosts = std::to_array<OptionSpec>(
     {{"--all", "All nodes of the cluster", OptionSpec::Kind::flag}, kVia});
 
-constexpr auto kStopSwitches = std::to_array<OptionSpec>({kAllHosts[0], kVia, kYes});
+constexpr auto kStopOptions = std::to_array<OptionSpec>({kAllHosts[0], kVia, kYes});
 
 constexpr auto kClusterServiceCommands = command_table({
     {.names = "start",
      .text = "Start the cluster on nodes (this one unless named)",
-     .words = "[NODE]…",
+     .args = "[NODE]…",
      .run = start,
-     .switches = kAllHosts,
+     .options = kAllHosts,
      .can_wait = true},
-    {"stop", "Stop the cluster on nodes (this one unless named)", "[NODE]…", stop, kStopSwitches},
+    {"stop", "Stop the cluster on nodes (this one unless named)", "[NODE]…", stop, kStopOptions},
     {"enable", "Start the cluster at boot", "[NODE]…", enable_at_boot, kAllHosts},
     {"disable", "Do not start the cluster at boot", "[NODE]…", disable_at_boot, kAllHosts},
-    {"destroy", "Stop the cluster and remove its files", "[NODE]…", destroy, kStopSwitches},
+    {"destroy", "Stop the cluster and remove its files", "[NODE]…", destroy, kStopOptions},
     {"kill", "End the cluster's daemons on this host at once; what runs stays up", "",
      kill_daemons},
 });

@@ -49,20 +49,20 @@ Status resolve(CorosyncConf& conf, bool force) {
   }
   for (std::size_t i = 0; i < given.size(); ++i) {
     if (given[i].address.empty()) {
-      tell("No addresses specified for host '" + given[i].name + "', using '" +
-           conf.nodes[i].address + "'");
+      print_notice("No addresses specified for host '" + given[i].name + "', using '" +
+                   conf.nodes[i].address + "'");
     }
   }
   return Done{};
 }
 
 /// Takes all but the first address of each node out of the words: those of link 1, link 2, …
-std::vector<Words> take_more_links(Words& words) {
-  std::vector<Words> links;
-  Words first;
+std::vector<Strings> take_more_links(Strings& args) {
+  std::vector<Strings> links;
+  Strings first;
   std::size_t link = 0;
   std::string node;
-  for (const std::string& word : words) {
+  for (const std::string& word : args) {
     if (!word.starts_with("addr=")) {
       node = word;
       link = 0;
@@ -73,13 +73,13 @@ std::vector<Words> take_more_links(Words& words) {
     }
     first.push_back(word);
   }
-  words = std::move(first);
+  args = std::move(first);
   return links;
 }
 
 /// "knet [NAME=VALUE]…".
-Status put_transport(ConfSection& conf, const Words& words) {
-  const std::string transport = words.empty() ? "" : words.front();
+Status put_transport(ConfSection& conf, const Strings& args) {
+  const std::string transport = args.empty() ? "" : args.front();
   if (transport != "knet" && transport != "udp" && transport != "udpu") {
     return fail(Errc::invalid_input,
                 "'" + transport + "' is not a transport, use 'knet', 'udp', 'udpu'");
@@ -90,15 +90,15 @@ Status put_transport(ConfSection& conf, const Words& words) {
     totem.set("crypto_cipher", "");
     totem.set("crypto_hash", "");
   }
-  return put_options(conf, "transport", {words.begin() + 1, words.end()});
+  return put_options(conf, "transport", {args.begin() + 1, args.end()});
 }
 
 /// "[linknumber=N] NAME=VALUE…"; without a number they are for `next`.
-Status put_link(ConfSection& conf, int next, const Words& words) {
+Status put_link(ConfSection& conf, int next, const Strings& args) {
   constexpr std::string_view kNumber = "linknumber=";
   std::string link = std::to_string(next);
-  Words options = {"options"};
-  for (const std::string& word : words) {
+  Strings options = {"options"};
+  for (const std::string& word : args) {
     if (word.starts_with(kNumber)) {
       link = word.substr(kNumber.size());
     } else {
@@ -109,18 +109,18 @@ Status put_link(ConfSection& conf, int next, const Words& words) {
 }
 
 /// What stands behind the nodes: further links, "transport knet … link … totem …".
-Status put_requested_options(ConfSection& conf, const std::vector<Words>& more_links,
-                             const std::vector<corosync_conf::KeywordWords>& parts) {
-  for (const Words& link : more_links) {
+Status put_requested_options(ConfSection& conf, const std::vector<Strings>& more_links,
+                             const std::vector<corosync_conf::KeywordArgs>& parts) {
+  for (const Strings& link : more_links) {
     if (Status added = add_link(conf, link); !added) {
       return added;
     }
   }
   int next_link = 0;
   for (auto part = parts.begin() + 1; part != parts.end(); ++part) {
-    Status put = part->keyword == "transport" ? put_transport(conf, part->words)
-                 : part->keyword == "link"    ? put_link(conf, next_link++, part->words)
-                                              : put_options(conf, part->keyword, part->words);
+    Status put = part->keyword == "transport" ? put_transport(conf, part->args)
+                 : part->keyword == "link"    ? put_link(conf, next_link++, part->args)
+                                              : put_options(conf, part->keyword, part->args);
     if (!put) {
       return put;
     }
@@ -128,17 +128,17 @@ Status put_requested_options(ConfSection& conf, const std::vector<Words>& more_l
   return Done{};
 }
 
-Result<CorosyncConf> requested_cluster(const Invocation& invocation, Words words) {
+Result<CorosyncConf> requested_cluster(const Invocation& invocation, Strings args) {
   CorosyncConf conf;
   conf.cluster_name = invocation.value_of("name");
-  if (conf.cluster_name.empty() && !words.empty()) {
-    conf.cluster_name = words[0];
-    words.erase(words.begin());
+  if (conf.cluster_name.empty() && !args.empty()) {
+    conf.cluster_name = args[0];
+    args.erase(args.begin());
   }
-  if (conf.cluster_name.empty() || words.empty()) {
+  if (conf.cluster_name.empty() || args.empty()) {
     return fail(Errc::invalid_input, "cluster setup wants a cluster name and at least one node");
   }
-  auto nodes = corosync_conf::parse_node_arguments(words);
+  auto nodes = corosync_conf::parse_node_arguments(args);
   if (!nodes) {
     return nodes.error();
   }
@@ -160,12 +160,12 @@ bool is_of_a_cluster(const std::string& corosync_conf) {
 }
 
 /// Names of hosts that are in a cluster, or the hosts' errors told.
-std::optional<Words> busy_hosts(const Words& nodes, Way way) {
-  const auto outcomes = do_everywhere(nodes, HostOrder{"show-conf"}, {}, way);
+std::optional<Strings> busy_hosts(const Strings& nodes, Way way) {
+  const auto outcomes = do_everywhere(nodes, NodeCommand{"show-conf"}, {}, way);
   if (!all_well(outcomes, "unable to communicate")) {
     return std::nullopt;
   }
-  Words busy;
+  Strings busy;
   for (const auto& outcome : outcomes) {
     if (is_of_a_cluster(outcome.output)) {
       busy.push_back(outcome.host);
@@ -175,19 +175,20 @@ std::optional<Words> busy_hosts(const Words& nodes, Way way) {
 }
 
 /// False, with the reason told: they are in a cluster, and --force was not given.
-bool are_free(const Words& nodes, bool force, Way way) {
+bool are_free(const Strings& nodes, bool force, Way way) {
   const auto busy = busy_hosts(nodes, way);
   if (!busy) {
     return false;
   }
   for (const std::string& host : *busy) {
-    tell((force ? "Warning: " : "Error: ") + host +
-         ": The host seems to be in a cluster already as cluster configuration files have been "
-         "found on the host" +
-         (force ? "" : ", use --force to override"));
+    print_notice(
+        (force ? "Warning: " : "Error: ") + host +
+        ": The host seems to be in a cluster already as cluster configuration files have been "
+        "found on the host" +
+        (force ? "" : ", use --force to override"));
   }
   if (!busy->empty() && !force) {
-    tell(
+    print_notice(
         "Error: Some nodes are already in a cluster. Enforcing this will destroy existing cluster "
         "on those nodes. You should remove the nodes from their clusters instead to keep the "
         "clusters working properly, use --force to override");
@@ -196,11 +197,11 @@ bool are_free(const Words& nodes, bool force, Way way) {
 }
 
 /// Nothing where the gate of one is not known: then they are reached over ssh.
-std::optional<HostFile> known_hosts_file(const Words& nodes) {
+std::optional<HostFile> known_hosts_file(const Strings& nodes) {
   const auto known = api::read_known_hosts(api::kKnownHostsPath);
   api::KnownHosts members;
   for (const std::string& node : nodes) {
-    const Words keys = known ? api::keys_of(*known, node) : Words{};
+    const Strings keys = known ? api::keys_of(*known, node) : Strings{};
     if (keys.empty()) {
       return std::nullopt;
     }
@@ -214,7 +215,7 @@ std::optional<HostFile> known_hosts_file(const Words& nodes) {
 Afterwards afterwards(const Invocation& invocation) {
   return {.start = invocation.has("start"),
           .enable = invocation.has("enable"),
-          .wait = patience(invocation)};
+          .wait = wait_timeout(invocation)};
 }
 
 int write_conf_alone(const Invocation& invocation, const ConfSection& conf) {
@@ -227,13 +228,13 @@ int write_conf_alone(const Invocation& invocation, const ConfSection& conf) {
 }
 
 int setup(const Invocation& invocation) {
-  if (patience(invocation) && !invocation.has("start")) {
+  if (wait_timeout(invocation) && !invocation.has("start")) {
     return print_usage_error("Cannot specify '--wait' without specifying '--start'");
   }
   const auto parts = corosync_conf::by_keyword(
-      invocation.words, {"transport", "link", "compression", "crypto", "totem", "quorum"});
-  Words nodes_typed = parts.front().words;
-  const std::vector<Words> more_links = take_more_links(nodes_typed);
+      invocation.args, {"transport", "link", "compression", "crypto", "totem", "quorum"});
+  Strings nodes_typed = parts.front().args;
+  const std::vector<Strings> more_links = take_more_links(nodes_typed);
   const auto conf = requested_cluster(invocation, std::move(nodes_typed));
   if (!conf) {
     return print_error(conf.error());
@@ -262,7 +263,7 @@ int setup(const Invocation& invocation) {
   if (!way) {
     return print_error(way.error());
   }
-  const Words nodes = invocation.has("local") ? Words{host_name()} : names_of(*conf);
+  const Strings nodes = invocation.has("local") ? Strings{host_name()} : names_of(*conf);
   if (!are_free(nodes, invocation.force, *way)) {
     return kFailed;
   }
@@ -273,12 +274,12 @@ int setup(const Invocation& invocation) {
   if (const auto known = known_hosts_file(names_of(*conf))) {
     files.push_back(*known);
   }
-  return carry_out(set_up_cluster(nodes, files, afterwards(invocation)), *way);
+  return execute(set_up_cluster(nodes, files, afterwards(invocation)), *way);
 }
 
 /// The addresses given for the node, or the one that its name has, of the kind that the others use.
-Result<Words> addresses_of(const ConfNode& node, const Words& given, CorosyncConf cluster) {
-  Words addresses;
+Result<Strings> addresses_of(const ConfNode& node, const Strings& given, CorosyncConf cluster) {
+  Strings addresses;
   for (const std::string& word : given) {
     const auto option = split_option(word);
     if (!option || option->first != "addr" || option->second.empty()) {
@@ -315,31 +316,31 @@ Status add_device_files(std::vector<HostFile>& files, Afterwards& then,
   for (const HostFile& file : device_files(shown->output.substr(0, line), key)) {
     files.push_back(file);
   }
-  then.first = HostOrder{"qdevice-use-files"};
+  then.first = NodeCommand{"qdevice-use-files"};
   return Done{};
 }
 
 /// Takes "device=" and "watchdog=" out of the words: where this host has sbd, the new one needs it.
-Result<Procedure> take_sbd_steps(const std::string& host, Words& words) {
-  const auto own = std::stable_partition(words.begin(), words.end(), [](const std::string& word) {
+Result<Procedure> take_sbd_steps(const std::string& host, Strings& args) {
+  const auto own = std::stable_partition(args.begin(), args.end(), [](const std::string& word) {
     return !word.starts_with("device=") && !word.starts_with("watchdog=");
   });
-  Words of_sbd(own, words.end());
-  words.erase(own, words.end());
+  Strings of_sbd(own, args.end());
+  args.erase(own, args.end());
   const auto enabled = run_captured({"systemctl", "is-enabled", "--quiet", "sbd"});
   if (!enabled || enabled->exit_status != 0) {
     return of_sbd.empty() ? Result<Procedure>(Procedure{})
                           : fail(Errc::invalid_input,
                                  "this cluster does not use sbd, so a host has no device for it");
   }
-  return join_sbd(host, do_here(HostOrder{"show-sbd-settings"}).output, of_sbd);
+  return join_sbd(host, do_here(NodeCommand{"show-sbd-settings"}).output, of_sbd);
 }
 
 /// The first node reloads corosync.conf for all and edits the CIB. On a stopped node both steps
 /// do nothing, so the nodes that run the cluster come first.
-Words running_first(Words nodes) {
-  Words stopped;
-  for (const auto& outcome : do_everywhere(nodes, HostOrder{"check-stopped"})) {
+Strings running_first(Strings nodes) {
+  Strings stopped;
+  for (const auto& outcome : do_everywhere(nodes, NodeCommand{"check-stopped"})) {
     if (!outcome.error) {
       stopped.push_back(outcome.host);
     }
@@ -351,7 +352,7 @@ Words running_first(Words nodes) {
 }
 
 /// Only a running cluster knows where resources are active.
-Status check_removal(const Invocation& invocation, const Words& nodes) {
+Status check_removal(const Invocation& invocation, const Strings& nodes) {
   const auto snapshot = CibAccess(invocation.socket, "").load_now();
   if (!snapshot || invocation.force) {
     return Done{};
@@ -370,11 +371,11 @@ int add_node(const Invocation& invocation) {
   if (!changed || !conf) {
     return print_error(changed ? conf.error() : changed.error());
   }
-  const std::string name = invocation.words.empty() ? "" : invocation.words.front();
+  const std::string name = invocation.args.empty() ? "" : invocation.args.front();
   if (name.empty()) {
     return print_usage_error("cluster node add wants the name of a node");
   }
-  Words given(invocation.words.begin() + 1, invocation.words.end());
+  Strings given(invocation.args.begin() + 1, invocation.args.end());
   const auto sbd = take_sbd_steps(name, given);
   const auto addresses =
       sbd ? addresses_of({.id = 0, .name = name, .address = {}}, given, *conf) : sbd.error();
@@ -397,8 +398,8 @@ int add_node(const Invocation& invocation) {
     return print_error(has_device.error());
   }
   then.before_start = *sbd;
-  const Words others = running_first(those_reached(invocation, names_of(*conf)));
-  Words all = names_of(*conf);
+  const Strings others = running_first(those_reached(invocation, names_of(*conf)));
+  Strings all = names_of(*conf);
   all.push_back(name);
   const auto known = known_hosts_file(all);
   if (known) {
@@ -411,7 +412,7 @@ int add_node(const Invocation& invocation) {
                                          .action = *known,
                                          .failure = "unable to tell the others of '" + name + "'"});
   }
-  return carry_out(procedure);
+  return execute(procedure);
 }
 
 int remove_nodes(const Invocation& invocation) {
@@ -419,7 +420,7 @@ int remove_nodes(const Invocation& invocation) {
   if (!changed) {
     return print_error(changed.error());
   }
-  const Words& nodes = invocation.words;
+  const Strings& nodes = invocation.args;
   if (nodes.empty()) {
     return print_usage_error("cluster node remove wants the names of nodes");
   }
@@ -440,10 +441,10 @@ int remove_nodes(const Invocation& invocation) {
   if (!confirm_quorum_loss(invocation, nodes)) {
     return kFailed;
   }
-  const Words others = running_first(those_reached(invocation, names_of(*rest)));
+  const Strings others = running_first(those_reached(invocation, names_of(*rest)));
   const bool may_be_away = invocation.force || invocation.has("skip-offline");
   const int code =
-      carry_out(cli::remove_nodes(nodes, others, corosync_conf_file(*changed), may_be_away));
+      execute(cli::remove_nodes(nodes, others, corosync_conf_file(*changed), may_be_away));
   if (code == kDone && may_be_away) {
     warn_of_corosync_key("a host that was not reached");
   }
@@ -452,20 +453,20 @@ int remove_nodes(const Invocation& invocation) {
 
 /// "corosync [FILE]".
 int change_key(const Invocation& invocation) {
-  const Words& words = invocation.words;
-  if (words.empty() || words.front() != "corosync" || words.size() > 2) {
+  const Strings& args = invocation.args;
+  if (args.empty() || args.front() != "corosync" || args.size() > 2) {
     return print_usage_error("cluster authkey wants: corosync [FILE]");
   }
-  auto key = words.size() == 2 ? read_file(words[1], kLongestKey) : corosync_conf::make_authkey();
+  auto key = args.size() == 2 ? read_file(args[1], kLongestKey) : corosync_conf::make_authkey();
   if (!key) {
     return print_error(key.error());
   }
-  const Words hosts = hosts_of_cluster();
-  return carry_out({where_nothing_runs(hosts, "unable to change the key"),
-                    send_file(hosts, key_file(std::move(*key)))});
+  const Strings hosts = hosts_of_cluster();
+  return execute({where_nothing_runs(hosts, "unable to change the key"),
+                  send_file(hosts, key_file(std::move(*key)))});
 }
 
-constexpr auto kSetupSwitches = std::to_array<OptionSpec>({
+constexpr auto kSetupOptions = std::to_array<OptionSpec>({
     {"--name", "The cluster's name, if it is not the first word"},
     {"--profile", "How fast a lost node is detected: default, fast"},
     {"--local", "Write the files of this host only", OptionSpec::Kind::flag},
@@ -478,34 +479,34 @@ constexpr auto kSetupSwitches = std::to_array<OptionSpec>({
     kVia,
 });
 
-constexpr auto kAddSwitches = std::to_array<OptionSpec>({
+constexpr auto kAddOptions = std::to_array<OptionSpec>({
     {"--start", "Start the cluster there afterwards", OptionSpec::Kind::flag},
     {"--enable", "Start the cluster there at boot", OptionSpec::Kind::flag},
     kNoWatchdogValidation,
     kSkipOffline,
 });
 
-constexpr std::array kRemoveSwitches = {kSkipOffline, kYes};
+constexpr std::array kRemoveOptions = {kSkipOffline, kYes};
 
 constexpr auto kClusterMembershipCommands = command_table({
     {.names = "add",
      .text = "Take a host into the cluster",
-     .words = "NODE [addr=ADDRESS]… [device=PATH]… [watchdog=PATH]: the latter two for sbd",
+     .args = "NODE [addr=ADDRESS]… [device=PATH]… [watchdog=PATH]: the latter two for sbd",
      .run = add_node,
-     .switches = kAddSwitches,
+     .options = kAddOptions,
      .can_wait = true},
     {"remove,delete", "Stop the cluster on nodes and take them out of it", "NODE [NODE]…",
-     remove_nodes, kRemoveSwitches},
+     remove_nodes, kRemoveOptions},
 });
 
 constexpr auto kClusterSetupCommands = command_table({
     {.names = "setup",
      .text = "Write corosync.conf and a key, and bring both to the nodes",
-     .words = "CLUSTER NODE [addr=ADDRESS]… [NODE [addr=ADDRESS]…]… [transport knet|udp|udpu "
-              "[NAME=VALUE]… [link NAME=VALUE…]… [compression NAME=VALUE…] [crypto NAME=VALUE…]] "
-              "[totem NAME=VALUE…] [quorum NAME=VALUE…]",
+     .args = "CLUSTER NODE [addr=ADDRESS]… [NODE [addr=ADDRESS]…]… [transport knet|udp|udpu "
+             "[NAME=VALUE]… [link NAME=VALUE…]… [compression NAME=VALUE…] [crypto NAME=VALUE…]] "
+             "[totem NAME=VALUE…] [quorum NAME=VALUE…]",
      .run = setup,
-     .switches = kSetupSwitches,
+     .options = kSetupOptions,
      .can_wait = true},
     {"authkey", "Give all nodes a new key, while the cluster is stopped", "corosync [FILE]",
      change_key},

@@ -13,8 +13,8 @@ namespace mainstay::cli {
 namespace {
 
 /// Stands in the list to be found: in_todays_words() makes "--help" of it.
-Result<CommandResult> help(const Snapshot& /*nothing*/, const CommandArgs& asked) {
-  return usage_error("write 'mainstay help " + join(asked.words, " ") + "'");
+Result<CommandResult> help(const Snapshot& /*nothing*/, const CommandArgs& request) {
+  return usage_error("write 'mainstay help " + join(request.args, " ") + "'");
 }
 
 }  // namespace
@@ -52,7 +52,7 @@ CommandList commands() {
       client_command(),
       {.names = "help",
        .text = "Tell what a command takes, as its --help does",
-       .words = "[COMMAND]...",
+       .args = "[COMMAND]...",
        .run = help,
        .needs_cib = false},
   });
@@ -67,13 +67,13 @@ std::vector<Command> joined(std::initializer_list<CommandList> lists) {
   return all;
 }
 
-int run_command(const Words& path, const Invocation& invocation) {
+int run_command(const Strings& path, const Invocation& invocation) {
   const Handler::Effectful handler = command_at(path).run.effectful;
   MAINSTAY_CHECK(handler != nullptr);
   return handler(invocation);
 }
 
-const Command& command_at(const Words& path) {
+const Command& command_at(const Strings& path) {
   std::span<const Command> level = commands();
   const Command* found = nullptr;
   for (const std::string& word : path) {

@@ -9,12 +9,12 @@ namespace mainstay::cli {
 CommandList commands();
 
 /// {"resource", "ban"}: there must be such a command.
-const Command& command_at(const Words& path);
+const Command& command_at(const Strings& path);
 /// Runs another command as a step of one's own. Its handler must be effectful.
-int run_command(const Words& path, const Invocation& invocation);
+int run_command(const Strings& path, const Invocation& invocation);
 
 /// What was typed, in the grammar's words: "cluster standby" of an older pcs is "node standby", and
 /// "help resource" and "resource help" are "resource --help". Options may have stood anywhere.
-Words in_todays_words(Words typed);
+Strings in_current_syntax(Strings typed);
 
 }  // namespace mainstay::cli

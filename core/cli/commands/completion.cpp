@@ -15,10 +15,10 @@ namespace mainstay::cli {
 namespace {
 
 /// The command that the words name, or the group where they stand; null: they name none.
-const Command* named_command(std::span<const std::string> words) {
+const Command* named_command(std::span<const std::string> args) {
   const Command* command = nullptr;
   std::span<const Command> level = commands();
-  for (const std::string& word : words) {
+  for (const std::string& word : args) {
     const auto next = std::find_if(level.begin(), level.end(),
                                    [&](const Command& each) { return is_called(each, word); });
     if (next == level.end()) {
@@ -30,8 +30,8 @@ const Command* named_command(std::span<const std::string> words) {
   return command;
 }
 
-void add_switches_of(const Command& command, Words& found) {
-  for (const OptionSpec& each : command.switches) {
+void add_options_of(const Command& command, Strings& found) {
+  for (const OptionSpec& each : command.options) {
     const std::string_view names = each.names;
     found.emplace_back(names.substr(names.rfind(',') + 1));
   }
@@ -41,7 +41,7 @@ void add_switches_of(const Command& command, Words& found) {
   }
 }
 
-void add_resources(const pugi::xml_node& parent, Words& found) {
+void add_resources(const pugi::xml_node& parent, Strings& found) {
   for (const pugi::xml_node child : parent.children()) {
     if (cib_edit::is_resource(child)) {
       found.push_back(cib_edit::id_of(child));
@@ -51,7 +51,7 @@ void add_resources(const pugi::xml_node& parent, Words& found) {
 }
 
 /// "NAME=" of each option, or "NAME=VALUE" of the one whose value is being typed.
-void add_options_of(cib::OptionOwner owner, const std::string& typed, Words& found) {
+void add_options_of(cib::OptionOwner owner, const std::string& typed, Strings& found) {
   const std::size_t equals = typed.find('=');
   if (equals == std::string::npos) {
     for (const cib::Option& option : cib::options_of(owner)) {
@@ -72,8 +72,8 @@ void add_options_of(cib::OptionOwner owner, const std::string& typed, Words& fou
 
 /// By what the help says may follow.
 void add_arguments_of(const Command& command, const Snapshot& at, const std::string& typed,
-                      Words& found) {
-  const std::string_view may_follow = command.words;
+                      Strings& found) {
+  const std::string_view may_follow = command.args;
   const auto mentions = [&](const char* word) {
     return may_follow.find(word) != std::string_view::npos;
   };
@@ -81,7 +81,7 @@ void add_arguments_of(const Command& command, const Snapshot& at, const std::str
     add_resources(cib_edit::section(at.cib, "resources"), found);
   }
   if (mentions("NODE")) {
-    const Words nodes = cib_edit::node_names(at.cib);
+    const Strings nodes = cib_edit::node_names(at.cib);
     found.insert(found.end(), nodes.begin(), nodes.end());
   }
   if (command.sets) {
@@ -91,33 +91,33 @@ void add_arguments_of(const Command& command, const Snapshot& at, const std::str
 
 }  // namespace
 
-Words completions(const Snapshot& at, const std::string& line) {
+Strings completions(const Snapshot& at, const std::string& line) {
   std::istringstream text(line);
   std::string typed;
   text >> typed;  // the program
-  Words words;
+  Strings args;
   while (text >> typed) {
-    words.push_back(typed);
+    args.push_back(typed);
   }
-  if (words.empty() || line.ends_with(' ')) {
+  if (args.empty() || line.ends_with(' ')) {
     typed.clear();
   } else {
-    words.pop_back();
+    args.pop_back();
   }
-  while (words.size() >= 2 && words.front().starts_with('-')) {  // "-f FILE", "--socket PATH"
-    words.erase(words.begin(), words.begin() + 2);
+  while (args.size() >= 2 && args.front().starts_with('-')) {  // "-f FILE", "--socket PATH"
+    args.erase(args.begin(), args.begin() + 2);
   }
-  if (!words.empty() && words.front() == "help") {
-    words.erase(words.begin());
+  if (!args.empty() && args.front() == "help") {
+    args.erase(args.begin());
   }
-  const Command* const command = named_command(words);
-  Words found;
-  if (command == nullptr && !words.empty() && !words.front().starts_with('-')) {
+  const Command* const command = named_command(args);
+  Strings found;
+  if (command == nullptr && !args.empty() && !args.front().starts_with('-')) {
     return found;  // nobody knows what that is
   }
   const auto offer = [&](std::span<const Command> level) {
     for (const Command& each : level) {
-      const Words names = each.unlisted ? Words() : names_of(each);
+      const Strings names = each.unlisted ? Strings() : names_of(each);
       found.insert(found.end(), names.begin(), names.end());
     }
   };
@@ -128,7 +128,7 @@ Words completions(const Snapshot& at, const std::string& line) {
     offer(command->verbs);
   }
   if (command != nullptr && typed.starts_with('-')) {
-    add_switches_of(*command, found);
+    add_options_of(*command, found);
   } else if (command != nullptr) {
     add_arguments_of(*command, at, typed, found);
   }

@@ -9,6 +9,6 @@ namespace mainstay::cli {
 
 /// `line`: from the program's name to the cursor. Gives what the last word, perhaps an empty one,
 /// may become: commands, switches, resources and nodes of the cluster, options and their values.
-Words completions(const cib_edit::Snapshot& at, const std::string& line);
+Strings completions(const cib_edit::Snapshot& at, const std::string& line);
 
 }  // namespace mainstay::cli

@@ -39,14 +39,14 @@ const char* script_for(const std::string& shell) {
 }
 
 int complete(const Invocation& invocation) {
-  const std::string asked = invocation.words.empty() ? "" : invocation.words.front();
-  if (const char* const script = script_for(asked)) {
+  const std::string request = invocation.args.empty() ? "" : invocation.args.front();
+  if (const char* const script = script_for(request)) {
     print(script);
     return kDone;
   }
   const auto known =
       invocation.cib().load_now();  // nothing of the cluster where it cannot be asked
-  for (const std::string& word : completions(known ? *known : Snapshot{.cib = {}}, asked)) {
+  for (const std::string& word : completions(known ? *known : Snapshot{.cib = {}}, request)) {
     print(word + "\n");
   }
   return kDone;
@@ -57,7 +57,7 @@ int complete(const Invocation& invocation) {
 Command completion_command() {
   return {.names = "completion",
           .text = "Complete words in a shell: source <(mainstay completion bash)",
-          .words = "[bash|zsh|fish], or a line: what its last word may become",
+          .args = "[bash|zsh|fish], or a line: what its last word may become",
           .run = complete};
 }
 

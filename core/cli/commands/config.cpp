@@ -56,22 +56,22 @@ Result<std::string> cib_text(const Invocation& invocation) {
 
 /// Files of secrets are small, and each has its digest beside it.
 void add_secrets(Files& files) {
-  constexpr std::size_t kLongest = 4'096;
-  const fs::path folder = executor::ScriptPlaces{}.secrets_directory();
+  constexpr std::size_t kMaxSize = 4'096;
+  const fs::path directory = executor::ScriptPlaces{}.secrets_directory();
   std::error_code failure;
-  for (const auto& entry : fs::recursive_directory_iterator(folder, failure)) {
-    auto text = entry.is_regular_file() ? read_file(entry.path(), kLongest) : Error{};
+  for (const auto& entry : fs::recursive_directory_iterator(directory, failure)) {
+    auto text = entry.is_regular_file() ? read_file(entry.path(), kMaxSize) : Error{};
     if (text) {
-      files[kSecrets + fs::relative(entry.path(), folder).string()] = std::move(*text);
+      files[kSecrets + fs::relative(entry.path(), directory).string()] = std::move(*text);
     }
   }
 }
 
 int backup(const Invocation& invocation) {
-  if (invocation.words.size() > 1) {
+  if (invocation.args.size() > 1) {
     return print_usage_error("config backup wants at most one file");
   }
-  if (invocation.words.empty() && ::isatty(STDOUT_FILENO) != 0) {
+  if (invocation.args.empty() && ::isatty(STDOUT_FILENO) != 0) {
     return print_usage_error(
         "into which file? Or send the output somewhere else than to the terminal");
   }
@@ -91,16 +91,16 @@ int backup(const Invocation& invocation) {
   if (!archive) {
     return print_error(archive.error());
   }
-  if (invocation.words.empty()) {
+  if (invocation.args.empty()) {
     print(*archive);
     return kDone;
   }
-  const Status written = write_file(archive_name(invocation.words[0]), *archive, 0600);
+  const Status written = write_file(archive_name(invocation.args[0]), *archive, 0600);
   return written ? kDone : print_error(written.error());
 }
 
 struct Restored {
-  Words hosts;
+  Strings hosts;
   std::vector<HostFile> files;
 };
 
@@ -147,12 +147,12 @@ Result<Restored> read_backup(const std::string& path, bool here_only) {
 }
 
 int restore(const Invocation& invocation) {
-  if (invocation.words.size() > 1) {
+  if (invocation.args.size() > 1) {
     return print_usage_error("config restore wants at most one file");
   }
   const auto restored =
-      read_backup(invocation.words.empty() ? "-" : invocation.words[0], invocation.has("local"));
-  return restored ? carry_out(restore_cluster(restored->hosts, restored->files))
+      read_backup(invocation.args.empty() ? "-" : invocation.args[0], invocation.has("local"));
+  return restored ? execute(restore_cluster(restored->hosts, restored->files))
                   : print_error(restored.error());
 }
 
@@ -171,29 +171,29 @@ void add_configurations(const Invocation& invocation, Files& files) {
 }
 
 int collect_report(const Invocation& invocation) {
-  if (invocation.words.size() != 1) {
+  if (invocation.args.size() != 1) {
     return print_usage_error("cluster report wants the name of the archive");
   }
-  const std::string path = archive_name(invocation.words[0]);
+  const std::string path = archive_name(invocation.args[0]);
   if (fs::exists(path) && !invocation.has("overwrite")) {
     return print_error(
         fail(Errc::already_exists, path + " is there already; --overwrite replaces it"));
   }
   const std::string since = invocation.has("from") ? invocation.value_of("from") : "-1day";
   const LocalTime now = local_now();
-  const Words period = {report::journal_moment(since, now),
-                        report::journal_moment(invocation.value_of("to"), now)};
+  const Strings period = {report::journal_moment(since, now),
+                          report::journal_moment(invocation.value_of("to"), now)};
   const auto outcomes =
-      do_everywhere(hosts_of_cluster(), HostOrder{"report", period}, {.max_output = kMaxArchive});
+      do_everywhere(hosts_of_cluster(), NodeCommand{"report", period}, {.max_output = kMaxArchive});
   Files files;
   for (const auto& outcome : outcomes) {
-    const auto told = outcome.error ? Result<Files>(*outcome.error) : unpack(outcome.output);
-    if (!told) {  // the others' reports are what tells why
-      print_warning(told.error().context);
-      files[outcome.host + "/unreachable.txt"] = told.error().context + "\n";
+    const auto reported = outcome.error ? Result<Files>(*outcome.error) : unpack(outcome.output);
+    if (!reported) {  // the others' reports are what tells why
+      print_warning(reported.error().context);
+      files[outcome.host + "/unreachable.txt"] = reported.error().context + "\n";
       continue;
     }
-    for (const auto& [name, content] : *told) {
+    for (const auto& [name, content] : *reported) {
       files[outcome.host + "/" + name] = content;
     }
   }
@@ -201,13 +201,13 @@ int collect_report(const Invocation& invocation) {
   const auto archive = pack(files);
   const Status written = archive ? write_file(path, *archive, 0600) : archive.error();
   if (written) {
-    tell("Written to " + path + "; passwords of the configuration are left out");
+    print_notice("Written to " + path + "; passwords of the configuration are left out");
   }
   return written ? kDone : print_error(written.error());
 }
 
 Result<CommandResult> show_config(const Snapshot& at, const CommandArgs& /*asked*/) {
-  const auto of = [&](const Words& ids) {
+  const auto of = [&](const Strings& ids) {
     return ids.empty()
                ? ""
                : report::indented(report::resource_config_text(at.cib, ids).value_or(""), "  ");
@@ -227,10 +227,10 @@ Result<CommandResult> show_config(const Snapshot& at, const CommandArgs& /*asked
       report::indented(report::tag_text(at.cib, {}).value_or(""), " ")));
 }
 
-constexpr auto kRestoreSwitches = std::to_array<OptionSpec>(
+constexpr auto kRestoreOptions = std::to_array<OptionSpec>(
     {{"--local", "On this host only, not on all of the cluster", OptionSpec::Kind::flag}});
 
-constexpr auto kReportSwitches = std::to_array<OptionSpec>({
+constexpr auto kReportOptions = std::to_array<OptionSpec>({
     {"--from", R"(Logs from this moment on: "2026-01-31 14:05"; the last day unless given)"},
     {"--to", "Logs until this moment"},
     {"--overwrite", "Replace the archive", OptionSpec::Kind::flag},
@@ -238,7 +238,7 @@ constexpr auto kReportSwitches = std::to_array<OptionSpec>({
 
 constexpr auto kClusterReportCommands = command_table({
     {"report", "Collect logs and state of all hosts in an archive, without passwords", "FILE",
-     collect_report, kReportSwitches},
+     collect_report, kReportOptions},
 });
 
 constexpr auto kConfigCommands = command_table({
@@ -246,7 +246,7 @@ constexpr auto kConfigCommands = command_table({
     {"backup", "Save the configuration, corosync.conf and the keys in an archive", "[FILE]",
      backup},
     {"restore", "Bring back what such an archive holds, also one of pcs", "[FILE]", restore,
-     kRestoreSwitches},
+     kRestoreOptions},
 });
 
 }  // namespace

@@ -15,113 +15,114 @@ namespace mainstay::cli {
 namespace {
 
 /// Those with the tag, or all, where `text` is what people read.
-Result<CommandResult> show(const Snapshot& at, const CommandArgs& asked, const char* tag,
+Result<CommandResult> show(const Snapshot& at, const CommandArgs& request, const char* tag,
                            const Formats::Text& text) {
-  return in_format(asked,
+  return in_format(request,
                    {.text = text,
                     .commands = [&] { return report::constraint_commands_text(at.cib, tag); },
                     .json = [&] { return report::constraints_json(at, tag); }});
 }
 
-report::Shown shown(const Snapshot& at, const CommandArgs& asked) {
-  return {.full = asked.has("full"), .expired = asked.has("all"), .now = at.now};
+report::Shown shown(const Snapshot& at, const CommandArgs& request) {
+  return {.full = request.has("full"), .expired = request.has("all"), .now = at.now};
 }
-Result<CommandResult> show_constraints(const Snapshot& at, const CommandArgs& asked) {
-  return show(at, asked, "", [&] { return report::constraint_text(at.cib, shown(at, asked)); });
+Result<CommandResult> show_constraints(const Snapshot& at, const CommandArgs& request) {
+  return show(at, request, "", [&] { return report::constraint_text(at.cib, shown(at, request)); });
 }
-Result<CommandResult> show_references(const Snapshot& at, const CommandArgs& asked) {
-  return asked.words.empty() ? usage_error("constraint ref wants resource ids")
-                             : Result<CommandResult>(report::references_text(at.cib, asked.words));
+Result<CommandResult> show_references(const Snapshot& at, const CommandArgs& request) {
+  return request.args.empty()
+             ? usage_error("constraint ref wants resource ids")
+             : Result<CommandResult>(report::references_text(at.cib, request.args));
 }
-Result<CommandResult> remove_constraints(const Snapshot& at, const CommandArgs& asked) {
-  return asked.words.empty() ? usage_error("constraint delete wants constraint ids")
-                             : answer(cib_edit::delete_constraints(at.cib, asked.words));
+Result<CommandResult> remove_constraints(const Snapshot& at, const CommandArgs& request) {
+  return request.args.empty() ? usage_error("constraint delete wants constraint ids")
+                              : answer(cib_edit::delete_constraints(at.cib, request.args));
 }
-Result<CommandResult> remove_locations(const Snapshot& at, const CommandArgs& asked) {
-  return asked.words.empty()
+Result<CommandResult> remove_locations(const Snapshot& at, const CommandArgs& request) {
+  return request.args.empty()
              ? usage_error("constraint location delete wants constraint ids")
-             : answer(cib_edit::delete_constraints(at.cib, asked.words, "rsc_location"));
+             : answer(cib_edit::delete_constraints(at.cib, request.args, "rsc_location"));
 }
 
-Result<CommandResult> remove_rules(const Snapshot& at, const CommandArgs& asked) {
-  return asked.words.empty() ? usage_error("constraint rule remove wants ids of rules")
-                             : answer(cib_edit::delete_rules(at.cib, asked.words));
+Result<CommandResult> remove_rules(const Snapshot& at, const CommandArgs& request) {
+  return request.args.empty() ? usage_error("constraint rule remove wants ids of rules")
+                              : answer(cib_edit::delete_rules(at.cib, request.args));
 }
 
 /// "[resources [ID]…]", "nodes [NODE]…".
-Result<CommandResult> show_locations(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> show_locations(const Snapshot& at, const CommandArgs& request) {
   const bool has_kind =
-      !asked.words.empty() && (asked.words[0] == "nodes" || asked.words[0] == "resources");
-  return show(at, asked, "rsc_location", [&] {
+      !request.args.empty() && (request.args[0] == "nodes" || request.args[0] == "resources");
+  return show(at, request, "rsc_location", [&] {
     return report::location_text(
-        at.cib, shown(at, asked), has_kind && asked.words[0] == "nodes",
-        Words(asked.words.begin() + (has_kind ? 1 : 0), asked.words.end()));
+        at.cib, shown(at, request), has_kind && request.args[0] == "nodes",
+        Strings(request.args.begin() + (has_kind ? 1 : 0), request.args.end()));
   });
 }
-Result<CommandResult> make_location(const Snapshot& at, const CommandArgs& asked) {
-  if (asked.words.empty()) {
-    return show_locations(at, asked);
+Result<CommandResult> make_location(const Snapshot& at, const CommandArgs& request) {
+  if (request.args.empty()) {
+    return show_locations(at, request);
   }
-  const bool is_rule = asked.words.size() > 1 && asked.words[1] == "rule";
-  return answer(is_rule ? cib_edit::add_location_rule(at.cib, asked.words, asked.force)
-                        : cib_edit::add_location(at.cib, asked.words, asked.force));
+  const bool is_rule = request.args.size() > 1 && request.args[1] == "rule";
+  return answer(is_rule ? cib_edit::add_location_rule(at.cib, request.args, request.force)
+                        : cib_edit::add_location(at.cib, request.args, request.force));
 }
-Result<CommandResult> make_named_location(const Snapshot& at, const CommandArgs& asked) {
-  return answer(cib_edit::add_location_with_id(at.cib, asked.words, asked.force));
+Result<CommandResult> make_named_location(const Snapshot& at, const CommandArgs& request) {
+  return answer(cib_edit::add_location_with_id(at.cib, request.args, request.force));
 }
-Result<CommandResult> make_rule(const Snapshot& at, const CommandArgs& asked) {
-  return answer(cib_edit::add_rule_to_location(at.cib, asked.words));
-}
-
-Result<CommandResult> show_orders(const Snapshot& at, const CommandArgs& asked) {
-  return show(at, asked, "rsc_order",
-              [&] { return report::order_text(at.cib, asked.has("full")); });
-}
-Result<CommandResult> make_order(const Snapshot& at, const CommandArgs& asked) {
-  return asked.words.empty() ? show_orders(at, asked)
-                             : answer(cib_edit::add_order(at.cib, asked.words, asked.force));
-}
-Result<CommandResult> make_order_set(const Snapshot& at, const CommandArgs& asked) {
-  return answer(cib_edit::add_resource_sets(at.cib, "rsc_order", asked.words, asked.force));
-}
-Result<CommandResult> remove_orders(const Snapshot& at, const CommandArgs& asked) {
-  return asked.words.empty() ? usage_error("constraint order remove wants resource ids")
-                             : answer(cib_edit::delete_orders(at.cib, asked.words));
+Result<CommandResult> make_rule(const Snapshot& at, const CommandArgs& request) {
+  return answer(cib_edit::add_rule_to_location(at.cib, request.args));
 }
 
-Result<CommandResult> show_colocations(const Snapshot& at, const CommandArgs& asked) {
-  return show(at, asked, "rsc_colocation",
-              [&] { return report::colocation_text(at.cib, asked.has("full")); });
+Result<CommandResult> show_orders(const Snapshot& at, const CommandArgs& request) {
+  return show(at, request, "rsc_order",
+              [&] { return report::order_text(at.cib, request.has("full")); });
 }
-Result<CommandResult> make_colocation(const Snapshot& at, const CommandArgs& asked) {
-  return answer(cib_edit::add_colocation(at.cib, asked.words, asked.force));
+Result<CommandResult> make_order(const Snapshot& at, const CommandArgs& request) {
+  return request.args.empty() ? show_orders(at, request)
+                              : answer(cib_edit::add_order(at.cib, request.args, request.force));
 }
-Result<CommandResult> show_or_make_colocation(const Snapshot& at, const CommandArgs& asked) {
-  return (asked.words.empty() ? show_colocations : make_colocation)(at, asked);
+Result<CommandResult> make_order_set(const Snapshot& at, const CommandArgs& request) {
+  return answer(cib_edit::add_resource_sets(at.cib, "rsc_order", request.args, request.force));
 }
-Result<CommandResult> make_colocation_set(const Snapshot& at, const CommandArgs& asked) {
-  return answer(cib_edit::add_resource_sets(at.cib, "rsc_colocation", asked.words, asked.force));
+Result<CommandResult> remove_orders(const Snapshot& at, const CommandArgs& request) {
+  return request.args.empty() ? usage_error("constraint order remove wants resource ids")
+                              : answer(cib_edit::delete_orders(at.cib, request.args));
 }
-Result<CommandResult> remove_colocations(const Snapshot& at, const CommandArgs& asked) {
-  return asked.words.size() != 2
+
+Result<CommandResult> show_colocations(const Snapshot& at, const CommandArgs& request) {
+  return show(at, request, "rsc_colocation",
+              [&] { return report::colocation_text(at.cib, request.has("full")); });
+}
+Result<CommandResult> make_colocation(const Snapshot& at, const CommandArgs& request) {
+  return answer(cib_edit::add_colocation(at.cib, request.args, request.force));
+}
+Result<CommandResult> show_or_make_colocation(const Snapshot& at, const CommandArgs& request) {
+  return (request.args.empty() ? show_colocations : make_colocation)(at, request);
+}
+Result<CommandResult> make_colocation_set(const Snapshot& at, const CommandArgs& request) {
+  return answer(cib_edit::add_resource_sets(at.cib, "rsc_colocation", request.args, request.force));
+}
+Result<CommandResult> remove_colocations(const Snapshot& at, const CommandArgs& request) {
+  return request.args.size() != 2
              ? usage_error("constraint colocation remove wants two resource ids")
-             : answer(cib_edit::delete_colocations(at.cib, asked.words[0], asked.words[1]));
+             : answer(cib_edit::delete_colocations(at.cib, request.args[0], request.args[1]));
 }
 
-Result<CommandResult> show_tickets(const Snapshot& at, const CommandArgs& asked) {
-  return show(at, asked, "rsc_ticket",
-              [&] { return report::ticket_text(at.cib, asked.has("full")); });
+Result<CommandResult> show_tickets(const Snapshot& at, const CommandArgs& request) {
+  return show(at, request, "rsc_ticket",
+              [&] { return report::ticket_text(at.cib, request.has("full")); });
 }
-Result<CommandResult> make_ticket(const Snapshot& at, const CommandArgs& asked) {
-  return answer(cib_edit::add_ticket(at.cib, asked.words, asked.force));
+Result<CommandResult> make_ticket(const Snapshot& at, const CommandArgs& request) {
+  return answer(cib_edit::add_ticket(at.cib, request.args, request.force));
 }
-Result<CommandResult> make_ticket_set(const Snapshot& at, const CommandArgs& asked) {
-  return answer(cib_edit::add_resource_sets(at.cib, "rsc_ticket", asked.words, asked.force));
+Result<CommandResult> make_ticket_set(const Snapshot& at, const CommandArgs& request) {
+  return answer(cib_edit::add_resource_sets(at.cib, "rsc_ticket", request.args, request.force));
 }
-Result<CommandResult> remove_tickets(const Snapshot& at, const CommandArgs& asked) {
-  return asked.words.size() != 2
+Result<CommandResult> remove_tickets(const Snapshot& at, const CommandArgs& request) {
+  return request.args.size() != 2
              ? usage_error("constraint ticket remove wants TICKET RESOURCE")
-             : answer(cib_edit::delete_tickets(at.cib, asked.words[0], asked.words[1]));
+             : answer(cib_edit::delete_tickets(at.cib, request.args[0], request.args[1]));
 }
 
 constexpr auto kFull =
@@ -172,30 +173,30 @@ constexpr auto kConstraintCommands = command_table({
     {"config,show,list", "Show all constraints", "", show_constraints, kFull},
     {.names = "location",
      .text = "Where a resource may run",
-     .words = "RESOURCE prefers|avoids NODE[=SCORE] [NODE[=SCORE]]… | RESOURCE rule [id=ID] "
-              "[constraint-id=ID] [role=ROLE] [resource-discovery=…] "
-              "[score=SCORE|score-attribute=ATTRIBUTE] EXPRESSION. RESOURCE may be regexp%PATTERN",
+     .args = "RESOURCE prefers|avoids NODE[=SCORE] [NODE[=SCORE]]… | RESOURCE rule [id=ID] "
+             "[constraint-id=ID] [role=ROLE] [resource-discovery=…] "
+             "[score=SCORE|score-attribute=ATTRIBUTE] EXPRESSION. RESOURCE may be regexp%PATTERN",
      .run = make_location,
-     .switches = kFull,
+     .options = kFull,
      .verbs = kLocationVerbs},
     {.names = "order",
      .text = "Which resource acts first",
-     .words = "[ACTION] RESOURCE then [ACTION] RESOURCE [kind=Optional|Mandatory|Serialize] "
-              "[symmetrical=true|false] [require-all=true|false] [id=ID]; ACTION is start, stop, "
-              "promote or demote",
+     .args = "[ACTION] RESOURCE then [ACTION] RESOURCE [kind=Optional|Mandatory|Serialize] "
+             "[symmetrical=true|false] [require-all=true|false] [id=ID]; ACTION is start, stop, "
+             "promote or demote",
      .run = make_order,
-     .switches = kFull,
+     .options = kFull,
      .verbs = kOrderVerbs},
     {.names = "colocation",
      .text = "Which resources run together",
-     .words = "[ROLE] RESOURCE with [ROLE] RESOURCE [SCORE] [id=ID]",
+     .args = "[ROLE] RESOURCE with [ROLE] RESOURCE [SCORE] [id=ID]",
      .run = show_or_make_colocation,
-     .switches = kFull,
+     .options = kFull,
      .verbs = kColocationVerbs},
     {.names = "ticket",
      .text = "Which resources need a ticket of a multi-site cluster",
      .run = show_tickets,
-     .switches = kFull,
+     .options = kFull,
      .commands = kTicketCommands},
     {.names = "rule", .text = "Rules of location constraints", .commands = kRuleCommands},
     {"ref", "Show which constraints name resources", "RESOURCE…", show_references},
@@ -208,7 +209,7 @@ Command constraint_command() {
   return {.names = "constraint",
           .text = "Manage resource constraints",
           .run = show_constraints,
-          .switches = kFull,
+          .options = kFull,
           .commands = kConstraintCommands};
 }
 

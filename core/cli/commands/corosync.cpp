@@ -21,7 +21,7 @@ namespace mainstay::cli {
 namespace {
 
 using corosync_conf::ConfSection;
-using corosync_conf::KeywordWords;
+using corosync_conf::KeywordArgs;
 
 /// This host's, or the file of --corosync_conf.
 Result<ConfSection> conf_of(const Invocation& invocation) {
@@ -44,8 +44,8 @@ int change_conf(const Invocation& invocation, bool while_running,
     const Status written = write_file(invocation.value_of("corosync_conf"), conf->text());
     return written ? kDone : print_error(written.error());
   }
-  return carry_out(change_corosync_conf(hosts_for(invocation), corosync_conf_file(*conf),
-                                        while_running || invocation.force));
+  return execute(change_corosync_conf(hosts_for(invocation), corosync_conf_file(*conf),
+                                      while_running || invocation.force));
 }
 
 int quorum_config(const Invocation& invocation) {
@@ -58,15 +58,15 @@ int quorum_config(const Invocation& invocation) {
 }
 
 int quorum_update(const Invocation& invocation) {
-  return invocation.words.empty() ? print_usage_error("quorum update wants NAME=VALUE")
-                                  : change_conf(invocation, false, [&](ConfSection& conf) {
-                                      return put_options(conf, "quorum", invocation.words);
-                                    });
+  return invocation.args.empty() ? print_usage_error("quorum update wants NAME=VALUE")
+                                 : change_conf(invocation, false, [&](ConfSection& conf) {
+                                     return put_options(conf, "quorum", invocation.args);
+                                   });
 }
 
 int expected_votes(const Invocation& invocation) {
-  return invocation.words.size() == 1
-             ? run_program({"corosync-quorumtool", "-e", invocation.words[0]})
+  return invocation.args.size() == 1
+             ? run_program({"corosync-quorumtool", "-e", invocation.args[0]})
              : print_usage_error("quorum expected-votes wants the number of votes");
 }
 
@@ -97,18 +97,18 @@ int cluster_config(const Invocation& invocation) {
 
 int cluster_config_update(const Invocation& invocation) {
   const auto parts =
-      corosync_conf::by_keyword(invocation.words, {"transport", "compression", "crypto", "totem"});
-  if (parts.size() < 2 || !parts.front().words.empty()) {
+      corosync_conf::by_keyword(invocation.args, {"transport", "compression", "crypto", "totem"});
+  if (parts.size() < 2 || !parts.front().args.empty()) {
     return print_usage_error(
         "cluster config update wants: [transport NAME=VALUE…] [compression …] [crypto …] [totem "
         "…]");
   }
-  const bool while_running = std::none_of(parts.begin(), parts.end(), [](const KeywordWords& part) {
-    return corosync_conf::need_a_start(part.keyword, part.words);
+  const bool while_running = std::none_of(parts.begin(), parts.end(), [](const KeywordArgs& part) {
+    return corosync_conf::need_a_start(part.keyword, part.args);
   });
   return change_conf(invocation, while_running, [&](ConfSection& conf) {
     for (auto part = parts.begin() + 1; part != parts.end(); ++part) {
-      if (Status put = put_options(conf, part->keyword, part->words); !put) {
+      if (Status put = put_options(conf, part->keyword, part->args); !put) {
         return put;
       }
     }
@@ -117,16 +117,16 @@ int cluster_config_update(const Invocation& invocation) {
 }
 
 int set_profile(const Invocation& invocation) {
-  if (invocation.words.size() != 1) {
+  if (invocation.args.size() != 1) {
     return print_usage_error("cluster profile requires one name: default or fast");
   }
   return change_conf(invocation, true, [&](ConfSection& conf) {
-    return corosync_conf::put_profile(conf, invocation.words.front());
+    return corosync_conf::put_profile(conf, invocation.args.front());
   });
 }
 
 int generate_uuid(const Invocation& invocation) {
-  if (invocation.words != Words{"generate"}) {
+  if (invocation.args != Strings{"generate"}) {
     return print_usage_error("cluster config uuid wants: generate");
   }
   const auto uuid = new_cluster_uuid();
@@ -143,41 +143,41 @@ int generate_uuid(const Invocation& invocation) {
 
 int sync_conf(const Invocation& invocation) {
   auto text = corosync_conf_here();
-  return text ? carry_out({send_file(hosts_for(invocation), corosync_conf_file(std::move(*text)))})
+  return text ? execute({send_file(hosts_for(invocation), corosync_conf_file(std::move(*text)))})
               : print_error(text.error());
 }
 
 int reload(const Invocation& invocation) {
-  return invocation.words == Words{"corosync"}
+  return invocation.args == Strings{"corosync"}
              ? run_program({"corosync-cfgtool", "-R"})
              : print_usage_error("cluster reload wants: corosync");
 }
 
 int link_add(const Invocation& invocation) {
   return change_conf(invocation, true,
-                     [&](ConfSection& conf) { return add_link(conf, invocation.words); });
+                     [&](ConfSection& conf) { return add_link(conf, invocation.args); });
 }
 
 int link_remove(const Invocation& invocation) {
-  return invocation.words.empty() ? print_usage_error("cluster link remove wants numbers of links")
-                                  : change_conf(invocation, true, [&](ConfSection& conf) {
-                                      return remove_links(conf, invocation.words);
-                                    });
+  return invocation.args.empty() ? print_usage_error("cluster link remove wants numbers of links")
+                                 : change_conf(invocation, true, [&](ConfSection& conf) {
+                                     return remove_links(conf, invocation.args);
+                                   });
 }
 
 int link_update(const Invocation& invocation) {
-  const Words& words = invocation.words;
-  return words.size() < 2
+  const Strings& args = invocation.args;
+  return args.size() < 2
              ? print_usage_error(
                    "cluster link update wants LINK [NODE=ADDRESS…] [options NAME=VALUE…]")
              : change_conf(invocation, false, [&](ConfSection& conf) {
-                 return update_link(conf, words[0], {words.begin() + 1, words.end()});
+                 return update_link(conf, args[0], {args.begin() + 1, args.end()});
                });
 }
 
-constexpr std::array kChangeConfSwitches = {kOtherConf, kSkipOffline};
+constexpr std::array kChangeConfOptions = {kOtherConf, kSkipOffline};
 
-constexpr std::array kShowConfSwitches = {kOutputFormat, kOtherConf};
+constexpr std::array kShowConfOptions = {kOutputFormat, kOtherConf};
 
 constexpr std::array kOfOtherConf = {kOtherConf};
 
@@ -185,33 +185,33 @@ constexpr auto kClusterConfigCommands = command_table({
     {.names = "show",
      .text = "Show the cluster's name, nodes and options",
      .run = remote(cluster_config),
-     .switches = kShowConfSwitches},
+     .options = kShowConfOptions},
     {"update", "Change options on all nodes",
      "[transport NAME=VALUE…] [compression NAME=VALUE…] [crypto NAME=VALUE…] [totem NAME=VALUE…]; "
      "an empty VALUE removes",
-     cluster_config_update, kChangeConfSwitches},
+     cluster_config_update, kChangeConfOptions},
     {"uuid", "Give the cluster an id that no other has", "generate", generate_uuid,
-     kChangeConfSwitches},
+     kChangeConfOptions},
 });
 
 constexpr auto kLinkCommands = command_table({
     {"add", "Give all nodes another network to reach each other",
-     "NODE=ADDRESS… [options [linknumber=N] NAME=VALUE…]", link_add, kChangeConfSwitches},
-    {"remove,delete", "Do without some of them", "LINK…", link_remove, kChangeConfSwitches},
+     "NODE=ADDRESS… [options [linknumber=N] NAME=VALUE…]", link_add, kChangeConfOptions},
+    {"remove,delete", "Do without some of them", "LINK…", link_remove, kChangeConfOptions},
     {"update", "Change addresses or options, while the cluster is stopped",
      "LINK [NODE=ADDRESS]… [options NAME=VALUE…]; an empty VALUE removes", link_update,
-     kChangeConfSwitches},
+     kChangeConfOptions},
 });
 
 constexpr auto kClusterCorosyncCommands = command_table({
     {"profile", "Set how fast a lost node is detected, also while the cluster runs", "default|fast",
-     set_profile, kChangeConfSwitches},
+     set_profile, kChangeConfOptions},
     {"sync", "Send this host's corosync.conf to all nodes", "[corosync]", sync_conf, kOfReached},
     {"reload", "Let corosync read its configuration again, on all nodes", "corosync", reload},
     {.names = "config",
      .text = "Show the cluster's name, nodes and options",
      .run = remote(cluster_config),
-     .switches = kShowConfSwitches,
+     .options = kShowConfOptions,
      .commands = kClusterConfigCommands},
     {.names = "link", .text = "The networks between the nodes", .commands = kLinkCommands},
 });
@@ -221,7 +221,7 @@ constexpr auto kQuorumCorosyncCommands = command_table({
     {"update", "Change it, while the cluster is stopped",
      "[auto_tie_breaker=0|1] [last_man_standing=0|1] [last_man_standing_window=MS] "
      "[wait_for_all=0|1]",
-     quorum_update, kChangeConfSwitches},
+     quorum_update, kChangeConfOptions},
     {"expected-votes", "Let the running cluster expect so many votes", "VOTES", expected_votes},
     {"unblock", "Do not wait for hosts that are off (with --force)", "", unblock},
 });

@@ -13,8 +13,8 @@ namespace mainstay::cli {
 namespace {
 
 Result<Sites> sites_here() {
-  constexpr std::size_t kLongest = 64UL * 1024;
-  const auto text = read_file(kRecoverySitesPath, kLongest);
+  constexpr std::size_t kMaxSize = 64UL * 1024;
+  const auto text = read_file(kRecoverySitesPath, kMaxSize);
   if (!text && text.error().code == std::errc::no_such_file_or_directory) {
     return fail(Errc::not_found,
                 "Disaster-recovery is not configured; first: mainstay dr set-recovery-site NODE");
@@ -23,22 +23,22 @@ Result<Sites> sites_here() {
 }
 
 int set_recovery_site(const Invocation& invocation) {
-  if (invocation.words.size() != 1) {
+  if (invocation.args.size() != 1) {
     return print_usage_error("dr set-recovery-site wants a host of the other cluster");
   }
   if (sites_here()) {
     return print_error(fail(Errc::already_exists,
                             "Disaster-recovery already configured; first: mainstay dr destroy"));
   }
-  const auto there = do_everywhere(invocation.words, HostOrder{"show-conf"}).front();
+  const auto there = do_everywhere(invocation.args, NodeCommand{"show-conf"}).front();
   if (there.error) {
     return print_error(*there.error);
   }
   const auto conf = corosync_conf::parse_corosync_conf(there.output);
   const bool is_alone = !conf || conf->nodes.empty() || corosync_conf::is_packaged_example(*conf);
   const auto steps =
-      introduce_sites(hosts_of_cluster(), is_alone ? invocation.words : names_of(*conf));
-  return steps ? carry_out(*steps) : print_error(steps.error());
+      introduce_sites(hosts_of_cluster(), is_alone ? invocation.args : names_of(*conf));
+  return steps ? execute(*steps) : print_error(steps.error());
 }
 
 int show_sites(const Invocation& /*invocation*/) {
@@ -48,14 +48,15 @@ int show_sites(const Invocation& /*invocation*/) {
 }
 
 /// As the first of its hosts tells it that can.
-bool show_site(const char* where, const Site& site, const HostOrder& order) {
+bool show_site(const char* where, const Site& site, const NodeCommand& order) {
   print(formatted("--- {} cluster - {} site ---\n", where, site.role));
   const auto outcomes = do_everywhere(site.hosts, order);
-  const auto told = std::ranges::find_if(outcomes, [](const auto& each) { return !each.error; });
-  if (told == outcomes.end()) {
+  const auto reported =
+      std::ranges::find_if(outcomes, [](const auto& each) { return !each.error; });
+  if (reported == outcomes.end()) {
     return all_well(outcomes, "Unable to get status of the cluster from any node");
   }
-  print(told->output + "\n");
+  print(reported->output + "\n");
   return true;
 }
 
@@ -64,8 +65,10 @@ int sites_status(const Invocation& invocation) {
   if (!sites) {
     return print_error(sites.error());
   }
-  const auto said = [&invocation](const char* flag) { return invocation.has(flag) ? "yes" : "no"; };
-  const HostOrder order{"status", {said("full"), said("hide-inactive")}};
+  const auto message = [&invocation](const char* flag) {
+    return invocation.has(flag) ? "yes" : "no";
+  };
+  const NodeCommand order{"status", {message("full"), message("hide-inactive")}};
   const bool here = show_site("Local", sites->local, order);
   return show_site("Remote", sites->remote, order) && here ? kDone : kFailed;
 }
@@ -76,11 +79,11 @@ int destroy_sites(const Invocation& invocation) {
     return print_error(sites.error());
   }
   // The others first: where that fails, it can be typed again here.
-  const int there = carry_out(forget_sites(those_reached(invocation, sites->remote.hosts)));
-  return there == kDone ? carry_out(forget_sites(hosts_for(invocation))) : there;
+  const int there = execute(forget_sites(those_reached(invocation, sites->remote.hosts)));
+  return there == kDone ? execute(forget_sites(hosts_for(invocation))) : there;
 }
 
-constexpr auto kSitesSwitches = std::to_array<OptionSpec>({
+constexpr auto kSitesOptions = std::to_array<OptionSpec>({
     {"--full", "Fail counts and actions in progress, too", OptionSpec::Kind::flag},
     kRunningOnly[0],
 });
@@ -89,7 +92,7 @@ constexpr auto kRecoveryCommands = command_table({
     {"set-recovery-site", "Make this cluster the primary site, and that of a host the other",
      "NODE", set_recovery_site},
     {"config", "Show the sites", "", show_sites},
-    {"status", "Show the status of each", "", sites_status, kSitesSwitches},
+    {"status", "Show the status of each", "", sites_status, kSitesOptions},
     {"destroy", "Let all hosts of both forget each other's site", "", destroy_sites, kOfReached},
 });
 

@@ -3,8 +3,8 @@
 
 namespace mainstay::cli {
 
-Result<CommandResult> in_format(const CommandArgs& asked, const Formats& formats) {
-  const std::string format = asked.value_of("output-format");
+Result<CommandResult> in_format(const CommandArgs& request, const Formats& formats) {
+  const std::string format = request.value_of("output-format");
   if (!format.empty() && format != "text" && format != "cmd" && format != "json") {
     return usage_error(
         "Unknown value '" + format +

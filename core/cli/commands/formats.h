@@ -13,7 +13,7 @@ inline constexpr OptionSpec kOutputFormat = {
     "--output-format", "text; json; or cmd: the commands that would make it again"};
 
 /// Where it is the only one.
-inline constexpr std::array kFormatSwitches = {kOutputFormat};
+inline constexpr std::array kFormatOptions = {kOutputFormat};
 
 struct Formats {
   using Text = std::function<Result<std::string>()>;
@@ -23,6 +23,6 @@ struct Formats {
 };
 
 /// In the one that was asked for.
-Result<CommandResult> in_format(const CommandArgs& asked, const Formats& formats);
+Result<CommandResult> in_format(const CommandArgs& request, const Formats& formats);
 
 }  // namespace mainstay::cli

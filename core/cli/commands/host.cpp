@@ -26,9 +26,9 @@ using api::HostRequest;
 using api::HostResponse;
 using api::KnownHosts;
 
-constexpr api::HostPatience kAuthPatience{.all = std::chrono::seconds(25)};  // PAM's 20 and some
-constexpr std::size_t kLongestPassword = 4096;
-constexpr std::size_t kLongestOrder = 1UL << 20U;
+constexpr api::HostTimeouts kAuthTimeout{.all = std::chrono::seconds(25)};  // PAM's 20 and some
+constexpr std::size_t kMaxPassword = 4096;
+constexpr std::size_t kMaxOrder = 1UL << 20U;
 
 std::string first_line(const std::string& text) {
   return text.substr(0, text.find('\n'));
@@ -39,7 +39,7 @@ Result<std::string> password_for(const Invocation& invocation, const std::string
     return invocation.value_of("p");
   }
   if (invocation.has("password-file")) {
-    const auto text = read_file(invocation.value_of("password-file"), kLongestPassword);
+    const auto text = read_file(invocation.value_of("password-file"), kMaxPassword);
     return text ? Result<std::string>(first_line(*text)) : text.error();
   }
   return read_hidden("Password of " + user);
@@ -59,11 +59,11 @@ bool all_answer(const std::vector<HostResponse>& responses) {
 
 /// "HOST [addr=ADDRESS[:PORT]]…". They ask for the keys that the hosts show now, before anything
 /// is told to them.
-Result<std::vector<HostRequest>> with_keys(const Words& words, const KnownHosts& known,
+Result<std::vector<HostRequest>> with_keys(const Strings& args, const KnownHosts& known,
                                            bool replace) {
   constexpr std::string_view kAddress = "addr=";
   std::vector<HostRequest> requests;
-  for (const std::string& word : words) {
+  for (const std::string& word : args) {
     if (!word.starts_with(kAddress) || requests.empty()) {
       requests.push_back(api::request_to(known, word));
       requests.back().keys.resize(replace ? 0 : requests.back().keys.size());
@@ -79,7 +79,7 @@ Result<std::vector<HostRequest>> with_keys(const Words& words, const KnownHosts&
 
 /// Each that lets this host manage it is known from now on.
 int log_in_everywhere(const std::vector<HostRequest>& requests, KnownHosts known) {
-  const std::vector<HostResponse> responses = ask_gates(requests, kAuthPatience);
+  const std::vector<HostResponse> responses = ask_gates(requests, kAuthTimeout);
   bool well = all_answer(responses);
   for (std::size_t i = 0; i < requests.size(); ++i) {
     const std::string& host = requests[i].host;
@@ -108,7 +108,7 @@ Result<std::string> login_for(const Invocation& invocation) {
 void keep_to(const std::vector<HostResponse>& shown, std::vector<HostRequest>& requests) {
   for (std::size_t i = 0; i < requests.size(); ++i) {
     if (requests[i].keys.empty()) {
-      tell(requests[i].host + ": new key " + api::key_text(shown[i].key));
+      print_notice(requests[i].host + ": new key " + api::key_text(shown[i].key));
     }
     requests[i].keys = {shown[i].key};
   }
@@ -123,15 +123,16 @@ int auth(const Invocation& invocation) {
   const auto invitation = is_invited ? api::parse_invitation(invocation.value_of("code"))
                                      : Result<api::Invitation>(api::Invitation{});
   // An invitation tells the key: what was known of an earlier installation does not matter then.
-  auto asked = invitation
-                   ? with_keys(invocation.words.empty() ? hosts_of_cluster() : invocation.words,
-                               *known, invocation.has("replace") || is_invited)
-                   : invitation.error();
-  if (!asked || (is_invited && (invocation.words.empty() || asked->size() != 1))) {
-    return print_usage_error(asked ? "a code is for one host" : asked.error().context);
+  auto command_args =
+      invitation ? with_keys(invocation.args.empty() ? hosts_of_cluster() : invocation.args, *known,
+                             invocation.has("replace") || is_invited)
+                 : invitation.error();
+  if (!command_args || (is_invited && (invocation.args.empty() || command_args->size() != 1))) {
+    return print_usage_error(command_args ? "a code is for one host"
+                                          : command_args.error().context);
   }
-  std::vector<HostRequest>& requests = *asked;
-  const std::vector<HostResponse> shown = ask_gates(requests, kAuthPatience);
+  std::vector<HostRequest>& requests = *command_args;
+  const std::vector<HostResponse> shown = ask_gates(requests, kAuthTimeout);
   if (!all_answer(shown)) {
     return kFailed;
   }
@@ -154,7 +155,7 @@ int auth(const Invocation& invocation) {
 }
 
 int invite(const Invocation& invocation) {
-  if (!invocation.words.empty()) {
+  if (!invocation.args.empty()) {
     return print_usage_error("host invite wants no words: it is for the host where it is typed");
   }
   const auto own = own_key();
@@ -171,7 +172,7 @@ int invite(const Invocation& invocation) {
   if (!invitation) {
     return print_error(invitation.error());
   }
-  tell("On the host that is to manage this one, within 15 minutes:");
+  print_notice("On the host that is to manage this one, within 15 minutes:");
   print(formatted("mainstay host auth {} --code {}\n", host_name(),
                   api::invitation_code(*invitation)));
   return kDone;
@@ -184,13 +185,13 @@ int rekey(const Invocation& /*invocation*/) {
   if (!known || !new_key) {
     return print_error(known ? new_key.error() : known.error());
   }
-  Words hosts = {host_name()};
+  Strings hosts = {host_name()};
   for (const api::KnownHost& host : *known) {
     if (!is_this_host(host.name) && host.name != hosts.back()) {
       hosts.push_back(host.name);
     }
   }
-  return carry_out(renew_key(hosts, hosts.front(), *old_key, *new_key));
+  return execute(renew_key(hosts, hosts.front(), *old_key, *new_key));
 }
 
 int deauth(const Invocation& invocation) {
@@ -198,10 +199,10 @@ int deauth(const Invocation& invocation) {
   if (!known) {
     return print_error(known.error());
   }
-  if (invocation.words.empty() && !invocation.force) {
+  if (invocation.args.empty() && !invocation.force) {
     return print_usage_error("host deauth wants the names of hosts; with --force it forgets all");
   }
-  Words hosts = invocation.words;
+  Strings hosts = invocation.args;
   for (const std::string& host : hosts) {
     if (api::keys_of(*known, host).empty()) {
       return print_error(fail(Errc::not_found, "'" + host + "' is not known here"));
@@ -218,40 +219,40 @@ int deauth(const Invocation& invocation) {
   return forget_gates(hosts, hosts_of_cluster());
 }
 
-constexpr std::size_t kLongestPem = 32UL * 1024;
+constexpr std::size_t kMaxPem = 32UL * 1024;
 
-int show_to_browsers(const Words& hosts, const Result<std::string>& pem) {
+int show_to_browsers(const Strings& hosts, const Result<std::string>& pem) {
   const Status checked = pem ? check_certificate(*pem) : pem.error();
-  return checked ? carry_out(show_certificate(hosts, *pem)) : print_error(checked.error());
+  return checked ? execute(show_certificate(hosts, *pem)) : print_error(checked.error());
 }
 
 /// "CERTIFICATE KEY".
 int use_certificate(const Invocation& invocation) {
-  if (invocation.words.size() != 2) {
+  if (invocation.args.size() != 2) {
     return print_usage_error("pcsd certkey wants the files of a certificate and of its key");
   }
-  const auto certificate = read_file(invocation.words[0], kLongestPem);
-  const auto key = certificate ? read_file(invocation.words[1], kLongestPem) : certificate;
+  const auto certificate = read_file(invocation.args[0], kMaxPem);
+  const auto key = certificate ? read_file(invocation.args[1], kMaxPem) : certificate;
   return show_to_browsers({host_name()},
                           key ? Result<std::string>(*certificate + "\n" + *key) : key);
 }
 
 int send_certificate(const Invocation& /*invocation*/) {
-  const auto pem = read_file(formatted("{}/{}", api::kGateDirectory, api::kBrowsersCertificate),
-                             2 * kLongestPem);
+  const auto pem =
+      read_file(formatted("{}/{}", api::kGateDirectory, api::kBrowsersCertificate), 2 * kMaxPem);
   return show_to_browsers(hosts_of_cluster(),
                           pem ? pem : within("first: mainstay pcsd certkey", pem.error()));
 }
 
 /// For mainstay-session: another host's order on stdin, what became of it on stdout.
 int obey(const Invocation& /*invocation*/) {
-  const auto text = read_file("-", kLongestOrder);
+  const auto text = read_file("-", kMaxOrder);
   const auto action = text ? decode_host_action(*text) : Result<HostAction>(text.error());
   if (!action) {
     return print_error(action.error());
   }
   HostOutcome outcome = do_here(*action);
-  outcome.did = deed_of(*action);
+  outcome.did = audited_action_of(*action);
   print(encode(outcome));
   return kDone;
 }
@@ -260,7 +261,7 @@ int obey(const Invocation& /*invocation*/) {
 int gate_status(const Invocation& invocation) {
   constexpr int kSomeAreNot = 2;
   const auto states =
-      gate_states(invocation.words.empty() ? hosts_of_cluster() : invocation.words,
+      gate_states(invocation.args.empty() ? hosts_of_cluster() : invocation.args,
                   {.connect = std::chrono::seconds(2), .all = std::chrono::seconds(5)});
   if (!states) {
     return print_error(states.error());
@@ -271,7 +272,7 @@ int gate_status(const Invocation& invocation) {
   return all ? kDone : kSomeAreNot;
 }
 
-constexpr auto kAuthSwitches = std::to_array<OptionSpec>({
+constexpr auto kAuthOptions = std::to_array<OptionSpec>({
     {"-u", "User of those hosts: hacluster, unless it is root"},
     {"-p", "The password; without it you are asked for it"},
     {"--password-file", "The first line is the password; \"-\": of stdin"},
@@ -289,17 +290,17 @@ Result<CommandResult> no_local_login(const Snapshot& /*nothing*/, const CommandA
 constexpr auto kClusterAuthCommands = command_table({
     {.names = "auth",
      .text = "Let this host manage others, by a user's password there",
-     .words = "[NODE [addr=ADDRESS[:PORT]]]…",
+     .args = "[NODE [addr=ADDRESS[:PORT]]]…",
      .run = auth,
-     .switches = kAuthSwitches},
+     .options = kAuthOptions},
 });
 
 constexpr auto kHostCommands = command_table({
     {.names = "auth",
      .text = "Let this host manage others, by a user's password there",
-     .words = "[NODE [addr=ADDRESS[:PORT]]]…",
+     .args = "[NODE [addr=ADDRESS[:PORT]]]…",
      .run = auth,
-     .switches = kAuthSwitches},
+     .options = kAuthOptions},
     {"deauth", "Let hosts no longer manage those of this cluster",
      "[NODE]…; without: all, with --force", deauth},
     {"invite", "Print what lets another host manage this one, once and within 15 minutes", "",
@@ -342,12 +343,12 @@ Command pcsd_command() {
 }
 
 Command client_command() {
-  static constexpr std::array kLogin = {kAuthSwitches[0], kAuthSwitches[1]};
+  static constexpr std::array kLogin = {kAuthOptions[0], kAuthOptions[1]};
   return {.names = "client",
           .text = "Not needed here",
-          .words = "local-auth",
+          .args = "local-auth",
           .run = no_local_login,
-          .switches = kLogin,
+          .options = kLogin,
           .needs_cib = false,
           .unlisted = true};
 }

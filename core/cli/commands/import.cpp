@@ -26,16 +26,16 @@ namespace {
 
 constexpr const char* kPacemakersCib = "/var/lib/pacemaker/cib/cib.xml";
 constexpr const char* kMaintenance = "maintenance-mode";
-constexpr Duration kTakeOverPatience{120'000};
+constexpr Duration kTakeOverTimeout{120'000};
 
 /// Of the running cluster, or what Pacemaker has stored here.
 Result<cib::Document> pacemakers_cib(const Invocation& invocation) {
   if (invocation.cib().is_file()) {
     return read_cib_file(invocation.cib_file);
   }
-  const auto asked = run_captured({"/usr/sbin/cibadmin", "--query"});
-  return asked && asked->exit_status == 0
-             ? cib::Document::parse(asked->output, "the CIB of Pacemaker")
+  const auto request = run_captured({"/usr/sbin/cibadmin", "--query"});
+  return request && request->exit_status == 0
+             ? cib::Document::parse(request->output, "the CIB of Pacemaker")
              : read_cib_file(kPacemakersCib);
 }
 
@@ -78,7 +78,7 @@ report::PacemakerHost this_host() {
 
 /// As it was before, if nothing that runs would be touched by that.
 int end_maintenance(const Invocation& invocation, const std::string& before) {
-  if (const auto idle = invocation.cib().await_idle(kTakeOverPatience); !idle) {
+  if (const auto idle = invocation.cib().await_idle(kTakeOverTimeout); !idle) {
     return print_error(idle.error());
   }
   const auto now = invocation.cib().load();
@@ -92,16 +92,16 @@ int end_maintenance(const Invocation& invocation, const std::string& before) {
     return print_error(disturbed.error());
   }
   if (disturbed->empty()) {
-    return carry_out(invocation, *now, build);
+    return execute(invocation, *now, build);
   }
-  tell("The cluster stays in maintenance mode, since this would happen without it:");
+  print_notice("The cluster stays in maintenance mode, since this would happen without it:");
   print(report::plan_of_change(now->cib, change->edits, now->now).value_or(""));
-  tell("To let it happen: mainstay property set maintenance-mode=" +
-       (before.empty() ? std::string("false") : before));
+  print_notice("To let it happen: mainstay property set maintenance-mode=" +
+               (before.empty() ? std::string("false") : before));
   return kFailed;
 }
 
-int take_over(const Invocation& invocation, const cib::Document& cib, const Words& hosts) {
+int take_over(const Invocation& invocation, const cib::Document& cib, const Strings& hosts) {
   const std::string before = cib_edit::property(cib, kMaintenance);
   const auto change = cib_edit::set_properties(cib, {{kMaintenance, "true"}}, false);
   cib::Document resting = cib;
@@ -112,7 +112,7 @@ int take_over(const Invocation& invocation, const cib::Document& cib, const Word
   if (!applied) {
     return print_error(applied.error());
   }
-  const int done = carry_out(cli::take_over(
+  const int done = execute(cli::take_over(
       hosts, {"cib.xml", kStoredCib, 0600, cib_store::with_digest(resting.configuration_text())}));
   return done == kDone ? end_maintenance(invocation, before) : done;
 }
@@ -123,7 +123,7 @@ int import(const Invocation& invocation) {
   if (!cib || !conf) {
     return print_error(cib ? conf.error() : cib.error());
   }
-  const Words hosts = names_of(*conf);
+  const Strings hosts = names_of(*conf);
   auto findings = report::judge_import(*cib, unknown_agents(invocation, *cib), local_now());
   if (!findings) {
     return print_error(findings.error());
@@ -145,7 +145,7 @@ int import(const Invocation& invocation) {
   return take_over(invocation, *cib, hosts);
 }
 
-constexpr auto kImportSwitches = std::to_array<OptionSpec>(
+constexpr auto kImportOptions = std::to_array<OptionSpec>(
     {{"--take-over", "Put mainstay in the place of Pacemaker on all hosts",
       OptionSpec::Kind::flag}});
 
@@ -155,7 +155,7 @@ Command import_command() {
   return {.names = "import",
           .text = "Say what a cluster of Pacemaker would be like here, and take it over",
           .run = import,
-          .switches = kImportSwitches};
+          .options = kImportOptions};
 }
 
 }  // namespace mainstay::cli

@@ -15,22 +15,22 @@
 namespace mainstay::cli {
 namespace {
 
-Result<CommandResult> show_tags(const Snapshot& at, const CommandArgs& asked) {
-  return in_format(asked,
-                   {.text = [&] { return report::tag_text(at.cib, asked.words); },
-                    .commands = [&] { return report::tag_commands_text(at.cib, asked.words); },
-                    .json = [&] { return report::tags_json(at, asked.words); }});
+Result<CommandResult> show_tags(const Snapshot& at, const CommandArgs& request) {
+  return in_format(request,
+                   {.text = [&] { return report::tag_text(at.cib, request.args); },
+                    .commands = [&] { return report::tag_commands_text(at.cib, request.args); },
+                    .json = [&] { return report::tags_json(at, request.args); }});
 }
-Result<CommandResult> make_tag(const Snapshot& at, const CommandArgs& asked) {
-  return answer(cib_edit::create_tag(at.cib, asked.words));
+Result<CommandResult> make_tag(const Snapshot& at, const CommandArgs& request) {
+  return answer(cib_edit::create_tag(at.cib, request.args));
 }
-Result<CommandResult> change_tag(const Snapshot& at, const CommandArgs& asked) {
-  return answer(
-      cib_edit::update_tag(at.cib, asked.words, asked.value_of("before"), asked.value_of("after")));
+Result<CommandResult> change_tag(const Snapshot& at, const CommandArgs& request) {
+  return answer(cib_edit::update_tag(at.cib, request.args, request.value_of("before"),
+                                     request.value_of("after")));
 }
-Result<CommandResult> remove_tags(const Snapshot& at, const CommandArgs& asked) {
-  return asked.words.empty() ? usage_error("which tags?")
-                             : answer(cib_edit::delete_tags(at.cib, asked.words));
+Result<CommandResult> remove_tags(const Snapshot& at, const CommandArgs& request) {
+  return request.args.empty() ? usage_error("which tags?")
+                              : answer(cib_edit::delete_tags(at.cib, request.args));
 }
 
 constexpr auto kBeside = std::to_array<OptionSpec>({
@@ -38,7 +38,7 @@ constexpr auto kBeside = std::to_array<OptionSpec>({
     {"--after", "Those that are added go behind this member"},
 });
 constexpr auto kTagCommands = command_table({
-    {"config,list", "Show tags", "[TAG]…", show_tags, kFormatSwitches},
+    {"config,list", "Show tags", "[TAG]…", show_tags, kFormatOptions},
     {"create", "Give resources a common name", "TAG RESOURCE [RESOURCE]…", make_tag},
     {"update", "Change what has a tag", "TAG [add RESOURCE…] [remove RESOURCE…]", change_tag,
      kBeside},
@@ -54,45 +54,46 @@ Result<CommandResult> enable_acls(const Snapshot& at, const CommandArgs& /*asked
 Result<CommandResult> disable_acls(const Snapshot& at, const CommandArgs& /*asked*/) {
   return answer(cib_edit::set_properties(at.cib, {{"enable-acl", "false"}}, false));
 }
-Result<CommandResult> make_role(const Snapshot& at, const CommandArgs& asked) {
-  return answer(cib_edit::create_acl_role(at.cib, asked.words));
+Result<CommandResult> make_role(const Snapshot& at, const CommandArgs& request) {
+  return answer(cib_edit::create_acl_role(at.cib, request.args));
 }
-Result<CommandResult> add_permissions(const Snapshot& at, const CommandArgs& asked) {
-  return answer(cib_edit::add_acl_permissions(at.cib, asked.words));
+Result<CommandResult> add_permissions(const Snapshot& at, const CommandArgs& request) {
+  return answer(cib_edit::add_acl_permissions(at.cib, request.args));
 }
-Result<CommandResult> assign_role(const Snapshot& at, const CommandArgs& asked) {
-  return answer(cib_edit::assign_acl_role(at.cib, asked.words));
+Result<CommandResult> assign_role(const Snapshot& at, const CommandArgs& request) {
+  return answer(cib_edit::assign_acl_role(at.cib, request.args));
 }
-cib_edit::Emptied emptied(const CommandArgs& asked) {
-  return asked.has("autodelete") ? cib_edit::Emptied::go : cib_edit::Emptied::stay;
+cib_edit::Emptied emptied(const CommandArgs& request) {
+  return request.has("autodelete") ? cib_edit::Emptied::go : cib_edit::Emptied::stay;
 }
-Result<CommandResult> unassign_role(const Snapshot& at, const CommandArgs& asked) {
-  return answer(cib_edit::unassign_acl_role(at.cib, asked.words, emptied(asked)));
+Result<CommandResult> unassign_role(const Snapshot& at, const CommandArgs& request) {
+  return answer(cib_edit::unassign_acl_role(at.cib, request.args, emptied(request)));
 }
-Result<CommandResult> make_user(const Snapshot& at, const CommandArgs& asked) {
-  return answer(cib_edit::create_acl_holder(at.cib, "acl_target", asked.words));
+Result<CommandResult> make_user(const Snapshot& at, const CommandArgs& request) {
+  return answer(cib_edit::create_acl_holder(at.cib, "acl_target", request.args));
 }
-Result<CommandResult> make_group(const Snapshot& at, const CommandArgs& asked) {
-  return answer(cib_edit::create_acl_holder(at.cib, "acl_group", asked.words));
+Result<CommandResult> make_group(const Snapshot& at, const CommandArgs& request) {
+  return answer(cib_edit::create_acl_holder(at.cib, "acl_group", request.args));
 }
-Result<CommandResult> remove_role(const Snapshot& at, const CommandArgs& asked) {
-  return asked.words.size() != 1
+Result<CommandResult> remove_role(const Snapshot& at, const CommandArgs& request) {
+  return request.args.size() != 1
              ? usage_error("which role?")
-             : answer(cib_edit::delete_acl_role(at.cib, asked.words[0], emptied(asked)));
+             : answer(cib_edit::delete_acl_role(at.cib, request.args[0], emptied(request)));
 }
-Result<CommandResult> remove_permission(const Snapshot& at, const CommandArgs& asked) {
-  return asked.words.size() != 1 ? usage_error("the id of which permission?")
-                                 : answer(cib_edit::delete_acl_permission(at.cib, asked.words[0]));
+Result<CommandResult> remove_permission(const Snapshot& at, const CommandArgs& request) {
+  return request.args.size() != 1
+             ? usage_error("the id of which permission?")
+             : answer(cib_edit::delete_acl_permission(at.cib, request.args[0]));
 }
-Result<CommandResult> remove_user(const Snapshot& at, const CommandArgs& asked) {
-  return asked.words.size() != 1
+Result<CommandResult> remove_user(const Snapshot& at, const CommandArgs& request) {
+  return request.args.size() != 1
              ? usage_error("which user?")
-             : answer(cib_edit::delete_acl_holder(at.cib, "acl_target", asked.words[0]));
+             : answer(cib_edit::delete_acl_holder(at.cib, "acl_target", request.args[0]));
 }
-Result<CommandResult> remove_group(const Snapshot& at, const CommandArgs& asked) {
-  return asked.words.size() != 1
+Result<CommandResult> remove_group(const Snapshot& at, const CommandArgs& request) {
+  return request.args.size() != 1
              ? usage_error("which group?")
-             : answer(cib_edit::delete_acl_holder(at.cib, "acl_group", asked.words[0]));
+             : answer(cib_edit::delete_acl_holder(at.cib, "acl_group", request.args[0]));
 }
 
 constexpr auto kEmptied = std::to_array<OptionSpec>(
@@ -128,31 +129,31 @@ constexpr auto kAclCommands = command_table({
     {.names = "permission", .text = "Permissions of roles", .commands = kAclPermissionCommands},
 });
 
-Result<CommandResult> show_alerts(const Snapshot& at, const CommandArgs& asked) {
-  return in_format(asked, {.text = [&] { return report::alert_text(at.cib); },
-                           .commands = [&] { return report::alert_commands_text(at.cib); },
-                           .json = [&] { return report::alerts_json(at); }});
+Result<CommandResult> show_alerts(const Snapshot& at, const CommandArgs& request) {
+  return in_format(request, {.text = [&] { return report::alert_text(at.cib); },
+                             .commands = [&] { return report::alert_commands_text(at.cib); },
+                             .json = [&] { return report::alerts_json(at); }});
 }
-Result<CommandResult> make_alert(const Snapshot& at, const CommandArgs& asked) {
-  return answer(cib_edit::create_alert(at.cib, asked.words));
+Result<CommandResult> make_alert(const Snapshot& at, const CommandArgs& request) {
+  return answer(cib_edit::create_alert(at.cib, request.args));
 }
-Result<CommandResult> change_alert(const Snapshot& at, const CommandArgs& asked) {
-  return answer(cib_edit::update_alert_part(at.cib, "alert", asked.words));
+Result<CommandResult> change_alert(const Snapshot& at, const CommandArgs& request) {
+  return answer(cib_edit::update_alert_part(at.cib, "alert", request.args));
 }
-Result<CommandResult> remove_alerts(const Snapshot& at, const CommandArgs& asked) {
-  return asked.words.empty() ? usage_error("which alerts?")
-                             : answer(cib_edit::delete_alert_parts(at.cib, "alert", asked.words));
+Result<CommandResult> remove_alerts(const Snapshot& at, const CommandArgs& request) {
+  return request.args.empty() ? usage_error("which alerts?")
+                              : answer(cib_edit::delete_alert_parts(at.cib, "alert", request.args));
 }
-Result<CommandResult> make_recipient(const Snapshot& at, const CommandArgs& asked) {
-  return answer(cib_edit::add_recipient(at.cib, asked.words, asked.force));
+Result<CommandResult> make_recipient(const Snapshot& at, const CommandArgs& request) {
+  return answer(cib_edit::add_recipient(at.cib, request.args, request.force));
 }
-Result<CommandResult> change_recipient(const Snapshot& at, const CommandArgs& asked) {
-  return answer(cib_edit::update_alert_part(at.cib, "recipient", asked.words));
+Result<CommandResult> change_recipient(const Snapshot& at, const CommandArgs& request) {
+  return answer(cib_edit::update_alert_part(at.cib, "recipient", request.args));
 }
-Result<CommandResult> remove_recipients(const Snapshot& at, const CommandArgs& asked) {
-  return asked.words.empty()
+Result<CommandResult> remove_recipients(const Snapshot& at, const CommandArgs& request) {
+  return request.args.empty()
              ? usage_error("which recipients?")
-             : answer(cib_edit::delete_alert_parts(at.cib, "recipient", asked.words));
+             : answer(cib_edit::delete_alert_parts(at.cib, "recipient", request.args));
 }
 
 constexpr const char* kAlertWords =
@@ -166,7 +167,7 @@ constexpr auto kRecipientCommands = command_table({
     {"delete,remove", "Delete recipients", "RECIPIENT…", remove_recipients},
 });
 constexpr auto kAlertCommands = command_table({
-    {"config,show", "Show alerts", "", show_alerts, kFormatSwitches},
+    {"config,show", "Show alerts", "", show_alerts, kFormatOptions},
     {"create", "Have a program told of events", kAlertWords, make_alert},
     {"update", "Change an alert", "ALERT NAME=VALUE… [options …] [meta …]", change_alert},
     {"delete,remove", "Delete alerts", "ALERT…", remove_alerts},
@@ -179,7 +180,7 @@ Command tag_command() {
   return {.names = "tag",
           .text = "Names that stand for several resources",
           .run = show_tags,
-          .switches = kFormatSwitches,
+          .options = kFormatOptions,
           .commands = kTagCommands};
 }
 
@@ -191,7 +192,7 @@ Command alert_command() {
   return {.names = "alert",
           .text = "Programs that are told of events",
           .run = show_alerts,
-          .switches = kFormatSwitches,
+          .options = kFormatOptions,
           .commands = kAlertCommands};
 }
 

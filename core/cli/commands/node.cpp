@@ -14,57 +14,57 @@ namespace mainstay::cli {
 namespace {
 
 /// The words, all with --all, else the node where it was asked.
-Result<Words> chosen_nodes(const Snapshot& at, const CommandArgs& asked) {
-  if (asked.has("all")) {
-    return asked.words.empty()
-               ? Result<Words>(cib_edit::node_names(at.cib))
+Result<Strings> chosen_nodes(const Snapshot& at, const CommandArgs& request) {
+  if (request.has("all")) {
+    return request.args.empty()
+               ? Result<Strings>(cib_edit::node_names(at.cib))
                : fail(Errc::invalid_input, "Cannot specify both --all and a list of nodes");
   }
-  return asked.words.empty() ? Words{cib_edit::local_node(at)} : asked.words;
+  return request.args.empty() ? Strings{cib_edit::local_node(at)} : request.args;
 }
 
-Result<CommandResult> set_on_nodes(const Snapshot& at, const CommandArgs& asked, const char* name,
+Result<CommandResult> set_on_nodes(const Snapshot& at, const CommandArgs& request, const char* name,
                                    const char* value) {
-  const auto nodes = chosen_nodes(at, asked);
+  const auto nodes = chosen_nodes(at, request);
   return nodes ? answer(cib_edit::set_node_attribute(at.cib, *nodes, name, value)) : nodes.error();
 }
 
-Result<CommandResult> standby(const Snapshot& at, const CommandArgs& asked) {
-  return set_on_nodes(at, asked, "standby", "on");
+Result<CommandResult> standby(const Snapshot& at, const CommandArgs& request) {
+  return set_on_nodes(at, request, "standby", "on");
 }
-Result<CommandResult> unstandby(const Snapshot& at, const CommandArgs& asked) {
-  return set_on_nodes(at, asked, "standby", "");
+Result<CommandResult> unstandby(const Snapshot& at, const CommandArgs& request) {
+  return set_on_nodes(at, request, "standby", "");
 }
-Result<CommandResult> maintenance(const Snapshot& at, const CommandArgs& asked) {
-  return set_on_nodes(at, asked, "maintenance", "on");
+Result<CommandResult> maintenance(const Snapshot& at, const CommandArgs& request) {
+  return set_on_nodes(at, request, "maintenance", "on");
 }
-Result<CommandResult> unmaintenance(const Snapshot& at, const CommandArgs& asked) {
-  return set_on_nodes(at, asked, "maintenance", "");
+Result<CommandResult> unmaintenance(const Snapshot& at, const CommandArgs& request) {
+  return set_on_nodes(at, request, "maintenance", "");
 }
 
-Result<CommandResult> show_or_set(const Snapshot& at, const CommandArgs& asked,
+Result<CommandResult> show_or_set(const Snapshot& at, const CommandArgs& request,
                                   cib_edit::AttributePlace::Section section, const char* set_tag) {
-  const std::string format = asked.value_of("output-format");
+  const std::string format = request.value_of("output-format");
   if (format.empty() || format == "text") {
-    return show_or_set_attributes(at, asked, section);
+    return show_or_set_attributes(at, request, section);
   }
-  return !asked.words.empty()
+  return !request.args.empty()
              ? usage_error("--output-format=" + format + " tells of all nodes; name none")
-             : in_format(asked,
+             : in_format(request,
                          {.text = {},
                           .commands = [&] { return report::node_commands_text(at.cib, set_tag); },
                           .json = [&] { return report::nodes_json(at); }});
 }
-Result<CommandResult> node_attributes(const Snapshot& at, const CommandArgs& asked) {
-  return show_or_set(at, asked, cib_edit::AttributePlace::Section::nodes, "instance_attributes");
+Result<CommandResult> node_attributes(const Snapshot& at, const CommandArgs& request) {
+  return show_or_set(at, request, cib_edit::AttributePlace::Section::nodes, "instance_attributes");
 }
-Result<CommandResult> node_capacity(const Snapshot& at, const CommandArgs& asked) {
-  return show_or_set(at, asked, cib_edit::AttributePlace::Section::utilization, "utilization");
+Result<CommandResult> node_capacity(const Snapshot& at, const CommandArgs& request) {
+  return show_or_set(at, request, cib_edit::AttributePlace::Section::utilization, "utilization");
 }
 
 constexpr auto kAllNodes =
     std::to_array<OptionSpec>({{"--all", "All nodes", OptionSpec::Kind::flag}});
-constexpr auto kAttributeSwitches =
+constexpr auto kAttributeOptions =
     std::to_array<OptionSpec>({kOutputFormat, {"--name", "Show only the attribute of this name"}});
 constexpr const char* kAttributeWords = "[NODE [NAME=VALUE]…]; an empty VALUE removes";
 
@@ -77,12 +77,12 @@ constexpr auto kNodeCommands = command_table({
      true},
     {.names = "attribute",
      .text = "Show or set attributes, for rules and locations",
-     .words = kAttributeWords,
+     .args = kAttributeWords,
      .run = node_attributes,
-     .switches = kAttributeSwitches,
+     .options = kAttributeOptions,
      .sets = cib::OptionOwner::node},
     {"utilization", "Show or set what nodes have to give", kAttributeWords, node_capacity,
-     kAttributeSwitches},
+     kAttributeOptions},
 });
 
 }  // namespace

@@ -71,23 +71,23 @@ int plan(const Invocation& invocation) {
   return kDone;
 }
 
-Result<CommandResult> explain_resource(const Snapshot& at, const CommandArgs& asked) {
-  if (asked.words.size() != 1) {
+Result<CommandResult> explain_resource(const Snapshot& at, const CommandArgs& request) {
+  if (request.args.size() != 1) {
     return usage_error("explain wants one resource");
   }
   const auto state = scheduler::read_cluster_state(at.cib.root(), cib_edit::moment_of(at));
   if (!state) {
     return state.error();
   }
-  const auto explained = report::explain(*state, asked.words.front());
+  const auto explained = report::explain(*state, request.args.front());
   if (!explained) {
     return explained.error();
   }
-  return CommandResult(asked.has("json") ? report::explanation_json(*explained)
-                                         : report::explanation_text(*explained));
+  return CommandResult(request.has("json") ? report::explanation_json(*explained)
+                                           : report::explanation_text(*explained));
 }
 
-constexpr auto kSimulateSwitches = std::to_array<OptionSpec>({
+constexpr auto kSimulateOptions = std::to_array<OptionSpec>({
     {"-x,--xml-file", "The CIB", OptionSpec::Kind::required_value},
     {"-t,--set-datetime", "Pretend that it is this time"},
     {"-G,--save-graph", "Write the transition graph to a file"},
@@ -97,7 +97,7 @@ constexpr auto kSimulateSwitches = std::to_array<OptionSpec>({
     {"--json", "Decisions and actions for programs", OptionSpec::Kind::flag},
 });
 
-constexpr auto kPlanSwitches = std::to_array<OptionSpec>({
+constexpr auto kPlanOptions = std::to_array<OptionSpec>({
     {"--standby", "If this node went to standby"},
     {"--node-down", "If this node were lost"},
     {"--fail", "If a monitor failed: RESOURCE@NODE[=EXIT CODE], 7 if not given"},
@@ -106,7 +106,7 @@ constexpr auto kPlanSwitches = std::to_array<OptionSpec>({
     {"--json", "Decisions and actions for programs", OptionSpec::Kind::flag},
 });
 
-constexpr std::array kExplainSwitches = {kJson};
+constexpr std::array kExplainOptions = {kJson};
 
 }  // namespace
 
@@ -114,22 +114,22 @@ Command simulate_command() {
   return {.names = "simulate",
           .text = "Show what would be done with a CIB file",
           .run = simulate,
-          .switches = kSimulateSwitches};
+          .options = kSimulateOptions};
 }
 
 Command plan_command() {
   return {.names = "plan",
           .text = "Show what would happen to the cluster, and why; nothing is changed",
           .run = plan,
-          .switches = kPlanSwitches};
+          .options = kPlanOptions};
 }
 
 Command explain_command() {
   return {.names = "explain",
           .text = "Tell why a resource is where it is: every score and what it came from",
-          .words = "RESOURCE",
+          .args = "RESOURCE",
           .run = explain_resource,
-          .switches = kExplainSwitches};
+          .options = kExplainOptions};
 }
 
 }  // namespace mainstay::cli

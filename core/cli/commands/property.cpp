@@ -12,60 +12,61 @@
 namespace mainstay::cli {
 namespace {
 
-Result<CommandResult> show_properties(const Snapshot& at, const CommandArgs& asked) {
-  const report::DefaultValues defaults = asked.has("defaults") ? report::DefaultValues::alone
-                                         : asked.has("all")    ? report::DefaultValues::too
-                                                               : report::DefaultValues::no;
-  return in_format(asked,
-                   {.text = [&] { return report::property_text(at.cib, asked.words, defaults); },
+Result<CommandResult> show_properties(const Snapshot& at, const CommandArgs& request) {
+  const report::DefaultValues defaults = request.has("defaults") ? report::DefaultValues::alone
+                                         : request.has("all")    ? report::DefaultValues::too
+                                                                 : report::DefaultValues::no;
+  return in_format(request,
+                   {.text = [&] { return report::property_text(at.cib, request.args, defaults); },
                     .commands = [&] { return report::property_commands_text(at.cib); },
                     .json = [&] { return report::properties_json(at); }});
 }
 
-Result<CommandResult> set_values(const Snapshot& at, const CommandArgs& asked) {
-  const auto values = parse_options(asked.words);
-  return values ? answer(cib_edit::set_properties(at.cib, *values, asked.force)) : values.error();
+Result<CommandResult> set_values(const Snapshot& at, const CommandArgs& request) {
+  const auto values = parse_options(request.args);
+  return values ? answer(cib_edit::set_properties(at.cib, *values, request.force)) : values.error();
 }
 
-Result<CommandResult> unset_values(const Snapshot& at, const CommandArgs& asked) {
-  return asked.words.empty() ? usage_error("property unset wants NAME [NAME]…")
-                             : answer(cib_edit::unset_properties(at.cib, asked.words, asked.force));
+Result<CommandResult> unset_values(const Snapshot& at, const CommandArgs& request) {
+  return request.args.empty()
+             ? usage_error("property unset wants NAME [NAME]…")
+             : answer(cib_edit::unset_properties(at.cib, request.args, request.force));
 }
 
-Result<CommandResult> show_defaults(const Snapshot& /*at*/, const CommandArgs& asked) {
-  return answer(report::property_defaults_text(asked.words));
+Result<CommandResult> show_defaults(const Snapshot& /*at*/, const CommandArgs& request) {
+  return answer(report::property_defaults_text(request.args));
 }
 
-Result<CommandResult> describe_properties(const Snapshot& /*at*/, const CommandArgs& asked) {
-  return answer(asked.has("json") ? report::property_descriptions_json(asked.words)
-                                  : report::property_descriptions_text(asked.words));
+Result<CommandResult> describe_properties(const Snapshot& /*at*/, const CommandArgs& request) {
+  return answer(request.has("json") ? report::property_descriptions_json(request.args)
+                                    : report::property_descriptions_text(request.args));
 }
 
 constexpr auto kWithDefaults = std::to_array<OptionSpec>(
     {{"--all", "The defaults of those that are not set, too", OptionSpec::Kind::flag},
      {"--defaults", "The defaults alone", OptionSpec::Kind::flag},
      kOutputFormat});
-constexpr auto kDescribeSwitches =
+constexpr auto kDescribeOptions =
     std::to_array<OptionSpec>({{"--json", "For programs", OptionSpec::Kind::flag}});
 
 constexpr auto kPropertyCommands = command_table({
     {.names = "set",
      .text = "Set properties",
-     .words = "NAME=VALUE [NAME=VALUE]…",
+     .args = "NAME=VALUE [NAME=VALUE]…",
      .run = set_values,
      .sets = cib::OptionOwner::cluster},
     {"unset", "Back to the default", "NAME [NAME]…", unset_values},
     {"config,list,show", "Show what is set", "[NAME]…", show_properties, kWithDefaults},
     {.names = "defaults",
      .text = "Show what counts where nothing is set",
-     .words = "[NAME]…",
+     .args = "[NAME]…",
      .run = show_defaults,
      .needs_cib = false},
     {.names = "describe",
      .text = "Tell what properties mean",
-     .words = "[NAME]…",
+     .args = "[NAME]…",
      .run = describe_properties,
-     .switches = kDescribeSwitches,
+     .options = kDescribeOptions,
      .needs_cib = false},
 });
 
@@ -75,7 +76,7 @@ Command property_command() {
   return {.names = "property",
           .text = "Manage cluster properties",
           .run = show_properties,
-          .switches = kWithDefaults,
+          .options = kWithDefaults,
           .commands = kPropertyCommands};
 }
 

@@ -10,24 +10,24 @@ namespace {
 constexpr const char* kQnetd = "corosync-qnetd";
 
 /// "net", and at most `more` words behind it.
-bool names_model(const Words& words, std::size_t more = 0) {
-  return !words.empty() && words[0] == "net" && words.size() <= 1 + more;
+bool names_model(const Strings& args, std::size_t more = 0) {
+  return !args.empty() && args[0] == "net" && args.size() <= 1 + more;
 }
 int no_model() {
   return print_usage_error("the model of a quorum device is 'net'");
 }
 
-int run_and_tell(const Words& words, const char* done) {
-  const int code = run_program(words);
+int run_and_print(const Strings& args, const char* done) {
+  const int code = run_program(args);
   if (code == kDone) {
-    tell(done);
+    print_notice(done);
   }
   return code;
 }
 
 int for_unit(const Invocation& invocation, const char* verb, const char* done) {
-  return names_model(invocation.words) ? run_and_tell({"systemctl", verb, kQnetd}, done)
-                                       : no_model();
+  return names_model(invocation.args) ? run_and_print({"systemctl", verb, kQnetd}, done)
+                                      : no_model();
 }
 int start_server(const Invocation& invocation) {
   return for_unit(invocation, "start", "quorum device started");
@@ -42,24 +42,24 @@ int disable_server(const Invocation& invocation) {
   return for_unit(invocation, "disable", "quorum device disabled");
 }
 int kill_server(const Invocation& invocation) {
-  return names_model(invocation.words)
-             ? run_and_tell({"systemctl", "kill", "--signal=KILL", kQnetd}, "quorum device killed")
+  return names_model(invocation.args)
+             ? run_and_print({"systemctl", "kill", "--signal=KILL", kQnetd}, "quorum device killed")
              : no_model();
 }
 
 int set_up_server(const Invocation& invocation) {
-  if (invocation.words != Words{"model", "net"}) {
+  if (invocation.args != Strings{"model", "net"}) {
     return print_usage_error("qdevice setup wants: model net");
   }
   Invocation server = invocation;
-  server.words = {"net"};
-  int code = run_and_tell(orders_command("qnetd-prepare"), "Quorum device 'net' initialized");
+  server.args = {"net"};
+  int code = run_and_print(orders_command("qnetd-prepare"), "Quorum device 'net' initialized");
   code = code == kDone && invocation.has("enable") ? enable_server(server) : code;
   return code == kDone && invocation.has("start") ? start_server(server) : code;
 }
 
 int destroy_server(const Invocation& invocation) {
-  if (!names_model(invocation.words)) {
+  if (!names_model(invocation.args)) {
     return no_model();
   }
   const auto clusters = run_captured({"corosync-qnetd-tool", "-l"});
@@ -69,35 +69,35 @@ int destroy_server(const Invocation& invocation) {
              "clusters use this quorum device just now (mainstay qdevice status net), "
              "use --force to override"));
   }
-  return run_and_tell(orders_command("qnetd-destroy"),
-                      "Quorum device 'net' configuration files removed");
+  return run_and_print(orders_command("qnetd-destroy"),
+                       "Quorum device 'net' configuration files removed");
 }
 
 int server_status(const Invocation& invocation) {
-  if (!names_model(invocation.words, 1)) {
+  if (!names_model(invocation.args, 1)) {
     return no_model();
   }
   const std::string more = invocation.has("full") ? "v" : "";
-  Words clusters = {"corosync-qnetd-tool", "-l" + more};
-  if (invocation.words.size() == 2) {
-    clusters.insert(clusters.end(), {"-c", invocation.words[1]});
+  Strings clusters = {"corosync-qnetd-tool", "-l" + more};
+  if (invocation.args.size() == 2) {
+    clusters.insert(clusters.end(), {"-c", invocation.args[1]});
   }
   const int code = run_program({"corosync-qnetd-tool", "-s" + more});
   return code == kDone ? run_program(clusters) : code;
 }
 
-constexpr auto kServerSetupSwitches = std::to_array<OptionSpec>({
+constexpr auto kServerSetupOptions = std::to_array<OptionSpec>({
     {"--start", "Start it afterwards", OptionSpec::Kind::flag},
     {"--enable", "Start it at boot", OptionSpec::Kind::flag},
 });
 
-constexpr auto kServerStatusSwitches =
+constexpr auto kServerStatusOptions =
     std::to_array<OptionSpec>({{"--full", "With details", OptionSpec::Kind::flag}});
 
 constexpr auto kServerCommands = command_table({
-    {"setup", "Make its certificates", "model net", set_up_server, kServerSetupSwitches},
+    {"setup", "Make its certificates", "model net", set_up_server, kServerSetupOptions},
     {"status", "Show it, and the clusters that use it", "net [CLUSTER]", server_status,
-     kServerStatusSwitches},
+     kServerStatusOptions},
     {"start", "Start it", "net", start_server},
     {"stop", "Stop it", "net", stop_server},
     {"kill", "End it at once", "net", kill_server},

@@ -18,20 +18,20 @@ namespace {
 using corosync_conf::ConfSection;
 
 /// The certificate or key that the order prints there.
-Result<std::string> answer_of(const std::string& host, const HostOrder& order) {
+Result<std::string> answer_of(const std::string& host, const NodeCommand& order) {
   const auto outcome = do_everywhere({host}, order).front();
   return outcome.error ? *outcome.error : base64_output(host, outcome.output);
 }
 
 /// All hosts have certificates for the server, and it one for the cluster.
-Status introduce(const Words& hosts, const std::string& server, const std::string& cluster) {
+Status introduce(const Strings& hosts, const std::string& server, const std::string& cluster) {
   const auto certificate = answer_of(server, {"qdevice-serve"});
   if (!certificate) {
     return certificate.error();
   }
   const std::string& first = hosts.front();
   for (const HostFile& file : device_files(*certificate, "")) {
-    if (carry_out(Procedure{send_file({first}, file)}) != kDone) {
+    if (execute(Procedure{send_file({first}, file)}) != kDone) {
       return fail(Errc::internal, "nothing was changed");
     }
   }
@@ -49,17 +49,17 @@ Status introduce(const Words& hosts, const std::string& server, const std::strin
   }
   steps.push_back({.announced = {},
                    .hosts = {hosts.begin() + 1, hosts.end()},
-                   .action = HostOrder{"qdevice-use-files"},
+                   .action = NodeCommand{"qdevice-use-files"},
                    .done = "",
                    .failure = "unable to use the certificates"});
-  return carry_out(steps) == kDone ? Status(Done{}) : fail(Errc::internal, "nothing was changed");
+  return execute(steps) == kDone ? Status(Done{}) : fail(Errc::internal, "nothing was changed");
 }
 
 /// The new file on all hosts, and then what else there is to do.
-int put_conf(const Words& hosts, const ConfSection& conf, bool while_running, Procedure then) {
+int put_conf(const Strings& hosts, const ConfSection& conf, bool while_running, Procedure then) {
   Procedure steps = change_corosync_conf(hosts, corosync_conf_file(conf), while_running);
   std::move(then.begin(), then.end(), std::back_inserter(steps));
-  return carry_out(steps);
+  return execute(steps);
 }
 
 /// Whether there are options that go with no device: a running corosync does not give them up.
@@ -85,12 +85,12 @@ int device_add(const Invocation& invocation) {
     return print_error(conf ? cluster.error() : conf.error());
   }
   const bool while_running = !contradicts_device(*conf);
-  if (const Status added = add_device(*conf, invocation.words); !added) {
+  if (const Status added = add_device(*conf, invocation.args); !added) {
     return print_error(added.error());
   }
-  const Words hosts = hosts_for(invocation);
+  const Strings hosts = hosts_for(invocation);
   const std::string server = quorum_device(*conf).of_model.at("host");
-  tell("Setting up certificates of the hosts and of '" + server + "'...");
+  print_notice("Setting up certificates of the hosts and of '" + server + "'...");
   if (const Status known = introduce(hosts, server, cluster->cluster_name); !known) {
     return print_error(known.error());
   }
@@ -98,7 +98,7 @@ int device_add(const Invocation& invocation) {
 }
 
 int change_device(const Invocation& invocation, const std::function<Status(ConfSection&)>& change,
-                  Procedure (*then)(const Words&)) {
+                  Procedure (*then)(const Strings&)) {
   auto conf = corosync_sections_here();
   if (!conf) {
     return print_error(conf.error());
@@ -106,16 +106,16 @@ int change_device(const Invocation& invocation, const std::function<Status(ConfS
   if (const Status changed = change(*conf); !changed) {
     return print_error(changed.error());
   }
-  const Words hosts = hosts_for(invocation);
+  const Strings hosts = hosts_for(invocation);
   return put_conf(hosts, *conf, true, then(hosts));
 }
 
 int device_update(const Invocation& invocation) {
-  return invocation.words.empty()
+  return invocation.args.empty()
              ? print_usage_error("quorum device update wants NAME=VALUE")
              : change_device(
                    invocation,
-                   [&](ConfSection& conf) { return update_device(conf, invocation.words); },
+                   [&](ConfSection& conf) { return update_device(conf, invocation.args); },
                    restart_device);
 }
 

@@ -43,10 +43,10 @@ Result<std::optional<agent::AgentInfo>> described(const Invocation& invocation,
 
 /// carry_out() for a change of the resource `id`, which its agent validates. The agent runs once:
 /// a slow validation on every rebuild would lose every race against other writers.
-int carry_out_validated(const Invocation& invocation, const Snapshot& read, const std::string& id,
-                        const std::optional<agent::AgentInfo>& info, const ChangeBuilder& build) {
-  std::optional<Result<Words>> validation;
-  return carry_out(invocation, read, [&](const Snapshot& at) -> Result<CibChange> {
+int execute_validated(const Invocation& invocation, const Snapshot& read, const std::string& id,
+                      const std::optional<agent::AgentInfo>& info, const ChangeBuilder& build) {
+  std::optional<Result<Strings>> validation;
+  return execute(invocation, read, [&](const Snapshot& at) -> Result<CibChange> {
     auto change = build(at);
     if (!change || !info || !agent::has_action(*info, "validate-all")) {
       return change;
@@ -54,7 +54,7 @@ int carry_out_validated(const Invocation& invocation, const Snapshot& read, cons
     if (!validation) {
       validation = judged_by_agent(invocation, at.cib, change->edits, id);
     }
-    const Result<Words>& warnings = *validation;
+    const Result<Strings>& warnings = *validation;
     if (!warnings) {
       return warnings.error();
     }
@@ -64,7 +64,7 @@ int carry_out_validated(const Invocation& invocation, const Snapshot& read, cons
 }
 
 /// The units that trigger a systemd resource on this node. Empty if systemd does not answer.
-Words triggers_of(const Invocation& invocation, const model::AgentName& name) {
+Strings triggers_of(const Invocation& invocation, const model::AgentName& name) {
   if (invocation.cib().is_file() || !cib::is_one_of(name.standard, {"systemd", "service"})) {
     return {};
   }
@@ -75,7 +75,7 @@ Words triggers_of(const Invocation& invocation, const model::AgentName& name) {
 }
 
 int create_resource(const Invocation& invocation) {
-  auto arguments = cib_edit::parse_create(invocation.words);
+  auto arguments = cib_edit::parse_create(invocation.args);
   if (!arguments) {
     return print_usage_error(arguments.error().context);
   }
@@ -94,17 +94,18 @@ int create_resource(const Invocation& invocation) {
     return print_error(name.error());
   }
   if (name->text() != arguments->agent) {
-    tell("Assumed agent name '" + name->text() + "' (deduced from '" + arguments->agent + "')");
+    print_notice("Assumed agent name '" + name->text() + "' (deduced from '" + arguments->agent +
+                 "')");
   }
   const auto info = described(invocation, *name);
   if (!info) {
     return print_error(info.error());
   }
-  const Words triggers = triggers_of(invocation, *name);
-  return carry_out_validated(invocation, *snapshot, arguments->id, *info, [&](const Snapshot& at) {
+  const Strings triggers = triggers_of(invocation, *name);
+  return execute_validated(invocation, *snapshot, arguments->id, *info, [&](const Snapshot& at) {
     auto change = cib_edit::create_resource(at.cib, *arguments, *name, *info);
     if (change) {
-      const Words warnings = cib_edit::unmanaged_triggers(at.cib, name->type, triggers);
+      const Strings warnings = cib_edit::unmanaged_triggers(at.cib, name->type, triggers);
       change->warnings.insert(change->warnings.end(), warnings.begin(), warnings.end());
     }
     return change;
@@ -113,24 +114,24 @@ int create_resource(const Invocation& invocation) {
 
 int add_remote_node(const Invocation& invocation) {
   const auto snapshot = invocation.cib().load();
-  const auto words = snapshot ? cib_edit::remote_node_as_resource(snapshot->cib, invocation.words)
-                              : snapshot.error();
-  if (!words) {
-    return is_usage_error(words.error()) ? print_usage_error(words.error().context)
-                                         : print_error(words.error());
+  const auto args = snapshot ? cib_edit::remote_node_as_resource(snapshot->cib, invocation.args)
+                             : snapshot.error();
+  if (!args) {
+    return is_usage_error(args.error()) ? print_usage_error(args.error().context)
+                                        : print_error(args.error());
   }
   Invocation connection = invocation;
-  connection.words = *words;
+  connection.args = *args;
   return create_resource(connection);
 }
 
 int update_resource(const Invocation& invocation) {
-  Words words = invocation.words;
-  if (words.size() < 2) {
+  Strings args = invocation.args;
+  if (args.size() < 2) {
     return print_usage_error("resource update wants a resource id and what is to change");
   }
-  words.insert(words.begin() + 1, "-");
-  auto arguments = cib_edit::parse_create(words);
+  args.insert(args.begin() + 1, "-");
+  auto arguments = cib_edit::parse_create(args);
   if (!arguments) {
     return print_usage_error(arguments.error().context);
   }
@@ -150,7 +151,7 @@ int update_resource(const Invocation& invocation) {
     }
     Options meta = arguments->meta;  // a clone has no parameters
     meta.merge(arguments->parameters);
-    return carry_out(invocation, *snapshot, [&](const Snapshot& at) {
+    return execute(invocation, *snapshot, [&](const Snapshot& at) {
       return cib_edit::set_meta(at.cib, {arguments->id}, meta);
     });
   }
@@ -163,15 +164,15 @@ int update_resource(const Invocation& invocation) {
     }
     info = *found;
   }
-  return carry_out_validated(invocation, *snapshot, arguments->id, info, [&](const Snapshot& at) {
+  return execute_validated(invocation, *snapshot, arguments->id, info, [&](const Snapshot& at) {
     return cib_edit::update_resource(at.cib, *arguments, info);
   });
 }
 
 /// Nothing, or what is wrong with instances of it that could be promoted.
-std::string promotion_complaint(const Invocation& invocation, const cib::Document& cib,
-                                const std::string& id) {
-  std::string complaint;
+std::string promotion_error(const Invocation& invocation, const cib::Document& cib,
+                            const std::string& id) {
+  std::string problem;
   for (const pugi::xml_node primitive : cib_edit::primitives_of(cib_edit::find_resource(cib, id))) {
     const model::AgentName name{primitive.attribute("class").value(),
                                 primitive.attribute("provider").value(),
@@ -180,13 +181,13 @@ std::string promotion_complaint(const Invocation& invocation, const cib::Documen
     if (!info || agent::has_action(*info, "promote")) {
       return {};
     }
-    complaint = cib_edit::cannot_promote(name.text(), cib_edit::id_of(primitive));
+    problem = cib_edit::cannot_promote(name.text(), cib_edit::id_of(primitive));
   }
-  return complaint;
+  return problem;
 }
 
-int make_clone(const Invocation& invocation, const Words& words, bool promotable) {
-  const auto arguments = cib_edit::parse_clone(words, promotable);
+int make_clone(const Invocation& invocation, const Strings& args, bool promotable) {
+  const auto arguments = cib_edit::parse_clone(args, promotable);
   if (!arguments) {
     return print_usage_error(arguments.error().context);
   }
@@ -194,44 +195,44 @@ int make_clone(const Invocation& invocation, const Words& words, bool promotable
   if (!snapshot) {
     return print_error(snapshot.error());
   }
-  const auto said = arguments->meta.find("promotable");
-  const bool promotes = promotable || (said != arguments->meta.end() &&
-                                       cib::parse_boolean(said->second).value_or(false));
-  const std::string complaint =
-      promotes ? promotion_complaint(invocation, snapshot->cib, arguments->resource) : "";
-  return carry_out(invocation, *snapshot, [&](const Snapshot& at) -> Result<CibChange> {
+  const auto message = arguments->meta.find("promotable");
+  const bool promotes = promotable || (message != arguments->meta.end() &&
+                                       cib::parse_boolean(message->second).value_or(false));
+  const std::string problem =
+      promotes ? promotion_error(invocation, snapshot->cib, arguments->resource) : "";
+  return execute(invocation, *snapshot, [&](const Snapshot& at) -> Result<CibChange> {
     auto change = cib_edit::clone_resource(at.cib, *arguments);
-    if (!change || complaint.empty()) {
+    if (!change || problem.empty()) {
       return change;
     }
     if (!invocation.force) {
-      return fail(Errc::invalid_input, complaint + ", use --force to override");
+      return fail(Errc::invalid_input, problem + ", use --force to override");
     }
-    change->warnings.push_back(complaint);
+    change->warnings.push_back(problem);
     return change;
   });
 }
 
 int clone(const Invocation& invocation) {
-  return make_clone(invocation, invocation.words, false);
+  return make_clone(invocation, invocation.args, false);
 }
 int promotable(const Invocation& invocation) {
-  return make_clone(invocation, invocation.words, true);
+  return make_clone(invocation, invocation.args, true);
 }
 
 /// The older word, behind which a clone's id stood first: "master ms_db db master-max=1".
 int master(const Invocation& invocation) {
-  Words words = invocation.words;
-  if (words.size() > 1 && words[1].find('=') == std::string::npos) {
-    std::swap(words[0], words[1]);
+  Strings args = invocation.args;
+  if (args.size() > 1 && args[1].find('=') == std::string::npos) {
+    std::swap(args[0], args[1]);
   }
-  return make_clone(invocation, words, true);
+  return make_clone(invocation, args, true);
 }
 
 /// "debug-start" and its like.
 template <const char* const& kAction>
 int debug(const Invocation& invocation) {
-  if (invocation.words.size() != 1) {
+  if (invocation.args.size() != 1) {
     return print_usage_error("wants one resource id");
   }
   if (invocation.cib().is_file()) {
@@ -242,7 +243,7 @@ int debug(const Invocation& invocation) {
   if (!snapshot) {
     return print_error(snapshot.error());
   }
-  const auto answer = act_here(invocation, snapshot->cib, invocation.words[0], kAction);
+  const auto answer = act_here(invocation, snapshot->cib, invocation.args[0], kAction);
   if (!answer) {
     return print_error(answer.error());
   }
@@ -251,7 +252,7 @@ int debug(const Invocation& invocation) {
         Errc::unavailable,
         std::string(kAction) + ": " + (answer->timed_out ? "no answer in time" : answer->fault)));
   }
-  print(formatted("Operation {} of {} returned {} ({}){}\n", kAction, invocation.words[0],
+  print(formatted("Operation {} of {} returned {} ({}){}\n", kAction, invocation.args[0],
                   answer->exit_code, model::exit_code_text(answer->exit_code),
                   answer->reason.empty() ? "" : ": " + answer->reason));
   return answer->exit_code == model::kOcfOk ? kDone : kFailed;
@@ -267,7 +268,7 @@ int latency(const Invocation& invocation) {
   if (!times) {
     return print_error(times.error());
   }
-  print(report::latency_text(*times, invocation.words));
+  print(report::latency_text(*times, invocation.args));
   return kDone;
 }
 
@@ -279,7 +280,7 @@ int resource_status(const Invocation& invocation) {
   return text ? kDone : print_error(text.error());
 }
 
-constexpr auto kCreateSwitches = std::to_array<OptionSpec>({
+constexpr auto kCreateOptions = std::to_array<OptionSpec>({
     {"--group", "Put it into this group, made if need be"},
     {"--before", "In the group: in front of this member"},
     {"--after", "In the group: behind this member"},
@@ -289,7 +290,7 @@ constexpr auto kCreateSwitches = std::to_array<OptionSpec>({
     kAgentValidation,
 });
 
-constexpr std::array kUpdateSwitches = {kAgentValidation};
+constexpr std::array kUpdateOptions = {kAgentValidation};
 
 constexpr const char* kCloneWords = "RESOURCE|GROUP [CLONE-ID] [meta] [NAME=VALUE]…";
 
@@ -298,9 +299,9 @@ constexpr const char* kDebugText = "Run that action on this host, past the clust
 constexpr auto kRemoteNodeCommands = command_table({
     {.names = "add-remote",
      .text = "Configure a remote node; nothing runs there yet",
-     .words = "NODE [ADDRESS] [NAME=VALUE]… [op OPERATION NAME=VALUE…]… [meta NAME=VALUE…]",
+     .args = "NODE [ADDRESS] [NAME=VALUE]… [op OPERATION NAME=VALUE…]… [meta NAME=VALUE…]",
      .run = add_remote_node,
-     .switches = kOfReached,
+     .options = kOfReached,
      .can_wait = true},
 });
 
@@ -314,38 +315,38 @@ constexpr auto kResourceDefinitionCommands = command_table({
      kRunningOnly},
     {.names = "create",
      .text = "Create a resource",
-     .words = "ID CLASS:[PROVIDER:]TYPE [NAME=VALUE]… [op OPERATION [NAME=VALUE]…]… "
-              "[meta NAME=VALUE…] [clone|promotable [ID] [NAME=VALUE]… | bundle ID]",
+     .args = "ID CLASS:[PROVIDER:]TYPE [NAME=VALUE]… [op OPERATION [NAME=VALUE]…]… "
+             "[meta NAME=VALUE…] [clone|promotable [ID] [NAME=VALUE]… | bundle ID]",
      .run = remote_with_dry_run(create_resource),
-     .switches = kCreateSwitches,
+     .options = kCreateOptions,
      .can_wait = true},
     {.names = "update",
      .text = "Change parameters, operations, meta attributes",
-     .words = "ID [NAME=VALUE]… [op OPERATION NAME=VALUE…]… [meta "
-              "NAME=VALUE…]; an empty VALUE "
-              "removes",
+     .args = "ID [NAME=VALUE]… [op OPERATION NAME=VALUE…]… [meta "
+             "NAME=VALUE…]; an empty VALUE "
+             "removes",
      .run = remote_with_dry_run(update_resource),
-     .switches = kUpdateSwitches,
+     .options = kUpdateOptions,
      .can_wait = true},
-    {"debug-start", kDebugText, "ID", debug<kDebugStart>, kShowSwitches},
-    {"debug-stop", kDebugText, "ID", debug<kDebugStop>, kShowSwitches},
-    {"debug-monitor", kDebugText, "ID", debug<kDebugMonitor>, kShowSwitches},
-    {"debug-promote", kDebugText, "ID", debug<kDebugPromote>, kShowSwitches},
-    {"debug-demote", kDebugText, "ID", debug<kDebugDemote>, kShowSwitches},
+    {"debug-start", kDebugText, "ID", debug<kDebugStart>, kShowOptions},
+    {"debug-stop", kDebugText, "ID", debug<kDebugStop>, kShowOptions},
+    {"debug-monitor", kDebugText, "ID", debug<kDebugMonitor>, kShowOptions},
+    {"debug-promote", kDebugText, "ID", debug<kDebugPromote>, kShowOptions},
+    {"debug-demote", kDebugText, "ID", debug<kDebugDemote>, kShowOptions},
     {"latency", "Show how long the monitors of this node take", "[ID]…", remote(latency)},
     {.names = "clone",
      .text = "Run a resource or group on several nodes",
-     .words = kCloneWords,
+     .args = kCloneWords,
      .run = clone,
      .can_wait = true},
     {.names = "promotable",
      .text = "The same, with instances that can be promoted",
-     .words = kCloneWords,
+     .args = kCloneWords,
      .run = remote_with_dry_run(promotable),
      .can_wait = true},
     {.names = "master",
      .text = "The older name of promotable",
-     .words = "[CLONE-ID] RESOURCE|GROUP [NAME=VALUE]…",
+     .args = "[CLONE-ID] RESOURCE|GROUP [NAME=VALUE]…",
      .run = remote_with_dry_run(master),
      .can_wait = true},
 });
@@ -371,7 +372,7 @@ Command resource_command() {
   return {.names = "resource",
           .text = "Manage cluster resources",
           .run = remote(resource_status),
-          .switches = kRunningOnly,
+          .options = kRunningOnly,
           .commands = all};
 }
 

@@ -32,34 +32,34 @@
 namespace mainstay::cli {
 namespace {
 
-Words after(const Words& words, std::size_t count) {
-  return {words.begin() + static_cast<std::ptrdiff_t>(count), words.end()};
+Strings after(const Strings& args, std::size_t count) {
+  return {args.begin() + static_cast<std::ptrdiff_t>(count), args.end()};
 }
 
-Result<CommandResult> enable(const Snapshot& at, const CommandArgs& asked) {
-  return answer(cib_edit::enable_resources(at.cib, asked.words));
+Result<CommandResult> enable(const Snapshot& at, const CommandArgs& request) {
+  return answer(cib_edit::enable_resources(at.cib, request.args));
 }
 /// With --simulate nothing is done, with --safe only what disturbs no other resource.
-Result<CommandResult> disable(const Snapshot& at, const CommandArgs& asked) {
-  auto change = cib_edit::disable_resources(at.cib, asked.words);
-  if (change && asked.has("simulate") && asked.has("brief")) {
+Result<CommandResult> disable(const Snapshot& at, const CommandArgs& request) {
+  auto change = cib_edit::disable_resources(at.cib, request.args);
+  if (change && request.has("simulate") && request.has("brief")) {
     const auto affected = report::others_disturbed(at.cib, change->edits, {}, at.now);
     return affected ? Result<CommandResult>(join(*affected, "\n") + (affected->empty() ? "" : "\n"))
                     : affected.error();
   }
-  if (change && asked.has("simulate")) {
+  if (change && request.has("simulate")) {
     return answer(report::plan_of_change(at.cib, change->edits, at.now));
   }
-  if (change && asked.has("safe")) {
-    Words meant;
-    for (const std::string& id : asked.words) {
+  if (change && request.has("safe")) {
+    Strings meant;
+    for (const std::string& id : request.args) {
       for (const pugi::xml_node primitive :
            cib_edit::primitives_of(cib_edit::find_resource(at.cib, id))) {
         meant.push_back(cib_edit::id_of(primitive));
       }
     }
     const auto others =
-        report::others_disturbed(at.cib, change->edits, meant, at.now, !asked.has("no-strict"));
+        report::others_disturbed(at.cib, change->edits, meant, at.now, !request.has("no-strict"));
     if (!others || !others->empty()) {
       return others
                  ? fail(Errc::conflict,
@@ -70,26 +70,26 @@ Result<CommandResult> disable(const Snapshot& at, const CommandArgs& asked) {
   }
   return answer(std::move(change));
 }
-Result<CommandResult> disable_safely(const Snapshot& at, const CommandArgs& asked) {
-  CommandArgs safe = asked;
-  safe.switches["safe"] = "true";
+Result<CommandResult> disable_safely(const Snapshot& at, const CommandArgs& request) {
+  CommandArgs safe = request;
+  safe.options["safe"] = "true";
   return disable(at, safe);
 }
 
-Result<CommandResult> meta(const Snapshot& at, const CommandArgs& asked) {
-  if (asked.words.size() < 2) {
+Result<CommandResult> meta(const Snapshot& at, const CommandArgs& request) {
+  if (request.args.size() < 2) {
     return usage_error("resource meta wants a resource id and NAME=VALUE");
   }
-  const auto values = parse_options(after(asked.words, 1));
-  return values ? answer(cib_edit::set_meta(at.cib, {asked.words[0]}, *values))
+  const auto values = parse_options(after(request.args, 1));
+  return values ? answer(cib_edit::set_meta(at.cib, {request.args[0]}, *values))
                 : usage_error(values.error().context);
 }
 
-Result<CommandResult> manage(const Snapshot& at, const CommandArgs& asked) {
-  return answer(cib_edit::manage_resources(at.cib, asked.words, asked.has("monitor")));
+Result<CommandResult> manage(const Snapshot& at, const CommandArgs& request) {
+  return answer(cib_edit::manage_resources(at.cib, request.args, request.has("monitor")));
 }
-Result<CommandResult> unmanage(const Snapshot& at, const CommandArgs& asked) {
-  return answer(cib_edit::unmanage_resources(at.cib, asked.words, asked.has("monitor")));
+Result<CommandResult> unmanage(const Snapshot& at, const CommandArgs& request) {
+  return answer(cib_edit::unmanage_resources(at.cib, request.args, request.has("monitor")));
 }
 
 /// The uname where a resource runs alone, for `ban` without a node.
@@ -107,14 +107,14 @@ Result<std::string> where_it_runs(const Snapshot& at, const std::string& id, boo
 }
 
 /// "ID [NODE] [lifetime=DURATION]".
-Result<CommandResult> place_resource(const Snapshot& at, const CommandArgs& asked, const char* verb,
-                                     decltype(cib_edit::ban)& place) {
+Result<CommandResult> place_resource(const Snapshot& at, const CommandArgs& request,
+                                     const char* verb, decltype(cib_edit::ban)& place) {
   constexpr std::string_view kLifetime = "lifetime=";
-  Words words;
+  Strings args;
   std::optional<WallTime> until;
-  for (const std::string& word : asked.words) {
+  for (const std::string& word : request.args) {
     if (!word.starts_with(kLifetime)) {
-      words.push_back(word);
+      args.push_back(word);
       continue;
     }
     std::string lifetime = word.substr(kLifetime.size());
@@ -125,21 +125,21 @@ Result<CommandResult> place_resource(const Snapshot& at, const CommandArgs& aske
     }
     until = at.now.utc + *length;
   }
-  if (words.empty() || words.size() > 2) {
+  if (args.empty() || args.size() > 2) {
     return usage_error(formatted("resource {} wants a resource id and, at choice, a node", verb));
   }
-  const auto node = words.size() == 2 ? Result<std::string>(words[1])
-                                      : where_it_runs(at, words[0], asked.has("promoted"));
+  const auto node = args.size() == 2 ? Result<std::string>(args[1])
+                                     : where_it_runs(at, args[0], request.has("promoted"));
   const cib_edit::BannedRole role =
-      asked.has("promoted") ? cib_edit::BannedRole::promoted : cib_edit::BannedRole::any;
-  return node ? answer(place(at.cib, words[0], *node, until, role)) : node.error();
+      request.has("promoted") ? cib_edit::BannedRole::promoted : cib_edit::BannedRole::any;
+  return node ? answer(place(at.cib, args[0], *node, until, role)) : node.error();
 }
-Result<CommandResult> ban_resource(const Snapshot& at, const CommandArgs& asked) {
-  return place_resource(at, asked, "ban", cib_edit::ban);
+Result<CommandResult> ban_resource(const Snapshot& at, const CommandArgs& request) {
+  return place_resource(at, request, "ban", cib_edit::ban);
 }
-Result<CommandResult> prefer_node(const Snapshot& at, const CommandArgs& asked) {
-  const bool has_node = asked.words.size() > 1 && !asked.words[1].starts_with("lifetime=");
-  auto placed = place_resource(at, asked, "move-with-constraint",
+Result<CommandResult> prefer_node(const Snapshot& at, const CommandArgs& request) {
+  const bool has_node = request.args.size() > 1 && !request.args[1].starts_with("lifetime=");
+  auto placed = place_resource(at, request, "move-with-constraint",
                                has_node ? cib_edit::prefer : cib_edit::ban);
   if (placed && !has_node) {  // away, and not just down
     auto& expected = std::get<CibChange>(*placed).expected;
@@ -148,68 +148,70 @@ Result<CommandResult> prefer_node(const Snapshot& at, const CommandArgs& asked) 
   return placed;
 }
 
-Result<CommandResult> clear(const Snapshot& at, const CommandArgs& asked) {
-  const Words& words = asked.words;
-  return words.empty() || words.size() > 2
+Result<CommandResult> clear(const Snapshot& at, const CommandArgs& request) {
+  const Strings& args = request.args;
+  return args.empty() || args.size() > 2
              ? usage_error("resource clear wants a resource id and, at choice, a node")
              : answer(cib_edit::clear_bans(
-                   at.cib, words[0], words.size() == 2 ? words[1] : "",
-                   asked.has("expired") ? std::optional(at.now) : std::nullopt));
+                   at.cib, args[0], args.size() == 2 ? args[1] : "",
+                   request.has("expired") ? std::optional(at.now) : std::nullopt));
 }
 
-Result<CommandResult> forget(const Snapshot& at, const CommandArgs& asked, cib_edit::Forget what) {
-  const auto which = cib_edit::parse_failures(asked.words);
-  return which ? answer(cib_edit::forget_history(at.cib, *which, what, asked.has("strict")))
+Result<CommandResult> forget(const Snapshot& at, const CommandArgs& request,
+                             cib_edit::Forget what) {
+  const auto which = cib_edit::parse_failures(request.args);
+  return which ? answer(cib_edit::forget_history(at.cib, *which, what, request.has("strict")))
                : which.error();
 }
-Result<CommandResult> cleanup(const Snapshot& at, const CommandArgs& asked) {
-  return forget(at, asked, cib_edit::Forget::failures);
+Result<CommandResult> cleanup(const Snapshot& at, const CommandArgs& request) {
+  return forget(at, request, cib_edit::Forget::failures);
 }
-Result<CommandResult> refresh(const Snapshot& at, const CommandArgs& asked) {
-  return forget(at, asked, cib_edit::Forget::all);
+Result<CommandResult> refresh(const Snapshot& at, const CommandArgs& request) {
+  return forget(at, request, cib_edit::Forget::all);
 }
 
-Result<CommandResult> show_resources(const Snapshot& at, const CommandArgs& asked) {
-  const Words all = report::top_level_ids(at.cib);
+Result<CommandResult> show_resources(const Snapshot& at, const CommandArgs& request) {
+  const Strings all = report::top_level_ids(at.cib);
   return in_format(
-      asked,
+      request,
       {.text =
            [&] {
-             return asked.words.empty() && all.empty()
+             return request.args.empty() && all.empty()
                         ? Result<std::string>("")
                         : report::resource_config_text(at.cib,
-                                                       asked.words.empty() ? all : asked.words);
+                                                       request.args.empty() ? all : request.args);
            },
-       .commands = [&] { return report::resource_commands_text(at.cib, asked.words); },
-       .json = [&] { return report::resources_json(at, report::Which::resources, asked.words); }});
+       .commands = [&] { return report::resource_commands_text(at.cib, request.args); },
+       .json = [&] { return report::resources_json(at, report::Which::resources, request.args); }});
 }
 
-Result<CommandResult> show_relations(const Snapshot& at, const CommandArgs& asked) {
-  return asked.words.size() == 1
-             ? answer(report::relations_text(at.cib, asked.words[0], asked.has("full")))
+Result<CommandResult> show_relations(const Snapshot& at, const CommandArgs& request) {
+  return request.args.size() == 1
+             ? answer(report::relations_text(at.cib, request.args[0], request.has("full")))
              : usage_error("resource relations wants a resource id");
 }
 
-Result<CommandResult> group_add(const Snapshot& at, const CommandArgs& asked) {
-  return asked.words.size() < 2
+Result<CommandResult> group_add(const Snapshot& at, const CommandArgs& request) {
+  return request.args.size() < 2
              ? usage_error("resource group add wants a group id and resource ids")
-             : answer(cib_edit::add_to_group(at.cib, asked.words[0], after(asked.words, 1),
-                                             asked.value_of("before"), asked.value_of("after")));
+             : answer(cib_edit::add_to_group(at.cib, request.args[0], after(request.args, 1),
+                                             request.value_of("before"),
+                                             request.value_of("after")));
 }
 
-Result<CommandResult> group_remove(const Snapshot& at, const CommandArgs& asked) {
-  return asked.words.empty()
+Result<CommandResult> group_remove(const Snapshot& at, const CommandArgs& request) {
+  return request.args.empty()
              ? usage_error(
                    "resource group remove wants a group "
                    "id and, at choice, resource ids")
-             : answer(cib_edit::remove_from_group(at.cib, asked.words[0], after(asked.words, 1)));
+             : answer(cib_edit::remove_from_group(at.cib, request.args[0], after(request.args, 1)));
 }
 
-Result<CommandResult> unclone_resource(const Snapshot& at, const CommandArgs& asked) {
-  return asked.words.size() == 1 ? answer(cib_edit::unclone(at.cib, asked.words[0]))
-                                 : usage_error(
-                                       "resource unclone wants the id of "
-                                       "a clone or of what is in it");
+Result<CommandResult> unclone_resource(const Snapshot& at, const CommandArgs& request) {
+  return request.args.size() == 1 ? answer(cib_edit::unclone(at.cib, request.args[0]))
+                                  : usage_error(
+                                        "resource unclone wants the id of "
+                                        "a clone or of what is in it");
 }
 
 /// "RESOURCE OPERATION [NAME=VALUE]…".
@@ -218,25 +220,25 @@ struct NamedOperation {
   cib_edit::OperationArguments operation;
 };
 
-Result<NamedOperation> read_operation(const Words& words) {
-  if (words.size() < 2) {
+Result<NamedOperation> read_operation(const Strings& args) {
+  if (args.size() < 2) {
     return usage_error("wants a resource id, an operation and NAME=VALUE");
   }
-  const auto options = parse_options(after(words, 2));
-  return options ? Result<NamedOperation>(NamedOperation{words[0], {words[1], *options}})
+  const auto options = parse_options(after(args, 2));
+  return options ? Result<NamedOperation>(NamedOperation{args[0], {args[1], *options}})
                  : usage_error(options.error().context);
 }
-Result<CommandResult> operation_add(const Snapshot& at, const CommandArgs& asked) {
-  const auto named = read_operation(asked.words);
+Result<CommandResult> operation_add(const Snapshot& at, const CommandArgs& request) {
+  const auto named = read_operation(request.args);
   return named ? answer(cib_edit::add_operation(at.cib, named->resource, named->operation,
-                                                asked.force))
+                                                request.force))
                : named.error();
 }
-Result<CommandResult> operation_remove(const Snapshot& at, const CommandArgs& asked) {
-  if (asked.words.size() == 1) {
-    return answer(cib_edit::remove_operation(at.cib, asked.words[0]));
+Result<CommandResult> operation_remove(const Snapshot& at, const CommandArgs& request) {
+  if (request.args.size() == 1) {
+    return answer(cib_edit::remove_operation(at.cib, request.args[0]));
   }
-  const auto named = read_operation(asked.words);
+  const auto named = read_operation(request.args);
   return named ? answer(cib_edit::remove_operation(at.cib, named->resource, named->operation))
                : named.error();
 }
@@ -245,34 +247,34 @@ Result<CommandResult> operation_remove(const Snapshot& at, const CommandArgs& as
 template <const char* const& kSection>
 struct Defaults {
   /// Without values they are shown.
-  static Result<CommandResult> show_or_set(const Snapshot& at, const CommandArgs& asked) {
-    const auto values = parse_options(asked.words);
+  static Result<CommandResult> show_or_set(const Snapshot& at, const CommandArgs& request) {
+    const auto values = parse_options(request.args);
     if (!values) {
       return usage_error(values.error().context);
     }
     return values->empty()
                ? in_format(
-                     asked,
+                     request,
                      {.text =
                           [&] {
                             return report::defaults_text(
-                                at, kSection, asked.has("full"),
-                                asked.has("all") || asked.has("no-expire-check"));
+                                at, kSection, request.has("full"),
+                                request.has("all") || request.has("no-expire-check"));
                           },
                       .commands = [&] { return report::default_commands_text(at.cib, kSection); },
                       .json = [&] { return report::defaults_json(at, kSection); }})
                : answer(cib_edit::set_defaults(at.cib, kSection, *values));
   }
-  static Result<CommandResult> create(const Snapshot& at, const CommandArgs& asked) {
-    return answer(cib_edit::create_default_set(at.cib, kSection, asked.words));
+  static Result<CommandResult> create(const Snapshot& at, const CommandArgs& request) {
+    return answer(cib_edit::create_default_set(at.cib, kSection, request.args));
   }
-  static Result<CommandResult> update(const Snapshot& at, const CommandArgs& asked) {
-    return answer(cib_edit::update_default_set(at.cib, kSection, asked.words));
+  static Result<CommandResult> update(const Snapshot& at, const CommandArgs& request) {
+    return answer(cib_edit::update_default_set(at.cib, kSection, request.args));
   }
-  static Result<CommandResult> remove(const Snapshot& at, const CommandArgs& asked) {
-    return asked.words.empty()
+  static Result<CommandResult> remove(const Snapshot& at, const CommandArgs& request) {
+    return request.args.empty()
                ? usage_error("the ids of which sets?")
-               : answer(cib_edit::delete_default_sets(at.cib, kSection, asked.words));
+               : answer(cib_edit::delete_default_sets(at.cib, kSection, request.args));
   }
 
   static constexpr auto kSets = command_table({
@@ -286,7 +288,7 @@ struct Defaults {
       {"update", "Change the first set", "NAME=VALUE…", show_or_set},
       {.names = "set",
        .text = "Sets of defaults",
-       .words = "create|update|delete …",
+       .args = "create|update|delete …",
        .verbs = kSets},
   });
 };
@@ -300,9 +302,9 @@ Result<CommandResult> list_groups(const Snapshot& at, const CommandArgs& /*asked
   return CommandResult(report::group_list_text(at.cib));
 }
 
-Result<CommandResult> show_failcounts(const Snapshot& at, const CommandArgs& asked) {
-  const auto which = cib_edit::parse_failures(asked.words);
-  return which ? answer(report::failcount_text(at.cib, at.now, *which, asked.has("full")))
+Result<CommandResult> show_failcounts(const Snapshot& at, const CommandArgs& request) {
+  const auto which = cib_edit::parse_failures(request.args);
+  return which ? answer(report::failcount_text(at.cib, at.now, *which, request.has("full")))
                : which.error();
 }
 constexpr const char* kFailureWords = "[ID] [node=NODE] [operation=NAME [interval=DURATION]]";
@@ -311,11 +313,11 @@ constexpr auto kFailcountVerbs = command_table({
     {"reset", "The older name of cleanup", "ID [NODE]", cleanup},
 });
 
-Result<CommandResult> utilization(const Snapshot& at, const CommandArgs& asked) {
-  return show_or_set_attributes(at, asked, cib_edit::AttributePlace::Section::capacity);
+Result<CommandResult> utilization(const Snapshot& at, const CommandArgs& request) {
+  return show_or_set_attributes(at, request, cib_edit::AttributePlace::Section::capacity);
 }
 
-constexpr auto kGroupSwitches = std::to_array<OptionSpec>({
+constexpr auto kGroupOptions = std::to_array<OptionSpec>({
     {"--before", "In front of this member"},
     {"--after", "Behind this member"},
 });
@@ -326,18 +328,18 @@ constexpr OptionSpec kBrief = {"--brief", "With --simulate: only names of resour
                                OptionSpec::Kind::flag};
 constexpr OptionSpec kNoStrict = {"--no-strict", "Others may be moved, not stopped",
                                   OptionSpec::Kind::flag};
-constexpr std::array kDisableSwitches = {
+constexpr std::array kDisableOptions = {
     OptionSpec{"--safe", "Only if no other resource is disturbed by it", OptionSpec::Kind::flag},
     kSimulate, kBrief, kNoStrict};
-constexpr std::array kSafeSwitches = {kSimulate, kBrief, kNoStrict};
+constexpr std::array kSafeOptions = {kSimulate, kBrief, kNoStrict};
 constexpr std::array kPromoted = {kPromotedOnly};
-constexpr std::array kClearSwitches = {
+constexpr std::array kClearOptions = {
     OptionSpec{"--expired", "Only what has outlived its lifetime", OptionSpec::Kind::flag},
     OptionSpec{"--master,--promoted", "Those of all roles are removed anyhow",
                OptionSpec::Kind::flag}};
 constexpr auto kMonitorSwitch = std::to_array<OptionSpec>(
     {{"--monitor", "Switch their monitors, too", OptionSpec::Kind::flag}});
-constexpr auto kDefaultsSwitches = std::to_array<OptionSpec>(
+constexpr auto kDefaultsOptions = std::to_array<OptionSpec>(
     {kOutputFormat,
      {"--full", "Show ids of rules", OptionSpec::Kind::flag},
      {"--all", "Those whose time is over, too", OptionSpec::Kind::flag},
@@ -348,11 +350,11 @@ constexpr auto kStrict = std::to_array<OptionSpec>(
 constexpr auto kByOperation =
     std::to_array<OptionSpec>({{"--full", "For each operation", OptionSpec::Kind::flag}});
 
-constexpr auto kRelationSwitches = std::to_array<OptionSpec>(
+constexpr auto kRelationOptions = std::to_array<OptionSpec>(
     {{"--full", "With the ids of constraints and the kinds of resources", OptionSpec::Kind::flag}});
 
 constexpr auto kGroupCommands = command_table({
-    {"add", "Put resources into a group", "GROUP RESOURCE [RESOURCE]…", group_add, kGroupSwitches,
+    {"add", "Put resources into a group", "GROUP RESOURCE [RESOURCE]…", group_add, kGroupOptions,
      true},
     {"list", "Show groups and their members", "", list_groups},
     {"remove,delete",
@@ -366,37 +368,39 @@ constexpr auto kGroupCommands = command_table({
 constexpr auto kOperationCommands = command_table({
     {.names = "add",
      .text = "Add an operation",
-     .words = "RESOURCE OPERATION [NAME=VALUE]… (interval=, timeout=, on-fail=, role=)",
+     .args = "RESOURCE OPERATION [NAME=VALUE]… (interval=, timeout=, on-fail=, role=)",
      .run = operation_add,
      .sets = cib::OptionOwner::operation},
     {"remove,delete", "Remove an operation", "RESOURCE OPERATION [NAME=VALUE]… | ID",
      operation_remove},
     {.names = "defaults",
      .text = "Show or set defaults of all operations",
-     .words = "[update] [NAME=VALUE]… | set create|update|delete …",
+     .args = "[update] [NAME=VALUE]… | set create|update|delete …",
      .run = OperationDefaults::show_or_set,
-     .switches = kDefaultsSwitches,
+     .options = kDefaultsOptions,
      .sets = cib::OptionOwner::operation,
      .verbs = OperationDefaults::kVerbs},
 });
 
-Result<CommandResult> make_bundle(const Snapshot& at, const CommandArgs& asked) {
-  return answer(cib_edit::create_bundle(at.cib, asked.words, asked.has("disabled"), asked.force));
+Result<CommandResult> make_bundle(const Snapshot& at, const CommandArgs& request) {
+  return answer(
+      cib_edit::create_bundle(at.cib, request.args, request.has("disabled"), request.force));
 }
-Result<CommandResult> change_bundle(const Snapshot& at, const CommandArgs& asked) {
-  return answer(cib_edit::update_bundle(at.cib, asked.words, asked.force));
+Result<CommandResult> change_bundle(const Snapshot& at, const CommandArgs& request) {
+  return answer(cib_edit::update_bundle(at.cib, request.args, request.force));
 }
-Result<CommandResult> begin_bundle_anew(const Snapshot& at, const CommandArgs& asked) {
-  return answer(cib_edit::reset_bundle(at.cib, asked.words, asked.has("disabled"), asked.force));
+Result<CommandResult> restart_bundle(const Snapshot& at, const CommandArgs& request) {
+  return answer(
+      cib_edit::reset_bundle(at.cib, request.args, request.has("disabled"), request.force));
 }
 
-constexpr auto kBundleSwitches =
+constexpr auto kBundleOptions =
     std::to_array<OptionSpec>({{"--disabled", "Do not start it", OptionSpec::Kind::flag}});
 constexpr auto kBundleCommands = command_table({
     {"create", "Configure containers for a resource",
      "ID container [docker|podman|rkt] image=IMAGE [NAME=VALUE]… [network NAME=VALUE…] "
      "[port-map NAME=VALUE…]… [storage-map NAME=VALUE…]… [meta NAME=VALUE…]",
-     make_bundle, kBundleSwitches, true},
+     make_bundle, kBundleOptions, true},
     {"update",
      "Change them; an empty VALUE removes",
      "ID [container NAME=VALUE…] [network NAME=VALUE…] [port-map add NAME=VALUE… | remove MAP…]… "
@@ -404,8 +408,8 @@ constexpr auto kBundleCommands = command_table({
      change_bundle,
      {},
      true},
-    {"reset", "Configure them anew", "ID container image=IMAGE …, as of create", begin_bundle_anew,
-     kBundleSwitches, true},
+    {"reset", "Configure them anew", "ID container image=IMAGE …, as of create", restart_bundle,
+     kBundleOptions, true},
 });
 
 constexpr auto kCommonCommands = command_table({
@@ -413,22 +417,22 @@ constexpr auto kCommonCommands = command_table({
     {"refresh", "Forget the history and look again", "[ID] [node=NODE]", refresh, kStrict},
     {.names = "failcount",
      .text = "Show how often resources have failed",
-     .words = kFailureWords,
+     .args = kFailureWords,
      .run = show_failcounts,
-     .switches = kByOperation,
+     .options = kByOperation,
      .verbs = kFailcountVerbs},
     {.names = "meta",
      .text = "Set meta attributes",
-     .words = "ID NAME=VALUE…; an empty VALUE removes",
+     .args = "ID NAME=VALUE…; an empty VALUE removes",
      .run = meta,
      .can_wait = true,
      .sets = cib::OptionOwner::resource},
     {.names = "op", .text = "Operations of a resource", .commands = kOperationCommands},
     {.names = "defaults",
      .text = "Show or set meta attributes of all resources",
-     .words = "[update] [NAME=VALUE]… | set create|update|delete …",
+     .args = "[update] [NAME=VALUE]… | set create|update|delete …",
      .run = ResourceDefaults::show_or_set,
-     .switches = kDefaultsSwitches,
+     .options = kDefaultsOptions,
      .sets = cib::OptionOwner::resource,
      .verbs = ResourceDefaults::kVerbs},
 });
@@ -436,55 +440,55 @@ constexpr auto kCommonCommands = command_table({
 constexpr auto kResourceCommands = command_table({
     {.names = "enable",
      .text = "Let the cluster start resources",
-     .words = "ID [ID]…",
+     .args = "ID [ID]…",
      .run = enable,
      .can_wait = true},
     {.names = "disable",
      .text = "Stop resources and keep them stopped",
-     .words = "ID [ID]…",
+     .args = "ID [ID]…",
      .run = disable,
-     .switches = kDisableSwitches,
+     .options = kDisableOptions,
      .can_wait = true},
     {.names = "safe-disable",
      .text = "The same, if no other resource is disturbed by it",
-     .words = "ID [ID]…",
+     .args = "ID [ID]…",
      .run = disable_safely,
-     .switches = kSafeSwitches,
+     .options = kSafeOptions,
      .can_wait = true},
     {.names = "move-with-constraint",
      .text = "Move a resource and leave the constraint that does it",
-     .words = "ID [NODE] [lifetime=DURATION]",
+     .args = "ID [NODE] [lifetime=DURATION]",
      .run = prefer_node,
-     .switches = kPromoted,
+     .options = kPromoted,
      .can_wait = true},
     {.names = "ban",
      .text = "Keep a resource off a node",
-     .words = "ID [NODE] [lifetime=DURATION]",
+     .args = "ID [NODE] [lifetime=DURATION]",
      .run = ban_resource,
-     .switches = kPromoted,
+     .options = kPromoted,
      .can_wait = true},
     {.names = "clear",
      .text = "Remove what ban and move left",
-     .words = "ID [NODE]",
+     .args = "ID [NODE]",
      .run = clear,
-     .switches = kClearSwitches,
+     .options = kClearOptions,
      .can_wait = true},
-    {"config", "Show how resources are configured", "[ID]…", show_resources, kFormatSwitches},
-    {"show", "The older name of config", "[ID]…", show_resources, kShowSwitches},
+    {"config", "Show how resources are configured", "[ID]…", show_resources, kFormatOptions},
+    {"show", "The older name of config", "[ID]…", show_resources, kShowOptions},
     {"relations", "Show what a resource waits for, and what waits for it", "ID", show_relations,
-     kRelationSwitches},
+     kRelationOptions},
     {"unmanage", "Leave resources alone, whatever they do", "ID…", unmanage, kMonitorSwitch},
     {"manage", "Manage resources again", "ID…", manage, kMonitorSwitch},
     {.names = "group", .text = "Groups of resources", .commands = kGroupCommands},
     {.names = "bundle", .text = "Resources in containers", .commands = kBundleCommands},
     {.names = "ungroup",
      .text = "Take resources (or all) out of a group",
-     .words = "GROUP [RESOURCE]…",
+     .args = "GROUP [RESOURCE]…",
      .run = group_remove,
      .can_wait = true},
     {.names = "unclone",
      .text = "Run it once again",
-     .words = "CLONE|RESOURCE|GROUP",
+     .args = "CLONE|RESOURCE|GROUP",
      .run = unclone_resource,
      .can_wait = true},
     {"utilization", "Show or set what resources take of their node",

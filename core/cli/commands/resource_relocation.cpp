@@ -29,7 +29,7 @@ namespace {
 
 using report::Move;
 
-constexpr Duration kRelocationPatience = std::chrono::minutes(5);
+constexpr Duration kRelocationTimeout = std::chrono::minutes(5);
 
 /// While it lives, Ctrl-C and its like make a descriptor readable instead of ending the program.
 class HeldSignals {
@@ -53,17 +53,17 @@ class HeldSignals {
   UniqueFd fd_;
 };
 
-Result<Words> active_nodes(const CibAccess& access, const std::string& resource,
-                           bool promoted = false) {
+Result<Strings> active_nodes(const CibAccess& access, const std::string& resource,
+                             bool promoted = false) {
   const auto snapshot = access.load();
   return snapshot ? report::active_nodes(snapshot->cib, snapshot->now, resource, promoted)
                   : snapshot.error();
 }
 
 /// Waits until nothing is left to do; then it is where it was to go. `failure` begins the error.
-Result<Words> await_arrival(const CibAccess& access, const Move& move, Duration limit,
-                            int interrupt, const std::string& failure) {
-  tell("Waiting for the cluster to apply configuration changes...");
+Result<Strings> await_arrival(const CibAccess& access, const Move& move, Duration limit,
+                              int interrupt, const std::string& failure) {
+  print_notice("Waiting for the cluster to apply configuration changes...");
   const auto settled = access.await_idle(limit, interrupt);
   auto active = settled ? active_nodes(access, move.resource, move.promoted) : settled.error();
   if (!active) {
@@ -77,12 +77,12 @@ Result<Words> await_arrival(const CibAccess& access, const Move& move, Duration 
 }
 
 Result<Move> wanted_move(const Invocation& invocation, const Snapshot& at) {
-  const Words& words = invocation.words;
-  if (words.empty() || words.size() > 2) {
+  const Strings& args = invocation.args;
+  if (args.empty() || args.size() > 2) {
     return fail(Errc::invalid_input, "must specify a resource to move and, at choice, a node");
   }
   auto move = report::plan_move(
-      at.cib, at.now, {words[0], words.size() == 2 ? words[1] : "", invocation.has("promoted")});
+      at.cib, at.now, {args[0], args.size() == 2 ? args[1] : "", invocation.has("promoted")});
   const Status foreseen = move && !invocation.force
                               ? report::foresee(at.cib, at.now, *move, invocation.has("strict"))
                               : Done{};
@@ -100,7 +100,7 @@ int move_resource(const Invocation& invocation) {
     return print_error(snapshot.error());
   }
   const HeldSignals signals;
-  const Duration limit = patience(invocation).value_or(kRelocationPatience);
+  const Duration limit = wait_timeout(invocation).value_or(kRelocationTimeout);
   Result<Move> move = Error{};
   const AgreedChange constrained = apply_as_agreed(invocation, *snapshot, [&](const Snapshot& at) {
     move = wanted_move(invocation, at);
@@ -110,7 +110,7 @@ int move_resource(const Invocation& invocation) {
     return *constrained.exit_code;
   }
   const std::string name = "resource '" + move->resource + "'";
-  tell("Location constraint to move " + name + " has been created");
+  print_notice("Location constraint to move " + name + " has been created");
   const auto arrived = await_arrival(access, *move, limit, signals.fd(), "Unable to move " + name);
   // Whatever happened: everything else is worth less.
   const auto removed =
@@ -121,14 +121,14 @@ int move_resource(const Invocation& invocation) {
                                   move->resource,
                               removed.error()));
   }
-  tell("Location constraint created to move " + name + " has been removed");
+  print_notice("Location constraint created to move " + name + " has been removed");
   const auto stayed =
       arrived ? await_arrival(access, *move, limit, signals.fd(), name + " was moved but went back")
               : arrived;
   if (!stayed) {
     return print_error(stayed.error());
   }
-  tell(name + " " + report::whereabouts_text(*stayed, move->promoted));
+  print_notice(name + " " + report::whereabouts_text(*stayed, move->promoted));
   return kDone;
 }
 
@@ -140,8 +140,8 @@ Result<std::map<std::string, std::string>> places_to_go(const Invocation& invoca
   if (!state) {
     return state.error();
   }
-  Words wanted;
-  for (const std::string& id : invocation.words) {
+  Strings wanted;
+  for (const std::string& id : invocation.args) {
     const pugi::xml_node resource = cib_edit::find_resource(snapshot->cib, id);
     if (!resource) {
       return cib_edit::no_such_resource(id);
@@ -174,9 +174,9 @@ int relocate(const Invocation& invocation) {
   int result = kDone;
   for (const auto& [resource, node] : *places) {
     Invocation move = invocation;
-    move.words = {resource, node};
+    move.args = {resource, node};
     move.force = true;  // some stay only once the others have followed
-    move.switches.erase("once");
+    move.options.erase("once");
     result = std::max(result, move_resource(move));
   }
   if (result == kDone) {
@@ -203,21 +203,21 @@ struct Pause {
     return node.empty() ? "mainstay resource enable " + id
                         : formatted("mainstay resource clear {} {}", id, node);
   }
-  bool is_among(const Words& active) const {
+  bool is_among(const Strings& active) const {
     return node.empty() ? !active.empty() : std::ranges::find(active, node) != active.end();
   }
 };
 
 /// "ID [NODE]". What is in a clone can only be stopped with it, but on one node alone.
-Result<Pause> pause_for(const Snapshot& snapshot, const Words& words) {
-  const pugi::xml_node named = cib_edit::find_resource(snapshot.cib, words[0]);
+Result<Pause> pause_for(const Snapshot& snapshot, const Strings& args) {
+  const pugi::xml_node named = cib_edit::find_resource(snapshot.cib, args[0]);
   if (!named) {
-    return cib_edit::no_such_resource(words[0]);
+    return cib_edit::no_such_resource(args[0]);
   }
   const pugi::xml_node outer = cib_edit::outermost(named);
   const bool is_single = cib::is_one_of(outer.name(), {"primitive", "group"});
   const pugi::xml_node paused = is_single ? named : outer;
-  Pause pause{cib_edit::id_of(paused), words.size() == 2 ? words[1] : "",
+  Pause pause{cib_edit::id_of(paused), args.size() == 2 ? args[1] : "",
               cib_edit::nvpair_value(paused, "meta_attributes", "target-role")};
   const auto active = report::active_nodes(snapshot.cib, snapshot.now, pause.id);
   if (!active) {
@@ -236,7 +236,7 @@ Result<Pause> pause_for(const Snapshot& snapshot, const Words& words) {
 Status await_change(const CibAccess& access, const Pause& pause, bool runs, Duration limit,
                     int interrupt) {
   const auto settled = access.await_idle(limit, interrupt);
-  const auto active = settled ? active_nodes(access, pause.id) : Result<Words>(settled.error());
+  const auto active = settled ? active_nodes(access, pause.id) : Result<Strings>(settled.error());
   if (!active) {
     return active.error();
   }
@@ -248,7 +248,7 @@ Status await_change(const CibAccess& access, const Pause& pause, bool runs, Dura
 
 int restart_resource(const Invocation& invocation) {
   const CibAccess access = invocation.cib();
-  if (invocation.words.empty() || invocation.words.size() > 2 || access.is_file()) {
+  if (invocation.args.empty() || invocation.args.size() > 2 || access.is_file()) {
     return access.is_file()
                ? print_error(fail(Errc::unsupported,
                                   "Specified option '-f' is not supported in this command"))
@@ -259,10 +259,10 @@ int restart_resource(const Invocation& invocation) {
     return print_error(snapshot.error());
   }
   const HeldSignals signals;
-  const Duration limit = patience(invocation).value_or(kRelocationPatience);
+  const Duration limit = wait_timeout(invocation).value_or(kRelocationTimeout);
   Result<Pause> pause = Error{};
   const AgreedChange paused = apply_as_agreed(invocation, *snapshot, [&](const Snapshot& at) {
-    pause = pause_for(at, invocation.words);
+    pause = pause_for(at, invocation.args);
     return pause ? pause->begin(at.cib) : pause.error();
   });
   if (paused.exit_code) {
@@ -280,7 +280,7 @@ int restart_resource(const Invocation& invocation) {
   if (!started) {
     return print_error(within("restart", started.error()));
   }
-  tell(pause->id + " successfully restarted");
+  print_notice(pause->id + " successfully restarted");
   return kDone;
 }
 
@@ -298,8 +298,8 @@ int stop_first(const Invocation& invocation, const Snapshot& read, const std::st
   if (!disabled) {
     return end ? *end : print_error(disabled.error());
   }
-  tell("Attempting to stop: " + id + "...");
-  const auto settled = access.await_idle(patience(invocation).value_or(kRelocationPatience));
+  print_notice("Attempting to stop: " + id + "...");
+  const auto settled = access.await_idle(wait_timeout(invocation).value_or(kRelocationTimeout));
   const auto left = active_nodes(access, id);
   return settled && left && left->empty()
              ? kDone
@@ -316,7 +316,8 @@ int delete_one(Invocation invocation, const std::string& id) {
   }
   const bool must_stop = !access.is_file() && !invocation.force && !is_only_planned(invocation) &&
                          cib_edit::find_resource(snapshot->cib, id);
-  const auto active = must_stop ? report::active_nodes(snapshot->cib, snapshot->now, id) : Words{};
+  const auto active =
+      must_stop ? report::active_nodes(snapshot->cib, snapshot->now, id) : Strings{};
   if (!active) {
     return print_error(active.error());
   }
@@ -328,22 +329,22 @@ int delete_one(Invocation invocation, const std::string& id) {
     snapshot = access.load();
   }
   const auto build = [&id](const Snapshot& at) { return cib_edit::delete_resource(at.cib, id); };
-  return snapshot ? carry_out(invocation, *snapshot, build) : print_error(snapshot.error());
+  return snapshot ? execute(invocation, *snapshot, build) : print_error(snapshot.error());
 }
 
 int delete_resource(const Invocation& invocation) {
-  if (invocation.words.empty()) {
+  if (invocation.args.empty()) {
     print_error("must specify a resource to delete; see --help");
     return kBadUsage;
   }
-  if (is_only_planned(invocation) && invocation.words.size() > 1) {
+  if (is_only_planned(invocation) && invocation.args.size() > 1) {
     return print_error(fail(Errc::unsupported, "deletions are planned one by one"));
   }
-  for (const std::string& id : invocation.words) {
+  for (const std::string& id : invocation.args) {
     Invocation removal =
-        &id == &invocation.words.front() ? invocation : without_conditions(invocation);
-    if (&id != &invocation.words.back()) {
-      removal.switches.erase("once");  // the key stands for all of them
+        &id == &invocation.args.front() ? invocation : without_conditions(invocation);
+    if (&id != &invocation.args.back()) {
+      removal.options.erase("once");  // the key stands for all of them
     }
     const int code = delete_one(removal, id);
     if (code != kDone) {
@@ -353,7 +354,7 @@ int delete_resource(const Invocation& invocation) {
   return kDone;
 }
 
-constexpr std::array kMoveSwitches = {
+constexpr std::array kMoveOptions = {
     kPromotedOnly,
     OptionSpec{"--strict", "Only if nothing happens when the constraint goes",
                OptionSpec::Kind::flag},
@@ -376,7 +377,7 @@ constexpr auto kRelocateCommands = command_table({
     {"show,dry-run", "Show which would move", "[ID]…", remote(show_relocation)},
     {.names = "run",
      .text = "Move them, one after the other",
-     .words = "[ID]…",
+     .args = "[ID]…",
      .run = remote(relocate),
      .can_wait = true},
 });
@@ -384,21 +385,21 @@ constexpr auto kRelocateCommands = command_table({
 constexpr auto kResourceRelocationCommands = command_table({
     {.names = "delete,remove",
      .text = "Stop and delete resources and what names them",
-     .words = "ID [ID]…",
+     .args = "ID [ID]…",
      .run = remote_with_dry_run(delete_resource),
      .can_wait = true},
     {.names = "move",
      .text = "Move a resource to another node; leaves no constraint behind",
-     .words = "ID [NODE]",
+     .args = "ID [NODE]",
      .run = remote_with_dry_run(move_resource),
-     .switches = kMoveSwitches,
+     .options = kMoveOptions,
      .can_wait = true},
     {.names = "relocate",
      .text = "Move resources where they would be if they did not stay",
      .commands = kRelocateCommands},
     {.names = "restart",
      .text = "Stop a resource and start it again",
-     .words = "ID [NODE]; of a clone only the instance there",
+     .args = "ID [NODE]; of a clone only the instance there",
      .run = remote(restart_resource),
      .can_wait = true},
 });

@@ -15,15 +15,15 @@ namespace mainstay::cli {
 namespace {
 
 int keep_secret(const Invocation& invocation) {
-  if (invocation.words.size() != 2) {
+  if (invocation.args.size() != 2) {
     return print_usage_error(
         "which parameter of which resource? ID PARAMETER; its value is read from stdin");
   }
   if (invocation.cib().is_file()) {
     return print_error(fail(Errc::unsupported, "a file has no hosts that could keep a secret"));
   }
-  const std::string& id = invocation.words[0];
-  const std::string& name = invocation.words[1];
+  const std::string& id = invocation.args[0];
+  const std::string& name = invocation.args[1];
   const auto snapshot = invocation.cib().load();
   if (!snapshot) {
     return print_error(snapshot.error());
@@ -36,11 +36,11 @@ int keep_secret(const Invocation& invocation) {
   if (value.empty()) {
     return print_error(fail(Errc::invalid_input, "stdin has no value for " + name));
   }
-  if (const int failed = carry_out(write_secret(id, name, value)); failed != kDone) {
+  if (const int failed = execute(write_secret(id, name, value)); failed != kDone) {
     return failed;
   }
   Invocation update = invocation;
-  update.words = {id, name + "=" + kSecretMark};
+  update.args = {id, name + "=" + kSecretMark};
   update.force = true;  // its agent could not judge this value
   return run_command({"resource", "update"}, update);
 }

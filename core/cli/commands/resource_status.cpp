@@ -10,11 +10,11 @@
 
 namespace mainstay::cli {
 
-Result<std::string> resource_status_text(const Snapshot& at, const CommandArgs& asked,
+Result<std::string> resource_status_text(const Snapshot& at, const CommandArgs& request,
                                          report::Which which) {
   std::string resource;
   std::string node;
-  for (const std::string& word : asked.words) {
+  for (const std::string& word : request.args) {
     const bool is_node = word.starts_with("node=");
     (is_node ? node : resource) = is_node ? word.substr(5) : word;
   }
@@ -27,7 +27,7 @@ Result<std::string> resource_status_text(const Snapshot& at, const CommandArgs& 
       !state.tags.contains(resource)) {
     return fail(Errc::not_found, "resource or tag id '" + resource + "' not found");
   }
-  report::StatusOptions shown{.show_inactive = !asked.has("hide-inactive")};
+  report::StatusOptions shown{.show_inactive = !request.has("hide-inactive")};
   shown.only = report::selection(state, resource, node);
   const bool devices = which == report::Which::devices;
   const auto fences = [&state](int index) {

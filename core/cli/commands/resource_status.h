@@ -8,7 +8,7 @@
 namespace mainstay::cli {
 
 /// "[ID|TAG] [node=NODE]", and --hide-inactive. What is named is shown, whatever its kind.
-Result<std::string> resource_status_text(const Snapshot& at, const CommandArgs& asked,
+Result<std::string> resource_status_text(const Snapshot& at, const CommandArgs& request,
                                          report::Which which);
 
 }  // namespace mainstay::cli

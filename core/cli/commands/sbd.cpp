@@ -12,24 +12,24 @@
 namespace mainstay::cli {
 namespace {
 
-int run_sbd(std::vector<std::string> words) {
-  words.insert(words.begin(), "sbd");
-  return run_program(words);
+int run_sbd(std::vector<std::string> args) {
+  args.insert(args.begin(), "sbd");
+  return run_program(args);
 }
 
 int enable_sbd(const Invocation& invocation) {
-  const auto procedure = cli::enable_sbd(hosts_for(invocation), invocation.words);
-  return procedure ? carry_out(*procedure) : print_error(procedure.error());
+  const auto procedure = cli::enable_sbd(hosts_for(invocation), invocation.args);
+  return procedure ? execute(*procedure) : print_error(procedure.error());
 }
 
 int disable_sbd(const Invocation& invocation) {
-  return carry_out(cli::disable_sbd(hosts_for(invocation)));
+  return execute(cli::disable_sbd(hosts_for(invocation)));
 }
 
 /// Of the hosts that have any.
-std::map<std::string, Options> sbd_settings_of(const Words& hosts) {
+std::map<std::string, Options> sbd_settings_of(const Strings& hosts) {
   std::map<std::string, Options> settings;
-  for (const auto& outcome : do_everywhere(hosts, HostOrder{"show-sbd-settings"})) {
+  for (const auto& outcome : do_everywhere(hosts, NodeCommand{"show-sbd-settings"})) {
     if (!outcome.error) {
       settings[outcome.host] = sbd_settings_in(outcome.output);
     }
@@ -44,8 +44,8 @@ void show_disk(const char* heading, const std::string& device, const char* verb)
 }
 
 int show_sbd_state(const Invocation& invocation) {
-  const Words hosts = hosts_of_cluster();
-  const auto outcomes = do_everywhere(hosts, HostOrder{"show-sbd-state"});
+  const Strings hosts = hosts_of_cluster();
+  const auto outcomes = do_everywhere(hosts, NodeCommand{"show-sbd-state"});
   print("SBD STATUS\n<node name>: <installed> | <enabled> | <running>\n");
   for (const auto& outcome : outcomes) {
     print(outcome.host + ": " + (outcome.error ? "N/A | N/A | N/A\n" : outcome.output));
@@ -88,20 +88,20 @@ int show_sbd_settings(const Invocation& /*invocation*/) {
 }
 
 int set_up_sbd_device(const Invocation& invocation) {
-  static const std::map<std::string, std::string> switches = {{"watchdog-timeout", "-1"},
-                                                              {"allocate-timeout", "-2"},
-                                                              {"loop-timeout", "-3"},
-                                                              {"msgwait-timeout", "-4"}};
-  std::vector<std::string> words;
-  Words devices;
-  for (const std::string& word : invocation.words) {
+  static const std::map<std::string, std::string> options = {{"watchdog-timeout", "-1"},
+                                                             {"allocate-timeout", "-2"},
+                                                             {"loop-timeout", "-3"},
+                                                             {"msgwait-timeout", "-4"}};
+  std::vector<std::string> args;
+  Strings devices;
+  for (const std::string& word : invocation.args) {
     const auto option = split_option(word);
-    const auto known = option ? switches.find(option->first) : switches.end();
+    const auto known = option ? options.find(option->first) : options.end();
     if (option && option->first == "device") {
       devices.push_back(option->second);
-      words.insert(words.end(), {"-d", option->second});
-    } else if (known != switches.end()) {
-      words.insert(words.end(), {known->second, option->second});
+      args.insert(args.end(), {"-d", option->second});
+    } else if (known != options.end()) {
+      args.insert(args.end(), {known->second, option->second});
     } else {
       return print_usage_error("'" + word + "' is not understood");
     }
@@ -114,14 +114,14 @@ int set_up_sbd_device(const Invocation& invocation) {
                                                 quoted_list(devices) +
                                                 " will be overwritten, use --force to override"));
   }
-  words.emplace_back("create");
-  return run_sbd(words);
+  args.emplace_back("create");
+  return run_sbd(args);
 }
 
 int send_sbd_message(const Invocation& invocation) {
-  const Words& words = invocation.words;
-  return words.size() == 3 ? run_sbd({"-d", words[0], "message", words[1], words[2]})
-                           : print_usage_error("sbd device message wants DEVICE NODE MESSAGE");
+  const Strings& args = invocation.args;
+  return args.size() == 3 ? run_sbd({"-d", args[0], "message", args[1], args[2]})
+                          : print_usage_error("sbd device message wants DEVICE NODE MESSAGE");
 }
 
 int list_watchdogs(const Invocation& /*invocation*/) {
@@ -134,14 +134,14 @@ int test_watchdog(const Invocation& invocation) {
                             "a watchdog that works resets this host at once, without stopping "
                             "anything, use --force to override"));
   }
-  return run_sbd(invocation.words.empty() ? Words{"test-watchdog"}
-                                          : Words{"-w", invocation.words[0], "test-watchdog"});
+  return run_sbd(invocation.args.empty() ? Strings{"test-watchdog"}
+                                         : Strings{"-w", invocation.args[0], "test-watchdog"});
 }
 
-constexpr auto kSbdStatusSwitches =
+constexpr auto kSbdStatusOptions =
     std::to_array<OptionSpec>({{"--full", "What is on the disks, too", OptionSpec::Kind::flag}});
 
-constexpr std::array kSbdEnableSwitches = {kNoWatchdogValidation, kSkipOffline};
+constexpr std::array kSbdEnableOptions = {kNoWatchdogValidation, kSkipOffline};
 
 constexpr auto kSbdDeviceCommands = command_table({
     {"setup", "Make disks ready; what is on them is lost (with --force)",
@@ -160,10 +160,10 @@ constexpr auto kSbdCommands = command_table({
     {"enable", "Let all hosts use a shared disk from the next start of the cluster on",
      "device=PATH[@NODE]… [watchdog=PATH[@NODE]]… [SBD_WATCHDOG_TIMEOUT=S] [SBD_DELAY_START=…] "
      "[SBD_STARTMODE=…] [SBD_TIMEOUT_ACTION=…]",
-     enable_sbd, kSbdEnableSwitches},
+     enable_sbd, kSbdEnableOptions},
     {"disable", "Do without it", "", disable_sbd, kOfReached},
     {"status", "Show where it runs, and the messages on the disks", "", show_sbd_state,
-     kSbdStatusSwitches},
+     kSbdStatusOptions},
     {"config", "Show its settings on all hosts", "", show_sbd_settings},
     {.names = "device", .text = "The shared disks", .commands = kSbdDeviceCommands},
     {.names = "watchdog", .text = "What resets a host", .commands = kSbdWatchdogCommands},

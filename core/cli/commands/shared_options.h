@@ -32,7 +32,7 @@ inline constexpr auto kVerbose =
     std::to_array<OptionSpec>({{"--full", "All is described anyhow", OptionSpec::Kind::flag}});
 inline constexpr OptionSpec kPromotedOnly = {"--master,--promoted", "Only what is promoted",
                                              OptionSpec::Kind::flag};
-inline constexpr auto kShowSwitches =
+inline constexpr auto kShowOptions =
     std::to_array<OptionSpec>({{"--full", "All is shown anyhow", OptionSpec::Kind::flag}});
 inline constexpr OptionSpec kJson = {"--json", "For programs", OptionSpec::Kind::flag};
 inline constexpr OptionSpec kVia = {

@@ -82,7 +82,7 @@ std::optional<Moment> effective_time(const SimulateOptions& options, pugi::xml_n
   return moment;
 }
 
-class SimulationText : public SimulationTeller {
+class SimulationText : public SimulationPrinter {
  public:
   SimulationText(std::ostream& out, std::string moment, const SimulateOptions& options)
       : out_(out), moment_(std::move(moment)), options_(options) {}
@@ -148,7 +148,7 @@ bool write_to(const std::string& path, const std::string& text) {
 /// `document` becomes what the plan makes of it. The exit code.
 int carry_out(const SimulateOptions& options, const LocalTime& now,
               const model::TransitionGraph& graph, cib::Document& document,
-              SimulationTeller& teller, std::ostream& err) {
+              SimulationPrinter& teller, std::ostream& err) {
   const pugi::xml_node cib = document.mutable_root();
   const auto result = scheduler::simulate(cib, graph, now.utc);
   teller.carried_out(graph, result.fired);
@@ -210,7 +210,7 @@ int simulate(cib::Document document, const SimulateOptions& options, std::ostrea
   }
   std::ostream nowhere(nullptr);
   SimulationText as_text(options.json ? nowhere : out, moment->line, options);
-  SimulationTeller& teller = options.teller == nullptr ? as_text : *options.teller;
+  SimulationPrinter& teller = options.teller == nullptr ? as_text : *options.teller;
   teller.current(*state);
   if (options.modify) {
     if (const Status changed = options.modify(cib, *state, now.utc); !changed) {

@@ -25,9 +25,9 @@ struct Rules;
 namespace mainstay::cli {
 
 /// Who tells of a simulation, step by step.
-class SimulationTeller {
+class SimulationPrinter {
  public:
-  virtual ~SimulationTeller() = default;
+  virtual ~SimulationPrinter() = default;
   virtual void current(const model::ClusterState& state) = 0;
   virtual void planned(const model::ClusterState& state, const scheduler::PlacementTrace& trace,
                        const model::TransitionGraph& graph) = 0;
@@ -54,7 +54,7 @@ struct SimulateOptions {
   std::function<std::string(const model::ClusterState& state,
                             const scheduler::PlacementTrace& trace)>
       assignment{};
-  SimulationTeller* teller = nullptr;       ///< null: text
+  SimulationPrinter* teller = nullptr;      ///< null: text
   const scheduler::Rules* rules = nullptr;  ///< of another version of Pacemaker; null: ours
 };
 

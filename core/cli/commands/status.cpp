@@ -29,8 +29,8 @@ namespace mainstay::cli {
 namespace {
 
 /// One systemctl for all units.
-std::vector<report::DaemonState> ask_systemctl(const Words& units) {
-  Words argv = {"systemctl", "show", "--property=Id,ActiveState,UnitFileState"};
+std::vector<report::DaemonState> ask_systemctl(const Strings& units) {
+  Strings argv = {"systemctl", "show", "--property=Id,ActiveState,UnitFileState"};
   for (const std::string& unit : units) {
     argv.push_back(unit + ".service");
   }
@@ -64,7 +64,7 @@ std::vector<report::DaemonState> daemon_states(bool corosync) {
   if (::access("/run/systemd/system", F_OK) != 0) {
     return states;
   }
-  const Words units = corosync ? Words{"corosync", "mainstayd"} : Words{"mainstayd"};
+  const Strings units = corosync ? Strings{"corosync", "mainstayd"} : Strings{"mainstayd"};
   for (const std::string& unit : units) {
     const auto state = state_of_running_unit(unit);
     if (!state) {
@@ -76,14 +76,14 @@ std::vector<report::DaemonState> daemon_states(bool corosync) {
 }
 
 int show_corosync_conf(const Invocation& invocation) {
-  if (!invocation.words.empty()) {
+  if (!invocation.args.empty()) {
     // Only theirs: who asks from afar must not choose where this host's root goes.
-    const Words hosts = hosts_of_cluster();
-    const auto host = std::find(hosts.begin(), hosts.end(), invocation.words.front());
+    const Strings hosts = hosts_of_cluster();
+    const auto host = std::find(hosts.begin(), hosts.end(), invocation.args.front());
     if (host == hosts.end()) {
-      return print_error(cib_edit::no_such_node(invocation.words.front()));
+      return print_error(cib_edit::no_such_node(invocation.args.front()));
     }
-    const auto there = do_everywhere({*host}, HostOrder{"show-conf"}).front();
+    const auto there = do_everywhere({*host}, NodeCommand{"show-conf"}).front();
     print(there.output);
     return there.error ? print_error(*there.error) : kDone;
   }
@@ -146,7 +146,7 @@ int status(const Invocation& invocation) {
 }
 
 int status_nodes(const Invocation& invocation) {
-  const std::string which = join(invocation.words, " ");
+  const std::string which = join(invocation.args, " ");
   if (!cib::is_one_of(which, {"", "corosync", "both", "config"})) {
     return print_usage_error("status nodes takes corosync, both or config");
   }
@@ -219,18 +219,18 @@ int audit(const Invocation& invocation) {
 
 int events(const Invocation& invocation) {
   const auto journals = journals_for(invocation, "journal");
-  print(invocation.has("json") ? report::events_json(journals, invocation.words)
-                               : report::events_text(journals, invocation.words));
+  print(invocation.has("json") ? report::events_json(journals, invocation.args)
+                               : report::events_text(journals, invocation.args));
   return journals.empty() ? kFailed : kDone;
 }
 
-constexpr auto kEventsSwitches = std::to_array<OptionSpec>({
+constexpr auto kEventsOptions = std::to_array<OptionSpec>({
     {"--since", R"("yesterday 22:00", "2026-01-31 14:05"; the last day unless given)"},
     {"--until", "The same, for the end"},
     {"--json", "For programs", OptionSpec::Kind::flag},
 });
 
-constexpr auto kStatusSwitches = std::to_array<OptionSpec>({
+constexpr auto kStatusOptions = std::to_array<OptionSpec>({
     {"--full", "Fail counts and actions in progress, too", OptionSpec::Kind::flag},
     {"--json", "Everything, as JSON", OptionSpec::Kind::flag},
     kRunningOnly[0],
@@ -274,7 +274,7 @@ Command status_command() {
   return {.names = "status",
           .text = "Show the cluster, its nodes and resources",
           .run = remote(status),
-          .switches = kStatusSwitches,
+          .options = kStatusOptions,
           .commands = all};
 }
 
@@ -287,16 +287,16 @@ Command quorum_command() {
 Command events_command() {
   return {.names = "events",
           .text = "Tell what happened in the cluster, from the logs of all its hosts",
-          .words = "[RESOURCE|NODE]…: only what is about them",
+          .args = "[RESOURCE|NODE]…: only what is about them",
           .run = remote(events),
-          .switches = kEventsSwitches};
+          .options = kEventsOptions};
 }
 
 Command audit_command() {
   return {.names = "audit",
           .text = "Tell who has done or tried what, and from where, on all hosts",
           .run = remote(audit),
-          .switches = kEventsSwitches};
+          .options = kEventsOptions};
 }
 
 }  // namespace mainstay::cli

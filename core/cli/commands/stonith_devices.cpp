@@ -18,20 +18,20 @@ constexpr std::string_view kClass = "stonith:";
 
 int create_device(const Invocation& invocation) {
   Invocation device = invocation;
-  if (device.words.size() > 1 && device.words[1].find(':') == std::string::npos) {
-    device.words[1].insert(0, kClass);
+  if (device.args.size() > 1 && device.args[1].find(':') == std::string::npos) {
+    device.args[1].insert(0, kClass);
   }
-  device.switches["no-default-ops"] = "true";  // but its monitor
+  device.options["no-default-ops"] = "true";  // but its monitor
   return run_command({"resource", "create"}, device);
 }
 
 /// As with a resource, if all that are named are devices.
-int change_devices(const Invocation& invocation, const Words& ids, const char* command) {
+int change_devices(const Invocation& invocation, const Strings& ids, const char* command) {
   const auto snapshot = invocation.cib().load();
   if (!snapshot) {
     return print_error(snapshot.error());
   }
-  const Words known = cib_edit::device_ids(snapshot->cib);
+  const Strings known = cib_edit::device_ids(snapshot->cib);
   for (const std::string& id : ids) {
     if (std::find(known.begin(), known.end(), id) == known.end()) {
       return print_error(fail(Errc::not_found, "Stonith resource '" + id + "' does not exist"));
@@ -41,13 +41,13 @@ int change_devices(const Invocation& invocation, const Words& ids, const char* c
 }
 
 int update_device(const Invocation& invocation) {
-  const auto first = invocation.words.begin();
-  return change_devices(invocation, Words(first, first + (invocation.words.empty() ? 0 : 1)),
+  const auto first = invocation.args.begin();
+  return change_devices(invocation, Strings(first, first + (invocation.args.empty() ? 0 : 1)),
                         "update");
 }
 
 int delete_devices(const Invocation& invocation) {
-  return change_devices(invocation, invocation.words, "delete");
+  return change_devices(invocation, invocation.args, "delete");
 }
 
 int list_fence_agents(const Invocation& invocation) {
@@ -55,7 +55,7 @@ int list_fence_agents(const Invocation& invocation) {
   if (!names) {
     return print_error(names.error());
   }
-  const std::string wanted = invocation.words.empty() ? "" : invocation.words[0];
+  const std::string wanted = invocation.args.empty() ? "" : invocation.args[0];
   for (const std::string& name : *names) {
     if (name.starts_with(kClass) && name.find(wanted) != std::string::npos) {
       print(name.substr(kClass.size()) + "\n");
@@ -65,22 +65,22 @@ int list_fence_agents(const Invocation& invocation) {
 }
 
 int describe_fence_agent(const Invocation& invocation) {
-  if (invocation.words.size() != 1) {
+  if (invocation.args.size() != 1) {
     return print_usage_error("which agent? `mainstay stonith list` knows them");
   }
-  const auto info = invocation.agents().describe({"stonith", "", invocation.words[0]});
+  const auto info = invocation.agents().describe({"stonith", "", invocation.args[0]});
   if (!info) {
     return print_error(info.error());
   }
-  print(description_text(*info, invocation.words[0]));
+  print(description_text(*info, invocation.args[0]));
   return kDone;
 }
 
 int fence_node(const Invocation& invocation) {
-  if (invocation.words.size() != 1) {
+  if (invocation.args.size() != 1) {
     return print_usage_error("which node is to be fenced?");
   }
-  const std::string& node = invocation.words[0];
+  const std::string& node = invocation.args[0];
   const auto done =
       invocation.cib().fence({node, invocation.has("off") ? "off" : "reboot", CibAccess::kClient});
   if (!done) {
@@ -90,47 +90,48 @@ int fence_node(const Invocation& invocation) {
     }
     return print_error(error);
   }
-  tell("Node: " + node + " fenced");
+  print_notice("Node: " + node + " fenced");
   record_once(invocation);
   return kDone;
 }
 
 bool is_confirmed(const std::string& node) {
-  tell("WARNING: If node " + node +
-       " is not powered off or it does have access to shared resources, data corruption and/or "
-       "cluster failure may occur");
-  tell("Are you sure you want to continue? [y/N]");
+  print_notice(
+      "WARNING: If node " + node +
+      " is not powered off or it does have access to shared resources, data corruption and/or "
+      "cluster failure may occur");
+  print_notice("Are you sure you want to continue? [y/N]");
   std::string answer;
   std::getline(std::cin, answer);
   return answer == "y" || answer == "Y" || answer == "yes";
 }
 
 int confirm_node_off(const Invocation& invocation) {
-  if (invocation.words.size() != 1) {
+  if (invocation.args.size() != 1) {
     return print_usage_error("which node is off?");
   }
-  const std::string& node = invocation.words[0];
+  const std::string& node = invocation.args[0];
   if (!invocation.force && !is_confirmed(node)) {
     return print_error(fail(Errc::invalid_input, "nothing was confirmed"));
   }
   if (const auto done = invocation.cib().confirm_fenced(node); !done) {
     return print_error(done.error());
   }
-  tell("Node: " + node + " confirmed fenced");
+  print_notice("Node: " + node + " confirmed fenced");
   return kDone;
 }
 
 int forget_history(const Invocation& invocation) {
-  const std::string node = invocation.words.empty() ? "" : invocation.words[0];
+  const std::string node = invocation.args.empty() ? "" : invocation.args[0];
   const auto done = invocation.cib().forget_fencings(node);
   return done ? kDone : print_error(done.error());
 }
 
-Result<CommandResult> show_history(const Snapshot& at, const CommandArgs& asked) {
+Result<CommandResult> show_history(const Snapshot& at, const CommandArgs& request) {
   if (!at.cluster) {
     return fail(Errc::unsupported, "a file has no history of fencing");
   }
-  const std::string node = asked.words.empty() ? "" : asked.words[0];
+  const std::string node = request.args.empty() ? "" : request.args[0];
   std::string text;
   for (const fencing::Fencing& fencing : at.cluster->fencings) {
     if (node.empty() || fencing.target == node) {
@@ -143,7 +144,7 @@ Result<CommandResult> show_history(const Snapshot& at, const CommandArgs& asked)
   return CommandResult(text);
 }
 
-constexpr auto kCreateDeviceSwitches = std::to_array<OptionSpec>({
+constexpr auto kCreateDeviceOptions = std::to_array<OptionSpec>({
     {"--disabled", "Do not use it yet", OptionSpec::Kind::flag},
     {"--group", "Put it into this group, made if need be"},
     {"--before", "In the group: in front of this member"},
@@ -152,9 +153,9 @@ constexpr auto kCreateDeviceSwitches = std::to_array<OptionSpec>({
     {"--no-default-ops", "Only its monitor: it never has others", OptionSpec::Kind::flag},
 });
 
-constexpr std::array kUpdateDeviceSwitches = {kAgentValidation};
+constexpr std::array kUpdateDeviceOptions = {kAgentValidation};
 
-constexpr auto kFenceSwitches = std::to_array<OptionSpec>({
+constexpr auto kFenceOptions = std::to_array<OptionSpec>({
     {"--off", "Switch it off and leave it off", OptionSpec::Kind::flag},
 });
 
@@ -167,30 +168,30 @@ constexpr auto kHistoryVerbs = command_table({
 constexpr auto kStonithDeviceCommands = command_table({
     {.names = "create",
      .text = "Create a fencing device",
-     .words = "ID AGENT [NAME=VALUE]… [op OPERATION [NAME=VALUE]…]… [meta NAME=VALUE…]",
+     .args = "ID AGENT [NAME=VALUE]… [op OPERATION [NAME=VALUE]…]… [meta NAME=VALUE…]",
      .run = remote_with_dry_run(create_device),
-     .switches = kCreateDeviceSwitches,
+     .options = kCreateDeviceOptions,
      .can_wait = true},
     {.names = "update",
      .text = "Change a device",
-     .words = "ID [NAME=VALUE]… [meta NAME=VALUE…]; an empty VALUE removes",
+     .args = "ID [NAME=VALUE]… [meta NAME=VALUE…]; an empty VALUE removes",
      .run = remote_with_dry_run(update_device),
-     .switches = kUpdateDeviceSwitches,
+     .options = kUpdateDeviceOptions,
      .can_wait = true},
     {.names = "delete,remove",
      .text = "Delete devices",
-     .words = "ID [ID]…",
+     .args = "ID [ID]…",
      .run = remote_with_dry_run(delete_devices),
      .can_wait = true},
     {"list", "List the installed fence agents", "[FILTER]", remote(list_fence_agents),
      kListSwitches},
     {"describe", "Show what an agent understands", "AGENT", remote(describe_fence_agent), kVerbose},
-    {"fence", "Reboot a node by its device, at once", "NODE", remote(fence_node), kFenceSwitches},
+    {"fence", "Reboot a node by its device, at once", "NODE", remote(fence_node), kFenceOptions},
     {"confirm", "Say that a node is off, after you have switched it off by hand", "NODE",
      remote(confirm_node_off)},
     {.names = "history",
      .text = "Show who was fenced, by whom and why not",
-     .words = "[show|cleanup|update] [NODE]",
+     .args = "[show|cleanup|update] [NODE]",
      .run = show_history,
      .verbs = kHistoryVerbs},
 });

@@ -14,7 +14,7 @@
 namespace mainstay::cli {
 namespace {
 
-constexpr const char* kUidgidFolder = "/etc/corosync/uidgid.d";
+constexpr const char* kUidgidDirectory = "/etc/corosync/uidgid.d";
 
 struct UidgidEntry {
   std::string path;
@@ -24,7 +24,7 @@ struct UidgidEntry {
 std::vector<UidgidEntry> uidgid_entries() {
   std::vector<UidgidEntry> found;
   std::error_code none;
-  for (const auto& file : std::filesystem::directory_iterator(kUidgidFolder, none)) {
+  for (const auto& file : std::filesystem::directory_iterator(kUidgidDirectory, none)) {
     const auto text = read_file(file.path().string(), corosync_conf::kMaxCorosyncConf);
     const auto conf = text ? corosync_conf::ConfSection::parse(*text)
                            : Result<corosync_conf::ConfSection>(text.error());
@@ -55,14 +55,14 @@ int show_uidgids(const Invocation& /*invocation*/) {
     print(formatted("UID/GID: uid={} gid={}\n", id_in(entry.who, "uid"), id_in(entry.who, "gid")));
   }
   if (all.empty()) {
-    tell("No uidgids configured");
+    print_notice("No uidgids configured");
   }
   return kDone;
 }
 
 /// "uid=UID gid=GID", or one of them.
-Result<Options> read_uidgid(const Words& words) {
-  auto who = parse_options(words);
+Result<Options> read_uidgid(const Strings& args) {
+  auto who = parse_options(args);
   if (!who) {
     return who;
   }
@@ -79,7 +79,7 @@ Result<Options> read_uidgid(const Words& words) {
 }
 
 int add_uidgid(const Invocation& invocation) {
-  const auto who = read_uidgid(invocation.words);
+  const auto who = read_uidgid(invocation.args);
   if (!who) {
     return print_usage_error(who.error().context);
   }
@@ -96,12 +96,12 @@ int add_uidgid(const Invocation& invocation) {
     text += formatted("  {}: {}\n", name, value);
   }
   const Status written =
-      write_file(formatted("{}/mainstay-uidgid-{}-{}", kUidgidFolder, uid, gid), text + "}\n");
+      write_file(formatted("{}/mainstay-uidgid-{}-{}", kUidgidDirectory, uid, gid), text + "}\n");
   return written ? kDone : print_error(written.error());
 }
 
 int remove_uidgid(const Invocation& invocation) {
-  const auto who = read_uidgid(invocation.words);
+  const auto who = read_uidgid(invocation.args);
   if (!who) {
     return print_usage_error(who.error().context);
   }

@@ -43,7 +43,7 @@ Result<Snapshot> CibAccess::load() const {
   Result<Snapshot> snapshot = load_now();
   if (snapshot && snapshot->cluster && snapshot->cluster->connected && !snapshot->cluster->synced) {
     // A change of nothing is answered when the node has joined.
-    if (const Status joined = tell(ipc::ChangeCib{{}, origin()}); !joined) {
+    if (const Status joined = send_request(ipc::ChangeCib{{}, origin()}); !joined) {
       return joined.error();
     }
     return load_now();
@@ -78,16 +78,16 @@ Status CibAccess::write(const std::string& xml) const {
 }
 
 /// Of the cluster alone: a file has no such thing.
-Result<ipc::Reply> CibAccess::ask(const ipc::Request& request, std::optional<Duration> patience,
+Result<ipc::Reply> CibAccess::ask(const ipc::Request& request, std::optional<Duration> timeout,
                                   int interrupt) const {
   if (is_file()) {
     return fail(Errc::unsupported, "Specified option '-f' is not supported in this command");
   }
   auto client = ipc::DaemonClient::connect(socket_);
-  return client ? client->call(request, patience, interrupt) : client.error();
+  return client ? client->call(request, timeout, interrupt) : client.error();
 }
 
-Status CibAccess::tell(const ipc::Request& request) const {
+Status CibAccess::send_request(const ipc::Request& request) const {
   const auto reply = ask(request);
   if (!reply) {
     return reply.error();
@@ -130,7 +130,7 @@ Status CibAccess::apply(const Snapshot& read, const cib::Change& edits,
     return within_limits;
   }
   if (!is_file()) {
-    return tell(ipc::ChangeCib{conditional_on(read.cib, edits), origin(), once});
+    return send_request(ipc::ChangeCib{conditional_on(read.cib, edits), origin(), once});
   }
   cib::Document changed = read.cib;
   const Status applied = changed.apply(edits, origin(), wall_now());
@@ -153,7 +153,7 @@ Result<CibChange> CibAccess::change(const ChangeBuilder& build) const {
 }
 
 Status CibAccess::record_done(const std::string& once) const {
-  return once.empty() || is_file() ? Done{} : tell(ipc::ChangeCib{{}, origin(), once});
+  return once.empty() || is_file() ? Done{} : send_request(ipc::ChangeCib{{}, origin(), once});
 }
 
 Result<bool> CibAccess::has_done(const std::string& once) const {
@@ -180,7 +180,7 @@ Status CibAccess::replace(const std::string& xml) const {
 /// The daemon refuses a replacement that is older than its configuration.
 Status CibAccess::replace_with(const Snapshot& read, const cib::Document& replacement) const {
   const Status within_limits = cib_edit::check_instance_limits(read.cib, replacement);
-  return within_limits ? tell(ipc::ReplaceCib{replacement.configuration_text(), origin()})
+  return within_limits ? send_request(ipc::ReplaceCib{replacement.configuration_text(), origin()})
                        : within_limits;
 }
 
@@ -276,19 +276,19 @@ Status CibAccess::patch(const std::string& diff) const {
 
 Status CibAccess::set_attribute(const std::string& node,
                                 const model::AttributeUpdate& update) const {
-  return tell(ipc::ChangeAttribute{node, update});
+  return send_request(ipc::ChangeAttribute{node, update});
 }
 
 Status CibAccess::fence(const ipc::FenceNode& request) const {
-  return tell(request);
+  return send_request(request);
 }
 
 Status CibAccess::confirm_fenced(const std::string& node, const char* client) const {
-  return tell(ipc::ConfirmFenced{node, client});
+  return send_request(ipc::ConfirmFenced{node, client});
 }
 
 Status CibAccess::forget_fencings(const std::string& node) const {
-  return tell(ipc::ForgetFencings{node});
+  return send_request(ipc::ForgetFencings{node});
 }
 
 Result<std::vector<model::MonitorTimes>> CibAccess::monitor_times() const {
@@ -299,8 +299,8 @@ Result<std::vector<model::MonitorTimes>> CibAccess::monitor_times() const {
   return std::move(reply->times);
 }
 
-Result<std::string> CibAccess::await_idle(std::optional<Duration> patience, int interrupt) const {
-  auto reply = ask(ipc::AwaitIdle{}, patience, interrupt);
+Result<std::string> CibAccess::await_idle(std::optional<Duration> timeout, int interrupt) const {
+  auto reply = ask(ipc::AwaitIdle{}, timeout, interrupt);
   if (!reply) {
     return reply.error();
   }

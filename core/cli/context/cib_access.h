@@ -65,12 +65,12 @@ class CibAccess {
   /// How long the monitors of this node take.
   Result<std::vector<model::MonitorTimes>> monitor_times() const;
   /// Returns when nothing is planned or in flight any more; the text says what is blocked.
-  Result<std::string> await_idle(std::optional<Duration> patience, int interrupt = -1) const;
+  Result<std::string> await_idle(std::optional<Duration> timeout, int interrupt = -1) const;
 
  private:
-  Result<ipc::Reply> ask(const ipc::Request& request, std::optional<Duration> patience = {},
+  Result<ipc::Reply> ask(const ipc::Request& request, std::optional<Duration> timeout = {},
                          int interrupt = -1) const;
-  Status tell(const ipc::Request& request) const;
+  Status send_request(const ipc::Request& request) const;
   Status set_transient_attributes(const cib::Document& before, const cib::Document& after) const;
   Status retry_if_overtaken(const Snapshot& read,
                             const std::function<Status(const Snapshot&)>& attempt) const;

@@ -6,8 +6,8 @@
 
 namespace mainstay::cli {
 
-Words names_of(const Command& command) {
-  Words names;
+Strings names_of(const Command& command) {
+  Strings names;
   for (std::string_view rest = command.names; !rest.empty();) {
     names.emplace_back(take_until(rest, ','));
   }
@@ -15,19 +15,19 @@ Words names_of(const Command& command) {
 }
 
 bool is_called(const Command& command, const std::string& word) {
-  const Words names = names_of(command);
+  const Strings names = names_of(command);
   return std::find(names.begin(), names.end(), word) != names.end();
 }
 
-const Command& choose_verb(const Command& command, Words& words) {
-  const auto chosen = std::find_if(
-      command.verbs.begin(), command.verbs.end(),
-      [&](const Command& verb) { return !words.empty() && is_called(verb, words[0]); });
+const Command& choose_verb(const Command& command, Strings& args) {
+  const auto chosen =
+      std::find_if(command.verbs.begin(), command.verbs.end(),
+                   [&](const Command& verb) { return !args.empty() && is_called(verb, args[0]); });
   if (chosen == command.verbs.end()) {
     return command;
   }
-  words.erase(words.begin());
-  return choose_verb(*chosen, words);
+  args.erase(args.begin());
+  return choose_verb(*chosen, args);
 }
 
 }  // namespace mainstay::cli

@@ -33,15 +33,15 @@ struct OptionSpec {
 
 /// What was said to a command.
 struct CommandArgs {
-  Words words;       ///< that belong to no switch
-  Options switches;  ///< "group" → "web"; a flag has "true"
+  Strings args;     ///< that belong to no switch
+  Options options;  ///< "group" → "web"; a flag has "true"
   bool force = false;
 
-  bool has(const std::string& key) const { return switches.contains(key); }
+  bool has(const std::string& key) const { return options.contains(key); }
   /// Empty where it was not given.
   std::string value_of(const std::string& key) const {
-    const auto found = switches.find(key);
-    return found == switches.end() ? std::string() : found->second;
+    const auto found = options.find(key);
+    return found == options.end() ? std::string() : found->second;
   }
 };
 
@@ -93,9 +93,9 @@ constexpr Handler remote_with_dry_run(Handler::Effectful function) {
 struct Command {
   const char* names;  ///< "delete,remove": the usual one first
   const char* text;
-  const char* words = "";  ///< what may follow: "ID [ID]…"
+  const char* args = "";  ///< what may follow: "ID [ID]…"
   Handler run = {};
-  std::span<const OptionSpec> switches = {};
+  std::span<const OptionSpec> options = {};
   bool can_wait = false;                      ///< for the cluster to settle
   bool needs_cib = true;                      ///< else `run` takes any snapshot
   std::optional<cib::OptionOwner> sets = {};  ///< whose options may follow
@@ -122,10 +122,10 @@ constexpr std::array<Command, kRows> command_table(const Command (&rows)[kRows])
 }
 
 /// "delete" and "remove".
-Words names_of(const Command& command);
+Strings names_of(const Command& command);
 bool is_called(const Command& command, const std::string& word);
 
 /// The command that the words choose, and what is left of them.
-const Command& choose_verb(const Command& command, Words& words);
+const Command& choose_verb(const Command& command, Strings& args);
 
 }  // namespace mainstay::cli

@@ -9,22 +9,22 @@
 
 namespace mainstay::cli {
 
-ChangeBuilder builder_for(const Command& command, const CommandArgs& asked, const Snapshot& read,
+ChangeBuilder builder_for(const Command& command, const CommandArgs& request, const Snapshot& read,
                           CibChange first) {
-  return
-      [&command, &asked, &read, first = std::move(first)](const Snapshot& at) -> Result<CibChange> {
-        if (&at == &read) {
-          return first;
-        }
-        auto again = command.run.pure(at, asked);
-        if (!again) {
-          return again.error();
-        }
-        if (auto* const change = std::get_if<CibChange>(&*again)) {
-          return std::move(*change);
-        }
-        return CibChange{.edits = {}, .warnings = {}, .messages = {std::get<std::string>(*again)}};
-      };
+  return [&command, &request, &read,
+          first = std::move(first)](const Snapshot& at) -> Result<CibChange> {
+    if (&at == &read) {
+      return first;
+    }
+    auto again = command.run.pure(at, request);
+    if (!again) {
+      return again.error();
+    }
+    if (auto* const change = std::get_if<CibChange>(&*again)) {
+      return std::move(*change);
+    }
+    return CibChange{.edits = {}, .warnings = {}, .messages = {std::get<std::string>(*again)}};
+  };
 }
 
 cib::Change conditional_on(const cib::Document& read, cib::Change edits) {

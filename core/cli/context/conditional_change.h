@@ -20,8 +20,8 @@ using ChangeBuilder = std::function<Result<CibChange>(const Snapshot&)>;
 inline constexpr int kMaxChangeAttempts = 128;
 
 /// The builder for a catalog command whose answer for `read` was the change `first`. It runs the
-/// command again only for other snapshots. `command`, `asked` and `read` must outlive it.
-ChangeBuilder builder_for(const Command& command, const CommandArgs& asked, const Snapshot& read,
+/// command again only for other snapshots. `command`, `request` and `read` must outlive it.
+ChangeBuilder builder_for(const Command& command, const CommandArgs& request, const Snapshot& read,
                           CibChange first);
 
 /// `edits`, preceded by the condition that the configuration still has the version of `read`.

@@ -17,7 +17,7 @@ std::string read_hidden(const std::string& question) {
     termios silent = usual;
     silent.c_lflag &= ~static_cast<tcflag_t>(ECHO);
     ::tcsetattr(STDIN_FILENO, TCSAFLUSH, &silent);
-    tell(question + ":");
+    print_notice(question + ":");
   }
   std::string line;
   std::getline(std::cin, line);

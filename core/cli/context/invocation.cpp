@@ -5,20 +5,20 @@
 
 #include "core/base/format.h"
 #include "core/cib/duration.h"
-#include "core/cli/context/from_afar.h"
 #include "core/cli/context/planned.h"
+#include "core/cli/context/remote_session.h"
 #include "core/report/plan/change_plan.h"
 #include "core/report/plan/places.h"
 
 namespace mainstay::cli {
 
-int run_program(const Words& words) {
+int run_program(const Strings& args) {
   std::fflush(stdout);
-  const auto status = run_attached(words);
+  const auto status = run_attached(args);
   return status ? (*status == 0 ? kDone : kFailed) : print_error(status.error());
 }
 
-std::optional<Duration> patience(const Invocation& invocation) {
+std::optional<Duration> wait_timeout(const Invocation& invocation) {
   if (invocation.wait.empty()) {
     return std::nullopt;
   }
@@ -26,7 +26,7 @@ std::optional<Duration> patience(const Invocation& invocation) {
                               std::chrono::seconds(1), std::chrono::hours(24));
 }
 
-int carry_out(const Invocation& invocation, const Snapshot& read, const ChangeBuilder& build) {
+int execute(const Invocation& invocation, const Snapshot& read, const ChangeBuilder& build) {
   const auto [end, change] = apply_as_agreed(invocation, read, build);
   if (end) {
     return *end;
@@ -35,10 +35,10 @@ int carry_out(const Invocation& invocation, const Snapshot& read, const ChangeBu
     print_warning(warning);
   }
   for (const std::string& message : change.messages) {
-    tell(message);
+    print_notice(message);
   }
   const CibAccess cib = invocation.cib();
-  if (const auto now = is_from_afar() ? cib.load_now() : Result<Snapshot>(Error{}); now) {
+  if (const auto now = is_remote_session() ? cib.load_now() : Result<Snapshot>(Error{}); now) {
     report_version(report::configuration_version(now->cib));
   }
   return await_outcome(invocation, change.expected);
@@ -46,20 +46,20 @@ int carry_out(const Invocation& invocation, const Snapshot& read, const ChangeBu
 
 int await_outcome(const Invocation& invocation,
                   const std::vector<cib_edit::Expectation>& expected) {
-  const auto limit = patience(invocation);
+  const auto limit = wait_timeout(invocation);
   if (!limit) {
     return kDone;
   }
   const auto idle = invocation.cib().await_idle(limit);
   if (idle && !idle->empty()) {
-    tell(*idle);
+    print_notice(*idle);
   }
   const auto after = idle ? invocation.cib().load() : idle.error();
   const auto sentences = after ? report::outcomes(after->cib, after->now, expected) : after.error();
   if (!sentences) {
     return print_error(sentences.error());
   }
-  std::ranges::for_each(*sentences, tell);
+  std::ranges::for_each(*sentences, print_notice);
   return kDone;
 }
 

@@ -29,11 +29,11 @@ struct Invocation : CommandArgs {
 };
 
 /// Runs a program that says itself what it did and what went wrong; kDone or kFailed.
-int run_program(const Words& words);
+int run_program(const Strings& args);
 
 /// Applies the change that `build` makes (see CibAccess::change), then prints its warnings and
 /// messages. Waits for the cluster if --wait was given. Returns the exit code.
-int carry_out(const Invocation& invocation, const Snapshot& read, const ChangeBuilder& build);
+int execute(const Invocation& invocation, const Snapshot& read, const ChangeBuilder& build);
 
 /// With --wait: waits until the cluster has nothing left to do, and tells what became of the
 /// resources; kFailed where that is not what was expected.
@@ -41,7 +41,7 @@ int await_outcome(const Invocation& invocation,
                   const std::vector<cib_edit::Expectation>& expected = {});
 
 /// --wait's seconds, or nothing.
-std::optional<Duration> patience(const Invocation& invocation);
+std::optional<Duration> wait_timeout(const Invocation& invocation);
 
 /// The program.
 int run_command_line(int argc, char** argv);

@@ -6,7 +6,7 @@
 
 #include "core/base/format.h"
 #include "core/base/words.h"
-#include "core/cli/context/from_afar.h"
+#include "core/cli/context/remote_session.h"
 
 namespace mainstay::cli {
 namespace {
@@ -30,7 +30,7 @@ void print(const std::string& text) {
   }
 }
 
-void tell(const std::string& line) {
+void print_notice(const std::string& line) {
   if (g_capture == nullptr) {
     std::fflush(stdout);  // keeps the order of both streams
     print_to(stderr, "{}\n", line);
@@ -49,7 +49,7 @@ void print_warning(const std::string& text) {
   if (g_capture != nullptr) {
     g_capture->report.warnings.push_back(text);
   } else {
-    tell("Warning: " + text);
+    print_notice("Warning: " + text);
   }
 }
 
@@ -59,9 +59,10 @@ int print_error(const Error& error) {
     return kFailed;
   }
   // An API session that 0.2.0 opened before an upgrade reads the code from this line.
-  const bool has_code = g_capture == nullptr && is_from_afar() &&
+  const bool has_code = g_capture == nullptr && is_remote_session() &&
                         error.code.category() == make_error_code(Errc::internal).category();
-  tell((has_code ? formatted("Error {}: ", error.code.value()) : "Error: ") + error.context);
+  print_notice((has_code ? formatted("Error {}: ", error.code.value()) : "Error: ") +
+               error.context);
   return kFailed;
 }
 
@@ -78,7 +79,7 @@ void report_version(const std::string& version) {
   if (g_capture != nullptr) {
     g_capture->report.version = version;
   } else {
-    tell("Version: " + version);  // for a session of 0.2.0
+    print_notice("Version: " + version);  // for a session of 0.2.0
   }
 }
 

@@ -17,7 +17,7 @@ inline constexpr int kConfigInvalid = 78;  ///< crm_verify's
 /// The command's result, on stdout.
 void print(const std::string& text);
 /// One line on stderr.
-void tell(const std::string& line);
+void print_notice(const std::string& line);
 void print_warning(const std::string& text);
 /// Returns kFailed.
 int print_error(const Error& error);

@@ -18,10 +18,10 @@ constexpr const char* kOnce = "once";
 
 void add_conditions(Grammar grammar, Invocation& invocation) {
   const auto keep = [&invocation](const char* key) {
-    return [&invocation, key](const std::string& value) { invocation.switches[key] = value; };
+    return [&invocation, key](const std::string& value) { invocation.options[key] = value; };
   };
   grammar.add_flag(
-      "--plan{text}", invocation.switches[kPlanFlag],
+      "--plan{text}", invocation.options[kPlanFlag],
       "Show what the command would lead to (--plan=json: for programs), and do nothing");
   grammar.add_option(
       "--if-version", keep(kIfVersion),
@@ -44,7 +44,7 @@ std::optional<int> look_for_repetition(const Invocation& invocation) {
   }
   const auto done = invocation.cib().has_done(invocation.value_of(kOnce));
   if (done && *done) {
-    tell("This was done before; it is not done again");
+    print_notice("This was done before; it is not done again");
     return kDone;
   }
   return done ? std::nullopt : std::optional(print_error(done.error()));
@@ -73,7 +73,7 @@ void record_once(const Invocation& invocation) {
 
 Invocation without_conditions(Invocation invocation) {
   for (const char* key : {kPlanFlag, kIfVersion, kIfPlan}) {
-    invocation.switches.erase(key);
+    invocation.options.erase(key);
   }
   return invocation;
 }

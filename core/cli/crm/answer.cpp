@@ -19,8 +19,8 @@ std::string environment(const char* variable) {
 }
 
 std::string shadow_file(const std::string& name) {
-  const std::string folder = environment("CIB_shadow_dir");
-  return (folder.empty() ? "/var/lib/pacemaker/cib" : folder) + "/shadow." + name;
+  const std::string directory = environment("CIB_shadow_dir");
+  return (directory.empty() ? "/var/lib/pacemaker/cib" : directory) + "/shadow." + name;
 }
 
 Run::Run(const char* name) : command_line_(name, "As Pacemaker's; asks mainstayd.") {
@@ -49,11 +49,11 @@ void Run::print(std::string_view text) {
   }
 }
 
-void Run::tell_list(const char* list, const char* item, const Words& words) {
+void Run::tell_list(const char* list, const char* item, const Strings& args) {
   if (as_xml()) {
-    xml_.open("list", {{"name", list}, {"count", std::to_string(words.size())}});
+    xml_.open("list", {{"name", list}, {"count", std::to_string(args.size())}});
   }
-  for (const std::string& word : words) {
+  for (const std::string& word : args) {
     if (as_xml()) {
       xml_.add_text("item", word,
                     item == nullptr ? report::XmlLines::Attributes{}
@@ -175,9 +175,10 @@ int Run::carry_out(const Snapshot& read, const ChangeBuilder& build) {
   return print_error(is_built && code == kUsage ? kConfig : code, done.error().context);
 }
 
-int Run::serve(const Words& command, const CommandArgs& asked) {
+int Run::serve(const Strings& command, const CommandArgs& command_args) {
   const auto snapshot = cib().load();
-  const auto answer = snapshot ? command_at(command).run.pure(*snapshot, asked) : snapshot.error();
+  const auto answer =
+      snapshot ? command_at(command).run.pure(*snapshot, command_args) : snapshot.error();
   if (!answer) {
     return print_error(answer.error());
   }
@@ -186,7 +187,7 @@ int Run::serve(const Words& command, const CommandArgs& asked) {
     return kOk;
   }
   const ChangeBuilder build =
-      builder_for(command_at(command), asked, *snapshot, std::get<CibChange>(*answer));
+      builder_for(command_at(command), command_args, *snapshot, std::get<CibChange>(*answer));
   Result<CibChange> change = CibChange{};
   const int code = carry_out(*snapshot, [&](const Snapshot& at) { return change = build(at); });
   if (code != kOk) {

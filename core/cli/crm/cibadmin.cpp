@@ -39,14 +39,14 @@ struct CibadminOptions {
   bool of_no_effect = false;
 };
 
-void add_options(Run& run, CibadminOptions& asked) {
+void add_options(Run& run, CibadminOptions& request) {
   const Grammar app = run.grammar();
   const auto change = [&](const char* names, cib_edit::CibTask::Kind kind, const char* text) {
     app.add_flag(
-        names, [&asked, kind] { asked.change = kind; }, text);
+        names, [&request, kind] { request.change = kind; }, text);
   };
   app.set_help_flag("-?,--help,--help-all");
-  app.add_flag("-Q,--query", asked.query, "Show the CIB or a part of it");
+  app.add_flag("-Q,--query", request.query, "Show the CIB or a part of it");
   change("-C,--create", cib_edit::CibTask::Kind::create, "Add an object");
   change("-M,--modify", cib_edit::CibTask::Kind::modify, "Change an object");
   change("-R,--replace", cib_edit::CibTask::Kind::replace, "Put an object in the place of another");
@@ -55,25 +55,25 @@ void add_options(Run& run, CibadminOptions& asked) {
   change("-E,--erase", cib_edit::CibTask::Kind::erase, "Remove everything but the nodes");
   change("-u,--upgrade", cib_edit::CibTask::Kind::upgrade, "Name the newest schema");
   change("-B,--bump", cib_edit::CibTask::Kind::bump, "Increase the epoch by 1");
-  app.add_flag("-P,--patch", asked.patch, "Change what a patch says, see crm_diff");
-  asked.empty = app.add_option("-a,--empty", asked.empty_for,
-                               "Show an empty CIB, of this schema if one is given")
-                    .value_is_optional();
-  app.add_flag("-5,--md5-sum", asked.digest, "Show the digest of a CIB as it is stored");
-  app.add_flag("-6,--md5-sum-versioned", asked.versioned_digest,
+  app.add_flag("-P,--patch", request.patch, "Change what a patch says, see crm_diff");
+  request.empty = app.add_option("-a,--empty", request.empty_for,
+                                 "Show an empty CIB, of this schema if one is given")
+                      .value_is_optional();
+  app.add_flag("-5,--md5-sum", request.digest, "Show the digest of a CIB as it is stored");
+  app.add_flag("-6,--md5-sum-versioned", request.versioned_digest,
                "Show the digest of a CIB as it is sent");
-  app.add_option("-S,--show-access", asked.ignored, "Of no effect").value_is_optional();
-  app.add_option("-o,--scope", asked.task.scope, "A section");
-  app.add_option("-A,--xpath", asked.task.xpath, "An XPath instead of a section");
-  app.add_option("-X,--xml-text", asked.task.xml, "The object");
-  app.add_option("-x,--xml-file", asked.file, "A file with the object");
-  app.add_flag("-p,--xml-pipe", asked.piped, "The object comes by stdin");
-  app.add_flag("-c,--allow-create", asked.task.allow_create, "--modify: what is not there");
-  app.add_flag("-n,--no-children", asked.alone, "Without what it holds");
-  app.add_flag("-e,--node-path", asked.paths, "--xpath: where it was found");
-  app.add_flag("-f,--force", asked.force, "Do what may destroy much");
-  app.add_flag("-l,--local,-s,--sync-call", asked.of_no_effect, "Of no effect");
-  app.add_option("-t,--timeout,-N,--node,-U,--user", asked.ignored, "Of no effect");
+  app.add_option("-S,--show-access", request.ignored, "Of no effect").value_is_optional();
+  app.add_option("-o,--scope", request.task.scope, "A section");
+  app.add_option("-A,--xpath", request.task.xpath, "An XPath instead of a section");
+  app.add_option("-X,--xml-text", request.task.xml, "The object");
+  app.add_option("-x,--xml-file", request.file, "A file with the object");
+  app.add_flag("-p,--xml-pipe", request.piped, "The object comes by stdin");
+  app.add_flag("-c,--allow-create", request.task.allow_create, "--modify: what is not there");
+  app.add_flag("-n,--no-children", request.alone, "Without what it holds");
+  app.add_flag("-e,--node-path", request.paths, "--xpath: where it was found");
+  app.add_flag("-f,--force", request.force, "Do what may destroy much");
+  app.add_flag("-l,--local,-s,--sync-call", request.of_no_effect, "Of no effect");
+  app.add_option("-t,--timeout,-N,--node,-U,--user", request.ignored, "Of no effect");
 }
 
 /// "/cib/configuration/resources/primitive[@id='VIP']"
@@ -112,12 +112,12 @@ int refused(int code, const std::string& why) {
   return code;
 }
 
-int show(Run& run, const CibadminOptions& asked, const cib::Document& cib) {
+int show(Run& run, const CibadminOptions& request, const cib::Document& cib) {
   std::vector<pugi::xml_node> found;
-  if (asked.task.xpath.empty()) {
-    found.push_back(section_named(cib.root(), asked.task.scope));
+  if (request.task.xpath.empty()) {
+    found.push_back(section_named(cib.root(), request.task.scope));
   } else {
-    auto matches = cib_edit::find_by_xpath(cib, asked.task.xpath);
+    auto matches = cib_edit::find_by_xpath(cib, request.task.xpath);
     if (!matches) {
       return run.print_error(matches.error());
     }
@@ -127,12 +127,12 @@ int show(Run& run, const CibadminOptions& asked, const cib::Document& cib) {
     return refused(kNoSuch, "No such device or address");
   }
   std::string text;
-  const bool several = found.size() > 1 && !asked.paths;
+  const bool several = found.size() > 1 && !request.paths;
   for (const pugi::xml_node& node : found) {
-    if (asked.paths) {
+    if (request.paths) {
       text += address(node) + "\n";
     } else {
-      append(text, node, asked.alone, several ? 1 : 0);
+      append(text, node, request.alone, several ? 1 : 0);
     }
   }
   print_to(stdout, "{}", several ? "<xpath-query>\n" + text + "</xpath-query>\n" : text);
@@ -158,16 +158,16 @@ std::string digest_of(const pugi::xml_node& given, bool sent) {
   return cib::md5_hex(sent ? text.str() : " " + text.str() + "\n");
 }
 
-int tell_digest(Run& run, const CibadminOptions& asked) {
+int print_digest(Run& run, const CibadminOptions& request) {
   pugi::xml_document given;
-  if (asked.task.xml.empty()) {
+  if (request.task.xml.empty()) {
     return run.print_error(kUsage, "Please supply XML to process with -X, -x or -p");
   }
-  if (!given.load_string(asked.task.xml.c_str())) {
+  if (!given.load_string(request.task.xml.c_str())) {
     return run.print_error(kDataError, "Couldn't parse input");
   }
   print_to(stderr, "Digest: ");
-  run.print(digest_of(given.document_element(), asked.versioned_digest) + "\n");
+  run.print(digest_of(given.document_element(), request.versioned_digest) + "\n");
   return kOk;
 }
 
@@ -185,15 +185,15 @@ int show_empty(Run& run, const std::string& schema) {
 }
 
 /// The object that the command is about, from wherever it was to be read.
-Status read_object(CibadminOptions& asked) {
-  if (!asked.piped && asked.file.empty()) {
+Status read_object(CibadminOptions& request) {
+  if (!request.piped && request.file.empty()) {
     return Done{};
   }
-  auto text = read_cib_text(asked.piped ? "-" : asked.file);
+  auto text = read_cib_text(request.piped ? "-" : request.file);
   if (!text) {
     return text.error();
   }
-  asked.task.xml = std::move(*text);
+  request.task.xml = std::move(*text);
   return Done{};
 }
 
@@ -261,19 +261,19 @@ std::optional<int> replace_configuration(Run& run, cib_edit::CibTask& task) {
   return std::nullopt;
 }
 
-int change(Run& run, CibadminOptions& asked) {
-  if (asked.patch) {
-    return answer_to(run, run.cib().patch(asked.task.xml));
+int change(Run& run, CibadminOptions& request) {
+  if (request.patch) {
+    return answer_to(run, run.cib().patch(request.task.xml));
   }
-  asked.task.kind = *asked.change;
-  if (is_dangerous(asked.task.kind) && !asked.force) {
+  request.task.kind = *request.change;
+  if (is_dangerous(request.task.kind) && !request.force) {
     print_to(stderr,
              "The supplied command is considered dangerous.  To prevent accidental destruction of "
              "the cluster, the --force flag is required in order to proceed.\n");
     return kUnsafe;
   }
-  if (asked.task.kind == cib_edit::CibTask::Kind::replace) {
-    if (const auto end = replace_configuration(run, asked.task)) {
+  if (request.task.kind == cib_edit::CibTask::Kind::replace) {
+    if (const auto end = replace_configuration(run, request.task)) {
       return *end;
     }
   }
@@ -281,41 +281,42 @@ int change(Run& run, CibadminOptions& asked) {
   if (!snapshot) {
     return run.print_error(snapshot.error());
   }
-  if (asked.task.kind == cib_edit::CibTask::Kind::create &&
-      is_taken(snapshot->cib, asked.task.xml)) {
+  if (request.task.kind == cib_edit::CibTask::Kind::create &&
+      is_taken(snapshot->cib, request.task.xml)) {
     return refused(kExists, "File exists");
   }
-  return run.carry_out(
-      *snapshot, [&asked](const Snapshot& at) { return cib_edit::change_for(at.cib, asked.task); });
+  return run.carry_out(*snapshot, [&request](const Snapshot& at) {
+    return cib_edit::change_for(at.cib, request.task);
+  });
 }
 
 }  // namespace
 
 int cibadmin(int argc, char** argv) {
   Run run("cibadmin");
-  CibadminOptions asked;
-  add_options(run, asked);
+  CibadminOptions request;
+  add_options(run, request);
   if (const auto ended = run.parse(argc, argv)) {
     return *ended;
   }
-  if (asked.empty->was_given()) {
-    return show_empty(run, asked.empty_for);
+  if (request.empty->was_given()) {
+    return show_empty(run, request.empty_for);
   }
   // All of stdin is read before anything is refused: who writes it would end by a signal.
-  if (const Status read = read_object(asked); !read) {
+  if (const Status read = read_object(request); !read) {
     return run.print_error(kConfig, "Couldn't parse input: " + read.error().context);
   }
-  if (asked.digest || asked.versioned_digest) {
-    return tell_digest(run, asked);
+  if (request.digest || request.versioned_digest) {
+    return print_digest(run, request);
   }
-  if (asked.change || asked.patch) {
-    return change(run, asked);
+  if (request.change || request.patch) {
+    return change(run, request);
   }
-  if (!asked.query) {
+  if (!request.query) {
     return run.print_error(fail(Errc::invalid_input, "no command is given"));
   }
   const auto snapshot = run.cib().load();
-  return snapshot ? show(run, asked, snapshot->cib) : run.print_error(snapshot.error());
+  return snapshot ? show(run, request, snapshot->cib) : run.print_error(snapshot.error());
 }
 
 }  // namespace mainstay::cli::crm

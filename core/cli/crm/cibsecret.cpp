@@ -44,7 +44,7 @@ int configure(Run& run, const Secret& secret, const std::string& value) {
 }
 
 int write(const Secret& secret, const std::string& value) {
-  return carry_out(write_secret(secret.resource, secret.parameter, value)) == kDone ? kOk : kError;
+  return execute(write_secret(secret.resource, secret.parameter, value)) == kDone ? kOk : kError;
 }
 
 int set(Run& run, const Secret& secret) {
@@ -127,20 +127,20 @@ constexpr auto kVerbs = std::to_array<Verb>({{"set", set},
 int cibsecret(int argc, char** argv) {
   Run run("cibsecret");
   Secret secret;
-  Words words;
+  Strings args;
   run.grammar().add_flag("-C", secret.in_files, "Leave the configuration alone");
-  run.grammar().add_words(words,
+  run.grammar().add_words(args,
                           "set|get|check|stash|unstash|delete RESOURCE PARAMETER [VALUE], or sync");
   if (const auto ended = run.parse(argc, argv)) {
     return *ended;
   }
-  words.resize(4);
-  secret.resource = words[1];
-  secret.parameter = words[2];
-  secret.value = words[3];
+  args.resize(4);
+  secret.resource = args[1];
+  secret.parameter = args[2];
+  secret.value = args[3];
   const bool is_path = (secret.resource + secret.parameter).find('/') != std::string::npos;
   for (const Verb& verb : kVerbs) {
-    if (words[0] == verb.name && !is_path && (verb.is_of_all || !secret.parameter.empty())) {
+    if (args[0] == verb.name && !is_path && (verb.is_of_all || !secret.parameter.empty())) {
       return verb.run(run, secret);
     }
   }

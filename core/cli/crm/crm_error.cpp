@@ -20,7 +20,7 @@ CodeMeaning unknown(CodeKind kind, int number) {
              : CodeMeaning{number, "Unknown", number < 0 ? "Error" : "Unknown error"};
 }
 
-void tell(Run& run, const CodeMeaning& code, bool names, bool listed) {
+void write_output(Run& run, const CodeMeaning& code, bool names, bool listed) {
   if (run.as_xml()) {
     report::XmlLines::Attributes attributes = {{"code", std::to_string(code.number)}};
     if (names) {
@@ -36,7 +36,7 @@ void tell(Run& run, const CodeMeaning& code, bool names, bool listed) {
   }
 }
 
-int tell_all(Run& run, CodeKind kind, const Words& numbers, bool names) {
+int tell_all(Run& run, CodeKind kind, const Strings& numbers, bool names) {
   for (const std::string& word : numbers) {
     int number = 0;
     const auto [end, error] = std::from_chars(word.data(), word.data() + word.size(), number);
@@ -46,7 +46,8 @@ int tell_all(Run& run, CodeKind kind, const Words& numbers, bool names) {
     if (kind == CodeKind::older && number < 0) {
       number = -number;
     }
-    tell(run, report::meaning_of(kind, number).value_or(unknown(kind, number)), names, false);
+    write_output(run, report::meaning_of(kind, number).value_or(unknown(kind, number)), names,
+                 false);
   }
   return kOk;
 }
@@ -55,7 +56,7 @@ int list(Run& run, CodeKind kind, bool names) {
   const auto [first, last] = report::range_of(kind);
   for (int number = first; number <= last; ++number) {
     if (const auto known = report::meaning_of(kind, number)) {
-      tell(run, *known, names, true);
+      write_output(run, *known, names, true);
     }
   }
   return kOk;
@@ -69,7 +70,7 @@ int crm_error(int argc, char** argv) {
   bool returned = false;
   bool names = false;
   bool all = false;
-  Words numbers;
+  Strings numbers;
   const Grammar app = run.grammar();
   run.offer_xml();
   app.add_flag("-X,--exit", exits, "They are exit codes of Pacemaker's commands");

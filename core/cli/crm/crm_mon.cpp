@@ -36,13 +36,16 @@ struct MonArguments {
   bool of_no_effect = false;
 };
 
-void add_section_options(Grammar app, MonArguments& asked) {
-  const auto change = [&asked](bool in) {
-    return [&asked, in](const std::string& names) { asked.sections.emplace_back(in, names); };
+void add_section_options(Grammar app, MonArguments& command_args) {
+  const auto change = [&command_args](bool in) {
+    return [&command_args, in](const std::string& names) {
+      command_args.sections.emplace_back(in, names);
+    };
   };
   const auto add = [&](const char* names, const char* sections, const char* text) {
     app.add_flag(
-        names, [&asked, sections] { asked.sections.emplace_back(true, sections); }, text);
+        names, [&command_args, sections] { command_args.sections.emplace_back(true, sections); },
+        text);
   };
   app.add_option("-I,--include", change(true), "These sections, too: none,resources").may_repeat();
   app.add_option("-U,--exclude", change(false), "Not these sections").may_repeat();
@@ -52,61 +55,63 @@ void add_section_options(Grammar app, MonArguments& asked) {
   add("-c,--tickets", "tickets", "Tickets");
   app.add_option(
          "-L,--neg-locations",
-         [&asked](const std::string& prefix) {
-           asked.sections.emplace_back(true, "bans:" + prefix);
+         [&command_args](const std::string& prefix) {
+           command_args.sections.emplace_back(true, "bans:" + prefix);
          },
          "Constraints that keep resources off nodes; of those whose ids begin so")
       .value_is_optional();
   app.add_flag(
       "-t,--timing-details",
-      [&asked] {
-        asked.show.timing = true;
-        asked.sections.emplace_back(true, "failcounts,operations");
+      [&command_args] {
+        command_args.show.timing = true;
+        command_args.sections.emplace_back(true, "failcounts,operations");
       },
       "What was done, when, and how long it took");
   app.add_flag(
-      "-D,--hide-headers", [&asked] { asked.sections.emplace_back(false, "summary"); },
-      "No summary");
-  app.add_option("-m,--fence-history", asked.fence_history,
+      "-D,--hide-headers",
+      [&command_args] { command_args.sections.emplace_back(false, "summary"); }, "No summary");
+  app.add_option("-m,--fence-history", command_args.fence_history,
                  "0: nothing of fencing; 1: what failed or is pending; 2 or 3: all")
       .value_is_optional()
       .last_counts();
 }
 
-void add_options(Run& run, MonArguments& asked) {
+void add_options(Run& run, MonArguments& command_args) {
   const Grammar app = run.grammar();
   app.set_help_flag("-?,--help,--help-all");
   run.offer_forms({"console", "text", "xml", "html"});
-  add_section_options(app, asked);
-  app.add_flag("-n,--group-by-node", asked.show.by_node, "Resources by node");
-  app.add_flag("-r,--inactive", asked.show.inactive, "Resources that run nowhere, too");
-  app.add_flag("-R,--show-detail", asked.show.detail,
+  add_section_options(app, command_args);
+  app.add_flag("-n,--group-by-node", command_args.show.by_node, "Resources by node");
+  app.add_flag("-r,--inactive", command_args.show.inactive, "Resources that run nowhere, too");
+  app.add_flag("-R,--show-detail", command_args.show.detail,
                "Ids of nodes, and each instance of a clone by itself");
-  app.add_flag("-b,--brief", asked.show.brief, "How many resources of a kind are active");
-  app.add_option("--resource", asked.resource, "Only this resource, or those with this tag");
-  app.add_option("--node", asked.node, "Only what is on this node, or on those with this tag");
-  app.add_option("--html-title", asked.page.title, "The title of the page");
-  app.add_option("--html-stylesheet", asked.page.stylesheet, "A stylesheet for the page");
-  app.add_flag("-w,--web-cgi,--html-cgi", asked.for_cgi, "With what a web server wants to read");
-  app.add_flag("-X,--as-xml", asked.old_xml, "XML in its old form");
-  app.add_flag("-s,--simple-status", asked.verdict,
+  app.add_flag("-b,--brief", command_args.show.brief, "How many resources of a kind are active");
+  app.add_option("--resource", command_args.resource, "Only this resource, or those with this tag");
+  app.add_option("--node", command_args.node,
+                 "Only what is on this node, or on those with this tag");
+  app.add_option("--html-title", command_args.page.title, "The title of the page");
+  app.add_option("--html-stylesheet", command_args.page.stylesheet, "A stylesheet for the page");
+  app.add_flag("-w,--web-cgi,--html-cgi", command_args.for_cgi,
+               "With what a web server wants to read");
+  app.add_flag("-X,--as-xml", command_args.old_xml, "XML in its old form");
+  app.add_flag("-s,--simple-status", command_args.verdict,
                "One line for Nagios; exit code 1 if a node or the DC is missing");
-  app.add_option("-h,--as-html", asked.old_page, "Write a page to this file");
-  app.add_flag("-d,--daemonize", asked.daemon, "In the background, again and again");
-  app.add_option("-p,--pid-file", asked.pid_file, "Where the daemon says who it is");
-  app.add_option("-i,--interval", asked.interval, "How often the daemon writes");
-  app.add_flag("-1,--one-shot,-N,--disable-ncurses,-j,--pending", asked.of_no_effect,
+  app.add_option("-h,--as-html", command_args.old_page, "Write a page to this file");
+  app.add_flag("-d,--daemonize", command_args.daemon, "In the background, again and again");
+  app.add_option("-p,--pid-file", command_args.pid_file, "Where the daemon says who it is");
+  app.add_option("-i,--interval", command_args.interval, "How often the daemon writes");
+  app.add_flag("-1,--one-shot,-N,--disable-ncurses,-j,--pending", command_args.of_no_effect,
                "Of no effect");
   app.add_flag("-Q,--quiet", run.quiet, "Without times");
 }
 
 /// What the options come to. An error names the sections that there are.
-Status choose_sections(const Run& run, MonArguments& asked) {
+Status choose_sections(const Run& run, MonArguments& command_args) {
   using report::Section;
-  const bool as_xml = run.as_xml() || asked.old_xml;
-  report::Sections& sections = asked.show.sections;
+  const bool as_xml = run.as_xml() || command_args.old_xml;
+  report::Sections& sections = command_args.show.sections;
   sections = report::Sections::usual(as_xml);
-  for (const auto& [in, names] : asked.sections) {
+  for (const auto& [in, names] : command_args.sections) {
     const Status done = in ? sections.include(names, as_xml) : sections.exclude(names);
     if (!done) {
       return done.error();
@@ -115,21 +120,21 @@ Status choose_sections(const Run& run, MonArguments& asked) {
   if (run.quiet) {
     sections.remove(Section::times);
   }
-  if (asked.fence_history.empty()) {
+  if (command_args.fence_history.empty()) {
     return Done{};
   }
-  if (asked.fence_history > "3" || asked.fence_history.size() > 1) {
+  if (command_args.fence_history > "3" || command_args.fence_history.size() > 1) {
     return fail(Errc::invalid_input, "--fence-history: 0, 1, 2 or 3");
   }
   static_cast<void>(sections.exclude("fencing"));
-  return asked.fence_history == "0"
+  return command_args.fence_history == "0"
              ? Status(Done{})
              : sections.include(
-                   asked.fence_history == "1" ? "fencing-failed,fencing-pending" : "fencing",
+                   command_args.fence_history == "1" ? "fencing-failed,fencing-pending" : "fencing",
                    as_xml);
 }
 
-int tell_verdict(Run& run) {
+int print_check_result(Run& run) {
   const auto snapshot = run.cib().load_now();
   const auto view =
       snapshot ? report::make_status_view(snapshot->cib, cluster_of(*snapshot), local_now())
@@ -142,7 +147,7 @@ int tell_verdict(Run& run) {
   return verdict.is_well ? kOk : kError;
 }
 
-Result<std::string> render(const Run& run, const MonArguments& asked) {
+Result<std::string> render(const Run& run, const MonArguments& command_args) {
   const auto snapshot = run.cib().load_now();
   if (!snapshot) {
     return snapshot.error();
@@ -151,30 +156,30 @@ Result<std::string> render(const Run& run, const MonArguments& asked) {
   if (!view) {
     return view.error();
   }
-  auto shown = asked.show;
-  shown.only = report::selection(view->state, asked.resource, asked.node);
+  auto shown = command_args.show;
+  shown.only = report::selection(view->state, command_args.resource, command_args.node);
   if (!snapshot->cluster) {
     static_cast<void>(shown.sections.exclude("fencing"));  // a file does not know of it
   }
-  if (asked.old_xml) {
+  if (command_args.old_xml) {
     return report::mon_legacy_xml(*view, shown);
   }
   if (run.as_xml()) {
     return report::mon_xml(*view, shown, run.request());
   }
-  if (run.form() == "html" || !asked.old_page.empty() || asked.for_cgi) {
-    return (asked.for_cgi ? "Content-Type: text/html\n\n" : "") +
-           report::mon_html(*view, shown, asked.page);
+  if (run.form() == "html" || !command_args.old_page.empty() || command_args.for_cgi) {
+    return (command_args.for_cgi ? "Content-Type: text/html\n\n" : "") +
+           report::mon_html(*view, shown, command_args.page);
   }
   return report::mon_text(*view, shown);
 }
 
-int show(Run& run, const MonArguments& asked) {
-  const auto text = render(run, asked);
+int show(Run& run, const MonArguments& command_args) {
+  const auto text = render(run, command_args);
   if (!text) {
     return run.end(run.print_error(text.error()));
   }
-  const std::string& page = asked.old_page.empty() ? run.page() : asked.old_page;
+  const std::string& page = command_args.old_page.empty() ? run.page() : command_args.old_page;
   if (page.empty() || page == "-") {
     print_to(stdout, "{}", *text);
     return kOk;
@@ -197,17 +202,18 @@ bool ended_within(Duration time) {
 }
 
 /// Until it is told to end. A cluster that cannot be asked may be there later.
-int serve_page(Run& run, const MonArguments& asked) {
+int serve_page(Run& run, const MonArguments& command_args) {
   if (::daemon(1, 0) != 0) {
     return run.print_error(fail_errno("cannot go into the background"));
   }
-  if (!asked.pid_file.empty() && !write_file(asked.pid_file, formatted("{}\n", ::getpid()))) {
+  if (!command_args.pid_file.empty() &&
+      !write_file(command_args.pid_file, formatted("{}\n", ::getpid()))) {
     return kError;
   }
   do {
-    static_cast<void>(show(run, asked));
-  } while (!ended_within(asked.page.interval));
-  static_cast<void>(std::remove(asked.pid_file.c_str()));
+    static_cast<void>(show(run, command_args));
+  } while (!ended_within(command_args.page.interval));
+  static_cast<void>(std::remove(command_args.pid_file.c_str()));
   return kOk;
 }
 
@@ -215,30 +221,30 @@ int serve_page(Run& run, const MonArguments& asked) {
 
 int crm_mon(int argc, char** argv) {
   Run run("crm_mon");
-  MonArguments asked;
-  add_options(run, asked);
+  MonArguments command_args;
+  add_options(run, command_args);
   if (const auto ended = run.parse(argc, argv)) {
     return *ended;
   }
-  if (const Status chosen = choose_sections(run, asked); !chosen) {
+  if (const Status chosen = choose_sections(run, command_args); !chosen) {
     return run.end(run.print_error(chosen.error()));
   }
-  const auto interval = cib::parse_duration(asked.interval);
+  const auto interval = cib::parse_duration(command_args.interval);
   if (!interval || *interval <= Duration{0}) {
     return run.end(run.print_error(fail(Errc::invalid_input, "--interval: no length of time")));
   }
-  asked.page.interval = *interval;
-  if (asked.verdict) {
-    return tell_verdict(run);
+  command_args.page.interval = *interval;
+  if (command_args.verdict) {
+    return print_check_result(run);
   }
-  if (!asked.daemon) {
-    return show(run, asked);
+  if (!command_args.daemon) {
+    return show(run, command_args);
   }
-  const std::string& page = asked.old_page.empty() ? run.page() : asked.old_page;
+  const std::string& page = command_args.old_page.empty() ? run.page() : command_args.old_page;
   if (page.empty() || page == "-") {
     return run.print_error(fail(Errc::invalid_input, "--daemonize wants --output-to"));
   }
-  return serve_page(run, asked);
+  return serve_page(run, command_args);
 }
 
 }  // namespace mainstay::cli::crm

@@ -12,12 +12,12 @@ int crm_report(int argc, char** argv) {
   Invocation invocation;
   const auto pass_on = [&](const char* names, const char* key, const char* text) {
     run.grammar().add_option(
-        names, [&invocation, key](const std::string& value) { invocation.switches[key] = value; },
+        names, [&invocation, key](const std::string& value) { invocation.options[key] = value; },
         text);
   };
   pass_on("-f,--from", "from", "Since when: '2026-01-31 12:00'");
   pass_on("-t,--to", "to", "Until when");
-  run.grammar().add_words(invocation.words, "The archive's name");
+  run.grammar().add_words(invocation.args, "The archive's name");
   if (const auto ended = run.parse(argc, argv)) {
     return *ended;
   }

@@ -23,7 +23,7 @@ struct ResourceRequest {
   std::string interval;
   model::AgentName agent;  ///< of --validate without a resource
   Options parameters;
-  Words words;  ///< NAME=VALUE, of --digests
+  Strings args;  ///< NAME=VALUE, of --digests
   bool meta = false;
   bool utilization = false;
   bool promoted = false;

@@ -33,7 +33,7 @@ const char* obstacle(RuleState state) {
                                            : "";
 }
 
-int tell(Run& run, const std::string& rule, RuleState state) {
+int write_output(Run& run, const std::string& rule, RuleState state) {
   const int code = static_cast<int>(state);
   if (run.as_xml()) {
     run.xml().add("rule-check", {{"rule-id", rule}, {"rc", std::to_string(code)}});
@@ -54,7 +54,7 @@ int tell(Run& run, const std::string& rule, RuleState state) {
 
 int crm_rule(int argc, char** argv) {
   Run run("crm_rule");
-  Words rules;
+  Strings rules;
   std::string date;
   std::string xml;
   bool check = false;
@@ -84,7 +84,7 @@ int crm_rule(int argc, char** argv) {
   }
   int code = kOk;
   for (const std::string& rule : rules) {
-    code = tell(run, rule, report::rule_state(*cib, rule, *now));
+    code = write_output(run, rule, report::rule_state(*cib, rule, *now));
   }
   return run.end(code);
 }

@@ -25,43 +25,43 @@ struct ShadowRequest {
 using ShadowAction = int (*)(Run&, const ShadowRequest&);
 
 /// The configuration and status of the cluster, in a file.
-int keep_shadow(Run& run, const ShadowRequest& asked, const Result<Snapshot>& snapshot) {
+int keep_shadow(Run& run, const ShadowRequest& request, const Result<Snapshot>& snapshot) {
   if (!snapshot) {
     return run.print_error(snapshot.error());
   }
-  const Status written = write_file(shadow_file(asked.name), snapshot->cib.text(), kShadowMode);
+  const Status written = write_file(shadow_file(request.name), snapshot->cib.text(), kShadowMode);
   if (!written) {
     return run.print_error(written.error());
   }
-  print_to(stdout, "To work on it: export CIB_shadow={}\n", asked.name);
+  print_to(stdout, "To work on it: export CIB_shadow={}\n", request.name);
   return kOk;
 }
 
-int create_shadow_of(Run& run, const ShadowRequest& asked, const Result<Snapshot>& snapshot) {
-  if (!asked.force && std::filesystem::exists(shadow_file(asked.name))) {
-    return run.print_error(fail(Errc::conflict, "A shadow instance '" + asked.name +
+int create_shadow_of(Run& run, const ShadowRequest& request, const Result<Snapshot>& snapshot) {
+  if (!request.force && std::filesystem::exists(shadow_file(request.name))) {
+    return run.print_error(fail(Errc::conflict, "A shadow instance '" + request.name +
                                                     "' already exists. To overwrite it: --force"));
   }
-  return keep_shadow(run, asked, snapshot);
+  return keep_shadow(run, request, snapshot);
 }
-int create_shadow(Run& run, const ShadowRequest& asked) {
-  return create_shadow_of(run, asked, run.cluster().load());
+int create_shadow(Run& run, const ShadowRequest& request) {
+  return create_shadow_of(run, request, run.cluster().load());
 }
-int create_empty_shadow(Run& run, const ShadowRequest& asked) {
-  return create_shadow_of(run, asked, Snapshot{.cib = {}});
+int create_empty_shadow(Run& run, const ShadowRequest& request) {
+  return create_shadow_of(run, request, Snapshot{.cib = {}});
 }
-int reset_shadow(Run& run, const ShadowRequest& asked) {
-  return keep_shadow(run, asked, run.cluster().load());
+int reset_shadow(Run& run, const ShadowRequest& request) {
+  return keep_shadow(run, request, run.cluster().load());
 }
 
-int commit_shadow(Run& run, const ShadowRequest& asked) {
-  const std::string file = shadow_file(asked.name);
+int commit_shadow(Run& run, const ShadowRequest& request) {
+  const std::string file = shadow_file(request.name);
   const auto text = read_cib_text(file);
   const auto shadow = text ? cib_edit::parse_replacement(*text, file) : text.error();
   if (!shadow) {
     return run.print_error(shadow.error());
   }
-  if (!asked.force) {
+  if (!request.force) {
     return run.print_error(fail(Errc::invalid_input,
                                 "The cluster's configuration will be replaced: --force is needed"));
   }
@@ -69,12 +69,12 @@ int commit_shadow(Run& run, const ShadowRequest& asked) {
   return done ? kOk : run.print_error(done.error());
 }
 
-int delete_shadow(Run& run, const ShadowRequest& asked) {
-  if (!asked.force) {
+int delete_shadow(Run& run, const ShadowRequest& request) {
+  if (!request.force) {
     return run.print_error(
         fail(Errc::invalid_input, "It will be gone for good: --force is needed"));
   }
-  const std::string file = shadow_file(asked.name);
+  const std::string file = shadow_file(request.name);
   return std::remove(file.c_str()) == 0 || errno == ENOENT
              ? kOk
              : run.print_error(fail_errno("remove " + file));
@@ -113,15 +113,15 @@ int name_shadow_file(Run& /*run*/, const ShadowRequest& /*asked*/) {
 
 int crm_shadow(int argc, char** argv) {
   Run run("crm_shadow");
-  ShadowRequest asked;
+  ShadowRequest request;
   ShadowAction chosen = nullptr;
   bool needs_active = false;
   const Grammar app = run.grammar();
   const auto on_named = [&](const char* names, ShadowAction action, const char* text) {
     app.add_option(
         names,
-        [&asked, &chosen, action](const std::string& name) {
-          asked.name = name;
+        [&request, &chosen, action](const std::string& name) {
+          request.name = name;
           chosen = action;
         },
         text);
@@ -145,7 +145,7 @@ int crm_shadow(int argc, char** argv) {
   on_active("-p,--display", display_shadow, "The active copy");
   on_active("-d,--diff", show_shadow_difference, "What was changed in the active copy");
   bool of_no_effect = false;
-  app.add_flag("-f,--force", asked.force, "Do it");
+  app.add_flag("-f,--force", request.force, "Do it");
   app.add_flag("-b,--batch,-a,--all", of_no_effect, "Of no effect: no shell is started");
   if (const auto ended = run.parse(argc, argv)) {
     return *ended;
@@ -156,7 +156,7 @@ int crm_shadow(int argc, char** argv) {
   if (needs_active && environment("CIB_shadow").empty()) {
     return run.print_error(fail(Errc::not_found, "No active shadow copy: CIB_shadow is not set"));
   }
-  return chosen(run, asked);
+  return chosen(run, request);
 }
 
 }  // namespace mainstay::cli::crm

@@ -34,14 +34,14 @@ struct SimulationOptions {
   bool of_no_effect = false;
 };
 
-class XmlTeller : public SimulationTeller {
+class XmlPrinter : public SimulationPrinter {
  public:
-  XmlTeller(Run& run, const SimulationOptions& asked) : run_(run), asked_(asked) {}
+  XmlPrinter(Run& run, const SimulationOptions& request) : run_(run), request_(request) {}
 
   void current(const model::ClusterState& state) override { add_status("cluster_status", state); }
   void planned(const model::ClusterState& state, const scheduler::PlacementTrace& trace,
                const model::TransitionGraph& graph) override {
-    add_assignment(run_.xml(), state, trace, asked_.how.scores, asked_.utilization);
+    add_assignment(run_.xml(), state, trace, request_.how.scores, request_.utilization);
     add_decisions(run_.xml(), graph.decisions);
   }
   void carried_out(const model::TransitionGraph& graph, const std::vector<int>& fired) override {
@@ -53,23 +53,24 @@ class XmlTeller : public SimulationTeller {
 
  private:
   void add_status(const char* name, const model::ClusterState& state) {
-    add_cluster_status(run_.xml(), name, state, asked_.attributes, asked_.fail_counts);
+    add_cluster_status(run_.xml(), name, state, request_.attributes, request_.fail_counts);
   }
 
   Run& run_;
-  const SimulationOptions& asked_;
+  const SimulationOptions& request_;
 };
 
 /// Scores and nothing else.
-class ScoreTeller : public SimulationTeller {
+class ScorePrinter : public SimulationPrinter {
  public:
-  ScoreTeller(std::ostream& out, const SimulationOptions& asked) : out_(out), asked_(asked) {}
+  ScorePrinter(std::ostream& out, const SimulationOptions& request)
+      : out_(out), request_(request) {}
 
   void current(const model::ClusterState& /*state*/) override {}
   void planned(const model::ClusterState& state, const scheduler::PlacementTrace& trace,
                const model::TransitionGraph& /*graph*/) override {
-    out_ << (asked_.how.scores ? report::scores_text(state, trace) : "")
-         << (asked_.utilization ? utilization_text(state, trace) : "");
+    out_ << (request_.how.scores ? report::scores_text(state, trace) : "")
+         << (request_.utilization ? utilization_text(state, trace) : "");
   }
   void carried_out(const model::TransitionGraph& /*graph*/,
                    const std::vector<int>& /*fired*/) override {}
@@ -77,11 +78,11 @@ class ScoreTeller : public SimulationTeller {
 
  private:
   std::ostream& out_;
-  const SimulationOptions& asked_;
+  const SimulationOptions& request_;
 };
 
-void tell_injected(Run& run, std::ostream& out, const Injections& injections,
-                   const std::vector<Injected>& injected) {
+void print_injected(Run& run, std::ostream& out, const Injections& injections,
+                    const std::vector<Injected>& injected) {
   report::XmlLines::Attributes attributes;
   if (!injections.quorum.empty()) {
     attributes.emplace_back("quorum", injections.quorum);
@@ -105,13 +106,13 @@ void tell_injected(Run& run, std::ostream& out, const Injections& injections,
 }
 
 /// The sections that --show-attrs and --show-failcounts add to a status.
-std::string details_text(const SimulationOptions& asked, const model::ClusterState& state) {
+std::string details_text(const SimulationOptions& request, const model::ClusterState& state) {
   using report::Section;
   report::MonOptions shown{.sections = {}, .detail = true};
-  if (asked.attributes) {
+  if (request.attributes) {
     shown.sections.add(Section::attributes);
   }
-  if (asked.fail_counts) {
+  if (request.fail_counts) {
     shown.sections.add(Section::fail_counts);
     shown.sections.add(Section::failures);
   }
@@ -132,44 +133,44 @@ Result<cib::Document> present_cib(const Run& run) {
   return snapshot ? Result<cib::Document>(std::move(snapshot->cib)) : snapshot.error();
 }
 
-int simulate_for(Run& run, SimulationOptions& asked, cib::Document cib) {
+int simulate_for(Run& run, SimulationOptions& request, cib::Document cib) {
   std::ostringstream text;
-  XmlTeller as_xml(run, asked);
-  ScoreTeller as_scores(text, asked);
+  XmlPrinter as_xml(run, request);
+  ScorePrinter as_scores(text, request);
   if (run.as_xml()) {
-    asked.how.teller = &as_xml;
+    request.how.teller = &as_xml;
   } else if (run.quiet) {
-    asked.how.teller = &as_scores;
+    request.how.teller = &as_scores;
   }
-  if (asked.attributes || asked.fail_counts) {
-    asked.how.details = [&](const model::ClusterState& state) {
-      return details_text(asked, state);
+  if (request.attributes || request.fail_counts) {
+    request.how.details = [&](const model::ClusterState& state) {
+      return details_text(request, state);
     };
   }
-  if (asked.utilization) {
-    asked.how.assignment = [](const auto& state, const auto& trace) {
+  if (request.utilization) {
+    request.how.assignment = [](const auto& state, const auto& trace) {
       return "\nUtilization Information:\n" + utilization_text(state, trace);
     };
   }
-  if (asked.injections.any()) {
-    asked.how.modify = [&](pugi::xml_node root, const model::ClusterState& state, WallTime now) {
-      const auto injected = inject(root, asked.injections, state, now);
+  if (request.injections.any()) {
+    request.how.modify = [&](pugi::xml_node root, const model::ClusterState& state, WallTime now) {
+      const auto injected = inject(root, request.injections, state, now);
       if (!injected) {
         return Status(injected.error());
       }
-      tell_injected(run, text, asked.injections, *injected);
+      print_injected(run, text, request.injections, *injected);
       return Status(Done{});
     };
   }
-  const int code = simulate(std::move(cib), asked.how, text, std::cerr);
+  const int code = simulate(std::move(cib), request.how, text, std::cerr);
   run.print(text.str());
   return code;
 }
 
 void add_events(Grammar app, Injections& injections) {
-  const auto add = [&](const char* names, Words& words, const char* text) {
+  const auto add = [&](const char* names, Strings& args, const char* text) {
     app.add_option(
-           names, [&words](const std::string& word) { words.push_back(word); }, text)
+           names, [&args](const std::string& word) { args.push_back(word); }, text)
         .may_repeat();
   };
   add("-u,--node-up", injections.nodes_up, "This node comes");
@@ -185,55 +186,56 @@ void add_events(Grammar app, Injections& injections) {
   app.add_option("-w,--watchdog", injections.watchdog, "1: there is a watchdog; 0: there is none");
 }
 
-void add_options(Run& run, SimulationOptions& asked) {
+void add_options(Run& run, SimulationOptions& request) {
   const Grammar app = run.grammar();
   run.offer_xml();
-  app.add_flag("-L,--live-check", asked.live, "The cluster as it is");
-  app.add_option("-x,--xml-file", asked.how.file, "A CIB instead");
-  app.add_flag("-p,--xml-pipe", asked.piped, "A CIB that comes by stdin");
-  app.add_flag("-s,--show-scores", asked.how.scores, "Scores, too");
-  app.add_flag("-U,--show-utilization", asked.utilization, "What resources use of their nodes");
-  app.add_flag("-A,--show-attrs", asked.attributes, "Attributes of nodes");
-  app.add_flag("-c,--show-failcounts", asked.fail_counts, "Fail counts and failures");
-  app.add_flag("-S,--simulate", asked.how.execute, "Carry it out on a copy");
-  app.add_flag("-X,--in-place", asked.in_place, "Carry it out and keep the result in --xml-file");
-  app.add_option("-t,--set-datetime", asked.how.time, "When it is to be");
-  app.add_option("-I,--save-input", asked.how.input_file,
+  app.add_flag("-L,--live-check", request.live, "The cluster as it is");
+  app.add_option("-x,--xml-file", request.how.file, "A CIB instead");
+  app.add_flag("-p,--xml-pipe", request.piped, "A CIB that comes by stdin");
+  app.add_flag("-s,--show-scores", request.how.scores, "Scores, too");
+  app.add_flag("-U,--show-utilization", request.utilization, "What resources use of their nodes");
+  app.add_flag("-A,--show-attrs", request.attributes, "Attributes of nodes");
+  app.add_flag("-c,--show-failcounts", request.fail_counts, "Fail counts and failures");
+  app.add_flag("-S,--simulate", request.how.execute, "Carry it out on a copy");
+  app.add_flag("-X,--in-place", request.in_place, "Carry it out and keep the result in --xml-file");
+  app.add_option("-t,--set-datetime", request.how.time, "When it is to be");
+  app.add_option("-I,--save-input", request.how.input_file,
                  "Write the CIB to this file, with what is assumed");
-  app.add_option("-O,--save-output", asked.how.output_file,
+  app.add_option("-O,--save-output", request.how.output_file,
                  "Write the CIB to this file as it is afterwards");
-  app.add_option("-G,--save-graph", asked.how.graph_file, "Write the transition to this file");
-  app.add_option("-D,--save-dotfile", asked.how.dot_file, "The same for dot(1)");
+  app.add_option("-G,--save-graph", request.how.graph_file, "Write the transition to this file");
+  app.add_option("-D,--save-dotfile", request.how.dot_file, "The same for dot(1)");
   app.add_flag("-Q,--quiet", run.quiet, "Print scores alone");
-  app.add_flag("-R,--run", asked.run, "What would be done");
-  app.add_flag("-j,--pending,-a,--all-actions", asked.of_no_effect, "Of no effect");
-  add_events(app, asked.injections);
+  app.add_flag("-R,--run", request.run, "What would be done");
+  app.add_flag("-j,--pending,-a,--all-actions", request.of_no_effect, "Of no effect");
+  add_events(app, request.injections);
 }
 
 }  // namespace
 
 int crm_simulate(int argc, char** argv) {
   Run run("crm_simulate");
-  SimulationOptions asked;
-  add_options(run, asked);
+  SimulationOptions request;
+  add_options(run, request);
   if (const auto ended = run.parse(argc, argv)) {
     return *ended;
   }
-  if (asked.piped) {
-    asked.how.file = "-";
+  if (request.piped) {
+    request.how.file = "-";
   }
-  if (asked.in_place) {
-    asked.how.execute = true;
-    asked.how.output_file = asked.how.file;
+  if (request.in_place) {
+    request.how.execute = true;
+    request.how.output_file = request.how.file;
   }
-  asked.how.plan = asked.run || asked.how.execute || asked.how.scores || asked.utilization ||
-                   !asked.how.graph_file.empty() || !asked.how.dot_file.empty();
-  auto cib = asked.how.file.empty() ? present_cib(run) : read_cib_file(asked.how.file);
+  request.how.plan = request.run || request.how.execute || request.how.scores ||
+                     request.utilization || !request.how.graph_file.empty() ||
+                     !request.how.dot_file.empty();
+  auto cib = request.how.file.empty() ? present_cib(run) : read_cib_file(request.how.file);
   if (!cib) {
     const int code = run.print_error(cib.error());
-    return run.end(asked.how.file.empty() ? code : (code == kUsage ? kDataError : EX_NOINPUT));
+    return run.end(request.how.file.empty() ? code : (code == kUsage ? kDataError : EX_NOINPUT));
   }
-  return run.end(simulate_for(run, asked, std::move(*cib)));
+  return run.end(simulate_for(run, request, std::move(*cib)));
 }
 
 }  // namespace mainstay::cli::crm

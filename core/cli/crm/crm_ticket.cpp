@@ -30,8 +30,8 @@ struct TicketOptions {
   bool forget = false;
   bool force = false;
   Options values;  ///< empty: removed
-  Words names;     ///< of -S, each with its -v
-  Words given;
+  Strings names;   ///< of -S, each with its -v
+  Strings given;
 
   bool changes() const { return forget || !values.empty() || !names.empty(); }
 };
@@ -48,10 +48,10 @@ int no_such_ticket(Run& run, const std::string& ticket) {
   return run.print_error(kNoSuch, "No such ticket '" + ticket + "'");
 }
 
-int tell_attribute(Run& run, const TicketOptions& asked, const Snapshot& snapshot) {
+int tell_attribute(Run& run, const TicketOptions& request, const Snapshot& snapshot) {
   const pugi::xml_attribute found =
-      state_of(snapshot, asked.ticket).attribute(asked.attribute.c_str());
-  const std::string value = found ? found.value() : asked.fallback;
+      state_of(snapshot, request.ticket).attribute(request.attribute.c_str());
+  const std::string value = found ? found.value() : request.fallback;
   if (value.empty()) {
     return run.nothing_there();
   }
@@ -77,25 +77,25 @@ std::string details_text(const model::Ticket& ticket, const pugi::xml_node& stat
   return text + (separator == "(" ? "" : ")");
 }
 
-int list(Run& run, const TicketOptions& asked, const KnownState& known) {
+int list(Run& run, const TicketOptions& request, const KnownState& known) {
   const auto& tickets = known.state.tickets;
-  if (!asked.ticket.empty() && !tickets.contains(asked.ticket)) {
-    return no_such_ticket(run, asked.ticket);
+  if (!request.ticket.empty() && !tickets.contains(request.ticket)) {
+    return no_such_ticket(run, request.ticket);
   }
   for (const auto& [id, ticket] : tickets) {
-    if (asked.ticket.empty() || asked.ticket == id) {
-      run.print((asked.ids       ? id
-                 : asked.details ? details_text(ticket, state_of(known.snapshot, id))
-                                 : report::ticket_text(ticket)) +
+    if (request.ticket.empty() || request.ticket == id) {
+      run.print((request.ids       ? id
+                 : request.details ? details_text(ticket, state_of(known.snapshot, id))
+                                   : report::ticket_text(ticket)) +
                 "\n");
     }
   }
   return kOk;
 }
 
-int show_xml(Run& run, const TicketOptions& asked, const Snapshot& snapshot) {
+int show_xml(Run& run, const TicketOptions& request, const Snapshot& snapshot) {
   const pugi::xml_node found =
-      asked.ticket.empty() ? states_of(snapshot) : state_of(snapshot, asked.ticket);
+      request.ticket.empty() ? states_of(snapshot) : state_of(snapshot, request.ticket);
   if (!found) {
     return run.print_error(kNoSuch, "Could not query ticket XML: No such device or address");
   }
@@ -105,11 +105,11 @@ int show_xml(Run& run, const TicketOptions& asked, const Snapshot& snapshot) {
   return kOk;
 }
 
-int show_constraints(Run& run, const TicketOptions& asked, const Snapshot& snapshot) {
+int show_constraints(Run& run, const TicketOptions& request, const Snapshot& snapshot) {
   std::string text = "Constraints XML:\n\n";
   for (const pugi::xml_node& each :
        cib_edit::section(snapshot.cib, "constraints").children("rsc_ticket")) {
-    if (asked.ticket.empty() || asked.ticket == each.attribute("ticket").value()) {
+    if (request.ticket.empty() || request.ticket == each.attribute("ticket").value()) {
       cib::print(text, each, 0);
     }
   }
@@ -131,102 +131,103 @@ int refuse_without_force(Run& run, const std::string& ticket, bool grants) {
   return run.print_error(kNotAllowed, "Ticket modification not allowed");
 }
 
-int change(Run& run, const TicketOptions& asked) {
-  if (asked.ticket.empty() || asked.names.size() != asked.given.size()) {
-    return run.print_error(kUsage, asked.ticket.empty() ? "Must supply ticket ID with -t"
-                                                        : "Each -S wants its value with -v");
+int change(Run& run, const TicketOptions& request) {
+  if (request.ticket.empty() || request.names.size() != request.given.size()) {
+    return run.print_error(kUsage, request.ticket.empty() ? "Must supply ticket ID with -t"
+                                                          : "Each -S wants its value with -v");
   }
   const auto snapshot = run.cib().load();
   if (!snapshot) {
     return run.print_error(snapshot.error());
   }
-  Options values = asked.values;
-  for (std::size_t i = 0; i < asked.names.size(); ++i) {
-    values[asked.names[i]] = asked.given[i];
+  Options values = request.values;
+  for (std::size_t i = 0; i < request.names.size(); ++i) {
+    values[request.names[i]] = request.given[i];
   }
-  const bool was_granted = cib_edit::is_granted(snapshot->cib, asked.ticket);
+  const bool was_granted = cib_edit::is_granted(snapshot->cib, request.ticket);
   const bool is_decided = values.contains("granted");
   const bool grants = is_decided && cib::parse_boolean(values["granted"]).value_or(false);
-  if (!asked.force && (is_decided || (asked.forget && was_granted))) {
-    return refuse_without_force(run, asked.ticket, grants);
+  if (!request.force && (is_decided || (request.forget && was_granted))) {
+    return refuse_without_force(run, request.ticket, grants);
   }
   if (grants && !was_granted) {
     values["last-granted"] = std::to_string(to_unix_seconds(snapshot->now.utc));
   }
   const int code = run.carry_out(*snapshot, [&](const Snapshot& /*at*/) {
-    return asked.forget ? cib_edit::forget_ticket(asked.ticket)
-                        : cib_edit::change_ticket(asked.ticket, values);
+    return request.forget ? cib_edit::forget_ticket(request.ticket)
+                          : cib_edit::change_ticket(request.ticket, values);
   });
-  if (code == kOk && asked.forget) {
-    run.print("Cleaned up " + asked.ticket + "\n");
+  if (code == kOk && request.forget) {
+    run.print("Cleaned up " + request.ticket + "\n");
   }
   return code;
 }
 
-void add_changes(Grammar app, TicketOptions& asked) {
+void add_changes(Grammar app, TicketOptions& request) {
   const auto sets = [&](const char* names, const char* name, const char* value, const char* text) {
     app.add_flag(
-        names, [&asked, name, value] { asked.values[name] = value; }, text);
+        names, [&request, name, value] { request.values[name] = value; }, text);
   };
-  const auto collect = [](Words& words) {
-    return [&words](const std::string& word) { words.push_back(word); };
+  const auto collect = [](Strings& args) {
+    return [&args](const std::string& word) { args.push_back(word); };
   };
   sets("-g,--grant", "granted", "true", "Give it to this site");
   sets("-r,--revoke", "granted", "false", "Take it from this site");
   sets("-s,--standby", "standby", "true", "Stop in order what needs it");
   sets("-a,--activate", "standby", "false", "Use it again");
-  app.add_flag("-C,--cleanup", asked.forget, "Forget all that is known of it");
-  app.add_option("-S,--set-attr", collect(asked.names), "Set an attribute").may_repeat();
-  app.add_option("-v,--attr-value", collect(asked.given), "To this value").may_repeat();
+  app.add_flag("-C,--cleanup", request.forget, "Forget all that is known of it");
+  app.add_option("-S,--set-attr", collect(request.names), "Set an attribute").may_repeat();
+  app.add_option("-v,--attr-value", collect(request.given), "To this value").may_repeat();
   app.add_option(
-         "-D,--delete-attr", [&asked](const std::string& name) { asked.values[name].clear(); },
+         "-D,--delete-attr", [&request](const std::string& name) { request.values[name].clear(); },
          "Remove an attribute")
       .may_repeat();
-  app.add_flag("-f,--force", asked.force, "Grant or revoke, whatever other sites have");
+  app.add_flag("-f,--force", request.force, "Grant or revoke, whatever other sites have");
 }
 
-int serve(Run& run, const TicketOptions& asked) {
-  if (asked.changes()) {
-    return change(run, asked);
+int serve(Run& run, const TicketOptions& request) {
+  if (request.changes()) {
+    return change(run, request);
   }
   const auto known = run.state();
   if (!known) {
     return run.print_error(known.error());
   }
-  if (!asked.attribute.empty()) {
-    return tell_attribute(run, asked, known->snapshot);
+  if (!request.attribute.empty()) {
+    return tell_attribute(run, request, known->snapshot);
   }
-  if (asked.xml) {
-    return show_xml(run, asked, known->snapshot);
+  if (request.xml) {
+    return show_xml(run, request, known->snapshot);
   }
-  return asked.constraints ? show_constraints(run, asked, known->snapshot)
-                           : list(run, asked, *known);
+  return request.constraints ? show_constraints(run, request, known->snapshot)
+                             : list(run, request, *known);
 }
 
 }  // namespace
 
 int crm_ticket(int argc, char** argv) {
   Run run("crm_ticket");
-  TicketOptions asked;
+  TicketOptions request;
   std::string value;
   const Grammar app = run.grammar();
-  app.add_flag("-l,--info", asked.info, "All tickets, or the one given");
-  app.add_flag("-L,--details", asked.details, "The same with all that is known of them");
-  app.add_flag("-w,--raw", asked.ids, "Their ids");
-  app.add_flag("-q,--query-xml", asked.xml, "Their XML");
-  app.add_flag("-c,--constraints", asked.constraints, "Constraints that depend on them");
-  app.add_option("-t,--ticket", asked.ticket, "The ticket");
-  app.add_option("-G,--get-attr", asked.attribute, "One attribute of a ticket");
-  app.add_option("-d,--default", asked.fallback, "What to show if it is not set");
+  app.add_flag("-l,--info", request.info, "All tickets, or the one given");
+  app.add_flag("-L,--details", request.details, "The same with all that is known of them");
+  app.add_flag("-w,--raw", request.ids, "Their ids");
+  app.add_flag("-q,--query-xml", request.xml, "Their XML");
+  app.add_flag("-c,--constraints", request.constraints, "Constraints that depend on them");
+  app.add_option("-t,--ticket", request.ticket, "The ticket");
+  app.add_option("-G,--get-attr", request.attribute, "One attribute of a ticket");
+  app.add_option("-d,--default", request.fallback, "What to show if it is not set");
   app.add_flag("-Q,--quiet", run.quiet, "Of no effect");
-  add_changes(app, asked);
+  add_changes(app, request);
   app.add_option("-n,--set-name,-i,--nvpair", value, "Of no effect");
   if (const auto ended = run.parse(argc, argv)) {
     return *ended;
   }
-  const bool is_asked = asked.info || asked.details || asked.ids || asked.xml ||
-                        asked.constraints || asked.changes() || !asked.attribute.empty();
-  return run.end(is_asked ? serve(run, asked) : run.print_error(kUsage, "Must supply a command"));
+  const bool is_requested = request.info || request.details || request.ids || request.xml ||
+                            request.constraints || request.changes() || !request.attribute.empty();
+  return run.end(is_requested ? serve(run, request)
+                              : run.print_error(kUsage, "Must supply a command"));
 }
 
 }  // namespace mainstay::cli::crm

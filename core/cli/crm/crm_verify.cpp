@@ -19,25 +19,25 @@ struct VerifyOptions {
   bool live = false;
 };
 
-Result<Snapshot> given_cib(const Run& run, const VerifyOptions& asked) {
-  if (asked.live) {
+Result<Snapshot> given_cib(const Run& run, const VerifyOptions& request) {
+  if (request.live) {
     return run.cib().load();
   }
-  auto text = asked.xml.empty() ? read_cib_text(asked.file) : Result<std::string>(asked.xml);
+  auto text = request.xml.empty() ? read_cib_text(request.file) : Result<std::string>(request.xml);
   auto parsed = text ? cib::Document::parse(std::move(*text), "cib") : text.error();
   return parsed ? Result<Snapshot>(Snapshot{.cib = std::move(*parsed)}) : parsed.error();
 }
 
 /// Lines on stderr; the exit code.
-int verify(Run& run, const VerifyOptions& asked) {
-  const auto snapshot = given_cib(run, asked);
+int verify(Run& run, const VerifyOptions& request) {
+  const auto snapshot = given_cib(run, request);
   if (!snapshot) {
     const int code = code_of(snapshot.error());
     print_to(stderr, "crm_verify: {}\n", snapshot.error().context);
-    return asked.live ? code : (code == kUsage ? kConfig : kError);
+    return request.live ? code : (code == kUsage ? kConfig : kError);
   }
-  if (!asked.saved.empty()) {
-    if (const Status saved = overwrite_file(asked.saved, snapshot->cib.text()); !saved) {
+  if (!request.saved.empty()) {
+    if (const Status saved = overwrite_file(request.saved, snapshot->cib.text()); !saved) {
       run.print_error(saved.error());
       return kCannotCreate;
     }
@@ -60,26 +60,26 @@ int verify(Run& run, const VerifyOptions& asked) {
 
 int crm_verify(int argc, char** argv) {
   Run run("crm_verify");
-  VerifyOptions asked;
+  VerifyOptions request;
   bool piped = false;
   const Grammar app = run.grammar();
   run.offer_xml();
-  app.add_flag("-L,--live-check", asked.live, "The configuration of the cluster");
-  app.add_option("-x,--xml-file", asked.file, "The configuration in this file");
+  app.add_flag("-L,--live-check", request.live, "The configuration of the cluster");
+  app.add_option("-x,--xml-file", request.file, "The configuration in this file");
   app.add_flag("-p,--xml-pipe", piped, "The configuration that comes by stdin");
-  app.add_option("-X,--xml-text", asked.xml, "This configuration");
-  app.add_option("-S,--save-xml", asked.saved, "Write what was verified to this file");
+  app.add_option("-X,--xml-text", request.xml, "This configuration");
+  app.add_option("-S,--save-xml", request.saved, "Write what was verified to this file");
   if (const auto ended = run.parse(argc, argv)) {
     return *ended;
   }
   if (piped) {
-    asked.file = "-";
+    request.file = "-";
   }
-  if (!asked.live && asked.file.empty() && asked.xml.empty()) {
+  if (!request.live && request.file.empty() && request.xml.empty()) {
     return run.end(run.print_error(
         kError, "No configuration source specified.  Use --help for usage information."));
   }
-  return run.end(verify(run, asked));
+  return run.end(verify(run, request));
 }
 
 }  // namespace mainstay::cli::crm

@@ -29,7 +29,7 @@ const char* kind_of(const model::ClusterState& state, const model::NodeState& no
   return is_guest ? "guest" : "remote";
 }
 
-int list_nodes(Run& run, const AdminOptions& asked) {
+int list_nodes(Run& run, const AdminOptions& request) {
   const auto known = run.state();
   if (!known) {
     return run.print_error(known.error());
@@ -40,14 +40,14 @@ int list_nodes(Run& run, const AdminOptions& asked) {
   bool any = false;
   for (const model::NodeState& node : known->state.nodes) {
     const std::string kind = kind_of(known->state, node);
-    if (!asked.kinds.empty() && asked.kinds != "all" &&
-        ("," + asked.kinds + ",").find("," + kind + ",") == std::string::npos) {
+    if (!request.kinds.empty() && request.kinds != "all" &&
+        ("," + request.kinds + ",").find("," + kind + ",") == std::string::npos) {
       continue;
     }
     any = true;
     if (run.as_xml()) {
       run.xml().add("node", {{"type", kind}, {"name", node.name}, {"id", node.id}});
-    } else if (asked.as_shell) {
+    } else if (request.as_shell) {
       run.print(formatted("export {}={}\n", node.name, node.id));
     } else {
       run.print(run.quiet ? node.name + "\n"
@@ -62,7 +62,7 @@ int list_nodes(Run& run, const AdminOptions& asked) {
   return kOk;
 }
 
-int tell_dc(Run& run, const ipc::ClusterStatus& cluster) {
+int print_dc(Run& run, const ipc::ClusterStatus& cluster) {
   if (cluster.dc.empty()) {
     return run.print_error(fail(Errc::not_found, "No messages received: there is no DC now"));
   }
@@ -73,7 +73,7 @@ int tell_dc(Run& run, const ipc::ClusterStatus& cluster) {
   return kOk;
 }
 
-int tell_state(Run& run, const ipc::ClusterStatus& cluster, const std::string& node) {
+int print_state(Run& run, const ipc::ClusterStatus& cluster, const std::string& node) {
   const char* state = node != cluster.dc ? "S_NOT_DC"
                       : cluster.idle     ? "S_IDLE"
                                          : "S_TRANSITION_ENGINE";
@@ -86,7 +86,7 @@ int tell_state(Run& run, const ipc::ClusterStatus& cluster, const std::string& n
 }
 
 /// One daemon does the work of Pacemaker's, so it runs if it answers.
-int tell_daemon(Run& run, const ipc::ClusterStatus& cluster) {
+int print_daemon(Run& run, const ipc::ClusterStatus& cluster) {
   const char* state = cluster.synced ? "running" : "starting_daemons";
   if (run.as_xml()) {
     run.xml().add("pacemakerd", {{"sys_from", "pacemakerd"}, {"state", state}});
@@ -98,44 +98,44 @@ int tell_daemon(Run& run, const ipc::ClusterStatus& cluster) {
   return kOk;
 }
 
-int serve(Run& run, const AdminOptions& asked) {
-  if (asked.nodes) {
-    return list_nodes(run, asked);
+int serve(Run& run, const AdminOptions& request) {
+  if (request.nodes) {
+    return list_nodes(run, request);
   }
-  if (!asked.dc && !asked.daemon && asked.node.empty()) {
+  if (!request.dc && !request.daemon && request.node.empty()) {
     return run.print_error(kUsage, "Must specify a command option");
   }
   const auto snapshot = run.cluster().load_now();
   if (!snapshot) {
     return run.print_error(snapshot.error());
   }
-  return asked.dc       ? tell_dc(run, *snapshot->cluster)
-         : asked.daemon ? tell_daemon(run, *snapshot->cluster)
-                        : tell_state(run, *snapshot->cluster, asked.node);
+  return request.dc       ? print_dc(run, *snapshot->cluster)
+         : request.daemon ? print_daemon(run, *snapshot->cluster)
+                          : print_state(run, *snapshot->cluster, request.node);
 }
 
 }  // namespace
 
 int crmadmin(int argc, char** argv) {
   Run run("crmadmin");
-  AdminOptions asked;
+  AdminOptions request;
   std::string ignored;
   const Grammar app = run.grammar();
   run.offer_xml();
-  app.add_flag("-D,--dc_lookup", asked.dc, "The node that decides");
-  app.add_option("-S,--status", asked.node, "What this node does");
-  app.add_flag("-P,--pacemakerd", asked.daemon, "Whether the daemon of this host runs");
+  app.add_flag("-D,--dc_lookup", request.dc, "The node that decides");
+  app.add_option("-S,--status", request.node, "What this node does");
+  app.add_flag("-P,--pacemakerd", request.daemon, "Whether the daemon of this host runs");
   const OptionRule nodes =
-      app.add_option("-N,--nodes", asked.kinds, "The nodes: all, cluster, guest, remote")
+      app.add_option("-N,--nodes", request.kinds, "The nodes: all, cluster, guest, remote")
           .value_is_optional();
-  app.add_flag("-B,--bash-export", asked.as_shell, "--nodes as commands of a shell");
+  app.add_flag("-B,--bash-export", request.as_shell, "--nodes as commands of a shell");
   app.add_option("-t,--timeout,-i,--ipc-name", ignored, "Of no effect");
   app.add_flag("-q,--quiet", run.quiet, "Print the value alone");
   if (const auto ended = run.parse(argc, argv)) {
     return *ended;
   }
-  asked.nodes = nodes.was_given();
-  return run.end(serve(run, asked));
+  request.nodes = nodes.was_given();
+  return run.end(serve(run, request));
 }
 
 }  // namespace mainstay::cli::crm

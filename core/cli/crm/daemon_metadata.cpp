@@ -10,7 +10,7 @@ namespace {
 
 agent::ParameterInfo parameter(const cib::Option& option, std::string_view name) {
   using cib::ValueKind;
-  const auto words = cib::words_of(option.kind);
+  const auto args = cib::words_of(option.kind);
   const bool is_number = option.kind == ValueKind::count || option.kind == ValueKind::score;
   return {.name = std::string(name),
           .type = is_number ? "integer" : cib::name_of(option.kind),  // which INFINITY is, too
@@ -18,7 +18,7 @@ agent::ParameterInfo parameter(const cib::Option& option, std::string_view name)
           .shortdesc = std::string(option.text),
           .longdesc = std::string(option.text) +
                       (option.reader == cib::ReadBy::nobody ? " (of no effect here)" : ""),
-          .options = {words.begin(), words.end()}};
+          .options = {args.begin(), args.end()}};
 }
 
 }  // namespace

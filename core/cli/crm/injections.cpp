@@ -15,7 +15,7 @@
 namespace mainstay::cli::crm {
 namespace {
 
-using Told = std::vector<Injected>;
+using Reported = std::vector<Injected>;
 
 constexpr const char* kKeyTail = ":-1:0:xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx";
 
@@ -117,7 +117,8 @@ std::optional<Operation> parse(const std::string& text) {
              : std::nullopt;
 }
 
-void count_failure(pugi::xml_node node, const Operation& operation, WallTime now, Told& told) {
+void count_failure(pugi::xml_node node, const Operation& operation, WallTime now,
+                   Reported& reported) {
   const std::string id = node.attribute("id").value();
   pugi::xml_node attributes =
       child(child_with_id(node, "transient_attributes", id), "instance_attributes");
@@ -131,7 +132,7 @@ void count_failure(pugi::xml_node node, const Operation& operation, WallTime now
       set(pair, "name", name);
     }
     set(pair, "value", value);
-    told.push_back(
+    reported.push_back(
         {formatted("Injecting attribute {}={} into /node_state '{}'", name, shown, id),
          "inject_attr",
          {{"name", name}, {"value", shown}, {"node_path", "/node_state"}, {"cib_node", id}}});
@@ -172,13 +173,13 @@ void record(pugi::xml_node history, const Operation& operation, WallTime now) {
 }
 
 Status inject_operation(pugi::xml_node cib, const model::ClusterState& state,
-                        const std::string& text, WallTime now, Told& told) {
+                        const std::string& text, WallTime now, Reported& reported) {
   const auto operation = parse(text);
   if (!operation) {
     return fail(Errc::invalid_input,
                 "'" + text + "' is no operation such as VIP_monitor_10000@node1=7");
   }
-  told.push_back(
+  reported.push_back(
       {formatted("Injecting {} into the configuration", text), "inject_spec", {{"spec", text}}});
   auto node = state_of(cib, state, operation->node);
   if (!node) {
@@ -192,7 +193,7 @@ Status inject_operation(pugi::xml_node cib, const model::ClusterState& state,
     return fail(Errc::not_found, "Invalid resource name: " + operation->resource);
   }
   if (operation->code != "0" && !(operation->code == "7" && operation->interval == "0")) {
-    count_failure(*node, *operation, now, told);
+    count_failure(*node, *operation, now, reported);
   }
   const std::string name = resource->unique ? resource->id : resource->base;
   const pugi::xml_node history = child_with_id(child(child(*node, "lrm"), "lrm_resources"),
@@ -207,9 +208,9 @@ Status inject_operation(pugi::xml_node cib, const model::ClusterState& state,
 }
 
 Status inject_nodes(pugi::xml_node cib, const Injections& injections,
-                    const model::ClusterState& state, Told& told) {
+                    const model::ClusterState& state, Reported& reported) {
   struct Row {
-    const Words& nodes;
+    const Strings& nodes;
     Fate fate;
     const char* sentence;
     const char* action;
@@ -225,20 +226,20 @@ Status inject_nodes(pugi::xml_node cib, const Injections& injections,
       }
       std::string sentence = row.sentence;
       sentence.replace(sentence.find("{}"), 2, name);
-      told.push_back({sentence, "modify_node", {{"action", row.action}, {"node", name}}});
+      reported.push_back({sentence, "modify_node", {{"action", row.action}, {"node", name}}});
     }
   }
   return Done{};
 }
 
-void inject_tickets(pugi::xml_node cib, const Injections& injections, Told& told) {
-  const auto each = [&](const Words& tickets, const char* name, const char* value,
+void inject_tickets(pugi::xml_node cib, const Injections& injections, Reported& reported) {
+  const auto each = [&](const Strings& tickets, const char* name, const char* value,
                         const char* before, const char* after, const char* action) {
     for (const std::string& id : tickets) {
       change_ticket(cib, id, name, value);
-      told.push_back({formatted("{} ticket {}{}", before, id, after),
-                      "modify_ticket",
-                      {{"action", action}, {"ticket", id}}});
+      reported.push_back({formatted("{} ticket {}{}", before, id, after),
+                          "modify_ticket",
+                          {{"action", action}, {"ticket", id}}});
     }
   };
   each(injections.granted, "granted", "true", "Granting", "", "Granting");
@@ -265,30 +266,31 @@ bool Injections::any() const {
   const auto lists = {&nodes_up, &nodes_down, &nodes_failed, &granted,
                       &revoked,  &standby,    &activated,    &operations};
   return !quorum.empty() || !watchdog.empty() ||
-         std::any_of(lists.begin(), lists.end(), [](const Words* each) { return !each->empty(); });
+         std::any_of(lists.begin(), lists.end(),
+                     [](const Strings* each) { return !each->empty(); });
 }
 
 Result<std::vector<Injected>> inject(pugi::xml_node cib, const Injections& injections,
                                      const model::ClusterState& state, WallTime now) {
-  Told told;
+  Reported reported;
   if (!injections.quorum.empty()) {
     set(cib, "have-quorum", is_yes(injections.quorum) ? "1" : "0");
-    told.push_back({"Setting quorum: " + injections.quorum});
+    reported.push_back({"Setting quorum: " + injections.quorum});
   }
   if (!injections.watchdog.empty()) {
     set_watchdog(cib, injections.watchdog);
-    told.push_back({"Setting watchdog: " + injections.watchdog});
+    reported.push_back({"Setting watchdog: " + injections.watchdog});
   }
-  if (const Status done = inject_nodes(cib, injections, state, told); !done) {
+  if (const Status done = inject_nodes(cib, injections, state, reported); !done) {
     return done.error();
   }
-  inject_tickets(cib, injections, told);
+  inject_tickets(cib, injections, reported);
   for (const std::string& operation : injections.operations) {
-    if (const Status done = inject_operation(cib, state, operation, now, told); !done) {
+    if (const Status done = inject_operation(cib, state, operation, now, reported); !done) {
       return done.error();
     }
   }
-  return told;
+  return reported;
 }
 
 }  // namespace mainstay::cli::crm

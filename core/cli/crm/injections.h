@@ -21,14 +21,14 @@ namespace mainstay::cli::crm {
 struct Injections {
   std::string quorum{};    ///< "1", "true", …
   std::string watchdog{};  ///< likewise
-  Words nodes_up{};
-  Words nodes_down{};
-  Words nodes_failed{};
-  Words granted{};  ///< tickets
-  Words revoked{};
-  Words standby{};
-  Words activated{};
-  Words operations{};  ///< "VIP_monitor_10000@node1=7": it ended with that exit code
+  Strings nodes_up{};
+  Strings nodes_down{};
+  Strings nodes_failed{};
+  Strings granted{};  ///< tickets
+  Strings revoked{};
+  Strings standby{};
+  Strings activated{};
+  Strings operations{};  ///< "VIP_monitor_10000@node1=7": it ended with that exit code
 
   bool any() const;
 };

@@ -27,41 +27,41 @@ int is_none(Run& run, const char* kind, const std::string& text) {
   return run.print_error(kInvalidParameter, formatted("Invalid {} specified: {}", kind, text));
 }
 
-int tell(Run& run, const DateOptions& asked) {
+int write_output(Run& run, const DateOptions& request) {
   const LocalTime now = local_now();
   std::optional<LocalTime> moment;
-  if (asked.now) {
+  if (request.now) {
     moment = now;
-    run.print(formatted("Current date/time: {}\n", date_text(now, asked.form)));
+    run.print(formatted("Current date/time: {}\n", date_text(now, request.form)));
   }
-  if (!asked.date.empty()) {
-    moment = scheduler::parse_date(asked.date, now);
+  if (!request.date.empty()) {
+    moment = scheduler::parse_date(request.date, now);
     if (!moment) {
-      return is_none(run, "date/time", asked.date);
+      return is_none(run, "date/time", request.date);
     }
-    run.print(formatted("Date: {}\n", date_text(*moment, asked.form)));
+    run.print(formatted("Date: {}\n", date_text(*moment, request.form)));
   }
-  if (!asked.duration.empty()) {
-    const auto duration = IsoDuration::parse(asked.duration);
+  if (!request.duration.empty()) {
+    const auto duration = IsoDuration::parse(request.duration);
     if (!duration) {
-      return is_none(run, "duration", asked.duration);
+      return is_none(run, "duration", request.duration);
     }
     run.print(formatted("Duration: {}\n", duration->text()));
     if (moment) {
       moment = duration->after(*moment);
-      run.print(formatted("Duration ends at: {}\n", date_text(*moment, asked.form)));
+      run.print(formatted("Duration ends at: {}\n", date_text(*moment, request.form)));
     }
   }
-  if (!asked.period.empty()) {
-    const auto period = parse_period(asked.period, now);
+  if (!request.period.empty()) {
+    const auto period = parse_period(request.period, now);
     if (!period) {
-      return is_none(run, "interval", asked.period);
+      return is_none(run, "interval", request.period);
     }
-    run.print(formatted("Period: {} to {}\n", date_text(period->first, asked.form),
-                        date_text(period->second, asked.form)));
+    run.print(formatted("Period: {} to {}\n", date_text(period->first, request.form),
+                        date_text(period->second, request.form)));
   }
   const bool is_other =
-      !asked.expected.empty() && moment && date_text(*moment, asked.form) != asked.expected;
+      !request.expected.empty() && moment && date_text(*moment, request.form) != request.expected;
   return is_other ? kError : kOk;
 }
 
@@ -69,17 +69,17 @@ int tell(Run& run, const DateOptions& asked) {
 
 int iso8601(int argc, char** argv) {
   Run run("iso8601");
-  DateOptions asked;
+  DateOptions request;
   const Grammar app = run.grammar();
   const auto form = [&](const char* names, DateForm wanted, const char* text) {
     app.add_flag(
-        names, [&asked, wanted] { asked.form = wanted; }, text);
+        names, [&request, wanted] { request.form = wanted; }, text);
   };
-  app.add_flag("-n,--now", asked.now, "The date and time now");
-  app.add_option("-d,--date", asked.date, "A date: 2026-01-31, '2026-01-31 12:00:00 +01:00'");
-  app.add_option("-D,--duration", asked.duration, "A duration: P1M, PT5M");
-  app.add_option("-p,--period", asked.period, "A period: START/END");
-  app.add_option("-E,--expected", asked.expected, "Exit with 1 if the date is not this");
+  app.add_flag("-n,--now", request.now, "The date and time now");
+  app.add_option("-d,--date", request.date, "A date: 2026-01-31, '2026-01-31 12:00:00 +01:00'");
+  app.add_option("-D,--duration", request.duration, "A duration: P1M, PT5M");
+  app.add_option("-p,--period", request.period, "A period: START/END");
+  app.add_option("-E,--expected", request.expected, "Exit with 1 if the date is not this");
   form("-s,--seconds", DateForm::seconds, "Seconds since the year 0");
   form("-S,--epoch", DateForm::epoch, "Seconds since 1970");
   form("-L,--local", DateForm::local, "In this machine's zone");
@@ -88,7 +88,7 @@ int iso8601(int argc, char** argv) {
   if (const auto ended = run.parse(argc, argv)) {
     return *ended;
   }
-  return tell(run, asked);
+  return write_output(run, request);
 }
 
 }  // namespace mainstay::cli::crm

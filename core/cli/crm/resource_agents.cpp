@@ -35,7 +35,7 @@ Result<std::vector<model::AgentName>> known_agents() {
 
 /// What `part` makes of each agent, each once; empty ones are left out.
 template <class Part>
-Result<Words> parts_of_agents(Part part) {
+Result<Strings> parts_of_agents(Part part) {
   const auto names = known_agents();
   if (!names) {
     return names.error();
@@ -45,23 +45,23 @@ Result<Words> parts_of_agents(Part part) {
     parts.insert(part(name));
   }
   parts.erase("");
-  return Words(parts.begin(), parts.end());
+  return Strings(parts.begin(), parts.end());
 }
 
 /// As XML an element `list` with one `item` for each; if there are none, a complaint.
-int tell(Run& run, const Result<Words>& words, const char* list,
-         const report::XmlLines::Attributes& attributes, const char* item, int code_of_none,
-         const std::string& complaint) {
-  if (!words) {
-    return run.print_error(words.error());
+int write_output(Run& run, const Result<Strings>& args, const char* list,
+                 const report::XmlLines::Attributes& attributes, const char* item, int code_of_none,
+                 const std::string& problem) {
+  if (!args) {
+    return run.print_error(args.error());
   }
-  if (words->empty()) {
-    return run.print_error(code_of_none, complaint);
+  if (args->empty()) {
+    return run.print_error(code_of_none, problem);
   }
   if (run.as_xml()) {
     run.xml().open(list, attributes);
   }
-  for (const std::string& word : *words) {
+  for (const std::string& word : *args) {
     run.print(word + "\n");
     if (run.as_xml()) {
       run.xml().add_text(item, word);
@@ -74,31 +74,32 @@ int tell(Run& run, const Result<Words>& words, const char* list,
 }
 
 int list_standards(Run& run, const ResourceRequest& /*asked*/) {
-  const auto words = parts_of_agents([](const model::AgentName& name) { return name.standard; });
-  const std::string count = std::to_string(words ? words->size() : 0);
-  return tell(run, words, "list", {{"name", "standards"}, {"count", count}}, "item", kNoSuch,
-              "No standards found");
+  const auto args = parts_of_agents([](const model::AgentName& name) { return name.standard; });
+  const std::string count = std::to_string(args ? args->size() : 0);
+  return write_output(run, args, "list", {{"name", "standards"}, {"count", count}}, "item", kNoSuch,
+                      "No standards found");
 }
 
 int list_ocf_providers(Run& run, const ResourceRequest& /*asked*/) {
-  return tell(run, parts_of_agents([](const model::AgentName& name) { return name.provider; }),
-              "providers", {{"standard", "ocf"}}, "provider", kNoSuch, "No OCF providers found");
+  return write_output(
+      run, parts_of_agents([](const model::AgentName& name) { return name.provider; }), "providers",
+      {{"standard", "ocf"}}, "provider", kNoSuch, "No OCF providers found");
 }
 
-int list_ocf_alternatives(Run& run, const ResourceRequest& asked) {
-  const auto words = parts_of_agents([&](const model::AgentName& name) {
-    return name.type == asked.subject ? name.provider : std::string();
+int list_ocf_alternatives(Run& run, const ResourceRequest& request) {
+  const auto args = parts_of_agents([&](const model::AgentName& name) {
+    return name.type == request.subject ? name.provider : std::string();
   });
-  return tell(run, words, "providers", {{"for", asked.subject}}, "provider", kNoSuch,
-              "No OCF providers found for " + asked.subject);
+  return write_output(run, args, "providers", {{"for", request.subject}}, "provider", kNoSuch,
+                      "No OCF providers found for " + request.subject);
 }
 
 /// Of a class, or of a class and a provider.
-int list_agents_of(Run& run, const ResourceRequest& asked) {
-  const std::size_t colon = std::min(asked.subject.find(':'), asked.subject.size());
-  const std::string standard = asked.subject.substr(0, colon);
-  const std::string provider = asked.subject.substr(std::min(colon + 1, asked.subject.size()));
-  const auto words = parts_of_agents([&](const model::AgentName& name) {
+int list_agents_of(Run& run, const ResourceRequest& request) {
+  const std::size_t colon = std::min(request.subject.find(':'), request.subject.size());
+  const std::string standard = request.subject.substr(0, colon);
+  const std::string provider = request.subject.substr(std::min(colon + 1, request.subject.size()));
+  const auto args = parts_of_agents([&](const model::AgentName& name) {
     const bool fits = name.standard == standard && (provider.empty() || name.provider == provider);
     return fits ? name.type : std::string();
   });
@@ -106,9 +107,9 @@ int list_agents_of(Run& run, const ResourceRequest& asked) {
   if (!provider.empty()) {
     attributes.emplace_back("provider", provider);
   }
-  return tell(run, words, "agents", attributes, "agent", kError,
-              formatted("No agents found for standard '{}'{}", standard,
-                        provider.empty() ? "" : formatted(" and provider '{}'", provider)));
+  return write_output(run, args, "agents", attributes, "agent", kError,
+                      formatted("No agents found for standard '{}'{}", standard,
+                                provider.empty() ? "" : formatted(" and provider '{}'", provider)));
 }
 
 /// Clients hold the description against a schema that has no other types.
@@ -121,8 +122,8 @@ std::string known_type(const std::string& type) {
   return type == "second" ? "time" : "string";
 }
 
-int show_metadata(Run& run, const ResourceRequest& asked) {
-  const auto name = model::AgentName::parse(asked.subject);
+int show_metadata(Run& run, const ResourceRequest& request) {
+  const auto name = model::AgentName::parse(request.subject);
   auto info = name ? agents_here().metadata(*name) : name.error();
   if (!info) {
     return run.print_error(kNoSuch, info.error().context);

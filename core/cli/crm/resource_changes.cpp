@@ -25,44 +25,45 @@ namespace {
 
 using Section = cib_edit::AttributePlace::Section;
 
-constexpr Duration kLongestWait = std::chrono::hours(1);
+constexpr Duration kMaxWait = std::chrono::hours(1);
 constexpr const char* kExample = "example";
 
-cib_edit::AttributePlace place_of(const ResourceRequest& asked) {
-  return {
-      asked.utilization ? Section::capacity : (asked.meta ? Section::meta : Section::parameters),
-      asked.resource, ""};
+cib_edit::AttributePlace place_of(const ResourceRequest& request) {
+  return {request.utilization ? Section::capacity
+                              : (request.meta ? Section::meta : Section::parameters),
+          request.resource, ""};
 }
 
 /// Of a meta attribute what counts: its own value, its group's, or the default.
 std::optional<std::string> value_that_counts(const KnownState& known,
-                                             const ResourceRequest& asked) {
-  if (!asked.meta) {
-    const auto found = cib_edit::attributes_at(known.snapshot.cib, place_of(asked), asked.subject);
+                                             const ResourceRequest& request) {
+  if (!request.meta) {
+    const auto found =
+        cib_edit::attributes_at(known.snapshot.cib, place_of(request), request.subject);
     return found.empty() ? std::nullopt : std::optional(found.front().second);
   }
   for (const model::Resource& resource : known.state.resources) {
-    if (resource.id == asked.resource || resource.base == asked.resource) {
-      const auto found = resource.meta.find(asked.subject);
+    if (resource.id == request.resource || resource.base == request.resource) {
+      const auto found = resource.meta.find(request.subject);
       return found == resource.meta.end() ? std::nullopt : std::optional(found->second);
     }
   }
   return std::nullopt;
 }
 
-int get_parameter(Run& run, const ResourceRequest& asked) {
+int get_parameter(Run& run, const ResourceRequest& request) {
   const auto known = run.state();
   if (!known) {
     return run.print_error(known.error());
   }
-  const auto value = value_that_counts(*known, asked);
+  const auto value = value_that_counts(*known, request);
   if (!value) {
-    return run.print_error(fail(Errc::not_found, "Attribute '" + asked.subject +
-                                                     "' not found for '" + asked.resource + "'"));
+    return run.print_error(fail(Errc::not_found, "Attribute '" + request.subject +
+                                                     "' not found for '" + request.resource + "'"));
   }
   if (run.as_xml()) {
     run.xml().open("list", {{"name", "attributes"}, {"count", "1"}});
-    run.xml().add_text("item", *value, {{"name", asked.subject}});
+    run.xml().add_text("item", *value, {{"name", request.subject}});
     run.xml().close();
   }
   run.print(*value + "\n");
@@ -70,80 +71,81 @@ int get_parameter(Run& run, const ResourceRequest& asked) {
 }
 
 /// Meta attributes of what a clone consists of are the clone's, unless it has them itself.
-cib_edit::AttributePlace place_to_change(Run& run, const ResourceRequest& asked,
+cib_edit::AttributePlace place_to_change(Run& run, const ResourceRequest& request,
                                          const cib::Document& cib) {
-  cib_edit::AttributePlace place = place_of(asked);
-  place.set_id = asked.set_id;
-  place.pair_id = asked.pair_id;
-  const pugi::xml_node clone = cib_edit::find_resource(cib, asked.resource).parent();
-  if (place.section != Section::meta || asked.force || std::string_view(clone.name()) != "clone" ||
-      !cib_edit::attributes_at(cib, place, asked.subject).empty()) {
+  cib_edit::AttributePlace place = place_of(request);
+  place.set_id = request.set_id;
+  place.pair_id = request.pair_id;
+  const pugi::xml_node clone = cib_edit::find_resource(cib, request.resource).parent();
+  if (place.section != Section::meta || request.force ||
+      std::string_view(clone.name()) != "clone" ||
+      !cib_edit::attributes_at(cib, place, request.subject).empty()) {
     return place;
   }
   place.owner = cib_edit::id_of(clone);
-  run.print(formatted("Performing update of '{}' on '{}', the parent of '{}'\n", asked.subject,
-                      place.owner, asked.resource));
+  run.print(formatted("Performing update of '{}' on '{}', the parent of '{}'\n", request.subject,
+                      place.owner, request.resource));
   return place;
 }
 
-int set_parameter(Run& run, const ResourceRequest& asked) {
-  if (asked.value.empty()) {
+int set_parameter(Run& run, const ResourceRequest& request) {
+  if (request.value.empty()) {
     return run.print_error(kUsage, "You need to supply a value with the -v option");
   }
   const auto snapshot = run.cib().load();
   if (!snapshot) {
     return run.print_error(snapshot.error());
   }
-  const cib_edit::AttributePlace place = place_to_change(run, asked, snapshot->cib);
+  const cib_edit::AttributePlace place = place_to_change(run, request, snapshot->cib);
   cib::Document changed;
   bool is_told = false;
   const int code = run.carry_out(*snapshot, [&](const Snapshot& at) {
-    auto change = cib_edit::set_attributes(at.cib, place, {{asked.subject, asked.value}});
+    auto change = cib_edit::set_attributes(at.cib, place, {{request.subject, request.value}});
     changed = at.cib;
     is_told = change && changed.apply(change->edits, {}, at.now.utc);
     return change;
   });
-  const auto stored = cib_edit::stored_attributes(changed, place, asked.subject);
+  const auto stored = cib_edit::stored_attributes(changed, place, request.subject);
   if (code == kOk && is_told && !stored.empty()) {
-    const bool is_new = cib_edit::attributes_at(snapshot->cib, place, asked.subject).empty();
+    const bool is_new = cib_edit::attributes_at(snapshot->cib, place, request.subject).empty();
     run.print(formatted("Set '{}' option: id={}{} name={} value={}\n", place.owner,
                         stored.front().id, is_new ? " set=" + stored.front().set_id : "",
-                        asked.subject, asked.value));
+                        request.subject, request.value));
   }
   return code;
 }
 
-int delete_parameter(Run& run, const ResourceRequest& asked) {
+int delete_parameter(Run& run, const ResourceRequest& request) {
   const auto snapshot = run.cib().load();
   if (!snapshot) {
     return run.print_error(snapshot.error());
   }
-  cib_edit::AttributePlace place = place_of(asked);
-  place.set_id = asked.set_id;
-  const auto stored = cib_edit::stored_attributes(snapshot->cib, place, asked.subject);
+  cib_edit::AttributePlace place = place_of(request);
+  place.set_id = request.set_id;
+  const auto stored = cib_edit::stored_attributes(snapshot->cib, place, request.subject);
   const int code = run.carry_out(*snapshot, [&](const Snapshot& at) {
-    return cib_edit::set_attributes(at.cib, place, {{asked.subject, ""}});
+    return cib_edit::set_attributes(at.cib, place, {{request.subject, ""}});
   });
   if (code == kOk && !stored.empty()) {
     run.print(formatted("Deleted '{}' option: id={} name={}\n", place.owner, stored.front().id,
-                        asked.subject));
+                        request.subject));
   }
   return code;
 }
 
 /// From the configuration, whatever runs: constraints on it must be gone.
-int delete_resource(Run& run, const ResourceRequest& asked) {
-  if (asked.element.empty()) {
+int delete_resource(Run& run, const ResourceRequest& request) {
+  if (request.element.empty()) {
     return run.print_error(kNoSuch, "You need to specify a resource type with -t");
   }
   const auto snapshot = run.cib().load();
   if (!snapshot) {
     return run.print_error(snapshot.error());
   }
-  return run.carry_out(*snapshot, [&asked](const Snapshot& at) {
-    const pugi::xml_node resource = cib_edit::find_resource(at.cib, asked.resource);
+  return run.carry_out(*snapshot, [&request](const Snapshot& at) {
+    const pugi::xml_node resource = cib_edit::find_resource(at.cib, request.resource);
     CibChange change;
-    if (resource && asked.element == resource.name()) {
+    if (resource && request.element == resource.name()) {
       cib_edit::remove_element(change.edits, resource);
     }
     return change;
@@ -151,79 +153,79 @@ int delete_resource(Run& run, const ResourceRequest& asked) {
 }
 
 /// As mainstay's own command is called that moves resources by constraints.
-CommandArgs placement(const ResourceRequest& asked) {
-  CommandArgs said;
-  said.words = {asked.resource};
-  said.force = asked.force;
-  if (!asked.node.empty()) {
-    said.words.push_back(asked.node);
+CommandArgs placement(const ResourceRequest& request) {
+  CommandArgs output;
+  output.args = {request.resource};
+  output.force = request.force;
+  if (!request.node.empty()) {
+    output.args.push_back(request.node);
   }
-  if (!asked.lifetime.empty()) {
-    said.words.push_back("lifetime=" + asked.lifetime);
+  if (!request.lifetime.empty()) {
+    output.args.push_back("lifetime=" + request.lifetime);
   }
-  if (asked.promoted) {
-    said.switches["promoted"] = "true";
+  if (request.promoted) {
+    output.options["promoted"] = "true";
   }
-  if (asked.expired) {
-    said.switches["expired"] = "true";
+  if (request.expired) {
+    output.options["expired"] = "true";
   }
-  return said;
+  return output;
 }
 
-int ban(Run& run, const ResourceRequest& asked) {
-  return run.serve({"resource", "ban"}, placement(asked));
+int ban(Run& run, const ResourceRequest& request) {
+  return run.serve({"resource", "ban"}, placement(request));
 }
 
 /// To a node, or away from where it is.
-int move(Run& run, const ResourceRequest& asked) {
-  if (asked.node.empty()) {
-    return ban(run, asked);
+int move(Run& run, const ResourceRequest& request) {
+  if (request.node.empty()) {
+    return ban(run, request);
   }
   const auto known = run.state();
   if (!known) {
     return run.print_error(known.error());
   }
-  const auto places = whereabouts(known->state, primitives_in(known->state, asked.resource));
-  const bool is_there = places.size() == 1 && places.front().node == asked.node &&
-                        places.front().promoted == asked.promoted;
-  if (is_there && !asked.force) {
-    return run.print_error(kExists, asked.resource + " is already active on " + asked.node);
+  const auto places = whereabouts(known->state, primitives_in(known->state, request.resource));
+  const bool is_there = places.size() == 1 && places.front().node == request.node &&
+                        places.front().promoted == request.promoted;
+  if (is_there && !request.force) {
+    return run.print_error(kExists, request.resource + " is already active on " + request.node);
   }
-  return run.serve({"resource", "move-with-constraint"}, placement(asked));
+  return run.serve({"resource", "move-with-constraint"}, placement(request));
 }
-int clear(Run& run, const ResourceRequest& asked) {
-  return run.serve({"resource", "clear"}, placement(asked));
-}
-
-CommandArgs history_of(const ResourceRequest& asked) {
-  CommandArgs said;
-  if (asked.force) {
-    said.switches["strict"] = "true";
-  }
-  if (!asked.resource.empty()) {
-    said.words.push_back(asked.resource);
-  }
-  if (!asked.node.empty()) {
-    said.words.push_back("node=" + asked.node);
-  }
-  if (!asked.operation.empty()) {
-    said.words.push_back("operation=" + asked.operation);
-  }
-  if (!asked.interval.empty()) {
-    said.words.push_back("interval=" + asked.interval);
-  }
-  return said;
-}
-int cleanup(Run& run, const ResourceRequest& asked) {
-  return run.serve({"resource", "cleanup"}, history_of(asked));
-}
-int refresh(Run& run, const ResourceRequest& asked) {
-  return run.serve({"resource", "refresh"}, history_of(asked));
+int clear(Run& run, const ResourceRequest& request) {
+  return run.serve({"resource", "clear"}, placement(request));
 }
 
-int wait(Run& run, const ResourceRequest& asked) {
+CommandArgs history_of(const ResourceRequest& request) {
+  CommandArgs output;
+  if (request.force) {
+    output.options["strict"] = "true";
+  }
+  if (!request.resource.empty()) {
+    output.args.push_back(request.resource);
+  }
+  if (!request.node.empty()) {
+    output.args.push_back("node=" + request.node);
+  }
+  if (!request.operation.empty()) {
+    output.args.push_back("operation=" + request.operation);
+  }
+  if (!request.interval.empty()) {
+    output.args.push_back("interval=" + request.interval);
+  }
+  return output;
+}
+int cleanup(Run& run, const ResourceRequest& request) {
+  return run.serve({"resource", "cleanup"}, history_of(request));
+}
+int refresh(Run& run, const ResourceRequest& request) {
+  return run.serve({"resource", "refresh"}, history_of(request));
+}
+
+int wait(Run& run, const ResourceRequest& request) {
   const auto limit =
-      asked.timeout.empty() ? std::optional(kLongestWait) : cib::parse_duration(asked.timeout);
+      request.timeout.empty() ? std::optional(kMaxWait) : cib::parse_duration(request.timeout);
   if (!limit || *limit <= Duration(0)) {
     return run.print_error(fail(Errc::invalid_input, "--timeout: no length of time"));
   }
@@ -232,45 +234,46 @@ int wait(Run& run, const ResourceRequest& asked) {
 }
 
 /// By the body of mainstay's own command, on this host or with a wait for the cluster.
-int serve_by_body(Run& run, const ResourceRequest& asked, const char* command,
+int serve_by_body(Run& run, const ResourceRequest& request, const char* command,
                   const std::string& node = {}) {
   Invocation invocation;
   invocation.socket = run.socket;
-  invocation.words = node.empty() ? Words{asked.resource} : Words{asked.resource, node};
-  invocation.force = asked.force;
-  invocation.wait = asked.timeout;
+  invocation.args = node.empty() ? Strings{request.resource} : Strings{request.resource, node};
+  invocation.force = request.force;
+  invocation.wait = request.timeout;
   return run_command({"resource", command}, invocation);
 }
-int restart(Run& run, const ResourceRequest& asked) {
-  return serve_by_body(run, asked, "restart", asked.node);
+int restart(Run& run, const ResourceRequest& request) {
+  return serve_by_body(run, request, "restart", request.node);
 }
-int force_start(Run& run, const ResourceRequest& asked) {
-  return serve_by_body(run, asked, "resource debug-start");
+int force_start(Run& run, const ResourceRequest& request) {
+  return serve_by_body(run, request, "resource debug-start");
 }
-int force_stop(Run& run, const ResourceRequest& asked) {
-  return serve_by_body(run, asked, "resource debug-stop");
+int force_stop(Run& run, const ResourceRequest& request) {
+  return serve_by_body(run, request, "resource debug-stop");
 }
-int force_check(Run& run, const ResourceRequest& asked) {
-  return serve_by_body(run, asked, "resource debug-monitor");
+int force_check(Run& run, const ResourceRequest& request) {
+  return serve_by_body(run, request, "resource debug-monitor");
 }
-int force_promote(Run& run, const ResourceRequest& asked) {
-  return serve_by_body(run, asked, "resource debug-promote");
+int force_promote(Run& run, const ResourceRequest& request) {
+  return serve_by_body(run, request, "resource debug-promote");
 }
-int force_demote(Run& run, const ResourceRequest& asked) {
-  return serve_by_body(run, asked, "resource debug-demote");
+int force_demote(Run& run, const ResourceRequest& request) {
+  return serve_by_body(run, request, "resource debug-demote");
 }
 
 /// A configuration with nothing but a resource of that agent.
-Result<cib::Document> cib_with(const ResourceRequest& asked) {
+Result<cib::Document> cib_with(const ResourceRequest& request) {
   pugi::xml_document scratch;
   pugi::xml_node resource = scratch.append_child("primitive");
   resource.append_attribute("id") = kExample;
-  resource.append_attribute("class") = asked.agent.standard.c_str();
-  if (!asked.agent.provider.empty()) {
-    resource.append_attribute("provider") = asked.agent.provider.c_str();
+  resource.append_attribute("class") = request.agent.standard.c_str();
+  if (!request.agent.provider.empty()) {
+    resource.append_attribute("provider") = request.agent.provider.c_str();
   }
-  resource.append_attribute("type") = asked.agent.type.c_str();
-  cib_edit::append_nvpairs(resource, "instance_attributes", "example-parameters", asked.parameters);
+  resource.append_attribute("type") = request.agent.type.c_str();
+  cib_edit::append_nvpairs(resource, "instance_attributes", "example-parameters",
+                           request.parameters);
   cib::Document cib;
   cib::Change change;
   cib_edit::append_to_section(change, cib, "resources", resource);
@@ -278,8 +281,8 @@ Result<cib::Document> cib_with(const ResourceRequest& asked) {
   return applied ? Result<cib::Document>(std::move(cib)) : applied.error();
 }
 
-void tell_verdict(Run& run, const model::AgentName& agent, const std::string& resource,
-                  const conformance::Answer& answer) {
+void print_check_result(Run& run, const model::AgentName& agent, const std::string& resource,
+                        const conformance::Answer& answer) {
   const char* meaning = model::exit_code_text(answer.exit_code);
   const std::string why = answer.reason.empty() ? "" : ": " + answer.reason;
   run.print(formatted("Operation validate {}({}) returned {} ({}{})\n",
@@ -317,19 +320,19 @@ void tell_verdict(Run& run, const model::AgentName& agent, const std::string& re
 }
 
 /// Of a resource, or of an agent with parameters.
-int validate(Run& run, const ResourceRequest& asked) {
-  if (asked.resource.empty() && (asked.agent.standard.empty() || asked.agent.type.empty())) {
+int validate(Run& run, const ResourceRequest& request) {
+  if (request.resource.empty() && (request.agent.standard.empty() || request.agent.type.empty())) {
     return run.print_error(kUsage, "Must supply a resource id with -r");
   }
   const auto known =
-      asked.resource.empty() ? Result<Snapshot>(Snapshot{.cib = {}}) : run.cib().load();
-  auto cib = !known                   ? Result<cib::Document>(known.error())
-             : asked.resource.empty() ? cib_with(asked)
-                                      : Result<cib::Document>(known->cib);
+      request.resource.empty() ? Result<Snapshot>(Snapshot{.cib = {}}) : run.cib().load();
+  auto cib = !known                     ? Result<cib::Document>(known.error())
+             : request.resource.empty() ? cib_with(request)
+                                        : Result<cib::Document>(known->cib);
   if (!cib) {
     return run.print_error(cib.error());
   }
-  const std::string id = asked.resource.empty() ? kExample : asked.resource;
+  const std::string id = request.resource.empty() ? kExample : request.resource;
   const pugi::xml_node resource = cib_edit::find_resource(*cib, id);
   const model::AgentName agent{resource.attribute("class").value(),
                                resource.attribute("provider").value(),
@@ -343,7 +346,7 @@ int validate(Run& run, const ResourceRequest& asked) {
   if (answer->timed_out || !answer->fault.empty()) {
     return run.print_error(kError, answer->timed_out ? "The agent did not answer" : answer->fault);
   }
-  tell_verdict(run, agent, asked.resource, *answer);
+  print_check_result(run, agent, request.resource, *answer);
   return answer->exit_code == 0
              ? kOk
              : run.print_error(answer->exit_code, formatted("Error performing operation: {}",

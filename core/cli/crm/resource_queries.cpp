@@ -54,7 +54,7 @@ int list_instances(Run& run, const ResourceRequest& /*asked*/) {
   if (!known) {
     return run.print_error(known.error());
   }
-  Words names;
+  Strings names;
   for (const model::Resource& resource : known->state.resources) {
     if (resource.variant == model::Variant::primitive) {
       names.push_back(resource.id);
@@ -64,18 +64,18 @@ int list_instances(Run& run, const ResourceRequest& /*asked*/) {
   return kOk;
 }
 
-int locate(Run& run, const ResourceRequest& asked) {
+int locate(Run& run, const ResourceRequest& request) {
   const auto known = run.state();
   if (!known) {
     return run.print_error(known.error());
   }
-  const auto primitives = primitives_in(known->state, asked.resource);
+  const auto primitives = primitives_in(known->state, request.resource);
   if (primitives.empty()) {
-    return run.print_error(no_resource(asked.resource));
+    return run.print_error(no_resource(request.resource));
   }
   const auto places = whereabouts(known->state, primitives);
   if (run.as_xml()) {
-    run.xml().open("nodes", {{"resource", asked.resource}});
+    run.xml().open("nodes", {{"resource", request.resource}});
     for (const Whereabouts& place : places) {
       run.xml().add_text("node", place.node,
                          place.promoted ? Attributes{{"state", "promoted"}} : Attributes{});
@@ -85,11 +85,11 @@ int locate(Run& run, const ResourceRequest& asked) {
   }
   for (const Whereabouts& place : places) {
     run.print(run.quiet ? place.node + "\n"
-                        : formatted("resource {} is running on: {}{}\n", asked.resource, place.node,
-                                    place.promoted ? " Promoted" : ""));
+                        : formatted("resource {} is running on: {}{}\n", request.resource,
+                                    place.node, place.promoted ? " Promoted" : ""));
   }
   if (places.empty() && !run.quiet) {
-    print_to(stderr, "resource {} is NOT running\n", asked.resource);
+    print_to(stderr, "resource {} is NOT running\n", request.resource);
   }
   return kOk;
 }
@@ -99,7 +99,7 @@ std::string state_text(const ClusterState& state, const std::string& id) {
   report::StatusOptions options;
   options.only.resources = {id};
   options.show_inactive = false;
-  Words lines = report::resource_lines(state, options);
+  Strings lines = report::resource_lines(state, options);
   if (lines.empty()) {
     options.show_inactive = true;
     lines = report::resource_lines(state, options);
@@ -113,15 +113,15 @@ std::string state_text(const ClusterState& state, const std::string& id) {
   return text;
 }
 
-int show_xml(Run& run, const ResourceRequest& asked) {
+int show_xml(Run& run, const ResourceRequest& request) {
   const auto known = run.state();
   if (!known) {
     return run.print_error(known.error());
   }
-  const std::string base = asked.resource.substr(0, asked.resource.find(':'));
+  const std::string base = request.resource.substr(0, request.resource.find(':'));
   const pugi::xml_node found = cib_edit::find_resource(known->snapshot.cib, base);
   if (!found) {
-    return run.print_error(no_resource(asked.resource));
+    return run.print_error(no_resource(request.resource));
   }
   std::string xml;
   cib::print(xml, found, 0);
@@ -129,46 +129,47 @@ int show_xml(Run& run, const ResourceRequest& asked) {
     run.xml().open("resource_config");
     const auto& all = known->state.resources;
     for (std::size_t index = 0; index < all.size(); ++index) {
-      if (all[index].id == asked.resource) {
+      if (all[index].id == request.resource) {
         report::add_resource(run.xml(), known->state, static_cast<int>(index));
       }
     }
     run.xml().add_text("xml", xml);
     run.xml().close();
   }
-  run.print(state_text(known->state, asked.resource) + "Resource XML:\n" + xml);
+  run.print(state_text(known->state, request.resource) + "Resource XML:\n" + xml);
   return kOk;
 }
 
-int show_constraints_of(Run& run, const ResourceRequest& asked, bool recursive) {
+int show_constraints_of(Run& run, const ResourceRequest& request, bool recursive) {
   const auto known = run.state();
   if (!known) {
     return run.print_error(known.error());
   }
   const ClusterState& state = known->state;
-  const auto found = std::find_if(
-      state.resources.begin(), state.resources.end(),
-      [&](const auto& each) { return each.id == asked.resource || each.base == asked.resource; });
+  const auto found =
+      std::find_if(state.resources.begin(), state.resources.end(), [&](const auto& each) {
+        return each.id == request.resource || each.base == request.resource;
+      });
   if (found == state.resources.end()) {
-    return run.print_error(no_resource(asked.resource));
+    return run.print_error(no_resource(request.resource));
   }
   const int named = static_cast<int>(found - state.resources.begin());
-  const int resource = asked.force ? named : outermost(state, named);
+  const int resource = request.force ? named : outermost(state, named);
   if (run.as_xml()) {
     add_constraints(run.xml(), state, resource, recursive);
   }
   run.print(constraints_text(state, resource, recursive));
   return kOk;
 }
-int show_constraints(Run& run, const ResourceRequest& asked) {
-  return show_constraints_of(run, asked, asked.recursive);
+int show_constraints(Run& run, const ResourceRequest& request) {
+  return show_constraints_of(run, request, request.recursive);
 }
-int show_stack(Run& run, const ResourceRequest& asked) {
-  return show_constraints_of(run, asked, true);
+int show_stack(Run& run, const ResourceRequest& request) {
+  return show_constraints_of(run, request, true);
 }
 
-void tell_operation(Run& run, const ClusterState& state, const model::NodeState& node,
-                    const model::HistoryResource& history, const model::HistoryEntry& entry) {
+void print_operation(Run& run, const ClusterState& state, const model::NodeState& node,
+                     const model::HistoryResource& history, const model::HistoryEntry& entry) {
   const int index = history.resources.front();
   if (!run.as_xml()) {
     run.print(formatted("{}: {}\n", report::primitive_text(state, index),
@@ -194,16 +195,16 @@ void tell_operation(Run& run, const ClusterState& state, const model::NodeState&
 }
 
 /// Where the node that is asked for is one of it.
-Result<KnownState> state_for(const Run& run, const ResourceRequest& asked) {
+Result<KnownState> state_for(const Run& run, const ResourceRequest& request) {
   auto known = run.state();
-  if (known && !asked.node.empty() && known->state.find_node(asked.node) < 0) {
-    return fail(Errc::not_found, "Node '" + asked.node + "' not found");
+  if (known && !request.node.empty() && known->state.find_node(request.node) < 0) {
+    return fail(Errc::not_found, "Node '" + request.node + "' not found");
   }
   return known;
 }
 
-int list_operations(Run& run, const ResourceRequest& asked) {
-  const auto known = state_for(run, asked);
+int list_operations(Run& run, const ResourceRequest& request) {
+  const auto known = state_for(run, request);
   if (!known) {
     return run.print_error(known.error());
   }
@@ -213,11 +214,11 @@ int list_operations(Run& run, const ResourceRequest& asked) {
   }
   for (const model::NodeState& node : state.nodes) {
     for (const model::HistoryResource& history : node.history) {
-      const bool is_wanted = (asked.node.empty() || asked.node == node.name) &&
-                             (asked.resource.empty() || asked.resource == history.id);
+      const bool is_wanted = (request.node.empty() || request.node == node.name) &&
+                             (request.resource.empty() || request.resource == history.id);
       for (const model::HistoryEntry& entry : history.entries) {
         if (is_wanted && !history.resources.empty()) {
-          tell_operation(run, state, node, history, entry);
+          print_operation(run, state, node, history, entry);
         }
       }
     }
@@ -229,13 +230,13 @@ int list_operations(Run& run, const ResourceRequest& asked) {
 }
 
 /// Whether a resource runs, and on a node that is asked for, there.
-struct Question {
+struct Query {
   int resource = -1;
   std::string node;
   bool runs = false;
 };
 
-void answer(Run& run, const ClusterState& state, const Question& question) {
+void answer(Run& run, const ClusterState& state, const Query& question) {
   const std::string& id = state.resource(question.resource).id;
   const std::string where = question.node.empty() ? "" : " on host " + question.node;
   run.print(formatted("Resource {} is {}running{}\n", id, question.runs ? "" : "not ", where));
@@ -245,62 +246,62 @@ void answer(Run& run, const ClusterState& state, const Question& question) {
 }
 
 /// Of one resource, or of all: those of a node are the primitives that run there.
-std::vector<Question> questions(const ClusterState& state, const ResourceRequest& asked) {
-  std::vector<Question> all;
-  const int node = asked.node.empty() ? -1 : state.find_node(asked.node);
-  if (node >= 0 && asked.resource.empty()) {
+std::vector<Query> queries(const ClusterState& state, const ResourceRequest& request) {
+  std::vector<Query> all;
+  const int node = request.node.empty() ? -1 : state.find_node(request.node);
+  if (node >= 0 && request.resource.empty()) {
     for (const int index : state.nodes[static_cast<std::size_t>(node)].running) {
-      all.push_back({index, asked.node, true});
+      all.push_back({index, request.node, true});
     }
     return all;
   }
   for (int index = 0; index < static_cast<int>(state.resources.size()); ++index) {
     const model::Resource& resource = state.resource(index);
-    const bool is_named = resource.id == asked.resource || resource.base == asked.resource;
-    if (asked.resource.empty() ? resource.parent >= 0 : !is_named) {
+    const bool is_named = resource.id == request.resource || resource.base == request.resource;
+    if (request.resource.empty() ? resource.parent >= 0 : !is_named) {
       continue;
     }
     const auto places = whereabouts(state, primitives_in(state, resource.id));
     const bool runs = std::any_of(places.begin(), places.end(), [&](const auto& place) {
-      return asked.node.empty() || place.node == asked.node;
+      return request.node.empty() || place.node == request.node;
     });
-    all.push_back({index, asked.node, runs});
-    if (!asked.resource.empty()) {
+    all.push_back({index, request.node, runs});
+    if (!request.resource.empty()) {
       break;
     }
   }
   return all;
 }
 
-int explain(Run& run, const ResourceRequest& asked) {
-  const auto known = state_for(run, asked);
+int explain(Run& run, const ResourceRequest& request) {
+  const auto known = state_for(run, request);
   if (!known) {
     return run.print_error(known.error());
   }
   const ClusterState& state = known->state;
-  const auto all = questions(state, asked);
-  if (all.empty() && !asked.resource.empty()) {
-    return run.print_error(no_resource(asked.resource));
+  const auto all = queries(state, request);
+  if (all.empty() && !request.resource.empty()) {
+    return run.print_error(no_resource(request.resource));
   }
   if (!run.as_xml()) {
-    for (const Question& each : all) {
+    for (const Query& each : all) {
       answer(run, state, each);
     }
     return kOk;
   }
   report::XmlLines& xml = run.xml();
-  if (!asked.resource.empty()) {
-    const Question& one = all.front();
-    xml.open("reason", asked.node.empty() ? Attributes{{"running", report::yes_no(one.runs)}}
-                       : one.runs         ? Attributes{{"running_on", asked.node}}
-                                          : Attributes{});
+  if (!request.resource.empty()) {
+    const Query& one = all.front();
+    xml.open("reason", request.node.empty() ? Attributes{{"running", report::yes_no(one.runs)}}
+                       : one.runs           ? Attributes{{"running_on", request.node}}
+                                            : Attributes{});
     add_check(xml, state, one.resource);
     xml.close();
     return kOk;
   }
   xml.open("reason");
   xml.open("resources");
-  for (const Question& each : all) {
+  for (const Query& each : all) {
     Attributes attributes = {{"id", state.resource(each.resource).id},
                              {"running", report::yes_no(each.runs)}};
     if (!each.node.empty()) {
@@ -315,7 +316,7 @@ int explain(Run& run, const ResourceRequest& asked) {
   return kOk;
 }
 
-void tell_digest(Run& run, const char* type, const char* text, const model::Values& parameters) {
+void print_digest(Run& run, const char* type, const char* text, const model::Values& parameters) {
   const std::string digest = cib::parameters_digest(parameters, Duration{0}, Duration{0});
   run.print(formatted("{} ({} parameters)\n", digest, text));
   if (run.as_xml()) {
@@ -330,7 +331,7 @@ void tell_digest(Run& run, const char* type, const char* text, const model::Valu
 }
 
 /// Names of parameters that the history of the resource there keeps secret.
-Words secret_names(const model::NodeState& node, const std::string& id) {
+Strings secret_names(const model::NodeState& node, const std::string& id) {
   for (const model::HistoryResource& history : node.history) {
     for (const model::HistoryEntry& entry : history.entries) {
       if (history.id == id && !entry.secure_parameters.empty()) {
@@ -343,20 +344,20 @@ Words secret_names(const model::NodeState& node, const std::string& id) {
 }
 
 /// By which the cluster knows that parameters have changed.
-int tell_digests(Run& run, const ResourceRequest& asked) {
+int print_digests(Run& run, const ResourceRequest& request) {
   const auto known = run.state();
   if (!known) {
     return run.print_error(known.error());
   }
   const ClusterState& state = known->state;
-  const int node = state.find_node(asked.node);
-  const auto primitives = primitives_in(state, asked.resource);
+  const int node = state.find_node(request.node);
+  const auto primitives = primitives_in(state, request.resource);
   if (node < 0 || primitives.size() != 1) {
     return run.print_error(fail(Errc::invalid_input, "--digests wants a primitive and its --node"));
   }
   const model::Resource& resource = state.resource(primitives.front());
   model::Values parameters = resource.parameters.on(node);
-  for (const std::string& word : asked.words) {
+  for (const std::string& word : request.args) {
     const std::size_t equals = word.find('=');
     if (equals == std::string::npos) {
       return run.print_error(fail(Errc::invalid_input, "'" + word + "' is not NAME=VALUE"));
@@ -369,12 +370,13 @@ int tell_digests(Run& run, const ResourceRequest& asked) {
     open.erase(name);
   }
   if (run.as_xml()) {
-    run.xml().open(
-        "digests",
-        {{"resource", resource.id}, {"node", asked.node}, {"task", "start"}, {"interval", "0ms"}});
+    run.xml().open("digests", {{"resource", resource.id},
+                               {"node", request.node},
+                               {"task", "start"},
+                               {"interval", "0ms"}});
   }
-  tell_digest(run, "all", "all", parameters);
-  tell_digest(run, "nonprivate", "non-private", open);
+  print_digest(run, "all", "all", parameters);
+  print_digest(run, "nonprivate", "non-private", open);
   if (run.as_xml()) {
     run.xml().close();
   }
@@ -395,8 +397,8 @@ std::span<const ResourceAction> query_actions() {
         true},
        {"-A,--stack", "The same of all that is colocated with it, too", show_stack, false, true},
        {"-Y,--why", "Whether resources run, and what their configuration has against it", explain},
-       {"--digests", "By which the cluster knows that parameters have changed", tell_digests, false,
-        true}});
+       {"--digests", "By which the cluster knows that parameters have changed", print_digests,
+        false, true}});
   return kActions;
 }
 

@@ -69,12 +69,12 @@ class Walk {
 };
 
 /// Of the configuration: others have blanks in their ids.
-template <typename Tell>
-void each_location(const model::ClusterState& state, int resource, Tell tell) {
+template <typename Visit>
+void each_location(const model::ClusterState& state, int resource, Visit visit) {
   for (const model::LocationConstraint& each : state.locations) {
     for (const auto& [node, score] : each.nodes) {
       if (each.resource == resource && each.id.find(' ') == std::string::npos) {
-        tell(each, state.nodes[static_cast<std::size_t>(node)].name, report::score_text(score));
+        visit(each, state.nodes[static_cast<std::size_t>(node)].name, report::score_text(score));
       }
     }
   }
@@ -112,11 +112,11 @@ class ConstraintText : public Visitor {
   const std::string& text() const { return text_; }
 
  private:
-  void heading(int level, const std::string& words) {
-    text_ += level == 0 ? words + ":\n" : formatted("{}* {}:\n", blanks(level), words);
+  void heading(int level, const std::string& args) {
+    text_ += level == 0 ? args + ":\n" : formatted("{}* {}:\n", blanks(level), args);
   }
-  void line(int level, const std::string& words) {
-    text_ += formatted("{}* {}\n", blanks(level), words);
+  void line(int level, const std::string& args) {
+    text_ += formatted("{}* {}\n", blanks(level), args);
   }
   static std::string blanks(int level) { return formatted("{:{}}", "", level * 2); }
 

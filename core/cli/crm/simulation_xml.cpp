@@ -23,13 +23,13 @@ std::size_t at(int index) {
 }
 
 /// Each primitive that was given a node, with what it uses there.
-template <typename Tell>
-void each_use(const ClusterState& state, const scheduler::PlacementTrace& trace, Tell tell) {
+template <typename Visit>
+void each_use(const ClusterState& state, const scheduler::PlacementTrace& trace, Visit visit) {
   for (std::size_t index = 0; index < state.resources.size(); ++index) {
     const model::Resource& resource = state.resources[index];
     const int node = trace.placement.node[index];
     if (resource.variant == model::Variant::primitive && node >= 0) {
-      tell(resource, state.nodes[at(node)].name);
+      visit(resource, state.nodes[at(node)].name);
     }
   }
 }

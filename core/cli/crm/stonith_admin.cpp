@@ -15,7 +15,7 @@
 #include "core/cli/crm/answer.h"
 #include "core/cli/crm/tool.h"
 #include "core/fencing/choice.h"
-#include "core/fencing/means.h"
+#include "core/fencing/fencing_config.h"
 #include "core/report/status/fence_history.h"
 #include "core/report/status/fencing_text.h"
 #include "ocf-compat/fence_agent.h"
@@ -39,7 +39,7 @@ struct StonithOptions {
   std::string register_level;
   std::string deregister_level;
   int index = 0;
-  Words level_devices;
+  Strings level_devices;
   bool as_node_id = false;
   bool devices = false;
   bool installed = false;
@@ -52,20 +52,20 @@ struct StonithOptions {
   std::string tag;
   int timeout = 0;  ///< in seconds; 0: the cluster's fencing-timeout
   int delay = 0;    ///< in seconds; negative: no delay at all
-  Words missing_variables;
-  Words ignored;
+  Strings missing_variables;
+  Strings ignored;
 };
 
-Duration timeout_of(const StonithOptions& asked, const fencing::Means& means) {
-  return asked.timeout > 0 ? std::chrono::seconds(asked.timeout) : means.timeout;
+Duration timeout_of(const StonithOptions& request, const fencing::FencingConfig& config) {
+  return request.timeout > 0 ? std::chrono::seconds(request.timeout) : config.timeout;
 }
 
-std::string client_of(const Run& run, const StonithOptions& asked) {
-  return run.program() + (asked.tag.empty() ? "" : "." + asked.tag);
+std::string client_of(const Run& run, const StonithOptions& request) {
+  return run.program() + (request.tag.empty() ? "" : "." + request.tag);
 }
 
 /// "registered fence devices", each of which is a "device".
-int print_list(Run& run, const Words& names, const char* list, const char* what) {
+int print_list(Run& run, const Strings& names, const char* list, const char* what) {
   run.tell_list(list, what, names);
   run.print(formatted("{} fence {}{} found\n", names.size(), what, names.size() == 1 ? "" : "s"));
   return kOk;
@@ -89,19 +89,19 @@ bool was_done(Run& run, const std::string& node, const std::string& action,
 }
 
 /// Success says that the node has nothing any more: who asks goes on as if it were so.
-int fence(Run& run, const StonithOptions& asked, const std::string& node,
+int fence(Run& run, const StonithOptions& request, const std::string& node,
           const std::string& action) {
-  if (was_done(run, node, action, asked.tolerance)) {
+  if (was_done(run, node, action, request.tolerance)) {
     return kOk;
   }
-  fencing::Timing timing{.delay = std::chrono::seconds(std::max(asked.delay, 0)),
-                         .skips_device_delays = asked.delay < 0};
-  if (asked.timeout > 0) {
-    timing.timeout = std::chrono::seconds(asked.timeout);
+  fencing::Timing timing{.delay = std::chrono::seconds(std::max(request.delay, 0)),
+                         .skips_device_delays = request.delay < 0};
+  if (request.timeout > 0) {
+    timing.timeout = std::chrono::seconds(request.timeout);
   }
   const Status done = run.cluster().fence({.node = node,
                                            .action = action,
-                                           .client = client_of(run, asked),
+                                           .client = client_of(run, request),
                                            .timing = timing,
                                            .allows_any_host = true});
   if (done) {
@@ -115,22 +115,23 @@ int fence(Run& run, const StonithOptions& asked, const std::string& node,
       formatted("Couldn't {} {}: {}", action == "on" ? "unfence" : "fence", node, reason));
 }
 
-int reboot(Run& run, const StonithOptions& asked) {
-  return fence(run, asked, asked.reboot, "reboot");
+int reboot(Run& run, const StonithOptions& request) {
+  return fence(run, request, request.reboot, "reboot");
 }
-int switch_off(Run& run, const StonithOptions& asked) {
-  return fence(run, asked, asked.off, "off");
+int switch_off(Run& run, const StonithOptions& request) {
+  return fence(run, request, request.off, "off");
 }
-int unfence(Run& run, const StonithOptions& asked) {
-  return fence(run, asked, asked.on, "on");
+int unfence(Run& run, const StonithOptions& request) {
+  return fence(run, request, request.on, "on");
 }
-int confirm(Run& run, const StonithOptions& asked) {
-  const Status done = run.cluster().confirm_fenced(asked.confirm, client_of(run, asked).c_str());
+int confirm(Run& run, const StonithOptions& request) {
+  const Status done =
+      run.cluster().confirm_fenced(request.confirm, client_of(run, request).c_str());
   return done ? kOk : run.print_error(done.error());
 }
 
-int change_registration(Run& run, const StonithOptions& asked) {
-  if (!asked.register_device.empty() && asked.agent.empty()) {
+int change_registration(Run& run, const StonithOptions& request) {
+  if (!request.register_device.empty() && request.agent.empty()) {
     return run.print_error(kUsage, "Please specify an agent to query using -a,--agent [value]");
   }
   const auto snapshot = run.cib().load();
@@ -138,23 +139,23 @@ int change_registration(Run& run, const StonithOptions& asked) {
     return run.print_error(snapshot.error());
   }
   return run.carry_out(*snapshot, [&](const Snapshot& at) {
-    if (!asked.register_device.empty()) {
-      return cib_edit::register_device(at.cib, asked.register_device, asked.agent,
-                                       {asked.parameters.begin(), asked.parameters.end()});
+    if (!request.register_device.empty()) {
+      return cib_edit::register_device(at.cib, request.register_device, request.agent,
+                                       {request.parameters.begin(), request.parameters.end()});
     }
-    if (!asked.register_level.empty()) {
-      return cib_edit::register_level(at.cib, asked.register_level, asked.index,
-                                      asked.level_devices);
+    if (!request.register_level.empty()) {
+      return cib_edit::register_level(at.cib, request.register_level, request.index,
+                                      request.level_devices);
     }
-    return asked.deregister_device.empty()
-               ? cib_edit::deregister_level(at.cib, asked.deregister_level, asked.index)
-               : cib_edit::deregister_device(at.cib, asked.deregister_device);
+    return request.deregister_device.empty()
+               ? cib_edit::deregister_level(at.cib, request.deregister_level, request.index)
+               : cib_edit::deregister_device(at.cib, request.deregister_device);
   });
 }
 
 /// A device whose parameters do not name its targets is queried from this host.
 bool can_fence(const fencing::Device& device, const std::string& target, Duration timeout) {
-  const std::string question = fencing::question_of(device);
+  const std::string question = fencing::query_of(device);
   if (question.empty()) {
     return fencing::can_fence(device, target);
   }
@@ -162,18 +163,19 @@ bool can_fence(const fencing::Device& device, const std::string& target, Duratio
   return answer && !answer->timed_out && answer->fault.empty() && answer->exit_code == 0;
 }
 
-int list_devices(Run& run, const StonithOptions& asked) {
+int list_devices(Run& run, const StonithOptions& request) {
   const auto known = run.state();
   if (!known) {
     return run.print_error(known.error());
   }
-  Words names = cib_edit::device_ids(known->snapshot.cib);
-  if (!asked.devices_for.empty()) {
-    const std::string& node = asked.devices_for;
+  Strings names = cib_edit::device_ids(known->snapshot.cib);
+  if (!request.devices_for.empty()) {
+    const std::string& node = request.devices_for;
     names.clear();
-    const fencing::Means means = fencing::means_of(known->snapshot.cib, known->state, node);
-    for (const fencing::Device& device : means.devices) {
-      if (can_fence(device, node, timeout_of(asked, means))) {
+    const fencing::FencingConfig config =
+        fencing::config_of(known->snapshot.cib, known->state, node);
+    for (const fencing::Device& device : config.devices) {
+      if (can_fence(device, node, timeout_of(request, config))) {
         names.push_back(device.id);
       }
     }
@@ -186,19 +188,19 @@ int list_installed(Run& run, const StonithOptions& /*asked*/) {
 }
 
 /// Only nodes of the cluster are listed.
-int list_targets(Run& run, const StonithOptions& asked) {
+int list_targets(Run& run, const StonithOptions& request) {
   const auto known = run.state();
   if (!known) {
     return run.print_error(known.error());
   }
-  const fencing::Means means = fencing::means_of(known->snapshot.cib, known->state, "");
-  const auto device = std::ranges::find(means.devices, asked.targets_of, &fencing::Device::id);
-  if (device == means.devices.end()) {
+  const fencing::FencingConfig config = fencing::config_of(known->snapshot.cib, known->state, "");
+  const auto device = std::ranges::find(config.devices, request.targets_of, &fencing::Device::id);
+  if (device == config.devices.end()) {
     return run.nothing_there();
   }
-  Words targets;
+  Strings targets;
   for (const model::NodeState& node : known->state.nodes) {
-    if (can_fence(*device, node.name, timeout_of(asked, means))) {
+    if (can_fence(*device, node.name, timeout_of(request, config))) {
       targets.push_back(node.name);
     }
   }
@@ -206,38 +208,38 @@ int list_targets(Run& run, const StonithOptions& asked) {
 }
 
 /// Whether the device answers, asked from this host.
-int query_device(Run& run, const StonithOptions& asked) {
+int query_device(Run& run, const StonithOptions& request) {
   const auto known = run.state();
   if (!known) {
     return run.print_error(known.error());
   }
-  const fencing::Means means = fencing::means_of(known->snapshot.cib, known->state, "");
-  const auto device = std::ranges::find(means.devices, asked.query, &fencing::Device::id);
+  const fencing::FencingConfig config = fencing::config_of(known->snapshot.cib, known->state, "");
+  const auto device = std::ranges::find(config.devices, request.query, &fencing::Device::id);
   const Invocation here;
   // A disabled device is not among the means, but it can be tested.
-  const auto answer = device == means.devices.end()
-                          ? act_here(here, known->snapshot.cib, asked.query, "monitor")
-                          : query_device_here(*device, "monitor", "", timeout_of(asked, means));
+  const auto answer = device == config.devices.end()
+                          ? act_here(here, known->snapshot.cib, request.query, "monitor")
+                          : query_device_here(*device, "monitor", "", timeout_of(request, config));
   if (!answer) {
     return run.print_error(answer.error());
   }
   if (answer->timed_out) {
-    return run.print_error(kTimedOut, asked.query + ": the device did not answer in time");
+    return run.print_error(kTimedOut, request.query + ": the device did not answer in time");
   }
   return answer->exit_code == 0 && answer->fault.empty()
              ? kOk
-             : run.print_error(kError, asked.query + ": " + answer->reason + answer->fault);
+             : run.print_error(kError, request.query + ": " + answer->reason + answer->fault);
 }
 
-int tell_last(Run& run, const StonithOptions& asked) {
+int print_last(Run& run, const StonithOptions& request) {
   const auto snapshot = run.cluster().load();
   if (!snapshot) {
     return run.print_error(snapshot.error());
   }
   const ipc::ClusterStatus cluster = snapshot->cluster.value_or(ipc::ClusterStatus{});
-  std::string target = asked.last;
+  std::string target = request.last;
   for (const model::Node& node : cluster.view.configured) {
-    if (asked.as_node_id && std::to_string(node.id) == asked.last) {
+    if (request.as_node_id && std::to_string(node.id) == request.last) {
       target = node.name;
     }
   }
@@ -247,17 +249,17 @@ int tell_last(Run& run, const StonithOptions& asked) {
   });
   const std::string when = last == past.rend() ? "" : cib_edit::local_time(last->ended);
   if (run.as_xml()) {
-    run.xml().add("last-fenced", {{"target", asked.last}, {"when", when}});
+    run.xml().add("last-fenced", {{"target", request.last}, {"when", when}});
   }
-  run.print(when.empty() ? formatted("Node {} has never been fenced\n", asked.last)
-                         : formatted("Node {} last fenced at: {}\n", asked.last, when));
+  run.print(when.empty() ? formatted("Node {} has never been fenced\n", request.last)
+                         : formatted("Node {} last fenced at: {}\n", request.last, when));
   return kOk;
 }
 
-int tell_metadata(Run& run, const StonithOptions& asked) {
-  const std::string path = ocf::fence_agent_path({}, asked.agent);
+int print_metadata(Run& run, const StonithOptions& request) {
+  const std::string path = ocf::fence_agent_path({}, request.agent);
   if (path.empty()) {
-    return asked.agent.empty()
+    return request.agent.empty()
                ? run.print_error(kUsage,
                                  "Please specify an agent to query using -a,--agent [value]")
                : run.print_error(kNoSuch, "Can't get fence agent meta-data: No such device");
@@ -265,7 +267,7 @@ int tell_metadata(Run& run, const StonithOptions& asked) {
   const auto ended = run_captured({path, "-o", "metadata"});
   if (!ended || ended->exit_status != 0) {
     return run.print_error(
-        fail(Errc::not_found, "agent " + asked.agent + " is not installed or does not answer"));
+        fail(Errc::not_found, "agent " + request.agent + " is not installed or does not answer"));
   }
   if (run.as_xml()) {
     run.xml().add_cdata("metadata", ended->output);
@@ -275,16 +277,16 @@ int tell_metadata(Run& run, const StonithOptions& asked) {
 }
 
 /// The agent's opinion of parameters; no device is asked.
-int validate(Run& run, const StonithOptions& asked) {
-  const auto info = ocf::describe_fence_agent({}, asked.agent);
+int validate(Run& run, const StonithOptions& request) {
+  const auto info = ocf::describe_fence_agent({}, request.agent);
   if (!info) {
     return run.print_error(info.error());
   }
   agent::AgentCall call;
   call.action = "validate-all";
   call.standard = "stonith";
-  call.type = asked.agent;
-  call.parameters = asked.parameters;
+  call.type = request.agent;
+  call.parameters = request.parameters;
   call.meta = {{agent::kTargetMeta, host_name()}};  // agents want to be told some plug
   const ocf::ShellOutcome ended = ocf::run_fence_agent(call, *info, {}, {}, {});
   const bool valid = !ended.timed_out && ended.result.code == agent::OcfExitCode::success;
@@ -294,15 +296,15 @@ int validate(Run& run, const StonithOptions& asked) {
     print_to(stderr, "{}\n", ended.result.reason);
   }
   if (run.as_xml()) {
-    run.xml().add("validate", {{"agent", asked.agent}, {"valid", report::yes_no(valid)}});
+    run.xml().add("validate", {{"agent", request.agent}, {"valid", report::yes_no(valid)}});
   }
-  run.print(formatted("Validation of {} {}\n", asked.agent, valid ? "succeeded" : "failed"));
+  run.print(formatted("Validation of {} {}\n", request.agent, valid ? "succeeded" : "failed"));
   return valid ? kOk : kError;
 }
 
-int tell_history(Run& run, const StonithOptions& asked) {
-  const std::string node = asked.history == "*" ? "" : asked.history;
-  if (asked.cleanup) {
+int print_history(Run& run, const StonithOptions& request) {
+  const std::string node = request.history == "*" ? "" : request.history;
+  if (request.cleanup) {
     const Status done = run.cluster().forget_fencings(node);
     return done ? kOk : run.print_error(done.error());
   }
@@ -336,31 +338,31 @@ int tell_history(Run& run, const StonithOptions& asked) {
 }
 
 /// The first that was asked for counts.
-int act(Run& run, const StonithOptions& asked) {
-  if (!asked.missing_variables.empty()) {
-    return run.print_error(kUsage, "Invalid option: -e " + asked.missing_variables.front());
+int act(Run& run, const StonithOptions& request) {
+  if (!request.missing_variables.empty()) {
+    return run.print_error(kUsage, "Invalid option: -e " + request.missing_variables.front());
   }
   using Act = int (*)(Run&, const StonithOptions&);
-  const bool registers = !(asked.register_device + asked.deregister_device + asked.register_level +
-                           asked.deregister_level)
+  const bool registers = !(request.register_device + request.deregister_device +
+                           request.register_level + request.deregister_level)
                               .empty();
   const std::array<std::pair<bool, Act>, 14> acts{{{registers, change_registration},
-                                                   {!asked.history.empty(), tell_history},
-                                                   {!asked.last.empty(), tell_last},
-                                                   {!asked.confirm.empty(), confirm},
-                                                   {!asked.on.empty(), unfence},
-                                                   {!asked.off.empty(), switch_off},
-                                                   {!asked.reboot.empty(), reboot},
-                                                   {asked.metadata, tell_metadata},
-                                                   {asked.validate, validate},
-                                                   {!asked.devices_for.empty(), list_devices},
-                                                   {!asked.targets_of.empty(), list_targets},
-                                                   {!asked.query.empty(), query_device},
-                                                   {asked.devices, list_devices},
-                                                   {asked.installed, list_installed}}};
+                                                   {!request.history.empty(), print_history},
+                                                   {!request.last.empty(), print_last},
+                                                   {!request.confirm.empty(), confirm},
+                                                   {!request.on.empty(), unfence},
+                                                   {!request.off.empty(), switch_off},
+                                                   {!request.reboot.empty(), reboot},
+                                                   {request.metadata, print_metadata},
+                                                   {request.validate, validate},
+                                                   {!request.devices_for.empty(), list_devices},
+                                                   {!request.targets_of.empty(), list_targets},
+                                                   {!request.query.empty(), query_device},
+                                                   {request.devices, list_devices},
+                                                   {request.installed, list_installed}}};
   for (const auto& [is_wanted, function] : acts) {
     if (is_wanted) {
-      return function(run, asked);
+      return function(run, request);
     }
   }
   return run.print_error(fail(Errc::invalid_input, "no command is given"));
@@ -380,30 +382,31 @@ void add_seconds(const Grammar& app, const char* names, int& seconds, const char
 
 int stonith_admin(int argc, char** argv) {
   Run run("stonith_admin");
-  StonithOptions asked;
+  StonithOptions request;
   const Grammar app = run.grammar();
   app.set_help_flag("-?,--help,--help-all");
-  app.add_option("-B,--reboot", asked.reboot, "Reboot this node by its fencing device");
-  app.add_option("-F,--fence", asked.off, "Switch this node off");
-  app.add_option("-U,--unfence", asked.on, "Unfence this node");
-  app.add_option("-C,--confirm", asked.confirm, "This node is off: somebody has seen to it");
-  app.add_option("-H,--history", asked.history, "Who was fenced: a node, or '*'");
-  app.add_flag("-c,--cleanup", asked.cleanup, "With --history: forget it");
-  app.add_flag("-b,--broadcast", asked.broadcast, "Of no effect: all nodes know the same");
-  app.add_option("-h,--last", asked.last, "When this node was fenced last");
-  app.add_flag("-L,--list-registered", asked.devices, "List the devices");
-  app.add_option("-l,--list", asked.devices_for, "List the devices that can fence this node");
-  app.add_flag("-I,--list-installed", asked.installed, "List the agents of this host");
-  app.add_option("-s,--list-targets", asked.targets_of,
+  app.add_option("-B,--reboot", request.reboot, "Reboot this node by its fencing device");
+  app.add_option("-F,--fence", request.off, "Switch this node off");
+  app.add_option("-U,--unfence", request.on, "Unfence this node");
+  app.add_option("-C,--confirm", request.confirm, "This node is off: somebody has seen to it");
+  app.add_option("-H,--history", request.history, "Who was fenced: a node, or '*'");
+  app.add_flag("-c,--cleanup", request.cleanup, "With --history: forget it");
+  app.add_flag("-b,--broadcast", request.broadcast, "Of no effect: all nodes know the same");
+  app.add_option("-h,--last", request.last, "When this node was fenced last");
+  app.add_flag("-L,--list-registered", request.devices, "List the devices");
+  app.add_option("-l,--list", request.devices_for, "List the devices that can fence this node");
+  app.add_flag("-I,--list-installed", request.installed, "List the agents of this host");
+  app.add_option("-s,--list-targets", request.targets_of,
                  "List the nodes that this device can fence");
-  app.add_option("-Q,--query", asked.query, "Whether this device answers");
-  app.add_flag("-M,--metadata", asked.metadata, "Show what an agent (-a) says of itself");
-  app.add_flag("-K,--validate", asked.validate, "Ask an agent (-a) what it thinks of options (-o)");
+  app.add_option("-Q,--query", request.query, "Whether this device answers");
+  app.add_flag("-M,--metadata", request.metadata, "Show what an agent (-a) says of itself");
+  app.add_flag("-K,--validate", request.validate,
+               "Ask an agent (-a) what it thinks of options (-o)");
   app.add_option(
          "-o,--option",
          [&](const std::string& pair) {
            const std::size_t equals = pair.find('=');
-           asked.parameters[pair.substr(0, equals)] =
+           request.parameters[pair.substr(0, equals)] =
                equals == std::string::npos ? "" : pair.substr(equals + 1);
          },
          "NAME=VALUE, for --register and --validate")
@@ -411,39 +414,40 @@ int stonith_admin(int argc, char** argv) {
   app.add_option(
          "-e,--env-option",
          [&](const std::string& name) {
-           asked.parameters[name] = environment(("OCF_RESKEY_" + name).c_str());
-           if (asked.parameters[name].empty()) {
-             asked.missing_variables.push_back(name);
+           request.parameters[name] = environment(("OCF_RESKEY_" + name).c_str());
+           if (request.parameters[name].empty()) {
+             request.missing_variables.push_back(name);
            }
          },
          "As --option, with the value of the variable OCF_RESKEY_NAME")
       .may_repeat();
-  app.add_option("-R,--register", asked.register_device,
+  app.add_option("-R,--register", request.register_device,
                  "Add a device with an agent (-a) and options (-o)");
-  app.add_option("-D,--deregister", asked.deregister_device, "Remove a device that -R added");
-  app.add_option("-r,--register-level", asked.register_level,
+  app.add_option("-D,--deregister", request.deregister_device, "Remove a device that -R added");
+  app.add_option("-r,--register-level", request.register_level,
                  "Add devices (-v) to a level (-i) of NAME, @PATTERN or ATTRIBUTE=VALUE");
-  app.add_option("-d,--deregister-level", asked.deregister_level,
+  app.add_option("-d,--deregister-level", request.deregister_level,
                  "Remove a level (-i) that -r added");
-  app.add_option("-i,--index", asked.index, "The level, from 1 to 9");
+  app.add_option("-i,--index", request.index, "The level, from 1 to 9");
   app.add_option(
-         "-v,--device", [&](const std::string& id) { asked.level_devices.push_back(id); },
+         "-v,--device", [&](const std::string& id) { request.level_devices.push_back(id); },
          "A device of the level")
       .may_repeat();
-  app.add_flag("-n,--as-node-id", asked.as_node_id, "With --last: the node is a corosync node id");
-  app.add_option("--tolerance", asked.tolerance, "Enough if it was done so short a time ago");
-  app.add_option("-a,--agent", asked.agent, "An agent, as fence_ipmilan");
+  app.add_flag("-n,--as-node-id", request.as_node_id,
+               "With --last: the node is a corosync node id");
+  app.add_option("--tolerance", request.tolerance, "Enough if it was done so short a time ago");
+  app.add_option("-a,--agent", request.agent, "An agent, as fence_ipmilan");
   run.offer_forms({"text", "xml", "html"});
-  app.add_option("-T,--tag", asked.tag, "Appended to the client's name in the history")
+  app.add_option("-T,--tag", request.tag, "Appended to the client's name in the history")
       .last_counts();
-  add_seconds(app, "-t,--timeout", asked.timeout,
+  add_seconds(app, "-t,--timeout", request.timeout,
               "Seconds for each device, instead of stonith-timeout");
-  add_seconds(app, "-y,--delay", asked.delay,
+  add_seconds(app, "-y,--delay", request.delay,
               "Seconds to wait before the first device; -1 skips all delays");
-  app.add_words(asked.ignored, "Ignored, as by Pacemaker");
+  app.add_words(request.ignored, "Ignored, as by Pacemaker");
   app.add_flag("-q,--quiet", run.quiet, "Print less");
   const auto ended = run.parse(argc, argv);
-  return ended ? *ended : run.end(act(run, asked));
+  return ended ? *ended : run.end(act(run, request));
 }
 
 }  // namespace mainstay::cli::crm

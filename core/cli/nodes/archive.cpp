@@ -24,9 +24,9 @@ Status run_tar(const std::vector<std::string>& arguments) {
     return ended.error();
   }
   // The first line is the reason, the last one that there was one.
-  const std::string& said = ended->errors;
+  const std::string& output = ended->errors;
   return ended->exit_status == 0 ? Status(Done{})
-                                 : fail(Errc::invalid_input, said.substr(0, said.find('\n')));
+                                 : fail(Errc::invalid_input, output.substr(0, output.find('\n')));
 }
 
 Result<fs::path> make_content(const TemporaryDirectory& place) {

@@ -9,11 +9,11 @@
 
 namespace mainstay::cli {
 
-Procedure restore_cluster(const Words& hosts, const std::vector<HostFile>& files) {
+Procedure restore_cluster(const Strings& hosts, const std::vector<HostFile>& files) {
   Procedure procedure{where_nothing_runs(hosts, "unable to restore the configuration"),
                       {.announced = {},
                        .hosts = hosts,
-                       .action = HostOrder{"keep-cib-aside"},
+                       .action = NodeCommand{"keep-cib-aside"},
                        .failure = "unable to keep the present configuration"}};
   for (const HostFile& file : files) {
     procedure.push_back({.announced = {"Sending '" + file.label + "' to " + quoted_list(hosts)},

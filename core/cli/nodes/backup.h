@@ -12,7 +12,7 @@ inline constexpr const char* kStoredCib = "/var/lib/mainstay/cib/cib.xml";
 
 /// The files take the place of what the hosts have; a configuration that was there is kept aside.
 /// Refused on hosts where a cluster runs.
-Procedure restore_cluster(const Words& hosts, const std::vector<HostFile>& files);
+Procedure restore_cluster(const Strings& hosts, const std::vector<HostFile>& files);
 
 /// The CIB's text, with stars for the values of passwords and the like.
 std::string without_secrets(const cib::Document& cib);

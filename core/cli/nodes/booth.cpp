@@ -39,9 +39,9 @@ std::vector<BoothLine> booth_lines(std::string_view conf) {
   std::vector<BoothLine> lines;
   while (!conf.empty()) {
     const std::string_view text = take_until(conf, '\n');
-    std::string_view said = text.substr(0, text.find('#'));
-    const std::string_view name = bare(take_until(said, '='));
-    lines.push_back({text, name, bare(said)});
+    std::string_view output = text.substr(0, text.find('#'));
+    const std::string_view name = bare(take_until(output, '='));
+    lines.push_back({text, name, bare(output)});
   }
   return lines;
 }
@@ -54,9 +54,9 @@ bool is_of_all_tickets(std::string_view name) {
 }
 
 Status check_ticket_option(const std::string& name, const std::string& value, bool force) {
-  static const Words known = {"acquire-after", "attr-prereq", "before-acquire-handler",
-                              "expire",        "mode",        "renewal-freq",
-                              "retries",       "timeout",     "weights"};
+  static const Strings known = {"acquire-after", "attr-prereq", "before-acquire-handler",
+                                "expire",        "mode",        "renewal-freq",
+                                "retries",       "timeout",     "weights"};
   if (is_of_all_tickets(name) || !consists_of(name, "-_") ||
       (!force && std::ranges::find(known, name) == known.end())) {
     return fail(Errc::invalid_input, "invalid booth ticket option '" + name +
@@ -77,12 +77,12 @@ Status check_booth_file(const std::string& name) {
              : fail(Errc::invalid_input, "'" + name + "' is no name of a file of Booth");
 }
 
-Result<std::string> new_booth_conf(const std::string& key_path, const Words& words) {
+Result<std::string> new_booth_conf(const std::string& key_path, const Strings& args) {
   std::string conf = "authfile = " + key_path + "\n";
   std::string kind;
   std::set<std::string> peers;
   std::size_t sites = 0;
-  for (const std::string& word : words) {
+  for (const std::string& word : args) {
     if (word == "sites" || word == "arbitrators") {
       kind = word.substr(0, word.size() - 1);
     } else if (kind.empty() || !consists_of(word, ".:-_%")) {
@@ -113,8 +113,8 @@ std::string booth_key_path(const std::string& conf) {
   return path;
 }
 
-Words booth_tickets(const std::string& conf) {
-  Words tickets;
+Strings booth_tickets(const std::string& conf) {
+  Strings tickets;
   for (const BoothLine& line : booth_lines(conf)) {
     if (line.name == "ticket") {
       tickets.emplace_back(line.value);
@@ -123,17 +123,17 @@ Words booth_tickets(const std::string& conf) {
   return tickets;
 }
 
-Result<std::string> with_booth_ticket(const std::string& conf, const Words& words, bool force) {
+Result<std::string> with_booth_ticket(const std::string& conf, const Strings& args, bool force) {
   constexpr std::size_t kLongestName = 63;
-  const std::string ticket = words.empty() ? "" : words.front();
+  const std::string ticket = args.empty() ? "" : args.front();
   if (!consists_of(ticket, "-") || ticket.size() > kLongestName) {
     return fail(Errc::invalid_input, "booth ticket name '" + ticket +
                                          "' is not valid, use up to 63 letters, digits or dashes");
   }
-  if (const Words known = booth_tickets(conf); std::ranges::find(known, ticket) != known.end()) {
+  if (const Strings known = booth_tickets(conf); std::ranges::find(known, ticket) != known.end()) {
     return fail(Errc::already_exists, "booth ticket name '" + ticket + "' already exists");
   }
-  const auto options = parse_options({words.begin() + 1, words.end()});
+  const auto options = parse_options({args.begin() + 1, args.end()});
   if (!options) {
     return options.error();
   }
@@ -184,7 +184,7 @@ BoothSite find_booth_site(const cib::Document& cib, const std::string& conf_path
   return site;
 }
 
-Procedure send_booth_files(const Words& hosts, const Options& files) {
+Procedure send_booth_files(const Strings& hosts, const Options& files) {
   Procedure procedure;
   for (const auto& [name, content] : files) {
     procedure.push_back(send_file(hosts, *cluster_file("booth/" + name, content)));

@@ -17,14 +17,14 @@ inline constexpr const char* kBoothDirectory = "/etc/booth/";
 Status check_booth_file(const std::string& name);
 
 /// "sites ADDRESS… [arbitrators ADDRESS…]". Errors: they could not vote.
-Result<std::string> new_booth_conf(const std::string& key_path, const Words& words);
+Result<std::string> new_booth_conf(const std::string& key_path, const Strings& args);
 
 /// The file of its key; empty: it has none.
 std::string booth_key_path(const std::string& conf);
-Words booth_tickets(const std::string& conf);
+Strings booth_tickets(const std::string& conf);
 
 /// "TICKET [NAME=VALUE]…"; `force`: with options that are not known here. All other lines stay.
-Result<std::string> with_booth_ticket(const std::string& conf, const Words& words, bool force);
+Result<std::string> with_booth_ticket(const std::string& conf, const Strings& args, bool force);
 Result<std::string> without_booth_ticket(const std::string& conf, const std::string& ticket);
 
 /// What runs Booth with that configuration in a cluster; empty: there is none.
@@ -36,6 +36,6 @@ struct BoothSite {
 BoothSite find_booth_site(const cib::Document& cib, const std::string& conf_path);
 
 /// Files by their names in kBoothDirectory.
-Procedure send_booth_files(const Words& hosts, const Options& files);
+Procedure send_booth_files(const Strings& hosts, const Options& files);
 
 }  // namespace mainstay::cli

@@ -11,15 +11,15 @@ namespace mainstay::cli {
 namespace {
 
 /// "node1: …" for each.
-Words each(const Words& hosts, const std::string& what) {
-  Words lines;
+Strings each(const Strings& hosts, const std::string& what) {
+  Strings lines;
   for (const std::string& host : hosts) {
     lines.push_back(formatted("{}: {}", host, what));
   }
   return lines;
 }
 
-Words cat(Words first, const Words& second) {
+Strings cat(Strings first, const Strings& second) {
   first.insert(first.end(), second.begin(), second.end());
   return first;
 }
@@ -30,7 +30,7 @@ void append(Procedure& procedure, Procedure more) {
 
 }  // namespace
 
-HostStep send_file(const Words& hosts, const HostFile& file) {
+HostStep send_file(const Strings& hosts, const HostFile& file) {
   return {.announced = {"Sending '" + file.label + "' to " + quoted_list(hosts)},
           .hosts = hosts,
           .action = file,
@@ -40,7 +40,7 @@ HostStep send_file(const Words& hosts, const HostFile& file) {
 
 namespace {
 
-void append_what_follows(Procedure& procedure, const Words& hosts, const Afterwards& then) {
+void append_what_follows(Procedure& procedure, const Strings& hosts, const Afterwards& then) {
   if (then.first) {
     procedure.push_back({.announced = {},
                          .hosts = hosts,
@@ -51,7 +51,7 @@ void append_what_follows(Procedure& procedure, const Words& hosts, const Afterwa
   if (then.enable) {
     procedure.push_back({.announced = {},
                          .hosts = hosts,
-                         .action = HostOrder{"enable"},
+                         .action = NodeCommand{"enable"},
                          .failure = "unable to enable the cluster"});
   }
   if (then.start) {
@@ -64,7 +64,7 @@ void append_what_follows(Procedure& procedure, const Words& hosts, const Afterwa
   }
 }
 
-HostStep send_new_conf(const Words& hosts, const HostFile& corosync_conf) {
+HostStep send_new_conf(const Strings& hosts, const HostFile& corosync_conf) {
   return {.announced = {"Sending updated corosync.conf to nodes..."},
           .hosts = hosts,
           .action = corosync_conf,
@@ -73,30 +73,30 @@ HostStep send_new_conf(const Words& hosts, const HostFile& corosync_conf) {
 }
 
 /// The file on all hosts, then the word that they read it.
-void append_new_conf(Procedure& procedure, const Words& hosts, const HostFile& corosync_conf) {
+void append_new_conf(Procedure& procedure, const Strings& hosts, const HostFile& corosync_conf) {
   procedure.push_back(send_new_conf(hosts, corosync_conf));
   procedure.push_back({.announced = {},
                        .hosts = {hosts.begin(), hosts.begin() + (hosts.empty() ? 0 : 1)},
-                       .action = HostOrder{"reload-corosync"},
+                       .action = NodeCommand{"reload-corosync"},
                        .done = "Corosync configuration reloaded",
                        .failure = "unable to reload corosync.conf"});
 }
 
 }  // namespace
 
-Procedure start_cluster(const Words& hosts) {
+Procedure start_cluster(const Strings& hosts) {
   return {{.announced = each(hosts, "Starting Cluster..."),
            .hosts = hosts,
-           .action = HostOrder{"start"},
+           .action = NodeCommand{"start"},
            .failure = "unable to start the cluster"}};
 }
 
-HostStep await_start(const Words& hosts, Duration limit) {
+HostStep await_start(const Strings& hosts, Duration limit) {
   return {
       .announced = {"Waiting for node(s) to start..."},
       .hosts = hosts,
       .action =
-          HostOrder{
+          NodeCommand{
               "await-start",
               {std::to_string(std::chrono::duration_cast<std::chrono::seconds>(limit).count())}},
       .done = "Started",
@@ -106,52 +106,52 @@ HostStep await_start(const Words& hosts, Duration limit) {
 Procedure start_alone(const std::string& host) {
   return {{.announced = {"Starting Cluster (standalone)..."},
            .hosts = {host},
-           .action = HostOrder{"start-alone"},
+           .action = NodeCommand{"start-alone"},
            .failure = "unable to start"}};
 }
 
-Procedure stop_cluster(const Words& hosts) {
+Procedure stop_cluster(const Strings& hosts) {
   // All leave before any corosync goes: the last ones keep quorum for their own orderly stop.
   return {{.announced = each(hosts, "Stopping Cluster (mainstay)..."),
            .hosts = hosts,
-           .action = HostOrder{"stop-manager"},
+           .action = NodeCommand{"stop-manager"},
            .failure = "unable to stop mainstayd"},
           {.announced = each(hosts, "Stopping Cluster (corosync)..."),
            .hosts = hosts,
-           .action = HostOrder{"stop-corosync"},
+           .action = NodeCommand{"stop-corosync"},
            .failure = "unable to stop corosync"}};
 }
 
-Procedure enable_cluster(const Words& hosts) {
+Procedure enable_cluster(const Strings& hosts) {
   return {{.announced = {},
            .hosts = hosts,
-           .action = HostOrder{"enable"},
+           .action = NodeCommand{"enable"},
            .done = "Cluster Enabled",
            .failure = "unable to enable the cluster"}};
 }
 
-Procedure disable_cluster(const Words& hosts) {
+Procedure disable_cluster(const Strings& hosts) {
   return {{.announced = {},
            .hosts = hosts,
-           .action = HostOrder{"disable"},
+           .action = NodeCommand{"disable"},
            .done = "Cluster Disabled",
            .failure = "unable to disable the cluster"}};
 }
 
-Procedure destroy_cluster(const Words& hosts) {
+Procedure destroy_cluster(const Strings& hosts) {
   return {{.announced = {"Destroying cluster on hosts: " + quoted_list(hosts) + "..."},
            .hosts = hosts,
-           .action = HostOrder{"destroy"},
+           .action = NodeCommand{"destroy"},
            .done = "Successfully destroyed cluster",
            .failure = "unable to destroy the cluster"}};
 }
 
-Procedure set_up_cluster(const Words& hosts, const std::vector<HostFile>& files,
+Procedure set_up_cluster(const Strings& hosts, const std::vector<HostFile>& files,
                          const Afterwards& then) {
   Procedure procedure = destroy_cluster(hosts);
   if (std::ranges::none_of(files,
                            [](const HostFile& file) { return file.path.ends_with("authkey"); })) {
-    procedure.front().action = HostOrder{"destroy-but-key"};
+    procedure.front().action = NodeCommand{"destroy-but-key"};
   }
   for (const HostFile& file : files) {
     procedure.push_back(send_file(hosts, file));
@@ -161,8 +161,9 @@ Procedure set_up_cluster(const Words& hosts, const std::vector<HostFile>& files,
   return procedure;
 }
 
-Procedure add_node(const std::string& host, const Words& others, const std::vector<HostFile>& files,
-                   const HostFile& corosync_conf, const Afterwards& then) {
+Procedure add_node(const std::string& host, const Strings& others,
+                   const std::vector<HostFile>& files, const HostFile& corosync_conf,
+                   const Afterwards& then) {
   Procedure procedure = destroy_cluster({host});
   for (const HostFile& file : files) {
     procedure.push_back(send_file({host}, file));
@@ -172,12 +173,12 @@ Procedure add_node(const std::string& host, const Words& others, const std::vect
   return procedure;
 }
 
-HostStep where_nothing_runs(const Words& hosts, const std::string& failure) {
+HostStep where_nothing_runs(const Strings& hosts, const std::string& failure) {
   return {
-      .announced = {}, .hosts = hosts, .action = HostOrder{"check-stopped"}, .failure = failure};
+      .announced = {}, .hosts = hosts, .action = NodeCommand{"check-stopped"}, .failure = failure};
 }
 
-Procedure change_corosync_conf(const Words& hosts, const HostFile& corosync_conf,
+Procedure change_corosync_conf(const Strings& hosts, const HostFile& corosync_conf,
                                bool while_running) {
   if (!while_running) {
     return {where_nothing_runs(hosts, "unable to change 'corosync.conf'"),
@@ -188,7 +189,7 @@ Procedure change_corosync_conf(const Words& hosts, const HostFile& corosync_conf
   return procedure;
 }
 
-Procedure remove_nodes(const Words& hosts, const Words& others, const HostFile& corosync_conf,
+Procedure remove_nodes(const Strings& hosts, const Strings& others, const HostFile& corosync_conf,
                        bool force) {
   Procedure procedure = destroy_cluster(hosts);
   procedure.front().may_fail = force;
@@ -196,34 +197,34 @@ Procedure remove_nodes(const Words& hosts, const Words& others, const HostFile& 
   for (const std::string& host : hosts) {
     procedure.push_back({.announced = {},
                          .hosts = {others.front()},
-                         .action = HostOrder{"forget-node", {host}},
+                         .action = NodeCommand{"forget-node", {host}},
                          .failure = "unable to remove node '" + host + "' from the configuration"});
   }
   return procedure;
 }
 
-Procedure show_certificate(const Words& hosts, const std::string& pem) {
+Procedure show_certificate(const Strings& hosts, const std::string& pem) {
   return {send_file(hosts, *cluster_file("certificate for browsers", pem)),
           {.announced = {},
            .hosts = hosts,
-           .action = HostOrder{"show-certificate"},
+           .action = NodeCommand{"show-certificate"},
            .done = "Certificate and key updated",
            .failure = "unable to give the certificate to mainstay-gate"}};
 }
 
-Procedure renew_key(const Words& hosts, const std::string& here, const std::string& old_key,
+Procedure renew_key(const Strings& hosts, const std::string& here, const std::string& old_key,
                     const std::string& new_key) {
   return {{.announced = {},
            .hosts = hosts,
-           .action = HostOrder{"accept-second-key", {old_key, new_key}},
+           .action = NodeCommand{"accept-second-key", {old_key, new_key}},
            .failure = "the old key stays in use until all have heard of the new one"},
           {.announced = {},
            .hosts = {here},
-           .action = HostOrder{"use-next-key"},
+           .action = NodeCommand{"use-next-key"},
            .failure = "unable to use the new key"},
           {.announced = {},
            .hosts = hosts,
-           .action = HostOrder{"accept-only-key", {new_key}},
+           .action = NodeCommand{"accept-only-key", {new_key}},
            .done = "knows the new key alone",
            .failure = "the old key is still accepted; again: mainstay host rekey"}};
 }

@@ -9,21 +9,21 @@
 
 namespace mainstay::cli {
 
-Procedure start_cluster(const Words& hosts);
+Procedure start_cluster(const Strings& hosts);
 /// Until the cluster answers on each.
-HostStep await_start(const Words& hosts, Duration limit);
+HostStep await_start(const Strings& hosts, Duration limit);
 /// A host that has no corosync.conf.
 Procedure start_alone(const std::string& host);
-Procedure stop_cluster(const Words& hosts);
-Procedure enable_cluster(const Words& hosts);
-Procedure disable_cluster(const Words& hosts);
-Procedure destroy_cluster(const Words& hosts);
+Procedure stop_cluster(const Strings& hosts);
+Procedure enable_cluster(const Strings& hosts);
+Procedure disable_cluster(const Strings& hosts);
+Procedure destroy_cluster(const Strings& hosts);
 
 /// A step that fails on hosts where a cluster runs, of any manager.
-HostStep where_nothing_runs(const Words& hosts, const std::string& failure);
+HostStep where_nothing_runs(const Strings& hosts, const std::string& failure);
 
 /// One step: the file on all hosts.
-HostStep send_file(const Words& hosts, const HostFile& file);
+HostStep send_file(const Strings& hosts, const HostFile& file);
 
 struct Afterwards {
   std::optional<HostAction> first{};  ///< done there before anything starts
@@ -35,28 +35,29 @@ struct Afterwards {
 
 /// The files make the cluster; what the hosts had of another one is gone, but for a key where
 /// the files bring none.
-Procedure set_up_cluster(const Words& hosts, const std::vector<HostFile>& files,
+Procedure set_up_cluster(const Strings& hosts, const std::vector<HostFile>& files,
                          const Afterwards& then);
 
 /// `files` for the new host; `corosync_conf` names it, for all.
-Procedure add_node(const std::string& host, const Words& others, const std::vector<HostFile>& files,
-                   const HostFile& corosync_conf, const Afterwards& then);
+Procedure add_node(const std::string& host, const Strings& others,
+                   const std::vector<HostFile>& files, const HostFile& corosync_conf,
+                   const Afterwards& then);
 
 /// All hosts get the file. Where it is not read while the cluster runs, that is refused on hosts
 /// where one does.
-Procedure change_corosync_conf(const Words& hosts, const HostFile& corosync_conf,
+Procedure change_corosync_conf(const Strings& hosts, const HostFile& corosync_conf,
                                bool while_running);
 
 /// `corosync_conf` no longer names them. With `force` hosts that cannot be reached are removed as
 /// well.
-Procedure remove_nodes(const Words& hosts, const Words& others, const HostFile& corosync_conf,
+Procedure remove_nodes(const Strings& hosts, const Strings& others, const HostFile& corosync_conf,
                        bool force);
 
 /// Browsers see this key and its certificates from their next connection on.
-Procedure show_certificate(const Words& hosts, const std::string& pem);
+Procedure show_certificate(const Strings& hosts, const std::string& pem);
 
 /// Each host accepts the new key beside the old one before `here` uses it, and it alone after.
-Procedure renew_key(const Words& hosts, const std::string& here, const std::string& old_key,
+Procedure renew_key(const Strings& hosts, const std::string& here, const std::string& old_key,
                     const std::string& new_key);
 
 }  // namespace mainstay::cli

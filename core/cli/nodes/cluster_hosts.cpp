@@ -22,17 +22,18 @@ namespace {
 using corosync_conf::ConfSection;
 
 /// What became of it, as whoever asks several hosts tells it.
-RemoteOutcome outcome_of(const std::string& node, const HostOutcome& told) {
+RemoteOutcome outcome_of(const std::string& node, const HostOutcome& reported) {
   RemoteOutcome outcome;
   outcome.host = node;
-  outcome.exit_status = told.exit_status;
-  outcome.output = told.output;
-  outcome.complaints = told.complaints;
-  if (told.exit_status != 0) {
-    const std::string said = last_line(told.complaints);
+  outcome.exit_status = reported.exit_status;
+  outcome.output = reported.output;
+  outcome.complaints = reported.complaints;
+  if (reported.exit_status != 0) {
+    const std::string message = last_line(reported.complaints);
     outcome.error = fail(
         Errc::internal,
-        node + ": " + (said.empty() ? "exit status " + std::to_string(told.exit_status) : said));
+        node + ": " +
+            (message.empty() ? "exit status " + std::to_string(reported.exit_status) : message));
   }
   return outcome;
 }
@@ -48,24 +49,24 @@ RemoteOutcome outcome_of(const std::string& node, const api::HostResponse& respo
     outcome.error = response.error;
     return outcome;
   }
-  const auto told = decode_host_outcome(response.body);
-  if (response.status != 200 || !told) {
+  const auto reported = decode_host_outcome(response.body);
+  if (response.status != 200 || !reported) {
     outcome.error = fail(Errc::permission_denied, node + ": " + reason_in(response));
     return outcome;
   }
-  return outcome_of(node, *told);
+  return outcome_of(node, *reported);
 }
 
-Status write_with_folder(const HostFile& file) {
-  const std::filesystem::path folder = std::filesystem::path(file.path).parent_path();
+Status write_with_directory(const HostFile& file) {
+  const std::filesystem::path directory = std::filesystem::path(file.path).parent_path();
   std::error_code failure;
-  std::filesystem::create_directories(folder, failure);
-  return failure ? Status(Error{failure, "create folder " + folder.string()})
+  std::filesystem::create_directories(directory, failure);
+  return failure ? Status(Error{failure, "create folder " + directory.string()})
                  : write_file(file.path, file.content, file.mode);
 }
 
 Result<Process> begin_here(const HostAction& order) {
-  const auto command = command_for(std::get<HostOrder>(order));
+  const auto command = command_for(std::get<NodeCommand>(order));
   return command ? Process::start({.arguments = *command, .search_path = true})
                  : Result<Process>(command.error());
 }
@@ -126,23 +127,23 @@ HostFile corosync_conf_file(const ConfSection& conf) {
   return corosync_conf_file(conf.text());
 }
 
-Words names_of(const corosync_conf::CorosyncConf& conf) {
-  Words names;
+Strings names_of(const corosync_conf::CorosyncConf& conf) {
+  Strings names;
   for (const corosync_conf::ConfNode& node : conf.nodes) {
     names.push_back(node.name);
   }
   return names;
 }
 
-Words hosts_of_cluster() {
+Strings hosts_of_cluster() {
   const auto conf = configured_cluster();
   const bool is_alone = !conf || conf->nodes.empty() || corosync_conf::is_packaged_example(*conf);
-  return is_alone ? Words{host_name()} : names_of(*conf);
+  return is_alone ? Strings{host_name()} : names_of(*conf);
 }
 
-Words those_reached(const Invocation& invocation, Words hosts) {
+Strings those_reached(const Invocation& invocation, Strings hosts) {
   if (invocation.has("skip-offline")) {
-    for (const RemoteOutcome& outcome : do_everywhere(hosts, HostOrder{"show-conf"})) {
+    for (const RemoteOutcome& outcome : do_everywhere(hosts, NodeCommand{"show-conf"})) {
       if (outcome.error) {
         print_warning(outcome.error->context + "; it is left out, and keeps what it has");
         std::erase(hosts, outcome.host);
@@ -152,7 +153,7 @@ Words those_reached(const Invocation& invocation, Words hosts) {
   return hosts;
 }
 
-Words hosts_for(const Invocation& invocation) {
+Strings hosts_for(const Invocation& invocation) {
   return those_reached(invocation, hosts_of_cluster());
 }
 
@@ -169,18 +170,19 @@ std::string reason_in(const api::HostResponse& response) {
 }
 
 Result<Way> way_of(const Invocation& invocation) {
-  const std::string said = invocation.value_of("via");
-  if (said.empty()) {
+  const std::string message = invocation.value_of("via");
+  if (message.empty()) {
     return Way::automatic;
   }
-  return said == "gate"  ? Result<Way>(Way::gate)
-         : said == "ssh" ? Result<Way>(Way::ssh)
-                         : fail(Errc::invalid_input, "--via wants gate or ssh, not '" + said + "'");
+  return message == "gate" ? Result<Way>(Way::gate)
+         : message == "ssh"
+             ? Result<Way>(Way::ssh)
+             : fail(Errc::invalid_input, "--via wants gate or ssh, not '" + message + "'");
 }
 
 HostOutcome do_here(const HostAction& action) {
   if (const auto* const file = std::get_if<HostFile>(&action)) {
-    const Status written = write_with_folder(*file);
+    const Status written = write_with_directory(*file);
     return {.exit_status = written ? 0 : 1, .complaints = written ? "" : written.error().context};
   }
   return end_here(begin_here(action));
@@ -192,11 +194,11 @@ RemoteCommand over_ssh(const std::string& node, const HostAction& action) {
   if (const auto* const file = std::get_if<HostFile>(&action)) {
     return remote_file(node, file->path, file->mode, file->content);
   }
-  return {node, command_for(std::get<HostOrder>(action)).value_or({"false"}), ""};
+  return {node, command_for(std::get<NodeCommand>(action)).value_or({"false"}), ""};
 }
 
 /// Those whose gate's key is known, and what they are asked.
-std::vector<api::HostRequest> requests_to_gates(const Words& nodes, const HostAction& action,
+std::vector<api::HostRequest> requests_to_gates(const Strings& nodes, const HostAction& action,
                                                 Way way) {
   const auto known = api::read_known_hosts(api::kKnownHostsPath);
   const auto body = encode(action);
@@ -214,7 +216,7 @@ std::vector<RemoteOutcome> by_gates(const std::vector<api::HostRequest>& request
                                     const RemoteOptions& options) {
   const std::vector<api::HostResponse> responses = ask_gates(
       requests,
-      {.connect = std::min<Duration>(options.connect_timeout, api::HostPatience{}.connect),
+      {.connect = std::min<Duration>(options.connect_timeout, api::HostTimeouts{}.connect),
        .all = options.timeout});
   std::vector<RemoteOutcome> outcomes;
   for (std::size_t i = 0; i < requests.size(); ++i) {
@@ -228,7 +230,7 @@ bool is_new_to_gates(const HostAction& action) {
   if (const auto* const file = std::get_if<HostFile>(&action)) {
     return file->label.starts_with("secrets/") || file->label.ends_with("quorum device");
   }
-  const auto* const order = std::get_if<HostOrder>(&action);
+  const auto* const order = std::get_if<NodeCommand>(&action);
   return order != nullptr &&
          (order->verb.find("-sbd") != std::string::npos || order->verb.starts_with("qdevice-"));
 }
@@ -254,7 +256,7 @@ void explain_ssh(RemoteOutcome& outcome) {
 
 }  // namespace
 
-std::vector<RemoteOutcome> do_everywhere(const Words& nodes, const HostAction& action,
+std::vector<RemoteOutcome> do_everywhere(const Strings& nodes, const HostAction& action,
                                          const RemoteOptions& options, Way way) {
   const std::vector<api::HostRequest> requests = requests_to_gates(nodes, action, way);
   std::vector<RemoteCommand> commands;
@@ -309,15 +311,15 @@ bool all_well(const std::vector<RemoteOutcome>& outcomes, const std::string& wha
   return well;
 }
 
-int carry_out(const Procedure& procedure, Way way) {
+int execute(const Procedure& procedure, Way way) {
   for (const HostStep& step : procedure) {
     for (const std::string& line : step.announced) {
-      tell(line);
+      print_notice(line);
     }
     const auto outcomes = do_everywhere(step.hosts, step.action, {}, way);
     for (const RemoteOutcome& outcome : outcomes) {
       if (!outcome.error && !step.done.empty()) {
-        tell(outcome.host + ": " + step.done);
+        print_notice(outcome.host + ": " + step.done);
       }
     }
     if (!all_well(outcomes, step.failure) && !step.may_fail) {

@@ -21,13 +21,13 @@ Result<corosync_conf::CorosyncConf> configured_cluster();
 Result<corosync_conf::ConfSection> corosync_sections_here();
 HostFile corosync_conf_file(std::string text);
 HostFile corosync_conf_file(const corosync_conf::ConfSection& conf);
-Words names_of(const corosync_conf::CorosyncConf& conf);
+Strings names_of(const corosync_conf::CorosyncConf& conf);
 /// Those that corosync.conf names; a host without a cluster is alone.
-Words hosts_of_cluster();
+Strings hosts_of_cluster();
 
 /// The same; with --skip-offline without those that do not answer, which are told.
-Words hosts_for(const Invocation& invocation);
-Words those_reached(const Invocation& invocation, Words hosts);
+Strings hosts_for(const Invocation& invocation);
+Strings those_reached(const Invocation& invocation, Strings hosts);
 
 /// 32 hexadecimal digits.
 Result<std::string> new_cluster_uuid();
@@ -42,10 +42,10 @@ enum class Way {
 Result<Way> way_of(const Invocation& invocation);
 
 /// Does and tells each step in turn; the program's exit code. Ends at the first step that fails.
-int carry_out(const Procedure& procedure, Way way = Way::automatic);
+int execute(const Procedure& procedure, Way way = Way::automatic);
 
 /// Outcomes stand in the order of the nodes.
-std::vector<RemoteOutcome> do_everywhere(const Words& nodes, const HostAction& action,
+std::vector<RemoteOutcome> do_everywhere(const Strings& nodes, const HostAction& action,
                                          const RemoteOptions& options = {},
                                          Way way = Way::automatic);
 

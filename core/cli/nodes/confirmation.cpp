@@ -17,7 +17,7 @@ bool confirm(const Invocation& invocation, const std::string& consequence) {
   if (!is_terminal || invocation.force || invocation.has("yes")) {
     return true;
   }
-  tell("Are you sure you want to continue? [y/N]");
+  print_notice("Are you sure you want to continue? [y/N]");
   std::string reply;
   std::getline(std::cin, reply);
   if (cib::is_one_of(reply, {"y", "Y", "yes"})) {
@@ -27,9 +27,9 @@ bool confirm(const Invocation& invocation, const std::string& consequence) {
   return false;
 }
 
-bool confirm_quorum_loss(const Invocation& invocation, const Words& nodes) {
+bool confirm_quorum_loss(const Invocation& invocation, const Strings& nodes) {
   // A corosync that hangs must not keep the administrator from stopping it.
-  Words query = {"timeout", "5", libexec_program("mainstay-quorum"), "without"};
+  Strings query = {"timeout", "5", libexec_program("mainstay-quorum"), "without"};
   for (const std::string& node : nodes) {
     query.push_back(is_this_host(node) ? membership::kLocalNode : node);
   }

@@ -14,6 +14,6 @@ bool confirm(const Invocation& invocation, const std::string& consequence);
 
 /// confirm(), if the local corosync reports that the nodes that remain after `nodes` have stopped
 /// lose quorum. True in every other case, including a local corosync that does not run.
-bool confirm_quorum_loss(const Invocation& invocation, const Words& nodes);
+bool confirm_quorum_loss(const Invocation& invocation, const Strings& nodes);
 
 }  // namespace mainstay::cli

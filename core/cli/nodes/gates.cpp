@@ -14,28 +14,28 @@ using api::HostRequest;
 using api::HostResponse;
 using report::GateState;
 
-constexpr std::size_t kLongestResponses = 512UL << 20U;  // reports of 32 hosts
+constexpr std::size_t kMaxResponses = 512UL << 20U;  // reports of 32 hosts
 
-Result<std::string> by_tls_program(Words words, const std::string& input = {}) {
-  words.insert(words.begin(), libexec_program("mainstay-tls"));
+Result<std::string> by_tls_program(Strings args, const std::string& input = {}) {
+  args.insert(args.begin(), libexec_program("mainstay-tls"));
   auto result =
-      run_process({.arguments = std::move(words), .input = input, .max_output = kLongestResponses});
+      run_process({.arguments = std::move(args), .input = input, .max_output = kMaxResponses});
   if (!result) {
     return result.error();
   }
-  const std::string said = last_line(result->errors);
+  const std::string text = last_line(result->errors);
   return result->exit_status == 0
              ? Result<std::string>(std::move(result->output))
-             : fail(Errc::internal, said.empty() ? "mainstay-tls has failed" : said);
+             : fail(Errc::internal, text.empty() ? "mainstay-tls has failed" : text);
 }
 
 Result<std::vector<HostResponse>> responses_to(const std::vector<HostRequest>& requests,
-                                               const api::HostPatience& patience) {
+                                               const api::HostTimeouts& timeout) {
   if (requests.empty()) {
     return std::vector<HostResponse>();
   }
   const auto answer = by_tls_program(
-      {"ask", std::to_string(patience.connect.count()), std::to_string(patience.all.count())},
+      {"ask", std::to_string(timeout.connect.count()), std::to_string(timeout.all.count())},
       api::encode(requests));
   auto responses = answer ? api::decode_responses(*answer) : answer.error();
   return !responses || responses->size() == requests.size()
@@ -43,8 +43,8 @@ Result<std::vector<HostResponse>> responses_to(const std::vector<HostRequest>& r
              : fail(Errc::internal, "mainstay-tls did not answer for each host");
 }
 
-std::vector<HostRequest> questions_to(const Words& hosts, const api::KnownHosts& known) {
-  const std::string question = encode(HostOrder{"show-conf"}).value_or("");
+std::vector<HostRequest> queries_to(const Strings& hosts, const api::KnownHosts& known) {
+  const std::string question = encode(NodeCommand{"show-conf"}).value_or("");
   std::vector<HostRequest> requests;
   for (const std::string& host : hosts) {
     requests.push_back(api::request_to(known, host, "/api/v1/hosts/self", question));
@@ -71,13 +71,13 @@ Status check_certificate(const std::string& pem) {
 }
 
 std::vector<HostResponse> ask_gates(const std::vector<HostRequest>& requests,
-                                    const api::HostPatience& patience) {
-  auto responses = responses_to(requests, patience);
+                                    const api::HostTimeouts& timeout) {
+  auto responses = responses_to(requests, timeout);
   return responses ? std::move(*responses)
                    : std::vector(requests.size(), HostResponse{.error = responses.error()});
 }
 
-int forget_gates(const Words& hosts, const Words& cluster) {
+int forget_gates(const Strings& hosts, const Strings& cluster) {
   auto known = api::read_known_hosts(api::kKnownHostsPath);
   if (!known) {
     return print_error(known.error());
@@ -88,17 +88,17 @@ int forget_gates(const Words& hosts, const Words& cluster) {
   if (std::erase_if(*known, is_gone) == 0) {
     return kDone;
   }
-  Words others = cluster;
+  Strings others = cluster;
   std::erase_if(others, [&known](const std::string& host) {
     return is_this_host(host) || api::keys_of(*known, host).empty();
   });
-  const int told =
-      carry_out({{.announced = {},
-                  .hosts = others,
-                  .action = *cluster_file("known hosts", api::known_hosts_text(*known)),
-                  .failure = "unable to tell the other hosts"}});
+  const int reported =
+      execute({{.announced = {},
+                .hosts = others,
+                .action = *cluster_file("known hosts", api::known_hosts_text(*known)),
+                .failure = "unable to tell the other hosts"}});
   const Status written = api::write_known_hosts(api::kKnownHostsPath, *known);
-  return written ? told : print_error(written.error());
+  return written ? reported : print_error(written.error());
 }
 
 void warn_of_corosync_key(const std::string& host) {
@@ -108,10 +108,9 @@ void warn_of_corosync_key(const std::string& host) {
       "cluster stop --all, then mainstay cluster authkey corosync, once it is no node any more");
 }
 
-Result<std::vector<GateState>> gate_states(const Words& hosts, const api::HostPatience& patience) {
+Result<std::vector<GateState>> gate_states(const Strings& hosts, const api::HostTimeouts& timeout) {
   const auto known = api::read_known_hosts(api::kKnownHostsPath);
-  const auto responses =
-      known ? responses_to(questions_to(hosts, *known), patience) : known.error();
+  const auto responses = known ? responses_to(queries_to(hosts, *known), timeout) : known.error();
   if (!responses) {
     return responses.error();
   }
@@ -125,7 +124,7 @@ Result<std::vector<GateState>> gate_states(const Words& hosts, const api::HostPa
 
 std::vector<GateState> gate_states_soon(bool thoroughly) {
   // A host that is off says nothing; one whose gate hangs lets others connect.
-  constexpr api::HostPatience kHurry{.connect = std::chrono::milliseconds(250),
+  constexpr api::HostTimeouts kHurry{.connect = std::chrono::milliseconds(250),
                                      .all = std::chrono::milliseconds(750)};
   const auto known = api::read_known_hosts(api::kKnownHostsPath);
   if (!known || known->empty()) {
@@ -134,7 +133,7 @@ std::vector<GateState> gate_states_soon(bool thoroughly) {
   if (thoroughly) {
     return gate_states(hosts_of_cluster(), kHurry).value_or({});
   }
-  const std::vector<HostRequest> requests = questions_to(hosts_of_cluster(), *known);
+  const std::vector<HostRequest> requests = queries_to(hosts_of_cluster(), *known);
   const auto sockets = api::connect_to(requests, kHurry.connect);
   std::vector<GateState> states;
   for (std::size_t i = 0; i < requests.size(); ++i) {

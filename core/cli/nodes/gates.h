@@ -19,19 +19,19 @@ Status check_certificate(const std::string& pem);
 
 /// All at once. Responses stand in the order of the requests.
 std::vector<api::HostResponse> ask_gates(const std::vector<api::HostRequest>& requests,
-                                         const api::HostPatience& patience = {});
+                                         const api::HostTimeouts& timeout = {});
 
 /// They no longer manage this host, nor those of `cluster` that it reaches by their gates. The
 /// program's exit code.
-int forget_gates(const Words& hosts, const Words& cluster);
+int forget_gates(const Strings& hosts, const Strings& cluster);
 
 /// For a host that is let go and may have kept it.
 void warn_of_corosync_key(const std::string& host);
 
 /// Whose gates answer, and let this host manage them; in the order of the hosts. Errors: this
 /// host's key or its list of hosts cannot be read.
-Result<std::vector<report::GateState>> gate_states(const Words& hosts,
-                                                   const api::HostPatience& patience);
+Result<std::vector<report::GateState>> gate_states(const Strings& hosts,
+                                                   const api::HostTimeouts& timeout);
 
 /// Those of the cluster, for `status`, within a second; unless `thoroughly`, a known host is online
 /// if its gate takes a connection. Nothing where no hosts are known, or for who may not read which

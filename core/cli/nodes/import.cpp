@@ -2,18 +2,18 @@
 #include "core/cli/nodes/import.h"
 
 namespace mainstay::cli {
-Procedure take_over(const Words& hosts, const HostFile& cib) {
+Procedure take_over(const Strings& hosts, const HostFile& cib) {
   return {{.announced = {},
            .hosts = hosts,
-           .action = HostOrder{"check-takeover"},
+           .action = NodeCommand{"check-takeover"},
            .failure = "nothing was changed"},
           {.announced = {"Pacemaker leaves the resources alone..."},
            .hosts = {hosts.front()},
-           .action = HostOrder{"calm-pacemaker"},
+           .action = NodeCommand{"calm-pacemaker"},
            .failure = "Pacemaker does not go into maintenance mode"},
           {.announced = {"Stopping Pacemaker, whose resources run on..."},
            .hosts = hosts,
-           .action = HostOrder{"stop-pacemaker"},
+           .action = NodeCommand{"stop-pacemaker"},
            .failure = "unable to stop Pacemaker"},
           {.announced = {"Starting mainstay..."},
            .hosts = hosts,
@@ -21,7 +21,7 @@ Procedure take_over(const Words& hosts, const HostFile& cib) {
            .failure = "unable to write '" + cib.label + "'"},
           {.announced = {},
            .hosts = hosts,
-           .action = HostOrder{"start-for-good"},
+           .action = NodeCommand{"start-for-good"},
            .done = "mainstay has taken over",
            .failure = "unable to start mainstayd"}};
 }

@@ -7,6 +7,6 @@
 namespace mainstay::cli {
 
 /// Both cluster managers are in maintenance mode meanwhile; `cib` must say so for mainstay.
-Procedure take_over(const Words& hosts, const HostFile& cib);
+Procedure take_over(const Strings& hosts, const HostFile& cib);
 
 }  // namespace mainstay::cli

@@ -16,7 +16,7 @@
 #include "core/base/process.h"
 #include "core/base/read_file.h"
 #include "core/base/unique_fd.h"
-#include "core/cli/context/from_afar.h"
+#include "core/cli/context/remote_session.h"
 #include "core/cli/nodes/cluster_hosts.h"
 #include "core/report/journal/journal.h"
 
@@ -25,12 +25,12 @@ namespace mainstay::cli {
 namespace {
 
 constexpr std::string_view kJournalSocket = "/run/mainstay-gate/journals.sock";
-constexpr timeval kJournalPatience{.tv_sec = 20, .tv_usec = 0};
-constexpr std::size_t kLongestPeriod = 4096;
+constexpr timeval kJournalTimeout{.tv_sec = 20, .tv_usec = 0};
+constexpr std::size_t kMaxPeriod = 4096;
 constexpr std::size_t kMaxJournals = 64UL << 20U;
 
 /// People wait for it: a host that is off must not hold up what the others tell.
-std::vector<RemoteOutcome> ask_hosts_directly(const Words& hosts, const HostOrder& order) {
+std::vector<RemoteOutcome> ask_hosts_directly(const Strings& hosts, const NodeCommand& order) {
   return do_everywhere(hosts, order,
                        {.connect_timeout = std::chrono::seconds(2),
                         .timeout = std::chrono::seconds(15),
@@ -46,8 +46,8 @@ std::optional<std::string> ask_journal_service(const std::string& order) {
   // NOLINTNEXTLINE(cppcoreguidelines-pro-type-reinterpret-cast): the socket API's own idiom.
   const auto* const where = reinterpret_cast<const sockaddr*>(&address);
   if (!socket || ::connect(socket.get(), where, sizeof address) != 0 ||
-      ::setsockopt(socket.get(), SOL_SOCKET, SO_RCVTIMEO, &kJournalPatience,
-                   sizeof kJournalPatience) != 0 ||
+      ::setsockopt(socket.get(), SOL_SOCKET, SO_RCVTIMEO, &kJournalTimeout,
+                   sizeof kJournalTimeout) != 0 ||
       ::send(socket.get(), order.data(), order.size(), MSG_NOSIGNAL) !=
           static_cast<ssize_t>(order.size()) ||
       ::shutdown(socket.get(), SHUT_WR) != 0) {
@@ -90,20 +90,20 @@ std::vector<RemoteOutcome> outcomes_in(const std::string& answer) {
   return outcomes;
 }
 
-std::vector<RemoteOutcome> outcomes_of(const HostOrder& order) {
+std::vector<RemoteOutcome> outcomes_of(const NodeCommand& order) {
   const bool is_root = ::geteuid() == 0;
   const auto answer = is_root ? std::nullopt : ask_journal_service(encode(order).value_or(""));
   if (answer) {
     return outcomes_in(*answer);
   }
   // At a terminal, a user's own ssh may lead to the others.
-  return ask_hosts_directly(is_root || !is_from_afar() ? hosts_of_cluster() : Words{host_name()},
-                            order);
+  return ask_hosts_directly(
+      is_root || !is_remote_session() ? hosts_of_cluster() : Strings{host_name()}, order);
 }
 
 }  // namespace
 
-std::map<std::string, std::string> journals_of_cluster(const HostOrder& order) {
+std::map<std::string, std::string> journals_of_cluster(const NodeCommand& order) {
   std::map<std::string, std::string> journals;
   for (RemoteOutcome& outcome : outcomes_of(order)) {
     if (outcome.error) {
@@ -121,9 +121,9 @@ std::map<std::string, std::string> journals_of_cluster(const HostOrder& order) {
 }
 
 int serve_journals(const Invocation& /*invocation*/) {
-  const auto text = read_file("-", kLongestPeriod);
+  const auto text = read_file("-", kMaxPeriod);
   const auto action = text ? decode_host_action(*text) : Result<HostAction>(text.error());
-  const auto* const order = action ? std::get_if<HostOrder>(&*action) : nullptr;
+  const auto* const order = action ? std::get_if<NodeCommand>(&*action) : nullptr;
   if (order == nullptr || (order->verb != "journal" && order->verb != "audit")) {
     return print_error(action ? fail(Errc::permission_denied, "only journals are shown here")
                               : action.error());

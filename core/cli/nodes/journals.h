@@ -13,7 +13,7 @@ namespace mainstay::cli {
 
 /// By host. Who does not answer is told, and missing. `order`: the verb "journal" or
 /// "audit".
-std::map<std::string, std::string> journals_of_cluster(const HostOrder& order);
+std::map<std::string, std::string> journals_of_cluster(const NodeCommand& order);
 
 /// `host journals`, the service: the order on stdin, what came of it on stdout.
 int serve_journals(const Invocation& invocation);

@@ -11,9 +11,9 @@
 namespace mainstay::cli {
 
 /// One of the fixed things that are done to hosts (verbs.h).
-struct HostOrder {
+struct NodeCommand {
   std::string verb = {};
-  Words arguments = {};
+  Strings arguments = {};
 };
 
 /// Written there, its folder made if need be.
@@ -24,12 +24,12 @@ struct HostFile {
   std::string content;
 };
 
-using HostAction = std::variant<HostOrder, HostFile>;
+using HostAction = std::variant<NodeCommand, HostFile>;
 
 /// Done on all its hosts at the same time. The next step begins when it has ended well on each.
 struct HostStep {
-  Words announced;  ///< lines told before it
-  Words hosts;      ///< may be none: there is only something to tell
+  Strings announced;  ///< lines told before it
+  Strings hosts;      ///< may be none: there is only something to tell
   HostAction action{};
   std::string done{};     ///< "HOST: …" is told for each; empty: nothing
   std::string failure{};  ///< "unable to …", told with the reason of each host that failed

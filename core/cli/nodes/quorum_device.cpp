@@ -6,9 +6,9 @@
 namespace mainstay::cli {
 namespace {
 
-HostStep step(const Words& hosts, const char* verb, const std::string& failure) {
+HostStep step(const Strings& hosts, const char* verb, const std::string& failure) {
   return {
-      .announced = {}, .hosts = hosts, .action = HostOrder{verb}, .done = "", .failure = failure};
+      .announced = {}, .hosts = hosts, .action = NodeCommand{verb}, .done = "", .failure = failure};
 }
 
 }  // namespace
@@ -37,15 +37,15 @@ std::vector<HostFile> device_files(const std::string& server, const std::string&
   return files;
 }
 
-Procedure start_device(const Words& hosts) {
+Procedure start_device(const Strings& hosts) {
   return {step(hosts, "qdevice-start", "unable to start corosync-qdevice")};
 }
 
-Procedure restart_device(const Words& hosts) {
+Procedure restart_device(const Strings& hosts) {
   return {step(hosts, "qdevice-restart", "unable to restart corosync-qdevice")};
 }
 
-Procedure stop_device(const Words& hosts) {
+Procedure stop_device(const Strings& hosts) {
   return {step(hosts, "qdevice-stop", "unable to stop corosync-qdevice")};
 }
 

@@ -15,9 +15,9 @@ inline constexpr const char* kQdeviceKeyFile = "/etc/corosync/qdevice/net/key.ba
 std::vector<HostFile> device_files(const std::string& server, const std::string& key);
 
 /// The device's daemon, where corosync runs or starts at boot.
-Procedure start_device(const Words& hosts);
-Procedure restart_device(const Words& hosts);
-Procedure stop_device(const Words& hosts);
+Procedure start_device(const Strings& hosts);
+Procedure restart_device(const Strings& hosts);
+Procedure stop_device(const Strings& hosts);
 
 /// The certificate or key in the output of one of these orders on `host`.
 /// Errors: Errc::invalid_input if the output is anything but one line of base64.

@@ -10,7 +10,7 @@ namespace mainstay::cli {
 namespace {
 
 /// A line for each, this host's first: its role and its hosts.
-HostStep tell_of(const Site& local, const Site& remote) {
+HostStep report_change(const Site& local, const Site& remote) {
   const std::string text = formatted("{} {}\n{} {}\n", local.role, join(local.hosts, " "),
                                      remote.role, join(remote.hosts, " "));
   return send_file(local.hosts, *cluster_file("disaster-recovery config", text));
@@ -41,19 +41,19 @@ std::string sites_text(const Sites& sites) {
                    sites.local.role, sites.remote.role, join(sites.remote.hosts, "\n    "));
 }
 
-Result<Procedure> introduce_sites(const Words& primary, const Words& recovery) {
+Result<Procedure> introduce_sites(const Strings& primary, const Strings& recovery) {
   if (const auto both = std::ranges::find_first_of(primary, recovery); both != primary.end()) {
     return fail(Errc::invalid_input, "Node '" + *both + "' is part of local cluster");
   }
   const Site first{"Primary", primary};
   const Site second{"Recovery", recovery};
-  return Procedure{tell_of(second, first), tell_of(first, second)};
+  return Procedure{report_change(second, first), report_change(first, second)};
 }
 
-Procedure forget_sites(const Words& hosts) {
+Procedure forget_sites(const Strings& hosts) {
   return {{.announced = {},
            .hosts = hosts,
-           .action = HostOrder{"forget-sites"},
+           .action = NodeCommand{"forget-sites"},
            .done = "successful removal of the file 'disaster-recovery config'",
            .failure = "unable to remove 'disaster-recovery config'"}};
 }

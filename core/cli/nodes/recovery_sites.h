@@ -14,7 +14,7 @@ inline constexpr const char* kRecoverySitesPath = "/var/lib/mainstay/disaster-re
 
 struct Site {
   std::string role;  ///< "Primary" or "Recovery"
-  Words hosts;
+  Strings hosts;
 };
 /// As a host of `local` has them.
 struct Sites {
@@ -28,7 +28,7 @@ Result<Sites> parse_sites(std::string_view text);
 std::string sites_text(const Sites& sites);
 
 /// Errors: Errc::invalid_input, a host is of both.
-Result<Procedure> introduce_sites(const Words& primary, const Words& recovery);
-Procedure forget_sites(const Words& hosts);
+Result<Procedure> introduce_sites(const Strings& primary, const Strings& recovery);
+Procedure forget_sites(const Strings& hosts);
 
 }  // namespace mainstay::cli

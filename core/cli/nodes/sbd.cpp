@@ -25,12 +25,12 @@ bool is_plain(std::string_view value) {
 }
 
 /// What one host or all are given, by host; "": all that have none of their own.
-using Paths = std::map<std::string, Words>;
+using Paths = std::map<std::string, Strings>;
 
-Words paths_for(const Paths& paths, const std::string& host) {
+Strings paths_for(const Paths& paths, const std::string& host) {
   const auto own = paths.find(host);
   const auto found = own == paths.end() ? paths.find("") : own;
-  return found == paths.end() ? Words() : found->second;
+  return found == paths.end() ? Strings() : found->second;
 }
 
 struct SbdWishes {
@@ -39,11 +39,11 @@ struct SbdWishes {
   Options common;
 };
 
-Result<SbdWishes> read_wishes(const Words& hosts, const Words& words) {
+Result<SbdWishes> read_wishes(const Strings& hosts, const Strings& args) {
   Paths devices;
   Paths watchdogs;
   Options common = {{"SBD_PACEMAKER", "no"}, {"SBD_SYNC_RESOURCE_STARTUP", "no"}};
-  for (const std::string& word : words) {
+  for (const std::string& word : args) {
     const auto option = split_option(word);
     if (!option) {
       return option.error();
@@ -65,7 +65,7 @@ Result<SbdWishes> read_wishes(const Words& hosts, const Words& words) {
       return fail(
           Errc::invalid_input,
           formatted("invalid sbd option '{}', allowed options are: 'device', {}, 'watchdog'", name,
-                    quoted_list(Words(kOptions.begin(), kOptions.end()))));
+                    quoted_list(Strings(kOptions.begin(), kOptions.end()))));
     }
   }
   return SbdWishes{devices, watchdogs, common};
@@ -78,16 +78,16 @@ HostStep needs_a_start() {
 
 }  // namespace
 
-Result<Procedure> enable_sbd(const Words& hosts, const Words& words) {
-  const auto wanted = read_wishes(hosts, words);
+Result<Procedure> enable_sbd(const Strings& hosts, const Strings& args) {
+  const auto wanted = read_wishes(hosts, args);
   if (!wanted) {
     return wanted.error();
   }
   const auto& [devices, watchdogs, common] = *wanted;
-  std::map<std::string, Words> orders;
+  std::map<std::string, Strings> orders;
   for (const std::string& host : hosts) {
-    const Words disks = paths_for(devices, host);
-    const Words own_watchdog = paths_for(watchdogs, host);
+    const Strings disks = paths_for(devices, host);
+    const Strings own_watchdog = paths_for(watchdogs, host);
     if (disks.empty()) {
       return fail(
           Errc::unsupported,
@@ -113,7 +113,7 @@ Result<Procedure> enable_sbd(const Words& hosts, const Words& words) {
   for (const auto& [lines, those] : orders) {
     procedure.push_back({.announced = {},
                          .hosts = those,
-                         .action = HostOrder{"enable-sbd", {lines}},
+                         .action = NodeCommand{"enable-sbd", {lines}},
                          .done = "sbd enabled",
                          .failure = "unable to enable sbd"});
   }
@@ -134,37 +134,37 @@ Options sbd_settings_in(const std::string& text) {
   return settings;
 }
 
-Result<Procedure> join_sbd(const std::string& host, const std::string& settings, Words words) {
-  const auto lacks = [&words](std::string_view name) {
-    return std::ranges::none_of(words,
+Result<Procedure> join_sbd(const std::string& host, const std::string& settings, Strings args) {
+  const auto lacks = [&args](std::string_view name) {
+    return std::ranges::none_of(args,
                                 [&](const std::string& word) { return word.starts_with(name); });
   };
   const bool lacks_devices = lacks("device=");
   for (const auto& [name, value] : sbd_settings_in(settings)) {
     if (std::ranges::find(kOptions, name) != kOptions.end() && !value.empty()) {
-      words.push_back(formatted("{}={}", name, value));
+      args.push_back(formatted("{}={}", name, value));
     }
     for (std::string_view rest = value; name == "SBD_DEVICE" && lacks_devices && !rest.empty();) {
-      words.push_back(formatted("device={}", take_until(rest, ';')));
+      args.push_back(formatted("device={}", take_until(rest, ';')));
     }
   }
-  auto procedure = enable_sbd({host}, words);
+  auto procedure = enable_sbd({host}, args);
   if (procedure) {
     procedure->pop_back();  // the others need no start
   }
   return procedure;
 }
 
-Procedure disable_sbd(const Words& hosts) {
+Procedure disable_sbd(const Strings& hosts) {
   return {{.announced = {},
            .hosts = hosts,
-           .action = HostOrder{"disable-sbd"},
+           .action = NodeCommand{"disable-sbd"},
            .done = "sbd disabled",
            .failure = "unable to disable sbd"},
           needs_a_start()};
 }
 
-Result<Words> sbd_enabling_arguments(const std::string& lines) {
+Result<Strings> sbd_enabling_arguments(const std::string& lines) {
   const Options settings = sbd_settings_in(lines);
   const auto is_safe = [](const auto& setting) {
     std::string paths = setting.second;
@@ -174,7 +174,7 @@ Result<Words> sbd_enabling_arguments(const std::string& lines) {
   if (!settings.contains("SBD_DEVICE") || !std::ranges::all_of(settings, is_safe)) {
     return fail(Errc::invalid_input, "these are not valid settings for sbd");
   }
-  Words arguments = {settings.at("SBD_DEVICE")};
+  Strings arguments = {settings.at("SBD_DEVICE")};
   for (const auto& [name, value] : settings) {
     arguments.push_back(formatted("{}=\"{}\"", name, value));
   }

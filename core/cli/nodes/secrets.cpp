@@ -11,7 +11,7 @@
 namespace mainstay::cli {
 namespace {
 
-constexpr std::size_t kLongest = 65'536;
+constexpr std::size_t kMaxSize = 65'536;
 constexpr const char* kDigestEnding = ".sign";  // Pacemaker's tools look for it
 
 std::string path_of(const std::string& resource, const std::string& parameter) {
@@ -31,7 +31,7 @@ Procedure write_secret(const std::string& resource, const std::string& parameter
                        const std::string& value) {
   const std::string path = path_of(resource, parameter);
   const std::string label = "secrets/" + resource + "/" + parameter;
-  const Words hosts = hosts_of_cluster();
+  const Strings hosts = hosts_of_cluster();
   const std::string failure = "unable to write the secret";
   const bool is_wiped = value.empty();
   return {{.announced = {},
@@ -47,12 +47,12 @@ Procedure write_secret(const std::string& resource, const std::string& parameter
 
 Result<std::string> read_secret(const std::string& resource, const std::string& parameter) {
   const std::string path = path_of(resource, parameter);
-  const auto value = read_file(path, kLongest);
+  const auto value = read_file(path, kMaxSize);
   if (!value || value->empty()) {
     return fail(Errc::not_found, "there is no secret " + parameter + " of " + resource);
   }
   std::string secret = without_line_end(*value);
-  const auto digest = read_file(path + kDigestEnding, kLongest);
+  const auto digest = read_file(path + kDigestEnding, kMaxSize);
   if (!digest || without_line_end(*digest) != cib::md5_hex(secret)) {
     return fail(Errc::corrupt, path + " is not what was written");
   }

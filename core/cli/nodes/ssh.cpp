@@ -77,7 +77,7 @@ std::vector<RemoteOutcome> run_remote(const std::vector<RemoteCommand>& commands
 
 RemoteCommand remote_file(std::string host, const std::string& path, unsigned mode,
                           std::string content) {
-  const Words arguments = {path, formatted("{:04o}", mode), std::to_string(content.size())};
+  const Strings arguments = {path, formatted("{:04o}", mode), std::to_string(content.size())};
   return {std::move(host), orders_command("write-file", arguments), std::move(content)};
 }
 

@@ -27,9 +27,9 @@ bool has_processes(const fs::path& root, const std::string& service) {
 }
 
 /// Whether a target there wants it.
-bool is_wanted(const fs::path& folder, const std::string& service) {
+bool is_wanted(const fs::path& directory, const std::string& service) {
   std::error_code none;
-  const fs::directory_iterator entries(folder, none);
+  const fs::directory_iterator entries(directory, none);
   return std::any_of(begin(entries), end(entries), [&](const fs::directory_entry& entry) {
     const std::string kind = entry.path().extension().string();
     return (kind == ".wants" || kind == ".requires") &&

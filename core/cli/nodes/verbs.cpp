@@ -130,7 +130,7 @@ std::string as_bytes(std::string_view text) {
 
 HostAction read_action(const mainstay::Json& json) {
   if (json.is_object() && json.contains("verb")) {
-    return HostOrder{ipc::text(json, "verb"), ipc::texts(json, "arguments")};
+    return NodeCommand{ipc::text(json, "verb"), ipc::texts(json, "arguments")};
   }
   auto file = cluster_file(ipc::text(json, "file"), as_bytes(ipc::text(json, "content")));
   if (!file) {
@@ -146,13 +146,13 @@ HostOutcome read_outcome(const mainstay::Json& json) {
 
 }  // namespace
 
-Words orders_command(const std::string& verb, const Words& arguments) {
-  Words command = {"sh", "-c", orders_script(), "orders.sh", verb};
+Strings orders_command(const std::string& verb, const Strings& arguments) {
+  Strings command = {"sh", "-c", orders_script(), "orders.sh", verb};
   command.insert(command.end(), arguments.begin(), arguments.end());
   return command;
 }
 
-Result<Words> command_for(const HostOrder& order) {
+Result<Strings> command_for(const NodeCommand& order) {
   const auto* const verb = std::find_if(
       kVerbs.begin(), kVerbs.end(), [&](const HostVerb& each) { return each.name == order.verb; });
   if (verb == kVerbs.end() || order.arguments.size() != verb->arguments) {
@@ -160,16 +160,16 @@ Result<Words> command_for(const HostOrder& order) {
                                          std::to_string(order.arguments.size()) + " arguments");
   }
   if (order.verb == "enable-sbd") {
-    const Result<Words> arguments = sbd_enabling_arguments(order.arguments[0]);
-    return arguments ? Result<Words>(orders_command(order.verb, *arguments)) : arguments;
+    const Result<Strings> arguments = sbd_enabling_arguments(order.arguments[0]);
+    return arguments ? Result<Strings>(orders_command(order.verb, *arguments)) : arguments;
   }
   const Status valid =
       order.verb == "show-booth-file" ? check_booth_file(order.arguments[0]) : Done{};
-  return valid ? Result<Words>(orders_command(order.verb, order.arguments)) : valid.error();
+  return valid ? Result<Strings>(orders_command(order.verb, order.arguments)) : valid.error();
 }
 
-std::string deed_of(const HostAction& action) {
-  const auto* const order = std::get_if<HostOrder>(&action);
+std::string audited_action_of(const HostAction& action) {
+  const auto* const order = std::get_if<NodeCommand>(&action);
   if (order == nullptr) {
     return "write " + std::get<HostFile>(action).label;
   }
@@ -200,7 +200,7 @@ Result<HostFile> cluster_file(const std::string& label, std::string content) {
 }
 
 Result<std::string> encode(const HostAction& action) {
-  if (const auto* const order = std::get_if<HostOrder>(&action)) {
+  if (const auto* const order = std::get_if<NodeCommand>(&action)) {
     return to_line({{"verb", order->verb}, {"arguments", order->arguments}});
   }
   const auto& file = std::get<HostFile>(action);

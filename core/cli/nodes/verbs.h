@@ -13,15 +13,15 @@ namespace mainstay::cli {
 
 /// The command line that carries out the order, as root.
 /// Errors: Errc::invalid_input for an unknown verb or invalid arguments.
-Result<Words> command_for(const HostOrder& order);
+Result<Strings> command_for(const NodeCommand& order);
 
 /// The same for any verb of orders.sh, also one that other hosts may not order. Checks nothing.
-Words orders_command(const std::string& verb, const Words& arguments = {});
+Strings orders_command(const std::string& verb, const Strings& arguments = {});
 /// The text of orders.sh.
 const char* orders_script();
 
 /// For the log of the host that is told to; empty: it is only asked.
-std::string deed_of(const HostAction& action);
+std::string audited_action_of(const HostAction& action);
 
 /// One of the files that make a cluster, by its label: where it lies is not for others to say.
 /// Errors: Errc::invalid_input, it is none of them.

@@ -11,7 +11,7 @@ namespace {
 
 constexpr int kTimedOut = 124;  ///< coreutils' timeout
 
-void complain(const Call& call, const std::string& reason) {
+void log_problem(const Call& call, const std::string& reason) {
   log(LogLevel::warning, "alert_failed", "an alert agent failed",
       {{"alert", call.alert}, {"path", call.path}, {"reason", reason}});
 }
@@ -19,7 +19,7 @@ void complain(const Call& call, const std::string& reason) {
 }  // namespace
 
 void AlertAgents::call(Call call) {
-  if (waiting_.size() >= kMostWaiting) {
+  if (waiting_.size() >= kMaxWaiting) {
     waiting_.pop_front();
     if (dropped_++ == 0) {
       log(LogLevel::error, "alerts_dropped",
@@ -31,7 +31,7 @@ void AlertAgents::call(Call call) {
 }
 
 void AlertAgents::start_waiting() {
-  while (running_.size() < kMostRunning && !waiting_.empty()) {
+  while (running_.size() < kMaxRunning && !waiting_.empty()) {
     start(waiting_.front());
     waiting_.pop_front();
   }
@@ -52,11 +52,11 @@ void AlertAgents::start(const Call& call) {
                 .errors = Stream::inherited},
                [this, process, call](const Result<ProcessResult>& result) {
                  if (!result) {
-                   complain(call, result.error().context);
+                   log_problem(call, result.error().context);
                  } else if (result->exit_status == kTimedOut) {
-                   complain(call, formatted("took longer than {} ms", call.timeout.count()));
+                   log_problem(call, formatted("took longer than {} ms", call.timeout.count()));
                  } else if (result->exit_status != 0) {
-                   complain(call, result->ending());
+                   log_problem(call, result->ending());
                  }
                  running_.erase(process);
                  start_waiting();

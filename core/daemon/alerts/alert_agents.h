@@ -19,8 +19,8 @@ namespace mainstay::alerts {
 /// time.
 class AlertAgents {
  public:
-  static constexpr std::size_t kMostRunning = 32;
-  static constexpr std::size_t kMostWaiting = 1000;
+  static constexpr std::size_t kMaxRunning = 32;
+  static constexpr std::size_t kMaxWaiting = 1000;
 
   /// `starter`: mainstay-alert.
   AlertAgents(boost::asio::io_context& io, std::string starter)

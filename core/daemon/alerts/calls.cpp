@@ -79,7 +79,7 @@ Message message_of(const model::AttributeEvent& event) {
 }
 
 /// Nobody is told of a probe that found what was expected.
-bool is_worth_telling(const model::ClusterEvent& event) {
+bool is_worth_reporting(const model::ClusterEvent& event) {
   const auto* of_resource = std::get_if<model::ResourceEvent>(&event);
   return of_resource == nullptr || of_resource->task != "monitor" ||
          of_resource->interval > Duration{0} || of_resource->rc != of_resource->expected_rc;
@@ -198,7 +198,7 @@ std::string timestamp(const std::string& format, WallTime when) {
 std::vector<Call> calls_for(const cib::Document& cib, const model::ClusterEvent& event,
                             WallTime when, std::uint64_t& sequence) {
   const pugi::xml_node alerts = cib.root().child("configuration").child("alerts");
-  if (!alerts.first_child() || !is_worth_telling(event)) {
+  if (!alerts.first_child() || !is_worth_reporting(event)) {
     return {};
   }
   const Message message = std::visit([](const auto& what) { return message_of(what); }, event);

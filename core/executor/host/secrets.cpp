@@ -11,7 +11,7 @@ namespace mainstay::executor::host {
 namespace {
 
 constexpr std::string_view kElsewhere = "lrm://";
-constexpr std::size_t kLongestSecret = 4'096;
+constexpr std::size_t kMaxSecret = 4'096;
 
 /// A device that fences runs under another name than its resource's, which its meta attributes say.
 std::string owner_of(const executor::RunFrame& frame) {
@@ -27,7 +27,7 @@ Result<std::string> read_secret_file(const std::string& directory, const std::st
   if (!is_secret_file_name(owner) || !is_secret_file_name(name)) {
     return fail(Errc::invalid_input, "'" + owner + "/" + name + "' is not a valid secret name");
   }
-  return read_file(directory + "/" + owner + "/" + name, kLongestSecret);
+  return read_file(directory + "/" + owner + "/" + name, kMaxSecret);
 }
 
 }  // namespace

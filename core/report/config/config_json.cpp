@@ -361,7 +361,7 @@ OrderedJson constraint_json(const pugi::xml_node& element, const Constraint& kin
 
 }  // namespace
 
-Result<std::string> resources_json(const cib_edit::Snapshot& at, Which which, const Words& ids) {
+Result<std::string> resources_json(const cib_edit::Snapshot& at, Which which, const Strings& ids) {
   ResourceLists lists(which, at.now);
   for (const std::string& id : ids) {
     const pugi::xml_node found = cib_edit::find_resource(at.cib, id);
@@ -410,7 +410,7 @@ std::string defaults_json(const cib_edit::Snapshot& at, const std::string& secti
   return to_document(json);
 }
 
-std::string tags_json(const cib_edit::Snapshot& at, const Words& ids) {
+std::string tags_json(const cib_edit::Snapshot& at, const Strings& ids) {
   OrderedJson tags = OrderedJson::array();
   for (const pugi::xml_node tag : cib_edit::section(at.cib, "tags").children("tag")) {
     if (ids.empty() || std::find(ids.begin(), ids.end(), cib_edit::id_of(tag)) != ids.end()) {
@@ -437,9 +437,9 @@ std::string alerts_json(const cib_edit::Snapshot& at) {
     OrderedJson json = object_of(alert, kAlert);
     json["recipients"] = OrderedJson::array();
     for (const pugi::xml_node recipient : alert.children("recipient")) {
-      OrderedJson told = object_of(recipient, kRecipient);
-      add_attributes(told, recipient, at.now);
-      json["recipients"].push_back(std::move(told));
+      OrderedJson reported = object_of(recipient, kRecipient);
+      add_attributes(reported, recipient, at.now);
+      json["recipients"].push_back(std::move(reported));
     }
     json["select"] = nullptr;
     if (const pugi::xml_node select = alert.child("select")) {

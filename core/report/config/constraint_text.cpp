@@ -179,7 +179,7 @@ std::string rule_lines(const pugi::xml_node& rule, const std::string& indent, co
 }
 
 std::string location_text(const cib::Document& cib, const Shown& shown, bool by_node,
-                          const Words& wanted) {
+                          const Strings& wanted) {
   Headings headings;
   for (const pugi::xml_node constraint :
        cib_edit::section(cib, "constraints").children("rsc_location")) {
@@ -217,7 +217,7 @@ std::string constraint_text(const cib::Document& cib, const Shown& shown) {
          colocation_text(cib, shown.full) + ticket_text(cib, shown.full);
 }
 
-std::string references_text(const cib::Document& cib, const Words& resources) {
+std::string references_text(const cib::Document& cib, const Strings& resources) {
   std::string text;
   for (const std::string& id : resources) {
     text += "Resource: " + id + "\n";

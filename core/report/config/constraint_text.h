@@ -28,12 +28,12 @@ std::string constraint_text(const cib::Document& cib, const Shown& shown);
 
 /// Under the resources, or the nodes; `wanted` of these, or all if it is empty.
 std::string location_text(const cib::Document& cib, const Shown& shown, bool by_node = false,
-                          const Words& wanted = {});
+                          const Strings& wanted = {});
 std::string order_text(const cib::Document& cib, bool full);
 std::string colocation_text(const cib::Document& cib, bool full);
 std::string ticket_text(const cib::Document& cib, bool full);
 
 /// The ids of the constraints that name each resource.
-std::string references_text(const cib::Document& cib, const Words& resources);
+std::string references_text(const cib::Document& cib, const Strings& resources);
 
 }  // namespace mainstay::report

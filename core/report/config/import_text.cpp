@@ -18,7 +18,7 @@
 namespace mainstay::report {
 namespace {
 
-void add_new(Words& sentences, const Words& more) {
+void add_new(Strings& sentences, const Strings& more) {
   for (const std::string& sentence : more) {
     if (std::find(sentences.begin(), sentences.end(), sentence) == sentences.end()) {
       sentences.push_back(sentence);
@@ -27,8 +27,8 @@ void add_new(Words& sentences, const Words& more) {
 }
 
 /// Each thing once, however many resources say it.
-Words doubts_about_options(const cib::Document& cib) {
-  Words doubts;
+Strings doubts_about_options(const cib::Document& cib) {
+  Strings doubts;
   cib.root().child("configuration").find_node([&](const pugi::xml_node& node) {
     const std::string_view set = node.name();
     const bool of_cluster = set == "cluster_property_set";
@@ -46,7 +46,7 @@ Words doubts_about_options(const cib::Document& cib) {
   return doubts;
 }
 
-std::string bullets(const char* heading, const Words& sentences) {
+std::string bullets(const char* heading, const Strings& sentences) {
   std::string text = sentences.empty() ? "" : std::string(heading) + "\n";
   for (const std::string& sentence : sentences) {
     text += "  * " + sentence + "\n";
@@ -56,8 +56,8 @@ std::string bullets(const char* heading, const Words& sentences) {
 
 }  // namespace
 
-Words settings_left_behind(const PacemakerHost& host) {
-  Words sentences;
+Strings settings_left_behind(const PacemakerHost& host) {
+  Strings sentences;
   for (const std::string& path : host.drop_ins) {
     sentences.push_back(path +
                         " does not apply to mainstayd. Copy what it must keep to "
@@ -109,7 +109,7 @@ Result<ImportFindings> judge_import(const cib::Document& cib,
   return findings;
 }
 
-std::string import_text(const cib::Document& cib, const Words& hosts,
+std::string import_text(const cib::Document& cib, const Strings& hosts,
                         const ImportFindings& findings) {
   std::size_t resources = 0;
   for (const pugi::xml_node child : cib_edit::section(cib, "resources").children()) {

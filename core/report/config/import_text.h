@@ -11,25 +11,25 @@
 namespace mainstay::report {
 
 struct ImportFindings {
-  Words differences;  ///< sentences about what has no effect here, or another one
-  Words obstacles;    ///< what would not run on
+  Strings differences;  ///< sentences about what has no effect here, or another one
+  Strings obstacles;    ///< what would not run on
 };
 
 /// What Pacemaker was given outside the CIB on one host.
 struct PacemakerHost {
-  Words drop_ins;        ///< paths of the files that change pacemaker.service
+  Strings drop_ins;      ///< paths of the files that change pacemaker.service
   std::string settings;  ///< the text of /etc/default/pacemaker
 };
 
 /// Sentences for ImportFindings::differences.
-Words settings_left_behind(const PacemakerHost& host);
+Strings settings_left_behind(const PacemakerHost& host);
 
 /// `unknown_agents`: what is wrong with an agent that this host cannot describe, by its name.
 Result<ImportFindings> judge_import(const cib::Document& cib,
                                     const std::map<std::string, std::string>& unknown_agents,
                                     LocalTime now);
 
-std::string import_text(const cib::Document& cib, const Words& hosts,
+std::string import_text(const cib::Document& cib, const Strings& hosts,
                         const ImportFindings& findings);
 
 }  // namespace mainstay::report

@@ -16,9 +16,9 @@ namespace {
 using Properties = std::vector<const cib::Option*>;
 
 /// Errors begin with `what` it is that there is none of.
-Result<Properties> named_properties(const Words& names, const std::string& what) {
+Result<Properties> named_properties(const Strings& names, const std::string& what) {
   Properties found;
-  Words unknown;
+  Strings unknown;
   for (const std::string& name : names) {
     const cib::Option* const option = cib::find_option(cib::OptionOwner::cluster, name);
     (option == nullptr ? unknown.push_back(name) : found.push_back(option));
@@ -36,14 +36,14 @@ Result<Properties> named_properties(const Words& names, const std::string& what)
   return found;
 }
 
-Words words_of(const cib::Option& option) {
+Strings words_of(const cib::Option& option) {
   const auto words = cib::words_of(option.kind);
   return {words.begin(), words.end()};
 }
 
 std::string description(const cib::Option& option) {
   std::string text = formatted("{}\n  Description: {}\n", option.name, option.text);
-  const Words words = words_of(option);
+  const Strings words = words_of(option);
   text += words.empty() ? formatted("  Type: {}\n", cib::name_of(option.kind))
                         : formatted("  Allowed values: {}\n", quoted_list(words));
   text += option.fallback.empty() ? "" : formatted("  Default: {}\n", option.fallback);
@@ -53,7 +53,7 @@ std::string description(const cib::Option& option) {
 
 }  // namespace
 
-std::string property_text(const cib::Document& cib, const Words& names, DefaultValues defaults) {
+std::string property_text(const cib::Document& cib, const Strings& names, DefaultValues defaults) {
   Options shown;
   for (const pugi::xml_node group :
        cib_edit::section(cib, "crm_config").children("cluster_property_set")) {
@@ -77,7 +77,7 @@ std::string property_text(const cib::Document& cib, const Words& names, DefaultV
   return text;
 }
 
-Result<std::string> property_defaults_text(const Words& names) {
+Result<std::string> property_defaults_text(const Strings& names) {
   const auto properties = named_properties(names, "default value");
   if (!properties) {
     return properties.error();
@@ -89,7 +89,7 @@ Result<std::string> property_defaults_text(const Words& names) {
   return text;
 }
 
-Result<std::string> property_descriptions_text(const Words& names) {
+Result<std::string> property_descriptions_text(const Strings& names) {
   const auto properties = named_properties(names, "description");
   if (!properties) {
     return properties.error();
@@ -101,7 +101,7 @@ Result<std::string> property_descriptions_text(const Words& names) {
   return text;
 }
 
-Result<std::string> property_descriptions_json(const Words& names) {
+Result<std::string> property_descriptions_json(const Strings& names) {
   const auto properties = named_properties(names, "description");
   if (!properties) {
     return properties.error();

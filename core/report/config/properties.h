@@ -14,12 +14,12 @@ enum class DefaultValues { no, too, alone };
 
 /// " stonith-enabled: false" under "Cluster Properties:", for the named ones or all; by the names
 /// that pcs has.
-std::string property_text(const cib::Document& cib, const Words& names,
+std::string property_text(const cib::Document& cib, const Strings& names,
                           DefaultValues defaults = DefaultValues::no);
 
 /// Of the named ones, or of all. Errors: one that is not known.
-Result<std::string> property_defaults_text(const Words& names);
-Result<std::string> property_descriptions_text(const Words& names);
-Result<std::string> property_descriptions_json(const Words& names);
+Result<std::string> property_defaults_text(const Strings& names);
+Result<std::string> property_descriptions_text(const Strings& names);
+Result<std::string> property_descriptions_json(const Strings& names);
 
 }  // namespace mainstay::report

@@ -24,7 +24,7 @@ enum class Kind { inner, outer, order, order_set };
 struct Relation {
   Kind kind;
   pugi::xml_node element;
-  Words members;
+  Strings members;
 };
 
 /// Resources and relations in turn.
@@ -40,8 +40,8 @@ struct Branch {
   auto key() const { return std::tuple(!resource, resource ? Kind::inner : relation.kind, id()); }
 };
 
-Words inner_resources(const pugi::xml_node& around) {
-  Words ids;
+Strings inner_resources(const pugi::xml_node& around) {
+  Strings ids;
   for (const pugi::xml_node& child : around.children()) {
     if (cib_edit::is_resource(child)) {
       ids.push_back(cib_edit::id_of(child));
@@ -50,7 +50,7 @@ Words inner_resources(const pugi::xml_node& around) {
   return ids;
 }
 
-Words members_of_sets(const pugi::xml_node& order) {
+Strings members_of_sets(const pugi::xml_node& order) {
   std::set<std::string> ids;
   for (const pugi::xml_node& set : order.children("resource_set")) {
     for (const pugi::xml_node& member : set.children("resource_ref")) {
@@ -66,7 +66,7 @@ std::vector<Relation> relations_of(const cib::Document& cib, const pugi::xml_nod
   std::vector<Relation> sets;
   for (const pugi::xml_node& order : cib_edit::section(cib, "constraints").children("rsc_order")) {
     if (order.child("resource_set")) {
-      Words members = members_of_sets(order);
+      Strings members = members_of_sets(order);
       if (std::find(members.begin(), members.end(), id) != members.end()) {
         sets.push_back({Kind::order_set, order, std::move(members)});
       }
@@ -80,7 +80,7 @@ std::vector<Relation> relations_of(const cib::Document& cib, const pugi::xml_nod
   }
   std::vector<Relation> all = std::move(orders);
   all.insert(all.end(), sets.begin(), sets.end());
-  if (Words inner = inner_resources(resource); !inner.empty()) {
+  if (Strings inner = inner_resources(resource); !inner.empty()) {
     all.push_back({Kind::inner, resource, std::move(inner)});
   }
   if (const pugi::xml_node around = resource.parent(); cib_edit::is_resource(around)) {
@@ -135,7 +135,7 @@ void grow(const cib::Document& cib, Branch& root) {
 }
 
 std::string options_text(const pugi::xml_node& element, std::initializer_list<const char*> names) {
-  Words options;
+  Strings options;
   for (const char* name : names) {
     if (const pugi::xml_attribute option = element.attribute(name)) {
       options.push_back(formatted("{}={}", name, option.value()));
@@ -164,7 +164,7 @@ std::string title(const Branch& branch, bool full) {
   return full ? formatted("{} ({})", name, branch.id()) : name;
 }
 
-Words details(const Branch& branch) {
+Strings details(const Branch& branch) {
   const auto& [kind, element, members] = branch.relation;
   if (branch.resource || kind == Kind::outer || (kind == Kind::inner && members.size() < 2)) {
     return {};
@@ -172,7 +172,7 @@ Words details(const Branch& branch) {
   if (kind == Kind::inner) {
     return {"members: " + join(members, " ")};
   }
-  Words lines;
+  Strings lines;
   if (kind == Kind::order) {
     const std::string first = element.attribute("first-action").as_string("start");
     lines.push_back(formatted("{} {} then {} {}", first, members[0],
@@ -184,7 +184,7 @@ Words details(const Branch& branch) {
     lines.push_back(std::move(options));
   }
   for (const pugi::xml_node& set : element.children("resource_set")) {
-    Words ids;
+    Strings ids;
     for (const pugi::xml_node& member : set.children("resource_ref")) {
       ids.push_back(cib_edit::id_of(member));
     }

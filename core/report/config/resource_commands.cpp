@@ -90,7 +90,7 @@ std::string commands_for(const pugi::xml_node& resource) {
 
 }  // namespace
 
-Result<std::string> resource_commands_text(const cib::Document& cib, const Words& ids) {
+Result<std::string> resource_commands_text(const cib::Document& cib, const Strings& ids) {
   std::string text;
   for (const std::string& id : ids) {
     const pugi::xml_node found = cib_edit::find_resource(cib, id);

@@ -11,6 +11,6 @@ namespace mainstay::report {
 
 /// For a shell. The named resources, or all but fencing devices. Errors: a name that does not
 /// exist.
-Result<std::string> resource_commands_text(const cib::Document& cib, const Words& ids);
+Result<std::string> resource_commands_text(const cib::Document& cib, const Strings& ids);
 
 }  // namespace mainstay::report

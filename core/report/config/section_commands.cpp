@@ -58,7 +58,7 @@ std::string default_commands_text(const cib::Document& cib, const std::string& s
   return text;
 }
 
-std::string tag_commands_text(const cib::Document& cib, const Words& ids) {
+std::string tag_commands_text(const cib::Document& cib, const Strings& ids) {
   std::string text;
   for (const pugi::xml_node tag : cib_edit::section(cib, "tags").children("tag")) {
     if (!ids.empty() && std::find(ids.begin(), ids.end(), cib_edit::id_of(tag)) == ids.end()) {

@@ -14,7 +14,7 @@ namespace mainstay::report {
 std::string property_commands_text(const cib::Document& cib);
 /// `section`: "rsc_defaults" or "op_defaults".
 std::string default_commands_text(const cib::Document& cib, const std::string& section);
-std::string tag_commands_text(const cib::Document& cib, const Words& ids);
+std::string tag_commands_text(const cib::Document& cib, const Strings& ids);
 /// `set_tag`: "instance_attributes" or "utilization".
 std::string node_commands_text(const cib::Document& cib, const char* set_tag);
 std::string alert_commands_text(const cib::Document& cib);

@@ -71,7 +71,7 @@ std::string alert_lines(const pugi::xml_node& part, const char* kind, const char
 
 }  // namespace
 
-Result<std::string> tag_text(const cib::Document& cib, const Words& ids) {
+Result<std::string> tag_text(const cib::Document& cib, const Strings& ids) {
   const pugi::xml_node tags = cib_edit::section(cib, "tags");
   std::string text;
   for (const std::string& id : ids) {

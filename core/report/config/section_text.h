@@ -10,7 +10,7 @@
 namespace mainstay::report {
 
 /// Of all tags where none is named.
-Result<std::string> tag_text(const cib::Document& cib, const Words& ids);
+Result<std::string> tag_text(const cib::Document& cib, const Strings& ids);
 std::string acl_text(const cib::Document& cib);
 std::string alert_text(const cib::Document& cib);
 

@@ -15,9 +15,9 @@
 namespace mainstay::report {
 namespace {
 
-constexpr WallTime::duration kLongestCommand = std::chrono::hours(1);
+constexpr WallTime::duration kMaxCommand = std::chrono::hours(1);
 
-struct Deed {
+struct AuditedAction {
   WallTime at;
   std::string host;
   AuditEntry entry;
@@ -31,15 +31,17 @@ std::string detail(const AuditEntry& entry, const char* name) {
 
 /// What was done through the web page has two lines: mainstayd knows what has changed, and
 /// mainstay-session, a moment later, from where and why it was asked for.
-bool is_told_twice(std::vector<Deed>& deeds, const Deed& later) {
+bool is_reported_twice(std::vector<AuditedAction>& audited_actions, const AuditedAction& later) {
   const std::string process = detail(later.entry, "pid");
   bool found = false;
-  for (auto deed = deeds.rbegin();
-       !process.empty() && deed != deeds.rend() && deed->at + kLongestCommand > later.at; ++deed) {
-    if (deed->entry.from.empty() && !later.entry.from.empty() &&
-        detail(deed->entry, "pid") == process) {
-      deed->entry.from = later.entry.from;
-      deed->entry.details.emplace_back("purpose", detail(later.entry, "purpose"));
+  for (auto audited = audited_actions.rbegin();
+       !process.empty() && audited != audited_actions.rend() &&
+       audited->at + kMaxCommand > later.at;
+       ++audited) {
+    if (audited->entry.from.empty() && !later.entry.from.empty() &&
+        detail(audited->entry, "pid") == process) {
+      audited->entry.from = later.entry.from;
+      audited->entry.details.emplace_back("purpose", detail(later.entry, "purpose"));
       found = true;
     }
   }
@@ -47,22 +49,22 @@ bool is_told_twice(std::vector<Deed>& deeds, const Deed& later) {
 }
 
 /// In the order of time.
-std::vector<Deed> deeds_in(const std::map<std::string, std::string>& journals) {
-  std::vector<Deed> all;
+std::vector<AuditedAction> audited_actions_in(const std::map<std::string, std::string>& journals) {
+  std::vector<AuditedAction> all;
   for (const auto& [host, journal] : journals) {
-    std::vector<Deed> here;
+    std::vector<AuditedAction> here;
     for (const JournalLine& line : read_journal(journal)) {
-      if (auto entry = audit_entry(line.told)) {
-        Deed deed{line.at, host, std::move(*entry)};
-        if (!is_told_twice(here, deed)) {
-          here.push_back(std::move(deed));
+      if (auto entry = audit_entry(line.entry)) {
+        AuditedAction audited{line.at, host, std::move(*entry)};
+        if (!is_reported_twice(here, audited)) {
+          here.push_back(std::move(audited));
         }
       }
     }
     std::move(here.begin(), here.end(), std::back_inserter(all));
   }
   std::stable_sort(all.begin(), all.end(),
-                   [](const Deed& a, const Deed& b) { return a.at < b.at; });
+                   [](const AuditedAction& a, const AuditedAction& b) { return a.at < b.at; });
   return all;
 }
 
@@ -81,16 +83,16 @@ std::string audit_sentence(const AuditEntry& entry) {
 
 std::string audit_text(const std::map<std::string, std::string>& journals) {
   std::string text;
-  for (const Deed& deed : deeds_in(journals)) {
-    text += formatted("{}  {:<12}  {}\n", cib_edit::local_time(deed.at), deed.host,
-                      printable(audit_sentence(deed.entry)));
+  for (const AuditedAction& audited : audited_actions_in(journals)) {
+    text += formatted("{}  {:<12}  {}\n", cib_edit::local_time(audited.at), audited.host,
+                      printable(audit_sentence(audited.entry)));
   }
   return text;
 }
 
 std::string audit_json(const std::map<std::string, std::string>& journals) {
   OrderedJson json = OrderedJson::array();
-  for (const auto& [at, host, entry] : deeds_in(journals)) {
+  for (const auto& [at, host, entry] : audited_actions_in(journals)) {
     const auto since_epoch = std::chrono::duration<double>(at.time_since_epoch());
     json.push_back({{"at", since_epoch.count()},
                     {"host", host},

@@ -21,7 +21,7 @@ constexpr WallTime::duration kSameMoment = std::chrono::seconds(2);
 
 struct Event {
   WallTime at;
-  Words hosts;
+  Strings hosts;
   const char* kind;  ///< "plan", "failure", "change", or "other"
   std::string text;
 };
@@ -63,13 +63,15 @@ std::string sentence(const LogLine& line) {
 
 void read_events(const std::string& host, const std::string& journal, std::vector<Event>& events) {
   for (const JournalLine& line : read_journal(journal)) {
-    events.push_back(
-        {.at = line.at, .hosts = {host}, .kind = kind_of(line.told), .text = sentence(line.told)});
+    events.push_back({.at = line.at,
+                      .hosts = {host},
+                      .kind = kind_of(line.entry),
+                      .text = sentence(line.entry)});
   }
 }
 
 /// In the order of time, with one event where several hosts tell the same.
-std::vector<Event> told_once(std::vector<Event> events) {
+std::vector<Event> reported_once(std::vector<Event> events) {
   std::stable_sort(events.begin(), events.end(),
                    [](const Event& a, const Event& b) { return a.at < b.at; });
   std::vector<Event> once;
@@ -87,7 +89,7 @@ std::vector<Event> told_once(std::vector<Event> events) {
   return once;
 }
 
-bool mentions(const Event& event, const Words& about) {
+bool mentions(const Event& event, const Strings& about) {
   return about.empty() || std::any_of(about.begin(), about.end(), [&](const std::string& word) {
            return event.text.find(word) != std::string::npos ||
                   std::find(event.hosts.begin(), event.hosts.end(), word) != event.hosts.end();
@@ -95,27 +97,27 @@ bool mentions(const Event& event, const Words& about) {
 }
 
 std::vector<Event> events_about(const std::map<std::string, std::string>& journals,
-                                const Words& about) {
+                                const Strings& about) {
   std::vector<Event> events;
   for (const auto& [host, journal] : journals) {
     read_events(host, journal, events);
   }
-  events = told_once(std::move(events));
+  events = reported_once(std::move(events));
   std::erase_if(events, [&](const Event& event) { return !mentions(event, about); });
   return events;
 }
 
 }  // namespace
 
-std::string journal_moment(const std::string& said, LocalTime now) {
-  std::istringstream text(said);
-  Words words(std::istream_iterator<std::string>(text), {});
+std::string journal_moment(const std::string& output, LocalTime now) {
+  std::istringstream text(output);
+  Strings words(std::istream_iterator<std::string>(text), {});
   std::erase(words, "at");
   if (words.size() == 2 && words[0].find(':') != std::string::npos) {  // "22:00 yesterday"
     std::swap(words[0], words[1]);
   }
   if (words.size() != 2 || (words[0] != "yesterday" && words[0] != "today")) {
-    return said;
+    return output;
   }
   const std::chrono::year_month_day day =
       std::chrono::floor<std::chrono::days>(now.utc + now.offset) -
@@ -124,7 +126,7 @@ std::string journal_moment(const std::string& said, LocalTime now) {
                    static_cast<unsigned>(day.month()), static_cast<unsigned>(day.day()), words[1]);
 }
 
-std::string events_text(const std::map<std::string, std::string>& journals, const Words& about) {
+std::string events_text(const std::map<std::string, std::string>& journals, const Strings& about) {
   std::string text;
   for (const Event& event : events_about(journals, about)) {
     text += formatted("{}  {:<12}  {}\n", cib_edit::local_time(event.at), join(event.hosts, " "),
@@ -133,7 +135,7 @@ std::string events_text(const std::map<std::string, std::string>& journals, cons
   return text;
 }
 
-std::string events_json(const std::map<std::string, std::string>& journals, const Words& about) {
+std::string events_json(const std::map<std::string, std::string>& journals, const Strings& about) {
   OrderedJson json = OrderedJson::array();
   for (const Event& event : events_about(journals, about)) {
     const auto since_epoch = std::chrono::duration<double>(event.at.time_since_epoch());

@@ -43,8 +43,9 @@ std::vector<JournalLine> read_journal(const std::string& journal) {
         std::from_chars(dot + 1, end, micros).ec != std::errc()) {
       continue;
     }
-    read.push_back({.at = from_unix_seconds(seconds) + Duration(micros / 1000),
-                    .told = parse_log_line(printable(std::string_view(line).substr(message + 3)))});
+    read.push_back(
+        {.at = from_unix_seconds(seconds) + Duration(micros / 1000),
+         .entry = parse_log_line(printable(std::string_view(line).substr(message + 3)))});
   }
   return read;
 }

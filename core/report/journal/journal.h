@@ -20,7 +20,7 @@ std::string note_truncation(const std::string& host, std::string& journal);
 
 struct JournalLine {
   WallTime at;
-  LogLine told;
+  LogLine entry;
 };
 /// The output of those orders.
 std::vector<JournalLine> read_journal(const std::string& journal);

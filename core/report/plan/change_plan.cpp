@@ -18,13 +18,13 @@ namespace mainstay::report {
 namespace {
 
 /// The faults of fencing, including its absence.
-Words fencing_risks(const cib::Document& cib, const model::ClusterState& state) {
+Strings fencing_risks(const cib::Document& cib, const model::ClusterState& state) {
   if (!state.options.fencing_enabled) {
     return {
         "fencing is disabled: after a node is lost, a resource can be active on multiple nodes"};
   }
   return state.options.lacks_fencing()
-             ? Words{"fencing is enabled and no fence device is configured: no resource starts"}
+             ? Strings{"fencing is enabled and no fence device is configured: no resource starts"}
              : fencing_faults(cib, state);
 }
 
@@ -43,9 +43,9 @@ Result<ChangePlan> plan_change(const cib::Document& cib, const cib_edit::CibChan
   }
   scheduler::PlacementTrace trace;
   model::TransitionGraph graph = scheduler::schedule_possible(*after, &trace);
-  Words all_warnings = apply_fencing_forecast(graph, changed.root(), *after);
-  Words warnings = change.warnings;
-  const Words known_risks = fencing_risks(cib, *before);
+  Strings all_warnings = apply_fencing_forecast(graph, changed.root(), *after);
+  Strings warnings = change.warnings;
+  const Strings known_risks = fencing_risks(cib, *before);
   for (const std::string& risk : fencing_risks(changed, *after)) {
     if (std::ranges::find(known_risks, risk) == known_risks.end()) {
       warnings.push_back(risk);
@@ -53,7 +53,7 @@ Result<ChangePlan> plan_change(const cib::Document& cib, const cib_edit::CibChan
   }
   all_warnings.insert(all_warnings.end(), warnings.begin(), warnings.end());
   const DecisionText words(*before, *after, trace);
-  Words sentences;
+  Strings sentences;
   std::string decisions;
   for (const model::Decision& decision : graph.decisions) {
     sentences.push_back(words.sentence(decision));

@@ -8,7 +8,7 @@
 #include "core/base/format.h"
 #include "core/cib/duration.h"
 #include "core/fencing/choice.h"
-#include "core/fencing/means.h"
+#include "core/fencing/fencing_config.h"
 #include "core/model/operation_codes.h"
 #include "core/report/plan/fencing_forecast.h"
 #include "core/scheduler/read/digests.h"
@@ -17,10 +17,10 @@ namespace mainstay::report {
 namespace {
 
 using fencing::Device;
-using fencing::Means;
+using fencing::FencingConfig;
 
-Words members_of(const model::ClusterState& state) {
-  Words names;
+Strings members_of(const model::ClusterState& state) {
+  Strings names;
   for (const model::NodeState& node : state.nodes) {
     if (node.type == model::NodeType::member) {
       names.push_back(node.name);
@@ -30,14 +30,14 @@ Words members_of(const model::ClusterState& state) {
 }
 
 /// Of the device that is tried first, even if it is asked before whom it can fence.
-std::string delay_of(const Means& means, const std::string& node) {
+std::string delay_of(const FencingConfig& config, const std::string& node) {
   const fencing::Fencing trial{.id = {}, .target = node, .action = "off"};
-  const fencing::Next first = fencing::next(trial, means, 0);
+  const fencing::Next first = fencing::next(trial, config, 0);
   const auto* attempt = std::get_if<fencing::Attempt>(&first);
   if (attempt == nullptr) {
     return "none";
   }
-  for (const Device& device : means.devices) {
+  for (const Device& device : config.devices) {
     if (device.id == attempt->device) {
       const auto own = device.parameters.find("delay");  // The agent waits for this itself.
       const Duration delay = fencing::delay_of(device, node, trial.action, 0) +
@@ -51,13 +51,13 @@ std::string delay_of(const Means& means, const std::string& node) {
 }
 
 /// Two that lose sight of each other begin at the same moment.
-bool may_both_die(const std::vector<Means>& means, const Words& nodes,
+bool may_both_die(const std::vector<FencingConfig>& config, const Strings& nodes,
                   const model::ClusterState& state) {
   const bool has_priorities = std::ranges::any_of(
       state.resources, [](const model::Resource& resource) { return resource.priority != 0; });
   const bool is_delayed = state.options.priority_fencing_delay > Duration{0} && has_priorities;
   return nodes.size() == 2 && state.options.have_fencing_device && !is_delayed &&
-         delay_of(means[0], nodes[0]) == delay_of(means[1], nodes[1]);
+         delay_of(config[0], nodes[0]) == delay_of(config[1], nodes[1]);
 }
 
 bool has_worked(const model::ClusterState& state, const model::Resource& device) {
@@ -82,8 +82,8 @@ bool has_worked(const model::ClusterState& state, const model::Resource& device)
 
 }  // namespace
 
-Words untried_devices(const model::ClusterState& state) {
-  Words untried;
+Strings untried_devices(const model::ClusterState& state) {
+  Strings untried;
   for (const model::Resource& resource : state.resources) {
     if (resource.agent.standard == "stonith" && resource.variant == model::Variant::primitive &&
         !resource.removed && !has_worked(state, resource) &&
@@ -94,11 +94,11 @@ Words untried_devices(const model::ClusterState& state) {
   return untried;
 }
 
-Words unfenceable_nodes(const cib::Document& cib, const model::ClusterState& state) {
+Strings unfenceable_nodes(const cib::Document& cib, const model::ClusterState& state) {
   if (!state.options.fencing_enabled || state.options.lacks_fencing()) {
     return {};
   }
-  Words faults;
+  Strings faults;
   for (const std::string& node : members_of(state)) {
     const auto [impossible, doubtful] = forecast_fencing(cib, state, node, fencing::Places::all);
     if (!impossible.empty() || !doubtful.empty()) {
@@ -109,17 +109,17 @@ Words unfenceable_nodes(const cib::Document& cib, const model::ClusterState& sta
   return faults;
 }
 
-Words fencing_faults(const cib::Document& cib, const model::ClusterState& state) {
+Strings fencing_faults(const cib::Document& cib, const model::ClusterState& state) {
   if (!state.options.fencing_enabled || state.options.lacks_fencing()) {
     return {};
   }
-  Words faults = unfenceable_nodes(cib, state);
-  const Words nodes = members_of(state);
-  std::vector<Means> means;
+  Strings faults = unfenceable_nodes(cib, state);
+  const Strings nodes = members_of(state);
+  std::vector<FencingConfig> config;
   for (const std::string& node : nodes) {
-    means.push_back(fencing::means_of(cib, state, node, fencing::Places::all));
+    config.push_back(fencing::config_of(cib, state, node, fencing::Places::all));
   }
-  if (faults.empty() && may_both_die(means, nodes, state)) {
+  if (faults.empty() && may_both_die(config, nodes, state)) {
     faults.push_back(formatted(
         "{0} and {1} switch each other off when they lose sight of each other: give the device of "
         "the one that is to survive a pcmk_delay_base, or set priority-fencing-delay and give a "
@@ -137,7 +137,7 @@ Words fencing_faults(const cib::Document& cib, const model::ClusterState& state)
                                  level.attribute("index").value(), target));
     }
   }
-  const std::vector<Device> devices = means.empty() ? std::vector<Device>() : means[0].devices;
+  const std::vector<Device> devices = config.empty() ? std::vector<Device>() : config[0].devices;
   for (const Device& device : devices) {
     const auto method = device.parameters.find("method");
     if (method != device.parameters.end() && method->second == "cycle") {

@@ -9,13 +9,13 @@
 namespace mainstay::report {
 
 /// One sentence each. `state`: as it was read from `cib`.
-Words fencing_faults(const cib::Document& cib, const model::ClusterState& state);
+Strings fencing_faults(const cib::Document& cib, const model::ClusterState& state);
 
 /// Those of the faults that say that a node cannot be fenced, or probably not.
-Words unfenceable_nodes(const cib::Document& cib, const model::ClusterState& state);
+Strings unfenceable_nodes(const cib::Document& cib, const model::ClusterState& state);
 
 /// The devices that have worked on no node yet with the parameters that they have now. Whether
 /// these are right only their agents know.
-Words untried_devices(const model::ClusterState& state);
+Strings untried_devices(const model::ClusterState& state);
 
 }  // namespace mainstay::report

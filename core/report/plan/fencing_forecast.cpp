@@ -36,11 +36,11 @@ std::string last_device_failure(const model::ClusterState& state, const fencing:
 }
 
 /// Why a fencing operation fails; empty if it succeeds. fencing::next limits the attempts.
-std::string play_fencing(const model::ClusterState& state, const fencing::Means& means,
+std::string play_fencing(const model::ClusterState& state, const fencing::FencingConfig& config,
                          const std::string& node, bool with_known_failures) {
   fencing::Fencing trial{.id = {}, .target = node, .action = state.options.fencing_action};
   for (;;) {
-    fencing::Next next = fencing::next(trial, means, 0);
+    fencing::Next next = fencing::next(trial, config, 0);
     auto* const attempt = std::get_if<fencing::Attempt>(&next);
     if (attempt == nullptr) {
       const auto* const failed = std::get_if<fencing::Failed>(&next);
@@ -107,16 +107,16 @@ std::vector<model::GraphAction> fencing_actions(const model::TransitionGraph& gr
 
 FencingForecast forecast_fencing(const cib::Document& cib, const model::ClusterState& state,
                                  const std::string& node, fencing::Places places) {
-  const fencing::Means means = fencing::means_of(cib, state, node, places);
-  std::string impossible = play_fencing(state, means, node, false);
+  const fencing::FencingConfig config = fencing::config_of(cib, state, node, places);
+  std::string impossible = play_fencing(state, config, node, false);
   if (impossible.empty()) {
-    const std::string failures = play_fencing(state, means, node, true);
+    const std::string failures = play_fencing(state, config, node, true);
     return {.impossible = {},
             .doubtful = failures.empty()
                             ? ""
                             : formatted("fencing {} is likely to fail: {}", node, failures)};
   }
-  if (state.options.have_watchdog && fencing::watchdog_in(means) == nullptr) {
+  if (state.options.have_watchdog && fencing::watchdog_in(config) == nullptr) {
     impossible +=
         ". Watchdog fencing requires `watchdog` in the node's mainstay.conf, and a "
         "stonith-watchdog-timeout of at least twice its watchdog-timeout";
@@ -124,8 +124,8 @@ FencingForecast forecast_fencing(const cib::Document& cib, const model::ClusterS
   return {.impossible = std::move(impossible), .doubtful = {}};
 }
 
-Words apply_fencing_forecast(model::TransitionGraph& graph, const pugi::xml_node& cib,
-                             const model::ClusterState& state) {
+Strings apply_fencing_forecast(model::TransitionGraph& graph, const pugi::xml_node& cib,
+                               const model::ClusterState& state) {
   const std::vector<model::GraphAction> fences = fencing_actions(graph, state);
   if (fences.empty()) {
     return {};
@@ -134,7 +134,7 @@ Words apply_fencing_forecast(model::TransitionGraph& graph, const pugi::xml_node
   if (!document) {
     return {"cannot check whether fencing is possible: " + document.error().context};
   }
-  Words warnings;
+  Strings warnings;
   for (const model::GraphAction& fence : fences) {
     const auto [impossible, doubtful] =
         forecast_fencing(*document, state, fence.node, fencing::Places::online);

@@ -7,7 +7,7 @@
 
 #include "core/cib/document.h"
 #include "core/cib_edit/words.h"
-#include "core/fencing/means.h"
+#include "core/fencing/fencing_config.h"
 #include "core/model/cluster_state.h"
 #include "core/model/transition_graph.h"
 
@@ -28,7 +28,7 @@ FencingForecast forecast_fencing(const cib::Document& cib, const model::ClusterS
 /// The scheduler assumes that all fencing succeeds. This marks each fencing operation in `graph`
 /// that is impossible as blocked, together with all that waits for it. Returns a warning for each
 /// impossible or doubtful one. `cib` is the <cib> element from which `state` was read.
-Words apply_fencing_forecast(model::TransitionGraph& graph, const pugi::xml_node& cib,
-                             const model::ClusterState& state);
+Strings apply_fencing_forecast(model::TransitionGraph& graph, const pugi::xml_node& cib,
+                               const model::ClusterState& state);
 
 }  // namespace mainstay::report

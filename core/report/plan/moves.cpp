@@ -47,8 +47,8 @@ Status check_kind(const pugi::xml_node& outer, const model::ClusterState& state,
 }
 
 struct Foreseen {
-  Words nodes;    ///< of what moves
-  Words touched;  ///< all that something is done to
+  Strings nodes;    ///< of what moves
+  Strings touched;  ///< all that something is done to
 };
 
 /// `cib` becomes what the change and all that follows from it make of it.
@@ -76,7 +76,7 @@ Result<Foreseen> play(cib::Document& cib, LocalTime now, const Move& move,
 
 }  // namespace
 
-bool Move::has_arrived(const Words& nodes) const {
+bool Move::has_arrived(const Strings& nodes) const {
   return nodes.size() == 1 && (to.empty() ? nodes[0] != from : nodes[0] == to);
 }
 
@@ -97,7 +97,7 @@ Result<Move> plan_move(const cib::Document& cib, LocalTime now, Move wanted) {
   if (!move.to.empty() && !cib_edit::find_node(cib, move.to)) {
     return cib_edit::no_such_node(move.to);
   }
-  const Words active = active_nodes(cib, *state, move.resource, move.promoted);
+  const Strings active = active_nodes(cib, *state, move.resource, move.promoted);
   const char* const what = move.promoted ? "promoted" : "running";
   if (active.empty()) {
     return fail(Errc::conflict, move.promoted ? "'" + move.resource + "' is promoted nowhere"

@@ -16,7 +16,7 @@ struct Move {
   std::string from = {};
 
   /// `nodes`: where it is active, or promoted.
-  bool has_arrived(const Words& nodes) const;
+  bool has_arrived(const Strings& nodes) const;
 };
 
 /// With what it is that moves, and from where. Errors: it does not exist or run, is there already,

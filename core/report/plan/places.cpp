@@ -34,7 +34,7 @@ bool is_held(const cib::Document& cib, const model::ClusterState& state, const s
                              is_unmanaged);
 }
 
-bool is_met(const cib_edit::Expectation& expected, const Words& nodes, bool is_whole) {
+bool is_met(const cib_edit::Expectation& expected, const Strings& nodes, bool is_whole) {
   const bool is_there = std::ranges::find(nodes, expected.node) != nodes.end();
   switch (expected.kind) {
     case cib_edit::Expectation::Kind::runs:
@@ -52,9 +52,9 @@ bool is_met(const cib_edit::Expectation& expected, const Words& nodes, bool is_w
 
 }  // namespace
 
-Words active_nodes(const cib::Document& cib, const model::ClusterState& state,
-                   const std::string& resource, bool promoted) {
-  Words nodes;
+Strings active_nodes(const cib::Document& cib, const model::ClusterState& state,
+                     const std::string& resource, bool promoted) {
+  Strings nodes;
   for (const pugi::xml_node primitive :
        cib_edit::primitives_of(cib_edit::find_resource(cib, resource))) {
     const std::string id = cib_edit::id_of(primitive);
@@ -72,29 +72,29 @@ Words active_nodes(const cib::Document& cib, const model::ClusterState& state,
   return nodes;
 }
 
-Result<Words> active_nodes(const cib::Document& cib, LocalTime now, const std::string& resource,
-                           bool promoted) {
+Result<Strings> active_nodes(const cib::Document& cib, LocalTime now, const std::string& resource,
+                             bool promoted) {
   const auto state = scheduler::read_cluster_state(cib.root(), now);
-  return state ? Result<Words>(active_nodes(cib, *state, resource, promoted)) : state.error();
+  return state ? Result<Strings>(active_nodes(cib, *state, resource, promoted)) : state.error();
 }
 
-std::string whereabouts_text(const Words& nodes, bool promoted) {
+std::string whereabouts_text(const Strings& nodes, bool promoted) {
   const char* const what = promoted ? "promoted" : "running";
   return nodes.empty() ? formatted("is not {} on any node", what)
                        : formatted("is {} on node{} {}", what, nodes.size() == 1 ? "" : "s",
                                    quoted_list(nodes));
 }
 
-Result<Words> outcomes(const cib::Document& cib, LocalTime now,
-                       const std::vector<cib_edit::Expectation>& expected) {
+Result<Strings> outcomes(const cib::Document& cib, LocalTime now,
+                         const std::vector<cib_edit::Expectation>& expected) {
   const auto state = scheduler::read_cluster_state(cib.root(), now);
   if (!state) {
     return state.error();
   }
-  Words met;
-  Words missed;
+  Strings met;
+  Strings missed;
   for (const cib_edit::Expectation& each : expected) {
-    const Words nodes = active_nodes(cib, *state, each.resource, each.promoted);
+    const Strings nodes = active_nodes(cib, *state, each.resource, each.promoted);
     const bool is_whole = runs_whole(cib, *state, each.resource);
     const std::string sentence =
         formatted("resource '{}' {}", each.resource, whereabouts_text(nodes, each.promoted));
@@ -108,7 +108,7 @@ Result<Words> outcomes(const cib::Document& cib, LocalTime now,
           nodes.empty() || is_whole ? "" : ", but has failed or is not whole", each.resource));
     }
   }
-  return missed.empty() ? Result<Words>(met) : fail(Errc::conflict, join(missed, "\nError: "));
+  return missed.empty() ? Result<Strings>(met) : fail(Errc::conflict, join(missed, "\nError: "));
 }
 
 }  // namespace mainstay::report

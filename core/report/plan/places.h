@@ -10,18 +10,18 @@
 namespace mainstay::report {
 
 /// The nodes where anything of the resource is active, or `promoted`; each once.
-Words active_nodes(const cib::Document& cib, const model::ClusterState& state,
-                   const std::string& resource, bool promoted = false);
+Strings active_nodes(const cib::Document& cib, const model::ClusterState& state,
+                     const std::string& resource, bool promoted = false);
 /// The same for who has no state at hand. Errors: the CIB cannot be read.
-Result<Words> active_nodes(const cib::Document& cib, LocalTime now, const std::string& resource,
-                           bool promoted = false);
+Result<Strings> active_nodes(const cib::Document& cib, LocalTime now, const std::string& resource,
+                             bool promoted = false);
 
 /// "is running on node 'node1'", "is not running on any node".
-std::string whereabouts_text(const Words& nodes, bool promoted = false);
+std::string whereabouts_text(const Strings& nodes, bool promoted = false);
 
 /// A sentence for each resource. Errors: Errc::conflict, with those that are not as expected and
 /// the command that tells why; maintenance and the like excuse them.
-Result<Words> outcomes(const cib::Document& cib, LocalTime now,
-                       const std::vector<cib_edit::Expectation>& expected);
+Result<Strings> outcomes(const cib::Document& cib, LocalTime now,
+                         const std::vector<cib_edit::Expectation>& expected);
 
 }  // namespace mainstay::report

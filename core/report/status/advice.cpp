@@ -11,8 +11,8 @@ namespace mainstay::report {
 namespace {
 
 /// In the order of the nodes: those that are gone without having said farewell, or are not there.
-Words missing_nodes(const model::ClusterState& state, bool only_lost) {
-  Words names;
+Strings missing_nodes(const model::ClusterState& state, bool only_lost) {
+  Strings names;
   for (const model::NodeState& node : state.nodes) {
     if (!node.online && node.type == model::NodeType::member && (node.expected_up || !only_lost)) {
       names.push_back(node.name);
@@ -42,9 +42,9 @@ bool is_hopeless(const model::FailedOperation& failed, int node) {
 }
 
 /// The nodes that a resource keeps off, since it has failed there too often or for good.
-Words closed_nodes(const model::ClusterState& state, int index) {
+Strings closed_nodes(const model::ClusterState& state, int index) {
   const model::Resource& resource = state.resource(index);
-  Words closed;
+  Strings closed;
   for (std::size_t node = 0; node < state.nodes.size(); ++node) {
     const bool too_often = resource.migration_threshold > 0 &&
                            state.nodes[node].failures_of(index) >= resource.migration_threshold;
@@ -78,7 +78,7 @@ std::string blocked_text(const model::ClusterState& state, int index) {
 
 std::string closed_text(const model::ClusterState& state, int index) {
   const std::string& base = state.resource(index).base;
-  const Words closed = closed_nodes(state, index);
+  const Strings closed = closed_nodes(state, index);
   return closed.empty()
              ? ""
              : formatted("{} {}, since it has failed there: {}{}", base,
@@ -111,7 +111,7 @@ void add_failures(const model::ClusterState& state, std::vector<Advice>& all) {
         continue;
       }
       const std::string text = text_of(state, index);
-      const Words cleanup = {"resource", "cleanup", resource.base};
+      const Strings cleanup = {"resource", "cleanup", resource.base};
       if (!text.empty() && std::none_of(all.begin(), all.end(), [&](const Advice& known) {
             return known.command == cleanup;
           })) {
@@ -142,7 +142,7 @@ void add_switched_off(const model::ClusterState& state, std::vector<Advice>& all
 }
 
 Advice without_quorum(const StatusView& view) {
-  const Words missing = missing_nodes(view.state, false);
+  const Strings missing = missing_nodes(view.state, false);
   const std::size_t here = view.state.nodes.size() - missing.size();
   return {formatted(
               "There is no quorum, so {}. Missing: {}. If {} off and {} off",
@@ -150,8 +150,8 @@ Advice without_quorum(const StatusView& view) {
                                                                               : "nothing runs",
               missing.empty() ? "nobody, in a moment this is over" : join(missing, ", "),
               missing.size() == 1 ? "it is" : "they are", missing.size() == 1 ? "stays" : "stay"),
-          view.state.nodes.size() == 2 ? Words{"quorum", "unblock", "--force"}
-                                       : Words{"quorum", "expected-votes", std::to_string(here)}};
+          view.state.nodes.size() == 2 ? Strings{"quorum", "unblock", "--force"}
+                                       : Strings{"quorum", "expected-votes", std::to_string(here)}};
 }
 
 int top_of(const model::ClusterState& state, int resource) {
@@ -238,7 +238,7 @@ std::vector<Advice> advice(const StatusView& view) {
         {"this node is joining the cluster: how nodes and resources are is known when it has", {}});
     return all;
   }
-  const Words lost = missing_nodes(view.state, true);
+  const Strings lost = missing_nodes(view.state, true);
   if (!view.cluster.view.quorate) {
     if (view.state.options.quorum_policy != model::QuorumPolicy::ignore) {
       all.push_back(without_quorum(view));

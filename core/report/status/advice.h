@@ -10,7 +10,7 @@ namespace mainstay::report {
 
 struct Advice {
   std::string text;
-  Words command;  ///< that mends it, without "mainstay"; empty: no command alone does
+  Strings command;  ///< that mends it, without "mainstay"; empty: no command alone does
 
   /// "… Once the cause is gone: mainstay resource cleanup VIP"
   std::string sentence() const;

@@ -84,7 +84,7 @@ std::size_t count_fence_events(const ipc::ClusterStatus& cluster, const model::C
     return std::count_if(events.begin(), events.end(),
                          [&](const auto& each) { return is_wanted(each.target); });
   };
-  const Words waiting = fencings_to_begin(cluster, state);
+  const Strings waiting = fencings_to_begin(cluster, state);
   return static_cast<std::size_t>(count(cluster.fencings) + count(cluster.past_fencings) +
                                   std::count_if(waiting.begin(), waiting.end(), is_wanted));
 }

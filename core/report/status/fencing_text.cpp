@@ -10,13 +10,13 @@
 namespace mainstay::report {
 namespace {
 
-std::string words_for(const std::string& action) {
+std::string args_for(const std::string& action) {
   return action == "off" ? "turning off" : action == "on" ? "unfencing" : action;
 }
 
 std::string attempt_text(const fencing::Attempt& attempt) {
   const std::string who =
-      formatted("{} by {} from {}", words_for(attempt.action), attempt.device, attempt.executor);
+      formatted("{} by {} from {}", args_for(attempt.action), attempt.device, attempt.executor);
   switch (attempt.outcome) {
     case fencing::Outcome::running:
       return who + " runs";
@@ -30,7 +30,7 @@ std::string attempt_text(const fencing::Attempt& attempt) {
 }  // namespace
 
 std::string fencing_text(const fencing::PastFencing& past) {
-  return formatted("{} of {}{} for {}@{} {} at {}", words_for(past.action), past.target,
+  return formatted("{} of {}{} for {}@{} {} at {}", args_for(past.action), past.target,
                    past.delegate.empty() ? "" : " by " + past.delegate, past.client, past.origin,
                    past.succeeded        ? "successful"
                    : past.reason.empty() ? "failed"
@@ -39,12 +39,12 @@ std::string fencing_text(const fencing::PastFencing& past) {
 }
 
 std::string fencing_text(const fencing::Fencing& fencing) {
-  Words steps;
+  Strings steps;
   steps.reserve(fencing.attempts.size());
   for (const fencing::Attempt& attempt : fencing.attempts) {
     steps.push_back(attempt_text(attempt));
   }
-  return formatted("{} of {} pending: client={}, origin={}{}", words_for(fencing.action),
+  return formatted("{} of {} pending: client={}, origin={}{}", args_for(fencing.action),
                    fencing.target, fencing.client, fencing.origin,
                    steps.empty() ? "" : "; " + join(steps, ", "));
 }

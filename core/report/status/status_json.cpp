@@ -6,8 +6,8 @@
 #include "core/base/json.h"
 #include "core/model/operation_codes.h"
 #include "core/report/status/advice.h"
+#include "core/report/status/health_summary.h"
 #include "core/report/status/status_view.h"
-#include "core/report/status/verdict.h"
 
 namespace mainstay::report {
 namespace {
@@ -131,7 +131,7 @@ Json fencings_json(const ipc::ClusterStatus& cluster) {
 }
 
 Json verdict_json(const StatusView& view) {
-  const ClusterVerdict said = cluster_verdict(view);
+  const HealthSummary said = health_summary(view);
   return {
       {"state", state_text(said.state)}, {"text", said.text}, {"last_failure", said.last_failure}};
 }

@@ -51,15 +51,15 @@ class Circles {
     for (const OrderedBy& link : take_orderings()) {
       join(link, kNobody);
     }
-    std::vector<std::vector<OrderedBy>> asked;
+    std::vector<std::vector<OrderedBy>> requested;
     for (const model::OrderingConstraint& source : plan_.state.orderings) {
       add_constraint_ordering(plan_, source);
-      asked.push_back(take_orderings());
+      requested.push_back(take_orderings());
     }
-    const std::vector<char> stuck = stuck_with(asked);
+    const std::vector<char> stuck = stuck_with(requested);
     std::vector<Contradiction> found;
-    for (std::size_t source = 0; !stuck.empty() && source < asked.size(); ++source) {
-      for (const OrderedBy& link : asked[source]) {
+    for (std::size_t source = 0; !stuck.empty() && source < requested.size(); ++source) {
+      for (const OrderedBy& link : requested[source]) {
         const std::vector<Step> back = stuck[at(link.first)] != 0 && stuck[at(link.then)] != 0
                                            ? path(link.then, link.first)
                                            : std::vector<Step>();
@@ -150,7 +150,7 @@ class Circles {
 
   /// What remains when each step that waits for nothing is taken away, again and again: circles,
   /// and what comes after them. Empty: nothing remains.
-  std::vector<char> stuck_with(const std::vector<std::vector<OrderedBy>>& asked) const {
+  std::vector<char> stuck_with(const std::vector<std::vector<OrderedBy>>& requested) const {
     std::vector<std::vector<Step>> after(links_.size());
     std::vector<int> awaits(links_.size(), 0);
     const auto add = [&](Step first, Step then) {
@@ -162,7 +162,7 @@ class Circles {
         add(static_cast<Step>(first), link.to);
       }
     }
-    for (const auto& links : asked) {
+    for (const auto& links : requested) {
       for (const OrderedBy& link : links) {
         add(link.first, link.then);
       }

@@ -61,17 +61,17 @@ void judge_with_fencing(Reading& reading, int index, const Signs& signs) {
   model::NodeState& node = reading.node(index);
   node.online = signs.member;
   const auto terminate = node.attributes.find("terminate");
-  const bool asked = terminate != node.attributes.end() && terminate->second != "0" &&
-                     (is_true(terminate->second) || parse_int(terminate->second, 0) > 0);
+  const bool requested = terminate != node.attributes.end() && terminate->second != "0" &&
+                         (is_true(terminate->second) || parse_int(terminate->second, 0) > 0);
   if (node.shutdown) {
     node.online = signs.process;
   } else if (!signs.seen) {
     demand_fencing(reading.state, index, {Why::node_unseen});
   } else if (signs.join == "banned") {
     demand_fencing(reading.state, index, {Why::node_banned});
-  } else if (asked) {
+  } else if (requested) {
     if (signs.member || signs.process || signs.join != "down") {
-      demand_fencing(reading.state, index, {Why::node_asked_for});
+      demand_fencing(reading.state, index, {Why::requested_node});
     }
   } else if (signs.expected == "down") {
     if (pending_too_long(reading, signs)) {

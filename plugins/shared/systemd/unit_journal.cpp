@@ -21,8 +21,8 @@ namespace {
 using std::chrono::microseconds;
 using std::chrono::milliseconds;
 
-constexpr std::size_t kMostLines = 20;
-constexpr std::size_t kLongestCause = 500;
+constexpr std::size_t kMaxLines = 20;
+constexpr std::size_t kMaxCause = 500;
 constexpr int kError = 3;
 constexpr std::string_view kJournald = "/run/systemd/journal/io.systemd.journal";
 
@@ -57,7 +57,7 @@ std::string field(sd_journal* journal, std::string_view name) {
 std::vector<JournalLine> read_back(sd_journal* journal, microseconds since) {
   std::vector<JournalLine> lines;
   ::sd_journal_seek_tail(journal);
-  while (lines.size() < kMostLines && ::sd_journal_previous(journal) > 0) {
+  while (lines.size() < kMaxLines && ::sd_journal_previous(journal) > 0) {
     std::uint64_t time = 0;
     if (::sd_journal_get_realtime_usec(journal, &time) < 0 ||
         time < static_cast<std::uint64_t>(since.count())) {
@@ -112,10 +112,10 @@ std::string cause_in(const std::vector<JournalLine>& lines) {
     if ((marked && line->priority > kError) || line->text.empty() || may_hold_secret(line->text)) {
       continue;
     }
-    if (!cause.empty() && cause.size() + line->text.size() >= kLongestCause) {
+    if (!cause.empty() && cause.size() + line->text.size() >= kMaxCause) {
       break;
     }
-    cause.insert(0, line->text.substr(0, kLongestCause) + (cause.empty() ? "" : " "));
+    cause.insert(0, line->text.substr(0, kMaxCause) + (cause.empty() ? "" : " "));
   }
   std::replace_if(
       cause.begin(), cause.end(), [](char c) { return c >= 0 && c < ' '; }, ' ');

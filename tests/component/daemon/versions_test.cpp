@@ -7,11 +7,11 @@
 namespace mainstay::daemon {
 namespace {
 
-controller::ClusterInfo cluster(int level, model::PrivateAttributes told) {
+controller::ClusterInfo cluster(int level, model::PrivateAttributes reported) {
   controller::ClusterInfo info;
   info.level = level;
   info.view.members = {model::Member{{1, "node1"}}, model::Member{{2, "node2"}}};
-  info.private_attributes = std::move(told);
+  info.private_attributes = std::move(reported);
   return info;
 }
 
@@ -26,11 +26,11 @@ TEST(Versions, AreNamedWhileTheyDiffer) {
 }
 
 TEST(Versions, TheFirstReleaseDoesNotTell) {
-  const model::PrivateAttributes told = {{"node2", {{kVersionAttribute, "0.2.0"}}}};
-  EXPECT_EQ(differing_versions(cluster(0, told)),
+  const model::PrivateAttributes reported = {{"node2", {{kVersionAttribute, "0.2.0"}}}};
+  EXPECT_EQ(differing_versions(cluster(0, reported)),
             "mainstay's versions differ: node1 has 0.1.0, node2 has 0.2.0; what is new begins when "
             "all are upgraded");
-  EXPECT_EQ(differing_versions(cluster(1, told)), "") << "who has just come will tell";
+  EXPECT_EQ(differing_versions(cluster(1, reported)), "") << "who has just come will tell";
 }
 
 }  // namespace

@@ -20,7 +20,7 @@ Args without_first(const Args& args, std::ptrdiff_t count) {
 }
 
 Result<cib_edit::CibChange> build_by_catalog(const cib_edit::Snapshot& snapshot, const Args& args) {
-  cli::CommandArgs asked;
+  cli::CommandArgs requested;
   const cli::Command* chosen = nullptr;
   std::span<const cli::Command> candidates = cli::commands();
   for (const std::string& arg : args) {
@@ -30,15 +30,15 @@ Result<cib_edit::CibChange> build_by_catalog(const cib_edit::Snapshot& snapshot,
       chosen = &*named;
       candidates = named->commands;
     } else if (arg.starts_with("--")) {
-      asked.switches[arg.substr(2)] = "true";
+      requested.options[arg.substr(2)] = "true";
     } else {
-      asked.words.push_back(arg);
+      requested.args.push_back(arg);
     }
   }
   MAINSTAY_CHECK(chosen != nullptr);
-  const auto run = cli::choose_verb(*chosen, asked.words).run.pure;
+  const auto run = cli::choose_verb(*chosen, requested.args).run.pure;
   MAINSTAY_CHECK(run != nullptr);
-  const Result<cli::CommandResult> answer = run(snapshot, asked);
+  const Result<cli::CommandResult> answer = run(snapshot, requested);
   return answer ? Result<cib_edit::CibChange>(std::get<cib_edit::CibChange>(*answer))
                 : answer.error();
 }

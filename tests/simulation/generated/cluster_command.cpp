@@ -38,7 +38,7 @@ class ProcedureRun : public std::enable_shared_from_this<ProcedureRun> {
       return;
     }
     const cli::HostStep& step = steps_[next_++];
-    if (const auto* order = std::get_if<cli::HostOrder>(&step.action)) {
+    if (const auto* order = std::get_if<cli::NodeCommand>(&step.action)) {
       for (const std::string& host : step.hosts) {
         execute(node_of(host), *order);
       }
@@ -78,7 +78,7 @@ class ProcedureRun : public std::enable_shared_from_this<ProcedureRun> {
     }
   }
 
-  void execute(Node& node, const cli::HostOrder& order) {
+  void execute(Node& node, const cli::NodeCommand& order) {
     world_.trace("{}: {} {}", node.name, order.verb, join(order.arguments, " "));
     if (order.verb == "start") {
       node.start_cluster();

@@ -46,7 +46,7 @@ controller::StartedHere Executor::started() const {
 
 void Executor::activate(Job& job) {
   if (auto fitting = started_.fitted(job.request)) {
-    job.asked = std::exchange(job.request, std::move(*fitting));
+    job.requested = std::exchange(job.request, std::move(*fitting));
   }
   const model::ActionRequest& request = job.request;
   started_.begins(request);
@@ -75,17 +75,17 @@ void Executor::finish(const std::string& resource, model::ActionOutcome outcome)
     outcome.exit_code = model::kOcfErrGeneric;
     outcome.exit_reason = std::move(doubt);
   }
-  if (job.asked && !job.asked->agent.type.empty() &&
+  if (job.requested && !job.requested->agent.type.empty() &&
       executor::StartedResources::is_over(job.request, outcome.status, outcome.exit_code)) {
     started_.forget(resource);
-    job.request = *job.asked;
-    job.asked.reset();
+    job.request = *job.requested;
+    job.requested.reset();
     activate(job);
     return;
   }
   started_.ended(job.request, outcome.status, outcome.exit_code);
   outcome.call_id = job.request.call_id;
-  if (job.asked) {
+  if (job.requested) {
     outcome.run_as = model::RunAs{job.request.agent, job.request.parameters};
   }
   const executor::Completion done = std::move(job.done);

@@ -31,7 +31,7 @@ class Executor {
     model::ActionRequest request;
     executor::Completion done;
     /// The original request, if `request` was fitted to the way the resource was started.
-    std::optional<model::ActionRequest> asked = {};
+    std::optional<model::ActionRequest> requested = {};
   };
 
   void activate(Job& job);

@@ -223,8 +223,8 @@ class Generator {
   }
 
   Duration any_length() {
-    const auto longest = random_.one_of<std::uint32_t>({2'000, 12'000, 40'000, 40'000, 100'000});
-    return random_.milliseconds(100, longest);
+    const auto maximum = random_.one_of<std::uint32_t>({2'000, 12'000, 40'000, 40'000, 100'000});
+    return random_.milliseconds(100, maximum);
   }
 
   void add_step(std::string_view pattern, Duration duration) {
@@ -241,10 +241,10 @@ class Generator {
       }
       step.node = random_.percent(60) ? 0 : step.node;
     }
-    const auto longest = step.trigger.empty()
+    const auto maximum = step.trigger.empty()
                              ? random_.one_of<std::uint32_t>({30, 1'000, 10'000, 30'000})
                              : random_.one_of<std::uint32_t>({5, 50, 1'000});
-    step.delay = random_.milliseconds(0, longest);
+    step.delay = random_.milliseconds(0, maximum);
     for (const std::string& word : split(pattern)) {
       step.args.push_back(fill_in(word));
     }

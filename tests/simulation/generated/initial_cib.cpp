@@ -34,13 +34,14 @@ std::string primitive(const std::string& id, const std::string& operations,
 
 std::string fence_device(const Scenario& scenario, const std::string& id, const char* agent) {
   const bool is_fabric = std::string_view(agent) == "fence_scsi";
-  const bool is_asked = scenario.has("dynamic-list") && !is_fabric;
-  return formatted("<primitive id='{}' class='stonith' type='{}'>{}{}</primitive>", id, agent,
-                   nvset("instance_attributes", id,
-                         {{"pcmk_host_list", is_asked ? "" : "node1 node2 node3 node4 node5 node6"},
-                          {"pcmk_delay_base", scenario.setting("fence-delay")},
-                          {"pcmk_delay_max", scenario.setting("random-fence-delay")}}),
-                   nvset("meta_attributes", id, {{"provides", is_fabric ? "unfencing" : ""}}));
+  const bool is_requested = scenario.has("dynamic-list") && !is_fabric;
+  return formatted(
+      "<primitive id='{}' class='stonith' type='{}'>{}{}</primitive>", id, agent,
+      nvset("instance_attributes", id,
+            {{"pcmk_host_list", is_requested ? "" : "node1 node2 node3 node4 node5 node6"},
+             {"pcmk_delay_base", scenario.setting("fence-delay")},
+             {"pcmk_delay_max", scenario.setting("random-fence-delay")}}),
+      nvset("meta_attributes", id, {{"provides", is_fabric ? "unfencing" : ""}}));
 }
 
 std::string fence_devices(const Scenario& scenario) {

@@ -67,10 +67,10 @@ class HostClient : public ::testing::Test {
   HostKey own_;
   HostKey other_;
   std::string port_;
-  std::vector<HttpRequest> asked_;  // to be read after an answer, or when none can come
+  std::vector<HttpRequest> requested_;  // to be read after an answer, or when none can come
   boost::asio::io_context io_;
   HttpsServer server_{io_, [this](const HttpRequest& request, const auto& exchange) {
-                        asked_.push_back(request);
+                        requested_.push_back(request);
                         exchange->answer({.status = 200, .fields = {}, .body = "yes"});
                       }};
   std::thread thread_;
@@ -81,9 +81,9 @@ TEST_F(HostClient, AsksOneThatHasAKnownKeyAndShowsItsOwn) {
   ASSERT_FALSE(response.error) << response.error->context;
   EXPECT_EQ(response.status, 200U);
   EXPECT_EQ(response.body, "yes");
-  ASSERT_EQ(asked_.size(), 1U);
-  EXPECT_EQ(asked_[0].host_key, own_.digest);
-  EXPECT_EQ(asked_[0].body, "{}");
+  ASSERT_EQ(requested_.size(), 1U);
+  EXPECT_EQ(requested_[0].host_key, own_.digest);
+  EXPECT_EQ(requested_[0].body, "{}");
 }
 
 TEST_F(HostClient, SendsNothingToOneThatHasAnotherKey) {
@@ -92,12 +92,12 @@ TEST_F(HostClient, SendsNothingToOneThatHasAnotherKey) {
   EXPECT_EQ(response.error->code, make_error_code(Errc::conflict));
   EXPECT_EQ(response.key, other_.digest);
   EXPECT_FALSE(ask({other_.digest}).error);  // the server has seen all that came before
-  EXPECT_EQ(asked_.size(), 1U);
+  EXPECT_EQ(requested_.size(), 1U);
 }
 
 TEST_F(HostClient, WaitsForNobodyForLong) {
   const Listener silent = listen_here();
-  constexpr HostPatience kHurry{.connect = std::chrono::milliseconds(100),
+  constexpr HostTimeouts kHurry{.connect = std::chrono::milliseconds(100),
                                 .all = std::chrono::milliseconds(200)};
   const auto responses = ask_hosts({{"127.0.0.1:" + silent.port}, {"no such name"}}, own_, kHurry);
   ASSERT_TRUE(responses[0].error && responses[1].error);

@@ -70,7 +70,7 @@ TEST(Logins, EndWhenTheyAreNotUsedAndAfterTwelveHours) {
 
 TEST(Logins, TheLongestUnusedMakesRoom) {
   Logins logins;
-  for (std::size_t i = 0; i <= Logins::kMost; ++i) {
+  for (std::size_t i = 0; i <= Logins::kMaxCount; ++i) {
     logins.add(std::to_string(i), "alice", nullptr, TimePoint(Duration(i)));
   }
   EXPECT_EQ(logins.find("0", TimePoint(Duration(100))), nullptr);

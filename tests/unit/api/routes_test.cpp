@@ -16,7 +16,7 @@ ApiRequest get(const std::string& path) {
 TEST(Api, StatusIsTheCommandsOwn) {
   const auto call = call_for(get("/status"));
   ASSERT_TRUE(call);
-  EXPECT_EQ(call->words, (std::vector<std::string>{"status", "--json"}));
+  EXPECT_EQ(call->args, (std::vector<std::string>{"status", "--json"}));
   const std::string early = "{\n \"last_updated\": \"now\",\n \"nodes\": 1\n}\n";
   const std::string late = "{\n \"last_updated\": \"later\",\n \"nodes\": 1\n}\n";
   const std::string other = "{\n \"last_updated\": \"now\",\n \"nodes\": 2\n}\n";
@@ -36,7 +36,7 @@ TEST(Api, WhatDoesNotExistIsNotFound) {
 TEST(Api, NamesAreNoOptions) {
   const auto call = call_for(get("/explain/My%20Web"));
   ASSERT_TRUE(call);
-  EXPECT_EQ(call->words, (std::vector<std::string>{"explain", "My Web", "--json"}));
+  EXPECT_EQ(call->args, (std::vector<std::string>{"explain", "My Web", "--json"}));
   EXPECT_FALSE(call_for(get("/explain/-f")));
   EXPECT_FALSE(call_for(get("/explain/%2Df")));
   EXPECT_FALSE(call_for(get("/explain/")));
@@ -47,7 +47,7 @@ TEST(Api, TheHistoryHasABeginning) {
   request.query = "since=yesterday+22%3A00&other=1";
   const auto call = call_for(request);
   ASSERT_TRUE(call);
-  EXPECT_EQ(call->words, (std::vector<std::string>{"events", "--json", "--since=yesterday 22:00"}));
+  EXPECT_EQ(call->args, (std::vector<std::string>{"events", "--json", "--since=yesterday 22:00"}));
 }
 
 ApiRequest post(const std::string& path, const std::string& body) {
@@ -61,7 +61,7 @@ ApiRequest post(const std::string& path, const std::string& body) {
 TEST(Api, APlanChangesNothing) {
   const auto call = call_for(post("/plan", R"({"words":["node","standby","node2"]})"));
   ASSERT_TRUE(call);
-  EXPECT_EQ(call->words, (std::vector<std::string>{"--plan=json", "node", "standby", "node2"}));
+  EXPECT_EQ(call->args, (std::vector<std::string>{"--plan=json", "node", "standby", "node2"}));
   EXPECT_EQ(call->change, "");
 }
 
@@ -72,8 +72,8 @@ TEST(Api, ACommandIsDoneUnderItsConditionsAndLoggedWithoutValues) {
   request.if_match = "W/\"0.42\"";
   const auto call = call_for(request);
   ASSERT_TRUE(call);
-  EXPECT_EQ(call->words, (std::vector<std::string>{"--if-version=0.42", "--if-plan=9c1e", "stonith",
-                                                   "create", "f", "fence_ipmilan", "password=x"}));
+  EXPECT_EQ(call->args, (std::vector<std::string>{"--if-version=0.42", "--if-plan=9c1e", "stonith",
+                                                  "create", "f", "fence_ipmilan", "password=x"}));
   EXPECT_EQ(call->change, "stonith create f fence_ipmilan password");
   EXPECT_EQ(call->reason, "new BMC");
   EXPECT_EQ(
@@ -86,10 +86,10 @@ TEST(Api, ACommandIsDoneUnderItsConditionsAndLoggedWithoutValues) {
 }
 
 TEST(Api, APasswordIsNotLoggedWhereverItStands) {
-  for (const char* const words :
+  for (const char* const args :
        {R"(["host","auth","n2","-p","hunter2"])", R"(["host","auth","n2","-phunter2"])",
         R"(["host","auth","n2","--code","hunter2"])", R"(["host","auth","n2","--code=hunter2"])"}) {
-    const auto call = call_for(post("/commands", R"({"words":)" + std::string(words) + "}"));
+    const auto call = call_for(post("/commands", R"({"words":)" + std::string(args) + "}"));
     ASSERT_TRUE(call) << call.error().context;
     EXPECT_EQ(call->change.find("hunter2"), std::string::npos) << call->change;
   }
@@ -120,20 +120,20 @@ TEST(Api, WhatIsNoCommandIsRefused) {
 TEST(Api, ErrorsKeepTheirKindAndSentence) {
   const auto call = call_for(get("/status"));
   ASSERT_TRUE(call);
-  const auto said = [&](int status, std::optional<Error> error) {
+  const auto text = [&](int status, std::optional<Error> error) {
     const std::string sent = ipc::encode(ipc::CommandReport{.error = std::move(error)});
     return response_of(*call,
                        {.exit_status = status, .report = ipc::decode_command_report(sent).value()});
   };
   const ApiResponse stopped =
-      said(1, fail(Errc::unavailable, "cluster is not currently running on this node"));
+      text(1, fail(Errc::unavailable, "cluster is not currently running on this node"));
   EXPECT_EQ(stopped.status, 503U);
   EXPECT_EQ(
       stopped.body,
       R"({"error":{"code":"unavailable","message":"cluster is not currently running on this node"}})");
-  EXPECT_EQ(said(2, usage_error("'x' makes no sense")).status, 400U);
-  EXPECT_EQ(said(1, fail_errno("open", EIO)).status, 500U);
-  EXPECT_EQ(said(-1, std::nullopt).status, 500U);
+  EXPECT_EQ(text(2, usage_error("'x' makes no sense")).status, 400U);
+  EXPECT_EQ(text(1, fail_errno("open", EIO)).status, 500U);
+  EXPECT_EQ(text(-1, std::nullopt).status, 500U);
 }
 
 }  // namespace

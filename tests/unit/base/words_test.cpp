@@ -18,7 +18,7 @@ TEST(TakeUntil, LeavesWhatFollowsTheSeparator) {
 TEST(ParseOptions, TakesANameOnce) {
   const Options expected{{"a", "1"}, {"b", ""}};
   EXPECT_EQ(*parse_options({"a=1", "b=", "a=1"}), expected);
-  for (const Words& bad : {Words{"a"}, Words{"=1"}, Words{"a=1", "a=2"}}) {
+  for (const Strings& bad : {Strings{"a"}, Strings{"=1"}, Strings{"a=1", "a=2"}}) {
     EXPECT_FALSE(parse_options(bad)) << quoted_list(bad);
   }
 }

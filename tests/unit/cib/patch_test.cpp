@@ -152,16 +152,16 @@ class PacemakersCrmDiff : public testing::Test {
     if (std::system("command -v /usr/sbin/crm_diff >/dev/null") != 0) {
       GTEST_SKIP() << "crm_diff is not installed";
     }
-    std::filesystem::create_directory(folder_);
+    std::filesystem::create_directory(directory_);
   }
-  void TearDown() override { std::filesystem::remove_all(folder_); }
+  void TearDown() override { std::filesystem::remove_all(directory_); }
 
   std::string file(const std::string& name, const std::string& text) const {
-    std::ofstream(folder_ / name) << text;
-    return (folder_ / name).string();
+    std::ofstream(directory_ / name) << text;
+    return (directory_ / name).string();
   }
   std::string output_of(const std::string& arguments) const {
-    const std::string out = (folder_ / "out").string();
+    const std::string out = (directory_ / "out").string();
     const int ignored = std::system(("/usr/sbin/crm_diff " + arguments + " >" + out).c_str());
     std::stringstream text;
     text << std::ifstream(out).rdbuf();
@@ -169,7 +169,7 @@ class PacemakersCrmDiff : public testing::Test {
   }
 
  private:
-  std::filesystem::path folder_ =
+  std::filesystem::path directory_ =
       std::filesystem::temp_directory_path() / ("mainstay_patch_" + std::to_string(::getpid()));
 };
 

@@ -20,7 +20,7 @@ const char* const kWeb =
 
 cib::Document with_bundle() {
   auto cib = two_nodes();
-  must_apply(cib, create_bundle(cib, words(kWeb), false, false));
+  must_apply(cib, create_bundle(cib, args(kWeb), false, false));
   return cib;
 }
 
@@ -39,22 +39,22 @@ TEST(Bundles, ChangeInTheirPlace) {
   auto cib = with_bundle();
   must_apply(cib, create(cib, "A ocf:heartbeat:IPaddr2 ip=10.0.0.1 bundle web"));
   must_apply(cib, update_bundle(cib,
-                                words("web container replicas=2 port-map remove web-port-map-80 "
-                                      "port-map add range=8000-8010 meta target-role="),
+                                args("web container replicas=2 port-map remove web-port-map-80 "
+                                     "port-map add range=8000-8010 meta target-role="),
                                 false));
   const std::string bundle = part(cib, "bundle");
   EXPECT_THAT(bundle, HasSubstr("<podman image=\"pcmk:http\" replicas=\"2\"/>"));
   EXPECT_THAT(bundle, HasSubstr("<port-mapping id=\"web-port-map-8000-8010\" "
                                 "range=\"8000-8010\"/></network>"));
   EXPECT_THAT(bundle, HasSubstr("<primitive id=\"A\""));
-  must_apply(cib, reset_bundle(cib, words("web container image=new"), false, false));
+  must_apply(cib, reset_bundle(cib, args("web container image=new"), false, false));
   EXPECT_THAT(part(cib, "bundle"),
               HasSubstr("<bundle id=\"web\"><podman image=\"new\"/><primitive id=\"A\""));
 }
 
 TEST(Bundles, SayWhatIsWrongAndWhatWouldBeRight) {
   const auto refusal = [](const std::string& line) {
-    const auto change = create_bundle(two_nodes(), words(line), false, false);
+    const auto change = create_bundle(two_nodes(), args(line), false, false);
     return change ? "taken" : change.error().context;
   };
   EXPECT_EQ(refusal("b container docker replicas=2"),
@@ -66,12 +66,12 @@ TEST(Bundles, SayWhatIsWrongAndWhatWouldBeRight) {
   EXPECT_EQ(refusal("b container image=i port-map internal-port=80"),
             "exactly one of port-map options 'port', 'range' has to be specified");
   EXPECT_THAT(refusal("b container lxc image=i"), HasSubstr("'docker', 'podman', 'rkt'"));
-  EXPECT_EQ(update_bundle(two_nodes(), words("b meta x=1"), false).error().context,
+  EXPECT_EQ(update_bundle(two_nodes(), args("b meta x=1"), false).error().context,
             "bundle 'b' does not exist");
 }
 
 TEST(Bundles, AreNamedWhereverSomebodyMightCountOnThem) {
-  const auto change = create_bundle(two_nodes(), words(kWeb), false, false);
+  const auto change = create_bundle(two_nodes(), args(kWeb), false, false);
   EXPECT_THAT(change->warnings, Contains(HasSubstr("'web' is a bundle, which is kept")));
   EXPECT_THAT(report::verify_cib(with_bundle(), "test", LocalTime{}).lines,
               Contains(HasSubstr("'web' is a bundle, which is kept")));

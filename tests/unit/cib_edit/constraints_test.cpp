@@ -28,13 +28,14 @@ cib::Document vip_and_web() {
 
 TEST(Constraints, ArePrintedAsPcsPrintsThem) {
   auto cib = vip_and_web();
-  must_apply(cib, add_colocation(cib, words("Web with VIP INFINITY"), false));
-  const auto order = add_order(cib, words("VIP then Web"), false);
+  must_apply(cib, add_colocation(cib, args("Web with VIP INFINITY"), false));
+  const auto order = add_order(cib, args("VIP then Web"), false);
   must_apply(cib, order);
-  EXPECT_EQ(order->messages, Words{"Adding VIP Web (kind: Mandatory) (Options: first-action=start "
-                                   "then-action=start)"});
-  must_apply(cib, add_location(cib, words("VIP prefers node1=50"), false));
-  must_apply(cib, add_location(cib, words("Web avoids node2"), false));
+  EXPECT_EQ(order->messages,
+            Strings{"Adding VIP Web (kind: Mandatory) (Options: first-action=start "
+                    "then-action=start)"});
+  must_apply(cib, add_location(cib, args("VIP prefers node1=50"), false));
+  must_apply(cib, add_location(cib, args("Web avoids node2"), false));
   EXPECT_EQ(report::constraint_text(cib, {.full = true}),
             "Location Constraints:\n"
             "  Resource: VIP\n"
@@ -52,38 +53,38 @@ TEST(Constraints, ArePrintedAsPcsPrintsThem) {
 
 TEST(Constraints, NameAMissingResource) {
   const auto cib = vip_and_web();
-  EXPECT_EQ(add_colocation(cib, words("Nope with VIP"), false).error().context,
+  EXPECT_EQ(add_colocation(cib, args("Nope with VIP"), false).error().context,
             "Resource 'Nope' does not exist");
-  EXPECT_EQ(add_order(cib, words("VIP then Nope"), false).error().context,
+  EXPECT_EQ(add_order(cib, args("VIP then Nope"), false).error().context,
             "Resource 'Nope' does not exist");
 }
 
 TEST(Constraints, RefuseAScoreThatIsNoScore) {
   const auto cib = vip_and_web();
-  EXPECT_THAT(add_location(cib, words("VIP prefers node1=much"), false).error().context,
+  EXPECT_THAT(add_location(cib, args("VIP prefers node1=much"), false).error().context,
               HasSubstr("invalid score 'much'"));
-  EXPECT_THAT(add_colocation(cib, words("Web with VIP much"), false).error().context,
+  EXPECT_THAT(add_colocation(cib, args("Web with VIP much"), false).error().context,
               HasSubstr("invalid score 'much'"));
 }
 
 TEST(Constraints, OfOrderMayHaveAScoreInsteadOfAKind) {
   auto cib = vip_and_web();
-  const auto change = add_order(cib, words("start VIP then stop Web score=0"), false);
+  const auto change = add_order(cib, args("start VIP then stop Web score=0"), false);
   must_apply(cib, change);
   EXPECT_THAT(change->messages.front(), HasSubstr("(score: 0)"));
   EXPECT_THAT(cib.text(), HasSubstr("<rsc_order id=\"order-VIP-Web-0\""));
   EXPECT_THAT(cib.text(), HasSubstr("score=\"0\""));
-  EXPECT_THAT(add_order(cib, words("VIP then Web score=much"), false).error().context,
+  EXPECT_THAT(add_order(cib, args("VIP then Web score=much"), false).error().context,
               HasSubstr("invalid score 'much'"));
-  EXPECT_FALSE(add_order(cib, words("VIP then Web score=0 kind=Optional"), false));
+  EXPECT_FALSE(add_order(cib, args("VIP then Web score=0 kind=Optional"), false));
 }
 
 TEST(Constraints, AreNotStoredTwice) {
   auto cib = vip_and_web();
-  must_apply(cib, add_order(cib, words("start VIP then stop Web kind=Optional"), false));
-  EXPECT_THAT(add_order(cib, words("VIP then stop Web"), false).error().context,
+  must_apply(cib, add_order(cib, args("start VIP then stop Web kind=Optional"), false));
+  EXPECT_THAT(add_order(cib, args("VIP then stop Web"), false).error().context,
               HasSubstr("duplicate constraint already exists"));
-  must_apply(cib, add_order(cib, words("VIP then Web"), false));
+  must_apply(cib, add_order(cib, args("VIP then Web"), false));
 }
 
 TEST(Constraints, ThatCouldNeverBeHeededAreRefused) {
@@ -91,19 +92,19 @@ TEST(Constraints, ThatCouldNeverBeHeededAreRefused) {
   for (const char* name : {"A", "B", "C"}) {
     must_apply(cib, create(cib, std::string(name) + " ocf:heartbeat:IPaddr2 ip=10.0.0.1"));
   }
-  must_apply(cib, add_order(cib, words("A then B"), false));
-  must_apply(cib, add_order(cib, words("B then C"), false));
+  must_apply(cib, add_order(cib, args("A then B"), false));
+  must_apply(cib, add_order(cib, args("B then C"), false));
   const std::string reason =
       "Constraint 'order-C-A-mandatory' cannot be heeded: start C before start A contradicts "
       "constraint 'order-A-B-mandatory' and constraint 'order-B-C-mandatory'";
-  EXPECT_EQ(add_order(cib, words("C then A"), false).error().context,
+  EXPECT_EQ(add_order(cib, args("C then A"), false).error().context,
             reason + ", use --force to override");
-  const auto forced = add_order(cib, words("C then A"), true);
+  const auto forced = add_order(cib, args("C then A"), true);
   ASSERT_TRUE(forced) << forced.error().context;
-  EXPECT_EQ(forced->warnings, Words{reason});
-  EXPECT_TRUE(add_order(cib, words("A then C"), false));
+  EXPECT_EQ(forced->warnings, Strings{reason});
+  EXPECT_TRUE(add_order(cib, args("A then C"), false));
   must_apply(cib, forced);
-  EXPECT_TRUE(add_order(cib, words("A then C"), false)) << "what was there before is no news";
+  EXPECT_TRUE(add_order(cib, args("A then C"), false)) << "what was there before is no news";
 }
 
 TEST(Constraints, ThatContradictAGroupAreNamed) {
@@ -113,10 +114,10 @@ TEST(Constraints, ThatContradictAGroupAreNamed) {
   }
   cib::Document grouped = cib;
   must_apply(grouped, add_to_group(grouped, "G", {"A", "B"}, "", ""));
-  EXPECT_EQ(add_order(grouped, words("B then A"), false).error().context,
+  EXPECT_EQ(add_order(grouped, args("B then A"), false).error().context,
             "Constraint 'order-B-A-mandatory' cannot be heeded: start B before start A contradicts "
             "the order of group 'G', use --force to override");
-  must_apply(cib, add_order(cib, words("B then A"), false));
+  must_apply(cib, add_order(cib, args("B then A"), false));
   const auto late = add_to_group(cib, "G", {"A", "B"}, "", "");
   ASSERT_TRUE(late);
   EXPECT_THAT(late->warnings, testing::ElementsAre(HasSubstr("the order of group 'G'")));
@@ -124,17 +125,17 @@ TEST(Constraints, ThatContradictAGroupAreNamed) {
 
 TEST(Location, ReplacesTheScoreOfTheSameNode) {
   auto cib = vip_and_web();
-  must_apply(cib, add_location(cib, words("VIP prefers node1"), false));
-  must_apply(cib, add_location(cib, words("VIP prefers node1"), false));
-  must_apply(cib, add_location(cib, words("VIP avoids node1=7"), false));
+  must_apply(cib, add_location(cib, args("VIP prefers node1"), false));
+  must_apply(cib, add_location(cib, args("VIP prefers node1"), false));
+  must_apply(cib, add_location(cib, args("VIP avoids node1=7"), false));
   EXPECT_THAT(part(cib, "constraints"), Not(HasSubstr("\"INFINITY\"")));
   EXPECT_THAT(part(cib, "constraints"), HasSubstr("score=\"-7\""));
-  EXPECT_FALSE(add_location(cib, words("VIP prefers nodeX"), false));
+  EXPECT_FALSE(add_location(cib, args("VIP prefers nodeX"), false));
 }
 
 TEST(Constraints, AreDeletedById) {
   auto cib = vip_and_web();
-  must_apply(cib, add_order(cib, words("VIP then Web id=mine"), false));
+  must_apply(cib, add_order(cib, args("VIP then Web id=mine"), false));
   must_apply(cib, delete_constraints(cib, {"mine"}));
   EXPECT_EQ(delete_constraints(cib, {"mine"}).error().context,
             "Unable to find constraint - 'mine'");
@@ -146,11 +147,11 @@ TEST(Constraints, LoseOneResourceAndKeepTheOthers) {
     must_apply(cib, create(cib, std::string(name) + " systemd:" + name, false));
   }
   must_apply(
-      cib, add_resource_sets(cib, "rsc_order", words("A B set C setoptions kind=Optional"), false));
+      cib, add_resource_sets(cib, "rsc_order", args("A B set C setoptions kind=Optional"), false));
   EXPECT_THAT(part(cib, "constraints"),
               HasSubstr("<rsc_order id=\"order_set_AABBCC\" kind=\"Optional\"><resource_set "
                         "id=\"order_set_AABBCC_set\"><resource_ref id=\"A\"/>"));
-  EXPECT_THAT(add_resource_sets(cib, "rsc_order", words("A B set C"), false).error().context,
+  EXPECT_THAT(add_resource_sets(cib, "rsc_order", args("A B set C"), false).error().context,
               HasSubstr("duplicate constraint"));
   must_apply(cib, delete_resource(cib, "A"));
   EXPECT_THAT(part(cib, "constraints"), Not(HasSubstr("\"A\"")));
@@ -163,13 +164,13 @@ TEST(Constraints, LoseOneResourceAndKeepTheOthers) {
 
 TEST(Constraints, OfTicketsAndRolesAreWrittenAsPcsDoes) {
   auto cib = vip_and_web();
-  must_apply(cib, add_ticket(cib, words("T1 master Web loss-policy=stop"), false));
+  must_apply(cib, add_ticket(cib, args("T1 master Web loss-policy=stop"), false));
   EXPECT_THAT(part(cib, "constraints"),
               HasSubstr("<rsc_ticket ticket=\"T1\" rsc=\"Web\" rsc-role=\"Promoted\" "
                         "loss-policy=\"stop\" id=\"ticket-T1-Web-Promoted\"/>"));
   must_apply(cib, delete_tickets(cib, "T1", "Web"));
   EXPECT_FALSE(delete_tickets(cib, "T1", "Web"));
-  must_apply(cib, add_colocation(cib, words("Web with master VIP"), false));
+  must_apply(cib, add_colocation(cib, args("Web with master VIP"), false));
   EXPECT_THAT(part(cib, "constraints"),
               HasSubstr("rsc-role=\"Started\" with-rsc-role=\"Promoted\""));
   must_apply(cib, delete_colocations(cib, "VIP", "Web"));
@@ -178,11 +179,11 @@ TEST(Constraints, OfTicketsAndRolesAreWrittenAsPcsDoes) {
 
 TEST(Location, IsForAPatternOrByARule) {
   auto cib = vip_and_web();
-  must_apply(cib, add_location(cib, words("regexp%D[0-9] prefers node1"), false));
+  must_apply(cib, add_location(cib, args("regexp%D[0-9] prefers node1"), false));
   EXPECT_THAT(part(cib, "constraints"),
               HasSubstr("id=\"location-D0-9-node1-INFINITY\" rsc-pattern=\"D[0-9]\""));
   must_apply(
-      cib, add_location_rule(cib, words("Web rule score=-INFINITY pingd lt 1 or not_defined pingd"),
+      cib, add_location_rule(cib, args("Web rule score=-INFINITY pingd lt 1 or not_defined pingd"),
                              false));
   EXPECT_THAT(
       part(cib, "constraints"),
@@ -192,7 +193,7 @@ TEST(Location, IsForAPatternOrByARule) {
                 "id=\"location-Web-rule-expr-1\" operation=\"not_defined\" attribute=\"pingd\"/>"
                 "</rule></rsc_location>"));
   EXPECT_THAT(report::location_text(cib, {}), HasSubstr("  Resource pattern: D[0-9]\n"));
-  must_apply(cib, add_rule_to_location(cib, words("location-Web score=5 defined cpu")));
+  must_apply(cib, add_rule_to_location(cib, args("location-Web score=5 defined cpu")));
   EXPECT_FALSE(delete_rules(cib, {"location-Web"}));
   must_apply(cib, delete_rules(cib, {"location-Web-rule"}));
   EXPECT_THAT(part(cib, "constraints"), HasSubstr("attribute=\"cpu\""));

@@ -47,10 +47,10 @@ TEST(FencingLevels, AreAddedShownAndRemoved) {
 
 TEST(FencingLevels, NameNothingThatDoesNotExist) {
   const cib::Document cib = cluster();
-  for (const Words& words :
-       {Words{"0", "node1", "ipmi"}, Words{"x", "node1", "ipmi"}, Words{"1", "node9", "ipmi"},
-        Words{"1", "node1", "VIP"}, Words{"1", "node1"}}) {
-    EXPECT_FALSE(add_fencing_level(cib, words, false));
+  for (const Strings& args :
+       {Strings{"0", "node1", "ipmi"}, Strings{"x", "node1", "ipmi"}, Strings{"1", "node9", "ipmi"},
+        Strings{"1", "node1", "VIP"}, Strings{"1", "node1"}}) {
+    EXPECT_FALSE(add_fencing_level(cib, args, false));
   }
   EXPECT_TRUE(add_fencing_level(cib, {"1", "node9", "ipmi"}, true));
   EXPECT_FALSE(remove_fencing_level(cib, {"3"}));

@@ -25,21 +25,21 @@ cib::Document three_services() {
 
 TEST(Tags, StandForTheirResources) {
   auto cib = three_services();
-  must_apply(cib, create_tag(cib, words("day A B")));
+  must_apply(cib, create_tag(cib, args("day A B")));
   EXPECT_EQ(*report::tag_text(cib, {}), "day\n  A\n  B\n");
-  must_apply(cib, update_tag(cib, words("day add C remove B"), "A", ""));
+  must_apply(cib, update_tag(cib, args("day add C remove B"), "A", ""));
   EXPECT_EQ(*report::tag_text(cib, {"day"}), "day\n  C\n  A\n");
   must_apply(cib, disable_resources(cib, {"day"}));
   EXPECT_THAT(part(cib, "resources"), HasSubstr("id=\"A-meta_attributes-target-role\""));
   EXPECT_THAT(part(cib, "resources"), HasSubstr("id=\"C-meta_attributes-target-role\""));
-  EXPECT_FALSE(create_tag(cib, words("night Nope")));
-  EXPECT_THAT(update_tag(cib, words("day remove A C"), "", "").error().context,
+  EXPECT_FALSE(create_tag(cib, args("night Nope")));
+  EXPECT_THAT(update_tag(cib, args("day remove A C"), "", "").error().context,
               HasSubstr("mainstay tag delete day"));
 }
 
 TEST(Tags, KeepTheirResourcesFromBeingDeleted) {
   auto cib = three_services();
-  must_apply(cib, create_tag(cib, words("day A")));
+  must_apply(cib, create_tag(cib, args("day A")));
   EXPECT_THAT(delete_resource(cib, "A").error().context,
               HasSubstr("referenced in the tag: 'day'; take it out: mainstay tag update day"));
   must_apply(cib, delete_tags(cib, {"day"}));
@@ -50,17 +50,17 @@ TEST(Acls, AreKept) {
   auto cib = three_services();
   must_apply(cib, create_acl_role(cib, {"ops", "description=may do much", "read", "xpath", "/cib",
                                         "write", "id", "A"}));
-  must_apply(cib, create_acl_holder(cib, "acl_target", words("alice ops")));
-  EXPECT_FALSE(assign_acl_role(cib, words("ops to group admins")));
-  must_apply(cib, create_acl_holder(cib, "acl_group", words("admins")));
-  must_apply(cib, assign_acl_role(cib, words("ops to group admins")));
+  must_apply(cib, create_acl_holder(cib, "acl_target", args("alice ops")));
+  EXPECT_FALSE(assign_acl_role(cib, args("ops to group admins")));
+  must_apply(cib, create_acl_holder(cib, "acl_group", args("admins")));
+  must_apply(cib, assign_acl_role(cib, args("ops to group admins")));
   EXPECT_EQ(report::acl_text(cib),
             "ACLs are disabled, run 'mainstay acl enable' to enable\n\n"
             "User: alice\n  Roles: ops\nGroup: admins\n  Roles: ops\n"
             "Role: ops\n  Description: may do much\n"
             "  Permission: read xpath /cib (ops-read)\n  Permission: write id A (ops-write)\n");
-  EXPECT_FALSE(assign_acl_role(cib, words("ops alice")));
-  must_apply(cib, unassign_acl_role(cib, words("ops from alice")));
+  EXPECT_FALSE(assign_acl_role(cib, args("ops alice")));
+  must_apply(cib, unassign_acl_role(cib, args("ops from alice")));
   must_apply(cib, delete_acl_permission(cib, "ops-write"));
   must_apply(cib, delete_acl_role(cib, "ops"));
   EXPECT_THAT(report::acl_text(cib), Not(HasSubstr("ops")));
@@ -69,12 +69,12 @@ TEST(Acls, AreKept) {
 TEST(Alerts, AreMadeChangedAndDeleted) {
   auto cib = two_nodes();
   const auto change =
-      create_alert(cib, words("id=mail path=/bin/true options to=ops meta timeout=50s"));
+      create_alert(cib, args("id=mail path=/bin/true options to=ops meta timeout=50s"));
   ASSERT_TRUE(change);
   EXPECT_THAT(change->warnings, testing::IsEmpty());
   must_apply(cib, change);
-  must_apply(cib, add_recipient(cib, words("mail value=me")));
-  must_apply(cib, update_alert_part(cib, "alert", words("mail options to=all")));
+  must_apply(cib, add_recipient(cib, args("mail value=me")));
+  must_apply(cib, update_alert_part(cib, "alert", args("mail options to=all")));
   EXPECT_EQ(
       report::alert_text(cib),
       "Alerts:\n Alert: mail (path=/bin/true)\n  Options: to=all\n"

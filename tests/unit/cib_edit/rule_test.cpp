@@ -15,8 +15,8 @@ namespace {
 using testing::HasSubstr;
 
 /// What is read, written as XML and told again.
-std::string told(const std::string& line) {
-  const auto rule = parse_rule(words(line), {.nodes = true, .agents = true, .operations = true});
+std::string reported(const std::string& line) {
+  const auto rule = parse_rule(args(line), {.nodes = true, .agents = true, .operations = true});
   if (!rule) {
     return rule.error().context;
   }
@@ -40,26 +40,27 @@ TEST(Rule, IsToldAsItIsTyped) {
            "date in_range 2026-01-01 to duration months=3",
            "resource ocf::Dummy and op monitor interval=10s",
        }) {
-    EXPECT_EQ(told(line), line);
+    EXPECT_EQ(reported(line), line);
   }
-  EXPECT_EQ(told("a eq 1 or b eq 2 and c eq 3"), "(a eq 1 or b eq 2) and c eq 3");
+  EXPECT_EQ(reported("a eq 1 or b eq 2 and c eq 3"), "(a eq 1 or b eq 2) and c eq 3");
 }
 
 TEST(Rule, SaysWhatIsWrong) {
-  EXPECT_EQ(told("pingd gt"), "'pingd gt' is not a valid rule expression: unexpected end of rule");
-  EXPECT_THAT(told("pingd gt 1 2"), HasSubstr("unexpected '2'"));
-  EXPECT_THAT(told("(pingd gt 1"), HasSubstr("missing ')'"));
-  EXPECT_THAT(told("date gt tomorrow"), HasSubstr("'tomorrow' is not an ISO 8601 date"));
-  EXPECT_THAT(told(""), HasSubstr("no rule expression"));
-  EXPECT_THAT(told(std::string(100, '(')), HasSubstr("too many parentheses"));
-  EXPECT_FALSE(parse_rule(words("pingd gt 0"), {.agents = true}));
+  EXPECT_EQ(reported("pingd gt"),
+            "'pingd gt' is not a valid rule expression: unexpected end of rule");
+  EXPECT_THAT(reported("pingd gt 1 2"), HasSubstr("unexpected '2'"));
+  EXPECT_THAT(reported("(pingd gt 1"), HasSubstr("missing ')'"));
+  EXPECT_THAT(reported("date gt tomorrow"), HasSubstr("'tomorrow' is not an ISO 8601 date"));
+  EXPECT_THAT(reported(""), HasSubstr("no rule expression"));
+  EXPECT_THAT(reported(std::string(100, '(')), HasSubstr("too many parentheses"));
+  EXPECT_FALSE(parse_rule(args("pingd gt 0"), {.agents = true}));
 }
 
 TEST(DefaultSets, HoldAtTheirTime) {
   auto cib = two_nodes();
   must_apply(cib, create_default_set(cib, "rsc_defaults",
-                                     words("id=core score=2 meta resource-stickiness=INFINITY rule "
-                                           "date-spec hours=9-16")));
+                                     args("id=core score=2 meta resource-stickiness=INFINITY rule "
+                                          "date-spec hours=9-16")));
   EXPECT_THAT(part(cib, "rsc_defaults"),
               HasSubstr("<meta_attributes id=\"core\" score=\"2\"><rule id=\"core-rule\" "
                         "score=\"INFINITY\" boolean-op=\"and\"><date_expression "
@@ -69,7 +70,7 @@ TEST(DefaultSets, HoldAtTheirTime) {
   EXPECT_THAT(report::defaults_text({.cib = cib}, "rsc_defaults"),
               HasSubstr("  Rule: boolean-op=and score=INFINITY\n"
                         "    Expression: date-spec hours=9-16\n"));
-  must_apply(cib, update_default_set(cib, "rsc_defaults", words("core resource-stickiness=5")));
+  must_apply(cib, update_default_set(cib, "rsc_defaults", args("core resource-stickiness=5")));
   EXPECT_THAT(report::defaults_text({.cib = cib}, "rsc_defaults"),
               HasSubstr("resource-stickiness=5"));
   must_apply(cib, delete_default_sets(cib, "rsc_defaults", {"core"}));

@@ -33,7 +33,7 @@ class Typed : public testing::Test {
   }
 
   Result<CommandResult> answer_to(const std::string& line) const {
-    return cli::answer_to(at_, cib_edit::words(line));
+    return cli::answer_to(at_, cib_edit::args(line));
   }
 
   CibChange change(const std::string& line) {
@@ -186,7 +186,8 @@ void check_names(std::span<const Command> level) {
   }
 }
 
-void add_effectful(CommandList level, const std::string& above, bool Handler::*flag, Words& paths) {
+void add_effectful(CommandList level, const std::string& above, bool Handler::*flag,
+                   Strings& paths) {
   for (const Command& command : level) {
     const std::string path = above + names_of(command).front();
     if (command.run.effectful != nullptr && command.run.*flag) {
@@ -199,59 +200,59 @@ void add_effectful(CommandList level, const std::string& above, bool Handler::*f
 
 // A command that is added to this list can be run by every user of the REST API.
 TEST(Commands, AllowOnlyTheseEffectsRemotely) {
-  Words paths;
+  Strings paths;
   add_effectful(commands(), "", &Handler::allowed_remotely, paths);
   std::ranges::sort(paths);
-  EXPECT_EQ(paths, (Words{"agents",
-                          "audit",
-                          "cluster config",
-                          "cluster config show",
-                          "cluster corosync",
-                          "cluster status",
-                          "events",
-                          "quorum",
-                          "quorum config",
-                          "quorum status",
-                          "resource",
-                          "resource agents",
-                          "resource create",
-                          "resource delete",
-                          "resource describe",
-                          "resource latency",
-                          "resource list",
-                          "resource master",
-                          "resource move",
-                          "resource promotable",
-                          "resource providers",
-                          "resource relocate run",
-                          "resource relocate show",
-                          "resource restart",
-                          "resource standards",
-                          "resource status",
-                          "resource update",
-                          "status",
-                          "status cluster",
-                          "status corosync",
-                          "status nodes",
-                          "status quorum",
-                          "status resources",
-                          "stonith confirm",
-                          "stonith create",
-                          "stonith delete",
-                          "stonith describe",
-                          "stonith fence",
-                          "stonith history cleanup",
-                          "stonith list",
-                          "stonith update"}));
+  EXPECT_EQ(paths, (Strings{"agents",
+                            "audit",
+                            "cluster config",
+                            "cluster config show",
+                            "cluster corosync",
+                            "cluster status",
+                            "events",
+                            "quorum",
+                            "quorum config",
+                            "quorum status",
+                            "resource",
+                            "resource agents",
+                            "resource create",
+                            "resource delete",
+                            "resource describe",
+                            "resource latency",
+                            "resource list",
+                            "resource master",
+                            "resource move",
+                            "resource promotable",
+                            "resource providers",
+                            "resource relocate run",
+                            "resource relocate show",
+                            "resource restart",
+                            "resource standards",
+                            "resource status",
+                            "resource update",
+                            "status",
+                            "status cluster",
+                            "status corosync",
+                            "status nodes",
+                            "status quorum",
+                            "status resources",
+                            "stonith confirm",
+                            "stonith create",
+                            "stonith delete",
+                            "stonith describe",
+                            "stonith fence",
+                            "stonith history cleanup",
+                            "stonith list",
+                            "stonith update"}));
 }
 
 TEST(Commands, SupportADryRunForTheseEffects) {
-  Words paths;
+  Strings paths;
   add_effectful(commands(), "", &Handler::supports_dry_run, paths);
   std::ranges::sort(paths);
-  EXPECT_EQ(paths, (Words{"resource create", "resource delete", "resource master", "resource move",
-                          "resource promotable", "resource update", "stonith create",
-                          "stonith delete", "stonith update"}));
+  EXPECT_EQ(paths, (Strings{"resource create", "resource delete", "resource master",
+                            "resource move", "resource promotable", "resource update",
+                            "stonith create", "stonith delete", "stonith update"}));
 }
 
 TEST(Commands, HaveNamesOfTheirOwn) {

@@ -61,7 +61,7 @@ class Forecast : public testing::Test {
   }
 
   Result<CibChange> change(const std::string& line) const {
-    const auto result = answer_to({.cib = cib_}, cib_edit::words(line));
+    const auto result = answer_to({.cib = cib_}, cib_edit::args(line));
     return result ? Result<CibChange>(std::get<CibChange>(*result)) : result.error();
   }
 
@@ -73,7 +73,7 @@ class Forecast : public testing::Test {
         .value_or("");
   }
 
-  Words verified() const { return report::verify_cib(cib_, "cib", {}).lines; }
+  Strings verified() const { return report::verify_cib(cib_, "cib", {}).lines; }
 
   cib::Document cib_ = cib_edit::two_nodes();
 };

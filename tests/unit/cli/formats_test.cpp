@@ -73,7 +73,7 @@ class Formats : public testing::Test {
   }
 
   std::string text(const std::string& line) const {
-    const auto answer = answer_to(at_, cib_edit::words(line));
+    const auto answer = answer_to(at_, cib_edit::args(line));
     EXPECT_TRUE(answer) << line << ": " << answer.error().context;
     return answer ? std::get<std::string>(*answer) : "";
   }
@@ -83,7 +83,7 @@ class Formats : public testing::Test {
 
   /// Each line as a shell reads it, on a cluster that has the resources alone.
   void type_all(const std::string& commands) {
-    Words line;
+    Strings line;
     std::string word;
     bool in_quotes = false;
     bool has_word = false;
@@ -114,7 +114,7 @@ class Formats : public testing::Test {
   Snapshot again_;
 
  private:
-  void type(const Words& line) {
+  void type(const Strings& line) {
     ASSERT_EQ(line.front(), "mainstay");
     const auto answer = answer_to(again_, {line.begin() + 1, line.end()});
     ASSERT_TRUE(answer) << join(line, " ") << ": " << answer.error().context;
@@ -163,7 +163,7 @@ TEST_F(Formats, ConstraintsHaveTheirListsAndRules) {
 
 TEST_F(Formats, ResourcesStandInTheListOfTheirKind) {
   cib_edit::must_apply(
-      at_.cib, std::get<CibChange>(*answer_to(at_, cib_edit::words("resource group add G A B"))));
+      at_.cib, std::get<CibChange>(*answer_to(at_, cib_edit::args("resource group add G A B"))));
   cib_edit::must_apply(at_.cib,
                        cib_edit::clone_resource(at_.cib, *cib_edit::parse_clone({"G"}, false)));
   const Json all = json("resource config");
@@ -189,7 +189,7 @@ TEST_F(Formats, OtherPartsHaveTheirs) {
   EXPECT_TRUE(json("property config")["nvsets"].empty());
   EXPECT_TRUE(json("stonith level config")["target_node"].empty());
   EXPECT_TRUE(
-      is_usage_error(answer_to(at_, cib_edit::words("tag config --output-format=xml")).error()));
+      is_usage_error(answer_to(at_, cib_edit::args("tag config --output-format=xml")).error()));
 }
 
 }  // namespace

@@ -65,7 +65,7 @@ class Grammar : public testing::TestWithParam<Line> {};
 TEST_P(Grammar, EndsAsWithPcs) {
   const Line& line = GetParam();
   Snapshot at = cluster();
-  const auto answer = answer_to(at, cib_edit::words(line.typed));
+  const auto answer = answer_to(at, cib_edit::args(line.typed));
   const std::string refusal = answer ? "" : answer.error().context;
   EXPECT_EQ(refusal.empty(), std::string_view(line.refusal).empty()) << line.typed << refusal;
   EXPECT_THAT(refusal, HasSubstr(line.refusal)) << line.typed;
@@ -180,7 +180,7 @@ INSTANTIATE_TEST_SUITE_P(
 TEST(GrammarOfUpdate, ChangesTheOperationThatIsMeant) {
   const Snapshot at = cluster();
   const auto after = [&](const std::string& typed) -> std::string {
-    const auto arguments = cib_edit::parse_create(cib_edit::words("A - " + typed));
+    const auto arguments = cib_edit::parse_create(cib_edit::args("A - " + typed));
     const auto change = arguments ? cib_edit::update_resource(at.cib, *arguments, std::nullopt)
                                   : Result<CibChange>(arguments.error());
     cib::Document cib = at.cib;
@@ -212,26 +212,26 @@ TEST(GrammarOfDelete, TakesAwayWhatNamesTheResource) {
 
 TEST(GrammarOfSbd, GivesEachHostItsDisks) {
   const auto steps =
-      enable_sbd({"n1", "n2"}, cib_edit::words("device=/dev/b@n2 device=/dev/a device=/dev/c "
-                                               "SBD_WATCHDOG_TIMEOUT=7"));
+      enable_sbd({"n1", "n2"}, cib_edit::args("device=/dev/b@n2 device=/dev/a device=/dev/c "
+                                              "SBD_WATCHDOG_TIMEOUT=7"));
   ASSERT_TRUE(steps) << steps.error().context;
   ASSERT_EQ(steps->size(), 3U);
-  EXPECT_THAT(*command_for(std::get<HostOrder>(steps->front().action)),
+  EXPECT_THAT(*command_for(std::get<NodeCommand>(steps->front().action)),
               testing::Contains("SBD_DEVICE=\"/dev/a;/dev/c\""));
   EXPECT_THAT(steps->front().hosts, testing::ElementsAre("n1"));
-  EXPECT_THAT(*command_for(std::get<HostOrder>((*steps)[1].action)),
+  EXPECT_THAT(*command_for(std::get<NodeCommand>((*steps)[1].action)),
               testing::Contains("SBD_WATCHDOG_TIMEOUT=\"7\""));
   for (const char* const wrong : {"", "device=/dev/a@n3", "device=$(x)", "SBD_OPTS=-v"}) {
-    EXPECT_FALSE(enable_sbd({"n1", "n2"}, cib_edit::words(wrong))) << wrong;
+    EXPECT_FALSE(enable_sbd({"n1", "n2"}, cib_edit::args(wrong))) << wrong;
   }
 }
 
 TEST(GrammarOfSbd, ANewHostTakesTheSettingsOfAnOldOne) {
   const auto script = [](const char* given) {
     const auto steps = join_sbd("n3", "SBD_DEVICE=\"/dev/a;/dev/b\"\nSBD_WATCHDOG_TIMEOUT=7\n",
-                                cib_edit::words(given));
-    return steps && steps->size() == 1 ? *command_for(std::get<HostOrder>(steps->front().action))
-                                       : Words{};
+                                cib_edit::args(given));
+    return steps && steps->size() == 1 ? *command_for(std::get<NodeCommand>(steps->front().action))
+                                       : Strings{};
   };
   EXPECT_THAT(script(""), testing::Contains("SBD_DEVICE=\"/dev/a;/dev/b\""));
   EXPECT_THAT(script(""), testing::Contains("SBD_WATCHDOG_TIMEOUT=\"7\""));

@@ -19,7 +19,7 @@ namespace {
 
 using testing::ElementsAre;
 
-std::string text_of(const HostOrder& order) {
+std::string text_of(const NodeCommand& order) {
   return order.verb + (order.arguments.empty() ? "" : " " + join(order.arguments, " "));
 }
 
@@ -27,12 +27,12 @@ std::string text_of(const HostAction& action) {
   if (const auto* const file = std::get_if<HostFile>(&action)) {
     return "write " + file->label;
   }
-  return text_of(std::get<HostOrder>(action));
+  return text_of(std::get<NodeCommand>(action));
 }
 
 /// "node3: what is done there", a line for each step.
-Words story(const Procedure& procedure) {
-  Words lines;
+Strings story(const Procedure& procedure) {
+  Strings lines;
   for (const HostStep& step : procedure) {
     lines.push_back(join(step.hosts, " ") + ": " + text_of(step.action));
   }
@@ -42,8 +42,8 @@ Words story(const Procedure& procedure) {
 const HostFile kConf{"corosync.conf", "/etc/corosync/corosync.conf", 0644, "totem {\n}\n"};
 
 TEST(Hosts, OneThatComesHasTheKeyBeforeTheOthersHearOfIt) {
-  Words steps = story(add_node("node3", {"node1", "node2"}, {{"key", "/key", 0400, "secret"}},
-                               kConf, {.start = true}));
+  Strings steps = story(add_node("node3", {"node1", "node2"}, {{"key", "/key", 0400, "secret"}},
+                                 kConf, {.start = true}));
   steps.erase(steps.begin());  // what it had of another cluster
   EXPECT_THAT(steps, ElementsAre("node3: write key", "node1 node2 node3: write corosync.conf",
                                  "node1: reload-corosync", ": ", "node3: start"));
@@ -54,13 +54,13 @@ TEST(Hosts, OneThatLeavesIsStoppedBeforeItIsForgotten) {
   EXPECT_THAT(procedure.front().hosts, ElementsAre("it's 3"));
   EXPECT_TRUE(procedure.front().may_fail);
   EXPECT_THAT(procedure.back().hosts, ElementsAre("node1"));
-  const auto script = command_for(std::get<HostOrder>(procedure.back().action));
+  const auto script = command_for(std::get<NodeCommand>(procedure.back().action));
   ASSERT_TRUE(script);
   EXPECT_EQ(script->back(), "it's 3");
 }
 
 TEST(Hosts, AreRestoredOnlyWhereNothingRuns) {
-  const Words steps = story(restore_cluster({"node1", "node2"}, {kConf}));
+  const Strings steps = story(restore_cluster({"node1", "node2"}, {kConf}));
   ASSERT_EQ(steps.size(), 4U);
   EXPECT_THAT(steps[0], "node1 node2: check-stopped");
   EXPECT_EQ(steps[2], "node1 node2: write corosync.conf");
@@ -68,13 +68,13 @@ TEST(Hosts, AreRestoredOnlyWhereNothingRuns) {
 
 /// Everything that procedures ask for can be done, and asked for from another host.
 TEST(Hosts, KnowAllOrders) {
-  const Words hosts = {"node1", "node2"};
+  const Strings hosts = {"node1", "node2"};
   for (const Procedure& procedure :
        {set_up_cluster(hosts, {}, {.start = true, .enable = true}), stop_cluster(hosts),
         disable_cluster(hosts), start_alone("node1"), restore_cluster(hosts, {}),
         remove_nodes({"node3"}, hosts, kConf, true), take_over(hosts, kConf)}) {
     for (const HostStep& step : procedure) {
-      const auto* const order = std::get_if<HostOrder>(&step.action);
+      const auto* const order = std::get_if<NodeCommand>(&step.action);
       if (order == nullptr || step.hosts.empty()) {
         continue;
       }
@@ -83,7 +83,7 @@ TEST(Hosts, KnowAllOrders) {
       ASSERT_TRUE(text);
       const auto read = decode_host_action(*text);
       ASSERT_TRUE(read);
-      EXPECT_EQ(text_of(std::get<HostOrder>(*read)), text_of(*order));
+      EXPECT_EQ(text_of(std::get<NodeCommand>(*read)), text_of(*order));
     }
   }
 }
@@ -115,11 +115,11 @@ TEST(Hosts, TellWhatBecameOfAnOrder) {
 }
 
 /// The list of known hosts after an order, which is done in a directory of the test's.
-std::string list_after(const HostOrder& order, const std::string& list) {
+std::string list_after(const NodeCommand& order, const std::string& list) {
   std::string directory = (std::filesystem::temp_directory_path() / "hosts-XXXXXX").string();
   EXPECT_NE(::mkdtemp(directory.data()), nullptr);
   std::ofstream(directory + "/known-hosts") << list;
-  Words command = command_for(order).value();
+  Strings command = command_for(order).value();
   const std::string usual = "cd /var/lib/mainstay ";
   command[2].replace(command[2].find(usual), usual.size(), "cd " + directory + " ");
   EXPECT_EQ(run_attached(command).value(), 0);
@@ -130,11 +130,11 @@ std::string list_after(const HostOrder& order, const std::string& list) {
 }
 
 TEST(Hosts, OneGetsANewKeyWithoutAGap) {
-  const Words steps = story(renew_key({"node1", "node2"}, "node1", "old", "new"));
+  const Strings steps = story(renew_key({"node1", "node2"}, "node1", "old", "new"));
   EXPECT_THAT(steps, ElementsAre("node1 node2: accept-second-key old new", "node1: use-next-key",
                                  "node1 node2: accept-only-key new"));
   const std::string both = "# Hosts\nnode1 old\nnode1 new\nnode2 other\n";
-  const HostOrder second{"accept-second-key", {"old", "new"}};
+  const NodeCommand second{"accept-second-key", {"old", "new"}};
   EXPECT_EQ(list_after(second, "# Hosts\nnode1 old\nnode2 other\n"), both);
   EXPECT_EQ(list_after(second, both), both);
   EXPECT_EQ(list_after({"accept-only-key", {"new"}}, both), "# Hosts\nnode1 new\nnode2 other\n");
@@ -148,7 +148,7 @@ TEST(Hosts, PassATimeAsOneArgumentAndExitAsJournalctlDid) {
   const auto result =
       run_process({.arguments = command_for({"journal", {"1 o'clock; $(id)", ""}}).value(),
                    .search_path = true,
-                   .environment = Words{"PATH=" + directory + ":/usr/bin:/bin"}});
+                   .environment = Strings{"PATH=" + directory + ":/usr/bin:/bin"}});
   std::filesystem::remove_all(directory);
   EXPECT_THAT(result.value().output, testing::EndsWith("[--since][1 o'clock; $(id)]\n"));
   EXPECT_EQ(result->exit_status, 3);
@@ -160,9 +160,9 @@ TEST(Hosts, CannotOrderTheVerbsThatAreForThisHostAlone) {
 }
 
 TEST(Hosts, LogWhatAnOrderChanges) {
-  EXPECT_EQ(deed_of(HostOrder{"stop-manager"}), "stop-manager");
-  EXPECT_EQ(deed_of(kConf), "write corosync.conf");
-  EXPECT_EQ(deed_of(HostOrder{"show-conf"}), "");
+  EXPECT_EQ(audited_action_of(NodeCommand{"stop-manager"}), "stop-manager");
+  EXPECT_EQ(audited_action_of(kConf), "write corosync.conf");
+  EXPECT_EQ(audited_action_of(NodeCommand{"show-conf"}), "");
 }
 
 TEST(Hosts, AReportHasNoPasswords) {

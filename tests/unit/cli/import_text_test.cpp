@@ -25,7 +25,7 @@ TEST(Import, SaysWhatWillBeOtherwise) {
   EXPECT_THAT(findings->obstacles, IsEmpty());
   cib_edit::must_apply(cib, cib_edit::set_properties(cib, {{"cluster-delay", "5s"}}, true));
   cib_edit::must_apply(
-      cib, cib_edit::create_bundle(cib, cib_edit::words("web container image=i"), false, false));
+      cib, cib_edit::create_bundle(cib, cib_edit::args("web container image=i"), false, false));
   const auto more = judge_import(cib, {{"ocf:x:y", "Agent 'ocf:x:y' is missing"}}, LocalTime{});
   EXPECT_THAT(more->differences, Contains(HasSubstr("'cluster-delay' is accepted and of")));
   EXPECT_THAT(more->obstacles,
@@ -45,8 +45,8 @@ TEST(Import, NamesSettingsOutsideTheCib) {
 
 TEST(Import, StopsPacemakerOnlyInMaintenance) {
   const cli::Procedure steps = cli::take_over({"a", "b"}, {"cib.xml", "/cib", 0600, "<cib/>"});
-  EXPECT_EQ(std::get<cli::HostOrder>(steps[1].action).verb, "calm-pacemaker");
-  EXPECT_EQ(std::get<cli::HostOrder>(steps[2].action).verb, "stop-pacemaker");
+  EXPECT_EQ(std::get<cli::NodeCommand>(steps[1].action).verb, "calm-pacemaker");
+  EXPECT_EQ(std::get<cli::NodeCommand>(steps[2].action).verb, "stop-pacemaker");
 }
 
 }  // namespace

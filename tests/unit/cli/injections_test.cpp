@@ -25,12 +25,12 @@ std::string after(const Injections& injections) {
   document.load_string(kCluster);
   const auto state = scheduler::read_cluster_state(document.child("cib"), LocalTime{});
   EXPECT_TRUE(state);
-  const auto told = inject(document.child("cib"), injections, *state, WallTime{});
-  if (!told) {
-    return told.error().context;
+  const auto reported = inject(document.child("cib"), injections, *state, WallTime{});
+  if (!reported) {
+    return reported.error().context;
   }
   std::ostringstream text;
-  for (const Injected& each : *told) {
+  for (const Injected& each : *reported) {
     text << each.text << '\n';
   }
   document.child("cib").child("status").print(text, "", pugi::format_raw);

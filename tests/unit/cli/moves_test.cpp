@@ -24,13 +24,13 @@ using Kind = cib_edit::Expectation::Kind;
 class Shop : public testing::Test {
  protected:
   void change(const std::string& line) {
-    const auto answer = answer_to(at_, cib_edit::words(line));
+    const auto answer = answer_to(at_, cib_edit::args(line));
     ASSERT_TRUE(answer) << line << ": " << answer.error().context;
     cib_edit::must_apply(at_.cib, std::get<CibChange>(*answer));
   }
 
   std::string text(const std::string& line) const {
-    const auto answer = answer_to(at_, cib_edit::words(line));
+    const auto answer = answer_to(at_, cib_edit::args(line));
     return answer ? std::get<std::string>(*answer) : answer.error().context;
   }
 
@@ -42,8 +42,8 @@ class Shop : public testing::Test {
   }
 
   std::string outcome(const cib_edit::Expectation& expected) const {
-    const auto said = report::outcomes(at_.cib, at_.now, {expected});
-    return said ? "met: " + said->front() : said.error().context;
+    const auto output = report::outcomes(at_.cib, at_.now, {expected});
+    return output ? "met: " + output->front() : output.error().context;
   }
 
   Snapshot at_{.cib = *cib::Document::parse(*read_file(MAINSTAY_SHOP, 1UL << 20U), "shop.xml"),
@@ -148,12 +148,12 @@ TEST_F(Shop, FailuresAreShownAndForgottenByOperation) {
 }
 
 TEST_F(Shop, StrictlyOnlyWhatIsNamedIsLookedAtAgain) {
-  const auto told = [this](const std::string& line) {
-    return std::get<CibChange>(*answer_to(at_, cib_edit::words(line))).messages;
+  const auto reported = [this](const std::string& line) {
+    return std::get<CibChange>(*answer_to(at_, cib_edit::args(line))).messages;
   };
-  EXPECT_THAT(told("resource refresh Web node=node1 --strict"),
+  EXPECT_THAT(reported("resource refresh Web node=node1 --strict"),
               ElementsAre("Cleaned up Web on node1"));
-  EXPECT_EQ(told("resource refresh Web node=node1").size(), 2U);
+  EXPECT_EQ(reported("resource refresh Web node=node1").size(), 2U);
 }
 
 }  // namespace

@@ -17,7 +17,7 @@ class Program : public testing::Test {
   void SetUp() override { ASSERT_TRUE(write_file(file_, cib_edit::two_nodes().text())); }
   void TearDown() override { std::filesystem::remove(file_); }
 
-  int run(Words arguments) {
+  int run(Strings arguments) {
     arguments.insert(arguments.begin(), {"mainstay", "-f", file_});
     std::vector<char*> pointers;
     for (std::string& argument : arguments) {

@@ -18,7 +18,7 @@ using testing::HasSubstr;
 using testing::Not;
 
 CibChange typed_change(const cib::Document& cib, const std::string& line) {
-  const auto result = answer_to({.cib = cib}, cib_edit::words(line));
+  const auto result = answer_to({.cib = cib}, cib_edit::args(line));
   EXPECT_TRUE(result) << line << ": " << result.error().context;
   return result ? std::get<CibChange>(*result) : CibChange{};
 }
@@ -132,7 +132,7 @@ TEST(ActiveHistory, SurvivesIfTheNodeLeavesBeforeTheChangeIsApplied) {
 
 TEST(ActiveHistory, KeepsANodeFromBeingRemoved) {
   const cib::Document offline = with_history("offline");
-  const auto cleared = answer_to({.cib = offline}, cib_edit::words("cluster node clear node1"));
+  const auto cleared = answer_to({.cib = offline}, cib_edit::args("cluster node clear node1"));
   ASSERT_FALSE(cleared);
   EXPECT_THAT(cleared.error().context, HasSubstr("node1 is offline and 'A' may still be active"));
   EXPECT_THAT(typed_change(offline, "cluster node clear node1 --force").warnings,

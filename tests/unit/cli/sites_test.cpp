@@ -20,7 +20,7 @@ std::string or_error(const Result<std::string>& text) {
 
 TEST(Booth, HasPeersThatCanVote) {
   const auto made = [](const std::string& line) {
-    return or_error(new_booth_conf("/k", cib_edit::words(line)));
+    return or_error(new_booth_conf("/k", cib_edit::args(line)));
   };
   EXPECT_EQ(made("sites a b arbitrators c"), "authfile = /k\nsite = a\nsite = b\narbitrator = c\n");
   EXPECT_THAT(made("sites a b"), HasSubstr("odd number"));
@@ -33,7 +33,7 @@ TEST(Booth, TicketsComeAndGoAndAllElseStays) {
   const std::string conf =
       "# ours\r\nauthfile=\"/etc/booth/k\" # new\r\n\r\nticket=\"a\"\r\n expire = 9\r\nport = 1";
   EXPECT_EQ(booth_key_path(conf), "/etc/booth/k");
-  const std::string more = or_error(with_booth_ticket(conf, cib_edit::words("b expire=60"), false));
+  const std::string more = or_error(with_booth_ticket(conf, cib_edit::args("b expire=60"), false));
   EXPECT_EQ(more, conf + "\nticket = \"b\"\n  expire = 60\n");
   EXPECT_THAT(booth_tickets(more), ElementsAre("a", "b"));
   EXPECT_EQ(or_error(without_booth_ticket(more, "b")), conf + "\n");
@@ -43,8 +43,9 @@ TEST(Booth, TicketsComeAndGoAndAllElseStays) {
 }
 
 TEST(Booth, RefusesWhatItWouldReadOtherwise) {
-  for (const Words& typed : {Words{"a\"b"}, Words{"t", "port=1"}, Words{"t", "expire=1\nsite = x"},
-                             Words{"t", "mode=some"}, Words{}}) {
+  for (const Strings& typed :
+       {Strings{"a\"b"}, Strings{"t", "port=1"}, Strings{"t", "expire=1\nsite = x"},
+        Strings{"t", "mode=some"}, Strings{}}) {
     EXPECT_FALSE(with_booth_ticket("", typed, true)) << join(typed, " ");
   }
   EXPECT_FALSE(with_booth_ticket("", {"t", "new=1"}, false));

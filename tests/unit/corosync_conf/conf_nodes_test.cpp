@@ -22,11 +22,11 @@ Result<std::string> changed(const std::string& text,
 }
 
 Result<std::string> with_node(const std::string& text, const std::string& name,
-                              const Words& addresses) {
+                              const Strings& addresses) {
   return changed(text, [&](ConfSection& conf) { return add_node(conf, name, addresses); });
 }
 
-Result<std::string> without_nodes(const std::string& text, const Words& names) {
+Result<std::string> without_nodes(const std::string& text, const Strings& names) {
   return changed(text, [&](ConfSection& conf) { return remove_nodes(conf, names); });
 }
 
@@ -58,7 +58,7 @@ TEST(ConfNodes, KeepsWhatAnAdministratorWroteAroundTheNodes) {
 
 TEST(ConfNodes, RefusesNodesThatDoNotFit) {
   const std::string two = *render_corosync_conf(two_nodes());
-  const auto refusal = [&](const std::string& name, const Words& addresses) {
+  const auto refusal = [&](const std::string& name, const Strings& addresses) {
     const auto made = with_node(two, name, addresses);
     return made ? "none" : made.error().context;
   };

@@ -44,7 +44,7 @@ ConfSection conf(const std::string& text = kConf) {
   return *parsed;
 }
 
-const Words kAddresses = {"node1=10.1.0.1", "node2=10.1.0.2"};
+const Strings kAddresses = {"node1=10.1.0.1", "node2=10.1.0.2"};
 
 TEST(CorosyncConf, StaysAsItIsWritten) {
   EXPECT_EQ(conf().text(), kConf);
@@ -73,7 +73,7 @@ TEST(CorosyncLinks, NeedAnAddressOfTheirOwnForEachNode) {
   EXPECT_FALSE(update_link(changed, "1", {"node1=10.1.0.1"}));
   EXPECT_FALSE(remove_links(changed, {"3"}));
   EXPECT_FALSE(remove_links(changed, {"0"}));
-  Words with_option = kAddresses;
+  Strings with_option = kAddresses;
   with_option.insert(with_option.end(), {"options", "prio=7"});
   EXPECT_THAT(add_link(changed, with_option).error().context, HasSubstr("'link_priority'"));
 }

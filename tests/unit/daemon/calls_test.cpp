@@ -142,17 +142,17 @@ TEST(AlertCalls, AreMadeForWhatIsSelected) {
       "<alert id='one' path='/bin/tell'><select><select_resources/><select_attributes>"
       "<attribute id='one-ping' name='pingd'/></select_attributes></select></alert>";
   const std::string alerts = all + nodes + attributes + one;
-  const auto told = [&](const model::ClusterEvent& event) {
+  const auto reported = [&](const model::ClusterEvent& event) {
     std::vector<std::string> ids;
     for (const Call& call : calls(alerts, event)) {
       ids.push_back(call.alert);
     }
     return ids;
   };
-  EXPECT_THAT(told(lost()), ElementsAre("all", "nodes"));
-  EXPECT_THAT(told(monitored(7)), ElementsAre("all", "one"));
-  EXPECT_THAT(told(attribute("pingd")), ElementsAre("attributes", "one"));
-  EXPECT_THAT(told(attribute("other")), ElementsAre("attributes"));
+  EXPECT_THAT(reported(lost()), ElementsAre("all", "nodes"));
+  EXPECT_THAT(reported(monitored(7)), ElementsAre("all", "one"));
+  EXPECT_THAT(reported(attribute("pingd")), ElementsAre("attributes", "one"));
+  EXPECT_THAT(reported(attribute("other")), ElementsAre("attributes"));
 }
 
 TEST(AlertTimestamp, HasFractionsOfAnyLength) {

@@ -40,10 +40,10 @@ class Started : public testing::Test {
     started.begins(request);
     started.ended(request, OperationStatus::done, rc);
   }
-  static Values parameters_of(const StartedResources& started, const ActionRequest& asked) {
-    return started.fitted(asked).value_or(asked).parameters;
+  static Values parameters_of(const StartedResources& started, const ActionRequest& requested) {
+    return started.fitted(requested).value_or(requested).parameters;
   }
-  std::string folder() const { return directory_ + "/started"; }
+  std::string directory() const { return directory_ + "/started"; }
 
   std::string directory_;
   const Values old_{{"ip", "192.168.56.10"}};
@@ -140,69 +140,70 @@ TEST_F(Started, ARecurringMonitorIsNoProbe) {
 TEST_F(Started, OutlivesTheDaemonInFilesThatOnlyRootMayRead) {
   const std::string odd = "../\xC3\xBC b:1";
   {
-    StartedResources started(folder());
+    StartedResources started(directory());
     perform(started, action("start", {{"password", "a\"b\n\xC3\xBC"}}, odd));
     perform(started, action("start", old_, "gone"));
     perform(started, action("stop", old_, "gone"));
   }
   struct stat status {};
-  ASSERT_EQ(::stat(folder().c_str(), &status), 0);
+  ASSERT_EQ(::stat(directory().c_str(), &status), 0);
   EXPECT_EQ(status.st_mode & 0777U, 0700U);
   int files = 0;
-  for (const auto& file : std::filesystem::directory_iterator(folder())) {
+  for (const auto& file : std::filesystem::directory_iterator(directory())) {
     ++files;
     ASSERT_EQ(::stat(file.path().c_str(), &status), 0);
     EXPECT_EQ(status.st_mode & 0777U, 0600U);
   }
   EXPECT_EQ(files, 1);
-  std::ofstream(folder() + "/spoilt.json") << "{";
-  const StartedResources later(folder());
+  std::ofstream(directory() + "/spoilt.json") << "{";
+  const StartedResources later(directory());
   ASSERT_EQ(later.entries().size(), 1U);
   EXPECT_EQ(later.entries().at(odd).parameters, (Values{{"password", "a\"b\n\xC3\xBC"}}));
 }
 
 TEST_F(Started, ReadsWhatAnEarlierReleaseWrote) {
-  std::filesystem::create_directories(folder());
-  std::ofstream(folder() + "/VIP.json")
+  std::filesystem::create_directories(directory());
+  std::ofstream(directory() + "/VIP.json")
       << R"({"class":"ocf","meta":{},"parameters":{"ip":"192.168.56.10"},"provider":"heartbeat",)"
       << R"("refused":false,"resource":"VIP","shell":false,"type":"IPaddr2"})";
-  const StartedResources started(folder());
+  const StartedResources started(directory());
   EXPECT_EQ(parameters_of(started, action("stop", new_)), old_);
 }
 
 TEST_F(Started, KeepsABoundedNumber) {
   StartedResources started("");
-  for (std::size_t i = 0; i <= StartedResources::kMost; ++i) {
+  for (std::size_t i = 0; i <= StartedResources::kMaxCount; ++i) {
     started.begins(action("start", old_, "R" + std::to_string(i)));
   }
-  EXPECT_EQ(started.entries().size(), StartedResources::kMost);
-  EXPECT_FALSE(started.fitted(action("stop", new_, "R" + std::to_string(StartedResources::kMost))));
+  EXPECT_EQ(started.entries().size(), StartedResources::kMaxCount);
+  EXPECT_FALSE(
+      started.fitted(action("stop", new_, "R" + std::to_string(StartedResources::kMaxCount))));
 }
 
 TEST_F(Started, AnActionThatADaemonLeftUnfinishedHasFailedUntilAStop) {
   const ActionRequest probe = action("monitor", old_);
   for (const std::string interrupted : {"start", "stop", "promote", "demote", "migrate_to"}) {
     {
-      StartedResources dying(folder());
+      StartedResources dying(directory());
       perform(dying, action("start", old_));
       dying.begins(action(interrupted, old_));
     }
-    StartedResources next(folder());
+    StartedResources next(directory());
     for (const int rc : {0, 7}) {
       EXPECT_NE(next.doubt(probe, OperationStatus::done, rc).find(interrupted), std::string::npos);
     }
     perform(next, probe, 1);
-    EXPECT_NE(StartedResources(folder()).doubt(probe, OperationStatus::done, 7), "");
+    EXPECT_NE(StartedResources(directory()).doubt(probe, OperationStatus::done, 7), "");
     perform(next, action("stop", old_));
     EXPECT_EQ(next.doubt(probe, OperationStatus::done, 7), "");
   }
 }
 
 TEST_F(Started, FinishedActionsLeaveNoDoubt) {
-  StartedResources first(folder());
+  StartedResources first(directory());
   perform(first, action("start", old_));
   perform(first, action("promote", old_));
-  EXPECT_EQ(StartedResources(folder()).doubt(action("monitor", old_), OperationStatus::done, 8),
+  EXPECT_EQ(StartedResources(directory()).doubt(action("monitor", old_), OperationStatus::done, 8),
             "");
   perform(first, action("stop", old_), 1);  // the cluster has this failure; a cleanup may clear it
   EXPECT_EQ(first.doubt(action("monitor", old_), OperationStatus::done, 7), "");
@@ -210,7 +211,7 @@ TEST_F(Started, FinishedActionsLeaveNoDoubt) {
 
 TEST_F(Started, AnUnusableAgentDoesNotProveThatAStartedResourceIsStopped) {
   const ActionRequest probe = action("monitor", old_);
-  StartedResources started(folder());
+  StartedResources started(directory());
   EXPECT_EQ(started.doubt(probe, OperationStatus::not_installed, 5), "");
   perform(started, action("start", old_), 5);
   EXPECT_EQ(started.doubt(probe, OperationStatus::not_installed, 5), "");

@@ -24,17 +24,18 @@ Device device(const std::string& id, std::vector<std::string> places, model::Val
 using World = std::function<Outcome(const Attempt&)>;
 
 /// Everything that is tried until the end, as "action device@node".
-std::vector<std::string> life(Fencing& fencing, const Means& means, const World& world, Next& end) {
+std::vector<std::string> life(Fencing& fencing, const FencingConfig& config, const World& world,
+                              Next& end) {
   std::vector<std::string> tried;
   while (true) {
-    end = next(fencing, means, 0);
+    end = next(fencing, config, 0);
     const auto* attempt = std::get_if<Attempt>(&end);
     if (attempt == nullptr) {
       return tried;
     }
     tried.push_back(attempt->action + " " + attempt->device + "@" + attempt->executor);
     fencing.attempts.push_back(*attempt);
-    EXPECT_EQ(next(fencing, means, 0), Next(Wait{}));
+    EXPECT_EQ(next(fencing, config, 0), Next(Wait{}));
     fencing.attempts.back().outcome = world(*attempt);
     fencing.attempts.back().reason = "no answer";
   }
@@ -52,13 +53,13 @@ Fencing reboot() {
 }
 
 TEST(FencingChoice, WithoutTopologyTheFirstDeviceThatSucceedsIsEnough) {
-  const Means means{.devices = {device("a", {"node3", "node1"}), device("b", {"node1"})}};
+  const FencingConfig config{.devices = {device("a", {"node3", "node1"}), device("b", {"node1"})}};
   Fencing fencing = reboot();
   Next end;
-  EXPECT_THAT(life(fencing, means, good, end), ElementsAre("reboot a@node3"));
+  EXPECT_THAT(life(fencing, config, good, end), ElementsAre("reboot a@node3"));
   EXPECT_EQ(end, Next(Succeeded{"node3"}));
   fencing = reboot();
-  EXPECT_THAT(life(fencing, means, bad, end),
+  EXPECT_THAT(life(fencing, config, bad, end),
               ElementsAre("reboot a@node3", "reboot b@node1", "reboot a@node1"));
   EXPECT_EQ(std::get<Failed>(end).reason,
             "a from node3: no answer; b from node1: no answer; a from node1: no answer");
@@ -73,39 +74,40 @@ TEST(FencingChoice, AnOperatorCannotSkipTheWatchdogsDelay) {
 }
 
 TEST(FencingChoice, ADeviceOfALevelIsTriedFromAnotherNodeIfOneLacksItsAgent) {
-  const Means means{.devices = {device("a", {"node1", "node3"})}, .levels = {{1, {"a"}}}};
+  const FencingConfig config{.devices = {device("a", {"node1", "node3"})}, .levels = {{1, {"a"}}}};
   Fencing fencing = reboot();
-  fencing.attempts.push_back(std::get<Attempt>(next(fencing, means, 0)));
+  fencing.attempts.push_back(std::get<Attempt>(next(fencing, config, 0)));
   fencing.attempts.back().outcome = Outcome::failed;
   fencing.attempts.back().declined = true;
   EXPECT_FALSE(reached_device(fencing));
   Next end;
-  EXPECT_THAT(life(fencing, means, good, end), ElementsAre("reboot a@node3"));
+  EXPECT_THAT(life(fencing, config, good, end), ElementsAre("reboot a@node3"));
 }
 
 TEST(FencingChoice, AnOperatorsOnForAnOfflineNodeUsesEachFabricDevice) {
-  Means means{.devices = {device("a", {"node1"}), device("b", {"node1"}), device("c", {"node1"})},
-              .by_operator = true,
-              .runs_automatic_on = true};
-  means.devices[1].unfences = true;
+  FencingConfig config{
+      .devices = {device("a", {"node1"}), device("b", {"node1"}), device("c", {"node1"})},
+      .by_operator = true,
+      .runs_automatic_on = true};
+  config.devices[1].unfences = true;
   Fencing fencing{.id = "1", .target = "node2", .action = "on"};
   Next end;
-  EXPECT_THAT(life(fencing, means, good, end),
+  EXPECT_THAT(life(fencing, config, good, end),
               ElementsAre("on a@node1", "on b@node1", "automatic-on c@node1"));
   EXPECT_EQ(end, Next(Succeeded{"node1"}));
 }
 
 TEST(FencingChoice, ARebootSucceedsWhenTheTargetIsOffAndEachNodeTriesToSwitchItOn) {
-  const Means means{.devices = {device("a", {"node3", "node1"}), device("b", {"node1"})},
-                    .levels = {{1, {"a", "b"}}},
-                    .defers_power_on = true};
+  const FencingConfig config{.devices = {device("a", {"node3", "node1"}), device("b", {"node1"})},
+                             .levels = {{1, {"a", "b"}}},
+                             .defers_power_on = true};
   Fencing fencing = reboot();
   Next end;
-  EXPECT_THAT(life(fencing, means, good, end), ElementsAre("off a@node3", "off b@node1"));
+  EXPECT_THAT(life(fencing, config, good, end), ElementsAre("off a@node3", "off b@node1"));
   EXPECT_EQ(end, Next(Succeeded{"node1"}));
   std::vector<std::string> tried;
-  for (end = next_power_on(fencing, means); std::holds_alternative<Attempt>(end);
-       end = next_power_on(fencing, means)) {
+  for (end = next_power_on(fencing, config); std::holds_alternative<Attempt>(end);
+       end = next_power_on(fencing, config)) {
     Attempt& attempt = fencing.attempts.emplace_back(std::get<Attempt>(end));
     tried.push_back(attempt.action + " " + attempt.device + "@" + attempt.executor);
     attempt.outcome = attempt.device == "a" ? Outcome::failed : Outcome::succeeded;
@@ -115,56 +117,56 @@ TEST(FencingChoice, ARebootSucceedsWhenTheTargetIsOffAndEachNodeTriesToSwitchItO
 }
 
 TEST(FencingChoice, ALaterOffCancelsThePowerOn) {
-  const Means means{.devices = {device("a", {"node1"})}, .defers_power_on = true};
+  const FencingConfig config{.devices = {device("a", {"node1"})}, .defers_power_on = true};
   Fencing fencing = reboot();
   Next end;
-  life(fencing, means, good, end);
-  EXPECT_TRUE(std::holds_alternative<Attempt>(next_power_on(fencing, means)));
+  life(fencing, config, good, end);
+  EXPECT_TRUE(std::holds_alternative<Attempt>(next_power_on(fencing, config)));
   fencing.action = "off";
-  EXPECT_EQ(next_power_on(fencing, means), Next(Succeeded{}));
+  EXPECT_EQ(next_power_on(fencing, config), Next(Succeeded{}));
 }
 
 TEST(FencingChoice, OnlyAnOperatorSwitchesANodeOnByAPowerDevice) {
-  Means means{.devices = {device("a", {"node1"})}};
+  FencingConfig config{.devices = {device("a", {"node1"})}};
   Fencing fencing{.id = "1", .target = "node2", .action = "on"};
   Next end;
-  EXPECT_THAT(life(fencing, means, good, end), ElementsAre());
-  means.by_operator = true;
-  EXPECT_THAT(life(fencing, means, good, end), ElementsAre("on a@node1"));
+  EXPECT_THAT(life(fencing, config, good, end), ElementsAre());
+  config.by_operator = true;
+  EXPECT_THAT(life(fencing, config, good, end), ElementsAre("on a@node1"));
 }
 
 TEST(FencingChoice, OneOfTwoOutletsDoesNotProveThatTheTargetIsOff) {
-  const Means means{
+  const FencingConfig config{
       .devices = {device("a", {"node1"}), device("b", {"node1"}), device("c", {"node1"})},
       .levels = {{1, {"a"}}, {2, {"b", "c"}}}};
-  EXPECT_TRUE(proves_target_off(means.devices[0], means));
-  EXPECT_FALSE(proves_target_off(means.devices[1], means));
+  EXPECT_TRUE(proves_target_off(config.devices[0], config));
+  EXPECT_FALSE(proves_target_off(config.devices[1], config));
 }
 
 TEST(FencingChoice, EachNodeUsesItsOwnParameters) {
-  Means means{.devices = {device("a", {"node3", "node1"})}};
-  means.devices[0].parameters_by_node["node3"] = {{"pcmk_host_list", "node1"}};
+  FencingConfig config{.devices = {device("a", {"node3", "node1"})}};
+  config.devices[0].parameters_by_node["node3"] = {{"pcmk_host_list", "node1"}};
   Fencing fencing = reboot();
   Next end;
-  EXPECT_THAT(life(fencing, means, good, end), ElementsAre("reboot a@node1"));
+  EXPECT_THAT(life(fencing, config, good, end), ElementsAre("reboot a@node1"));
 }
 
 TEST(FencingChoice, ADeviceThatIsSilentIsNotAskedByOthers) {
-  const Means means{.devices = {device("a", {"node3", "node1"})}};
+  const FencingConfig config{.devices = {device("a", {"node3", "node1"})}};
   Fencing fencing = reboot();
   Next end;
   const auto silent = [](const Attempt&) { return Outcome::timed_out; };
-  EXPECT_THAT(life(fencing, means, silent, end), ElementsAre("reboot a@node3"));
+  EXPECT_THAT(life(fencing, config, silent, end), ElementsAre("reboot a@node3"));
   EXPECT_TRUE(std::holds_alternative<Failed>(end));
 }
 
 TEST(FencingChoice, WhoeverIsLostWithItsAgentIsFollowedByAnotherNode) {
-  Means means{.devices = {device("a", {"node3", "node1"})}, .levels = {{1, {"a"}}}};
+  FencingConfig config{.devices = {device("a", {"node3", "node1"})}, .levels = {{1, {"a"}}}};
   for (const bool topology : {true, false}) {
     Fencing fencing = reboot();
     fencing.attempts = {
         {.device = "a", .action = "reboot", .executor = "node3", .outcome = Outcome::lost}};
-    Means now = means;
+    FencingConfig now = config;
     now.devices[0].places = {"node1"};
     now.levels.resize(topology ? 1 : 0);
     Next end;
@@ -174,7 +176,7 @@ TEST(FencingChoice, WhoeverIsLostWithItsAgentIsFollowedByAnotherNode) {
 }
 
 TEST(FencingChoice, TheNextLevelFollowsWhereOneDeviceFails) {
-  const Means means{
+  const FencingConfig config{
       .devices = {device("ipmi", {"node1"}), device("pdu1", {"node1"}), device("pdu2", {"node3"})},
       .levels = {{1, {"ipmi"}}, {2, {"pdu1", "pdu2"}}}};
   Fencing fencing = reboot();
@@ -182,7 +184,7 @@ TEST(FencingChoice, TheNextLevelFollowsWhereOneDeviceFails) {
   const auto dead_bmc = [](const Attempt& it) {
     return it.device == "ipmi" ? Outcome::failed : Outcome::succeeded;
   };
-  EXPECT_THAT(life(fencing, means, dead_bmc, end),
+  EXPECT_THAT(life(fencing, config, dead_bmc, end),
               ElementsAre("reboot ipmi@node1", "off pdu1@node1", "off pdu2@node3", "on pdu1@node1",
                           "on pdu2@node3"));
   EXPECT_TRUE(std::holds_alternative<Succeeded>(end));
@@ -190,22 +192,22 @@ TEST(FencingChoice, TheNextLevelFollowsWhereOneDeviceFails) {
     return it.device == "pdu1" ? Outcome::succeeded : Outcome::failed;
   };
   fencing = reboot();
-  EXPECT_THAT(life(fencing, means, half, end),
+  EXPECT_THAT(life(fencing, config, half, end),
               ElementsAre("reboot ipmi@node1", "off pdu1@node1", "off pdu2@node3"));
   EXPECT_TRUE(std::holds_alternative<Failed>(end));
 }
 
 TEST(FencingChoice, ThatATargetDoesNotComeBackOnIsNoFailure) {
-  const Means means{.devices = {device("a", {"node1"}), device("b", {"node1"})},
-                    .levels = {{1, {"a", "b"}}}};
+  const FencingConfig config{.devices = {device("a", {"node1"}), device("b", {"node1"})},
+                             .levels = {{1, {"a", "b"}}}};
   Fencing fencing = reboot();
   Next end;
   const auto no_on = [](const Attempt& it) {
     return it.action == "on" ? Outcome::timed_out : Outcome::succeeded;
   };
-  EXPECT_EQ(life(fencing, means, no_on, end).size(), 4U);
+  EXPECT_EQ(life(fencing, config, no_on, end).size(), 4U);
   EXPECT_EQ(end, Next(Succeeded{"node1"}));
-  Means stays = means;
+  FencingConfig stays = config;
   stays.devices[0].parameters["pcmk_reboot_action"] = "off";
   fencing = reboot();
   EXPECT_THAT(life(fencing, stays, good, end),
@@ -213,17 +215,17 @@ TEST(FencingChoice, ThatATargetDoesNotComeBackOnIsNoFailure) {
 }
 
 TEST(FencingChoice, WhatWasAskedForOffIsNotDoneWithAReboot) {
-  const Means means{.devices = {device("a", {"node1"})}};
+  const FencingConfig config{.devices = {device("a", {"node1"})}};
   Fencing fencing = reboot();
   Next end;
-  life(fencing, means, good, end);
+  life(fencing, config, good, end);
   fencing.action = "off";
-  EXPECT_THAT(life(fencing, means, good, end), ElementsAre("off a@node1"));
+  EXPECT_THAT(life(fencing, config, good, end), ElementsAre("off a@node1"));
 }
 
 TEST(FencingChoice, WithoutADeviceItSaysWhy) {
-  const auto reason = [](const Means& means) {
-    return std::get<Failed>(next(reboot(), means, 0)).reason;
+  const auto reason = [](const FencingConfig& config) {
+    return std::get<Failed>(next(reboot(), config, 0)).reason;
   };
   EXPECT_EQ(reason({}), "no device can fence node2");
   EXPECT_THAT(reason({.devices = {device("a", {})}}),
@@ -238,19 +240,19 @@ TEST(FencingChoice, WithoutADeviceItSaysWhy) {
 TEST(FencingChoice, ADeviceWithoutTargetsIsAskedForThem) {
   Device xen = device("xen", {"node3", "node1"});
   xen.parameters.clear();
-  const Means means{.devices = {xen}};
+  const FencingConfig config{.devices = {xen}};
   Fencing fencing = reboot();
   Next end;
-  EXPECT_THAT(life(fencing, means, good, end), ElementsAre("list xen@node3", "reboot xen@node3"));
+  EXPECT_THAT(life(fencing, config, good, end), ElementsAre("list xen@node3", "reboot xen@node3"));
   fencing = reboot();
   const auto only_node1_reaches_it = [](const Attempt& it) {
     return it.executor == "node1" ? Outcome::succeeded : Outcome::failed;
   };
-  EXPECT_THAT(life(fencing, means, only_node1_reaches_it, end),
+  EXPECT_THAT(life(fencing, config, only_node1_reaches_it, end),
               ElementsAre("list xen@node3", "list xen@node1", "reboot xen@node1"));
   EXPECT_EQ(end, Next(Succeeded{"node1"}));
   fencing = reboot();
-  EXPECT_THAT(life(fencing, means, bad, end), ElementsAre("list xen@node3", "list xen@node1"));
+  EXPECT_THAT(life(fencing, config, bad, end), ElementsAre("list xen@node3", "list xen@node1"));
   EXPECT_TRUE(std::holds_alternative<Failed>(end));
 }
 
@@ -259,43 +261,44 @@ TEST(FencingChoice, ANodeUnfencesItselfWithEachDeviceThatGuardsSomething) {
   disks.unfences = true;
   Device others = disks;
   others.id = "others";
-  const Means means{.devices = {device("ipmi", {"node1"}), disks, others}};
+  const FencingConfig config{.devices = {device("ipmi", {"node1"}), disks, others}};
   Fencing fencing{.id = "1", .target = "node2", .action = "on"};
   Next end;
-  EXPECT_THAT(life(fencing, means, good, end), ElementsAre("on disks@node2", "on others@node2"));
+  EXPECT_THAT(life(fencing, config, good, end), ElementsAre("on disks@node2", "on others@node2"));
   EXPECT_TRUE(std::holds_alternative<Succeeded>(end));
   fencing.attempts.clear();
-  EXPECT_THAT(life(fencing, means, bad, end), ElementsAre("on disks@node2"));
+  EXPECT_THAT(life(fencing, config, bad, end), ElementsAre("on disks@node2"));
   EXPECT_TRUE(std::holds_alternative<Failed>(end));
 }
 
 TEST(FencingChoice, TheClustersOwnDelayIsWaitedOnce) {
-  const Means means{.devices = {device("a", {"node1"}), device("b", {"node1"})},
-                    .delay = Duration{15'000}};
+  const FencingConfig config{.devices = {device("a", {"node1"}), device("b", {"node1"})},
+                             .delay = Duration{15'000}};
   Fencing fencing = reboot();
   Next end;
-  life(fencing, means, bad, end);
+  life(fencing, config, bad, end);
   EXPECT_EQ(fencing.attempts[0].delay, Duration{15'000});
   EXPECT_EQ(fencing.attempts[1].delay, Duration{0});
 }
 
 TEST(FencingChoice, ARebootByFabricDevicesLeavesThemOff) {
-  Means means{.devices = {device("a", {"node1"}), device("b", {"node1"}), device("pdu", {"node1"})},
-              .levels = {{1, {"a", "b", "pdu"}}}};
-  means.devices[0].unfences = means.devices[1].unfences = true;
+  FencingConfig config{
+      .devices = {device("a", {"node1"}), device("b", {"node1"}), device("pdu", {"node1"})},
+      .levels = {{1, {"a", "b", "pdu"}}}};
+  config.devices[0].unfences = config.devices[1].unfences = true;
   Fencing fencing = reboot();
   Next end;
-  EXPECT_THAT(life(fencing, means, good, end),
+  EXPECT_THAT(life(fencing, config, good, end),
               ElementsAre("off a@node1", "off b@node1", "off pdu@node1", "on pdu@node1"));
   EXPECT_EQ(end, Next(Succeeded{"node1"}));
 }
 
 TEST(FencingChoice, AResourceNamedWatchdogIsNotTheBuiltInDevice) {
-  Means means{.devices = {device(kWatchdog, {"node1"}), device(kWatchdog, {"node1"})}};
-  means.devices[1].kind = DeviceKind::watchdog;
+  FencingConfig config{.devices = {device(kWatchdog, {"node1"}), device(kWatchdog, {"node1"})}};
+  config.devices[1].kind = DeviceKind::watchdog;
   Fencing fencing = reboot();
   Next end;
-  life(fencing, means, bad, end);
+  life(fencing, config, bad, end);
   ASSERT_EQ(fencing.attempts.size(), 2U);
   EXPECT_EQ(fencing.attempts[0].kind, DeviceKind::agent);
   EXPECT_EQ(fencing.attempts[1].kind, DeviceKind::watchdog);

@@ -31,16 +31,16 @@ TEST(FencingDevice, MapsAreReadAsPacemakerReadsThem) {
                                   {" node1=1\tnode2=2 ; ", "2"}}) {
     EXPECT_EQ(port_of(with({{"pcmk_host_map", map}}), "node2"), port) << map;
   }
-  EXPECT_EQ(question_of(with({{"pcmk_host_check", "Dynamic-List"}})), "list");
+  EXPECT_EQ(query_of(with({{"pcmk_host_check", "Dynamic-List"}})), "list");
 }
 
 TEST(FencingDevice, WithoutTargetsItMustBeAsked) {
   EXPECT_FALSE(can_fence(with({}), "node1"));
-  EXPECT_EQ(question_of(with({})), "list");
-  EXPECT_EQ(question_of(with({{"pcmk_host_list", "node1"}})), "");
-  const Device told = with({{"pcmk_host_check", "status"}, {"pcmk_host_list", "node1"}});
-  EXPECT_FALSE(can_fence(told, "node1"));
-  EXPECT_EQ(question_of(told), "status");
+  EXPECT_EQ(query_of(with({})), "list");
+  EXPECT_EQ(query_of(with({{"pcmk_host_list", "node1"}})), "");
+  const Device reported = with({{"pcmk_host_check", "status"}, {"pcmk_host_list", "node1"}});
+  EXPECT_FALSE(can_fence(reported, "node1"));
+  EXPECT_EQ(query_of(reported), "status");
   EXPECT_TRUE(can_fence(with({{"pcmk_host_check", "none"}}), "node1"));
 }
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/fencing/means.h"
-
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+
+#include "core/fencing/fencing_config.h"
 
 namespace mainstay::fencing {
 namespace {
@@ -26,8 +26,8 @@ std::string started(const std::string& device) {
          "interval='0'/></lrm_resource></lrm_resources></lrm>";
 }
 
-Means read(const std::string& resources, const std::string& constraints, const std::string& rest,
-           const std::string& target) {
+FencingConfig read(const std::string& resources, const std::string& constraints,
+                   const std::string& rest, const std::string& target) {
   const auto document = cib::Document::parse(
       "<cib validate-with='pacemaker-3.9' have-quorum='1'><configuration><crm_config>"
       "<cluster_property_set id='o'><nvpair id='o1' name='stonith-timeout' value='45s'/>"
@@ -39,9 +39,9 @@ Means read(const std::string& resources, const std::string& constraints, const s
           node_state(3, true, started("ipmi2")) + "</status></cib>",
       "test");
   EXPECT_TRUE(document) << document.error().context;
-  const auto means = read_means(*document, target, {});
-  EXPECT_TRUE(means);
-  return *means;
+  const auto config = read_fencing_config(*document, target, {});
+  EXPECT_TRUE(config);
+  return *config;
 }
 
 std::string device(const std::string& id, const std::string& more = {}) {
@@ -51,27 +51,28 @@ std::string device(const std::string& id, const std::string& more = {}) {
          "</instance_attributes>" + more + "</primitive>";
 }
 
-TEST(FencingMeans, DevicesMayRunWhereNoConstraintForbidsIt) {
+TEST(FencingConfigs, DevicesMayRunWhereNoConstraintForbidsIt) {
   const std::string stopped =
       "<meta_attributes id='m'><nvpair id='m1' name='target-role' value='Stopped'/>"
       "</meta_attributes>";
-  const Means means =
+  const FencingConfig config =
       read(device("ipmi2") + device("pdu") + device("off", stopped),
            "<rsc_location id='l' rsc='pdu' node='node1' score='-INFINITY'/>", "", "node2");
-  ASSERT_EQ(means.devices.size(), 2U);
-  EXPECT_EQ(means.devices[0].id, "ipmi2");
-  EXPECT_THAT(means.devices[0].places, ElementsAre("node3", "node1"));  // first where it is started
-  EXPECT_EQ(means.devices[0].parameters.at("pcmk_host_list"), "node2");
-  EXPECT_THAT(means.devices[1].places, ElementsAre("node3"));
-  EXPECT_EQ(means.timeout, Duration{45'000});
-  EXPECT_THAT(means.levels, IsEmpty());
+  ASSERT_EQ(config.devices.size(), 2U);
+  EXPECT_EQ(config.devices[0].id, "ipmi2");
+  EXPECT_THAT(config.devices[0].places,
+              ElementsAre("node3", "node1"));  // first where it is started
+  EXPECT_EQ(config.devices[0].parameters.at("pcmk_host_list"), "node2");
+  EXPECT_THAT(config.devices[1].places, ElementsAre("node3"));
+  EXPECT_EQ(config.timeout, Duration{45'000});
+  EXPECT_THAT(config.levels, IsEmpty());
 }
 
-TEST(FencingMeans, ATargetRunsNoDeviceAgainstItself) {
+TEST(FencingConfigs, ATargetRunsNoDeviceAgainstItself) {
   EXPECT_THAT(read(device("ipmi2"), "", "", "node3").devices[0].places, ElementsAre("node1"));
 }
 
-TEST(FencingMeans, TheTopologyOfANameComesBeforeOthers) {
+TEST(FencingConfigs, TheTopologyOfANameComesBeforeOthers) {
   const std::string topology =
       "<fencing-topology>"
       "<fencing-level id='1' index='1' target-pattern='node.*' devices='pdu'/>"
@@ -79,7 +80,7 @@ TEST(FencingMeans, TheTopologyOfANameComesBeforeOthers) {
       "<fencing-level id='3' index='1' target='node2' devices='ipmi2'/>"
       "<fencing-level id='4' index='1' target-attribute='rack' target-value='left' devices='rack'/>"
       "</fencing-topology>";
-  const Means named = read(device("ipmi2"), "", topology, "node2");
+  const FencingConfig named = read(device("ipmi2"), "", topology, "node2");
   EXPECT_THAT(named.levels, ElementsAre(Level{1, {"ipmi2"}}, Level{2, {"pdu1", "pdu2"}}));
   EXPECT_THAT(read(device("ipmi2"), "", topology, "node1").levels, ElementsAre(Level{1, {"pdu"}}));
   const std::string by_attribute =
@@ -89,7 +90,7 @@ TEST(FencingMeans, TheTopologyOfANameComesBeforeOthers) {
   EXPECT_THAT(read(device("ipmi2"), "", by_attribute, "node1").levels, IsEmpty());
 }
 
-TEST(FencingMeans, OfTwoHalvesTheMoreImportantIsFencedLater) {
+TEST(FencingConfigs, OfTwoHalvesTheMoreImportantIsFencedLater) {
   const auto delay = [](const std::string& priority, bool peer_is_there) {
     const auto history = [](const std::string& resource) {
       return "<lrm><lrm_resources><lrm_resource id='" + resource +
@@ -111,7 +112,7 @@ TEST(FencingMeans, OfTwoHalvesTheMoreImportantIsFencedLater) {
             node_state(2, peer_is_there, history("db")) + "</status></cib>",
         "test");
     EXPECT_TRUE(document) << document.error().context;
-    return read_means(*document, "node2", {})->delay;
+    return read_fencing_config(*document, "node2", {})->delay;
   };
   EXPECT_EQ(delay("10", false), Duration{15'000});
   EXPECT_EQ(delay("0", false), Duration{0});

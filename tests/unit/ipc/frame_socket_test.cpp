@@ -12,7 +12,7 @@
 namespace mainstay::ipc {
 namespace {
 
-constexpr std::size_t kLongest = 1UL << 20U;
+constexpr std::size_t kMaxSize = 1UL << 20U;
 
 class FrameSocketTest : public testing::Test {
  protected:
@@ -20,8 +20,8 @@ class FrameSocketTest : public testing::Test {
     FrameSocket::Socket one(io_);
     FrameSocket::Socket other(io_);
     boost::asio::local::connect_pair(one, other);
-    sender_ = std::make_shared<FrameSocket>(std::move(one), kLongest);
-    reader_ = std::make_shared<FrameSocket>(std::move(other), kLongest);
+    sender_ = std::make_shared<FrameSocket>(std::move(one), kMaxSize);
+    reader_ = std::make_shared<FrameSocket>(std::move(other), kMaxSize);
   }
 
   boost::asio::io_context io_;
@@ -30,12 +30,12 @@ class FrameSocketTest : public testing::Test {
 };
 
 TEST_F(FrameSocketTest, RefusesAFrameThatTheOtherEndWouldNotTake) {
-  EXPECT_FALSE(sender_->send(std::string(kLongest + 1, 'x')));
-  EXPECT_TRUE(sender_->send(std::string(kLongest, 'x')));
+  EXPECT_FALSE(sender_->send(std::string(kMaxSize + 1, 'x')));
+  EXPECT_TRUE(sender_->send(std::string(kMaxSize, 'x')));
 }
 
 TEST_F(FrameSocketTest, KeepsNoMoreForAReaderThatDoesNotRead) {
-  const std::string frame(kLongest / 4, 'x');
+  const std::string frame(kMaxSize / 4, 'x');
   std::size_t sent = 0;
   while (sender_->send(frame)) {
     ++sent;

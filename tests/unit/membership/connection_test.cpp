@@ -38,7 +38,7 @@ class ScriptedLink final : public Link {
   Result<std::vector<QuorumChanged>> take_quorum() override { return std::exchange(quorum, {}); }
   Result<bool> take_configuration_changed() override { return false; }
   Result<Configuration> configuration() override {
-    return Configuration{.nodes = {{1, "alpha"}, {2, "beta"}}, .patience = Duration{5'000}};
+    return Configuration{.nodes = {{1, "alpha"}, {2, "beta"}}, .timeout = Duration{5'000}};
   }
 
   std::deque<CpgEvent> cpg;
@@ -55,22 +55,22 @@ class ConnectionTest : public ::testing::Test {
     link.cpg = {GroupChanged{.members = {kUs}, .joined = {kUs}}, RingChanged{kRing, {1}}};
     ASSERT_TRUE(connection.read_quorum(now));
     ASSERT_TRUE(connection.read_cpg(now));
-    ASSERT_EQ(told, std::vector<std::string>{"view 4"});
+    ASSERT_EQ(reported, std::vector<std::string>{"view 4"});
   }
 
   TimePoint now{hours{1}};
   ScriptedLink link;
-  std::vector<std::string> told;
+  std::vector<std::string> reported;
   Duration gathering{0};
   Connection connection{
       link,
       {.on_view =
            [this](const model::View& view) {
-             told.push_back("view " + std::to_string(view.ring_seq));
+             reported.push_back("view " + std::to_string(view.ring_seq));
              gathering = view.gathering;
            },
        .on_message = [this](std::uint32_t,
-                            std::string_view payload) { told.emplace_back(payload); }}};
+                            std::string_view payload) { reported.emplace_back(payload); }}};
 };
 
 TEST_F(ConnectionTest, AViewSaysHowLongCorosyncMayNeed) {
@@ -87,7 +87,7 @@ TEST_F(ConnectionTest, QuorumThatTakesLongIsWaitedForAndNothingOvertakesIt) {
   link.quorum = {{kNext, true}};
   ASSERT_TRUE(connection.read_quorum(now));
   ASSERT_TRUE(connection.read_cpg(now));
-  EXPECT_EQ(told, (std::vector<std::string>{"view 4", "view 8", "behind"}));
+  EXPECT_EQ(reported, (std::vector<std::string>{"view 4", "view 8", "behind"}));
 }
 
 TEST_F(ConnectionTest, WhatCorosyncDoesNotTakeIsSentAgainBeforeAnythingElse) {

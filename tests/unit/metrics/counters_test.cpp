@@ -54,7 +54,7 @@ TEST(Counters, TakeProbesForNoFailures) {
 
 TEST(Counters, HaveALimit) {
   Counters counters;
-  for (std::size_t i = 0; i < Counters::kMostRows + 10; ++i) {
+  for (std::size_t i = 0; i < Counters::kMaxRows + 10; ++i) {
     auto failure = ended("start", 1);
     failure.resource = "R" + std::to_string(i);
     counters.count(failure, at(1));

@@ -91,22 +91,22 @@ TEST(FenceOptions, AValueCannotBringAnActionOfItsOwn) {
 class FenceAgent : public testing::Test {
  protected:
   void SetUp() override {
-    folder_ = testing::TempDir() + "fence" + std::to_string(::getpid());
-    std::filesystem::create_directories(folder_);
-    installation_.fence_directory = folder_;
+    directory_ = testing::TempDir() + "fence" + std::to_string(::getpid());
+    std::filesystem::create_directories(directory_);
+    installation_.fence_directory = directory_;
   }
-  void TearDown() override { std::filesystem::remove_all(folder_); }
+  void TearDown() override { std::filesystem::remove_all(directory_); }
 
   void install(const std::string& script) const {
-    const std::string path = folder_ + "/fence_trial";
-    std::ofstream(path) << "#!/bin/sh\necho run \"$@\" >>" << folder_ << "/runs\ncat >" << folder_
-                        << "/input\n"
+    const std::string path = directory_ + "/fence_trial";
+    std::ofstream(path) << "#!/bin/sh\necho run \"$@\" >>" << directory_ << "/runs\ncat >"
+                        << directory_ << "/input\n"
                         << script;
     ASSERT_EQ(::chmod(path.c_str(), 0755), 0);
   }
   std::string written(const std::string& name) const {
     std::ostringstream text;
-    text << std::ifstream(folder_ + "/" + name).rdbuf();
+    text << std::ifstream(directory_ + "/" + name).rdbuf();
     return text.str();
   }
   mainstay::ocf::ShellOutcome run(const AgentCall& call) {
@@ -115,7 +115,7 @@ class FenceAgent : public testing::Test {
         [this](mainstay::agent::LogSeverity, const std::string& line) { log_ += line + "\n"; });
   }
 
-  std::string folder_;
+  std::string directory_;
   std::string log_;
   mainstay::ocf::Installation installation_;
 };
@@ -140,7 +140,7 @@ TEST_F(FenceAgent, TellsNobodyItsPasswords) {
 }
 
 TEST_F(FenceAgent, IsTriedAgainAsOftenAsItsDeviceSays) {
-  install("test $(wc -l <" + folder_ + "/runs) -ge 2\n");
+  install("test $(wc -l <" + directory_ + "/runs) -ge 2\n");
   EXPECT_EQ(run(fence("off", {})).result.code, OcfExitCode::success);
   EXPECT_EQ(written("runs"), "run\nrun\n");
 }

@@ -40,8 +40,8 @@ constexpr const char* kThere = "in_ccm='true' crmd='online' join='member' expect
 constexpr const char* kLost = "in_ccm='false' crmd='offline' join='down' expected='member'";
 constexpr const char* kStopped = "in_ccm='false' crmd='offline' join='down' expected='down'";
 
-Words sentences(const StatusView& view) {
-  Words all;
+Strings sentences(const StatusView& view) {
+  Strings all;
   for (const Advice& each : advice(view)) {
     all.push_back(each.sentence());
   }

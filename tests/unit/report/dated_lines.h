@@ -9,8 +9,8 @@
 
 namespace mainstay::report {
 
-inline Words lines_of(const std::string& text) {
-  Words lines;
+inline Strings lines_of(const std::string& text) {
+  Strings lines;
   std::istringstream all(text);
   for (std::string line; std::getline(all, line);) {
     lines.push_back(line.substr(26));  // without the time

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/report/status/verdict.h"
-
 #include <gmock/gmock.h>
+
+#include "core/report/status/health_summary.h"
 
 namespace mainstay::report {
 namespace {
 
 using testing::HasSubstr;
-using State = ClusterVerdict::State;
+using State = HealthSummary::State;
 
 struct Cluster {
   std::string node2 = "in_ccm='true' crmd='online' join='member' expected='member'";
@@ -24,7 +24,7 @@ struct Cluster {
 };
 
 /// VIP was started on node1.
-ClusterVerdict verdict_of(const Cluster& cluster) {
+HealthSummary health_of(const Cluster& cluster) {
   const std::string started =
       "<lrm id='1'><lrm_resources><lrm_resource id='VIP' class='ocf' provider='heartbeat' "
       "type='IPaddr2'><lrm_rsc_op id='VIP_last_0' operation_key='VIP_start_0' operation='start' "
@@ -44,58 +44,58 @@ ClusterVerdict verdict_of(const Cluster& cluster) {
           cluster.node2 + "/></status></cib>",
       "test");
   EXPECT_TRUE(cib);
-  return cluster_verdict(*make_status_view(*cib, cluster.status, LocalTime{}));
+  return health_summary(*make_status_view(*cib, cluster.status, LocalTime{}));
 }
 
 TEST(Verdict, SaysThatAllIsWell) {
-  const ClusterVerdict said = verdict_of({});
-  EXPECT_EQ(said.state, State::fine);
-  EXPECT_EQ(said.text, "The one service runs. 2 of 2 hosts are there.");
+  const HealthSummary output = health_of({});
+  EXPECT_EQ(output.state, State::fine);
+  EXPECT_EQ(output.text, "The one service runs. 2 of 2 hosts are there.");
 }
 
 TEST(Verdict, NamesWhatIsDownAndWhetherTheClusterIsAtIt) {
   Cluster cluster{.runs = false};
-  EXPECT_EQ(verdict_of(cluster).state, State::down);
-  EXPECT_EQ(verdict_of(cluster).text, "VIP is down. 2 of 2 hosts are there.");
+  EXPECT_EQ(health_of(cluster).state, State::down);
+  EXPECT_EQ(health_of(cluster).text, "VIP is down. 2 of 2 hosts are there.");
   cluster.status.in_flight = {"start VIP on node1"};
-  EXPECT_EQ(verdict_of(cluster).state, State::busy);
-  EXPECT_THAT(verdict_of(cluster).text, HasSubstr("VIP is down. The cluster is at it."));
+  EXPECT_EQ(health_of(cluster).state, State::busy);
+  EXPECT_THAT(health_of(cluster).text, HasSubstr("VIP is down. The cluster is at it."));
 }
 
 TEST(Verdict, SaysWhenWhatIsDownHasFailed) {
-  const ClusterVerdict said = verdict_of(
+  const HealthSummary output = health_of(
       {.monitor = "rc-code='7' transition-magic='0:7;1:1:0:u' last-rc-change='1700000000'"});
-  EXPECT_EQ(said.state, State::down) << said.text;
-  EXPECT_EQ(said.last_failure, 1700000000);
+  EXPECT_EQ(output.state, State::down) << output.text;
+  EXPECT_EQ(output.last_failure, 1700000000);
 }
 
 TEST(Verdict, NamesWhoIsMissingWhileAllRuns) {
-  const ClusterVerdict said =
-      verdict_of({.node2 = "in_ccm='false' crmd='offline' join='down' expected='down'"});
-  EXPECT_EQ(said.state, State::noted);
-  EXPECT_EQ(said.text, "The one service runs. 1 of 2 hosts is there, node2 is missing.");
+  const HealthSummary output =
+      health_of({.node2 = "in_ccm='false' crmd='offline' join='down' expected='down'"});
+  EXPECT_EQ(output.state, State::noted);
+  EXPECT_EQ(output.text, "The one service runs. 1 of 2 hosts is there, node2 is missing.");
 }
 
 TEST(Verdict, SaysWhyNothingIsDone) {
-  const ClusterVerdict said = verdict_of(
+  const HealthSummary output = health_of(
       {.options = "<nvpair id='o1' name='maintenance-mode' value='true'/>", .runs = false});
-  EXPECT_EQ(said.state, State::down);
-  EXPECT_THAT(said.text, HasSubstr("in maintenance and leaves everything alone"));
+  EXPECT_EQ(output.state, State::down);
+  EXPECT_THAT(output.text, HasSubstr("in maintenance and leaves everything alone"));
 }
 
 TEST(Verdict, ClaimsNothingWhereThisHostDoesNotKnow) {
   Cluster cluster;
   cluster.status.connected = false;
-  EXPECT_EQ(verdict_of(cluster).state, State::unknown);
-  EXPECT_EQ(verdict_of(cluster).text, "node1 has no connection to the other hosts.");
+  EXPECT_EQ(health_of(cluster).state, State::unknown);
+  EXPECT_EQ(health_of(cluster).text, "node1 has no connection to the other hosts.");
 }
 
 TEST(Verdict, TakesNothingForDownThatMayRunWhereThisHostCannotLook) {
   Cluster cluster{.node2 = "in_ccm='false' crmd='offline' join='down' expected='member'",
                   .runs = false};
   cluster.status.view.quorate = false;
-  EXPECT_EQ(verdict_of(cluster).state, State::unknown);
-  EXPECT_EQ(verdict_of(cluster).text,
+  EXPECT_EQ(health_of(cluster).state, State::unknown);
+  EXPECT_EQ(health_of(cluster).text,
             "node1 does not see node2, nor what runs there. There is no quorum here.");
 }
 

@@ -18,7 +18,7 @@ using testing::HasSubstr;
 using testing::IsEmpty;
 using testing::SizeIs;
 
-Words complaints(const std::string& options, const std::string& constraints) {
+Strings errors(const std::string& options, const std::string& constraints) {
   const std::string text =
       R"(<cib admin_epoch="0" epoch="1" num_updates="0" validate-with="pacemaker-3.9">
 <configuration><crm_config><cluster_property_set id="o">)" +
@@ -36,26 +36,26 @@ const std::string kNoFencing = R"(<nvpair id="f" name="stonith-enabled" value="f
 
 TEST(Verify, NamesTheConstraintThatIsIgnored) {
   const std::string location = R"(<rsc_location id="Place" node="node1" score="5" rsc=")";
-  EXPECT_THAT(complaints(kNoFencing, location + R"(Inside"/>)"),
+  EXPECT_THAT(errors(kNoFencing, location + R"(Inside"/>)"),
               ElementsAre(HasSubstr("Ignoring constraint 'Place', or a part of it: 'Inside'")));
-  EXPECT_THAT(complaints(kNoFencing, location + R"(Clone"/>)"), IsEmpty());
+  EXPECT_THAT(errors(kNoFencing, location + R"(Clone"/>)"), IsEmpty());
 }
 
 TEST(Verify, NamesAColocationOfTwoTags) {
   const std::string colocation = R"(<rsc_colocation id="With" score="5" rsc="One" with-rsc=")";
-  EXPECT_THAT(complaints(kNoFencing, colocation + R"(Two"/>)"),
+  EXPECT_THAT(errors(kNoFencing, colocation + R"(Two"/>)"),
               ElementsAre(HasSubstr("Ignoring constraint 'With': neither 'One' nor 'Two'")));
 }
 
 TEST(Verify, NamesOrderingsThatContradictEachOther) {
   const std::string orders =
       R"(<rsc_order id="A" first="Clone" then="Other"/><rsc_order id="B" first="Other" then="Clone"/>)";
-  EXPECT_THAT(complaints(kNoFencing, orders),
+  EXPECT_THAT(errors(kNoFencing, orders),
               ElementsAre(HasSubstr("error: Constraint 'B' cannot be heeded: start Other before "
                                     "start Clone contradicts constraint 'A'; delete one")));
 }
 
-Words complaints_about(const std::string& resources, const std::string& constraints) {
+Strings complaints_about(const std::string& resources, const std::string& constraints) {
   const auto cib = cib::Document::parse(
       "<cib><configuration><crm_config><cluster_property_set id='o'>" + kNoFencing +
           "</cluster_property_set></crm_config><nodes><node id='1' uname='oslo'/></nodes>"
@@ -120,12 +120,12 @@ TEST(Verify, NamesResourcesThatHaveOneAddress) {
 }
 
 TEST(Verify, TakesAWatchdogForFencing) {
-  EXPECT_THAT(complaints("", ""), SizeIs(4));
-  EXPECT_THAT(complaints(R"(<nvpair id="w" name="have-watchdog" value="true"/>)", ""), IsEmpty());
+  EXPECT_THAT(errors("", ""), SizeIs(4));
+  EXPECT_THAT(errors(R"(<nvpair id="w" name="have-watchdog" value="true"/>)", ""), IsEmpty());
 }
 
 /// A cluster of node1 and node2 with an address, and these devices.
-Words faults_of(const std::string& devices, const std::string& constraints = {}) {
+Strings faults_of(const std::string& devices, const std::string& constraints = {}) {
   const auto cib = cib::Document::parse(
       "<cib><configuration><crm_config/><nodes><node id='1' uname='node1'/><node id='2' "
       "uname='node2'/></nodes><resources>" +

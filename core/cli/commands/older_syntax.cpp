@@ -41,17 +41,17 @@ constexpr auto kOlder = std::to_array<Older>({
     {"stonith show", "stonith config"},
 });
 
-Words split(std::string_view text) {
-  Words words;
+Strings split(std::string_view text) {
+  Strings args;
   while (!text.empty()) {
-    words.emplace_back(take_until(text, ' '));
+    args.emplace_back(take_until(text, ' '));
   }
-  return words;
+  return args;
 }
 
-bool begins(const Words& words, std::string_view beginning) {
-  for (auto word = words.begin(); !beginning.empty(); ++word) {
-    if (word == words.end() || *word != take_until(beginning, ' ')) {
+bool begins(const Strings& args, std::string_view beginning) {
+  for (auto word = args.begin(); !beginning.empty(); ++word) {
+    if (word == args.end() || *word != take_until(beginning, ' ')) {
       return false;
     }
   }
@@ -63,9 +63,9 @@ std::string_view name_of_option(std::string_view word) {
 }
 
 /// Takes out what is said to the program and not to a command, with its values.
-Words take_own_options(Words& typed) {
-  Words own;
-  Words rest;
+Strings take_own_options(Strings& typed) {
+  Strings own;
+  Strings rest;
   for (auto word = typed.begin(); word != typed.end(); ++word) {
     const std::string_view name = name_of_option(*word);
     const bool is_own = *word == "-f" ||
@@ -86,7 +86,7 @@ Words take_own_options(Words& typed) {
 }
 
 /// "--group NAME" and its like go to the end from among the two words that name a command.
-void put_values_last(Words& typed) {
+void put_values_last(Strings& typed) {
   for (std::size_t at = 0; at < 2 && at + 2 < typed.size(); ++at) {
     const std::string_view name = name_of_option(typed[at]);
     if (cib::is_one_of(name, {"--group", "--name", "--output-format", "--corosync_conf"})) {
@@ -97,7 +97,7 @@ void put_values_last(Words& typed) {
 }
 
 /// Flags that stand among the words that name a command go behind all others.
-void put_flags_last(Words& typed) {
+void put_flags_last(Strings& typed) {
   const auto is_flag = [](const std::string& word) {
     return cib::is_one_of(
         name_of_option(word),
@@ -123,9 +123,9 @@ std::string_view section_of_setup(std::string_view option) {
 }
 
 /// "--token 10000" and its like, and "node1,node1-alt".
-Words setup_in_todays_words(const Words& typed) {
-  Words today;
-  std::map<std::string_view, Words> sections;
+Strings setup_in_current_syntax(const Strings& typed) {
+  Strings today;
+  std::map<std::string_view, Strings> sections;
   for (auto word = typed.begin(); word != typed.end(); ++word) {
     const std::string_view name = name_of_option(*word);
     const std::string_view section = section_of_setup(name);
@@ -150,14 +150,14 @@ Words setup_in_todays_words(const Words& typed) {
   return today;
 }
 
-void replace_older(Words& typed) {
+void replace_older(Strings& typed) {
   for (const Older& older : kOlder) {
     if (!begins(typed, older.was)) {
       continue;
     }
     if (const std::size_t length = split(older.was).size();
         !older.alone || typed.size() == length) {
-      const Words is = split(older.is);
+      const Strings is = split(older.is);
       typed.insert(typed.erase(typed.begin(), typed.begin() + std::ptrdiff_t(length)), is.begin(),
                    is.end());
       break;
@@ -168,18 +168,18 @@ void replace_older(Words& typed) {
     std::replace(typed.begin(), typed.end(), std::string("--master"), std::string("master"));
   }
   if (begins(typed, "cluster setup")) {
-    typed = setup_in_todays_words(typed);
+    typed = setup_in_current_syntax(typed);
   }
 }
 
 }  // namespace
 
-Words in_todays_words(Words typed) {
+Strings in_current_syntax(Strings typed) {
   // What pcs tells of its own work and waits for is its daemon's.
   std::erase_if(typed, [](const std::string& word) {
     return word == "--debug" || word.starts_with("--request-timeout=");
   });
-  Words line = take_own_options(typed);
+  Strings line = take_own_options(typed);
   put_flags_last(typed);
   put_values_last(typed);
   const auto third = typed.begin() + std::min<std::ptrdiff_t>(2, std::ssize(typed));

@@ -20,7 +20,7 @@ struct Level {
   bool operator==(const Level&) const = default;
 };
 
-struct Means {
+struct FencingConfig {
   std::vector<Device> devices{};  ///< in the CIB's order, without those that are disabled
   std::vector<Level> levels{};    ///< for the target, the first first; none: it has no topology
   Duration timeout{60'000};       ///< fencing-timeout
@@ -38,10 +38,10 @@ struct Means {
 };
 
 /// Makes the target the last node to run each device that it may run.
-void add_target_as_executor(Means& means, const std::string& target);
+void add_target_as_executor(FencingConfig& config, const std::string& target);
 
 /// The built-in watchdog device, or null if the target's watchdog cannot be relied on.
-const Device* watchdog_in(const Means& means);
+const Device* watchdog_in(const FencingConfig& config);
 
 /// The node's name as the configuration spells it, or `name` if that is no node. Devices match
 /// names in any case, so the cluster must recognize its nodes in any case.
@@ -52,9 +52,10 @@ std::string listed_name(const cib::Document& document, const std::string& name);
 enum class Places { online, all };
 
 /// The means against one target, which runs none of them itself.
-Result<Means> read_means(const cib::Document& document, const std::string& target, LocalTime now);
+Result<FencingConfig> read_fencing_config(const cib::Document& document, const std::string& target,
+                                          LocalTime now);
 /// `state`: as it was read from `document`.
-Means means_of(const cib::Document& document, const model::ClusterState& state,
-               const std::string& target, Places places = Places::online);
+FencingConfig config_of(const cib::Document& document, const model::ClusterState& state,
+                        const std::string& target, Places places = Places::online);
 
 }  // namespace mainstay::fencing

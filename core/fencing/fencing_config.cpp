@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// See means.h. Pacemaker Explained, "Fencing"; where several entries of the topology match a target
-// and none has its name, the first in the CIB counts.
-#include "core/fencing/means.h"
+// See fencing_config.h. Pacemaker Explained, "Fencing"; where several entries of the topology match
+// a target and none has its name, the first in the CIB counts.
+#include "core/fencing/fencing_config.h"
 
 #include <regex.h>
 
@@ -27,7 +27,7 @@ namespace {
 using model::ClusterState;
 using model::Resource;
 
-constexpr int kMostLevels = 9;
+constexpr int kMaxLevels = 9;
 
 bool is_disabled(const ClusterState& state, int resource) {
   for (int at = resource; at >= 0; at = state.resource(at).parent) {
@@ -87,8 +87,7 @@ bool watchdog_covers(const ClusterState& state, const std::string& target) {
     const Resource& resource = state.resource(index);
     if (limits_watchdog(resource)) {
       const Device limit{.parameters = resource.parameters.common};
-      return !is_disabled(state, index) &&
-             (!question_of(limit).empty() || can_fence(limit, target));
+      return !is_disabled(state, index) && (!query_of(limit).empty() || can_fence(limit, target));
     }
   }
   return true;
@@ -256,7 +255,7 @@ std::vector<Level> levels_of(const pugi::xml_node& configuration, const std::str
                                                                        attribute.c_str()) == value
                                              : matches(pattern, target))
                           : is_same_node(name, target);
-    if (!fits || index < 1 || index > kMostLevels) {
+    if (!fits || index < 1 || index > kMaxLevels) {
       continue;
     }
     const std::string key = formatted("{}\n{}\n{}\n{}", name.empty(), pattern, attribute, value);
@@ -280,10 +279,10 @@ std::vector<Level> levels_of(const pugi::xml_node& configuration, const std::str
 
 }  // namespace
 
-const Device* watchdog_in(const Means& means) {
-  const auto found = std::find_if(means.devices.begin(), means.devices.end(),
+const Device* watchdog_in(const FencingConfig& config) {
+  const auto found = std::find_if(config.devices.begin(), config.devices.end(),
                                   [](const Device& it) { return it.kind == DeviceKind::watchdog; });
-  return found == means.devices.end() ? nullptr : &*found;
+  return found == config.devices.end() ? nullptr : &*found;
 }
 
 std::string listed_name(const cib::Document& document, const std::string& name) {
@@ -297,30 +296,31 @@ std::string listed_name(const cib::Document& document, const std::string& name) 
   return name;
 }
 
-void add_target_as_executor(Means& means, const std::string& target) {
-  for (Device& device : means.devices) {
+void add_target_as_executor(FencingConfig& config, const std::string& target) {
+  for (Device& device : config.devices) {
     if (device.runs_on_target) {
       device.places.push_back(target);
     }
   }
 }
 
-Result<Means> read_means(const cib::Document& document, const std::string& target, LocalTime now) {
+Result<FencingConfig> read_fencing_config(const cib::Document& document, const std::string& target,
+                                          LocalTime now) {
   const Result<ClusterState> state = scheduler::read_cluster_state(document.root(), now);
-  return state ? Result<Means>(means_of(document, *state, target)) : state.error();
+  return state ? Result<FencingConfig>(config_of(document, *state, target)) : state.error();
 }
 
-Means means_of(const cib::Document& document, const ClusterState& state, const std::string& target,
-               Places places) {
+FencingConfig config_of(const cib::Document& document, const ClusterState& state,
+                        const std::string& target, Places places) {
   std::vector<Device> devices = devices_of(state, target, places);
   if (auto watchdog = watchdog_of(document, state, target, places)) {
     devices.push_back(std::move(*watchdog));
   }
-  return Means{.devices = std::move(devices),
-               .levels = levels_of(document.root().child("configuration"), target),
-               .timeout = state.options.fencing_timeout,
-               .delay = priority_delay(state, target),
-               .unfenced_attributes = unfenced_attributes(state, target)};
+  return FencingConfig{.devices = std::move(devices),
+                       .levels = levels_of(document.root().child("configuration"), target),
+                       .timeout = state.options.fencing_timeout,
+                       .delay = priority_delay(state, target),
+                       .unfenced_attributes = unfenced_attributes(state, target)};
 }
 
 }  // namespace mainstay::fencing

@@ -8,10 +8,10 @@
 namespace mainstay::cli {
 
 /// Then errors are told with the numbers of our codes, and a change with its version.
-bool is_from_afar();
+bool is_remote_session();
 
 /// Whether it asks or changes the cluster alone. Files, agents' actions and other hosts are for who
 /// is at a host.
-bool may_come_from_afar(const Command& command, const Invocation& invocation);
+bool is_allowed_remotely(const Command& command, const Invocation& invocation);
 
 }  // namespace mainstay::cli

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/report/status/verdict.h"
+#include "core/report/status/health_summary.h"
 
 #include <algorithm>
 
@@ -16,7 +16,7 @@ using model::Variant;
 constexpr std::size_t kNamed = 3;
 
 /// "VIP", "VIP and Web", "VIP, Web, DB and 4 more"
-std::string listed(const Words& names) {
+std::string listed(const Strings& names) {
   const std::size_t shown = std::min(names.size(), kNamed);
   std::string text;
   for (std::size_t i = 0; i < shown; ++i) {
@@ -26,7 +26,7 @@ std::string listed(const Words& names) {
   return names.size() <= kNamed ? text : formatted("{} and {} more", text, names.size() - shown);
 }
 
-const char* is_or_are(const Words& names) {
+const char* is_or_are(const Strings& names) {
   return names.size() == 1 ? "is" : "are";
 }
 
@@ -42,7 +42,7 @@ bool serves(const ClusterState& state, const Resource& resource) {
 struct Services {
   std::size_t wanted = 0;
   std::size_t disabled = 0;
-  Words down;
+  Strings down;
 };
 
 void add_services(const ClusterState& state, int index, Services& services) {
@@ -78,12 +78,12 @@ std::string services_text(const Services& services) {
 }
 
 /// "2 of 3 hosts are there: node3 is missing."
-std::string hosts_text(const StatusView& view, Words& missing) {
-  Words fenced;
+std::string hosts_text(const StatusView& view, Strings& missing) {
+  Strings fenced;
   for (const fencing::Fencing& fencing : view.cluster.fencings) {
     fenced.push_back(fencing.target);
   }
-  Words standby;
+  Strings standby;
   std::size_t all = 0;
   for (const model::NodeState& node : view.state.nodes) {
     if (node.type != model::NodeType::member) {
@@ -110,7 +110,7 @@ std::string hosts_text(const StatusView& view, Words& missing) {
 }
 
 /// Of the services that are down, or of all.
-std::int64_t last_failure(const ClusterState& state, const Words& down) {
+std::int64_t last_failure(const ClusterState& state, const Strings& down) {
   std::int64_t last = 0;
   for (const model::FailedOperation& failed : state.failed_operations) {
     const std::string& base = state.resource(failed.resource).base;
@@ -122,8 +122,8 @@ std::int64_t last_failure(const ClusterState& state, const Words& down) {
 }
 
 /// What has failed and runs again.
-Words recovered(const ClusterState& state) {
-  Words names;
+Strings recovered(const ClusterState& state) {
+  Strings names;
   for (const model::FailedOperation& failed : state.failed_operations) {
     const std::string& base = state.resource(failed.resource).base;
     if (std::find(names.begin(), names.end(), base) == names.end()) {
@@ -152,24 +152,24 @@ std::string doing(const StatusView& view, bool down) {
 
 }  // namespace
 
-const char* state_text(ClusterVerdict::State state) {
+const char* state_text(HealthSummary::State state) {
   switch (state) {
-    case ClusterVerdict::State::fine:
+    case HealthSummary::State::fine:
       return "fine";
-    case ClusterVerdict::State::noted:
+    case HealthSummary::State::noted:
       return "noted";
-    case ClusterVerdict::State::busy:
+    case HealthSummary::State::busy:
       return "busy";
-    case ClusterVerdict::State::down:
+    case HealthSummary::State::down:
       return "down";
-    case ClusterVerdict::State::unknown:
+    case HealthSummary::State::unknown:
       return "unknown";
   }
   return "unknown";
 }
 
-ClusterVerdict cluster_verdict(const StatusView& view) {
-  using State = ClusterVerdict::State;
+HealthSummary health_summary(const StatusView& view) {
+  using State = HealthSummary::State;
   if (!view.cluster.connected || view.is_joining()) {
     return {State::unknown,
             formatted("{} {}.", view.cluster.self.name,
@@ -183,11 +183,11 @@ ClusterVerdict cluster_verdict(const StatusView& view) {
   for (const int index : view.state.top_level) {
     add_services(view.state, index, services);
   }
-  Words missing;
+  Strings missing;
   const std::string hosts = hosts_text(view, missing);
   const bool down = !services.down.empty();
-  ClusterVerdict verdict{State::fine, services_text(services),
-                         last_failure(view.state, services.down)};
+  HealthSummary verdict{State::fine, services_text(services),
+                        last_failure(view.state, services.down)};
   const bool no_quorum =
       !view.cluster.view.quorate && view.state.options.quorum_policy != model::QuorumPolicy::ignore;
   if (no_quorum && !missing.empty() && down) {
@@ -203,7 +203,7 @@ ClusterVerdict cluster_verdict(const StatusView& view) {
     verdict.state = State::down;
   } else if (no_quorum || !missing.empty() || !why.empty() || !advice(view).empty()) {
     verdict.state = State::noted;
-  } else if (const Words again = recovered(view.state); !again.empty()) {
+  } else if (const Strings again = recovered(view.state); !again.empty()) {
     verdict.state = State::noted;
     verdict.text +=
         formatted(" {} {} failed before.", listed(again), again.size() == 1 ? "has" : "have");

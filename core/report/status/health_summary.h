@@ -10,7 +10,7 @@
 
 namespace mainstay::report {
 
-struct ClusterVerdict {
+struct HealthSummary {
   enum class State : std::uint8_t {
     fine,     ///< what should run runs
     noted,    ///< it does, but something wants a look
@@ -23,8 +23,8 @@ struct ClusterVerdict {
   std::int64_t last_failure = 0;  ///< of what is down, seconds; 0: none is known
 };
 
-const char* state_text(ClusterVerdict::State state);
+const char* state_text(HealthSummary::State state);
 /// Pure.
-ClusterVerdict cluster_verdict(const StatusView& view);
+HealthSummary health_summary(const StatusView& view);
 
 }  // namespace mainstay::report

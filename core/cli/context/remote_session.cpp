@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/cli/context/from_afar.h"
+#include "core/cli/context/remote_session.h"
 
 #include <cstdlib>
 
@@ -13,11 +13,11 @@ std::string usual_socket() {
 
 }  // namespace
 
-bool is_from_afar() {
+bool is_remote_session() {
   return std::getenv("MAINSTAY_FROM_AFAR") != nullptr;  // NOLINT(concurrency-mt-unsafe)
 }
 
-bool may_come_from_afar(const Command& command, const Invocation& invocation) {
+bool is_allowed_remotely(const Command& command, const Invocation& invocation) {
   const bool here_only = !invocation.cib_file.empty() || invocation.has("corosync_conf") ||
                          invocation.socket != usual_socket();
   return !here_only && command.run.allowed_remotely;

@@ -13,11 +13,11 @@ namespace {
 
 void expect_today(const std::vector<std::pair<std::string, std::string>>& lines) {
   for (const auto& [typed, today] : lines) {
-    EXPECT_EQ(join(in_todays_words(cib_edit::words(typed)), " "), today);
+    EXPECT_EQ(join(in_current_syntax(cib_edit::args(typed)), " "), today);
   }
 }
 
-TEST(OlderWords, AreTodays) {
+TEST(OlderSyntax, AreTodays) {
   expect_today(
       {{"cluster standby node1", "node standby node1"},
        {"cluster quorum", "quorum"},
@@ -31,14 +31,14 @@ TEST(OlderWords, AreTodays) {
        {"cluster remote-node add vm A", "cluster node add-guest vm A"}});
 }
 
-TEST(OlderWords, OfSetupBecomeItsSections) {
+TEST(OlderSyntax, OfSetupBecomeItsSections) {
   expect_today(
       {{"cluster setup --start --name c a b --token 9000 --transport=udpu --wait_for_all=1",
         "cluster setup --name c a b --start quorum wait_for_all=1 totem token=9000 transport udpu"},
        {"cluster setup --name c a,a2", "cluster setup --name c a addr=a addr=a2"}});
 }
 
-TEST(OlderWords, OfHelpAreItsOption) {
+TEST(OlderSyntax, OfHelpAreItsOption) {
   expect_today({{"help", "--help"},
                 {"help resource create", "resource create --help"},
                 {"resource help", "resource --help"},

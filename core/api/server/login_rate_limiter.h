@@ -10,12 +10,12 @@
 namespace mainstay::api {
 
 /// It counts addresses, not users: or anybody could keep an operator out by failing in his name.
-class LoginPace {
+class LoginRateLimiter {
  public:
   static constexpr int kFree = 5;  ///< failures without a delay
   static constexpr Duration kFirst = std::chrono::seconds(1);
-  static constexpr Duration kLongest = std::chrono::minutes(5);
-  static constexpr std::size_t kMostAddresses = 1024;  ///< then the one that is quiet longest goes
+  static constexpr Duration kMaxDelay = std::chrono::minutes(5);
+  static constexpr std::size_t kMaxAddresses = 1024;  ///< then the one that is quiet longest goes
 
   /// How long it is to wait; zero: it may try.
   Duration delay(const std::string& address, TimePoint now) const;
