@@ -77,8 +77,6 @@ mainstay_tests_of(plugins/route TESTS component_parity)
 mainstay_tests_of(plugins/ipsrcaddr TESTS component_parity)
 mainstay_tests_of(plugins/systemd TESTS unit_plugins_systemd component_systemd)
 mainstay_tests_of(plugins/shared TESTS unit_plugins_systemd unit_plugins_process component_systemd)
-# What ./test runs of the build that the packages are made of: the rest runs sanitized.
-mainstay_tests_of(release TESTS bench_cib bench_timer_wheel bench_monitor component_systemd component_parity)
 # What a build of the packages on another system runs (%check, dh_auto_test), without root, network or bus: the decisions, and
 # whatever another release of a library, a compiler or a kernel may change.
 mainstay_tests_of(package TESTS unit_agent unit_base unit_cib unit_controller unit_executor unit_model unit_netlink
