@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "tests/simulation/simulated_cluster.h"
+#include "tests/support/cib_builder.h"
 #include "tests/unit/controller/simple_planner.h"
 
 namespace mainstay::simulation {
@@ -35,20 +36,19 @@ class Definition : public testing::Test {
   }
   void set_option(const std::string& name, const std::string& value) {
     merge("/cib/configuration/crm_config/cluster_property_set",
-          "<nvpair id=\"o-" + name + "\" name=\"" + name + "\" value=\"" + value + "\"/>");
+          test::nvpair("o-" + name, name, value).xml());
   }
   /// A resource R with the parameters "ip" and "state", and a monitor with one of its own.
   void make() {
     cluster_.boot_all();
     ASSERT_TRUE(cluster_.run_until([this] { return cluster_.settled(); }, kSoon));
+    const test::Element depth = test::nvset("instance_attributes", "R-mp", {{"depth", "1", "R-d"}});
     change({.kind = cib::Edit::Kind::create,
             .path = "/cib/configuration/resources",
-            .xml = R"(<primitive id="R" class="ocf" provider="heartbeat" type="Dummy">)"
-                   R"(<instance_attributes id="R-p"><nvpair id="R-ip" name="ip" value="old"/>)"
-                   R"(<nvpair id="R-state" name="state" value="old"/></instance_attributes>)"
-                   R"(<operations><op id="R-m" name="monitor" interval="5s">)"
-                   R"(<instance_attributes id="R-mp"><nvpair id="R-d" name="depth" value="1"/>)"
-                   R"(</instance_attributes></op></operations></primitive>)",
+            .xml = test::primitive("R")
+                       .params({{"ip", "old"}, {"state", "old"}}, "R-p")
+                       .op("monitor", "5s", {{"id", "R-m"}}, {depth})
+                       .xml(),
             .attributes = {},
             .before = {}});
   }
@@ -153,13 +153,11 @@ TEST_F(Definition, AChangeElsewhereLeavesALiveMigrationAlone) {
   cluster_.set_behaviour("R", {.shortest = Duration{500}, .longest = Duration{500}});
   make();
   merge("/cib/configuration/resources/primitive[@id='R']",
-        R"(<meta_attributes id="R-meta"><nvpair id="R-am" name="allow-migrate" value="true"/>)"
-        R"(</meta_attributes>)");
+        test::nvset("meta_attributes", "R-meta", {{"allow-migrate", "true", "R-am"}}).xml());
   settle();
   const std::uint32_t source = cluster_.active_on("R").at(0);
   merge("/cib/configuration/nodes/node[@uname='" + cluster_.node_name(source) + "']",
-        R"(<instance_attributes id="n-a"><nvpair id="n-s" name="standby" value="on"/>)"
-        R"(</instance_attributes>)");
+        test::nvset("instance_attributes", "n-a", {{"standby", "on", "n-s"}}).xml());
   for (const char* step : {"migrate_to", "migrate_from", "stop"}) {
     ASSERT_TRUE(cluster_.run_until([&] { return cluster_.runs("R", step) > 0; }, kSoon)) << step;
     set_option("x", step);
@@ -205,7 +203,7 @@ TEST_F(Definition, AResourceWaitsForItsNodeWhileShutdownLockSaysSo) {
     EXPECT_TRUE(cluster_.active_on("R").empty()) << cluster_.trace();
     if (limited) {
       merge("/cib/configuration/crm_config/cluster_property_set",
-            R"(<nvpair id="o-l" name="shutdown-lock-limit" value="3min"/>)", other);
+            test::nvpair("o-l", "shutdown-lock-limit", "3min").xml(), other);
       cluster_.run_for(Duration{60'000});
       EXPECT_TRUE(cluster_.active_on("R").empty());
       cluster_.run_for(Duration{120'000});
@@ -243,15 +241,13 @@ TEST_F(DefinitionOfClone, ADemotionDoesNotRestartWhatHadFailedBefore) {
             }});
   cluster_.boot_all();
   ASSERT_TRUE(cluster_.run_until([this] { return cluster_.settled(); }, kSoon));
+  const test::Element r = test::primitive("R")
+                              .op("monitor", "5s", {{"id", "R-m"}, {"role", "Promoted"}})
+                              .op("monitor", "6s", {{"id", "R-u"}, {"role", "Unpromoted"}});
+  const test::NvPairs meta = {{"promotable", "true", "C-p"}, {"target-role", "Promoted", "C-t"}};
   change({.kind = cib::Edit::Kind::create,
           .path = "/cib/configuration/resources",
-          .xml = R"(<clone id="C"><meta_attributes id="C-m">)"
-                 R"(<nvpair id="C-p" name="promotable" value="true"/>)"
-                 R"(<nvpair id="C-t" name="target-role" value="Promoted"/></meta_attributes>)"
-                 R"(<primitive id="R" class="ocf" provider="heartbeat" type="Dummy"><operations>)"
-                 R"(<op id="R-m" name="monitor" interval="5s" role="Promoted"/>)"
-                 R"(<op id="R-u" name="monitor" interval="6s" role="Unpromoted"/>)"
-                 R"(</operations></primitive></clone>)",
+          .xml = test::clone("C", r).meta(meta, "C-m").xml(),
           .attributes = {},
           .before = {}});
   settle();

@@ -5,6 +5,7 @@
 
 #include "tests/simulation/seeds.h"
 #include "tests/simulation/simulated_cluster.h"
+#include "tests/support/cib_builder.h"
 #include "tests/unit/controller/simple_planner.h"
 
 namespace mainstay::simulation {
@@ -22,8 +23,9 @@ const std::vector<std::string>& resources() {
 cib::Change target_role(const std::string& resource, const std::string& role) {
   return {{.kind = cib::Edit::Kind::merge,
            .path = "/cib/configuration/resources/primitive[@id='" + resource + "']",
-           .xml = "<meta_attributes id=\"" + resource + "-meta\"><nvpair id=\"" + resource +
-                  "-role\" name=\"target-role\" value=\"" + role + "\"/></meta_attributes>",
+           .xml = test::nvset("meta_attributes", resource + "-meta",
+                              {{"target-role", role, resource + "-role"}})
+                      .xml(),
            .attributes = {},
            .before = {}}};
 }

@@ -12,9 +12,8 @@
 #include <utility>
 #include <vector>
 
-#include "core/base/format.h"
-#include "core/model/values.h"
 #include "tests/simulation/simulated_cluster.h"
+#include "tests/support/cib_builder.h"
 
 namespace mainstay::simulation {
 
@@ -24,55 +23,46 @@ inline constexpr Duration kLong{120'000};
 inline const std::set<std::string> kDevices = {"ipmi1", "ipmi2", "ipmi3", "ipmi4", "ipmi5",
                                                "pduA",  "pduB",  "scsi",  "xen"};
 
-inline std::string value(const std::string& name, const std::string& value) {
-  return "<nvpair id='" + name + "' name='" + name + "' value='" + value + "'/>";
+inline test::Element device(const std::string& id, const test::NvPairs& parameters) {
+  return test::primitive(id, "stonith:fence_ipmilan").params(parameters, id + "-i");
 }
 
-inline std::string device(const std::string& id, const model::Values& parameters) {
-  std::string text = "<primitive id='" + id +
-                     "' class='stonith' type='fence_ipmilan'><instance_attributes id='" + id +
-                     "-i'>";
-  for (const auto& [name, value] : parameters) {
-    text += formatted("<nvpair id='{0}-{1}' name='{1}' value='{2}'/>", id, name, value);
-  }
-  return text + "</instance_attributes></primitive>";
-}
-
-inline std::string avoids(const std::string& resource, const std::string& node) {
-  return "<rsc_location id='" + resource + "-" + node + "' rsc='" + resource + "' node='" + node +
-         "' score='-INFINITY'/>";
+inline test::Element avoids(const std::string& resource, const std::string& node) {
+  return test::location(resource + "-" + node, resource, node, "-INFINITY");
 }
 
 struct Configuration {
   int nodes = 2;
-  std::string options = {};
+  test::NvPairs options = {};
   std::string on_fail = "restart";  ///< of A's monitor
   std::string delay = "5s";         ///< before node1 is fenced
   std::string others = {};          ///< the same for the other nodes
-  std::string resources = {};       ///< beside A and a device for each node
-  std::string constraints = {};     ///< A prefers node1
-  std::string topology = {};
+  test::Elements resources = {};    ///< beside A and a device for each node
+  test::Elements constraints = {};  ///< A prefers node1
+  test::Elements topology = {};
   Duration watchdog{0};
 };
 
 inline std::string cib(const Configuration& with) {
-  std::string devices;
+  test::Cib built{.epoch = 5,
+                  .property_set_id = "options",
+                  .resources = {test::primitive("A").op(
+                      "monitor", "10s", {{"id", "A-m"}, {"on-fail", with.on_fail}})},
+                  .constraints = {test::location("l", "A", "node1", "50")},
+                  .sections = {test::fencing_topology(with.topology)}};
+  for (const test::NvPair& option : with.options) {
+    built.properties.push_back({option.name, option.value, option.name});
+  }
   for (int node = 1; node <= with.nodes; ++node) {
     const std::string& delay = node == 1 ? with.delay : with.others;
     const std::string number = std::to_string(node);
-    devices +=
-        device("ipmi" + number, {{"pcmk_host_list", "node" + number}, {"pcmk_delay_base", delay}});
+    built.resources.push_back(
+        device("ipmi" + number, {{"pcmk_delay_base", delay}, {"pcmk_host_list", "node" + number}}));
   }
-  return "<cib validate-with='pacemaker-3.9' admin_epoch='0' epoch='5' num_updates='0'>"
-         "<configuration><crm_config><cluster_property_set id='options'>" +
-         with.options +
-         "</cluster_property_set></crm_config><nodes/><resources><primitive id='A' class='ocf' "
-         "provider='heartbeat' type='Dummy'><operations><op id='A-m' name='monitor' interval='10s' "
-         "on-fail='" +
-         with.on_fail + "'/></operations></primitive>" + devices + with.resources +
-         "</resources><constraints><rsc_location id='l' rsc='A' node='node1' score='50'/>" +
-         with.constraints + "</constraints><fencing-topology>" + with.topology +
-         "</fencing-topology></configuration><status/></cib>";
+  built.resources.insert(built.resources.end(), with.resources.begin(), with.resources.end());
+  built.constraints.insert(built.constraints.end(), with.constraints.begin(),
+                           with.constraints.end());
+  return built.xml();
 }
 
 /// After every step A is active on one host at most.

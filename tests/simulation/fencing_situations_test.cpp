@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "tests/simulation/fencing_cluster.h"
+#include "tests/support/cib_builder.h"
 
 namespace mainstay::simulation {
 namespace {
@@ -70,7 +71,7 @@ TEST_F(FencingTest, OfTwoWithEqualDelaysNothingRunsTwiceEither) {
 }
 
 TEST_F(FencingTest, ADcThatDiesWhileItFencesLeavesOneOfThreeWhoWaitsForQuorum) {
-  make({.nodes = 3, .delay = "", .constraints = avoids("ipmi3", "node1")});
+  make({.nodes = 3, .delay = "", .constraints = {avoids("ipmi3", "node1")}});
   break_device(3, kSlow);
   ASSERT_EQ(cluster().controller(2).info().dc, "node1");
   cluster().crash(3);
@@ -147,7 +148,8 @@ TEST_P(FencingSituation, APartitionThatHealsWhileTheAgentRunsMayCostALifeAndNoMo
 TEST_P(FencingSituation, ANodeThatCannotStopAResourceIsFencedWhileItIsOnline) {
   make();
   cluster().set_behaviour("A", {.stop_fail_percent = 100});
-  cluster().change(2, {{.path = "/cib/configuration/constraints", .xml = avoids("A", "node1")}});
+  cluster().change(2,
+                   {{.path = "/cib/configuration/constraints", .xml = avoids("A", "node1").xml()}});
   until([this] { return runs_elsewhere(); });
   EXPECT_EQ(fenced(1), 1U);
   until([this] { return cluster().is_up(1) && cluster().settled(); });
@@ -155,10 +157,10 @@ TEST_P(FencingSituation, ANodeThatCannotStopAResourceIsFencedWhileItIsOnline) {
 }
 
 TEST_P(FencingSituation, OfAHalfDoneLevelNothingIsSwitchedOnBeforeTheNextHasSucceeded) {
-  make({.resources = device("pduA", {{"pcmk_host_list", "node1"}}) +
-                     device("pduB", {{"pcmk_host_list", "node1"}}),
-        .topology = "<fencing-level id='1' index='1' target='node1' devices='pduA,pduB'/>"
-                    "<fencing-level id='2' index='2' target='node1' devices='ipmi1'/>"});
+  make({.resources = {device("pduA", {{"pcmk_host_list", "node1"}}),
+                      device("pduB", {{"pcmk_host_list", "node1"}})},
+        .topology = {test::fencing_level("1", 1, "node1", "pduA,pduB"),
+                     test::fencing_level("2", 2, "node1", "ipmi1")}});
   cluster().set_behaviour("pduB for node1", {.fail_percent = 100});
   cluster().crash(1);
   until([this] { return fenced(1) == 1; });
@@ -169,7 +171,7 @@ TEST_P(FencingSituation, OfAHalfDoneLevelNothingIsSwitchedOnBeforeTheNextHasSucc
 }
 
 TEST_P(FencingSituation, ADeviceThatOnlyItsTargetMayRunIsNone) {
-  make({.constraints = avoids("ipmi1", "node2") + avoids("ipmi1", "node3")});
+  make({.constraints = {avoids("ipmi1", "node2"), avoids("ipmi1", "node3")}});
   cluster().crash(1);
   until([this] { return cluster().settled() && !first_blocked(2).empty(); });
   EXPECT_THAT(first_blocked(2), HasSubstr("no other node that is online may run ipmi1"));
@@ -178,11 +180,9 @@ TEST_P(FencingSituation, ADeviceThatOnlyItsTargetMayRunIsNone) {
 }
 
 TEST_P(FencingSituation, ForAnUnfencingThatFailsNobodyIsFenced) {
-  std::string scsi = device("scsi", {{"pcmk_host_list", "node1,node2,node3"}});
-  scsi.insert(
-      scsi.rfind("</primitive>"),
-      "<meta_attributes id='scsi-m'>" + value("provides", "unfencing") + "</meta_attributes>");
-  install({.nodes = GetParam(), .resources = scsi});
+  const test::Element scsi = device("scsi", {{"pcmk_host_list", "node1,node2,node3"}})
+                                 .meta({{"provides", "unfencing", "provides"}}, "scsi-m");
+  install({.nodes = GetParam(), .resources = {scsi}});
   cluster().set_behaviour("scsi for node1", {.fail_percent = 100});
   cluster().boot_all();
   until([this] { return cluster().settled() && !first_blocked(1).empty(); });
@@ -243,9 +243,9 @@ TEST_P(FencingSituation, WhoAsksForOffGetsItFromARunningReboot) {
 }
 
 TEST_P(FencingSituation, ADeviceThatSwitchesLongAfterItHasFailedCostsALifeAndNoMore) {
-  make({.resources = device("pduA", {{"pcmk_host_list", "node1"}}),
-        .topology = "<fencing-level id='1' index='1' target='node1' devices='ipmi1'/>"
-                    "<fencing-level id='2' index='2' target='node1' devices='pduA'/>"});
+  make({.resources = {device("pduA", {{"pcmk_host_list", "node1"}})},
+        .topology = {test::fencing_level("1", 1, "node1", "ipmi1"),
+                     test::fencing_level("2", 2, "node1", "pduA")}});
   break_device(1, {.fail_percent = 100, .late = Duration{30'000}});
   cluster().crash(1);
   until([this] { return cluster().is_up(1) && cluster().settled(); });

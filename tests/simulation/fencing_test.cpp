@@ -8,6 +8,7 @@
 
 #include "tests/simulation/fencing_cluster.h"
 #include "tests/simulation/simulated_cluster.h"
+#include "tests/support/cib_builder.h"
 
 namespace mainstay::simulation {
 namespace {
@@ -67,7 +68,7 @@ TEST_F(FencingTest, AFailedMonitorFencesWhereItIsSaid) {
 TEST_F(FencingTest, ADcThatDiesWhileItFencesIsFollowedByTheNext) {
   make({.nodes = 5,
         .delay = "",
-        .constraints = avoids("ipmi5", "node1") + avoids("ipmi5", "node2")});
+        .constraints = {avoids("ipmi5", "node1"), avoids("ipmi5", "node2")}});
   break_device(5, {.shortest = Duration{6'000}, .longest = Duration{6'000}});
   const std::string dc = cluster().controller(1).info().dc;
   const auto leader = static_cast<std::uint32_t>(std::stoi(dc.substr(4)));
@@ -85,9 +86,9 @@ TEST_F(FencingTest, ADcThatDiesWhileItFencesIsFollowedByTheNext) {
 
 TEST_F(FencingTest, AnExecutorThatStandsStillIsFollowedByAnother) {
   make({.nodes = 4,
-        .options = value("stonith-action", "off"),
+        .options = {{"stonith-action", "off"}},
         .delay = "",
-        .constraints = avoids("ipmi4", "node1")});
+        .constraints = {avoids("ipmi4", "node1")}});
   break_device(4, {.shortest = Duration{6'000}, .longest = Duration{6'000}});
   cluster().crash(4);
   until([this] { return fenced(4, "off") == 1; });
@@ -102,10 +103,10 @@ TEST_F(FencingTest, AnExecutorThatStandsStillIsFollowedByAnother) {
 }
 
 TEST_F(FencingTest, TheSecondLevelFollowsWhereTheFirstIsDead) {
-  make({.resources = device("pduA", {{"pcmk_host_list", "node1,node2"}}) +
-                     device("pduB", {{"pcmk_host_list", "node2,node1"}}),
-        .topology = "<fencing-level id='1' index='1' target='node1' devices='ipmi1'/>"
-                    "<fencing-level id='2' index='2' target='node1' devices='pduA,pduB'/>"});
+  make({.resources = {device("pduA", {{"pcmk_host_list", "node1,node2"}}),
+                      device("pduB", {{"pcmk_host_list", "node2,node1"}})},
+        .topology = {test::fencing_level("1", 1, "node1", "ipmi1"),
+                     test::fencing_level("2", 2, "node1", "pduA,pduB")}});
   break_device(1, {.fail_percent = 100});
   cluster().crash(1);
   until([this] { return active() == Ids{2}; });
@@ -116,9 +117,9 @@ TEST_F(FencingTest, TheSecondLevelFollowsWhereTheFirstIsDead) {
 
 TEST_F(FencingTest, NothingStartsWhileOnlyOneOfTwoPowerSuppliesIsOff) {
   make({.others = "600s",
-        .resources = device("pduA", {{"pcmk_host_list", "node1"}}) +
-                     device("pduB", {{"pcmk_host_list", "node1"}}),
-        .topology = "<fencing-level id='2' index='1' target='node1' devices='pduA,pduB'/>"});
+        .resources = {device("pduA", {{"pcmk_host_list", "node1"}}),
+                      device("pduB", {{"pcmk_host_list", "node1"}})},
+        .topology = {test::fencing_level("2", 1, "node1", "pduA,pduB")}});
   cluster().set_behaviour("pduA for node1", {.lies = true});  // the other one feeds it
   cluster().set_behaviour("pduB for node1", {.fail_percent = 100});
   cluster().partition({{1}, {2}});
@@ -128,7 +129,7 @@ TEST_F(FencingTest, NothingStartsWhileOnlyOneOfTwoPowerSuppliesIsOff) {
 }
 
 TEST_F(FencingTest, ADeviceThatSwitchesAndNeverAnswersIsNoProof) {
-  make({.options = value("stonith-timeout", "5s")});
+  make({.options = {{"stonith-timeout", "5s"}}});
   break_device(1, {.is_mute = true});
   cluster().crash(1);
   until([this] { return !history(2).empty(); });
@@ -138,7 +139,7 @@ TEST_F(FencingTest, ADeviceThatSwitchesAndNeverAnswersIsNoProof) {
 }
 
 TEST_F(FencingTest, ADeviceThatListsItsTargetsNeedsNoList) {
-  make({.resources = device("xen", {}), .constraints = avoids("ipmi1", "node2")});
+  make({.resources = {device("xen", {})}, .constraints = {avoids("ipmi1", "node2")}});
   cluster().crash(1);
   until([this] { return active() == Ids{2}; });
   EXPECT_EQ(cluster().runs("xen for node1", "list"), 1U);
@@ -146,12 +147,10 @@ TEST_F(FencingTest, ADeviceThatListsItsTargetsNeedsNoList) {
 }
 
 TEST_F(FencingTest, TheNodeWithTheImportantResourcesSurvives) {
-  make({.options = value("priority-fencing-delay", "15s"),
+  make({.options = {{"priority-fencing-delay", "15s"}},
         .delay = "",
-        .resources = "<primitive id='B' class='ocf' provider='heartbeat' type='Dummy'>"
-                     "<meta_attributes id='Bm'>" +
-                     value("priority", "5") + "</meta_attributes></primitive>",
-        .constraints = "<rsc_location id='Bl' rsc='B' node='node2' score='50'/>"});
+        .resources = {test::primitive("B").meta({{"priority", "5", "priority"}}, "Bm")},
+        .constraints = {test::location("Bl", "B", "node2", "50")}});
   cluster().partition({{1}, {2}});
   until([this] { return fenced(1) == 1; });
   cluster().heal();
@@ -160,7 +159,7 @@ TEST_F(FencingTest, TheNodeWithTheImportantResourcesSurvives) {
 }
 
 TEST_F(FencingTest, ANodeWhoseDeviceLiesIsResetWhereThatIsWanted) {
-  make({.options = value("fence-reaction", "panic")});
+  make({.options = {{"fence-reaction", "panic"}}});
   break_device(1, {.lies = true});
   cluster().fence(2, "node1", "off");
   until([this] { return !cluster().is_up(1); });  // at once: nothing runs twice meanwhile
@@ -168,12 +167,12 @@ TEST_F(FencingTest, ANodeWhoseDeviceLiesIsResetWhereThatIsWanted) {
 }
 
 TEST_F(FencingTest, ADeviceThatLetsInOneAtATimeSwitchesOneNodeAfterTheOther) {
-  const model::Values all = {{"pcmk_host_list", "node4,node5"}};
+  const test::NvPairs all = {{"pcmk_host_list", "node4,node5"}};
   make({.nodes = 5,
-        .resources = device("pduA", all),
-        .constraints = avoids("pduA", "node2") + avoids("pduA", "node3"),
-        .topology = "<fencing-level id='4' index='1' target='node4' devices='pduA'/>"
-                    "<fencing-level id='5' index='1' target='node5' devices='pduA'/>"});
+        .resources = {device("pduA", all)},
+        .constraints = {avoids("pduA", "node2"), avoids("pduA", "node3")},
+        .topology = {test::fencing_level("4", 1, "node4", "pduA"),
+                     test::fencing_level("5", 1, "node5", "pduA")}});
   for (const char* each : {"pduA for node4", "pduA for node5"}) {
     cluster().set_behaviour(each, {.shortest = Duration{3'000}, .longest = Duration{3'000}});
   }
@@ -195,7 +194,7 @@ TEST_F(FencingTest, ADeviceThatLetsInOneAtATimeSwitchesOneNodeAfterTheOther) {
 
 TEST_F(FencingTest, WhereNoDeviceAnswersALostHostIsResetByItsWatchdog) {
   make({.nodes = 3,
-        .options = value("stonith-watchdog-timeout", "20s"),
+        .options = {{"stonith-watchdog-timeout", "20s"}},
         .delay = "",
         .watchdog = Duration{10'000}});
   break_device(1, {.fail_percent = 100});
@@ -209,9 +208,8 @@ TEST_F(FencingTest, WhereNoDeviceAnswersALostHostIsResetByItsWatchdog) {
 }
 
 TEST_F(FencingTest, AHostThatIsThereIsToldToEndByItsWatchdog) {
-  make({.nodes = 3,
-        .options = value("stonith-watchdog-timeout", "20s"),
-        .watchdog = Duration{10'000}});
+  make(
+      {.nodes = 3, .options = {{"stonith-watchdog-timeout", "20s"}}, .watchdog = Duration{10'000}});
   break_device(1, {.fail_percent = 100});
   const std::uint64_t request = cluster().fence(2, "node1", "reboot");
   until([this] { return !cluster().is_up(1); });
@@ -235,9 +233,8 @@ TEST_F(FencingTest, ANodeInAnotherCaseIsFencedAsThatNode) {
 }
 
 TEST_F(FencingTest, AWatchdogThatIsTooSlowIsNone) {
-  make({.nodes = 3,
-        .options = value("stonith-watchdog-timeout", "15s"),
-        .watchdog = Duration{10'000}});
+  make(
+      {.nodes = 3, .options = {{"stonith-watchdog-timeout", "15s"}}, .watchdog = Duration{10'000}});
   break_device(1, {.fail_percent = 100});
   cluster().partition({{1}, {2, 3}});
   until([this] { return !history(2).empty(); });
@@ -245,11 +242,8 @@ TEST_F(FencingTest, AWatchdogThatIsTooSlowIsNone) {
 }
 
 TEST_F(FencingTest, ANodeIsUnfencedBeforeItUsesWhatIsShared) {
-  std::string scsi = device("scsi", {{"pcmk_host_list", "node1,node2"}});
-  scsi.insert(
-      scsi.rfind("</primitive>"),
-      "<meta_attributes id='scsi-m'>" + value("provides", "unfencing") + "</meta_attributes>");
-  make({.resources = scsi});
+  make({.resources = {device("scsi", {{"pcmk_host_list", "node1,node2"}})
+                          .meta({{"provides", "unfencing", "provides"}}, "scsi-m")}});
   EXPECT_EQ(cluster().runs("scsi for node1", "on"), 1U);
   EXPECT_EQ(cluster().runs("scsi for node2", "on"), 1U);
   EXPECT_THAT(cluster().controller(1).cib().text(), HasSubstr("#digests-all"));

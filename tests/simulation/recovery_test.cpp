@@ -7,6 +7,7 @@
 #include <cstdlib>
 
 #include "tests/simulation/simulated_cluster.h"
+#include "tests/support/cib_builder.h"
 #include "tests/unit/controller/simple_planner.h"
 
 namespace mainstay::simulation {
@@ -59,15 +60,12 @@ class RecoveryRun {
 
   void make(const std::string& id) {
     change({edit(cib::Edit::Kind::create, "/cib/configuration/resources",
-                 "<primitive id=\"" + id +
-                     R"(" class="ocf" provider="heartbeat" type="Dummy"><operations><op id=")" +
-                     id + R"(-m" name="monitor" interval="1s"/></operations></primitive>)")});
+                 test::primitive(id).op("monitor", "1s", {{"id", id + "-m"}}).xml())});
     prefer(id, cib::Edit::Kind::create);
   }
 
   void prefer(const std::string& id, cib::Edit::Kind kind) {
-    const std::string xml = "<rsc_location id=\"where-" + id + "\" rsc=\"" + id + "\" node=\"" +
-                            wanted_node() + R"(" score="INFINITY"/>)";
+    const std::string xml = test::location("where-" + id, id, wanted_node(), "INFINITY").xml();
     change({edit(kind,
                  kind == cib::Edit::Kind::create
                      ? "/cib/configuration/constraints"
@@ -79,9 +77,10 @@ class RecoveryRun {
   void monitor_otherwise(const std::string& id) {
     const std::string op = "/cib/configuration/resources/primitive[@id='" + id +
                            "']/operations/op[@id='" + id + "-m']";
-    change({edit(cib::Edit::Kind::replace, op,
-                 "<op id=\"" + id + R"(-m" name="monitor" interval=")" +
-                     std::to_string(800 + cluster_.random(400)) + "ms\"/>")});
+    const std::string interval = std::to_string(800 + cluster_.random(400)) + "ms";
+    const test::Element monitor("op",
+                                {{"id", id + "-m"}, {"name", "monitor"}, {"interval", interval}});
+    change({edit(cib::Edit::Kind::replace, op, monitor.xml())});
   }
 
   void move() {
@@ -140,13 +139,13 @@ TEST(Recovery, ComesHomeWhenItsFailuresAreForgotten) {
   const auto runs_on = [&](std::uint32_t node) {
     return [&cluster, node] { return cluster.active_on("A") == std::vector{node}; };
   };
-  cluster.change(1, {edit(cib::Edit::Kind::create, "/cib/configuration/resources",
-                          R"(<primitive id="A" class="ocf" provider="heartbeat" type="Dummy">
-                  <meta_attributes id="A-m"><nvpair id="A-t" name="migration-threshold" value="1"/>
-                  <nvpair id="A-f" name="failure-timeout" value="6s"/></meta_attributes>
-                  <operations><op id="A-o" name="monitor" interval="1s"/></operations></primitive>)"),
+  const test::Element a =
+      test::primitive("A")
+          .meta({{"migration-threshold", "1", "A-t"}, {"failure-timeout", "6s", "A-f"}}, "A-m")
+          .op("monitor", "1s", {{"id", "A-o"}});
+  cluster.change(1, {edit(cib::Edit::Kind::create, "/cib/configuration/resources", a.xml()),
                      edit(cib::Edit::Kind::create, "/cib/configuration/constraints",
-                          R"(<rsc_location id="home" rsc="A" node="node1" score="100"/>)")});
+                          test::location("home", "A", "node1", "100").xml())});
   ASSERT_TRUE(cluster.run_until(runs_on(1), kSoon)) << cluster.trace();
   cluster.run_for(Duration{3'000});
   for (int round = 0; round < 3; ++round) {  // and no failure adds up to those of before

@@ -6,6 +6,7 @@
 #include "core/cib/history.h"
 #include "core/controller/plan.h"
 #include "tests/simulation/fencing_cluster.h"
+#include "tests/support/cib_builder.h"
 
 namespace mainstay::simulation {
 namespace {
@@ -18,22 +19,18 @@ using Disk = SimulatedCluster::Disk;
 
 constexpr const char* kWarning = "the change is lost if";
 
-std::string primitive(const std::string& id, const std::string& meta = {}) {
-  return formatted(
-      "<primitive id='{0}' class='ocf' provider='heartbeat' type='Dummy'><meta_attributes "
-      "id='{0}-meta'>{1}"
-      "</meta_attributes><operations><op id='{0}-m' name='monitor' "
-      "interval='3s'/></operations></primitive>",
-      id, meta);
+test::Element monitored(const std::string& id, const test::NvPairs& meta = {}) {
+  return test::primitive(id).meta(meta, id + "-meta").op("monitor", "3s", {{"id", id + "-m"}});
 }
 
-std::string prefers(const std::string& resource, const std::string& node) {
-  return formatted("<rsc_location id='{0}-on' rsc='{0}' node='{1}' score='100'/>", resource, node);
+test::Element prefers(const std::string& resource, const std::string& node) {
+  return test::location(resource + "-on", resource, node, "100");
 }
 
-constexpr const char* kNeedsPing =
-    "<rsc_location id='ping' rsc='B'><rule id='ping-r' score='-INFINITY'>"
-    "<expression id='ping-e' attribute='pingd' operation='not_defined'/></rule></rsc_location>";
+test::Element ping_rule(const std::string& operation, const test::XmlAttributes& score) {
+  const test::Element pingd = test::expression("ping-e", "pingd", operation);
+  return test::location("ping", "B", test::rule("ping-r", "", pingd).with(score));
+}
 
 class Safety : public FencingTest {
  protected:
@@ -43,7 +40,7 @@ class Safety : public FencingTest {
   }
   std::uint64_t begin_change(std::uint32_t id, const std::string& name) {
     return cluster().change(id, {{.path = "/cib/configuration/crm_config/cluster_property_set",
-                                  .xml = value(name, "1")}});
+                                  .xml = test::nvpair(name, name, "1").xml()}});
   }
   /// The answer's version and warning.
   std::string change(std::uint32_t id, const std::string& name) {
@@ -69,12 +66,12 @@ class Safety : public FencingTest {
     settle();
   }
   static Configuration staying_off(int nodes) {
-    return {.nodes = nodes, .options = value("stonith-action", "off")};
+    return {.nodes = nodes, .options = {{"stonith-action", "off"}}};
   }
 };
 
 TEST_F(Safety, AFencedNodeDoesNotOverruleTheSurvivor) {
-  make({.options = value("stonith-action", "off"), .delay = "30s", .others = "2s"});
+  make({.options = {{"stonith-action", "off"}}, .delay = "30s", .others = "2s"});
   cluster().partition({{1}, {2}});
   pass(Duration{100});
   EXPECT_THAT(change(2, "doomed-1"), HasSubstr(kWarning));
@@ -121,7 +118,7 @@ TEST_F(Safety, AStalledDiskIsNamedAndEndsTheWait) {
 }
 
 TEST_F(Safety, AnAcknowledgedChangeReturnsWithTheNodeThatWasSilent) {
-  make({.nodes = 3, .options = value("stonith-enabled", "false")});
+  make({.nodes = 3, .options = {{"stonith-enabled", "false"}}});
   cluster().crash(3);
   settle();
   EXPECT_THAT(change(1, "acknowledged"), Not(HasSubstr(kWarning)));
@@ -136,7 +133,7 @@ TEST_F(Safety, AnAcknowledgedChangeReturnsWithTheNodeThatWasSilent) {
 }
 
 TEST_F(Safety, ANodeThatWasOnlyBehindKeepsNothingAside) {
-  make({.nodes = 3, .options = value("startup-fencing", "false")});
+  make({.nodes = 3, .options = {{"startup-fencing", "false"}}});
   cluster().shut_down(3);
   until([this] { return !cluster().is_up(3); });
   for (int index = 0; index < 3; ++index) {
@@ -169,7 +166,7 @@ TEST_F(Safety, ANodeWithADamagedStoreWaitsForAConfiguration) {
 }
 
 TEST_F(Safety, ANodeWithADamagedStoreDoesNotConfirmAnOldConfiguration) {
-  make({.nodes = 3, .options = value("startup-fencing", "false")});
+  make({.nodes = 3, .options = {{"startup-fencing", "false"}}});
   cluster().shut_down(3);
   until([this] { return !cluster().is_up(3); });
   EXPECT_THAT(change(1, "acknowledged"), Not(HasSubstr(kWarning)));
@@ -191,22 +188,17 @@ TEST_F(Safety, ANodeWithADamagedStoreDoesNotConfirmAnOldConfiguration) {
 }
 
 TEST(SafePlan, NothingStartsOnAPromotedInstanceThatIsBeingDemoted) {
-  auto document = cib::Document::parse(
-      "<cib validate-with='pacemaker-3.9' admin_epoch='0' epoch='1' num_updates='0' "
-      "have-quorum='1'><configuration><crm_config><cluster_property_set id='o'>" +
-          value("stonith-enabled", "false") +
-          "</cluster_property_set></crm_config><nodes><node id='1' "
-          "uname='node1'/></nodes><resources>" +
-          primitive("A") + "<clone id='DB-clone'><meta_attributes id='m'>" +
-          value("promotable", "true") + "</meta_attributes>" + primitive("DB") +
-          "</clone></resources><constraints><rsc_order id='after' first='DB-clone' "
-          "first-action='promote' then='A' "
-          "then-action='start'/></constraints></configuration><status>"
-          "<node_state id='1' uname='node1' in_ccm='true' crmd='online' join='member' "
-          "expected='member'/></status></cib>",
-      "test");
-  ASSERT_TRUE(document) << document.error().context;
-  cib::set_transient_attribute(*document, "node1", "master-DB", "10");
+  auto document = test::Cib{
+      .epoch = 1,
+      .quorate = true,
+      .properties = {{"stonith-enabled", "false"}},
+      .nodes = test::nodes(1),
+      .resources = {monitored("A"),
+                    test::clone("DB-clone", monitored("DB")).meta({{"promotable", "true"}})},
+      .constraints = {test::order("after", "DB-clone", "A", "promote", "start")},
+      .status = {test::node_state(
+          1)}}.document();
+  cib::set_transient_attribute(document, "node1", "master-DB", "10");
   const model::AgentName agent{"ocf", "heartbeat", "Dummy"};
   for (const auto& [resource, task] : {std::pair("A", "stop"), std::pair("DB", "promote")}) {
     cib::OperationRecord record;
@@ -217,10 +209,10 @@ TEST(SafePlan, NothingStartsOnAPromotedInstanceThatIsBeingDemoted) {
     record.rc = 0;
     record.call_id = 1;
     record.transition_key = "1:1:0:" + std::string(36, '0');
-    cib::record_operation(*document, record);
+    cib::record_operation(document, record);
   }
   const auto ready = [&](const controller::InFlight& in_flight) {
-    auto plan = controller::make_plan(controller::real_planner(), *document, in_flight, {}, {}, {});
+    auto plan = controller::make_plan(controller::real_planner(), document, in_flight, {}, {}, {});
     std::vector<std::string> names;
     plan->take_ready(controller::Room(9, 9, in_flight), [&](const model::GraphAction& action) {
       return names.emplace_back(controller::describe(action));
@@ -239,9 +231,10 @@ TEST(SafePlan, NothingStartsOnAPromotedInstanceThatIsBeingDemoted) {
 
 TEST_F(Safety, TheHistoryOfAnOfflineNodeIsNotErased) {
   make({.nodes = 3});
-  await(cluster().change(2, {{.path = "/cib/configuration/nodes/node[@uname='node1']",
-                              .xml = "<instance_attributes id='n1'>" +
-                                     value("maintenance", "true") + "</instance_attributes>"}}));
+  const test::Element maintenance =
+      test::nvset("instance_attributes", "n1", {{"maintenance", "true", "maintenance"}});
+  await(cluster().change(
+      2, {{.path = "/cib/configuration/nodes/node[@uname='node1']", .xml = maintenance.xml()}}));
   cluster().stop_daemon(1);
   settle();
   cluster().partition({{1}, {2, 3}});
@@ -253,7 +246,7 @@ TEST_F(Safety, TheHistoryOfAnOfflineNodeIsNotErased) {
 }
 
 TEST_F(Safety, ANewNodeIsNotFenced) {
-  make({.nodes = 3, .resources = device("ipmi4", {{"pcmk_host_list", "node4"}})});
+  make({.nodes = 3, .resources = {device("ipmi4", {{"pcmk_host_list", "node4"}})}});
   cluster().add_host();
   settle();
   EXPECT_THAT(history(1), IsEmpty());
@@ -286,11 +279,9 @@ TEST_F(Safety, FencingIsRetriedUntilTheDeviceAnswers) {
 }
 
 TEST_F(Safety, AFenceWatchdogResourceFencesNoNodeWithoutAWatchdog) {
-  make({.options = value("stonith-watchdog-timeout", "60s"),
-        .resources = "<primitive id='watchdog' class='stonith' type='fence_watchdog'>"
-                     "<instance_attributes id='w'>" +
-                     value("pcmk_host_list", "node1 node2") +
-                     "</instance_attributes></primitive>"});
+  make({.options = {{"stonith-watchdog-timeout", "60s"}},
+        .resources = {test::primitive("watchdog", "stonith:fence_watchdog")
+                          .params({{"pcmk_host_list", "node1 node2", "pcmk_host_list"}}, "w")}});
   break_device(1, {.fail_percent = 100});
   break_device(2, {.fail_percent = 100});
   cluster().partition({{1}, {2}});
@@ -300,20 +291,21 @@ TEST_F(Safety, AFenceWatchdogResourceFencesNoNodeWithoutAWatchdog) {
 }
 
 TEST_F(Safety, ADeviceNamedWatchdogRunsItsAgent) {
-  make({.resources = device("watchdog", {{"pcmk_host_list", "node2"}})});
+  make({.resources = {device("watchdog", {{"pcmk_host_list", "node2"}})}});
   break_device(2, {.fail_percent = 100});
   lose_node2();
   EXPECT_EQ(cluster().runs("watchdog for node2", "reboot"), 1U);
 }
 
 TEST_F(Safety, RemoteNodesAndBundlesAreNeitherStartedNorFenced) {
-  make(
-      {.resources =
-           "<primitive id='far1' class='ocf' provider='pacemaker' type='remote'/>"
-           "<bundle id='box'><podman image='i' replicas='2'/><network ip-range-start='10.0.0.1'/>" +
-           primitive("inner") + "</bundle>" + primitive("vm", value("remote-node", "guest1")) +
-           primitive("B") + device("xen", {{"pcmk_host_list", "far1"}}),
-       .constraints = "<rsc_order id='o' first='box' then='B'/>"});
+  const test::Element box(
+      "bundle", {{"id", "box"}},
+      {test::Element("podman", {{"image", "i"}, {"replicas", "2"}}),
+       test::Element("network", {{"ip-range-start", "10.0.0.1"}}), monitored("inner")});
+  make({.resources = {test::primitive("far1", "ocf:pacemaker:remote"), box,
+                      monitored("vm", {{"remote-node", "guest1", "remote-node"}}), monitored("B"),
+                      device("xen", {{"pcmk_host_list", "far1"}})},
+        .constraints = {test::order("o", "box", "B")}});
   pass(Duration{60'000});
   for (const char* resource : {"far1", "guest1", "box-0", "box-podman-0", "box-ip-10.0.0.1"}) {
     EXPECT_EQ(cluster().runs(resource, "monitor") + cluster().runs(resource, "start"), 0U)
@@ -325,15 +317,16 @@ TEST_F(Safety, RemoteNodesAndBundlesAreNeitherStartedNorFenced) {
 }
 
 TEST_F(Safety, AHugeCloneMaxCreatesFewInstances) {
-  make({.resources = "<clone id='xen-clone'><meta_attributes id='c'>" +
-                     value("clone-max", "1000000000") + "</meta_attributes>" + primitive("xen") +
-                     "</clone>"});
+  make({.resources = {test::clone("xen-clone", monitored("xen"))
+                          .meta({{"clone-max", "1000000000", "clone-max"}}, "c")}});
   EXPECT_EQ(cluster().active_on("xen"), (Ids{1, 2}));
 }
 
 TEST_F(Safety, RestartingDaemonsKeepsTransientAttributes) {
   make(
-      {.nodes = 3, .resources = primitive("B"), .constraints = kNeedsPing + prefers("B", "node3")});
+      {.nodes = 3,
+       .resources = {monitored("B")},
+       .constraints = {ping_rule("not_defined", {{"score", "-INFINITY"}}), prefers("B", "node3")}});
   cluster().set_attribute(2, {"pingd", "1"});
   await(cluster().change_attribute(1, "node3", {"pingd", "1"}));
   await(cluster().change_attribute(1, "node3", {"standby", "on"}));
@@ -357,11 +350,9 @@ TEST_F(Safety, RestartingDaemonsKeepsTransientAttributes) {
 }
 
 TEST_F(Safety, DampenedValuesOfAllNodesAreWrittenTogether) {
-  make({.resources = primitive("B"),
-        .constraints = prefers("B", "node1") +
-                       "<rsc_location id='ping' rsc='B'><rule id='ping-r' score-attribute='pingd'>"
-                       "<expression id='ping-e' attribute='pingd' "
-                       "operation='defined'/></rule></rsc_location>"});
+  make({.resources = {monitored("B")},
+        .constraints = {prefers("B", "node1"),
+                        ping_rule("defined", {{"score-attribute", "pingd"}})}});
   cluster().set_attribute(1, {"pingd", "2000"});
   cluster().set_attribute(2, {"pingd", "2000"});
   settle();
@@ -375,8 +366,8 @@ TEST_F(Safety, DampenedValuesOfAllNodesAreWrittenTogether) {
 }
 
 TEST_F(Safety, AFailureOnANodeWhoseClockIsBehindIsRecovered) {
-  install({.resources = primitive("B", value("failure-timeout", "60s")),
-           .constraints = prefers("B", "node2")});
+  install({.resources = {monitored("B", {{"failure-timeout", "60s", "failure-timeout"}})},
+           .constraints = {prefers("B", "node2")}});
   cluster().skew_clock(2, Duration{-120'000});
   cluster().boot_all();
   settle();

@@ -10,6 +10,7 @@
 
 #include "core/base/child_process.h"
 #include "tests/component/daemon/daemon_process.h"
+#include "tests/support/cib_builder.h"
 
 namespace mainstay {
 namespace {
@@ -30,23 +31,19 @@ ipc::ChangeCib change(cib::Change edits) {
   return {std::move(edits), {.client = "test", .user = "root", .node = "node1"}};
 }
 
-const char* const kNoFencing =
-    "<cluster_property_set id='cib-bootstrap-options'>"
-    "<nvpair id='cib-bootstrap-options-stonith-enabled' name='stonith-enabled' value='false'/>"
-    "</cluster_property_set>";
-
 /// A Dummy whose state file lies in the daemon's directory.
 std::string dummy(const DaemonProcess& daemon, const std::string& id) {
-  return "<primitive id='" + id + "' class='ocf' provider='heartbeat' type='Dummy'>" +
-         "<instance_attributes id='" + id + "-ia'><nvpair id='" + id +
-         "-ia-state' name='state' value='" + (daemon.directory() / (id + ".state")).string() +
-         "'/></instance_attributes><operations><op id='" + id +
-         "-monitor' name='monitor' interval='10s' timeout='20s'/></operations></primitive>";
+  return test::primitive(id)
+      .params({{"state", (daemon.directory() / (id + ".state")).string()}}, id + "-ia")
+      .op("monitor", "10s", {{"id", id + "-monitor"}, {"timeout", "20s"}})
+      .xml();
 }
 
 void configure_dummy(const DaemonProcess& daemon, const std::string& id) {
+  const test::Element no_fencing =
+      test::nvset("cluster_property_set", "cib-bootstrap-options", {{"stonith-enabled", "false"}});
   const auto changed =
-      daemon.ask(change({create("/cib/configuration/crm_config", kNoFencing),
+      daemon.ask(change({create("/cib/configuration/crm_config", no_fencing.xml()),
                          create("/cib/configuration/resources", dummy(daemon, id))}));
   ASSERT_TRUE(changed) << changed.error().context;
   ASSERT_FALSE(changed->error) << changed->error->context;

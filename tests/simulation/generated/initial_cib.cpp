@@ -4,143 +4,133 @@
 #include <utility>
 
 #include "core/base/format.h"
+#include "tests/support/cib_builder.h"
 
 namespace mainstay::generated {
 namespace {
 
-/// Leaves out the empty values, and the whole set if all are empty.
-std::string nvset(const char* tag, const std::string& owner, const Options& values) {
-  std::string pairs;
+/// Leaves out the empty values.
+test::NvPairs non_empty(const Options& values) {
+  test::NvPairs pairs;
   for (const auto& [name, value] : values) {
     if (!value.empty()) {
-      pairs += formatted("<nvpair id='{0}-{1}' name='{1}' value='{2}'/>", owner, name, value);
+      pairs.push_back({name, value});
     }
   }
-  return pairs.empty() ? "" : formatted("<{0} id='{1}-{0}'>{2}</{0}>", tag, owner, pairs);
+  return pairs;
 }
 
-std::string monitor(const std::string& id, std::chrono::seconds interval, const char* more = "") {
-  return formatted("<op id='{0}-{1}' name='monitor' interval='{1}s' {2}/>", id, interval.count(),
-                   more);
+test::Element with_monitor(const test::Element& resource, const std::string& id,
+                           std::chrono::seconds interval, test::XmlAttributes options) {
+  options.emplace_back("id", formatted("{}-{}", id, interval.count()));
+  return resource.op("monitor", formatted("{}s", interval.count()), options);
 }
 
-std::string primitive(const std::string& id, const std::string& operations,
-                      const Options& meta = {}) {
-  return formatted(
-      "<primitive id='{0}' class='ocf' provider='test' type='Service'>{1}<operations>{2}"
-      "</operations></primitive>",
-      id, nvset("meta_attributes", id, meta), operations);
+test::Element service(const std::string& id, const Options& meta = {},
+                      const test::XmlAttributes& monitor_options = {}) {
+  return with_monitor(test::primitive(id, "ocf:test:Service").meta(non_empty(meta)), id,
+                      kMonitorInterval, monitor_options);
 }
 
-std::string fence_device(const Scenario& scenario, const std::string& id, const char* agent) {
-  const bool is_fabric = std::string_view(agent) == "fence_scsi";
-  const bool is_requested = scenario.has("dynamic-list") && !is_fabric;
-  return formatted(
-      "<primitive id='{}' class='stonith' type='{}'>{}{}</primitive>", id, agent,
-      nvset("instance_attributes", id,
-            {{"pcmk_host_list", is_requested ? "" : "node1 node2 node3 node4 node5 node6"},
-             {"pcmk_delay_base", scenario.setting("fence-delay")},
-             {"pcmk_delay_max", scenario.setting("random-fence-delay")}}),
-      nvset("meta_attributes", id, {{"provides", is_fabric ? "unfencing" : ""}}));
+test::Element fence_device(const Scenario& scenario, const std::string& id,
+                           const std::string& agent) {
+  const bool is_fabric = agent == "fence_scsi";
+  const bool is_asked = scenario.has("dynamic-list") && !is_fabric;
+  return test::primitive(id, "stonith:" + agent)
+      .params(non_empty({{"pcmk_host_list", is_asked ? "" : "node1 node2 node3 node4 node5 node6"},
+                         {"pcmk_delay_base", scenario.setting("fence-delay")},
+                         {"pcmk_delay_max", scenario.setting("random-fence-delay")}}))
+      .meta(non_empty({{"provides", is_fabric ? "unfencing" : ""}}));
 }
 
-std::string fence_devices(const Scenario& scenario) {
+void add_fence_devices(const Scenario& scenario, test::Elements& resources) {
   const std::string fencing = scenario.setting("fencing", "power");
-  std::string xml;
   if (fencing.starts_with("power")) {
-    xml += fence_device(scenario, "ipmi", "fence_ipmilan");
+    resources.push_back(fence_device(scenario, "ipmi", "fence_ipmilan"));
   }
   if (fencing == "power-levels") {
-    xml += fence_device(scenario, "pdu-a", "fence_apc");
-    xml += fence_device(scenario, "pdu-b", "fence_apc");
+    resources.push_back(fence_device(scenario, "pdu-a", "fence_apc"));
+    resources.push_back(fence_device(scenario, "pdu-b", "fence_apc"));
   }
   if (fencing == "watchdog-device") {
-    xml += fence_device(scenario, "watchdog", "fence_watchdog");
+    resources.push_back(fence_device(scenario, "watchdog", "fence_watchdog"));
   }
   for (const std::string& id : fabric_devices(scenario)) {
-    xml += fence_device(scenario, id, "fence_scsi");
+    resources.push_back(fence_device(scenario, id, "fence_scsi"));
   }
-  return xml;
 }
 
-std::string topology(const Scenario& scenario) {
+void add_topology(const Scenario& scenario, test::Elements& sections) {
   const std::string fencing = scenario.setting("fencing");
-  const Args levels = fencing == "power-levels"     ? Args{"ipmi", "pdu-a,pdu-b"}
-                      : fencing == "power-watchdog" ? Args{"ipmi", "watchdog"}
-                      : fencing == "fabric-pair"    ? Args{"san-a,san-b"}
-                                                    : Args{};
-  std::string xml;
-  for (std::size_t index = 1; index <= levels.size(); ++index) {
-    xml += formatted(
-        "<fencing-level id='level{0}' index='{0}' target-pattern='node.*' devices='{1}'/>", index,
-        levels[index - 1]);
+  const Args devices = fencing == "power-levels"     ? Args{"ipmi", "pdu-a,pdu-b"}
+                       : fencing == "power-watchdog" ? Args{"ipmi", "watchdog"}
+                       : fencing == "fabric-pair"    ? Args{"san-a,san-b"}
+                                                     : Args{};
+  test::Elements levels;
+  for (const std::string& each : devices) {
+    const int index = static_cast<int>(levels.size()) + 1;
+    levels.push_back(test::fencing_level(formatted("level{}", index), index, "", each)
+                         .with({{"target-pattern", "node.*"}}));
   }
-  return xml.empty() ? "" : "<fencing-topology>" + xml + "</fencing-topology>";
+  if (!levels.empty()) {
+    sections.push_back(test::fencing_topology(levels));
+  }
 }
 
-std::string services(const Scenario& scenario) {
-  std::string options;
-  for (const char* name : {"on-fail", "start-delay"}) {
-    options += scenario.has(name) ? formatted("{}='{}' ", name, scenario.setting(name)) : "";
-  }
-  std::string xml = primitive("A", monitor("A", kMonitorInterval, options.c_str()),
+void add_services(const Scenario& scenario, test::Elements& resources) {
+  resources.push_back(service("A",
                               {{"monitor-tolerance", scenario.setting("monitor-tolerance")},
                                {"priority", scenario.has("priority-fencing-delay") ? "10" : ""},
-                               {"allow-migrate", scenario.setting("allow-migrate")}});
+                               {"allow-migrate", scenario.setting("allow-migrate")}},
+                              {{"on-fail", scenario.setting("on-fail")},
+                               {"start-delay", scenario.setting("start-delay")}}));
   if (scenario.has("deletable")) {
-    xml += primitive("D", monitor("D", kMonitorInterval));
+    resources.push_back(service("D"));
   }
   if (scenario.has("group")) {
-    xml += formatted("<group id='G'>{}{}</group>", primitive("B", monitor("B", kMonitorInterval)),
-                     primitive("C", monitor("C", kMonitorInterval)));
+    resources.push_back(test::group("G", {service("B"), service("C")}));
   }
   if (scenario.has("promotable")) {
-    const std::string monitors =
-        monitor(kPromotable, kMonitorInterval) +
-        monitor(kPromotable, kMonitorInterval - std::chrono::seconds(1), "role='Promoted'");
+    const test::Element instance =
+        with_monitor(service(kPromotable), kPromotable, kMonitorInterval - std::chrono::seconds(1),
+                     {{"role", "Promoted"}});
     const bool notifies = scenario.setting("promotable") == "notify";
-    xml += formatted("<clone id='DB-clone'>{}{}</clone>", primitive(kPromotable, monitors),
-                     nvset("meta_attributes", "DB-clone",
-                           {{"promotable", "true"}, {"notify", notifies ? "true" : ""}}));
+    resources.push_back(
+        test::clone("DB-clone", instance)
+            .meta(non_empty({{"promotable", "true"}, {"notify", notifies ? "true" : ""}})));
   }
   if (scenario.has("rule")) {
-    xml += formatted("<clone id='ping-clone'>{}</clone>",
-                     primitive(kPing, monitor(kPing, kMonitorInterval)));
+    resources.push_back(test::clone("ping-clone", service(kPing)));
   }
-  return xml;
 }
 
-std::string constraints(const Scenario& scenario) {
-  std::string xml;
+test::Elements constraints(const Scenario& scenario) {
+  test::Elements all;
   if (scenario.has("prefer")) {
-    xml += formatted("<rsc_location id='prefer' rsc='A' node='{}' score='50'/>",
-                     scenario.setting("prefer"));
+    all.push_back(test::location("prefer", "A", scenario.setting("prefer"), "50"));
   }
   if (scenario.has("rule")) {
-    xml +=
-        "<rsc_location id='connected' rsc='A'><rule id='connected-rule' score='-INFINITY'>"
-        "<expression id='connected-expression' attribute='pingd' operation='not_defined'/>"
-        "</rule></rsc_location>";
+    const test::Element no_ping = test::expression("connected-expression", "pingd", "not_defined");
+    all.push_back(
+        test::location("connected", "A", test::rule("connected-rule", "-INFINITY", no_ping)));
   }
   if (scenario.has("promotable") && scenario.has("colocation")) {
-    xml +=
-        "<rsc_colocation id='with-primary' rsc='A' with-rsc='DB-clone' with-rsc-role='Promoted' "
-        "score='INFINITY'/><rsc_order id='after-primary' first='DB-clone' first-action='promote' "
-        "then='A' then-action='start'/>";
+    all.push_back(
+        test::colocation("with-primary", "A", "DB-clone").with({{"with-rsc-role", "Promoted"}}));
+    all.push_back(test::order("after-primary", "DB-clone", "A", "promote", "start"));
   }
-  return xml;
+  return all;
 }
 
-std::string properties(const Scenario& scenario) {
-  return nvset("cluster_property_set", "options",
-               {{"stonith-enabled", has_fencing(scenario) ? "" : "false"},
-                {"stonith-watchdog-timeout",
-                 has_watchdog(scenario) ? formatted("{}s", 2 * kWatchdogTimeout.count()) : ""},
-                {"batch-limit", scenario.setting("batch-limit")},
-                {"stonith-action", scenario.setting("stonith-action")},
-                {"fence-reaction", scenario.setting("fence-reaction")},
-                {"priority-fencing-delay", scenario.setting("priority-fencing-delay")},
-                {"no-quorum-policy", scenario.setting("no-quorum-policy")}});
+test::NvPairs properties(const Scenario& scenario) {
+  return non_empty({{"stonith-enabled", has_fencing(scenario) ? "" : "false"},
+                    {"stonith-watchdog-timeout",
+                     has_watchdog(scenario) ? formatted("{}s", 2 * kWatchdogTimeout.count()) : ""},
+                    {"batch-limit", scenario.setting("batch-limit")},
+                    {"stonith-action", scenario.setting("stonith-action")},
+                    {"fence-reaction", scenario.setting("fence-reaction")},
+                    {"priority-fencing-delay", scenario.setting("priority-fencing-delay")},
+                    {"no-quorum-policy", scenario.setting("no-quorum-policy")}});
 }
 
 }  // namespace
@@ -169,22 +159,19 @@ Args single_resources(const Scenario& scenario) {
 }
 
 std::string initial_cib(const Scenario& scenario) {
-  std::string nodes;
-  for (NodeId id = 1; id <= node_count(scenario); ++id) {
-    nodes += formatted("<node id='{}' uname='{}'/>", id, node_name(id));
-  }
-  const std::string defaults =
-      nvset("meta_attributes", "defaults",
-            {{"resource-stickiness", scenario.setting("stickiness")},
-             {"failure-timeout",
-              scenario.has("failure-timeout") ? std::to_string(kFailureTimeout.count()) : ""}});
-  return formatted(
-      "<cib validate-with='pacemaker-3.9' admin_epoch='0' epoch='5' num_updates='0'>"
-      "<configuration><crm_config>{}</crm_config><nodes>{}</nodes><resources>{}{}</resources>"
-      "<constraints>{}</constraints>{}<rsc_defaults>{}</rsc_defaults><tags><tag id='T'>"
-      "<obj_ref id='A'/></tag></tags></configuration><status/></cib>",
-      properties(scenario), nodes, fence_devices(scenario), services(scenario),
-      constraints(scenario), topology(scenario), defaults);
+  test::Cib cib{.epoch = 5,
+                .properties = properties(scenario),
+                .nodes = test::nodes(static_cast<int>(node_count(scenario))),
+                .constraints = constraints(scenario)};
+  add_fence_devices(scenario, cib.resources);
+  add_services(scenario, cib.resources);
+  add_topology(scenario, cib.sections);
+  cib.sections.push_back(test::rsc_defaults(non_empty(
+      {{"resource-stickiness", scenario.setting("stickiness")},
+       {"failure-timeout",
+        scenario.has("failure-timeout") ? std::to_string(kFailureTimeout.count()) : ""}})));
+  cib.sections.push_back(test::Element("tags", {}, {test::tag("T", {"A"})}));
+  return cib.xml();
 }
 
 }  // namespace mainstay::generated

@@ -10,6 +10,7 @@
 #include <memory>
 
 #include "core/cib/history.h"
+#include "tests/support/cib_builder.h"
 
 namespace mainstay::cib {
 namespace {
@@ -61,9 +62,9 @@ OperationRecord operation(const std::string& node, const std::string& resource,
 }
 
 std::string primitive(const std::string& id) {
-  return "<primitive id='" + id +
-         "' class='ocf' provider='pacemaker' type='Dummy'><operations><op id='" + id +
-         "-monitor' name='monitor' interval='10s'/></operations></primitive>";
+  return test::primitive(id, "ocf:pacemaker:Dummy")
+      .op("monitor", "10s", {{"id", id + "-monitor"}})
+      .xml();
 }
 
 /// Two nodes; A runs well on node1, B runs there and its monitor failed once.
@@ -72,18 +73,12 @@ Document story() {
   const Change change = {
       {.kind = Edit::Kind::create,
        .path = "/cib/configuration/crm_config",
-       .xml = "<cluster_property_set id='o'><nvpair id='o-s' name='stonith-enabled' "
-              "value='false'/></cluster_property_set>"},
+       .xml = test::nvset("cluster_property_set", "o", {{"stonith-enabled", "false"}}).xml()},
       {.kind = Edit::Kind::merge,
        .path = "/cib/configuration",
-       .xml = "<rsc_defaults><meta_attributes id='d'><nvpair id='d-s' "
-              "name='resource-stickiness' value='100'/></meta_attributes></rsc_defaults>"},
-      {.kind = Edit::Kind::create,
-       .path = "/cib/configuration/nodes",
-       .xml = "<node id='1' uname='node1'/>"},
-      {.kind = Edit::Kind::create,
-       .path = "/cib/configuration/nodes",
-       .xml = "<node id='2' uname='node2'/>"},
+       .xml = test::rsc_defaults({{"resource-stickiness", "100"}}).xml()},
+      {.kind = Edit::Kind::create, .path = "/cib/configuration/nodes", .xml = test::node(1).xml()},
+      {.kind = Edit::Kind::create, .path = "/cib/configuration/nodes", .xml = test::node(2).xml()},
       {.kind = Edit::Kind::create, .path = "/cib/configuration/resources", .xml = primitive("A")},
       {.kind = Edit::Kind::create, .path = "/cib/configuration/resources", .xml = primitive("B")}};
   const Status done = document.apply(change, {"test", "root", "node1"}, kNoon);

@@ -7,6 +7,7 @@
 #include <pugixml.hpp>
 
 #include "core/cib_edit/cib_index.h"
+#include "tests/support/cib_builder.h"
 #include "tests/unit/cib_edit/small_cluster.h"
 
 namespace mainstay::cib_edit {
@@ -15,12 +16,8 @@ namespace {
 using Kind = CibTask::Kind;
 
 cib::Document two_resources() {
-  return *cib::Document::parse(
-      "<cib admin_epoch='0' epoch='1' num_updates='0'><configuration><crm_config/><nodes/>"
-      "<resources><primitive id='A' class='ocf' provider='heartbeat' type='Dummy'/>"
-      "<primitive id='B' class='ocf' provider='heartbeat' type='Dummy'/></resources>"
-      "<constraints/></configuration><status/></cib>",
-      "test");
+  return test::Cib{.epoch = 1, .resources = {test::primitive("A"), test::primitive("B")}}
+      .document();
 }
 
 /// The resources' text after the task, or the error's.
@@ -42,7 +39,7 @@ std::string after(const CibTask& task) {
 }
 
 std::string primitive(const std::string& id, const std::string& type) {
-  return "<primitive id='" + id + "' class='ocf' provider='heartbeat' type='" + type + "'/>";
+  return test::primitive(id, "ocf:heartbeat:" + type).xml();
 }
 
 TEST(CibChanges, Create) {

@@ -6,6 +6,7 @@
 #include <gtest/gtest.h>
 
 #include "core/report/status/fencing_text.h"
+#include "tests/support/cib_builder.h"
 #include "tests/unit/cib_edit/small_cluster.h"
 
 namespace mainstay::cib_edit {
@@ -17,14 +18,12 @@ using testing::IsEmpty;
 using testing::StartsWith;
 
 cib::Document cluster() {
-  return *cib::Document::parse(
-      "<cib validate-with='pacemaker-3.9'><configuration><crm_config/><nodes>"
-      "<node id='1' uname='node1'/><node id='2' uname='node2'/></nodes><resources>"
-      "<primitive id='ipmi' class='stonith' type='fence_ipmilan'/>"
-      "<primitive id='pdu' class='stonith' type='fence_apc'/>"
-      "<primitive id='VIP' class='ocf' provider='heartbeat' type='IPaddr2'/>"
-      "</resources><constraints/></configuration><status/></cib>",
-      "test");
+  return test::Cib{.epoch = 1,
+                   .nodes = test::nodes(2),
+                   .resources = {test::primitive("ipmi", "stonith:fence_ipmilan"),
+                                 test::primitive("pdu", "stonith:fence_apc"),
+                                 test::primitive("VIP", "ocf:heartbeat:IPaddr2")}}
+      .document();
 }
 
 TEST(FencingLevels, AreAddedShownAndRemoved) {

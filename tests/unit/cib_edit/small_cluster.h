@@ -10,17 +10,14 @@
 
 #include "core/cib/document.h"
 #include "core/cib_edit/create_resource.h"
+#include "tests/support/cib_builder.h"
 
 namespace mainstay::cib_edit {
 
 inline cib::Document two_nodes() {
-  auto parsed = cib::Document::parse(
-      "<cib crm_feature_set='3.16.2' validate-with='pacemaker-3.9' epoch='1' num_updates='0' "
-      "admin_epoch='0'><configuration><crm_config/><nodes><node id='1' uname='node1'/><node "
-      "id='2' uname='node2'/></nodes><resources/><constraints/></configuration><status/></cib>",
-      "test");
-  EXPECT_TRUE(parsed) << parsed.error().context;
-  return *parsed;
+  return test::Cib{
+      .epoch = 1, .attributes = {{"crm_feature_set", "3.16.2"}}, .nodes = test::nodes(2)}
+      .document();
 }
 
 inline Words words(const std::string& line) {

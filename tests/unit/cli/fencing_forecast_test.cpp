@@ -4,13 +4,13 @@
 
 #include <pugixml.hpp>
 
-#include "core/base/format.h"
 #include "core/cib_edit/unit_triggers.h"
 #include "core/report/config/import_text.h"
 #include "core/report/config/verify.h"
 #include "core/report/plan/change_plan.h"
 #include "core/report/plan/what_if.h"
 #include "core/scheduler/read/reader.h"
+#include "tests/support/cib_builder.h"
 #include "tests/unit/cib_edit/small_cluster.h"
 #include "tests/unit/cli/typed.h"
 
@@ -30,27 +30,26 @@ class Forecast : public testing::Test {
   Forecast() {
     cib_.set_attribute("have-quorum", "1");
     cib_edit::must_apply(cib_, cib_edit::create(cib_, "VIP ocf:heartbeat:Dummy", false));
-    for (const std::string id : {"1", "2"}) {
-      add("/cib/status",
-          formatted(
-              "<node_state id='{0}' uname='node{0}' in_ccm='true' crmd='online' join='member' "
-              "expected='member'><lrm id='{0}'><lrm_resources/></lrm></node_state>",
-              id));
-    }
-    record_start("2", "VIP", "class='ocf' provider='heartbeat' type='Dummy'", "0");
+    add("/cib/status", test::node_state(1));
+    add("/cib/status", test::node_state(2));
+    record_start(2, "VIP", "ocf:heartbeat:Dummy", 0);
   }
 
-  void add(const std::string& path, const std::string& xml) {
-    cib_edit::must_apply(
-        cib_, CibChange{.edits = {{.path = path, .xml = xml}}, .warnings = {}, .messages = {}});
+  void add(const std::string& path, const test::Element& element,
+           cib::Edit::Kind kind = cib::Edit::Kind::create) {
+    cib_edit::must_apply(cib_,
+                         CibChange{.edits = {{.kind = kind, .path = path, .xml = element.xml()}},
+                                   .warnings = {},
+                                   .messages = {}});
   }
 
-  void record_start(const std::string& node, const std::string& id, const std::string& agent,
-                    const std::string& rc) {
-    add("/cib/status//lrm[@id='" + node + "']/lrm_resources",
-        "<lrm_resource id='" + id + "' " + agent + "><lrm_rsc_op id='" + id +
-            "_last_0' operation='start' interval='0' call-id='2' op-status='0' rc-code='" + rc +
-            "' transition-key='1:1:0:x' transition-magic='0:" + rc + ";1:1:0:x'/></lrm_resource>");
+  void merge_status(const test::Element& node_state) {
+    add("/cib/status", node_state, cib::Edit::Kind::merge);
+  }
+
+  void record_start(int node, const std::string& id, const std::string& agent, int rc) {
+    const test::HistoryOp start{.id = id + "_last_0", .task = "start", .call = 2, .rc = rc};
+    merge_status(test::node_state(node).history(test::primitive(id, agent), {start}));
   }
 
   void add_device(const std::string& node, const std::string& more = {}) {
@@ -92,7 +91,7 @@ TEST_F(Forecast, NamesADeviceThatFailedToStart) {
   add_device("node1", "delay=15");
   add_device("node2");
   EXPECT_THAT(verified(), IsEmpty());
-  record_start("1", "f-node2", "class='stonith' type='fence_x'", "1");
+  record_start(1, "f-node2", "stonith:fence_x", 1);
   const auto doubt =
       HasSubstr("fencing node2 is likely to fail: f-node2 from node1: its last start failed");
   EXPECT_THAT(plan_without_node2(), doubt);
@@ -107,11 +106,8 @@ TEST_F(Forecast, NeedsEveryDeviceOfALevel) {
 }
 
 TEST_F(Forecast, ReliesOnAWatchdogOnlyIfTheClusterWaitsForIt) {
-  for (const std::string id : {"1", "2"}) {
-    add(formatted("/cib/status/node_state[@id='{}']", id),
-        formatted("<transient_attributes id='{0}'><instance_attributes id='s{0}'><nvpair id='w{0}' "
-                  "name='#watchdog' value='5'/></instance_attributes></transient_attributes>",
-                  id));
+  for (const int id : {1, 2}) {
+    merge_status(test::node_state(id).transient({{"#watchdog", "5"}}));
   }
   cib_edit::must_apply(cib_, change("property set stonith-watchdog-timeout=9s"));
   EXPECT_THAT(verified(), Contains(HasSubstr("no device can fence node1. Watchdog fencing")));
@@ -121,8 +117,8 @@ TEST_F(Forecast, ReliesOnAWatchdogOnlyIfTheClusterWaitsForIt) {
 
 TEST_F(Forecast, MakesDisklessSbdAnObstacleOfAnImport) {
   add("/cib/configuration/crm_config",
-      "<cluster_property_set id='o'><nvpair id='a' name='have-watchdog' value='true'/><nvpair "
-      "id='b' name='stonith-watchdog-timeout' value='10'/></cluster_property_set>");
+      test::nvset("cluster_property_set", "o",
+                  {{"have-watchdog", "true"}, {"stonith-watchdog-timeout", "10"}}));
   EXPECT_THAT(report::judge_import(cib_, {}, {})->obstacles,
               Contains(HasSubstr("no device can fence")));
 }

@@ -7,6 +7,7 @@
 #include "core/cib_edit/resources.h"
 #include "core/cli/nodes/sbd.h"
 #include "core/cli/nodes/verbs.h"
+#include "tests/support/cib_builder.h"
 #include "tests/unit/cib_edit/small_cluster.h"
 #include "tests/unit/cli/typed.h"
 
@@ -18,39 +19,34 @@ using testing::Not;
 
 /// Resources A, B and C, the group g of G1 and G2, devices f1 and f2 for node1, a tag, a role.
 Snapshot cluster() {
-  const std::string monitor = "<operations><op name='monitor' interval='10s' id='";
-  std::string resources;
-  const auto primitive = [&](const std::string& id, const std::string& kind) {
-    return "<primitive id='" + id + "' " + kind + ">" + monitor + id + "-monitor'/></operations>" +
-           "</primitive>";
+  using test::Element;
+  const auto monitored = [](const std::string& id, const char* agent = "ocf:pacemaker:Dummy") {
+    return test::primitive(id, agent).op("monitor", "10s", {{"id", id + "-monitor"}});
   };
-  const std::string dummy = "class='ocf' provider='pacemaker' type='Dummy'";
-  for (const char* id : {"A", "B", "C"}) {
-    resources += primitive(id, dummy);
-  }
-  resources += "<group id='g'>" + primitive("G1", dummy) + primitive("G2", dummy) + "</group>" +
-               primitive("f1", "class='stonith' type='fence_ipmilan'") +
-               primitive("f2", "class='stonith' type='fence_ipmilan'");
-  auto cib = cib::Document::parse(
-      "<cib crm_feature_set='3.16.2' validate-with='pacemaker-3.9' epoch='1' num_updates='0' "
-      "admin_epoch='0'><configuration><crm_config><cluster_property_set "
-      "id='cib-bootstrap-options'/>"
-      "</crm_config><nodes><node id='1' uname='node1'/><node id='2' uname='node2'/></nodes>"
-      "<resources>" +
-          resources +
-          "</resources><constraints><rsc_location id='c1' rsc='C'><rule id='r1' score='1'>"
-          "<expression id='e1' attribute='rack' operation='eq' value='1'/></rule></rsc_location>"
-          "<rsc_order id='o1' first='A' then='B'/></constraints>"
-          "<tags><tag id='t'><obj_ref id='A'/><obj_ref id='g'/></tag></tags>"
-          "<acls><acl_role id='r'><acl_permission id='p' kind='read' reference='B'/></acl_role>"
-          "<acl_target id='u'><role id='r'/></acl_target></acls><fencing-topology>"
-          "<fencing-level id='l1' index='1' target='node1' devices='f1,f2'/>"
-          "<fencing-level id='l2' index='2' target='node1' devices='f1'/></fencing-topology>"
-          "<alerts><alert id='al' path='/x'><recipient id='al-r' value='v'/></alert></alerts>"
-          "</configuration><status/></cib>",
-      "test");
-  EXPECT_TRUE(cib) << cib.error().context;
-  return {.cib = *cib};
+  const Element permission("acl_permission", {{"id", "p"}, {"kind", "read"}, {"reference", "B"}});
+  const Element acls("acls", {},
+                     {Element("acl_role", {{"id", "r"}}, {permission}),
+                      Element("acl_target", {{"id", "u"}}, {Element("role", {{"id", "r"}})})});
+  const Element alert("alert", {{"id", "al"}, {"path", "/x"}},
+                      {Element("recipient", {{"id", "al-r"}, {"value", "v"}})});
+  const test::Cib cib{
+      .epoch = 1,
+      .attributes = {{"crm_feature_set", "3.16.2"}},
+      .property_set_id = "cib-bootstrap-options",
+      .nodes = test::nodes(2),
+      .resources = {monitored("A"), monitored("B"), monitored("C"),
+                    test::group("g", {monitored("G1"), monitored("G2")}),
+                    monitored("f1", "stonith:fence_ipmilan"),
+                    monitored("f2", "stonith:fence_ipmilan")},
+      .constraints = {test::location(
+                          "c1", "C",
+                          test::rule("r1", "1", test::expression("e1", "rack", "eq", "1"))),
+                      test::order("o1", "A", "B")},
+      .sections = {Element("tags", {}, {test::tag("t", {"A", "g"})}), acls,
+                   test::fencing_topology({test::fencing_level("l1", 1, "node1", "f1,f2"),
+                                           test::fencing_level("l2", 2, "node1", "f1")}),
+                   Element("alerts", {}, {alert})}};
+  return {.cib = cib.document()};
 }
 
 struct Line {

@@ -6,23 +6,21 @@
 #include <pugixml.hpp>
 
 #include "core/scheduler/read/reader.h"
+#include "tests/support/cib_builder.h"
 
 namespace mainstay::cli::crm {
 namespace {
 
 using testing::HasSubstr;
 
-constexpr const char* kCluster =
-    "<cib have-quorum='1'><configuration><crm_config/><nodes><node id='1' uname='node1'/>"
-    "<node id='2' uname='node2'/></nodes><resources><primitive id='My_VIP' class='ocf' "
-    "provider='heartbeat' type='IPaddr2'/></resources><constraints/></configuration><status>"
-    "<node_state id='1' uname='node1' in_ccm='true' crmd='online' join='member' "
-    "expected='member'/></status></cib>";
-
 /// The sentences and what became of the status, or the error.
 std::string after(const Injections& injections) {
+  const test::Cib cib{.quorate = true,
+                      .nodes = test::nodes(2),
+                      .resources = {test::primitive("My_VIP", "ocf:heartbeat:IPaddr2")},
+                      .status = {test::node_state(1)}};
   pugi::xml_document document;
-  document.load_string(kCluster);
+  document.load_string(cib.xml().c_str());
   const auto state = scheduler::read_cluster_state(document.child("cib"), LocalTime{});
   EXPECT_TRUE(state);
   const auto reported = inject(document.child("cib"), injections, *state, WallTime{});

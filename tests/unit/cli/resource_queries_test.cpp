@@ -5,6 +5,7 @@
 
 #include "core/cli/crm/resource_text.h"
 #include "core/scheduler/read/reader.h"
+#include "tests/support/cib_builder.h"
 #include "tests/unit/cib_edit/small_cluster.h"
 
 namespace mainstay::cli::crm {
@@ -14,37 +15,21 @@ using testing::ElementsAre;
 using testing::IsEmpty;
 using testing::SizeIs;
 
-std::string ran(const std::string& id, const std::string& operation, int call) {
-  return "<lrm_resource id='" + id + "' class='ocf' provider='pacemaker' type='Stateful'>" +
-         "<lrm_rsc_op id='" + id + "_last_0' operation_key='" + id + "_" + operation +
-         "_0' operation='" + operation + "' interval='0' rc-code='0' op-status='0' call-id='" +
-         std::to_string(call) +
-         "' transition-key='1:1:0:11111111-2222-3333-4444-555555555555' "
-         "transition-magic='0:0;1:1:0:11111111-2222-3333-4444-555555555555'/></lrm_resource>";
-}
-
-std::string state_of(const std::string& id, const std::string& history) {
-  return "<node_state id='" + id + "' uname='node" + id +
-         "' in_ccm='true' crmd='online' join='member' expected='member'><lrm id='" + id +
-         "'><lrm_resources>" + history + "</lrm_resources></lrm></node_state>";
-}
-
 /// A database that is promoted on node1 and runs on node2, and an address that runs nowhere.
 cib::Document database() {
-  auto parsed = cib::Document::parse(
-      "<cib epoch='1' num_updates='0' admin_epoch='0' have-quorum='1'><configuration><crm_config/>"
-      "<nodes><node id='1' uname='node1'/><node id='2' uname='node2'/></nodes><resources>"
-      "<clone id='DB-clone'><meta_attributes id='m'><nvpair id='p' name='promotable' value='true'/>"
-      "</meta_attributes><primitive id='DB' class='ocf' provider='pacemaker' type='Stateful'/>"
-      "</clone><primitive id='VIP' class='ocf' provider='pacemaker' type='Dummy'/></resources>"
-      "<constraints><rsc_location id='l' rsc='VIP' node='node1' score='50'/>"
-      "<rsc_colocation id='c' rsc='VIP' with-rsc='DB-clone' score='INFINITY'/></constraints>"
-      "</configuration><status>" +
-          state_of("1", ran("DB", "promote", 3)) + state_of("2", ran("DB", "start", 2)) +
-          "</status></cib>",
-      "test");
-  EXPECT_TRUE(parsed) << parsed.error().context;
-  return *parsed;
+  const test::Element db = test::primitive("DB", "ocf:pacemaker:Stateful");
+  const auto ran = [&db](int node, const std::string& task, int call) {
+    return test::node_state(node).history(db, {{.id = "DB_last_0", .task = task, .call = call}});
+  };
+  const test::Cib cib{.epoch = 1,
+                      .quorate = true,
+                      .nodes = test::nodes(2),
+                      .resources = {test::clone("DB-clone", db).meta({{"promotable", "true"}}),
+                                    test::primitive("VIP", "ocf:pacemaker:Dummy")},
+                      .constraints = {test::location("l", "VIP", "node1", "50"),
+                                      test::colocation("c", "VIP", "DB-clone")},
+                      .status = {ran(1, "promote", 3), ran(2, "start", 2)}};
+  return cib.document();
 }
 
 TEST(ResourceQueries, TellWhereAResourceRuns) {

@@ -7,6 +7,7 @@
 #include "core/controller/transport.h"
 #include "simple_planner.h"
 #include "tests/simulation/simulated_cluster.h"
+#include "tests/support/cib_builder.h"
 
 namespace mainstay::simulation {
 namespace {
@@ -21,11 +22,17 @@ Options with(std::uint32_t nodes, const std::vector<std::string>& primitives) {
           .cib = simple_cib(primitives)};
 }
 
+/// Uses the real scheduler.
+Options scheduled(std::uint32_t nodes, const test::Cib& cib) {
+  return {.nodes = nodes, .seed = 7, .two_node = nodes == 2, .planner = {}, .cib = cib.xml()};
+}
+
 cib::Change target_role(const std::string& resource, const std::string& role) {
   return {{.kind = cib::Edit::Kind::merge,
            .path = "/cib/configuration/resources/primitive[@id='" + resource + "']",
-           .xml = "<meta_attributes id=\"" + resource + "-meta\"><nvpair id=\"" + resource +
-                  "-role\" name=\"target-role\" value=\"" + role + "\"/></meta_attributes>",
+           .xml = test::nvset("meta_attributes", resource + "-meta",
+                              {{"target-role", role, resource + "-role"}})
+                      .xml(),
            .attributes = {},
            .before = {}}};
 }
@@ -497,11 +504,9 @@ TEST_F(ClusterTest, ANodeThatCannotStopAResourceDoesNotLeaveItBehind) {
 }
 
 TEST_F(ClusterTest, AfterShutdownEscalationANodeLeavesAllTheSame) {
-  Options options = with(2, {"A"});
-  options.planner = {};
-  options.cib.replace(options.cib.find("</cluster_property_set>"), 0,
-                      "<nvpair id=\"o-se\" name=\"shutdown-escalation\" value=\"3min\"/>");
-  make(options);
+  test::Cib cib = simple_configuration({"A"});
+  cib.properties.push_back({"shutdown-escalation", "3min", "o-se"});
+  make(scheduled(2, cib));
   cluster().boot_all();
   settle();
   const std::uint32_t home = cluster().active_on("A").front();
@@ -606,13 +611,9 @@ TEST(Joining, GoesFarAheadWhenNobodyAnswers) {
 }
 
 TEST_F(ClusterTest, AClusterIsUpgradedHostByHostAndNothingElseMoves) {
-  Options options = with(3, {"A", "B", "C"});
-  options.planner = {};
-  options.cib.replace(
-      options.cib.find("</configuration>"), 0,
-      "<rsc_defaults><meta_attributes id=\"d\"><nvpair id=\"d-s\" "
-      "name=\"resource-stickiness\" value=\"1\"/></meta_attributes></rsc_defaults>");
-  make(options);
+  test::Cib cib = simple_configuration({"A", "B", "C"});
+  cib.sections = {test::rsc_defaults({{"resource-stickiness", "1", "d-s"}}, "d")};
+  make(scheduled(3, cib));
   for (const std::uint32_t id : {1U, 2U, 3U}) {
     cluster().install(id, 0);
   }
@@ -724,12 +725,9 @@ TEST_F(OldCopyTest, GoesOnAfterTheStatedTimeAndTakesTheNewerConfigurationLater) 
 class LostDaemonTest : public ClusterTest {
  protected:
   void SetUp() override {
-    Options options = with(3, {"A"});
-    options.planner = {};
-    options.cib.replace(options.cib.find("<constraints/>"), 14,
-                        "<constraints><rsc_location id=\"l\" rsc=\"A\" node=\"node1\" "
-                        "score=\"10\"/></constraints>");
-    make(options);
+    test::Cib cib = simple_configuration({"A"});
+    cib.constraints = {test::location("l", "A", "node1", "10")};
+    make(scheduled(3, cib));
     cluster().boot_all();
     settle();
     ASSERT_EQ(cluster().active_on("A"), Ids{1});
@@ -773,12 +771,14 @@ TEST_F(LostDaemonTest, IsGivenUpAfterTheStatedTime) {
 
 TEST_F(LostDaemonTest, IsNotRestartedWhereNobodyWouldWaitForIt) {
   EXPECT_TRUE(cluster().controller(1).info().may_restart);
-  cluster().change(2, {{.kind = cib::Edit::Kind::merge,
-                        .path = "/cib/configuration/crm_config",
-                        .xml = "<cluster_property_set id=\"p\"><nvpair id=\"p-l\" "
-                               "name=\"lost-daemon-timeout\" value=\"2s\"/></cluster_property_set>",
-                        .attributes = {},
-                        .before = {}}});
+  cluster().change(
+      2,
+      {{.kind = cib::Edit::Kind::merge,
+        .path = "/cib/configuration/crm_config",
+        .xml =
+            test::nvset("cluster_property_set", "p", {{"lost-daemon-timeout", "2s", "p-l"}}).xml(),
+        .attributes = {},
+        .before = {}}});
   cluster().run_for(Duration{1'000});
   EXPECT_FALSE(cluster().controller(1).info().may_restart);
 }
@@ -795,9 +795,7 @@ TEST_F(LostDaemonTest, TheHostsEndIsAnEndAtOnce) {
 TEST_F(LostDaemonTest, OtherResourcesAreRecoveredMeanwhile) {
   cluster().change(2, {{.kind = cib::Edit::Kind::create,
                         .path = "/cib/configuration/resources",
-                        .xml = R"(<primitive id="B" class="ocf" provider="heartbeat" type="Dummy">)"
-                               R"(<operations><op id="B-m" name="monitor" interval="10s"/>)"
-                               "</operations></primitive>",
+                        .xml = test::primitive("B").op("monitor", "10s", {{"id", "B-m"}}).xml(),
                         .attributes = {},
                         .before = {}}});
   cluster().run_for(Duration{2'000});
@@ -814,13 +812,12 @@ TEST_F(LostDaemonTest, OtherResourcesAreRecoveredMeanwhile) {
 
 TEST_F(LostDaemonTest, InMaintenanceItIsWaitedForWithoutEnd) {
   const auto maintenance = [](const std::string& value) {
-    return cib::Change{{.kind = cib::Edit::Kind::merge,
-                        .path = "/cib/configuration/nodes/node[@uname='node1']",
-                        .xml = "<instance_attributes id=\"n1\"><nvpair id=\"n1-m\" "
-                               "name=\"maintenance\" value=\"" +
-                               value + "\"/></instance_attributes>",
-                        .attributes = {},
-                        .before = {}}};
+    return cib::Change{
+        {.kind = cib::Edit::Kind::merge,
+         .path = "/cib/configuration/nodes/node[@uname='node1']",
+         .xml = test::nvset("instance_attributes", "n1", {{"maintenance", value, "n1-m"}}).xml(),
+         .attributes = {},
+         .before = {}}};
   };
   cluster().change(2, maintenance("true"));
   cluster().run_for(Duration{1'000});
@@ -913,14 +910,11 @@ TEST_F(ClusterTest, ANewcomerThatHangsStopsNobody) {
 }
 
 TEST_F(ClusterTest, AFencingThatNothingCanDoBlocksAndIsSaid) {
-  Options options = with(3, {"A"});
-  options.planner = {};  // the real scheduler
-  options.cib.replace(options.cib.find("value=\"false\""), 13, "value=\"true\"");
-  options.cib.replace(options.cib.find("</resources>"), 0,
-                      "<primitive id=\"F\" class=\"stonith\" type=\"fence_dummy\">"
-                      "<instance_attributes id=\"F-i\"><nvpair id=\"F-l\" name=\"pcmk_host_list\" "
-                      "value=\"another\"/></instance_attributes></primitive>");
-  make(options);
+  test::Cib cib = simple_configuration({"A"});
+  cib.properties = {{"stonith-enabled", "true", "o1"}};
+  cib.resources.push_back(test::primitive("F", "stonith:fence_dummy")
+                              .params({{"pcmk_host_list", "another", "F-l"}}, "F-i"));
+  make(scheduled(3, cib));
   cluster().boot_all();
   settle();
   ASSERT_EQ(cluster().active_on("A").size(), 1U) << cluster().trace();
@@ -935,9 +929,10 @@ TEST_F(ClusterTest, AFencingThatNothingCanDoBlocksAndIsSaid) {
 }
 
 TEST_F(ClusterTest, PastFencingsAreForgottenForWhoMayFence) {
+  test::Cib cib = simple_configuration({"A"});
+  cib.properties.push_back({"enable-acl", "true", "o2"});
   Options options = with(3, {"A"});
-  options.cib.replace(options.cib.find("</cluster_property_set>"), 0,
-                      R"(<nvpair id="o2" name="enable-acl" value="true"/>)");
+  options.cib = cib.xml();
   make(options);
   cluster().boot_all();
   settle();
@@ -991,15 +986,11 @@ TEST_F(ClusterTest, ALargeChangeTravelsInPieces) {
   cib::Change change;
   for (int index = 0; index < 2'000; ++index) {
     const std::string id = "big" + std::to_string(index);
+    const test::NvPairs meta = {{"target-role", "Stopped", id + "-r"},
+                                {"note", std::string(600, 'x'), id + "-d"}};
     change.push_back({.kind = cib::Edit::Kind::create,
                       .path = "/cib/configuration/resources",
-                      .xml = "<primitive id=\"" + id +
-                             "\" class=\"ocf\" provider=\"heartbeat\" type=\"Dummy\">"
-                             "<meta_attributes id=\"" +
-                             id + "-m\"><nvpair id=\"" + id +
-                             "-r\" name=\"target-role\" value=\"Stopped\"/><nvpair id=\"" + id +
-                             "-d\" name=\"note\" value=\"" + std::string(600, 'x') +
-                             "\"/></meta_attributes></primitive>",
+                      .xml = test::primitive(id).meta(meta, id + "-m").xml(),
                       .attributes = {},
                       .before = {}});
   }
@@ -1013,32 +1004,31 @@ TEST_F(ClusterTest, ALargeChangeTravelsInPieces) {
   EXPECT_NE(cluster().controller(3).cib().compact_text().find("big1999"), std::string::npos);
 }
 
-std::string cib_with(const std::string& resources, const std::string& constraints = {}) {
-  std::string cib = simple_cib({});
-  cib.insert(cib.find("</resources>"), resources);
-  cib.replace(cib.find("<constraints/>"), std::string_view("<constraints/>").size(),
-              "<constraints>" + constraints + "</constraints>");
-  return cib;
+std::string cib_with(const test::Elements& resources, const test::Elements& constraints = {}) {
+  test::Cib cib = simple_configuration({});
+  cib.resources = resources;
+  cib.constraints = constraints;
+  return cib.xml();
 }
 
 cib::Change node_attribute(const std::string& node, const std::string& name,
                            const std::string& value) {
-  return {{.kind = cib::Edit::Kind::merge,
-           .path = "/cib/configuration/nodes/node[@uname='" + node + "']",
-           .xml = "<instance_attributes id=\"set-" + node + "\"><nvpair id=\"" + name + "-" + node +
-                  "\" name=\"" + name + "\" value=\"" + value + "\"/></instance_attributes>",
-           .attributes = {},
-           .before = {}}};
+  return {
+      {.kind = cib::Edit::Kind::merge,
+       .path = "/cib/configuration/nodes/node[@uname='" + node + "']",
+       .xml = test::nvset("instance_attributes", "set-" + node, {{name, value, name + "-" + node}})
+                  .xml(),
+       .attributes = {},
+       .before = {}}};
 }
 
 TEST_F(ClusterTest, WhatCanMigrateIsNeverStoppedOnTheWay) {
-  make({.nodes = 2,
-        .seed = 7,
-        .two_node = true,
-        .planner = {},
-        .cib = cib_with("<primitive id=\"VM\" class=\"ocf\" provider=\"heartbeat\" type=\"Dummy\">"
-                        "<meta_attributes id=\"VM-m\"><nvpair id=\"VM-a\" name=\"allow-migrate\" "
-                        "value=\"true\"/></meta_attributes></primitive>")});
+  make(
+      {.nodes = 2,
+       .seed = 7,
+       .two_node = true,
+       .planner = {},
+       .cib = cib_with({test::primitive("VM").meta({{"allow-migrate", "true", "VM-a"}}, "VM-m")})});
   cluster().boot_all();
   settle();
   ASSERT_EQ(cluster().active_on("VM").size(), 1U);
@@ -1055,18 +1045,17 @@ TEST_F(ClusterTest, WhatCanMigrateIsNeverStoppedOnTheWay) {
   EXPECT_EQ(cluster().runs("VM", "stop"), 1U);  // what is left at the source
 }
 
-const std::string kDatabases =
-    "<clone id=\"DBs\"><meta_attributes id=\"DBs-m\">"
-    "<nvpair id=\"DBs-p\" name=\"promotable\" value=\"true\"/>"
-    "<nvpair id=\"DBs-n\" name=\"notify\" value=\"true\"/></meta_attributes>"
-    "<primitive id=\"DB\" class=\"ocf\" provider=\"pacemaker\" type=\"Stateful\"/></clone>";
+test::Element databases() {
+  return test::clone("DBs", test::primitive("DB", "ocf:pacemaker:Stateful"))
+      .meta({{"promotable", "true", "DBs-p"}, {"notify", "true", "DBs-n"}}, "DBs-m");
+}
 
 TEST_F(ClusterTest, APromotableCloneHearsOfItsPromotionAndFailsOver) {
   make({.nodes = 2,
         .seed = 7,
         .two_node = true,
         .planner = {},
-        .cib = cib_with(kDatabases),
+        .cib = cib_with({databases()}),
         .clones = {"DB"}});
   cluster().boot_all();
   settle();
@@ -1090,10 +1079,8 @@ TEST_F(ClusterTest, WhatWaitsForAPromotionWaitsThroughNewPlans) {
         .seed = 7,
         .two_node = true,
         .planner = {},
-        .cib = cib_with(kDatabases + "<primitive id=\"VIP\" class=\"ocf\" provider=\"heartbeat\" "
-                                     "type=\"Dummy\"/>",
-                        "<rsc_order id=\"o\" first=\"DBs\" first-action=\"promote\" then=\"VIP\" "
-                        "then-action=\"start\"/>"),
+        .cib = cib_with({databases(), test::primitive("VIP")},
+                        {test::order("o", "DBs", "VIP", "promote", "start")}),
         .clones = {"DB"}});
   std::map<std::string, int> heard;
   cluster().set_behaviour(

@@ -5,6 +5,8 @@
 
 #include <string>
 
+#include "tests/support/cib_builder.h"
+
 namespace mainstay::controller {
 namespace {
 
@@ -16,7 +18,7 @@ Replica at_level(int level) {
 
 EditCib creation(const std::string& id, const std::string& once) {
   return {.change = {{.path = "/cib/configuration/resources",
-                      .xml = "<primitive id='" + id + "' class='ocf' provider='p' type='T'/>"}},
+                      .xml = test::primitive(id, "ocf:p:T").xml()}},
           .origin = {},
           .once = once};
 }

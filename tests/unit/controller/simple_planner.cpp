@@ -174,18 +174,17 @@ controller::Planner simple_planner() {
   };
 }
 
-std::string simple_cib(const std::vector<std::string>& primitives) {
-  std::string xml =
-      "<cib validate-with=\"pacemaker-3.9\" admin_epoch=\"0\" epoch=\"5\" num_updates=\"0\">"
-      "<configuration><crm_config><cluster_property_set id=\"opts\">"
-      "<nvpair id=\"o1\" name=\"stonith-enabled\" value=\"false\"/></cluster_property_set>"
-      "</crm_config><nodes/><resources>";
+test::Cib simple_configuration(const std::vector<std::string>& primitives) {
+  test::Cib cib{
+      .epoch = 5, .properties = {{"stonith-enabled", "false", "o1"}}, .property_set_id = "opts"};
   for (const std::string& id : primitives) {
-    xml += "<primitive id=\"" + id +
-           "\" class=\"ocf\" provider=\"heartbeat\" type=\"Dummy\"><operations><op id=\"" + id +
-           "-m\" name=\"monitor\" interval=\"10s\"/></operations></primitive>";
+    cib.resources.push_back(test::primitive(id).op("monitor", "10s", {{"id", id + "-m"}}));
   }
-  return xml + "</resources><constraints/></configuration><status/></cib>";
+  return cib;
+}
+
+std::string simple_cib(const std::vector<std::string>& primitives) {
+  return simple_configuration(primitives).xml();
 }
 
 }  // namespace mainstay::simulation

@@ -4,6 +4,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "tests/support/cib_builder.h"
+
 namespace mainstay::alerts {
 namespace {
 
@@ -16,12 +18,18 @@ using testing::SizeIs;
 
 constexpr WallTime kWhen{Duration{1'700'000'000'042}};
 
-std::vector<Call> calls(const std::string& alerts, const model::ClusterEvent& event) {
-  const auto cib = cib::Document::parse(
-      "<cib><configuration><alerts>" + alerts + "</alerts></configuration></cib>", "test");
-  EXPECT_TRUE(cib) << cib.error().context;
+test::Element alert(const std::string& id = "a") {
+  return test::Element("alert", {{"id", id}, {"path", "/bin/tell"}});
+}
+
+test::Element recipient(const std::string& id, const std::string& value) {
+  return test::Element("recipient", {{"id", id}, {"value", value}});
+}
+
+std::vector<Call> calls(const test::Elements& alerts, const model::ClusterEvent& event) {
+  const test::Cib cib{.sections = {test::Element("alerts", {}, alerts)}};
   std::uint64_t sequence = 6;
-  return calls_for(*cib, event, kWhen, sequence);
+  return calls_for(cib.document(), event, kWhen, sequence);
 }
 
 model::NodeEvent lost() {
@@ -43,13 +51,8 @@ model::AttributeEvent attribute(const std::string& name) {
   return {.node = {.id = 1, .name = "node1"}, .name = name, .value = "5"};
 }
 
-std::string nvpairs(const std::string& kind, const std::string& name, const std::string& value) {
-  return "<" + kind + " id='" + name + value + "'><nvpair id='" + name + value + "-pair' name='" +
-         name + "' value='" + value + "'/></" + kind + ">";
-}
-
 TEST(AlertCalls, TellALostNodeInPacemakersWords) {
-  const auto made = calls("<alert id='a' path='/bin/tell'/>", lost());
+  const auto made = calls({alert()}, lost());
   ASSERT_THAT(made, SizeIs(1));
   EXPECT_EQ(made[0].path, "/bin/tell");
   EXPECT_EQ(made[0].timeout, Duration{30'000});
@@ -66,25 +69,25 @@ TEST(AlertCalls, TellALostNodeInPacemakersWords) {
 
 TEST(AlertCalls, TellWhatAnOperationEndedWith) {
   auto event = monitored(7);
-  const std::string alert = "<alert id='a' path='/bin/tell'/>";
   EXPECT_THAT(
-      calls(alert, event).at(0).environment,
+      calls({alert()}, event).at(0).environment,
       AllOf(Contains(Pair("CRM_alert_rsc", "Web")), Contains(Pair("CRM_alert_task", "monitor")),
             Contains(Pair("CRM_alert_interval", "10000")), Contains(Pair("CRM_alert_rc", "7")),
             Contains(Pair("CRM_alert_target_rc", "0")), Contains(Pair("CRM_alert_status", "0")),
             Contains(Pair("CRM_alert_exec_time", "17")),
             Contains(Pair("CRM_alert_desc", "not running"))));
   event.status = model::OperationStatus::timed_out;
-  EXPECT_THAT(calls(alert, event).at(0).environment, Contains(Pair("CRM_alert_desc", "Timed Out")));
+  EXPECT_THAT(calls({alert()}, event).at(0).environment,
+              Contains(Pair("CRM_alert_desc", "Timed Out")));
 }
 
 TEST(AlertCalls, TellNobodyOfAProbeThatFoundWhatWasExpected) {
   auto probe = monitored(7);
   probe.interval = Duration{0};
   probe.expected_rc = 7;
-  EXPECT_THAT(calls("<alert id='a' path='/bin/tell'/>", probe), IsEmpty());
+  EXPECT_THAT(calls({alert()}, probe), IsEmpty());
   probe.rc = 0;
-  EXPECT_THAT(calls("<alert id='a' path='/bin/tell'/>", probe), SizeIs(1));
+  EXPECT_THAT(calls({alert()}, probe), SizeIs(1));
 }
 
 TEST(AlertCalls, TellOfAFencingInASentence) {
@@ -95,7 +98,7 @@ TEST(AlertCalls, TellOfAFencingInASentence) {
                                   .origin = "node1",
                                   .succeeded = false,
                                   .reason = "no answer"};
-  EXPECT_THAT(calls("<alert id='a' path='/bin/tell'/>", event).at(0).environment,
+  EXPECT_THAT(calls({alert()}, event).at(0).environment,
               AllOf(Contains(Pair("CRM_alert_task", "reboot")), Contains(Pair("CRM_alert_rc", "1")),
                     Contains(Pair("CRM_alert_desc",
                                   "Operation reboot of node2 by node1 for "
@@ -103,15 +106,12 @@ TEST(AlertCalls, TellOfAFencingInASentence) {
 }
 
 TEST(AlertCalls, AreMadeForEachRecipientWithItsOwnSettings) {
-  const auto made =
-      calls("<alert id='a' path='/bin/tell'>" + nvpairs("meta_attributes", "timeout", "15s") +
-                nvpairs("instance_attributes", "debug", "false") +
-                "<recipient id='r1' value='one'/><recipient id='r2' value='two'>" +
-                nvpairs("meta_attributes", "timestamp-format", "%s") +
-                nvpairs("instance_attributes", "debug", "true") +
-                "</recipient><recipient id='r3' value='three'>" +
-                nvpairs("meta_attributes", "enabled", "false") + "</recipient></alert>",
-            lost());
+  const test::Elements recipients = {
+      recipient("r1", "one"),
+      recipient("r2", "two").meta({{"timestamp-format", "%s"}}).params({{"debug", "true"}}),
+      recipient("r3", "three").meta({{"enabled", "false"}})};
+  const auto made = calls(
+      {alert().meta({{"timeout", "15s"}}).params({{"debug", "false"}}).add(recipients)}, lost());
   ASSERT_THAT(made, SizeIs(2));
   EXPECT_EQ(made[0].timeout, Duration{15'000});
   EXPECT_EQ(made[1].timeout, Duration{15'000});
@@ -124,25 +124,21 @@ TEST(AlertCalls, AreMadeForEachRecipientWithItsOwnSettings) {
 }
 
 TEST(AlertCalls, AreNotMadeForADisabledAlert) {
-  EXPECT_THAT(
-      calls("<alert id='a' path='/bin/tell'>" + nvpairs("meta_attributes", "enabled", "false") +
-                "<recipient id='r1' value='one'>" + nvpairs("meta_attributes", "enabled", "true") +
-                "</recipient></alert>",
-            lost()),
-      IsEmpty());
+  const test::Element enabled = recipient("r1", "one").meta({{"enabled", "true"}});
+  EXPECT_THAT(calls({alert().meta({{"enabled", "false"}}).add({enabled})}, lost()), IsEmpty());
 }
 
 TEST(AlertCalls, AreMadeForWhatIsSelected) {
-  const std::string all = "<alert id='all' path='/bin/tell'/>";
-  const std::string nodes =
-      "<alert id='nodes' path='/bin/tell'><select><select_nodes/></select></alert>";
-  const std::string attributes =
-      "<alert id='attributes' path='/bin/tell'><select><select_attributes/></select></alert>";
-  const std::string one =
-      "<alert id='one' path='/bin/tell'><select><select_resources/><select_attributes>"
-      "<attribute id='one-ping' name='pingd'/></select_attributes></select></alert>";
-  const std::string alerts = all + nodes + attributes + one;
-  const auto reported = [&](const model::ClusterEvent& event) {
+  using test::Element;
+  const auto selecting = [](const std::string& id, const test::Elements& selection) {
+    return alert(id).add({Element("select", {}, selection)});
+  };
+  const Element pingd("attribute", {{"id", "one-ping"}, {"name", "pingd"}});
+  const test::Elements alerts = {
+      alert("all"), selecting("nodes", {Element("select_nodes")}),
+      selecting("attributes", {Element("select_attributes")}),
+      selecting("one", {Element("select_resources"), Element("select_attributes", {}, {pingd})})};
+  const auto told = [&](const model::ClusterEvent& event) {
     std::vector<std::string> ids;
     for (const Call& call : calls(alerts, event)) {
       ids.push_back(call.alert);

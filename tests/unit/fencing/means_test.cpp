@@ -2,7 +2,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "core/fencing/fencing_config.h"
+#include "tests/support/cib_builder.h"
 
 namespace mainstay::fencing {
 namespace {
@@ -10,109 +10,74 @@ namespace {
 using ::testing::ElementsAre;
 using ::testing::IsEmpty;
 
-std::string node_state(int id, bool online, const std::string& history = {}) {
-  const std::string word = online ? "member" : "down";
-  return "<node_state id='" + std::to_string(id) + "' uname='node" + std::to_string(id) +
-         "' in_ccm='" + (online ? "true" : "false") + "' crmd='" + (online ? "online" : "offline") +
-         "' join='" + word + "' expected='member'>" + history + "</node_state>";
+test::Element device(const std::string& id) {
+  return test::primitive(id, "stonith:fence_ipmilan").params({{"pcmk_host_list", "node2"}});
 }
 
-std::string started(const std::string& device) {
-  return "<lrm><lrm_resources><lrm_resource id='" + device +
-         "' type='fence_ipmilan' class='stonith'><lrm_rsc_op id='" + device +
-         "_last_0' operation_key='" + device +
-         "_start_0' operation='start' transition-key='1:1:0:x' transition-magic='0:0;1:1:0:x' "
-         "call-id='2' rc-code='0' op-status='0' "
-         "interval='0'/></lrm_resource></lrm_resources></lrm>";
+Means read(const test::Elements& resources, const test::Elements& constraints,
+           const test::Elements& sections, const std::string& target) {
+  const test::Cib cib{
+      .epoch = 1,
+      .quorate = true,
+      .properties = {{"stonith-timeout", "45s"}},
+      .nodes = {test::node(1), test::node(2).params({{"rack", "left"}}), test::node(3)},
+      .resources = resources,
+      .constraints = constraints,
+      .sections = sections,
+      .status = {test::node_state(1), test::node_state(2, test::kLost),
+                 test::node_state(3).history(
+                     device("ipmi2"), {{.id = "ipmi2_last_0", .task = "start", .call = 2}})}};
+  const auto means = read_means(cib.document(), target, {});
+  EXPECT_TRUE(means);
+  return *means;
 }
 
-FencingConfig read(const std::string& resources, const std::string& constraints,
-                   const std::string& rest, const std::string& target) {
-  const auto document = cib::Document::parse(
-      "<cib validate-with='pacemaker-3.9' have-quorum='1'><configuration><crm_config>"
-      "<cluster_property_set id='o'><nvpair id='o1' name='stonith-timeout' value='45s'/>"
-      "</cluster_property_set></crm_config><nodes><node id='1' uname='node1'/>"
-      "<node id='2' uname='node2'><instance_attributes id='a2'><nvpair id='a2r' name='rack' "
-      "value='left'/></instance_attributes></node><node id='3' uname='node3'/></nodes><resources>" +
-          resources + "</resources><constraints>" + constraints + "</constraints>" + rest +
-          "</configuration><status>" + node_state(1, true) + node_state(2, false) +
-          node_state(3, true, started("ipmi2")) + "</status></cib>",
-      "test");
-  EXPECT_TRUE(document) << document.error().context;
-  const auto config = read_fencing_config(*document, target, {});
-  EXPECT_TRUE(config);
-  return *config;
+TEST(FencingMeans, DevicesMayRunWhereNoConstraintForbidsIt) {
+  const Means means =
+      read({device("ipmi2"), device("pdu"), device("off").meta({{"target-role", "Stopped"}})},
+           {test::location("l", "pdu", "node1", "-INFINITY")}, {}, "node2");
+  ASSERT_EQ(means.devices.size(), 2U);
+  EXPECT_EQ(means.devices[0].id, "ipmi2");
+  EXPECT_THAT(means.devices[0].places, ElementsAre("node3", "node1"));  // first where it is started
+  EXPECT_EQ(means.devices[0].parameters.at("pcmk_host_list"), "node2");
+  EXPECT_THAT(means.devices[1].places, ElementsAre("node3"));
+  EXPECT_EQ(means.timeout, Duration{45'000});
+  EXPECT_THAT(means.levels, IsEmpty());
 }
 
-std::string device(const std::string& id, const std::string& more = {}) {
-  return "<primitive id='" + id +
-         "' class='stonith' type='fence_ipmilan'><instance_attributes id='" + id +
-         "-i'><nvpair id='" + id + "-h' name='pcmk_host_list' value='node2'/>" +
-         "</instance_attributes>" + more + "</primitive>";
+TEST(FencingMeans, ATargetRunsNoDeviceAgainstItself) {
+  EXPECT_THAT(read({device("ipmi2")}, {}, {}, "node3").devices[0].places, ElementsAre("node1"));
 }
 
-TEST(FencingConfigs, DevicesMayRunWhereNoConstraintForbidsIt) {
-  const std::string stopped =
-      "<meta_attributes id='m'><nvpair id='m1' name='target-role' value='Stopped'/>"
-      "</meta_attributes>";
-  const FencingConfig config =
-      read(device("ipmi2") + device("pdu") + device("off", stopped),
-           "<rsc_location id='l' rsc='pdu' node='node1' score='-INFINITY'/>", "", "node2");
-  ASSERT_EQ(config.devices.size(), 2U);
-  EXPECT_EQ(config.devices[0].id, "ipmi2");
-  EXPECT_THAT(config.devices[0].places,
-              ElementsAre("node3", "node1"));  // first where it is started
-  EXPECT_EQ(config.devices[0].parameters.at("pcmk_host_list"), "node2");
-  EXPECT_THAT(config.devices[1].places, ElementsAre("node3"));
-  EXPECT_EQ(config.timeout, Duration{45'000});
-  EXPECT_THAT(config.levels, IsEmpty());
-}
-
-TEST(FencingConfigs, ATargetRunsNoDeviceAgainstItself) {
-  EXPECT_THAT(read(device("ipmi2"), "", "", "node3").devices[0].places, ElementsAre("node1"));
-}
-
-TEST(FencingConfigs, TheTopologyOfANameComesBeforeOthers) {
-  const std::string topology =
-      "<fencing-topology>"
-      "<fencing-level id='1' index='1' target-pattern='node.*' devices='pdu'/>"
-      "<fencing-level id='2' index='2' target='node2' devices='pdu1,pdu2'/>"
-      "<fencing-level id='3' index='1' target='node2' devices='ipmi2'/>"
-      "<fencing-level id='4' index='1' target-attribute='rack' target-value='left' devices='rack'/>"
-      "</fencing-topology>";
-  const FencingConfig named = read(device("ipmi2"), "", topology, "node2");
+TEST(FencingMeans, TheTopologyOfANameComesBeforeOthers) {
+  const test::Element rack = test::fencing_level("4", 1, "", "rack")
+                                 .with({{"target-attribute", "rack"}, {"target-value", "left"}});
+  const test::Element topology = test::fencing_topology(
+      {test::fencing_level("1", 1, "", "pdu").with({{"target-pattern", "node.*"}}),
+       test::fencing_level("2", 2, "node2", "pdu1,pdu2"),
+       test::fencing_level("3", 1, "node2", "ipmi2"), rack});
+  const Means named = read({device("ipmi2")}, {}, {topology}, "node2");
   EXPECT_THAT(named.levels, ElementsAre(Level{1, {"ipmi2"}}, Level{2, {"pdu1", "pdu2"}}));
-  EXPECT_THAT(read(device("ipmi2"), "", topology, "node1").levels, ElementsAre(Level{1, {"pdu"}}));
-  const std::string by_attribute =
-      topology.substr(0, 18) + topology.substr(topology.find("<fencing-level id='4'"));
-  EXPECT_THAT(read(device("ipmi2"), "", by_attribute, "node2").levels,
+  EXPECT_THAT(read({device("ipmi2")}, {}, {topology}, "node1").levels,
+              ElementsAre(Level{1, {"pdu"}}));
+  const test::Element by_attribute = test::fencing_topology({rack});
+  EXPECT_THAT(read({device("ipmi2")}, {}, {by_attribute}, "node2").levels,
               ElementsAre(Level{1, {"rack"}}));
-  EXPECT_THAT(read(device("ipmi2"), "", by_attribute, "node1").levels, IsEmpty());
+  EXPECT_THAT(read({device("ipmi2")}, {}, {by_attribute}, "node1").levels, IsEmpty());
 }
 
 TEST(FencingConfigs, OfTwoHalvesTheMoreImportantIsFencedLater) {
   const auto delay = [](const std::string& priority, bool peer_is_there) {
-    const auto history = [](const std::string& resource) {
-      return "<lrm><lrm_resources><lrm_resource id='" + resource +
-             "' type='Dummy' class='ocf' provider='heartbeat'><lrm_rsc_op id='" + resource +
-             "_last_0' operation_key='" + resource +
-             "_start_0' operation='start' transition-key='1:1:0:x' transition-magic='0:0;1:1:0:x' "
-             "call-id='2' rc-code='0' op-status='0' interval='0'/></lrm_resource></lrm_resources>"
-             "</lrm>";
-    };
-    const auto document = cib::Document::parse(
-        "<cib validate-with='pacemaker-3.9' have-quorum='1'><configuration><crm_config>"
-        "<cluster_property_set id='o'><nvpair id='p' name='priority-fencing-delay' value='15s'/>"
-        "</cluster_property_set></crm_config><nodes><node id='1' uname='node1'/>"
-        "<node id='2' uname='node2'/></nodes><resources>"
-        "<primitive id='db' class='ocf' provider='heartbeat' type='Dummy'><meta_attributes id='m'>"
-        "<nvpair id='mp' name='priority' value='" +
-            priority + "'/></meta_attributes></primitive>" + device("ipmi") +
-            "</resources><constraints/></configuration><status>" + node_state(1, true) +
-            node_state(2, peer_is_there, history("db")) + "</status></cib>",
-        "test");
-    EXPECT_TRUE(document) << document.error().context;
-    return read_fencing_config(*document, "node2", {})->delay;
+    const test::Element db = test::primitive("db").meta({{"priority", priority}});
+    const test::Element peer = test::node_state(2, peer_is_there ? test::kOnline : test::kLost)
+                                   .history(db, {{.id = "db_last_0", .task = "start", .call = 2}});
+    const test::Cib cib{.epoch = 1,
+                        .quorate = true,
+                        .properties = {{"priority-fencing-delay", "15s"}},
+                        .nodes = test::nodes(2),
+                        .resources = {db, device("ipmi")},
+                        .status = {test::node_state(1), peer}};
+    return read_means(cib.document(), "node2", {})->delay;
   };
   EXPECT_EQ(delay("10", false), Duration{15'000});
   EXPECT_EQ(delay("0", false), Duration{0});

@@ -3,40 +3,33 @@
 
 #include <gtest/gtest.h>
 
+#include "tests/support/cib_builder.h"
+
 namespace mainstay::fencing {
 namespace {
 
 TEST(WatchdogRecord, FollowsTheTimeoutOfOneNode) {
-  auto document = cib::Document::parse(
-      "<cib epoch='1' admin_epoch='0' num_updates='0'><configuration><crm_config/><nodes>"
-      "<node id='1' uname='a'/><node id='2' uname='b'/></nodes><resources/><constraints/>"
-      "</configuration><status/></cib>",
-      "test");
-  ASSERT_TRUE(document);
+  auto document =
+      test::Cib{.epoch = 1, .nodes = {test::node(1, "a"), test::node(2, "b")}}.document();
   using Timeout = std::optional<std::string>;
   for (const Timeout& timeout : {Timeout("5"), Timeout("10"), Timeout()}) {
-    ASSERT_TRUE(document->apply(record_watchdog(*document, "a", timeout), {}, {}));
-    EXPECT_EQ(recorded_watchdog(*document, "a"), timeout);
-    EXPECT_EQ(recorded_watchdog(*document, "b"), std::nullopt);
-    EXPECT_TRUE(record_watchdog(*document, "a", timeout).empty());
+    ASSERT_TRUE(document.apply(record_watchdog(document, "a", timeout), {}, {}));
+    EXPECT_EQ(recorded_watchdog(document, "a"), timeout);
+    EXPECT_EQ(recorded_watchdog(document, "b"), std::nullopt);
+    EXPECT_TRUE(record_watchdog(document, "a", timeout).empty());
   }
-  EXPECT_TRUE(record_watchdog(*document, "unlisted", "5").empty());
+  EXPECT_TRUE(record_watchdog(document, "unlisted", "5").empty());
 }
 
 TEST(WatchdogRecord, KeepsOtherAttributesInItsSet) {
-  auto document = cib::Document::parse(
-      "<cib epoch='1' admin_epoch='0' num_updates='0'><configuration><crm_config/><nodes>"
-      "<node id='1' uname='a'><instance_attributes id='nodes-1-watchdog'>"
-      "<nvpair id='rack' name='rack' value='7'/></instance_attributes></node></nodes>"
-      "<resources/><constraints/></configuration><status/></cib>",
-      "test");
-  ASSERT_TRUE(document);
+  const test::Element node = test::node(1, "a").params({{"rack", "7", "rack"}}, "nodes-1-watchdog");
+  auto document = test::Cib{.epoch = 1, .nodes = {node}}.document();
   using Timeout = std::optional<std::string>;
-  EXPECT_EQ(recorded_watchdog(*document, "a"), std::nullopt);
+  EXPECT_EQ(recorded_watchdog(document, "a"), std::nullopt);
   for (const Timeout& timeout : {Timeout("5"), Timeout("10"), Timeout()}) {
-    ASSERT_TRUE(document->apply(record_watchdog(*document, "a", timeout), {}, {}));
-    EXPECT_EQ(recorded_watchdog(*document, "a"), timeout);
-    EXPECT_NE(document->text().find("rack"), std::string::npos);
+    ASSERT_TRUE(document.apply(record_watchdog(document, "a", timeout), {}, {}));
+    EXPECT_EQ(recorded_watchdog(document, "a"), timeout);
+    EXPECT_NE(document.text().find("rack"), std::string::npos);
   }
 }
 

@@ -4,6 +4,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "tests/support/cib_builder.h"
+
 namespace mainstay::metrics {
 namespace {
 
@@ -73,12 +75,10 @@ TEST(Corosync, MayBeAway) {
 }
 
 TEST(Pacemaker, IsToldAsTheExporterDoes) {
-  const auto cib = cib::Document::parse(
-      "<cib cib-last-written='Fri Oct 18 11:48:22 2019'><configuration><constraints>"
-      "<rsc_location id='ban' rsc='Web' role='Started' node='node1' score='-INFINITY'/>"
-      "</constraints></configuration></cib>",
-      "test");
-  ASSERT_TRUE(cib) << cib.error().context;
+  const test::Cib cib{
+      .attributes = {{"cib-last-written", "Fri Oct 18 11:48:22 2019"}},
+      .constraints = {
+          test::location("ban", "Web", "node1", "-INFINITY").with({{"role", "Started"}})}};
   Exposition out;
   ASSERT_TRUE(add_pacemaker(
       out,
@@ -94,7 +94,7 @@ TEST(Pacemaker, IsToldAsTheExporterDoes) {
       "value='a&quot;b'/></node></node_attributes><node_history><node name='node1'>"
       "<resource_history id='Web' migration-threshold='5000' fail-count='1000000'/></node>"
       "</node_history></crm_mon>",
-      *cib));
+      cib.document()));
   const std::string& text = out.text();
   EXPECT_THAT(
       text,

@@ -3,7 +3,7 @@
 
 #include <gmock/gmock.h>
 
-#include "core/base/format.h"
+#include "tests/support/cib_builder.h"
 
 namespace mainstay::report {
 namespace {
@@ -12,36 +12,27 @@ using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::IsEmpty;
 
-constexpr const char* kVip =
-    "<primitive id='VIP' class='ocf' provider='heartbeat' type='IPaddr2'/>";
+test::Element vip() {
+  return test::primitive("VIP", "ocf:heartbeat:IPaddr2");
+}
 
-/// Two nodes; `first` is what the first one's state holds, `second` how the other is.
-StatusView view_of(const std::string& second, const std::string& first = "", bool quorate = true,
-                   const std::string& resources = kVip) {
-  const auto cib = cib::Document::parse(
-      "<cib have-quorum='" + std::string(quorate ? "1" : "0") +
-          "'><configuration><crm_config><cluster_property_set id='o'><nvpair id='o1' "
-          "name='stonith-enabled' value='false'/></cluster_property_set></crm_config><nodes><node "
-          "id='1' uname='node1'/><node id='2' uname='node2'/></nodes><resources>" +
-          resources +
-          "</resources><constraints/></configuration><status><node_state id='1' uname='node1' "
-          "in_ccm='true' crmd='online' "
-          "join='member' expected='member'>" +
-          first + "</node_state><node_state id='2' uname='node2' " + second + "/></status></cib>",
-      "test");
-  EXPECT_TRUE(cib);
+/// Two nodes; `first` is the state of node1, `second` the membership of node2.
+StatusView view_of(const test::NodeMembership& second,
+                   const test::Element& first = test::node_state(1), bool quorate = true,
+                   const test::Element& resource = vip()) {
+  const test::Cib cib{.attributes = {{"have-quorum", quorate ? "1" : "0"}},
+                      .properties = {{"stonith-enabled", "false"}},
+                      .nodes = test::nodes(2),
+                      .resources = {resource},
+                      .status = {first, test::node_state(2, second)}};
   ipc::ClusterStatus cluster;
   cluster.connected = cluster.synced = true;
   cluster.view.quorate = quorate;
-  return *make_status_view(*cib, cluster, LocalTime{});
+  return *make_status_view(cib.document(), cluster, LocalTime{});
 }
 
-constexpr const char* kThere = "in_ccm='true' crmd='online' join='member' expected='member'";
-constexpr const char* kLost = "in_ccm='false' crmd='offline' join='down' expected='member'";
-constexpr const char* kStopped = "in_ccm='false' crmd='offline' join='down' expected='down'";
-
-Strings sentences(const StatusView& view) {
-  Strings all;
+Words sentences(const StatusView& view) {
+  Words all;
   for (const Advice& each : advice(view)) {
     all.push_back(each.sentence());
   }
@@ -49,53 +40,45 @@ Strings sentences(const StatusView& view) {
 }
 
 TEST(Advice, IsForWhatIsWrong) {
-  EXPECT_THAT(sentences(view_of(kThere)), IsEmpty());
-  EXPECT_THAT(sentences(view_of(kStopped)), IsEmpty());
-  EXPECT_THAT(sentences(view_of(kLost)), ElementsAre(HasSubstr("node2 went away without a word")));
+  EXPECT_THAT(sentences(view_of(test::kOnline)), IsEmpty());
+  EXPECT_THAT(sentences(view_of(test::kShutDown)), IsEmpty());
+  EXPECT_THAT(sentences(view_of(test::kLost)),
+              ElementsAre(HasSubstr("node2 went away without a word")));
 }
 
 TEST(Advice, NamesWhoIsMissedForQuorum) {
-  EXPECT_THAT(sentences(view_of(kLost, "", false)),
+  EXPECT_THAT(sentences(view_of(test::kLost, test::node_state(1), false)),
               ElementsAre(HasSubstr("Missing: node2. If it is off and stays off: mainstay quorum "
                                     "unblock --force")));
 }
 
-constexpr const char* kNeverAgain =
-    "<transient_attributes id='1'><instance_attributes id='s'><nvpair id='f' "
-    "name='fail-count-VIP#start_0' value='INFINITY'/></instance_attributes>"
-    "</transient_attributes>";
+test::Element never_again() {
+  return test::node_state(1).transient({{"fail-count-VIP#start_0", "INFINITY"}});
+}
 
 /// On node1 VIP was started, and `task` failed then.
-std::string failed(const std::string& task, const std::string& reason, int code = 1) {
-  const auto operation = [](const std::string& name, int call, int rc, const std::string& more) {
-    return formatted(
-        "<lrm_rsc_op id='VIP_{}_0' operation_key='VIP_{}_0' operation='{}' interval='0' "
-        "call-id='{}' op-status='0' rc-code='{}' transition-key='1:1:0:u' "
-        "transition-magic='0:{};1:1:0:u' {}/>",
-        name, name, name, call, rc, rc, more);
-  };
-  return "<lrm id='1'><lrm_resources><lrm_resource id='VIP' class='ocf' provider='heartbeat' "
-         "type='IPaddr2'>" +
-         operation("start", 5, 0, "") + operation(task, 6, code, "exit-reason='" + reason + "'") +
-         "</lrm_resource></lrm_resources></lrm>";
+test::Element failed(const std::string& task, const std::string& reason, int code = 1) {
+  return test::node_state(1).history(
+      vip(), {{.task = "start", .call = 5},
+              {.task = task, .call = 6, .rc = code, .attributes = {{"exit-reason", reason}}}});
 }
 
 TEST(Advice, SaysWhatStandsStillSinceItCouldNotBeStopped) {
   EXPECT_THAT(
-      sentences(view_of(kThere, failed("stop", "the disk is full"))),
+      sentences(view_of(test::kOnline, failed("stop", "the disk is full"))),
       ElementsAre("VIP has failed on node1 (the disk is full) and is left as it is there; it "
                   "starts nowhere else. Once the cause is gone: mainstay resource cleanup "
                   "VIP"));
 }
 
 TEST(Advice, SaysWhatStaysStoppedWithWrongParameters) {
-  EXPECT_THAT(sentences(view_of(kThere, failed("monitor", "no such interface", 6))),
+  EXPECT_THAT(sentences(view_of(test::kOnline, failed("monitor", "no such interface", 6))),
               ElementsAre(HasSubstr("since it has failed there: node1, node2 (no such interface). "
                                     "Once the cause is gone: mainstay resource cleanup VIP")));
 }
 
 TEST(Advice, RemindsOfWhatWasSwitchedOff) {
-  StatusView view = view_of(kStopped);
+  StatusView view = view_of(test::kShutDown);
   view.state.options.maintenance_mode = true;
   EXPECT_THAT(sentences(view),
               ElementsAre(HasSubstr("mainstay property set maintenance-mode=false")));
@@ -110,13 +93,12 @@ TEST(Advice, RemindsOfWhatWasSwitchedOff) {
 
 TEST(Advice, IsGivenOnceForAllInstancesOfAClone) {
   EXPECT_THAT(
-      sentences(
-          view_of(kThere, kNeverAgain, true, "<clone id='C'>" + std::string(kVip) + "</clone>")),
+      sentences(view_of(test::kOnline, never_again(), true, test::clone("C", vip()))),
       ElementsAre(HasSubstr("VIP is stopped and may not start, since it has failed there: node1")));
 }
 
 TEST(Advice, SaysWhyNothingStartsWithoutFencing) {
-  StatusView view = view_of(kThere);
+  StatusView view = view_of(test::kOnline);
   view.state.options.fencing_enabled = true;
   EXPECT_THAT(
       sentences(view),
@@ -126,7 +108,7 @@ TEST(Advice, SaysWhyNothingStartsWithoutFencing) {
 }
 
 TEST(Advice, NamesTheCleanupThatLetsAResourceComeBack) {
-  const StatusView view = view_of(kThere, kNeverAgain);
+  const StatusView view = view_of(test::kOnline, never_again());
   EXPECT_THAT(sentences(view),
               ElementsAre("VIP is stopped and may not start, since it has failed "
                           "there: node1. Once the cause is gone: mainstay resource "

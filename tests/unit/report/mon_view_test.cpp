@@ -8,6 +8,8 @@
 #include <regex>
 #include <sstream>
 
+#include "tests/support/cib_builder.h"
+
 namespace mainstay::report {
 namespace {
 
@@ -23,57 +25,43 @@ bool grep(const std::string& text, const std::string& expression) {
   return false;
 }
 
-std::string operation(const std::string& task, int rc, int status, int call) {
-  const std::string result = std::to_string(status) + ":" + std::to_string(rc);
-  return "<lrm_rsc_op id='" + task + std::to_string(call) + "' operation_key='S_" + task +
-         "_0' operation='" + task + "' interval='0' rc-code='" + std::to_string(rc) +
-         "' op-status='" + std::to_string(status) + "' call-id='" + std::to_string(call) +
-         "' transition-key='1:1:0:x' transition-magic='" + result + ";1:1:0:x'/>";
+test::Element stateful() {
+  return test::primitive("S", "ocf:pacemaker:Stateful");
 }
 
-std::string node(const std::string& id, const std::string& signs, const std::string& operations) {
-  return "<node_state id='" + id + "' uname='node" + id + "' " + signs +
-         "><transient_attributes id='" + id + "'><instance_attributes id='t" + id +
-         "'><nvpair id='t" + id + "-m' name='master-S' value='5'/></instance_attributes>" +
-         "</transient_attributes><lrm id='" + id +
-         "'><lrm_resources><lrm_resource id='S' class='ocf' provider='pacemaker' type='Stateful'>" +
-         operations + "</lrm_resource></lrm_resources></lrm></node_state>";
+test::Element node(int id, const test::NodeMembership& membership = test::kOnline,
+                   const std::vector<test::HistoryOp>& operations = {}) {
+  return test::node_state(id, membership)
+      .transient({{"master-S", "5"}})
+      .history(stateful(), operations);
 }
 
 MonOptions everything() {
   return {.sections = Sections::usual(true)};
 }
 
-constexpr const char* kMember = "in_ccm='true' crmd='online' join='member' expected='member'";
-constexpr const char* kLost = "in_ccm='false' crmd='offline' join='down' expected='member'";
-constexpr const char* kLeft = "in_ccm='false' crmd='offline' join='down' expected='down'";
-constexpr const char* kPending = "in_ccm='true' crmd='online' join='pending' expected='member'";
+constexpr test::NodeMembership kPending{"true", "online", "pending", "member"};
 
 /// Two nodes with instances of a promotable clone; node2 with an attribute of its own.
 template <typename Show>
-std::string shown(const std::string& states, const std::string& attribute, Show show) {
-  const auto cib = cib::Document::parse(
-      "<cib have-quorum='1' dc-uuid='1' admin_epoch='0' epoch='1' num_updates='0'><configuration>"
-      "<crm_config/><nodes><node id='1' uname='node1'/><node id='2' uname='node2'>" +
-          attribute +
-          "</node></nodes><resources><clone id='C'><meta_attributes id='C-m'><nvpair id='C-p' "
-          "name='promotable' value='true'/></meta_attributes><primitive id='S' class='ocf' "
-          "provider='pacemaker' type='Stateful'/></clone></resources><constraints/>"
-          "</configuration><status>" +
-          states + "</status></cib>",
-      "test");
-  EXPECT_TRUE(cib);
-  const auto view = make_status_view(*cib, {}, LocalTime{});
+std::string shown(const test::Elements& states, const test::NvPairs& attribute, Show show) {
+  const test::Cib cib{.epoch = 1,
+                      .quorate = true,
+                      .attributes = {{"dc-uuid", "1"}},
+                      .nodes = {test::node(1), test::node(2).params(attribute)},
+                      .resources = {test::clone("C", stateful()).meta({{"promotable", "true"}})},
+                      .status = states};
+  const auto view = make_status_view(cib.document(), {}, LocalTime{});
   EXPECT_TRUE(view);
   return show(*view);
 }
 
-std::string xml_of(const std::string& states, const std::string& attribute = "") {
+std::string xml_of(const test::Elements& states, const test::NvPairs& attribute = {}) {
   return shown(states, attribute,
                [](const StatusView& view) { return mon_xml(view, everything(), "crm_mon"); });
 }
 
-std::string verdict_on(const std::string& states, const std::string& attribute = "") {
+std::string verdict_on(const test::Elements& states, const test::NvPairs& attribute = {}) {
   return shown(states, attribute, [](const StatusView& view) {
     const MonVerdict verdict = mon_verdict(view);
     return (verdict.is_well ? "0 " : "1 ") + verdict.text;
@@ -84,33 +72,30 @@ constexpr const char* kSoundPromoted =
     "resource.*id=\"S\".* role=\"(Promoted|Master)\".* active=\"true\".* orphaned=\"false\".* "
     "failed=\"false\"";
 
-std::string promoted() {
-  return operation("start", 0, 0, 1) + operation("promote", 0, 0, 2);
-}
+const test::HistoryOp kStart{.task = "start", .call = 1};
+const test::HistoryOp kPromote{.task = "promote", .call = 2};
 
 TEST(CrmMonVerdict, IsOneLineForNagios) {
-  const std::string one = node("1", kMember, "");
-  EXPECT_EQ(verdict_on(one + node("2", kMember, "")),
+  EXPECT_EQ(verdict_on({node(1), node(2)}),
             "0 CLUSTER OK: 2 nodes online, 2 resource instances configured\n");
-  EXPECT_EQ(verdict_on(one + node("2", kLeft, "")), "1 CLUSTER WARN: offline node: node2\n");
-  EXPECT_EQ(verdict_on(one + node("2", kMember, ""),
-                       "<instance_attributes id='a'><nvpair id='a-s' name='standby' value='on'/>"
-                       "</instance_attributes>"),
+  EXPECT_EQ(verdict_on({node(1), node(2, test::kShutDown)}),
+            "1 CLUSTER WARN: offline node: node2\n");
+  EXPECT_EQ(verdict_on({node(1), node(2)}, {{"standby", "on"}}),
             "0 CLUSTER OK: 1 node online, 1 standby node, 2 resource instances configured\n");
 }
 
 TEST(CrmMonXml, TellsWhoIsPromoted) {
-  const std::string with = xml_of(node("1", kMember, promoted()));
+  const std::string with = xml_of({node(1, test::kOnline, {kStart, kPromote})});
   EXPECT_TRUE(grep(with, kSoundPromoted)) << with;
   EXPECT_TRUE(grep(with, "<resource id=\"S\" .* role=\"(Promoted|Master)\"")) << with;
-  const std::string without = xml_of(node("1", kMember, operation("start", 0, 0, 1)));
+  const std::string without = xml_of({node(1, test::kOnline, {kStart})});
   EXPECT_FALSE(grep(without, "role=\"(Promoted|Master)\"")) << without;
   EXPECT_TRUE(grep(without, "role=\"Unpromoted\"")) << without;
 }
 
 TEST(CrmMonXml, AFailedOneIsNotSound) {
   const std::string xml =
-      xml_of(node("1", kMember, operation("start", 0, 0, 1) + operation("promote", 1, 0, 2)));
+      xml_of({node(1, test::kOnline, {kStart, {.task = "promote", .call = 2, .rc = 1}})});
   EXPECT_FALSE(grep(xml, kSoundPromoted)) << xml;
   EXPECT_TRUE(grep(xml, "<resource id=\"S\" .* failed=\"true\"")) << xml;
   EXPECT_TRUE(grep(xml,
@@ -120,42 +105,35 @@ TEST(CrmMonXml, AFailedOneIsNotSound) {
 }
 
 TEST(CrmMonXml, WhatIsPendingIsSaid) {
-  const std::string xml = xml_of(node("1", kMember, operation("start", 193, -1, 1)));
+  const std::string xml =
+      xml_of({node(1, test::kOnline, {{.task = "start", .rc = 193, .status = -1}})});
   EXPECT_TRUE(grep(xml, "<resource id=\"S\" .* role=\"Starting\"")) << xml;
 }
 
 TEST(CrmMonXml, TellsTheStatesOfNodes) {
-  const std::string sound = xml_of(node("1", kMember, "") + node("2", kMember, ""));
+  const std::string sound = xml_of({node(1), node(2)});
   EXPECT_TRUE(grep(sound,
                    "<node name=\"node2\" .* online=\"true\" standby=\"false\".* "
                    "pending=\"false\" unclean=\"false\".* type=\"member\""))
       << sound;
-  const std::string lost = xml_of(node("1", kMember, "") + node("2", kLost, ""));
+  const std::string lost = xml_of({node(1), node(2, test::kLost)});
   EXPECT_TRUE(grep(lost, "<node name=\"node2\" .* online=\"false\" .*unclean=\"true\"")) << lost;
-  const std::string left = xml_of(node("1", kMember, "") + node("2", kLeft, ""));
+  const std::string left = xml_of({node(1), node(2, test::kShutDown)});
   EXPECT_TRUE(grep(left, "<node name=\"node2\" .* online=\"false\" .*unclean=\"false\"")) << left;
-  const std::string joining = xml_of(node("1", kMember, "") + node("2", kPending, ""));
+  const std::string joining = xml_of({node(1), node(2, kPending)});
   EXPECT_TRUE(grep(joining, "<node name=\"node2\" .*pending=\"true\" unclean=\"false\""))
       << joining;
-  const std::string standby =
-      xml_of(node("1", kMember, "") + node("2", kMember, ""),
-             "<instance_attributes id='a'><nvpair id='s' name='standby' value='on'/>"
-             "</instance_attributes>");
+  const std::string standby = xml_of({node(1), node(2)}, {{"standby", "on"}});
   EXPECT_TRUE(grep(standby, "<node name=\"node2\" .* online=\"true\" standby=\"true\"")) << standby;
 }
 
 TEST(CrmMonXml, HasAttributes) {
-  const std::string xml = xml_of(node("1", kMember, ""));
+  const std::string xml = xml_of({node(1)});
   EXPECT_TRUE(grep(xml, "<attribute name=\"master-S\" value=\"5\"/>")) << xml;
 }
 
 /// A cluster that has fenced node2 at the second attempt and is at work on node3.
 StatusView view_with_fencings() {
-  const auto cib = cib::Document::parse(
-      "<cib><configuration><crm_config/><nodes/><resources/><constraints/></configuration>"
-      "<status/></cib>",
-      "test");
-  EXPECT_TRUE(cib);
   ipc::ClusterStatus cluster;
   cluster.fencings = {
       {.target = "node3", .action = "off", .client = "mainstay", .origin = "node1"}};
@@ -174,7 +152,7 @@ StatusView view_with_fencings() {
   fencing::PastFencing open = failed;
   open.target = "node4";
   cluster.past_fencings = {failed, done, open};
-  const auto view = make_status_view(*cib, cluster, LocalTime{});
+  const auto view = make_status_view(test::Cib{}.document(), cluster, LocalTime{});
   EXPECT_TRUE(view);
   return *view;
 }
@@ -184,7 +162,7 @@ TEST(CrmMonXml, HasTheHistoryOfFencing) {
   EXPECT_TRUE(grep(xml, "fence_event action=.off. target=.node3. .*status=.pending.")) << xml;
   EXPECT_TRUE(grep(xml, "target=.node2. .*status=.success. delegate=.node1. completed=")) << xml;
   EXPECT_TRUE(grep(xml, "status=.failed. exit-reason=.ipmi2 from node1: no answer.")) << xml;
-  EXPECT_FALSE(grep(xml_of(node("1", kMember, "")), "fence_history"));
+  EXPECT_FALSE(grep(xml_of({node(1)}), "fence_history"));
 }
 
 TEST(CrmMonText, TellsOfFencingWhatIsOfInterest) {
@@ -202,13 +180,16 @@ TEST(CrmMonText, TellsOfFencingWhatIsOfInterest) {
 
 /// node1 has the promoted instance, whose monitor has failed; node2 has the other.
 std::string text_with(const std::function<void(MonOptions&)>& choose) {
-  const std::string failed =
-      "<lrm_rsc_op id='S_last_failure_0' operation_key='S_monitor_10000' operation='monitor' "
-      "interval='10000' rc-code='1' op-status='0' call-id='7' exec-time='1500' "
-      "exit-reason='no answer' last-rc-change='0' transition-key='1:1:8:x' "
-      "transition-magic='0:1;1:1:8:x'/>";
+  const test::HistoryOp failed{
+      .id = "S_last_failure_0",
+      .task = "monitor",
+      .interval_ms = 10'000,
+      .call = 7,
+      .rc = 1,
+      .expected_rc = 8,
+      .attributes = {{"exec-time", "1500"}, {"exit-reason", "no answer"}, {"last-rc-change", "0"}}};
   return shown(
-      node("1", kMember, promoted() + failed) + node("2", kMember, operation("start", 0, 0, 1)), "",
+      {node(1, test::kOnline, {kStart, kPromote, failed}), node(2, test::kOnline, {kStart})}, {},
       [&](const StatusView& view) {
         MonOptions options;
         options.sections = {};

@@ -4,23 +4,21 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "tests/support/cib_builder.h"
+
 namespace mainstay::report {
 namespace {
 
 /// What is on the disk of a host that starts: no status section to speak of.
 StatusView view_of(bool synced) {
-  const auto cib = cib::Document::parse(
-      "<cib admin_epoch='0' epoch='1' num_updates='0'><configuration><crm_config/><nodes>"
-      "<node id='1' uname='node1'/><node id='2' uname='node2'/></nodes><resources><primitive "
-      "id='VIP' class='ocf' provider='heartbeat' type='IPaddr2'/></resources><constraints/>"
-      "</configuration><status/></cib>",
-      "test");
-  EXPECT_TRUE(cib);
+  const test::Cib cib{.epoch = 1,
+                      .nodes = test::nodes(2),
+                      .resources = {test::primitive("VIP", "ocf:heartbeat:IPaddr2")}};
   ipc::ClusterStatus cluster;
   cluster.self = {1, "node1"};
   cluster.connected = true;
   cluster.synced = synced;
-  auto view = make_status_view(*cib, cluster, LocalTime{});
+  auto view = make_status_view(cib.document(), cluster, LocalTime{});
   EXPECT_TRUE(view);
   return std::move(*view);
 }
@@ -56,24 +54,18 @@ TEST(StatusView, ShowsWhoseGatesAnswerWhereHostsAreKnown) {
 }
 
 /// Of one node that is online and has these nvpairs among its transient attributes.
-std::string status_with(const std::string& pairs, bool full) {
-  const auto cib = cib::Document::parse(
-      "<cib><configuration><crm_config/><nodes><node id='1' uname='node1'/></nodes><resources/>"
-      "<constraints/></configuration><status><node_state id='1' uname='node1' crmd='online' "
-      "in_ccm='true' join='member'><transient_attributes id='1'><instance_attributes id='s'>" +
-          pairs + "</instance_attributes></transient_attributes></node_state></status></cib>",
-      "test");
-  if (!cib) {
-    return cib.error().context;
-  }
+std::string status_with(const test::NvPairs& pairs, bool full) {
+  const test::Cib cib{
+      .nodes = test::nodes(1),
+      .status = {test::node_state(1, {"true", "online", "member", ""}).transient(pairs)}};
   ipc::ClusterStatus cluster;
   cluster.connected = cluster.synced = true;
-  const auto view = make_status_view(*cib, cluster, LocalTime{});
+  const auto view = make_status_view(cib.document(), cluster, LocalTime{});
   return view ? status_text(*view, full, false) : view.error().context;
 }
 
 TEST(StatusView, ShowsWhatAnAgentSaysOfAResourceThatWorks) {
-  const std::string notice = "<nvpair id='n' name='notice-VIP' value='another machine has it'/>";
+  const test::NvPairs notice = {{"notice-VIP", "another machine has it"}};
   EXPECT_THAT(status_with(notice, false),
               testing::HasSubstr("Notices:\n  * VIP on node1: another machine has it"));
   EXPECT_THAT(status_with(notice, true),
@@ -81,9 +73,8 @@ TEST(StatusView, ShowsWhatAnAgentSaysOfAResourceThatWorks) {
 }
 
 TEST(StatusView, ShowsMomentsBeyondAllCalendarsAsTheLastOne) {
-  const std::string failure =
-      "<nvpair id='c' name='fail-count-VIP#start_0' value='1'/>"
-      "<nvpair id='l' name='last-failure-VIP#start_0' value='9223372036854775807'/>";
+  const test::NvPairs failure = {{"fail-count-VIP#start_0", "1"},
+                                 {"last-failure-VIP#start_0", "9223372036854775807"}};
   // East of Greenwich it is the next year.
   EXPECT_THAT(status_with(failure, true), testing::ContainsRegex("last-failure='.* (9999|10000)'"));
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <gmock/gmock.h>
 
-#include "core/report/status/health_summary.h"
+#include "tests/support/cib_builder.h"
 
 namespace mainstay::report {
 namespace {
@@ -10,9 +10,10 @@ using testing::HasSubstr;
 using State = HealthSummary::State;
 
 struct Cluster {
-  std::string node2 = "in_ccm='true' crmd='online' join='member' expected='member'";
-  std::string options = "<nvpair id='o1' name='stonith-enabled' value='false'/>";
-  std::string monitor = "rc-code='0' transition-magic='0:0;1:1:0:u' last-rc-change='100'";
+  test::NodeMembership node2 = test::kOnline;
+  test::NvPairs options = {{"stonith-enabled", "false"}};
+  int monitor_rc = 0;
+  std::string monitor_time = "100";
   bool runs = true;
   ipc::ClusterStatus status = [] {
     ipc::ClusterStatus known;
@@ -24,27 +25,22 @@ struct Cluster {
 };
 
 /// VIP was started on node1.
-HealthSummary health_of(const Cluster& cluster) {
-  const std::string started =
-      "<lrm id='1'><lrm_resources><lrm_resource id='VIP' class='ocf' provider='heartbeat' "
-      "type='IPaddr2'><lrm_rsc_op id='VIP_last_0' operation_key='VIP_start_0' operation='start' "
-      "interval='0' call-id='5' op-status='0' rc-code='0' transition-key='1:1:0:u' "
-      "transition-magic='0:0;1:1:0:u'/><lrm_rsc_op id='VIP_monitor_10000' "
-      "operation_key='VIP_monitor_10000' operation='monitor' interval='10000' call-id='6' "
-      "op-status='0' transition-key='1:1:0:u' " +
-      cluster.monitor + "/></lrm_resource></lrm_resources></lrm>";
-  const auto cib = cib::Document::parse(
-      "<cib have-quorum='1'><configuration><crm_config><cluster_property_set id='o'>" +
-          cluster.options +
-          "</cluster_property_set></crm_config><nodes><node id='1' uname='node1'/><node id='2' "
-          "uname='node2'/></nodes><resources><primitive id='VIP' class='ocf' provider='heartbeat' "
-          "type='IPaddr2'/></resources><constraints/></configuration><status><node_state id='1' "
-          "uname='node1' in_ccm='true' crmd='online' join='member' expected='member'>" +
-          (cluster.runs ? started : "") + "</node_state><node_state id='2' uname='node2' " +
-          cluster.node2 + "/></status></cib>",
-      "test");
-  EXPECT_TRUE(cib);
-  return health_summary(*make_status_view(*cib, cluster.status, LocalTime{}));
+ClusterVerdict verdict_of(const Cluster& cluster) {
+  const test::Element vip = test::primitive("VIP", "ocf:heartbeat:IPaddr2");
+  const test::Element started = test::node_state(1).history(
+      vip, {{.id = "VIP_last_0", .task = "start", .call = 5},
+            {.task = "monitor",
+             .interval_ms = 10'000,
+             .call = 6,
+             .rc = cluster.monitor_rc,
+             .attributes = {{"last-rc-change", cluster.monitor_time}}}});
+  const test::Cib cib{
+      .quorate = true,
+      .properties = cluster.options,
+      .nodes = test::nodes(2),
+      .resources = {vip},
+      .status = {cluster.runs ? started : test::node_state(1), test::node_state(2, cluster.node2)}};
+  return cluster_verdict(*make_status_view(cib.document(), cluster.status, LocalTime{}));
 }
 
 TEST(Verdict, SaysThatAllIsWell) {
@@ -63,24 +59,22 @@ TEST(Verdict, NamesWhatIsDownAndWhetherTheClusterIsAtIt) {
 }
 
 TEST(Verdict, SaysWhenWhatIsDownHasFailed) {
-  const HealthSummary output = health_of(
-      {.monitor = "rc-code='7' transition-magic='0:7;1:1:0:u' last-rc-change='1700000000'"});
-  EXPECT_EQ(output.state, State::down) << output.text;
-  EXPECT_EQ(output.last_failure, 1700000000);
+  const ClusterVerdict said = verdict_of({.monitor_rc = 7, .monitor_time = "1700000000"});
+  EXPECT_EQ(said.state, State::down) << said.text;
+  EXPECT_EQ(said.last_failure, 1700000000);
 }
 
 TEST(Verdict, NamesWhoIsMissingWhileAllRuns) {
-  const HealthSummary output =
-      health_of({.node2 = "in_ccm='false' crmd='offline' join='down' expected='down'"});
-  EXPECT_EQ(output.state, State::noted);
-  EXPECT_EQ(output.text, "The one service runs. 1 of 2 hosts is there, node2 is missing.");
+  const ClusterVerdict said = verdict_of({.node2 = test::kShutDown});
+  EXPECT_EQ(said.state, State::noted);
+  EXPECT_EQ(said.text, "The one service runs. 1 of 2 hosts is there, node2 is missing.");
 }
 
 TEST(Verdict, SaysWhyNothingIsDone) {
-  const HealthSummary output = health_of(
-      {.options = "<nvpair id='o1' name='maintenance-mode' value='true'/>", .runs = false});
-  EXPECT_EQ(output.state, State::down);
-  EXPECT_THAT(output.text, HasSubstr("in maintenance and leaves everything alone"));
+  const ClusterVerdict said =
+      verdict_of({.options = {{"maintenance-mode", "true"}}, .runs = false});
+  EXPECT_EQ(said.state, State::down);
+  EXPECT_THAT(said.text, HasSubstr("in maintenance and leaves everything alone"));
 }
 
 TEST(Verdict, ClaimsNothingWhereThisHostDoesNotKnow) {
@@ -91,8 +85,7 @@ TEST(Verdict, ClaimsNothingWhereThisHostDoesNotKnow) {
 }
 
 TEST(Verdict, TakesNothingForDownThatMayRunWhereThisHostCannotLook) {
-  Cluster cluster{.node2 = "in_ccm='false' crmd='offline' join='down' expected='member'",
-                  .runs = false};
+  Cluster cluster{.node2 = test::kLost, .runs = false};
   cluster.status.view.quorate = false;
   EXPECT_EQ(health_of(cluster).state, State::unknown);
   EXPECT_EQ(health_of(cluster).text,

@@ -9,51 +9,41 @@
 
 #include "core/report/plan/explain.h"
 #include "core/scheduler/read/reader.h"
+#include "tests/support/cib_builder.h"
 
 namespace mainstay::report {
 namespace {
 
-std::string operation(const std::string& resource, const std::string& task, int rc, int call) {
-  const std::string code = std::to_string(rc);
-  return "<lrm_rsc_op id='" + resource + "_" + task + "' operation='" + task +
-         "' interval='0' rc-code='" + code + "' op-status='0' call-id='" + std::to_string(call) +
-         "' transition-key='1:1:" + code + ":x' transition-magic='0:" + code + ";1:1:" + code +
-         ":x' op-digest='f2317cad3d54cec5d7d7aa7d0bf35cf8'/>";  // no parameters
+/// An operation that returned the expected code, for a resource without parameters.
+test::HistoryOp as_expected(const std::string& task, int rc) {
+  return {.task = task,
+          .call = 5,
+          .rc = rc,
+          .expected_rc = rc,
+          .attributes = {{"op-digest", "f2317cad3d54cec5d7d7aa7d0bf35cf8"}}};
 }
 
-std::string history(const std::string& resource, const std::string& task, int rc) {
-  return "<lrm_resource id='" + resource + "' class='ocf' provider='heartbeat' type='Dummy'>" +
-         operation(resource, task, rc, 5) + "</lrm_resource>";
-}
-
-std::string member(const std::string& id, const std::string& histories) {
-  return "<node_state id='" + id + "' uname='node" + id +
-         "' in_ccm='true' crmd='online' join='member' expected='member'><lrm id='" + id +
-         "'><lrm_resources>" + histories + "</lrm_resources></lrm></node_state>";
-}
-
-std::string primitive(const std::string& id) {
-  return "<primitive id='" + id +
-         "' class='ocf' provider='heartbeat' type='Dummy'><meta_attributes id='" + id +
-         "-m'><nvpair id='" + id + "-s' name='resource-stickiness' value='50'/>" +
-         "</meta_attributes></primitive>";
+test::Element sticky(const std::string& id) {
+  return test::primitive(id).meta({{"resource-stickiness", "50"}});
 }
 
 class WhatIf : public testing::Test {
  protected:
   WhatIf() {
-    const std::string text =
-        "<cib have-quorum='1'><configuration><crm_config><cluster_property_set id='o'><nvpair "
-        "id='o1' name='stonith-enabled' value='false'/></cluster_property_set></crm_config>"
-        "<nodes><node id='1' uname='node1'/><node id='2' uname='node2'/></nodes><resources>" +
-        primitive("VIP") + primitive("Web") +
-        "</resources><constraints><rsc_colocation id='web-with-vip' rsc='Web' with-rsc='VIP' "
-        "score='INFINITY'/><rsc_location id='likes-node2' rsc='VIP' node='node2' score='20'/>"
-        "</constraints></configuration><status>" +
-        member("1", history("VIP", "start", 0) + history("Web", "start", 0)) +
-        member("2", history("VIP", "monitor", 7) + history("Web", "monitor", 7)) +
-        "</status></cib>";
-    EXPECT_TRUE(document_.load_string(text.c_str()));
+    const test::Element vip = sticky("VIP");
+    const test::Element web = sticky("Web");
+    const test::HistoryOp start = as_expected("start", 0);
+    const test::HistoryOp probe = as_expected("monitor", 7);
+    const test::Cib cib{
+        .quorate = true,
+        .properties = {{"stonith-enabled", "false"}},
+        .nodes = test::nodes(2),
+        .resources = {vip, web},
+        .constraints = {test::colocation("web-with-vip", "Web", "VIP"),
+                        test::location("likes-node2", "VIP", "node2", "20")},
+        .status = {test::node_state(1).history(vip, {start}).history(web, {start}),
+                   test::node_state(2).history(vip, {probe}).history(web, {probe})}};
+    EXPECT_TRUE(document_.load_string(cib.xml().c_str()));
   }
 
   std::string plan(const Assumptions& assumptions) {
@@ -75,23 +65,16 @@ class WhatIf : public testing::Test {
     return result ? *result : std::vector<Explanation>();
   }
 
-  void constrain(const std::string& constraint) {
-    document_.child("cib")
-        .child("configuration")
-        .child("constraints")
-        .append_buffer(constraint.c_str(), constraint.size());
+  void append(const std::string& xpath, const test::Element& element) {
+    const std::string xml = element.xml();
+    EXPECT_TRUE(document_.select_node(xpath.c_str()).node().append_buffer(xml.data(), xml.size()));
   }
 
+  void constrain(const test::Element& constraint) { append("//constraints", constraint); }
+
   void set_meta(const std::string& resource, const char* name, const char* value) {
-    pugi::xml_node pair = document_.child("cib")
-                              .child("configuration")
-                              .child("resources")
-                              .find_child_by_attribute("primitive", "id", resource.c_str())
-                              .child("meta_attributes")
-                              .append_child("nvpair");
-    pair.append_attribute("id") = (resource + name).c_str();
-    pair.append_attribute("name") = name;
-    pair.append_attribute("value") = value;
+    append("//primitive[@id='" + resource + "']/meta_attributes",
+           test::nvpair(resource + name, name, value));
   }
 
   pugi::xml_document document_;
@@ -118,19 +101,14 @@ TEST_F(WhatIf, KnowsWhatOnlyStaysSinceItIsThere) {
 }
 
 TEST_F(WhatIf, LeavesOutWhatNobodyManagesAnyMore) {
-  const std::string_view old = "<primitive id='proxy' class='upstart' type='haproxy'/>";
-  document_.child("cib")
-      .child("configuration")
-      .child("resources")
-      .append_buffer(old.data(), old.size());
+  append("//resources", test::primitive("proxy", "upstart:haproxy"));
   EXPECT_EQ(plan({}), "Nothing would happen.\n");
 }
 
 TEST_F(WhatIf, SaysThatNobodyIsFencedWithoutQuorum) {
   const pugi::xml_node configuration = document_.child("cib").child("configuration");
   configuration.child("crm_config").first_child().first_child().attribute("value") = "true";
-  const std::string_view device = "<primitive id='F' class='stonith' type='fence_x'/>";
-  configuration.child("resources").append_buffer(device.data(), device.size());
+  append("//resources", test::primitive("F", "stonith:fence_x"));
   EXPECT_THAT(plan({.node_down = "node1", .quorum = "no"}),
               testing::StartsWith("Node node1 should, but cannot, be fenced (reboot): peer is no "
                                   "longer part of the cluster; there is no quorum.\n"));
@@ -154,7 +132,7 @@ TEST_F(WhatIf, StopsWithoutQuorumAndSaysWhy) {
 }
 
 TEST_F(WhatIf, NamesTheConstraintThatBansAResourceFromItsNode) {
-  constrain("<rsc_location id='not-on-node1' rsc='VIP' node='node1' score='-INFINITY'/>");
+  constrain(test::location("not-on-node1", "VIP", "node1", "-INFINITY"));
   EXPECT_EQ(plan({}),
             "VIP would be moved (node1 -> node2), because its score on node1 is -INFINITY (by the "
             "location constraint not-on-node1).\n"
@@ -163,7 +141,7 @@ TEST_F(WhatIf, NamesTheConstraintThatBansAResourceFromItsNode) {
 }
 
 TEST_F(WhatIf, NamesTheScoresOfABetterNode) {
-  constrain("<rsc_location id='loves-node2' rsc='VIP' node='node2' score='500'/>");
+  constrain(test::location("loves-node2", "VIP", "node2", "500"));
   EXPECT_EQ(plan({}).substr(0, plan({}).find('\n')),
             "VIP would be moved (node1 -> node2), because node2 is better for it (score 520 "
             "against 100).");
@@ -205,7 +183,8 @@ TEST_F(WhatIf, ExplainsEachScoreByItsConstraint) {
 }
 
 TEST_F(WhatIf, ExplainsThatALostTicketLeavesNoNode) {
-  constrain("<rsc_ticket id='t' rsc='VIP' ticket='Site' loss-policy='stop'/>");
+  constrain(test::Element(
+      "rsc_ticket", {{"id", "t"}, {"rsc", "VIP"}, {"ticket", "Site"}, {"loss-policy", "stop"}}));
   EXPECT_EQ(explanation_text(explained("VIP")),
             "VIP runs on node1. VIP would be stopped (node1), because no node is left for it "
             "(node1 is ruled out because its ticket Site is not granted, or in standby).\n"
@@ -218,11 +197,8 @@ TEST_F(WhatIf, ExplainsThatALostTicketLeavesNoNode) {
 }
 
 TEST_F(WhatIf, ExplainsWhatAnOrderHoldsBack) {
-  constrain("<rsc_order id='after' first='Web' then='DB'/>");
-  document_.child("cib")
-      .child("configuration")
-      .child("resources")
-      .append_buffer(primitive("DB").data(), primitive("DB").size());
+  constrain(test::order("after", "Web", "DB"));
+  append("//resources", sticky("DB"));
   set_meta("Web", "target-role", "Stopped");
   const std::string said = explanation_text(explained("DB"));
   EXPECT_EQ(said.substr(0, said.find('\n')),
@@ -246,14 +222,7 @@ TEST_F(WhatIf, SaysWhyNothingIsDone) {
 }
 
 TEST_F(WhatIf, ExplainsThatAResourceIsDisabled) {
-  const std::string disabled =
-      "<primitive id='DB' class='ocf' provider='heartbeat' type='Dummy'>"
-      "<meta_attributes id='d'><nvpair id='d1' name='target-role' value='Stopped'/>"
-      "</meta_attributes></primitive>";
-  document_.child("cib")
-      .child("configuration")
-      .child("resources")
-      .append_buffer(disabled.data(), disabled.size());
+  append("//resources", test::primitive("DB").meta({{"target-role", "Stopped"}}));
   const std::string said = explanation_text(explained("DB"));
   EXPECT_EQ(said.substr(0, said.find('\n')), "DB is stopped, because its target-role is Stopped.");
 }
@@ -269,24 +238,18 @@ TEST_F(WhatIf, ExplainsABanByAColocation) {
 
 TEST(WhatIfOfAClone, SaysWhichInstanceIsPromotedAndWhy) {
   pugi::xml_document document;
-  const auto unpromoted = [](const std::string& node, const std::string& score) {
-    return "<node_state id='" + node + "' uname='node" + node +
-           "' in_ccm='true' crmd='online' join='member' expected='member'><transient_attributes "
-           "id='" +
-           node + "'><instance_attributes id='a" + node + "'><nvpair id='m" + node +
-           "' name='master-DB' value='" + score +
-           "'/></instance_attributes></transient_attributes>" + "<lrm id='" + node +
-           "'><lrm_resources>" + history("DB", "start", 0) + "</lrm_resources></lrm></node_state>";
+  const test::Element db = sticky("DB");
+  const auto unpromoted = [&db](int node, const std::string& score) {
+    return test::node_state(node)
+        .transient({{"master-DB", score}})
+        .history(db, {as_expected("start", 0)});
   };
-  const std::string text =
-      "<cib have-quorum='1'><configuration><crm_config><cluster_property_set id='o'><nvpair "
-      "id='o1' name='stonith-enabled' value='false'/></cluster_property_set></crm_config>"
-      "<nodes><node id='1' uname='node1'/><node id='2' uname='node2'/></nodes><resources>"
-      "<clone id='Databases'><meta_attributes id='c'><nvpair id='c1' name='promotable' "
-      "value='true'/></meta_attributes>" +
-      primitive("DB") + "</clone></resources><constraints/></configuration><status>" +
-      unpromoted("1", "5") + unpromoted("2", "10") + "</status></cib>";
-  ASSERT_TRUE(document.load_string(text.c_str()));
+  const test::Cib cib{.quorate = true,
+                      .properties = {{"stonith-enabled", "false"}},
+                      .nodes = test::nodes(2),
+                      .resources = {test::clone("Databases", db).meta({{"promotable", "true"}})},
+                      .status = {unpromoted(1, "5"), unpromoted(2, "10")}};
+  ASSERT_TRUE(document.load_string(cib.xml().c_str()));
   const auto state = scheduler::read_cluster_state(document.child("cib"), LocalTime{});
   ASSERT_TRUE(state);
   const auto planned = plan_text(*state, document.child("cib"), LocalTime{});

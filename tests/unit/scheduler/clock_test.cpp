@@ -14,6 +14,7 @@
 
 #include "core/scheduler/read/reader.h"
 #include "core/scheduler/schedule.h"
+#include "tests/support/cib_builder.h"
 
 namespace mainstay::scheduler {
 namespace {
@@ -37,114 +38,130 @@ bool same_plan(model::TransitionGraph a, const model::TransitionGraph& b) {
 struct TimedCase {
   std::string name;
   Second changes_after;  ///< seconds from kSince
-  std::string options;
-  std::string meta;
-  std::string constraints;
-  std::string failure;  ///< of A's monitor, seconds from kSince
-  std::string lock;
-  std::string state_of_node2 = "in_ccm='true' crmd='online' join='member' expected='member'";
+  test::NvPairs options = {};
+  test::Elements meta = {};
+  test::Elements constraints = {};
+  std::string failure = {};  ///< of A's monitor, seconds from kSince
+  std::string lock = {};
+  test::Element state_of_node2 = test::node_state(2);
 };
 
-std::string pair(const std::string& name, const std::string& value) {
-  return "<nvpair id='" + name + "' name='" + name + "' value='" + value + "'/>";
-}
-
-std::string monitor(const std::string& id, int rc, Second when) {
-  const std::string code = std::to_string(rc);
-  return "<lrm_rsc_op id='" + id + "' operation_key='A_monitor_10000' operation='monitor' " +
-         "interval='10000' rc-code='" + code + "' op-status='0' call-id='" + (rc == 0 ? "3" : "4") +
-         "' transition-key='1:1:0:x' transition-magic='0:" + code + ";1:1:0:x' last-rc-change='" +
-         std::to_string(when) + "'/>";
+test::HistoryOp monitor(const std::string& id, int rc, const std::string& when) {
+  return {.id = id,
+          .task = "monitor",
+          .interval_ms = 10'000,
+          .call = rc == 0 ? 3 : 4,
+          .rc = rc,
+          .attributes = {{"last-rc-change", when}}};
 }
 
 std::string cib_of(const TimedCase& timed) {
-  const Second failed = kSince.count() + std::strtoll(timed.failure.c_str(), nullptr, 10);
-  const std::string counts = timed.failure.empty()
-                                 ? ""
-                                 : pair("fail-count-A#monitor_10000", "1") +
-                                       pair("last-failure-A#monitor_10000", std::to_string(failed));
-  std::string history = "<lrm_resource id='A' class='ocf' provider='heartbeat' type='Dummy'";
-  history += timed.lock.empty() ? ">" : " shutdown-lock='" + timed.lock + "'>";
+  const test::Element a = test::primitive("A").add(timed.meta).op("monitor", "10s");
+  std::vector<test::HistoryOp> history;
   if (timed.lock.empty()) {
-    history +=
-        "<lrm_rsc_op id='A_last_0' operation_key='A_start_0' operation='start' interval='0' "
-        "rc-code='0' op-status='0' call-id='2' transition-key='1:1:0:x' "
-        "transition-magic='0:0;1:1:0:x' last-rc-change='1600000000'/>" +
-        monitor("A_monitor_10000", 0, 1'600'000'000);
+    history = {{.id = "A_last_0",
+                .task = "start",
+                .call = 2,
+                .attributes = {{"last-rc-change", "1600000000"}}},
+               monitor("A_monitor_10000", 0, "1600000000")};
   }
+  test::NvPairs counts;
   if (!timed.failure.empty()) {
-    history += monitor("A_last_failure_0", 7, failed);
+    const std::string failed = std::to_string(kSince.count() + std::stoll(timed.failure));
+    counts = {{"fail-count-A#monitor_10000", "1"}, {"last-failure-A#monitor_10000", failed}};
+    history.push_back(monitor("A_last_failure_0", 7, failed));
   }
-  return "<cib have-quorum='1' dc-uuid='1'><configuration><crm_config>"
-         "<cluster_property_set id='options'>" +
-         (timed.options.empty() ? pair("stonith-enabled", "false") : timed.options) +
-         "</cluster_property_set></crm_config><nodes><node id='1' uname='node1'/>"
-         "<node id='2' uname='node2'/></nodes><resources>"
-         "<primitive id='A' class='ocf' provider='heartbeat' type='Dummy'>" +
-         timed.meta +
-         "<operations><op id='m' name='monitor' interval='10s'/></operations></primitive>"
-         "<primitive id='F' class='stonith' type='fence_x'/></resources><constraints>" +
-         timed.constraints +
-         "</constraints></configuration><status>"
-         "<node_state id='1' uname='node1' in_ccm='true' crmd='online' join='member' "
-         "expected='member'><transient_attributes id='1'><instance_attributes id='t'>" +
-         counts + "</instance_attributes></transient_attributes><lrm id='1'><lrm_resources>" +
-         (timed.lock.empty() ? history + "</lrm_resource>" : "") +
-         "</lrm_resources></lrm></node_state><node_state id='2' uname='node2' " +
-         timed.state_of_node2 + "><lrm id='2'><lrm_resources>" +
-         (timed.lock.empty() ? "" : history + "</lrm_resource>") +
-         "</lrm_resources></lrm></node_state></status></cib>";
+  test::Elements status = {test::node_state(1).transient(counts), timed.state_of_node2};
+  test::Element& owner = status[timed.lock.empty() ? 0 : 1];
+  owner = owner.history(a, history, {{"shutdown-lock", timed.lock}});
+  return test::Cib{.quorate = true,
+                   .attributes = {{"dc-uuid", "1"}},
+                   .properties = timed.options.empty() ? test::NvPairs{{"stonith-enabled", "false"}}
+                                                       : timed.options,
+                   .nodes = test::nodes(2),
+                   .resources = {a, test::primitive("F", "stonith:fence_x")},
+                   .constraints = timed.constraints,
+                   .status = status}
+      .xml();
+}
+
+test::Element date(const std::string& operation, const test::XmlAttributes& limits,
+                   const test::Elements& children = {}) {
+  return test::Element("date_expression", {{"id", "d"}, {"operation", operation}}, children)
+      .with(limits);
+}
+
+test::Element date_spec(const std::string& field, const std::string& range) {
+  return date("date_spec", {}, {test::Element("date_spec", {{"id", "s"}, {field, range}})});
 }
 
 /// A is kept off node1 as long as that rule holds.
-std::string ban(const std::string& date) {
-  return "<rsc_location id='ban' rsc='A'><rule id='r' score='-INFINITY'>"
-         "<expression id='e' attribute='#uname' operation='eq' value='node1'/>"
-         "<date_expression id='d' " +
-         date + "</rule></rsc_location>";
+test::Elements ban(const test::Element& when) {
+  const test::Element on_node1 = test::expression("e", "#uname", "eq", "node1");
+  return {test::location("ban", "A", test::rule("r", "-INFINITY", on_node1).add({when}))};
 }
 
-std::string meta(const std::string& pairs) {
-  return "<meta_attributes id='meta'>" + pairs + "</meta_attributes>";
+test::Elements meta(const test::NvPairs& pairs, const test::Elements& rules = {}) {
+  return {test::nvset("meta_attributes", "meta", pairs).add(rules)};
 }
 
 std::vector<TimedCase> timed_cases() {
-  const std::string off_while_it_joins = "in_ccm='1699999990' crmd='0' join='down' expected='down'";
-  const std::string gone = "in_ccm='false' crmd='offline' join='down' expected='down'";
-  const std::string lock = pair("stonith-enabled", "false") + pair("shutdown-lock", "true") +
-                           pair("shutdown-lock-limit", "60s");
-  return {
-      {"lifetime of a ban", 400, "", "", ban("operation='lt' end='2023-11-14 22:20:00Z'/>"), "",
-       ""},
-      {"a rule that begins after a date", 401, "", "",
-       ban("operation='gt' start='2023-11-14 22:20:00Z'/>"), "", ""},
-      {"a rule that begins with a range", 400, "", "",
-       ban("operation='in_range' start='2023-11-14 22:20:00Z' end='2024-01-01'/>"), "", ""},
-      {"a rule that ends with a duration", 401, "", "",
-       ban("operation='in_range' start='2023-11-14 22:00:00Z'><duration id='u' minutes='20'/>"
-           "</date_expression>"),
-       "", ""},
-      {"a time of day", 401, "", "", ban("operation='gt' start='T22:20:00'/>"), "", ""},
-      {"the end of a time of day", 6400, "", "", ban("operation='gt' start='T20:00:00'/>"), "", ""},
-      {"hours", 2800, "", "",
-       ban("operation='date_spec'><date_spec id='s' hours='9-22'/></date_expression>"), "", ""},
-      {"the weekend", 265'600, "", "",
-       ban("operation='date_spec'><date_spec id='s' weekdays='6-7'/></date_expression>"), "", ""},
-      {"a meta attribute by date", 400, "",
-       "<meta_attributes id='meta'><rule id='r'><date_expression id='d' operation='lt' "
-       "end='2023-11-14 22:20:00Z'/></rule>" +
-           pair("target-role", "Stopped") + "</meta_attributes>",
-       "", "", ""},
-      {"failures that brought a resource elsewhere", 6, "",
-       meta(pair("failure-timeout", "6s") + pair("migration-threshold", "1")), "", "-1", ""},
-      {"failures that only count", 60, "", meta(pair("failure-timeout", "1min")), "", "-1", ""},
-      {"a node that does not finish joining", 50,
-       pair("stonith-enabled", "true") + pair("node-pending-timeout", "60s"), "", "", "", "",
-       off_while_it_joins},
-      {"a node whose daemon does not come", 50,
-       pair("stonith-enabled", "true") + pair("node-pending-timeout", "60s"), "", "", "", "",
-       "in_ccm='true' mainstay-pending-since='1699999990' crmd='offline' join='down'"},
-      {"a resource that waits for its node", 51, lock, "", "", "", "1699999990", gone}};
+  const test::Element off_while_it_joins = test::node_state(2, {"1699999990", "0", "down", "down"});
+  const test::Element without_daemon = test::node_state(2, {"true", "offline", "down", ""})
+                                           .with({{"mainstay-pending-since", "1699999990"}});
+  const test::Element gone = test::node_state(2, test::kShutDown);
+  const test::NvPairs pending = {{"stonith-enabled", "true"}, {"node-pending-timeout", "60s"}};
+  const test::NvPairs lock = {
+      {"stonith-enabled", "false"}, {"shutdown-lock", "true"}, {"shutdown-lock-limit", "60s"}};
+  const std::string soon = "2023-11-14 22:20:00Z";
+  const test::Element duration("duration", {{"id", "u"}, {"minutes", "20"}});
+  return {{.name = "lifetime of a ban",
+           .changes_after = 400,
+           .constraints = ban(date("lt", {{"end", soon}}))},
+          {.name = "a rule that begins after a date",
+           .changes_after = 401,
+           .constraints = ban(date("gt", {{"start", soon}}))},
+          {.name = "a rule that begins with a range",
+           .changes_after = 400,
+           .constraints = ban(date("in_range", {{"start", soon}, {"end", "2024-01-01"}}))},
+          {.name = "a rule that ends with a duration",
+           .changes_after = 401,
+           .constraints = ban(date("in_range", {{"start", "2023-11-14 22:00:00Z"}}, {duration}))},
+          {.name = "a time of day",
+           .changes_after = 401,
+           .constraints = ban(date("gt", {{"start", "T22:20:00"}}))},
+          {.name = "the end of a time of day",
+           .changes_after = 6400,
+           .constraints = ban(date("gt", {{"start", "T20:00:00"}}))},
+          {.name = "hours", .changes_after = 2800, .constraints = ban(date_spec("hours", "9-22"))},
+          {.name = "the weekend",
+           .changes_after = 265'600,
+           .constraints = ban(date_spec("weekdays", "6-7"))},
+          {.name = "a meta attribute by date",
+           .changes_after = 400,
+           .meta = meta({{"target-role", "Stopped"}},
+                        {test::rule("r", "", date("lt", {{"end", soon}}))})},
+          {.name = "failures that brought a resource elsewhere",
+           .changes_after = 6,
+           .meta = meta({{"failure-timeout", "6s"}, {"migration-threshold", "1"}}),
+           .failure = "-1"},
+          {.name = "failures that only count",
+           .changes_after = 60,
+           .meta = meta({{"failure-timeout", "1min"}}),
+           .failure = "-1"},
+          {.name = "a node that does not finish joining",
+           .changes_after = 50,
+           .options = pending,
+           .state_of_node2 = off_while_it_joins},
+          {.name = "a node whose daemon does not come",
+           .changes_after = 50,
+           .options = pending,
+           .state_of_node2 = without_daemon},
+          {.name = "a resource that waits for its node",
+           .changes_after = 51,
+           .options = lock,
+           .lock = "1699999990",
+           .state_of_node2 = gone}};
 }
 
 class TimeDependence : public testing::TestWithParam<TimedCase> {};

@@ -11,10 +11,12 @@
 
 #include "core/scheduler/read/reader.h"
 #include "core/scheduler/schedule.h"
+#include "tests/support/cib_builder.h"
 
 namespace mainstay::scheduler {
 namespace {
 
+using test::order;
 using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::IsEmpty;
@@ -26,21 +28,17 @@ model::ClusterState state_of(const pugi::xml_document& document) {
 }
 
 /// Four primitives, B and C in a group, D cloned; with the given constraints.
-std::vector<Contradiction> contradictions_among(const std::string& constraints) {
-  const auto primitive = [](const std::string& id) {
-    return "<primitive id='" + id + "' class='ocf' provider='heartbeat' type='Dummy'/>";
-  };
+std::vector<Contradiction> contradictions_among(const test::Elements& constraints) {
+  const test::Cib cib{.resources = {test::primitive("A"),
+                                    test::group("G", {test::primitive("B"), test::primitive("C")}),
+                                    test::clone("Ds", test::primitive("D"))},
+                      .constraints = constraints};
   pugi::xml_document document;
-  document.load_string(("<cib><configuration><crm_config/><nodes/><resources>" + primitive("A") +
-                        "<group id='G'>" + primitive("B") + primitive("C") +
-                        "</group><clone id='Ds'>" + primitive("D") +
-                        "</clone></resources><constraints>" + constraints +
-                        "</constraints></configuration><status/></cib>")
-                           .c_str());
+  document.load_string(cib.xml().c_str());
   return find_contradictions(state_of(document));
 }
 
-std::vector<std::string> found(const std::string& constraints) {
+std::vector<std::string> found(const test::Elements& constraints) {
   std::vector<std::string> reasons;
   for (const Contradiction& each : contradictions_among(constraints)) {
     reasons.push_back(each.constraint + ": " + each.reason);
@@ -48,45 +46,42 @@ std::vector<std::string> found(const std::string& constraints) {
   return reasons;
 }
 
-std::string order(const std::string& id, const std::string& first, const std::string& then,
-                  const std::string& more = "") {
-  return "<rsc_order id='" + id + "' first='" + first + "' then='" + then + "' " + more + "/>";
-}
-
 TEST(Contradictions, SaysWhatHelps) {
-  const auto remedies = [](const std::string& constraints) {
+  const auto remedies = [](const test::Elements& constraints) {
     std::vector<std::string> texts;
     for (const Contradiction& each : contradictions_among(constraints)) {
       texts.push_back(each.remedy);
     }
     return texts;
   };
-  EXPECT_THAT(remedies(order("1", "A", "G") + order("2", "G", "A")),
+  EXPECT_THAT(remedies({order("1", "A", "G"), order("2", "G", "A")}),
               ElementsAre("delete one of them"));
-  EXPECT_THAT(remedies(order("1", "C", "B")),
+  EXPECT_THAT(remedies({order("1", "C", "B")}),
               ElementsAre("delete it, or change the order of the members in group 'G'"));
 }
 
 TEST(Contradictions, TheLaterConstraintIsNamedWithWhatItContradicts) {
   EXPECT_THAT(
-      found(order("1", "A", "G") + order("2", "G", "Ds") + order("3", "Ds", "A")),
+      found({order("1", "A", "G"), order("2", "G", "Ds"), order("3", "Ds", "A")}),
       ElementsAre("3: start Ds before start A contradicts constraint '1' and constraint '2'"));
-  EXPECT_THAT(found(order("1", "C", "B")),
+  EXPECT_THAT(found({order("1", "C", "B")}),
               ElementsAre("1: start C before start B contradicts the order of group 'G'"));
-  EXPECT_THAT(found(order("1", "G", "A", "kind='Optional'") + order("2", "A", "C")),
+  EXPECT_THAT(found({order("1", "G", "A").with({{"kind", "Optional"}}), order("2", "A", "C")}),
               ElementsAre("2: start A before start C contradicts constraint '1'"));
-  EXPECT_THAT(found("<rsc_order id='1'><resource_set id='s'><resource_ref id='C'/>"
-                    "<resource_ref id='A'/><resource_ref id='B'/></resource_set></rsc_order>"),
+  test::Element set("resource_set", {{"id", "s"}});
+  for (const char* id : {"C", "A", "B"}) {
+    set = set.add({test::Element("resource_ref", {{"id", id}})});
+  }
+  EXPECT_THAT(found({test::Element("rsc_order", {{"id", "1"}}, {set})}),
               ElementsAre(HasSubstr("contradicts")));
 }
 
 TEST(Contradictions, WhatCanBeHeededIsLeftAlone) {
-  EXPECT_THAT(found(""), IsEmpty());
-  EXPECT_THAT(found(order("1", "A", "G") + order("2", "G", "Ds") + order("3", "A", "Ds") +
-                    order("4", "B", "C") + order("5", "B", "Ds")),
+  EXPECT_THAT(found({}), IsEmpty());
+  EXPECT_THAT(found({order("1", "A", "G"), order("2", "G", "Ds"), order("3", "A", "Ds"),
+                     order("4", "B", "C"), order("5", "B", "Ds")}),
               IsEmpty());
-  EXPECT_THAT(found(order("1", "A", "B", "first-action='stop' then-action='start'") +
-                    order("2", "B", "A", "first-action='stop' then-action='start'")),
+  EXPECT_THAT(found({order("1", "A", "B", "stop", "start"), order("2", "B", "A", "stop", "start")}),
               IsEmpty())
       << "who changes places does not start anew";
 }

@@ -14,6 +14,7 @@
 #include <pugixml.hpp>
 
 #include "core/cli/commands/simulate.h"
+#include "tests/support/cib_builder.h"
 
 namespace mainstay {
 namespace {
@@ -142,15 +143,14 @@ TEST(Simulate, ConnectsToARemoteNodeThatIsConfiguredAsANodeToo) {
   cli::SimulateOptions options;
   options.file = testing::TempDir() + "/remote-node.xml";
   options.execute = true;
-  std::ofstream(options.file)
-      << "<cib have-quorum='1'><configuration><crm_config><cluster_property_set id='o'>"
-         "<nvpair id='f' name='stonith-enabled' value='false'/></cluster_property_set></crm_config>"
-         "<nodes><node id='1' uname='oslo'/><node id='17' uname='faro'/></nodes><resources>"
-         "<primitive id='faro' class='ocf' provider='pacemaker' type='remote'/>"
-         "<primitive id='web' class='ocf' provider='heartbeat' type='Dummy'/></resources>"
-         "<constraints><rsc_location id='l' rsc='web' node='faro' score='100'/></constraints>"
-         "</configuration><status><node_state id='1' uname='oslo' in_ccm='true' crmd='online' "
-         "join='member' expected='member'/></status></cib>";
+  const test::Cib cib{
+      .quorate = true,
+      .properties = {{"stonith-enabled", "false"}},
+      .nodes = {test::node(1, "oslo"), test::node(17, "faro")},
+      .resources = {test::primitive("faro", "ocf:pacemaker:remote"), test::primitive("web")},
+      .constraints = {test::location("l", "web", "faro", "100")},
+      .status = {test::node_state(1).with({{"uname", "oslo"}})}};
+  std::ofstream(options.file) << cib.xml();
   std::ostringstream out;
   std::ostringstream err;
   EXPECT_EQ(cli::run_simulate(options, out, err), 0) << out.str() << err.str();
