@@ -4,6 +4,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "tests/support/cib_builder.h"
+
 namespace mainstay::cib {
 namespace {
 
@@ -11,34 +13,33 @@ using testing::AllOf;
 using testing::HasSubstr;
 using testing::Not;
 
-std::string permission(const std::string& kind, const std::string& what) {
+/// `selector` is xpath, reference or object-type.
+test::Element permission(const std::string& kind, const std::string& selector,
+                         const std::string& value) {
   static int number = 0;
-  return "<acl_permission id='p" + std::to_string(++number) + "' kind='" + kind + "' " + what +
-         "/>";
+  return test::Element("acl_permission",
+                       {{"id", "p" + std::to_string(++number)}, {"kind", kind}, {selector, value}});
 }
 
-const std::string kReadAll = permission("read", "xpath='/cib'");
+const test::Element kReadAll = permission("read", "xpath", "/cib");
 
 /// VIP with a password, two options of the cluster, and `permissions` for the user alice.
-Document cluster(const std::string& permissions) {
-  auto parsed = Document::parse(
-      "<cib admin_epoch='0' epoch='3' "
-      "num_updates='0'><configuration><crm_config><cluster_property_set id='options'>"
-      "<nvpair id='acl' name='enable-acl' value='true'/>"
-      "<nvpair id='mode' name='maintenance-mode' "
-      "value='false'/></cluster_property_set></crm_config>"
-      "<resources><primitive id='VIP' class='ocf' provider='heartbeat' type='IPaddr2'>"
-      "<instance_attributes id='VIP-ia'><nvpair id='VIP-key' name='key' value='secret'/>"
-      "</instance_attributes></primitive>"
-      "<primitive id='Web' class='systemd' type='apache2'/></resources><acls>"
-      "<acl_role id='role'>" +
-          permissions +
-          "</acl_role><acl_target id='alice'><role id='role'/></acl_target>"
-          "<acl_group id='ops-group' name='ops'><role id='role'/></acl_group>"
-          "</acls></configuration></cib>",
-      "test");
-  EXPECT_TRUE(parsed) << parsed.error().context;
-  return std::move(*parsed);
+Document cluster(const test::Elements& permissions) {
+  using test::Element;
+  const Element role("role", {{"id", "role"}});
+  const Element acls("acls", {},
+                     {Element("acl_role", {{"id", "role"}}, permissions),
+                      Element("acl_target", {{"id", "alice"}}, {role}),
+                      Element("acl_group", {{"id", "ops-group"}, {"name", "ops"}}, {role})});
+  const test::Cib cib{
+      .epoch = 3,
+      .properties = {{"enable-acl", "true", "acl"}, {"maintenance-mode", "false", "mode"}},
+      .property_set_id = "options",
+      .resources =
+          {test::primitive("VIP", "ocf:heartbeat:IPaddr2").params({{"key", "secret"}}, "VIP-ia"),
+           test::primitive("Web", "systemd:apache2")},
+      .sections = {acls}};
+  return cib.document();
 }
 
 const User kAlice{.name = "alice", .groups = {"haclient"}, .privileged = false};
@@ -57,24 +58,25 @@ Edit set(const std::string& id, const std::string& name, const std::string& valu
 
 Edit target_role(const std::string& resource) {
   return edit(Edit::Kind::merge, "/cib/configuration/resources/primitive[@id='" + resource + "']",
-              "<meta_attributes id='" + resource + "-meta'><nvpair id='" + resource +
-                  "-role' name='target-role' value='Stopped'/></meta_attributes>");
+              test::nvset("meta_attributes", resource + "-meta",
+                          {{"target-role", "Stopped", resource + "-role"}})
+                  .xml());
 }
 
-const std::string kOperator =
-    kReadAll + permission("write", "xpath=\"//crm_config//nvpair[@name='maintenance-mode']\"") +
-    permission("write", "xpath=\"//resources//meta_attributes/nvpair[@name='target-role']\"") +
-    permission("write", "object-type='rsc_location'");
+const test::Elements kOperator = {
+    kReadAll, permission("write", "xpath", "//crm_config//nvpair[@name='maintenance-mode']"),
+    permission("write", "xpath", "//resources//meta_attributes/nvpair[@name='target-role']"),
+    permission("write", "object-type", "rsc_location")};
 
 TEST(Access, IsRestrictedByListsThatAreEnabled) {
-  const Document cib = cluster("");
+  const Document cib = cluster({});
   EXPECT_TRUE(is_restricted(cib, kAlice));
   EXPECT_FALSE(is_restricted(cib, User{}));
   EXPECT_FALSE(is_restricted(Document(), kAlice));
 }
 
 TEST(Access, IsDeniedUnlessGranted) {
-  const Document cib = cluster("");
+  const Document cib = cluster({});
   EXPECT_EQ(readable_text(cib, kAlice), "<cib/>");
   const Status done = may_apply(cib, {set("mode", "value", "true")}, kAlice);
   ASSERT_FALSE(done);
@@ -130,50 +132,51 @@ TEST(Access, ToAnOptionIsToTheSetThatGoesWithIt) {
 TEST(Access, ToNothingHidesWhatIsThere) {
   const Change taken{edit(Edit::Kind::create, "/cib/configuration/resources",
                           "<primitive id='VIP' class='systemd' type='x'/>")};
-  EXPECT_THAT(may_apply(cluster(kReadAll), taken, kAlice).error().context,
+  EXPECT_THAT(may_apply(cluster({kReadAll}), taken, kAlice).error().context,
               HasSubstr("do not let alice change anything"));
   EXPECT_THAT(may_apply(cluster(kOperator), taken, kAlice).error().context, HasSubstr("taken"));
-  EXPECT_TRUE(may_apply(cluster(""), {}, kAlice)) << "a question whether this node has joined";
+  EXPECT_TRUE(may_apply(cluster({}), {}, kAlice)) << "a question whether this node has joined";
 }
 
 TEST(Access, ToWhatIsNearerCountsMore) {
-  const Document cib =
-      cluster(kReadAll + permission("deny", "xpath='//instance_attributes'") +
-              permission("deny", "object-type='acls'") + permission("read", "reference='VIP-ia'"));
+  const Document cib = cluster({kReadAll, permission("deny", "xpath", "//instance_attributes"),
+                                permission("deny", "object-type", "acls"),
+                                permission("read", "reference", "VIP-ia")});
   const std::string seen = readable_text(cib, kAlice);
   EXPECT_THAT(seen, AllOf(HasSubstr("IPaddr2"), HasSubstr("maintenance-mode"),
                           Not(HasSubstr("secret")), Not(HasSubstr("acl_role"))));
 
   const Document other =
-      cluster(permission("deny", "xpath='/cib'") + permission("read", "reference='Web'"));
+      cluster({permission("deny", "xpath", "/cib"), permission("read", "reference", "Web")});
   EXPECT_THAT(readable_text(other, kAlice),
               AllOf(HasSubstr("apache2"), Not(HasSubstr("VIP")), Not(HasSubstr("epoch"))));
 }
 
 TEST(Access, ToReadAPasswordIsTheRightToChangeIt) {
-  const auto seen_with = [](const std::string& permissions) {
+  const auto seen_with = [](const test::Elements& permissions) {
     Document cib = cluster(permissions);
     EXPECT_TRUE(cib.apply({set("VIP-key", "name", "passwd")}, {}, {}));
     return readable_text(cib, kAlice);
   };
-  EXPECT_THAT(seen_with(kReadAll), AllOf(HasSubstr("passwd"), Not(HasSubstr("secret"))));
-  EXPECT_THAT(seen_with(kReadAll + permission("write", "reference='VIP'")), HasSubstr("secret"));
+  EXPECT_THAT(seen_with({kReadAll}), AllOf(HasSubstr("passwd"), Not(HasSubstr("secret"))));
+  EXPECT_THAT(seen_with({kReadAll, permission("write", "reference", "VIP")}), HasSubstr("secret"));
 }
 
 TEST(Access, OfAGroupIsThatOfItsMembers) {
-  const Document cib = cluster(kReadAll);
+  const Document cib = cluster({kReadAll});
   EXPECT_THAT(readable_text(cib, {.name = "bob", .groups = {"ops"}, .privileged = false}),
               HasSubstr("secret"));
   EXPECT_EQ(readable_text(cib, {.name = "ops", .groups = {}, .privileged = false}), "<cib/>");
 }
 
 TEST(Access, IsNotGivenByWhatCannotBeUnderstood) {
-  EXPECT_EQ(readable_text(cluster(permission("read", "xpath='//['")), kAlice), "<cib/>");
-  EXPECT_EQ(readable_text(cluster(kReadAll + permission("deny", "xpath='//['")), kAlice), "<cib/>");
+  EXPECT_EQ(readable_text(cluster({permission("read", "xpath", "//[")}), kAlice), "<cib/>");
+  EXPECT_EQ(readable_text(cluster({kReadAll, permission("deny", "xpath", "//[")}), kAlice),
+            "<cib/>");
 }
 
 TEST(Access, ToANodeIsToSwitchItOff) {
-  const auto with = [](const std::string& permissions) {
+  const auto with = [](const test::Elements& permissions) {
     Document cib = cluster(permissions);
     EXPECT_TRUE(cib.apply(
         {edit(Edit::Kind::create, "/cib/status", "<node_state id='1' uname='node1'/>")}, {}, {}));
@@ -181,7 +184,7 @@ TEST(Access, ToANodeIsToSwitchItOff) {
   };
   EXPECT_FALSE(may_fence(with(kOperator), "node1", kAlice));
   EXPECT_FALSE(may_set_attribute(with(kOperator), "node1", "standby", kAlice));
-  const Document cib = with(kReadAll + permission("write", "xpath='/cib/status'"));
+  const Document cib = with({kReadAll, permission("write", "xpath", "/cib/status")});
   EXPECT_TRUE(may_fence(cib, "node1", kAlice));
   EXPECT_TRUE(may_set_attribute(cib, "node1", "standby", kAlice));
 }
@@ -196,7 +199,7 @@ TEST(Access, OfAWholeConfigurationIsToAllThatIsDifferent) {
 }
 
 TEST(Access, ToForgetFailuresNeedsNoPermission) {
-  Document cib = cluster(kReadAll);
+  Document cib = cluster({kReadAll});
   ASSERT_TRUE(cib.apply(
       {edit(Edit::Kind::create, "/cib/status",
             "<node_state id='1' uname='node1'><transient_attributes id='1'><instance_attributes "
@@ -213,7 +216,7 @@ TEST(Access, ToForgetFailuresNeedsNoPermission) {
 }
 
 TEST(Access, ShowsTheVersionToEveryUserWhoMayWrite) {
-  const Document cib = cluster(permission("write", "reference='Web'"));
+  const Document cib = cluster({permission("write", "reference", "Web")});
   const auto seen = Document::parse(readable_text(cib, kAlice), "seen");
   ASSERT_TRUE(seen);
   EXPECT_NE(seen->attribute("epoch"), "");

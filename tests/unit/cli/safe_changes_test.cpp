@@ -6,6 +6,7 @@
 #include "core/cib_edit/nodes.h"
 #include "core/cib_edit/replacement.h"
 #include "core/cli/context/conditional_change.h"
+#include "tests/support/cib_builder.h"
 #include "tests/unit/cib_edit/small_cluster.h"
 #include "tests/unit/cli/typed.h"
 
@@ -88,19 +89,13 @@ TEST(InstanceLimits, RefuseOnlyNewCountsOverTheLimit) {
 }
 
 /// A is active on node1, and B was stopped there.
-cib::Document with_history(const std::string& crmd) {
-  const auto history = [](const std::string& id, const std::string& operation) {
-    return "<lrm_resource id='" + id + "' class='ocf' provider='heartbeat' type='Dummy'>" +
-           "<lrm_rsc_op id='" + id + "_last_0' operation='" + operation +
-           "' call-id='2' rc-code='0' op-status='0' interval='0' transition-key='1:1:0:u'/>" +
-           "</lrm_resource>";
-  };
+cib::Document with_history(const char* crmd) {
+  const test::Element state =
+      test::node_state(1, {"true", crmd, "member", "member"})
+          .history(test::primitive("A"), {{.id = "A_last_0", .task = "start", .call = 2}})
+          .history(test::primitive("B"), {{.id = "B_last_0", .task = "stop", .call = 2}});
   cib::Document cib = with_resources();
-  const std::string state = "<node_state id='1' uname='node1' in_ccm='true' join='member' " +
-                            std::string("expected='member' crmd='") + crmd +
-                            "'><lrm id='1'><lrm_resources>" + history("A", "start") +
-                            history("B", "stop") + "</lrm_resources></lrm></node_state>";
-  EXPECT_TRUE(cib.apply({{.path = "/cib/status", .xml = state}}, {}, {}));
+  EXPECT_TRUE(cib.apply({{.path = "/cib/status", .xml = state.xml()}}, {}, {}));
   return cib;
 }
 
