@@ -12,6 +12,7 @@ add_executable(mainstay_test_headers ${CMAKE_CURRENT_BINARY_DIR}/headers.cpp)
 target_link_libraries(mainstay_test_headers PRIVATE GTest::gmock)
 target_precompile_headers(mainstay_test_headers PRIVATE <gmock/gmock.h> <gtest/gtest.h>)
 
+add_subdirectory(support)
 add_subdirectory(unit)
 add_subdirectory(simulation)
 add_subdirectory(model)

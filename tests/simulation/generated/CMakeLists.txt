@@ -3,11 +3,9 @@ add_executable(simulation_generated
   administrator.cpp cib_command.cpp cluster_command.cpp corosync.cpp daemon.cpp executor.cpp faults.cpp fence_agent.cpp node.cpp
   resource_agent.cpp generator.cpp initial_cib.cpp main.cpp oracle.cpp run.cpp scenario.cpp shrink.cpp status_check.cpp
   votequorum.cpp world.cpp)
-target_link_libraries(simulation_generated PRIVATE mainstay_cli mainstay_controller mainstay_executor)
+target_link_libraries(simulation_generated PRIVATE mainstay_cli mainstay_controller mainstay_executor mainstay_test_support)
 set_target_properties(simulation_generated PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 mainstay_compile_together(simulation_generated)
-target_compile_options(simulation_generated PRIVATE -fPIC) # as the libraries, whose precompiled headers it shares
-target_precompile_headers(simulation_generated REUSE_FROM mainstay_headers)
 
 file(GLOB found CONFIGURE_DEPENDS found/*.txt)
 add_test(NAME simulation_found COMMAND simulation_generated --no-shrink ${found})

@@ -35,11 +35,12 @@ test::Element service(const std::string& id, const Options& meta = {},
 test::Element fence_device(const Scenario& scenario, const std::string& id,
                            const std::string& agent) {
   const bool is_fabric = agent == "fence_scsi";
-  const bool is_asked = scenario.has("dynamic-list") && !is_fabric;
+  const bool is_requested = scenario.has("dynamic-list") && !is_fabric;
   return test::primitive(id, "stonith:" + agent)
-      .params(non_empty({{"pcmk_host_list", is_asked ? "" : "node1 node2 node3 node4 node5 node6"},
-                         {"pcmk_delay_base", scenario.setting("fence-delay")},
-                         {"pcmk_delay_max", scenario.setting("random-fence-delay")}}))
+      .params(
+          non_empty({{"pcmk_host_list", is_requested ? "" : "node1 node2 node3 node4 node5 node6"},
+                     {"pcmk_delay_base", scenario.setting("fence-delay")},
+                     {"pcmk_delay_max", scenario.setting("random-fence-delay")}}))
       .meta(non_empty({{"provides", is_fabric ? "unfencing" : ""}}));
 }
 

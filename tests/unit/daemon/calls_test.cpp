@@ -138,7 +138,7 @@ TEST(AlertCalls, AreMadeForWhatIsSelected) {
       alert("all"), selecting("nodes", {Element("select_nodes")}),
       selecting("attributes", {Element("select_attributes")}),
       selecting("one", {Element("select_resources"), Element("select_attributes", {}, {pingd})})};
-  const auto told = [&](const model::ClusterEvent& event) {
+  const auto reported = [&](const model::ClusterEvent& event) {
     std::vector<std::string> ids;
     for (const Call& call : calls(alerts, event)) {
       ids.push_back(call.alert);

@@ -31,8 +31,8 @@ StatusView view_of(const test::NodeMembership& second,
   return *make_status_view(cib.document(), cluster, LocalTime{});
 }
 
-Words sentences(const StatusView& view) {
-  Words all;
+Strings sentences(const StatusView& view) {
+  Strings all;
   for (const Advice& each : advice(view)) {
     all.push_back(each.sentence());
   }

@@ -19,11 +19,11 @@ using testing::HasSubstr;
 using testing::IsEmpty;
 using testing::SizeIs;
 
-Words verify_lines(const test::Cib& cib) {
+Strings verify_lines(const test::Cib& cib) {
   return verify_cib(cib.document(), "test.xml", LocalTime{}).lines;
 }
 
-Words complaints(const test::NvPairs& options, const test::Elements& constraints) {
+Strings errors(const test::NvPairs& options, const test::Elements& constraints) {
   return verify_lines(
       {.epoch = 1,
        .properties = options,
@@ -38,25 +38,25 @@ Words complaints(const test::NvPairs& options, const test::Elements& constraints
 const test::NvPairs kNoFencing = {{"stonith-enabled", "false"}};
 
 TEST(Verify, NamesTheConstraintThatIsIgnored) {
-  EXPECT_THAT(complaints(kNoFencing, {test::location("Place", "Inside", "node1", "5")}),
+  EXPECT_THAT(errors(kNoFencing, {test::location("Place", "Inside", "node1", "5")}),
               ElementsAre(HasSubstr("Ignoring constraint 'Place', or a part of it: 'Inside'")));
-  EXPECT_THAT(complaints(kNoFencing, {test::location("Place", "Clone", "node1", "5")}), IsEmpty());
+  EXPECT_THAT(errors(kNoFencing, {test::location("Place", "Clone", "node1", "5")}), IsEmpty());
 }
 
 TEST(Verify, NamesAColocationOfTwoTags) {
-  EXPECT_THAT(complaints(kNoFencing, {test::colocation("With", "One", "Two", "5")}),
+  EXPECT_THAT(errors(kNoFencing, {test::colocation("With", "One", "Two", "5")}),
               ElementsAre(HasSubstr("Ignoring constraint 'With': neither 'One' nor 'Two'")));
 }
 
 TEST(Verify, NamesOrderingsThatContradictEachOther) {
   const test::Elements orders = {test::order("A", "Clone", "Other"),
                                  test::order("B", "Other", "Clone")};
-  EXPECT_THAT(complaints(kNoFencing, orders),
+  EXPECT_THAT(errors(kNoFencing, orders),
               ElementsAre(HasSubstr("error: Constraint 'B' cannot be heeded: start Other before "
                                     "start Clone contradicts constraint 'A'; delete one")));
 }
 
-Words complaints_about(const test::Elements& resources, const test::Elements& constraints = {}) {
+Strings complaints_about(const test::Elements& resources, const test::Elements& constraints = {}) {
   return verify_lines({.properties = kNoFencing,
                        .nodes = {test::node(1, "oslo")},
                        .resources = resources,
@@ -105,12 +105,12 @@ TEST(Verify, NamesResourcesThatHaveOneAddress) {
 }
 
 TEST(Verify, TakesAWatchdogForFencing) {
-  EXPECT_THAT(complaints({}, {}), SizeIs(4));
-  EXPECT_THAT(complaints({{"have-watchdog", "true"}}, {}), IsEmpty());
+  EXPECT_THAT(errors({}, {}), SizeIs(4));
+  EXPECT_THAT(errors({{"have-watchdog", "true"}}, {}), IsEmpty());
 }
 
 /// A cluster of node1 and node2 with an address, and these devices.
-Words faults_of(const test::Elements& devices, const test::Elements& constraints = {}) {
+Strings faults_of(const test::Elements& devices, const test::Elements& constraints = {}) {
   return verify_lines({.nodes = test::nodes(2), .resources = devices, .constraints = constraints});
 }
 

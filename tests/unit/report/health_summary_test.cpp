@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/report/status/health_summary.h"
+
 #include <gmock/gmock.h>
 
 #include "tests/support/cib_builder.h"
@@ -25,7 +27,7 @@ struct Cluster {
 };
 
 /// VIP was started on node1.
-ClusterVerdict verdict_of(const Cluster& cluster) {
+HealthSummary health_of(const Cluster& cluster) {
   const test::Element vip = test::primitive("VIP", "ocf:heartbeat:IPaddr2");
   const test::Element started = test::node_state(1).history(
       vip, {{.id = "VIP_last_0", .task = "start", .call = 5},
@@ -40,7 +42,7 @@ ClusterVerdict verdict_of(const Cluster& cluster) {
       .nodes = test::nodes(2),
       .resources = {vip},
       .status = {cluster.runs ? started : test::node_state(1), test::node_state(2, cluster.node2)}};
-  return cluster_verdict(*make_status_view(cib.document(), cluster.status, LocalTime{}));
+  return health_summary(*make_status_view(cib.document(), cluster.status, LocalTime{}));
 }
 
 TEST(Verdict, SaysThatAllIsWell) {
@@ -59,22 +61,22 @@ TEST(Verdict, NamesWhatIsDownAndWhetherTheClusterIsAtIt) {
 }
 
 TEST(Verdict, SaysWhenWhatIsDownHasFailed) {
-  const ClusterVerdict said = verdict_of({.monitor_rc = 7, .monitor_time = "1700000000"});
-  EXPECT_EQ(said.state, State::down) << said.text;
-  EXPECT_EQ(said.last_failure, 1700000000);
+  const HealthSummary output = health_of({.monitor_rc = 7, .monitor_time = "1700000000"});
+  EXPECT_EQ(output.state, State::down) << output.text;
+  EXPECT_EQ(output.last_failure, 1700000000);
 }
 
 TEST(Verdict, NamesWhoIsMissingWhileAllRuns) {
-  const ClusterVerdict said = verdict_of({.node2 = test::kShutDown});
-  EXPECT_EQ(said.state, State::noted);
-  EXPECT_EQ(said.text, "The one service runs. 1 of 2 hosts is there, node2 is missing.");
+  const HealthSummary output = health_of({.node2 = test::kShutDown});
+  EXPECT_EQ(output.state, State::noted);
+  EXPECT_EQ(output.text, "The one service runs. 1 of 2 hosts is there, node2 is missing.");
 }
 
 TEST(Verdict, SaysWhyNothingIsDone) {
-  const ClusterVerdict said =
-      verdict_of({.options = {{"maintenance-mode", "true"}}, .runs = false});
-  EXPECT_EQ(said.state, State::down);
-  EXPECT_THAT(said.text, HasSubstr("in maintenance and leaves everything alone"));
+  const HealthSummary output =
+      health_of({.options = {{"maintenance-mode", "true"}}, .runs = false});
+  EXPECT_EQ(output.state, State::down);
+  EXPECT_THAT(output.text, HasSubstr("in maintenance and leaves everything alone"));
 }
 
 TEST(Verdict, ClaimsNothingWhereThisHostDoesNotKnow) {

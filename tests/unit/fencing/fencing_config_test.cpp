@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/fencing/fencing_config.h"
+
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -14,8 +16,8 @@ test::Element device(const std::string& id) {
   return test::primitive(id, "stonith:fence_ipmilan").params({{"pcmk_host_list", "node2"}});
 }
 
-Means read(const test::Elements& resources, const test::Elements& constraints,
-           const test::Elements& sections, const std::string& target) {
+FencingConfig read(const test::Elements& resources, const test::Elements& constraints,
+                   const test::Elements& sections, const std::string& target) {
   const test::Cib cib{
       .epoch = 1,
       .quorate = true,
@@ -27,36 +29,37 @@ Means read(const test::Elements& resources, const test::Elements& constraints,
       .status = {test::node_state(1), test::node_state(2, test::kLost),
                  test::node_state(3).history(
                      device("ipmi2"), {{.id = "ipmi2_last_0", .task = "start", .call = 2}})}};
-  const auto means = read_means(cib.document(), target, {});
-  EXPECT_TRUE(means);
-  return *means;
+  const auto config = read_fencing_config(cib.document(), target, {});
+  EXPECT_TRUE(config);
+  return *config;
 }
 
-TEST(FencingMeans, DevicesMayRunWhereNoConstraintForbidsIt) {
-  const Means means =
+TEST(FencingConfigs, DevicesMayRunWhereNoConstraintForbidsIt) {
+  const FencingConfig config =
       read({device("ipmi2"), device("pdu"), device("off").meta({{"target-role", "Stopped"}})},
            {test::location("l", "pdu", "node1", "-INFINITY")}, {}, "node2");
-  ASSERT_EQ(means.devices.size(), 2U);
-  EXPECT_EQ(means.devices[0].id, "ipmi2");
-  EXPECT_THAT(means.devices[0].places, ElementsAre("node3", "node1"));  // first where it is started
-  EXPECT_EQ(means.devices[0].parameters.at("pcmk_host_list"), "node2");
-  EXPECT_THAT(means.devices[1].places, ElementsAre("node3"));
-  EXPECT_EQ(means.timeout, Duration{45'000});
-  EXPECT_THAT(means.levels, IsEmpty());
+  ASSERT_EQ(config.devices.size(), 2U);
+  EXPECT_EQ(config.devices[0].id, "ipmi2");
+  EXPECT_THAT(config.devices[0].places,
+              ElementsAre("node3", "node1"));  // first where it is started
+  EXPECT_EQ(config.devices[0].parameters.at("pcmk_host_list"), "node2");
+  EXPECT_THAT(config.devices[1].places, ElementsAre("node3"));
+  EXPECT_EQ(config.timeout, Duration{45'000});
+  EXPECT_THAT(config.levels, IsEmpty());
 }
 
-TEST(FencingMeans, ATargetRunsNoDeviceAgainstItself) {
+TEST(FencingConfigs, ATargetRunsNoDeviceAgainstItself) {
   EXPECT_THAT(read({device("ipmi2")}, {}, {}, "node3").devices[0].places, ElementsAre("node1"));
 }
 
-TEST(FencingMeans, TheTopologyOfANameComesBeforeOthers) {
+TEST(FencingConfigs, TheTopologyOfANameComesBeforeOthers) {
   const test::Element rack = test::fencing_level("4", 1, "", "rack")
                                  .with({{"target-attribute", "rack"}, {"target-value", "left"}});
   const test::Element topology = test::fencing_topology(
       {test::fencing_level("1", 1, "", "pdu").with({{"target-pattern", "node.*"}}),
        test::fencing_level("2", 2, "node2", "pdu1,pdu2"),
        test::fencing_level("3", 1, "node2", "ipmi2"), rack});
-  const Means named = read({device("ipmi2")}, {}, {topology}, "node2");
+  const FencingConfig named = read({device("ipmi2")}, {}, {topology}, "node2");
   EXPECT_THAT(named.levels, ElementsAre(Level{1, {"ipmi2"}}, Level{2, {"pdu1", "pdu2"}}));
   EXPECT_THAT(read({device("ipmi2")}, {}, {topology}, "node1").levels,
               ElementsAre(Level{1, {"pdu"}}));
@@ -77,7 +80,7 @@ TEST(FencingConfigs, OfTwoHalvesTheMoreImportantIsFencedLater) {
                         .nodes = test::nodes(2),
                         .resources = {db, device("ipmi")},
                         .status = {test::node_state(1), peer}};
-    return read_means(cib.document(), "node2", {})->delay;
+    return read_fencing_config(cib.document(), "node2", {})->delay;
   };
   EXPECT_EQ(delay("10", false), Duration{15'000});
   EXPECT_EQ(delay("0", false), Duration{0});
