@@ -105,9 +105,9 @@ void Daemon::beat() {
   flush_log();
   const bool has_watchdog = watchdog_.timeout() > std::chrono::seconds(0);
   std::chrono::microseconds pause = has_watchdog ? Watchdog::kFeedInterval : kSlowestBeat;
-  if (const auto timeout = manager_.time_limit()) {
+  if (const auto timeout = manager_.timeout()) {
     manager_.notify("WATCHDOG=1");
-    pause = std::min(pause, *time_limit / kBeats);
+    pause = std::min(pause, *timeout / kBeats);
   }
   heartbeat_.expires_after(pause);
   heartbeat_.async_wait(while_alive_([this](const boost::system::error_code& error) {

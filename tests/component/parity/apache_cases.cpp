@@ -224,7 +224,7 @@ class ServedAlone : public ::testing::TestWithParam<Comparison> {};
 TEST_P(ServedAlone, StartsIsHealthyAndStops) {
   // NOLINTNEXTLINE(concurrency-mt-unsafe)
   if (std::getenv("MAINSTAY_HOST_OF_TESTS") == nullptr) {
-    GTEST_SKIP() << "needs a booted host of its own (tests/lab/nightly/test_apache.py)";
+    GTEST_SKIP() << "needs a booted host of its own (tests/lab/nightly/apache.py)";
   }
   const json told = tell_natively(kApache, GetParam().one);
   ASSERT_EQ(told.size(), 4U);

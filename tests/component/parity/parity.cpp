@@ -299,7 +299,7 @@ TEST_P(Parity, AnswersAndActsLikeTheScript) {
   }
   // NOLINTNEXTLINE(concurrency-mt-unsafe)
   if (agent.on_host && std::getenv(kHostMark) == nullptr) {
-    GTEST_SKIP() << "needs a booted host of its own (tests/lab/nightly/test_apache.py), marked by "
+    GTEST_SKIP() << "needs a booted host of its own (tests/lab/nightly/apache.py), marked by "
                  << kHostMark;
   }
   if (const std::string lacking = agent.missing ? agent.missing() : ""; !lacking.empty()) {
