@@ -173,11 +173,11 @@ function(mainstay_ocf_executable file plugin directory)
   file(CHMOD ${file} PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE GROUP_READ GROUP_EXECUTE WORLD_READ WORLD_EXECUTE)
 endfunction()
 
-# mainstay_test(<name> LABEL <unit|golden|simulation|component|bench|tidy|lab> SOURCES ... [DEPENDS ...])
+# mainstay_test(<name> LABEL <unit|golden|simulation|component|bench|tidy|lab> SOURCES ... [ALONE ...] [DEPENDS ...])
 # One GoogleTest program; exit 77 of the program counts as skipped. COST: the seconds of one that takes long, since ctest
-# begins with those.
+# begins with those. ALONE: those of the sources that cannot be compiled with the others, because they define the same names.
 function(mainstay_test name)
-  cmake_parse_arguments(arg "" "LABEL;TIMEOUT;COST" "SOURCES;DEPENDS" ${ARGN})
+  cmake_parse_arguments(arg "" "LABEL;TIMEOUT;COST" "SOURCES;ALONE;DEPENDS" ${ARGN})
   if(NOT arg_TIMEOUT)
     set(arg_TIMEOUT 120)
   endif()
@@ -192,6 +192,8 @@ function(mainstay_test name)
   target_link_libraries(${name} PRIVATE ${arg_DEPENDS} mainstay_test_support GTest::gmock GTest::gtest_main)
   set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
   target_precompile_headers(${name} REUSE_FROM mainstay_test_headers)
+  mainstay_compile_together(${name})
+  set_source_files_properties(${arg_ALONE} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
   add_test(NAME ${name} COMMAND ${name})
   set_tests_properties(${name} PROPERTIES LABELS "${arg_LABEL}" TIMEOUT ${arg_TIMEOUT} COST ${arg_COST} SKIP_RETURN_CODE 77)
 endfunction()

@@ -7,7 +7,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr const char* kDummy = "ocf:heartbeat:Dummy";
+constexpr const char* kInstalledDummy = "ocf:heartbeat:Dummy";
 
 class InstalledAgents : public ExecutorTest {
  protected:
@@ -45,10 +45,10 @@ class InstalledAgents : public ExecutorTest {
 };
 
 TEST_F(InstalledAgents, AreUsedAsSoonAsTheyAreThere) {
-  EXPECT_EQ(exit_code(kDummy, "monitor"), 5);
+  EXPECT_EQ(exit_code(kInstalledDummy, "monitor"), 5);
   install_dummy();
   wait_until_reported();
-  EXPECT_EQ(exit_code(kDummy, "monitor"), 7);
+  EXPECT_EQ(exit_code(kInstalledDummy, "monitor"), 7);
 
   EXPECT_EQ(exit_code("ocf:test:Scripted", "monitor"), 5);
   install(TEST_OCF_ROOT + std::string("/resource.d/test/Scripted"), scripts() + "/test/Scripted");
@@ -64,26 +64,26 @@ TEST_F(InstalledAgents, AreAlsoUnits) {
 TEST_F(InstalledAgents, AreReplacedByTheNextStart) {
   install_dummy();
   wait_until_reported();
-  ASSERT_EQ(exit_code(kDummy, "start"), 0);
+  ASSERT_EQ(exit_code(kInstalledDummy, "start"), 0);
   const int host = executor_->host_pid(dummy());
   install_dummy();
   wait_until_reported();
-  EXPECT_EQ(exit_code(kDummy, "monitor", Duration(10'000)), 0);
+  EXPECT_EQ(exit_code(kInstalledDummy, "monitor", Duration(10'000)), 0);
   EXPECT_EQ(executor_->host_pid(dummy()), host);
-  EXPECT_EQ(exit_code(kDummy, "start"), 0);
+  EXPECT_EQ(exit_code(kInstalledDummy, "start"), 0);
   EXPECT_NE(executor_->host_pid(dummy()), host);
-  EXPECT_EQ(exit_code(kDummy, "monitor", Duration(10'000)), 0);
+  EXPECT_EQ(exit_code(kInstalledDummy, "monitor", Duration(10'000)), 0);
 }
 
 TEST_F(InstalledAgents, StopWhatTheyHaveStartedAlsoOnceTheyAreGone) {
   install_dummy();
   wait_until_reported();
-  ASSERT_EQ(exit_code(kDummy, "start"), 0);
+  ASSERT_EQ(exit_code(kInstalledDummy, "start"), 0);
   fs::remove(dummy());
   wait_until_reported();
-  EXPECT_EQ(exit_code(kDummy, "monitor", Duration(10'000)), 0);
-  EXPECT_EQ(exit_code(kDummy, "stop"), 0);
-  EXPECT_EQ(exit_code(kDummy, "start"), 5);
+  EXPECT_EQ(exit_code(kInstalledDummy, "monitor", Duration(10'000)), 0);
+  EXPECT_EQ(exit_code(kInstalledDummy, "stop"), 0);
+  EXPECT_EQ(exit_code(kInstalledDummy, "start"), 5);
 }
 
 }  // namespace

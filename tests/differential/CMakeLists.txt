@@ -6,15 +6,10 @@ target_include_directories(simulate-as-2.1 PRIVATE ${CMAKE_SOURCE_DIR})
 target_link_libraries(simulate-as-2.1 PRIVATE mainstay_cli mainstay_scheduler)
 set_target_properties(simulate-as-2.1 PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 
-# How many random CIBs, changed stories (of which there are fewer) and answers of crm_mon are compared.
-set(random_cibs 200)
-set(changed_stories 222)
-set(shown_cibs 60)
-if(MAINSTAY_SANITIZE) # the other program is the same, and takes most of the time
-  set(random_cibs 60)
-  set(changed_stories 60)
-  set(shown_cibs 20)
-endif()
+# How many random CIBs, changed scenarios and outputs of crm_mon are compared. Pacemaker's programs take most of the time.
+set(random_cibs 60)
+set(changed_stories 60)
+set(shown_cibs 20)
 
 add_test(NAME component_differential
   COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/compare.py --program $<TARGET_FILE:mainstay>
@@ -30,3 +25,14 @@ add_test(NAME component_crm_tools
   COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/crm_tools.py --tools ${CMAKE_BINARY_DIR}/crm)
 set_tests_properties(component_crm_mon component_crm_tools PROPERTIES LABELS component TIMEOUT 300 SKIP_RETURN_CODE 77)
 set_tests_properties(component_differential component_differential_stories PROPERTIES LABELS component TIMEOUT 600 SKIP_RETURN_CODE 77)
+
+add_test(NAME night_differential
+  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/compare.py --program $<TARGET_FILE:mainstay>
+          --older $<TARGET_FILE:simulate-as-2.1> --seed 1 --count 200 --shrink 1 --out ${CMAKE_CURRENT_BINARY_DIR}/smallest)
+add_test(NAME night_differential_stories
+  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/compare.py --program $<TARGET_FILE:mainstay>
+          --older $<TARGET_FILE:simulate-as-2.1> --change ${CMAKE_SOURCE_DIR}/tests/scheduler
+          --seed 0 --count 222 --shrink 1 --out ${CMAKE_CURRENT_BINARY_DIR}/smallest)
+add_test(NAME night_crm_mon
+  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/crm_mon.py --tool ${CMAKE_BINARY_DIR}/crm/crm_mon --seed 1 --count 60)
+set_tests_properties(night_differential night_differential_stories night_crm_mon PROPERTIES LABELS night TIMEOUT 1800 SKIP_RETURN_CODE 77)

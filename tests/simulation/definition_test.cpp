@@ -12,7 +12,7 @@
 namespace mainstay::simulation {
 namespace {
 
-constexpr Duration kSoon{30'000};
+constexpr Duration kSettleTime{30'000};
 
 class Definition : public testing::Test {
  protected:
@@ -26,7 +26,8 @@ class Definition : public testing::Test {
 
   void change(const cib::Edit& edit, std::uint32_t by = 1) {
     const std::uint64_t request = cluster_.change(by, {edit});
-    ASSERT_TRUE(cluster_.run_until([&] { return cluster_.reply(request) != nullptr; }, kSoon));
+    ASSERT_TRUE(
+        cluster_.run_until([&] { return cluster_.reply(request) != nullptr; }, kSettleTime));
     ASSERT_FALSE(cluster_.reply(request)->error) << cluster_.reply(request)->error->context;
   }
   void merge(const std::string& path, const std::string& xml, std::uint32_t by = 1) {
@@ -41,7 +42,7 @@ class Definition : public testing::Test {
   /// A resource R with the parameters "ip" and "state", and a monitor with one of its own.
   void make() {
     cluster_.boot_all();
-    ASSERT_TRUE(cluster_.run_until([this] { return cluster_.settled(); }, kSoon));
+    ASSERT_TRUE(cluster_.run_until([this] { return cluster_.settled(); }, kSettleTime));
     const test::Element depth = test::nvset("instance_attributes", "R-mp", {{"depth", "1", "R-d"}});
     change({.kind = cib::Edit::Kind::create,
             .path = "/cib/configuration/resources",
@@ -61,7 +62,7 @@ class Definition : public testing::Test {
   }
   /// Nothing is planned any more, and stays so.
   void settle() {
-    ASSERT_TRUE(cluster_.run_until([this] { return cluster_.settled(); }, kSoon))
+    ASSERT_TRUE(cluster_.run_until([this] { return cluster_.settled(); }, kSettleTime))
         << cluster_.trace() << cluster_.controller(1).cib().text();
     const std::size_t before = cluster_.broadcasts();
     cluster_.run_for(Duration{20'000});
@@ -105,7 +106,7 @@ TEST_F(Definition, AnAgentThatSetsAnAttributeWhileItRecoversIsStartedOnce) {
   settle();
   const std::size_t starts = cluster_.runs("R", "start");
   cluster_.break_resource("R");
-  cluster_.run_for(kSoon);
+  cluster_.run_for(kSettleTime);
   settle();
   EXPECT_EQ(cluster_.runs("R", "start"), starts + 1);
 }
@@ -159,7 +160,8 @@ TEST_F(Definition, AChangeElsewhereLeavesALiveMigrationAlone) {
   merge("/cib/configuration/nodes/node[@uname='" + cluster_.node_name(source) + "']",
         test::nvset("instance_attributes", "n-a", {{"standby", "on", "n-s"}}).xml());
   for (const char* step : {"migrate_to", "migrate_from", "stop"}) {
-    ASSERT_TRUE(cluster_.run_until([&] { return cluster_.runs("R", step) > 0; }, kSoon)) << step;
+    ASSERT_TRUE(cluster_.run_until([&] { return cluster_.runs("R", step) > 0; }, kSettleTime))
+        << step;
     set_option("x", step);
   }
   settle();
@@ -198,7 +200,7 @@ TEST_F(Definition, AResourceWaitsForItsNodeWhileShutdownLockSaysSo) {
   const std::uint32_t other = 3 - host;
   for (const bool limited : {false, true}) {
     cluster_.shut_down(host);
-    ASSERT_TRUE(cluster_.run_until([&] { return !cluster_.is_up(host); }, kSoon));
+    ASSERT_TRUE(cluster_.run_until([&] { return !cluster_.is_up(host); }, kSettleTime));
     cluster_.run_for(Duration{60'000});
     EXPECT_TRUE(cluster_.active_on("R").empty()) << cluster_.trace();
     if (limited) {
@@ -211,7 +213,7 @@ TEST_F(Definition, AResourceWaitsForItsNodeWhileShutdownLockSaysSo) {
           << cluster_.controller(other).cib().text();
     } else {
       cluster_.boot(host);
-      EXPECT_TRUE(cluster_.run_until([&] { return cluster_.settled(); }, kSoon));
+      EXPECT_TRUE(cluster_.run_until([&] { return cluster_.settled(); }, kSettleTime));
       EXPECT_EQ(cluster_.active_on("R"), std::vector{host})
           << cluster_.controller(other).cib().text();
     }
@@ -240,7 +242,7 @@ TEST_F(DefinitionOfClone, ADemotionDoesNotRestartWhatHadFailedBefore) {
               }
             }});
   cluster_.boot_all();
-  ASSERT_TRUE(cluster_.run_until([this] { return cluster_.settled(); }, kSoon));
+  ASSERT_TRUE(cluster_.run_until([this] { return cluster_.settled(); }, kSettleTime));
   const test::Element r = test::primitive("R")
                               .op("monitor", "5s", {{"id", "R-m"}, {"role", "Promoted"}})
                               .op("monitor", "6s", {{"id", "R-u"}, {"role", "Unpromoted"}});
@@ -253,14 +255,15 @@ TEST_F(DefinitionOfClone, ADemotionDoesNotRestartWhatHadFailedBefore) {
   settle();
   ASSERT_EQ(cluster_.promoted_on("R").size(), 1U) << cluster_.controller(1).cib().text();
   fails = true;
-  cluster_.run_for(kSoon);
+  cluster_.run_for(kSettleTime);
   settle();
   ASSERT_FALSE(fails);
   ASSERT_EQ(cluster_.promoted_on("R").size(), 1U) << cluster_.controller(1).cib().text();
   const std::size_t starts = cluster_.runs("R", "start");
   const std::size_t demotions = cluster_.runs("R", "demote");
   set("C-t", "Unpromoted");
-  ASSERT_TRUE(cluster_.run_until([&] { return cluster_.runs("R", "demote") > demotions; }, kSoon));
+  ASSERT_TRUE(
+      cluster_.run_until([&] { return cluster_.runs("R", "demote") > demotions; }, kSettleTime));
   set_option("x", "y");
   settle();
   EXPECT_TRUE(cluster_.promoted_on("R").empty());
@@ -282,7 +285,7 @@ TEST_F(Definition, WhatIsRemovedWhileItsDaemonIsGoneIsStopped) {
   cluster_.run_for(Duration{1'000});
   ASSERT_EQ(cluster_.active_on("R"), std::vector<std::uint32_t>{host});
   cluster_.boot(host);
-  EXPECT_TRUE(cluster_.run_until([this] { return cluster_.active_on("R").empty(); }, kSoon))
+  EXPECT_TRUE(cluster_.run_until([this] { return cluster_.active_on("R").empty(); }, kSettleTime))
       << cluster_.trace();
   settle();
 }

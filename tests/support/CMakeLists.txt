@@ -1,2 +1,3 @@
 # SPDX-License-Identifier: Apache-2.0
-mainstay_library(test_support SOURCES cib_builder.cpp DEPENDS mainstay_cib)
+add_library(mainstay_test_support STATIC cib_builder.cpp)
+target_link_libraries(mainstay_test_support PUBLIC mainstay_cib)

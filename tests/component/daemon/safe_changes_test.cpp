@@ -15,7 +15,7 @@ constexpr int kWriters = 24;
 class SafeChanges : public test::Operator {
  protected:
   /// Runs the shell commands `script` with `mainstay` and Pacemaker's tools in the PATH.
-  test::CommandOutput shell(const std::string& script) const {
+  test::Answer shell(const std::string& script) const {
     std::ofstream(path("script")) << "PATH=" MAINSTAY_PROGRAM_DIRECTORY ":" MAINSTAY_TOOLS_DIRECTORY
                                      ":$PATH; cd "
                                   << path("") << "\n"
@@ -25,9 +25,8 @@ class SafeChanges : public test::Operator {
 
   /// Runs `line` for all values of $k at the same time.
   void concurrently(const std::string& line) const {
-    const test::CommandOutput answer =
-        shell("for k in $(seq " + std::to_string(kWriters) + "); do { " + line +
-              " || echo FAILED $k; } & done; wait");
+    const test::Answer answer = shell("for k in $(seq " + std::to_string(kWriters) + "); do { " +
+                                      line + " || echo FAILED $k; } & done; wait");
     EXPECT_THAT(answer.text, Not(HasSubstr("FAILED"))) << line;
   }
 
@@ -60,7 +59,7 @@ TEST_F(SafeChanges, KeepEveryConcurrentWriteOfPacemakersTools) {
 }
 
 TEST_F(SafeChanges, KeepTheMeaningOfConditions) {
-  const test::CommandOutput race = shell(R"sh(
+  const test::Answer race = shell(R"sh(
     v=0.$(cibadmin -Q | sed -n '1s/.* epoch="\([0-9]*\)".*/\1/p')
     for k in $(seq 8); do
       { mainstay --if-version $v node attribute node1 a$k=1 2>/dev/null; echo $?; } &
@@ -75,8 +74,7 @@ TEST_F(SafeChanges, KeepWhatOthersChangeWhileASectionIsEdited) {
   type("resource create A ocf:heartbeat:Dummy --disabled");
   std::ofstream(path("editor")) << "mainstay resource create B ocf:heartbeat:Dummy --disabled\n"
                                    "sed -i s/Stopped/stopped/ \"$1\"\n";
-  const test::CommandOutput edited =
-      shell("EDITOR='sh editor' mainstay cluster edit scope=resources");
+  const test::Answer edited = shell("EDITOR='sh editor' mainstay cluster edit scope=resources");
   EXPECT_EQ(edited.code, 0) << edited.text;
   EXPECT_EQ(count("<primitive "), 2);
   EXPECT_EQ(count("\"stopped\""), 1);
@@ -93,7 +91,7 @@ TEST_F(SafeChanges, RefuseAReplacementThatLacksItsSection) {
         "mainstay cluster cib-push empty.xml diff-against=whole.xml",
         "mainstay cib push --force empty.xml", "cibadmin -R -x empty.xml",
         "cibadmin -R -o resources -x empty.xml", "cibadmin -R -X '<configuration/>'"}) {
-    const test::CommandOutput answer = shell(line);
+    const test::Answer answer = shell(line);
     EXPECT_EQ(answer.code, 1) << line;
     EXPECT_THAT(answer.text, HasSubstr("not present in new CIB")) << line;
     ASSERT_EQ(type("cluster cib --config"), before) << line;

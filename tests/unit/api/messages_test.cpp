@@ -54,18 +54,18 @@ TEST(Refusals, SayWhatAndWhatToDo) {
 }
 
 TEST(Logins, EndWhenTheyAreNotUsedAndAfterTwelveHours) {
-  constexpr TimePoint kStart{Duration(1'000'000)};
+  constexpr TimePoint kPrefix{Duration(1'000'000)};
   Logins logins;
-  logins.add("key", "alice", nullptr, kStart);
-  EXPECT_EQ(logins.find("other", kStart), nullptr);
-  TimePoint now = kStart;
+  logins.add("key", "alice", nullptr, kPrefix);
+  EXPECT_EQ(logins.find("other", kPrefix), nullptr);
+  TimePoint now = kPrefix;
   for (int i = 0; i < 12; ++i) {
     now += std::chrono::hours(1);
     ASSERT_NE(logins.find("key", now), nullptr) << i;
   }
   EXPECT_EQ(logins.find("key", now + std::chrono::seconds(1)), nullptr);
-  logins.add("key", "alice", nullptr, kStart);
-  EXPECT_EQ(logins.find("key", kStart + std::chrono::minutes(61)), nullptr);
+  logins.add("key", "alice", nullptr, kPrefix);
+  EXPECT_EQ(logins.find("key", kPrefix + std::chrono::minutes(61)), nullptr);
 }
 
 TEST(Logins, TheLongestUnusedMakesRoom) {

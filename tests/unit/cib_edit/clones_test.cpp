@@ -18,7 +18,7 @@ class Clones : public ::testing::Test {
  protected:
   void SetUp() override { must_apply(cib_, create(cib_, "VIP ocf:heartbeat:IPaddr2 ip=10.0.0.1")); }
   Result<CibChange> clone(const std::string& line, bool promotable = false) const {
-    auto arguments = parse_clone(words(line), promotable);
+    auto arguments = parse_clone(args(line), promotable);
     return arguments ? clone_resource(cib_, *arguments) : Result<CibChange>(arguments.error());
   }
   cib::Document cib_ = two_nodes();
@@ -39,9 +39,9 @@ TEST_F(Clones, TakesAnIdAndIsPromotable) {
 
 TEST_F(Clones, TakesConstraintsAlong) {
   must_apply(cib_, create(cib_, "Web systemd:apache2", false));
-  must_apply(cib_, add_location(cib_, words("VIP prefers node1"), false));
-  must_apply(cib_, add_colocation(cib_, words("Web with VIP"), false));
-  must_apply(cib_, add_resource_sets(cib_, "rsc_order", words("VIP Web"), false));
+  must_apply(cib_, add_location(cib_, args("VIP prefers node1"), false));
+  must_apply(cib_, add_colocation(cib_, args("Web with VIP"), false));
+  must_apply(cib_, add_resource_sets(cib_, "rsc_order", args("VIP Web"), false));
   must_apply(cib_, clone("VIP"));
   const std::string constraints = part(cib_, "constraints");
   EXPECT_THAT(constraints, HasSubstr("rsc=\"VIP-clone\" node=\"node1\""));

@@ -45,7 +45,7 @@ TEST(ResourceCreate, TakesMonitorsOfEveryDepth) {
   auto cib = two_nodes();
   agent::AgentInfo info = ipaddr2();
   info.actions.push_back({.name = "monitor", .interval = Duration{10'000}, .depth = 20});
-  must_apply(cib, create_resource(cib, *parse_create(words("VIP IPaddr2 ip=10.0.0.1")),
+  must_apply(cib, create_resource(cib, *parse_create(args("VIP IPaddr2 ip=10.0.0.1")),
                                   {"ocf", "heartbeat", "IPaddr2"}, info));
   EXPECT_THAT(
       part(cib, "operations"),
@@ -73,7 +73,7 @@ TEST(ResourceCreate, NamesAMissingParameter) {
 
 TEST(ResourceCreate, ForceStoresWhatTheMetaDataDoesNotKnowAndWarns) {
   auto cib = two_nodes();
-  auto arguments = parse_create(words("VIP ocf:heartbeat:IPaddr2 foo=1"));
+  auto arguments = parse_create(args("VIP ocf:heartbeat:IPaddr2 foo=1"));
   ASSERT_TRUE(arguments);
   arguments->force = true;
   const auto change = create_resource(cib, *arguments, {"ocf", "heartbeat", "IPaddr2"}, ipaddr2());
@@ -88,9 +88,9 @@ TEST(ResourceCreate, RefusesWhatIsMistyped) {
               HasSubstr("'monitr' is not a valid operation name value, use 'start', 'stop'"));
   EXPECT_THAT(create(cib, "VIP ocf:heartbeat:IPaddr2 ip=1.2.3.4 promotable").error().context,
               HasSubstr("'promotable' is not compatible with 'ocf:heartbeat:IPaddr2'"));
-  EXPECT_THAT(parse_create(words("X Dummy op monitor interval=1s interval=2s")).error().context,
+  EXPECT_THAT(parse_create(args("X Dummy op monitor interval=1s interval=2s")).error().context,
               HasSubstr("duplicate option 'interval'"));
-  auto beside = parse_create(words(kVip));
+  auto beside = parse_create(args(kVip));
   beside->after = "Web";
   EXPECT_THAT(
       create_resource(cib, *beside, {"ocf", "heartbeat", "IPaddr2"}, ipaddr2()).error().context,
@@ -145,7 +145,7 @@ TEST(ResourceCreate, NamesAnotherResourceThatHasTheAddress) {
   EXPECT_THAT(create(cib, "B ocf:heartbeat:IPaddr2 ip=1.2.3.4")->warnings,
               testing::ElementsAre(HasSubstr("'A', 'B' have the same address 1.2.3.4")));
   must_apply(cib, create(cib, "B ocf:heartbeat:IPaddr2 ip=1.2.3.5"));
-  EXPECT_THAT(update_resource(cib, *parse_create(words("B - ip=1.2.3.4")), ipaddr2())->warnings,
+  EXPECT_THAT(update_resource(cib, *parse_create(args("B - ip=1.2.3.4")), ipaddr2())->warnings,
               testing::ElementsAre(HasSubstr("'A', 'B' have the same address 1.2.3.4")));
 }
 
@@ -153,7 +153,7 @@ TEST(ResourceUpdate, ChangesAddsAndRemovesParameters) {
   auto cib = two_nodes();
   must_apply(cib, create(cib, kVip));
   auto arguments =
-      parse_create(words("VIP - ip=10.0.0.9 cidr_netmask= nic=eth1 op monitor interval=20s"));
+      parse_create(args("VIP - ip=10.0.0.9 cidr_netmask= nic=eth1 op monitor interval=20s"));
   must_apply(cib, update_resource(cib, *arguments, ipaddr2()));
   const std::string text = part(cib, "primitive");
   EXPECT_THAT(text, HasSubstr("name=\"ip\" value=\"10.0.0.9\""));
@@ -194,7 +194,7 @@ TEST(Parameters, AreGivenByTheirOlderNamesToo) {
 TEST(ResourceUpdate, DoesNotTakeARequiredParameterAway) {
   auto cib = two_nodes();
   must_apply(cib, create(cib, kVip));
-  EXPECT_FALSE(update_resource(cib, *parse_create(words("VIP - ip=")), ipaddr2()));
+  EXPECT_FALSE(update_resource(cib, *parse_create(args("VIP - ip=")), ipaddr2()));
 }
 
 TEST(ResourceEnable, TakesBackWhatDisableDid) {

@@ -20,7 +20,7 @@ inline cib::Document two_nodes() {
       .document();
 }
 
-inline Words words(const std::string& line) {
+inline Strings args(const std::string& line) {
   std::istringstream in(line);
   Words result;
   for (std::string word; in >> word;) {
@@ -63,7 +63,7 @@ inline agent::AgentInfo ipaddr2() {
 
 inline Result<CibChange> create(const cib::Document& cib, const std::string& line,
                                 bool described = true) {
-  auto arguments = parse_create(words(line));
+  auto arguments = parse_create(args(line));
   if (!arguments) {
     return arguments.error();
   }

@@ -11,7 +11,7 @@ namespace {
 using corosync_conf::ConfSection;
 using testing::HasSubstr;
 
-constexpr const char* kConf = R"(totem {
+constexpr const char* kViewedConf = R"(totem {
     version: 2
     cluster_name: demo
     token: 3000
@@ -38,7 +38,7 @@ quorum {
 )";
 
 TEST(CorosyncView, IsTheSameForPeopleProgramsAndShells) {
-  const auto parsed = ConfSection::parse(kConf);
+  const auto parsed = ConfSection::parse(kViewedConf);
   ASSERT_TRUE(parsed) << parsed.error().context;
   const ConfSection& shown = *parsed;
   EXPECT_THAT(corosync_text(shown), HasSubstr("  node2:\n    Link 0 address: 10.0.0.2\n"

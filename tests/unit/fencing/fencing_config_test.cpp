@@ -12,7 +12,7 @@ namespace {
 using ::testing::ElementsAre;
 using ::testing::IsEmpty;
 
-test::Element device(const std::string& id) {
+test::Element device_resource(const std::string& id) {
   return test::primitive(id, "stonith:fence_ipmilan").params({{"pcmk_host_list", "node2"}});
 }
 
@@ -26,9 +26,10 @@ FencingConfig read(const test::Elements& resources, const test::Elements& constr
       .resources = resources,
       .constraints = constraints,
       .sections = sections,
-      .status = {test::node_state(1), test::node_state(2, test::kLost),
-                 test::node_state(3).history(
-                     device("ipmi2"), {{.id = "ipmi2_last_0", .task = "start", .call = 2}})}};
+      .status = {
+          test::node_state(1), test::node_state(2, test::kLost),
+          test::node_state(3).history(device_resource("ipmi2"),
+                                      {{.id = "ipmi2_last_0", .task = "start", .call = 2}})}};
   const auto config = read_fencing_config(cib.document(), target, {});
   EXPECT_TRUE(config);
   return *config;
@@ -36,7 +37,8 @@ FencingConfig read(const test::Elements& resources, const test::Elements& constr
 
 TEST(FencingConfigs, DevicesMayRunWhereNoConstraintForbidsIt) {
   const FencingConfig config =
-      read({device("ipmi2"), device("pdu"), device("off").meta({{"target-role", "Stopped"}})},
+      read({device_resource("ipmi2"), device_resource("pdu"),
+            device_resource("off").meta({{"target-role", "Stopped"}})},
            {test::location("l", "pdu", "node1", "-INFINITY")}, {}, "node2");
   ASSERT_EQ(config.devices.size(), 2U);
   EXPECT_EQ(config.devices[0].id, "ipmi2");
@@ -49,7 +51,8 @@ TEST(FencingConfigs, DevicesMayRunWhereNoConstraintForbidsIt) {
 }
 
 TEST(FencingConfigs, ATargetRunsNoDeviceAgainstItself) {
-  EXPECT_THAT(read({device("ipmi2")}, {}, {}, "node3").devices[0].places, ElementsAre("node1"));
+  EXPECT_THAT(read({device_resource("ipmi2")}, {}, {}, "node3").devices[0].places,
+              ElementsAre("node1"));
 }
 
 TEST(FencingConfigs, TheTopologyOfANameComesBeforeOthers) {
@@ -59,14 +62,14 @@ TEST(FencingConfigs, TheTopologyOfANameComesBeforeOthers) {
       {test::fencing_level("1", 1, "", "pdu").with({{"target-pattern", "node.*"}}),
        test::fencing_level("2", 2, "node2", "pdu1,pdu2"),
        test::fencing_level("3", 1, "node2", "ipmi2"), rack});
-  const FencingConfig named = read({device("ipmi2")}, {}, {topology}, "node2");
+  const FencingConfig named = read({device_resource("ipmi2")}, {}, {topology}, "node2");
   EXPECT_THAT(named.levels, ElementsAre(Level{1, {"ipmi2"}}, Level{2, {"pdu1", "pdu2"}}));
-  EXPECT_THAT(read({device("ipmi2")}, {}, {topology}, "node1").levels,
+  EXPECT_THAT(read({device_resource("ipmi2")}, {}, {topology}, "node1").levels,
               ElementsAre(Level{1, {"pdu"}}));
   const test::Element by_attribute = test::fencing_topology({rack});
-  EXPECT_THAT(read({device("ipmi2")}, {}, {by_attribute}, "node2").levels,
+  EXPECT_THAT(read({device_resource("ipmi2")}, {}, {by_attribute}, "node2").levels,
               ElementsAre(Level{1, {"rack"}}));
-  EXPECT_THAT(read({device("ipmi2")}, {}, {by_attribute}, "node1").levels, IsEmpty());
+  EXPECT_THAT(read({device_resource("ipmi2")}, {}, {by_attribute}, "node1").levels, IsEmpty());
 }
 
 TEST(FencingConfigs, OfTwoHalvesTheMoreImportantIsFencedLater) {
@@ -78,7 +81,7 @@ TEST(FencingConfigs, OfTwoHalvesTheMoreImportantIsFencedLater) {
                         .quorate = true,
                         .properties = {{"priority-fencing-delay", "15s"}},
                         .nodes = test::nodes(2),
-                        .resources = {db, device("ipmi")},
+                        .resources = {db, device_resource("ipmi")},
                         .status = {test::node_state(1), peer}};
     return read_fencing_config(cib.document(), "node2", {})->delay;
   };

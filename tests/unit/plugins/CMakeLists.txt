@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 mainstay_test(unit_plugins_ipaddr2 LABEL unit SOURCES announcer_test.cpp interface_choice_test.cpp ipaddr2_agent_test.cpp
-              DEPENDS mainstay_ipaddr2)
+  ALONE interface_choice_test.cpp
+  DEPENDS mainstay_ipaddr2)
 mainstay_test(unit_plugins_systemd LABEL unit SOURCES unit_control_test.cpp units_test.cpp DEPENDS mainstay_shared_systemd)
 mainstay_test(unit_plugins_apache LABEL unit SOURCES apache_test.cpp DEPENDS mainstay_apache)
 mainstay_test(unit_plugins_dummy LABEL unit SOURCES pseudo_agents_test.cpp DEPENDS mainstay_agent ${CMAKE_DL_LIBS})

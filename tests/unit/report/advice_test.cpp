@@ -17,9 +17,9 @@ test::Element vip() {
 }
 
 /// Two nodes; `first` is the state of node1, `second` the membership of node2.
-StatusView view_of(const test::NodeMembership& second,
-                   const test::Element& first = test::node_state(1), bool quorate = true,
-                   const test::Element& resource = vip()) {
+StatusView advised_view(const test::NodeMembership& second,
+                        const test::Element& first = test::node_state(1), bool quorate = true,
+                        const test::Element& resource = vip()) {
   const test::Cib cib{.attributes = {{"have-quorum", quorate ? "1" : "0"}},
                       .properties = {{"stonith-enabled", "false"}},
                       .nodes = test::nodes(2),
@@ -40,14 +40,14 @@ Strings sentences(const StatusView& view) {
 }
 
 TEST(Advice, IsForWhatIsWrong) {
-  EXPECT_THAT(sentences(view_of(test::kOnline)), IsEmpty());
-  EXPECT_THAT(sentences(view_of(test::kShutDown)), IsEmpty());
-  EXPECT_THAT(sentences(view_of(test::kLost)),
+  EXPECT_THAT(sentences(advised_view(test::kOnline)), IsEmpty());
+  EXPECT_THAT(sentences(advised_view(test::kShutDown)), IsEmpty());
+  EXPECT_THAT(sentences(advised_view(test::kLost)),
               ElementsAre(HasSubstr("node2 went away without a word")));
 }
 
 TEST(Advice, NamesWhoIsMissedForQuorum) {
-  EXPECT_THAT(sentences(view_of(test::kLost, test::node_state(1), false)),
+  EXPECT_THAT(sentences(advised_view(test::kLost, test::node_state(1), false)),
               ElementsAre(HasSubstr("Missing: node2. If it is off and stays off: mainstay quorum "
                                     "unblock --force")));
 }
@@ -65,20 +65,20 @@ test::Element failed(const std::string& task, const std::string& reason, int cod
 
 TEST(Advice, SaysWhatStandsStillSinceItCouldNotBeStopped) {
   EXPECT_THAT(
-      sentences(view_of(test::kOnline, failed("stop", "the disk is full"))),
+      sentences(advised_view(test::kOnline, failed("stop", "the disk is full"))),
       ElementsAre("VIP has failed on node1 (the disk is full) and is left as it is there; it "
                   "starts nowhere else. Once the cause is gone: mainstay resource cleanup "
                   "VIP"));
 }
 
 TEST(Advice, SaysWhatStaysStoppedWithWrongParameters) {
-  EXPECT_THAT(sentences(view_of(test::kOnline, failed("monitor", "no such interface", 6))),
+  EXPECT_THAT(sentences(advised_view(test::kOnline, failed("monitor", "no such interface", 6))),
               ElementsAre(HasSubstr("since it has failed there: node1, node2 (no such interface). "
                                     "Once the cause is gone: mainstay resource cleanup VIP")));
 }
 
 TEST(Advice, RemindsOfWhatWasSwitchedOff) {
-  StatusView view = view_of(test::kShutDown);
+  StatusView view = advised_view(test::kShutDown);
   view.state.options.maintenance_mode = true;
   EXPECT_THAT(sentences(view),
               ElementsAre(HasSubstr("mainstay property set maintenance-mode=false")));
@@ -93,12 +93,12 @@ TEST(Advice, RemindsOfWhatWasSwitchedOff) {
 
 TEST(Advice, IsGivenOnceForAllInstancesOfAClone) {
   EXPECT_THAT(
-      sentences(view_of(test::kOnline, never_again(), true, test::clone("C", vip()))),
+      sentences(advised_view(test::kOnline, never_again(), true, test::clone("C", vip()))),
       ElementsAre(HasSubstr("VIP is stopped and may not start, since it has failed there: node1")));
 }
 
 TEST(Advice, SaysWhyNothingStartsWithoutFencing) {
-  StatusView view = view_of(test::kOnline);
+  StatusView view = advised_view(test::kOnline);
   view.state.options.fencing_enabled = true;
   EXPECT_THAT(
       sentences(view),
@@ -108,7 +108,7 @@ TEST(Advice, SaysWhyNothingStartsWithoutFencing) {
 }
 
 TEST(Advice, NamesTheCleanupThatLetsAResourceComeBack) {
-  const StatusView view = view_of(test::kOnline, never_again());
+  const StatusView view = advised_view(test::kOnline, never_again());
   EXPECT_THAT(sentences(view),
               ElementsAre("VIP is stopped and may not start, since it has failed "
                           "there: node1. Once the cause is gone: mainstay resource "

@@ -11,7 +11,7 @@ namespace {
 using testing::ElementsAre;
 using testing::HasSubstr;
 
-const std::map<std::string, std::string> kJournals = {
+const std::map<std::string, std::string> kAuditJournals = {
     {"node1",
      "1766584802.000000 node1 mainstayd[5]: audit user=alice did=\"set standby=on of node2\" "
      "result=done client=mainstay pid=77 cib=0.43\n"
@@ -25,7 +25,7 @@ const std::map<std::string, std::string> kJournals = {
      "result=denied reason=\"user or password is wrong\"\n"}};
 
 TEST(AuditList, HasWhatAllHostsTellInTheOrderOfTimeAndOnce) {
-  EXPECT_THAT(lines_of(audit_text(kJournals)),
+  EXPECT_THAT(lines_of(audit_text(kAuditJournals)),
               ElementsAre("node2         bob from 192.0.2.9: log in: denied: user or password is "
                           "wrong",
                           "node1         alice from 192.0.2.7: set standby=on of node2: done "
@@ -39,7 +39,7 @@ TEST(AuditList, TakesATimeBeyondAllDatesAsTheLastOne) {
 }
 
 TEST(AuditList, IsThereForPrograms) {
-  const std::string json = audit_json(kJournals);
+  const std::string json = audit_json(kAuditJournals);
   EXPECT_THAT(json, HasSubstr("\"from\": \"192.0.2.7\""));
   EXPECT_THAT(json, HasSubstr("\"purpose\": \"kernel update\""));
   EXPECT_THAT(json, HasSubstr("\"cib\": \"0.43\""));

@@ -56,7 +56,7 @@ std::string shown(const test::Elements& states, const test::NvPairs& attribute, 
   return show(*view);
 }
 
-std::string xml_of(const test::Elements& states, const test::NvPairs& attribute = {}) {
+std::string mon_xml_of(const test::Elements& states, const test::NvPairs& attribute = {}) {
   return shown(states, attribute,
                [](const StatusView& view) { return mon_xml(view, everything(), "crm_mon"); });
 }
@@ -85,17 +85,17 @@ TEST(CrmMonVerdict, IsOneLineForNagios) {
 }
 
 TEST(CrmMonXml, TellsWhoIsPromoted) {
-  const std::string with = xml_of({node(1, test::kOnline, {kStart, kPromote})});
+  const std::string with = mon_xml_of({node(1, test::kOnline, {kStart, kPromote})});
   EXPECT_TRUE(grep(with, kSoundPromoted)) << with;
   EXPECT_TRUE(grep(with, "<resource id=\"S\" .* role=\"(Promoted|Master)\"")) << with;
-  const std::string without = xml_of({node(1, test::kOnline, {kStart})});
+  const std::string without = mon_xml_of({node(1, test::kOnline, {kStart})});
   EXPECT_FALSE(grep(without, "role=\"(Promoted|Master)\"")) << without;
   EXPECT_TRUE(grep(without, "role=\"Unpromoted\"")) << without;
 }
 
 TEST(CrmMonXml, AFailedOneIsNotSound) {
   const std::string xml =
-      xml_of({node(1, test::kOnline, {kStart, {.task = "promote", .call = 2, .rc = 1}})});
+      mon_xml_of({node(1, test::kOnline, {kStart, {.task = "promote", .call = 2, .rc = 1}})});
   EXPECT_FALSE(grep(xml, kSoundPromoted)) << xml;
   EXPECT_TRUE(grep(xml, "<resource id=\"S\" .* failed=\"true\"")) << xml;
   EXPECT_TRUE(grep(xml,
@@ -106,29 +106,29 @@ TEST(CrmMonXml, AFailedOneIsNotSound) {
 
 TEST(CrmMonXml, WhatIsPendingIsSaid) {
   const std::string xml =
-      xml_of({node(1, test::kOnline, {{.task = "start", .rc = 193, .status = -1}})});
+      mon_xml_of({node(1, test::kOnline, {{.task = "start", .rc = 193, .status = -1}})});
   EXPECT_TRUE(grep(xml, "<resource id=\"S\" .* role=\"Starting\"")) << xml;
 }
 
 TEST(CrmMonXml, TellsTheStatesOfNodes) {
-  const std::string sound = xml_of({node(1), node(2)});
+  const std::string sound = mon_xml_of({node(1), node(2)});
   EXPECT_TRUE(grep(sound,
                    "<node name=\"node2\" .* online=\"true\" standby=\"false\".* "
                    "pending=\"false\" unclean=\"false\".* type=\"member\""))
       << sound;
-  const std::string lost = xml_of({node(1), node(2, test::kLost)});
+  const std::string lost = mon_xml_of({node(1), node(2, test::kLost)});
   EXPECT_TRUE(grep(lost, "<node name=\"node2\" .* online=\"false\" .*unclean=\"true\"")) << lost;
-  const std::string left = xml_of({node(1), node(2, test::kShutDown)});
+  const std::string left = mon_xml_of({node(1), node(2, test::kShutDown)});
   EXPECT_TRUE(grep(left, "<node name=\"node2\" .* online=\"false\" .*unclean=\"false\"")) << left;
-  const std::string joining = xml_of({node(1), node(2, kPending)});
+  const std::string joining = mon_xml_of({node(1), node(2, kPending)});
   EXPECT_TRUE(grep(joining, "<node name=\"node2\" .*pending=\"true\" unclean=\"false\""))
       << joining;
-  const std::string standby = xml_of({node(1), node(2)}, {{"standby", "on"}});
+  const std::string standby = mon_xml_of({node(1), node(2)}, {{"standby", "on"}});
   EXPECT_TRUE(grep(standby, "<node name=\"node2\" .* online=\"true\" standby=\"true\"")) << standby;
 }
 
 TEST(CrmMonXml, HasAttributes) {
-  const std::string xml = xml_of({node(1)});
+  const std::string xml = mon_xml_of({node(1)});
   EXPECT_TRUE(grep(xml, "<attribute name=\"master-S\" value=\"5\"/>")) << xml;
 }
 
@@ -162,7 +162,7 @@ TEST(CrmMonXml, HasTheHistoryOfFencing) {
   EXPECT_TRUE(grep(xml, "fence_event action=.off. target=.node3. .*status=.pending.")) << xml;
   EXPECT_TRUE(grep(xml, "target=.node2. .*status=.success. delegate=.node1. completed=")) << xml;
   EXPECT_TRUE(grep(xml, "status=.failed. exit-reason=.ipmi2 from node1: no answer.")) << xml;
-  EXPECT_FALSE(grep(xml_of({node(1)}), "fence_history"));
+  EXPECT_FALSE(grep(mon_xml_of({node(1)}), "fence_history"));
 }
 
 TEST(CrmMonText, TellsOfFencingWhatIsOfInterest) {

@@ -18,8 +18,8 @@ cib::Document shop() {
     cib_edit::must_apply(cib, cib_edit::create(cib, std::string(name) + " systemd:" + name, false));
   }
   cib_edit::must_apply(cib,
-                       cib_edit::add_to_group(cib, "shop", cib_edit::words("Data Web"), "", ""));
-  cib_edit::must_apply(cib, cib_edit::add_order(cib, cib_edit::words("VIP then shop"), false));
+                       cib_edit::add_to_group(cib, "shop", cib_edit::args("Data Web"), "", ""));
+  cib_edit::must_apply(cib, cib_edit::add_order(cib, cib_edit::args("VIP then shop"), false));
   return cib;
 }
 
@@ -48,8 +48,8 @@ TEST(Relations, AreTheTreeThatPcsPrints) {
 
 TEST(Relations, TellEachThingOnceWhereOrdersMakeACircle) {
   auto cib = shop();
-  cib_edit::must_apply(cib, cib_edit::add_order(cib, cib_edit::words("shop then Log"), false));
-  cib_edit::must_apply(cib, cib_edit::add_order(cib, cib_edit::words("VIP then Log"), false));
+  cib_edit::must_apply(cib, cib_edit::add_order(cib, cib_edit::args("shop then Log"), false));
+  cib_edit::must_apply(cib, cib_edit::add_order(cib, cib_edit::args("VIP then Log"), false));
   EXPECT_EQ(*relations_text(cib, "Log", false),
             "Log\n"
             "|- order\n"

@@ -20,7 +20,7 @@ namespace mainstay::scheduler {
 namespace {
 
 /// 2023-11-14 22:13:20 UTC, a Tuesday.
-constexpr std::chrono::seconds kSince{1'700'000'000};
+constexpr std::chrono::seconds kStartDate{1'700'000'000};
 constexpr Duration kMoment{1};
 
 model::TransitionGraph plan_at(const pugi::xml_document& document, WallTime when) {
@@ -67,7 +67,7 @@ std::string cib_of(const TimedCase& timed) {
   }
   test::NvPairs counts;
   if (!timed.failure.empty()) {
-    const std::string failed = std::to_string(kSince.count() + std::stoll(timed.failure));
+    const std::string failed = std::to_string(kStartDate.count() + std::stoll(timed.failure));
     counts = {{"fail-count-A#monitor_10000", "1"}, {"last-failure-A#monitor_10000", failed}};
     history.push_back(monitor("A_last_failure_0", 7, failed));
   }
@@ -169,10 +169,10 @@ class TimeDependence : public testing::TestWithParam<TimedCase> {};
 TEST_P(TimeDependence, IsNamedWithItsMoment) {
   pugi::xml_document document;
   ASSERT_TRUE(document.load_string(cib_of(GetParam()).c_str()));
-  const model::TransitionGraph plan = plan_at(document, WallTime{kSince});
+  const model::TransitionGraph plan = plan_at(document, WallTime{kStartDate});
   ASSERT_TRUE(plan.recheck_at);
   const WallTime change = *plan.recheck_at;
-  EXPECT_EQ(change - WallTime{kSince}, std::chrono::seconds(GetParam().changes_after));
+  EXPECT_EQ(change - WallTime{kStartDate}, std::chrono::seconds(GetParam().changes_after));
   EXPECT_TRUE(same_plan(plan_at(document, change - kMoment), plan));
   EXPECT_FALSE(same_plan(plan_at(document, change), plan));
 }
@@ -190,7 +190,7 @@ TEST(TimeDependence, ARecurringOperationKeepsToItsOrigin) {
   pugi::xml_node op = document.select_node("//op").node();
   op.attribute("interval") = "1h";
   op.append_attribute("interval-origin") = "2024-02-01 00:30:00Z";
-  const model::TransitionGraph plan = plan_at(document, WallTime{kSince});
+  const model::TransitionGraph plan = plan_at(document, WallTime{kStartDate});
   const auto monitor = std::find_if(
       plan.actions.begin(), plan.actions.end(),
       [](const model::GraphAction& action) { return action.interval == Duration{3'600'000}; });
@@ -215,7 +215,7 @@ TEST(TimeDependence, OfEveryStoryIsNamed) {
     SCOPED_TRACE(file.path().filename());
     pugi::xml_document document;
     ASSERT_TRUE(document.load_file(file.path().c_str()));
-    const WallTime when = execution_date(document.child("cib")).value_or(WallTime{kSince});
+    const WallTime when = execution_date(document.child("cib")).value_or(WallTime{kStartDate});
     const model::TransitionGraph plan = plan_at(document, when);
     const WallTime last = plan.recheck_at ? *plan.recheck_at - kMoment : when + kLater;
     EXPECT_TRUE(same_plan(plan_at(document, last), plan));
