@@ -90,7 +90,7 @@ def tidy(path, build, flags, lines, rules):
         return ""
     only = [f"--line-filter={json.dumps(judged)}"] if lines else []
     # A unit is nothing but sources that it includes. In tests the analyser spends two thirds of all time on GoogleTest's macros.
-    checks = "-bugprone-suspicious-include" + (",-clang-analyzer-*" if path.startswith("tests/") else "")
+    checks = "-bugprone-suspicious-include" + (",-clang-analyzer-*" if "tests" in path.split("/") else "")
     command = [TIDY, "--quiet", f"--checks={checks}", *only, "-p", build, path]
     return once(f"{TIDY} {rules} {judged} {text}", lambda: run(command))
 
@@ -118,9 +118,7 @@ def main():
     changed = {entry["name"] for entry in lines}
     judged = changed or set(run(["git", "ls-files", "*.cpp", "*.h"]).stdout.split())
     alone = {entry["name"] for entry in changed_lines(options.alone_since)} if options.alone_since else judged
-    # Tests are compiled one by one; the old ones of them are not read again.
-    units = [path for path in commands.of_file
-             if "/Unity/" in path or os.path.relpath(path) in judged]
+    units = [path for path in commands.of_file if "/Unity/" in path or path in judged]
     with concurrent.futures.ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
         found = [pool.submit(tidy, path, build, commands.flags(path), lines, rules) for path in units]
         found += [pool.submit(compiles_alone, path, commands.flags(path)) for path in sorted(alone)

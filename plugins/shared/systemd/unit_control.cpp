@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The life of a unit in the hands of the cluster.
+#include "plugins/shared/systemd/unit_control.h"
+
 #include <fcntl.h>
 #include <poll.h>
 #include <sys/stat.h>
@@ -11,7 +13,6 @@
 #include "core/base/format.h"
 #include "core/base/read_file.h"
 #include "core/base/unique_fd.h"
-#include "plugins/shared/systemd/unit_control.h"
 
 namespace mainstay::systemd {
 namespace {

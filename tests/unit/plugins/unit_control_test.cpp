@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The life of a unit on a fake bus; drop-ins go to a folder of the test.
+#include "plugins/shared/systemd/unit_control.h"
+
 #include <gtest/gtest.h>
 
 #include <cstdlib>
@@ -7,7 +9,6 @@
 #include <filesystem>
 #include <fstream>
 
-#include "plugins/shared/systemd/unit_control.h"
 #include "tests/unit/plugins/action_call.h"
 
 namespace {
