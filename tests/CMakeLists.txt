@@ -41,7 +41,7 @@ function(mainstay_tests_of folder)
     endif()
   endforeach()
   string(REPLACE ";" "|" pattern "${arg_TESTS}")
-  file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/tests-of/${folder} CONTENT "${pattern}")
+  file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/tests-of/${folder} CONTENT "(${pattern})(_[0-9]+)?") # the suffix is a shard
 endfunction()
 
 mainstay_tests_of(core/agent TESTS unit_agent component_agent_abi component_agent_package component_tutorial
@@ -70,6 +70,8 @@ mainstay_tests_of(core/timer TESTS unit_timer)
 mainstay_tests_of(netlink TESTS unit_netlink component_netlink)
 mainstay_tests_of(ocf-compat TESTS unit_ocf_compat component_agents)
 mainstay_tests_of(plugins/apache TESTS unit_plugins_apache component_parity)
+mainstay_tests_of(plugins/delay TESTS component_parity)
+mainstay_tests_of(plugins/stateful TESTS component_parity)
 mainstay_tests_of(plugins/dummy TESTS unit_plugins_dummy component_parity)
 mainstay_tests_of(plugins/filesystem TESTS unit_plugins_filesystem component_parity)
 mainstay_tests_of(plugins/ipaddr2 TESTS unit_plugins_ipaddr2 component_parity)

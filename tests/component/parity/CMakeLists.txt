@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-mainstay_test(component_parity LABEL component TIMEOUT 600 COST 120 SOURCES parity.cpp hosted.cpp apache_cases.cpp dummy_cases.cpp filesystem_cases.cpp filesystem_helper_cases.cpp ping_cases.cpp ipaddr2_cases.cpp route_cases.cpp
+mainstay_test(component_parity LABEL component TIMEOUT 600 COST 120 SHARDS 4
+  SOURCES parity.cpp hosted.cpp apache_cases.cpp dummy_cases.cpp filesystem_cases.cpp filesystem_helper_cases.cpp ping_cases.cpp ipaddr2_cases.cpp route_cases.cpp
   ALONE apache_cases.cpp filesystem_cases.cpp filesystem_helper_cases.cpp ping_cases.cpp
   DEPENDS mainstay_executor mainstay_agent mainstay_ocf_compat nlohmann_json::nlohmann_json ${CMAKE_DL_LIBS})
 target_compile_definitions(component_parity PRIVATE AGENT_PLUGIN_DIR="${MAINSTAY_AGENT_OUTPUT_DIRECTORY}" AGENT_HOST_PROGRAM="$<TARGET_FILE:mainstay-agent-host>")
