@@ -121,6 +121,7 @@ OptionRule Grammar::add_number(const char* names, const std::map<std::string, in
 OptionRule Grammar::add_option(const char* names,
                                std::function<void(const std::string&)> when_given,
                                const char* text) const {
+  // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks): CLI11 owns the function
   return OptionRule(*app_->add_option_function<std::string>(
       names, [keep = std::move(when_given)](const std::string& value) { keep(value); }, text));
 }

@@ -161,7 +161,7 @@ Result<CibChange> clear_bans(const cib::Document& cib, const std::string& resour
   for (const pugi::xml_node constraint : section(cib, "constraints").children("rsc_location")) {
     const std::string id = constraint.attribute("id").value();
     const bool ours =
-        id == "cli-prefer-" + resource || id.rfind("cli-ban-" + resource + "-on-", 0) == 0;
+        id == "cli-prefer-" + resource || id.starts_with("cli-ban-" + resource + "-on-");
     const std::string there =
         constraint.attribute("node")
             ? constraint.attribute("node").value()

@@ -34,7 +34,8 @@ int main(int argc, char** argv) {
                  kept ? kept->c_str() : kept.error().context.c_str());
     return kept ? 0 : 1;
   }
-  const auto written = mainstay::cib_store::write_generation(argv[1], text, std::atoi(argv[2]));
+  const auto keep = static_cast<int>(std::strtol(argv[2], nullptr, 10));
+  const auto written = mainstay::cib_store::write_generation(argv[1], text, keep);
   if (!written) {
     std::fprintf(stderr, "%s\n", written.error().context.c_str());
     return 1;

@@ -136,7 +136,7 @@ class Replica {
   bool apply(const NodeAttribute& update);
   /// Removes and returns the held values, which the caller applies. Empty if the order is void.
   std::vector<NodeAttribute> take_dampened(const WriteDampened& write);
-  void apply(const FenceAsked& asked);
+  void apply(const FenceAsked& requested);
   /// False, here and below: its sender did not know what has happened meanwhile, and it is void.
   bool apply(const FenceStep& step);
   bool apply(const FenceStepEnded& ended);

@@ -210,15 +210,14 @@ std::string encode(const Request& request) {
           return to_line({{"request", "await-idle"}});
         } else if constexpr (std::is_same_v<Asked, AwaitChange>) {
           return to_line({{"request", "await-change"}, {"seen", asked.seen}});
-        } else if constexpr (std::is_same_v<Asked, FenceNode>) {
+        } else if constexpr (std::is_same_v<Asked, FenceNode> ||
+                             std::is_same_v<Asked, ChangeAttribute>) {
           return to_line(to_json(asked));
         } else if constexpr (std::is_same_v<Asked, ConfirmFenced>) {
           return to_line(
               {{"request", "confirm-fenced"}, {"node", asked.node}, {"client", asked.client}});
         } else if constexpr (std::is_same_v<Asked, ForgetFencings>) {
           return to_line({{"request", "forget-fencings"}, {"node", asked.node}});
-        } else if constexpr (std::is_same_v<Asked, ChangeAttribute>) {
-          return to_line(to_json(asked));
         } else if constexpr (std::is_same_v<Asked, ReplaceCib>) {
           return to_line(
               {{"request", "replace"}, {"xml", asked.xml}, {"origin", to_json(asked.origin)}});

@@ -164,7 +164,8 @@ int main() {
     return 1;
   }
   const auto refusal = refusal_of_request();
-  send(refusal ? *refusal : Response{"200 OK", std::move(text), mainstay::metrics::kContentType});
+  const Response metrics{"200 OK", std::move(text), mainstay::metrics::kContentType};
+  send(refusal ? *refusal : metrics);
   // Nobody's process may not look into itself, which sanitizers want to at a normal end.
   std::_Exit(0);
 }

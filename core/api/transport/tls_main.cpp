@@ -17,7 +17,7 @@ namespace {
 constexpr std::size_t kMaxInput = 256UL << 20U;
 
 Duration milliseconds_in(const std::string& word) {
-  return Duration(std::atoll(word.c_str()));
+  return Duration(std::strtoll(word.c_str(), nullptr, 10));
 }
 
 Result<std::string> ask(const std::string& input, const HostTimeouts& timeout) {

@@ -55,7 +55,8 @@ void look_at_children(int parent, conformance::Use& use) {
     std::getline(std::ifstream(item->path() / "stat"), text);  // PID (NAME) STATE PARENT …
     const std::size_t begin = text.find('(');
     const std::size_t close = text.rfind(") ");
-    if (close == std::string::npos || std::atoi(text.c_str() + close + 4) != parent) {
+    if (close == std::string::npos ||
+        std::strtol(text.c_str() + close + 4, nullptr, 10) != parent) {
       continue;
     }
     ++use.children;

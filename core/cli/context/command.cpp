@@ -24,7 +24,7 @@ const Command& choose_verb(const Command& command, Strings& args) {
       std::find_if(command.verbs.begin(), command.verbs.end(),
                    [&](const Command& verb) { return !args.empty() && is_called(verb, args[0]); });
   if (chosen == command.verbs.end()) {
-    return command;
+    return command;  // NOLINT(bugprone-return-const-ref-from-parameter): commands are static
   }
   args.erase(args.begin());
   return choose_verb(*chosen, args);

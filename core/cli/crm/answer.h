@@ -73,7 +73,7 @@ struct Run {
   /// Of an answer as text; as XML it says nothing.
   void print(std::string_view text);
   /// One a line; as XML <list name=`list`> with an <item name=`item`> each (nullptr: without name).
-  void tell_list(const char* list, const char* item, const Words& words);
+  void tell_list(const char* list, const char* item, const Strings& args);
   /// Where a tool adds its elements to an answer as XML.
   report::XmlLines& xml() { return xml_; }
   /// How it ended; an answer as XML is printed now. The exit code.
@@ -98,7 +98,7 @@ struct Run {
   /// Without a word: warnings of a change are for operators.
   int carry_out(const Snapshot& read, const ChangeBuilder& build);
   /// Does what mainstay's own command does, {"resource", "ban"}, and tells what that tells.
-  int serve(const Words& command, const CommandArgs& asked);
+  int serve(const Strings& command, const CommandArgs& command_args);
   int set_transient(const std::string& node, const model::AttributeUpdate& update);
 
   std::string socket = ipc::kDefaultSocket;

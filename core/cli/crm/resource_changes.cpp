@@ -229,7 +229,7 @@ int wait(Run& run, const ResourceRequest& request) {
   if (!limit || *limit <= Duration(0)) {
     return run.print_error(fail(Errc::invalid_input, "--timeout: no length of time"));
   }
-  const auto idle = run.cluster().await_idle(*limit);
+  const auto idle = run.cluster().await_idle(limit);
   return idle ? kOk : run.print_error(idle.error());
 }
 

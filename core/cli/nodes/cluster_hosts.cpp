@@ -71,7 +71,7 @@ Result<Process> begin_here(const HostAction& order) {
                  : Result<Process>(command.error());
 }
 
-HostOutcome end_here(Result<Process> running) {
+HostOutcome end_here(Result<Process>&& running) {
   if (!running) {
     return {.exit_status = 1, .complaints = running.error().context};
   }

@@ -137,7 +137,7 @@ OrderedJson value_of(const pugi::xml_attribute& attribute, Member::Kind kind) {
   if (!attribute) {
     return nullptr;
   }
-  const std::string text = attribute.value();
+  std::string text = attribute.value();
   switch (kind) {
     case Member::Kind::boolean:
       return cib::parse_boolean(text).value_or(false);

@@ -180,7 +180,7 @@ bool unfenced_otherwise(const model::ClusterState& state, const model::Resource&
     return recorded != attributes.end() && recorded->second.find(digest) != std::string::npos;
   };
   const UnfencingDigests now = unfencing_digests(state, device, node);
-  return attributes.find("#digests-all") != attributes.end() && !tells("#digests-all", now.all) &&
+  return attributes.contains("#digests-all") && !tells("#digests-all", now.all) &&
          !tells("#digests-secure", now.secure);
 }
 

@@ -106,9 +106,9 @@ void read_transient(Reading& reading, int index, pugi::xml_node state) {
   read_blocks(state.child("transient_attributes"), "instance_attributes", reading.ids, context,
               values);
   for (const auto& [name, value] : values) {
-    if (name.rfind("fail-count-", 0) == 0) {
+    if (name.starts_with("fail-count-")) {
       node.fail_counts[name.substr(11)] = parse_score(value);
-    } else if (name.rfind("last-failure-", 0) == 0) {
+    } else if (name.starts_with("last-failure-")) {
       node.last_failures[name.substr(13)] = std::strtoll(value.c_str(), nullptr, 10);
     }
     node.attributes[name] = value;
