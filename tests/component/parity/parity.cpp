@@ -146,9 +146,26 @@ bool is_listed(const std::vector<std::string>& names, const std::string& name) {
   return std::find(names.begin(), names.end(), name) != names.end();
 }
 
+/// Returns in a new child. The calling process reaps its children until that one has exited.
+void continue_in_child() {
+  const pid_t child = ::fork();
+  if (child == 0) {
+    return;
+  }
+  for (pid_t reaped = 0; reaped != child && reaped >= 0;) {
+    reaped = ::wait(nullptr);
+  }
+  ::_exit(0);
+}
+
+/// The PID namespace isolates cases that run in parallel: `force_unmount=safe` finds processes by
+/// the path of their files, and all cases use the same paths.
 void enter_namespaces() {
-  ASSERT_EQ(::unshare(CLONE_NEWNET | CLONE_NEWNS), 0);
+  ASSERT_EQ(::unshare(CLONE_NEWNET | CLONE_NEWNS | CLONE_NEWPID), 0);
+  continue_in_child();  // as the init process of the namespace
+  continue_in_child();
   ASSERT_EQ(::mount("none", "/", nullptr, MS_REC | MS_PRIVATE, nullptr), 0);
+  ASSERT_EQ(::mount("proc", "/proc", "proc", 0, nullptr), 0);
   ASSERT_EQ(::mount("none", "/run", "tmpfs", 0, nullptr), 0);
   std::filesystem::create_directories("/run/resource-agents");
   std::filesystem::create_directories(kAttributes);
