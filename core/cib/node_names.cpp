@@ -17,7 +17,7 @@ pugi::xml_node nodes_of(const Document& document) {
   return TreeAccess::outline_of(document).configuration().child("nodes");
 }
 
-std::string path_of(const pugi::xml_node& entry) {
+std::string node_entry_path(const pugi::xml_node& entry) {
   return std::string("/cib/configuration/nodes/node[@uname='") + entry.attribute("uname").value() +
          "']";
 }
@@ -113,7 +113,7 @@ Change correct_nodes(const Document& document, const std::vector<model::Node>& n
     const pugi::xml_node kept = filled == entries.end() ? entries.front() : *filled;
     for (const pugi::xml_node& entry : entries) {
       if (entry != kept) {
-        change.push_back({.kind = Edit::Kind::remove, .path = path_of(entry)});
+        change.push_back({.kind = Edit::Kind::remove, .path = node_entry_path(entry)});
       }
       if (const std::string name = entry.attribute("uname").value(); name != node.name) {
         rename_mentions(document, name, node.name, change);
@@ -122,7 +122,7 @@ Change correct_nodes(const Document& document, const std::vector<model::Node>& n
     const std::string id = std::to_string(node.id);
     if (kept.attribute("id").value() != id || kept.attribute("uname").value() != node.name) {
       change.push_back({.kind = Edit::Kind::set_attributes,
-                        .path = path_of(kept),
+                        .path = node_entry_path(kept),
                         .attributes = {{"id", id}, {"uname", node.name}}});
     }
   }
