@@ -71,7 +71,7 @@ Result<Process> begin_here(const HostAction& order) {
                  : Result<Process>(command.error());
 }
 
-HostOutcome end_here(Result<Process>&& running) {
+HostOutcome end_here(Result<Process>& running) {
   if (!running) {
     return {.exit_status = 1, .complaints = running.error().context};
   }
@@ -185,7 +185,8 @@ HostOutcome do_here(const HostAction& action) {
     const Status written = write_with_directory(*file);
     return {.exit_status = written ? 0 : 1, .complaints = written ? "" : written.error().context};
   }
-  return end_here(begin_here(action));
+  Result<Process> running = begin_here(action);
+  return end_here(running);
 }
 
 namespace {
@@ -292,7 +293,7 @@ std::vector<RemoteOutcome> do_everywhere(const Strings& nodes, const HostAction&
           fail(Errc::not_found,
                formatted("{0}: its gate is not known here; first: mainstay host auth {0}", node));
     } else {
-      ordered.push_back(outcome_of(node, here ? end_here(std::move(*here)) : do_here(action)));
+      ordered.push_back(outcome_of(node, here ? end_here(*here) : do_here(action)));
       here.reset();
     }
     ordered.back().host = node;
