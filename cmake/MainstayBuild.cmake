@@ -59,6 +59,12 @@ file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/headers.cpp CONTENT "// Nothing but th
 add_library(mainstay_headers OBJECT ${CMAKE_BINARY_DIR}/headers.cpp)
 target_precompile_headers(mainstay_headers PRIVATE <algorithm> <array> <chrono> <cstdint> <functional> <map> <memory> <optional>
   <set> <span> <string> <string_view> <unordered_map> <utility> <variant> <vector>)
+# clang loads only the declarations that a source uses, so large headers cost the other sources nothing.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+  target_precompile_headers(mainstay_headers PRIVATE <deque> <filesystem> <fstream> <sstream> <boost/asio/io_context.hpp>
+    <boost/asio/local/stream_protocol.hpp> <boost/asio/posix/stream_descriptor.hpp> <boost/asio/steady_timer.hpp>
+    <nlohmann/json.hpp> <pugixml.hpp>)
+endif()
 
 # mainstay_library(<name> SOURCES ... [DEPENDS ...]): the static library mainstay_<name> of one folder.
 # Sources include headers by their path from the root of the tree ("core/base/result.h").
