@@ -33,7 +33,7 @@ Status send_gratuitous_arp(ArpSocket& arp, const Link& link, const IpAddress& ip
 Status send_advertisement(const Link& link, const IpAddress& ip) {
   const UniqueFd fd(::socket(AF_INET6, SOCK_RAW | SOCK_CLOEXEC, IPPROTO_ICMPV6));
   if (!fd) {
-    return fail_errno("open an ICMPv6 socket");
+    return fail_errno("cannot open an ICMPv6 socket");
   }
   sockaddr_in6 from{};
   from.sin6_family = AF_INET6;
@@ -47,7 +47,7 @@ Status send_advertisement(const Link& link, const IpAddress& ip) {
       // NOLINTNEXTLINE(cppcoreguidelines-pro-type-reinterpret-cast): the sockets interface is made
       // so
       ::bind(fd.get(), reinterpret_cast<const sockaddr*>(&from), sizeof from) != 0) {
-    return fail_errno("prepare an ICMPv6 socket");
+    return fail_errno("cannot configure an ICMPv6 socket");
   }
   sockaddr_in6 to{};
   to.sin6_family = AF_INET6;
@@ -57,7 +57,7 @@ Status send_advertisement(const Link& link, const IpAddress& ip) {
   // NOLINTNEXTLINE(cppcoreguidelines-pro-type-reinterpret-cast): the sockets interface is made so
   const auto* everybody = reinterpret_cast<const sockaddr*>(&to);
   if (::sendto(fd.get(), packet.data(), packet.size(), 0, everybody, sizeof to) < 0) {
-    return fail_errno("send neighbour advertisement");
+    return fail_errno("cannot send a neighbor advertisement");
   }
   return Done{};
 }

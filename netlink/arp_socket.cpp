@@ -53,7 +53,7 @@ UniqueFd packet_socket() {
 Status send(const UniqueFd& fd, const Link& link, std::span<const std::uint8_t> packet) {
   sockaddr_ll to = everybody_on(link);
   return ::sendto(fd.get(), packet.data(), packet.size(), 0, as_generic(to), sizeof to) < 0
-             ? fail_errno("send ARP")
+             ? fail_errno("cannot send an ARP packet")
              : Status(Done{});
 }
 
@@ -65,7 +65,7 @@ Status begin_hearing(const UniqueFd& fd) {
       errno == ENOENT;
   return unfiltered && ::bind(fd.get(), as_generic(all), sizeof all) == 0
              ? Status(Done{})
-             : fail_errno("listen to ARP");
+             : fail_errno("cannot listen for ARP packets");
 }
 
 /// By a filter that takes nothing: unbinding would wait as closing does. Where the kernel has no
@@ -82,7 +82,7 @@ Status ArpSocket::open() {
   if (!fd_) {
     fd_ = packet_socket();
   }
-  return fd_ ? Status(Done{}) : fail_errno("open a packet socket");
+  return fd_ ? Status(Done{}) : fail_errno("cannot open a packet socket");
 }
 
 Status ArpSocket::broadcast(const Link& link, std::span<const std::uint8_t> packet) {
@@ -98,7 +98,7 @@ Status ArpSocket::broadcast(const Link& link, std::span<const std::uint8_t> pack
   }
   // Packets that a stalled link holds back have used up the socket's room, for every link.
   const UniqueFd spare = packet_socket();
-  return spare ? send(spare, link, packet) : fail_errno("open a packet socket");
+  return spare ? send(spare, link, packet) : fail_errno("cannot open a packet socket");
 }
 
 Result<std::unique_ptr<ArpSocket::Listener>> ArpSocket::listen(const Link& link,

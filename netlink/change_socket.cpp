@@ -36,7 +36,7 @@ Result<ChangeSocket> ChangeSocket::open(Topics topics) {
   }
   // NOLINTNEXTLINE(cppcoreguidelines-pro-type-reinterpret-cast): the sockets interface is made so
   if (!fd || ::bind(fd.get(), reinterpret_cast<const sockaddr*>(&self), sizeof self) != 0) {
-    return fail_errno("listen to the kernel");
+    return fail_errno("cannot receive netlink events from the kernel");
   }
   return ChangeSocket(std::move(fd));
 }
@@ -59,7 +59,7 @@ Result<Backlog> ChangeSocket::receive(const OnChange& on_change) {
           }
           return Backlog::none;
         default:
-          return fail_errno("listen to the kernel");
+          return fail_errno("cannot receive netlink events from the kernel");
       }
     }
     if (static_cast<std::size_t>(count) > buffer.size()) {

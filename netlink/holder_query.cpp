@@ -21,11 +21,12 @@ std::optional<std::string> unknown_among(std::set<std::string> answered) {
   }
   if (auto socket = RouteSocket::open()) {
     // What the kernel does not call ours counts as another's.
-    (void)socket->ask(encode_link_dump(), "list interfaces", [&](const nlmsghdr& header) {
-      if (const auto link = decode_link(header)) {
-        answered.erase(hardware_address_text(link->mac));
-      }
-    });
+    (void)socket->ask(encode_link_dump(), "cannot list the network interfaces",
+                      [&](const nlmsghdr& header) {
+                        if (const auto link = decode_link(header)) {
+                          answered.erase(hardware_address_text(link->mac));
+                        }
+                      });
   }
   return answered.empty() ? std::nullopt : std::optional(*answered.begin());
 }

@@ -59,7 +59,7 @@ Result<Link> query_link(RouteSocket& socket, const Message& request, const std::
 }
 
 std::string link_of(int index) {
-  return "find interface number " + std::to_string(index);
+  return "cannot find the interface with index " + std::to_string(index);
 }
 
 std::string describe(const Address& address) {
@@ -90,7 +90,7 @@ class KernelAddressWatch : public AddressWatch {
 
 Result<std::vector<Address>> KernelNetlink::addresses(Family family, std::optional<int> link) {
   auto all = ask_for<Address>(socket_, encode_address_dump(family, link.value_or(0)),
-                              "list addresses", decode_address);
+                              "cannot list the IP addresses", decode_address);
   if (all && link) {
     std::erase_if(*all, [link](const Address& address) { return address.link != *link; });
   }
@@ -106,7 +106,8 @@ Result<std::vector<Route>> KernelNetlink::routes(Family family, std::uint32_t ta
 }
 
 Result<std::vector<Route>> KernelNetlink::list_routes(Family family, std::uint32_t table) {
-  auto all = ask_for<Route>(socket_, encode_route_dump(family, table), "list routes", decode_route);
+  auto all = ask_for<Route>(socket_, encode_route_dump(family, table), "cannot list the routes",
+                            decode_route);
   if (!all && all.error().code == std::errc::no_such_file_or_directory) {
     return std::vector<Route>();  // the table has never been used
   }
@@ -117,7 +118,7 @@ Result<std::vector<Route>> KernelNetlink::list_routes(Family family, std::uint32
 }
 
 Result<int> KernelNetlink::link_index(const std::string& name) {
-  const std::string what = "find interface " + name;
+  const std::string what = "cannot find interface " + name;
   if (name.empty() || name.size() >= ALTIFNAMSIZ) {
     return fail_errno(what, ENODEV);
   }
@@ -165,7 +166,7 @@ Result<Link> KernelNetlink::glance_at_link(int index) {
 }
 
 Status KernelNetlink::add_address(const Address& address) {
-  return socket_.ask(encode_address_addition(address), "add " + describe(address));
+  return socket_.ask(encode_address_addition(address), "cannot add " + describe(address));
 }
 
 /// With the first IPv4 address of a subnet the kernel removes all the others, unless the link's
@@ -179,33 +180,35 @@ void KernelNetlink::keep_others_of(const Address& address) {
   const auto link = find_link(address.link);
   if (link && !link->promotes_secondaries) {
     // If it cannot be set the address must go all the same.
-    (void)socket_.ask(encode_promotion(address.link), "set promote_secondaries of " + link->name);
+    (void)socket_.ask(encode_promotion(address.link),
+                      "cannot set promote_secondaries on " + link->name);
   }
 }
 
 Status KernelNetlink::remove_address(const Address& address) {
   keep_others_of(address);
-  return socket_.ask(encode_address_removal(address), "remove " + describe(address));
+  return socket_.ask(encode_address_removal(address), "cannot remove " + describe(address));
 }
 
 Status KernelNetlink::bring_up(int link) {
-  return socket_.ask(encode_link_up(link), "bring up interface number " + std::to_string(link));
+  return socket_.ask(encode_link_up(link),
+                     "cannot bring up the interface with index " + std::to_string(link));
 }
 
 Status KernelNetlink::add_route(const Route& route) {
-  return socket_.ask(encode_route(route, RouteWrite::add), "add " + describe(route));
+  return socket_.ask(encode_route(route, RouteWrite::add), "cannot add " + describe(route));
 }
 
 Status KernelNetlink::replace_route(const Route& route) {
-  return socket_.ask(encode_route(route, RouteWrite::replace), "replace " + describe(route));
+  return socket_.ask(encode_route(route, RouteWrite::replace), "cannot replace " + describe(route));
 }
 
 Status KernelNetlink::remove_route(const Route& route) {
-  return socket_.ask(encode_route_removal(route), "remove " + describe(route));
+  return socket_.ask(encode_route_removal(route), "cannot remove " + describe(route));
 }
 
 Status KernelNetlink::set_source(const Route& route, const IpAddress& source) {
-  const std::string what = "change the source of " + describe(route);
+  const std::string what = "cannot change the source address of the " + describe(route);
   Message wanted;
   const Status listed = socket_.ask(encode_route_dump(route.destination.family(), route.table),
                                     what, [&](const nlmsghdr& header) {
@@ -220,14 +223,15 @@ Status KernelNetlink::set_source(const Route& route, const IpAddress& source) {
 }
 
 Status KernelNetlink::find_way(const IpAddress& destination) {
-  return socket_.ask(encode_route_lookup(destination), "find a way to " + destination.text());
+  return socket_.ask(encode_route_lookup(destination),
+                     "cannot find a route to " + destination.text());
 }
 
 Status KernelNetlink::flush_route_cache() {
   for (const char* path : {"/proc/sys/net/ipv4/route/flush", "/proc/sys/net/ipv6/route/flush"}) {
     const UniqueFd file(::open(path, O_WRONLY | O_CLOEXEC));
     if ((!file || ::write(file.get(), "-1", 2) != 2) && errno != ENOENT) {
-      return fail_errno(std::string("write ") + path);
+      return fail_errno(std::string("cannot write ") + path);
     }
   }
   return Done{};

@@ -40,7 +40,7 @@ int error_of_end(const nlmsghdr& header) {
 Result<RouteSocket> RouteSocket::open() {
   UniqueFd fd(::socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC, NETLINK_ROUTE));
   if (!fd) {
-    return fail_errno("open a netlink socket");
+    return fail_errno("cannot open a netlink socket");
   }
   const int yes = 1;
   ::setsockopt(fd.get(), SOL_NETLINK, NETLINK_GET_STRICT_CHK, &yes, sizeof yes);

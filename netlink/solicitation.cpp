@@ -72,7 +72,7 @@ Result<UniqueFd> listen_to_advertisements(const Link& link) {
           0 ||
       ::setsockopt(fd.get(), SOL_SOCKET, SO_BINDTODEVICE, link.name.c_str(),
                    static_cast<socklen_t>(link.name.size())) != 0) {
-    return fail_errno("listen to neighbour advertisements");
+    return fail_errno("cannot listen for neighbor advertisements");
   }
   return fd;
 }
@@ -86,7 +86,7 @@ Status send_solicitation(const UniqueFd& socket, const Link& link, const IpAddre
   // NOLINTNEXTLINE(cppcoreguidelines-pro-type-reinterpret-cast): the sockets interface is made so
   const auto* group = reinterpret_cast<const sockaddr*>(&to);
   return ::sendto(socket.get(), packet.data(), packet.size(), 0, group, sizeof to) < 0
-             ? fail_errno("send neighbour solicitation")
+             ? fail_errno("cannot send a neighbor solicitation")
              : Status(Done{});
 }
 

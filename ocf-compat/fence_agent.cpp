@@ -81,10 +81,13 @@ std::optional<agent::ActionResult> answer_of(const agent::AgentCall& call,
   }
   if (action == "list" && !lists_target(end.output, call)) {
     if (end.output.size() >= kMaxOutput) {
-      return agent::ActionResult::failed("its list is longer than 8 MiB; set pcmk_host_map");
+      return agent::ActionResult::failed(
+          "the fence device's list of targets is larger than 8 MiB. Set pcmk_host_map on the "
+          "device");
     }
     return agent::ActionResult::failed(
-        formatted("it does not list {}; pcmk_host_list can say which nodes it fences",
+        formatted("the fence device does not list {} as a target. Set pcmk_host_list to the nodes "
+                  "that the device can fence",
                   value_of(call.meta, agent::kTargetMeta)));
   }
   return agent::ActionResult{};
@@ -200,18 +203,20 @@ std::string replacement_for(const std::string& type) {
       {"external/ibmrsa", "fence_rsa"},
       {"external/xen0", "fence_virsh"}};
   if (const auto found = agents.find(type); found != agents.end()) {
-    return formatted(": mainstay does not run devices of cluster-glue; use {}", found->second);
+    return formatted(": mainstay does not support cluster-glue fence agents. Use {} instead",
+                     found->second);
   }
-  return type.starts_with("external/") ? ": mainstay does not run devices of cluster-glue; choose "
-                                         "an agent from `mainstay stonith list`"
+  return type.starts_with("external/") ? ": mainstay does not support cluster-glue fence agents. "
+                                         "Choose an agent from 'mainstay stonith list'"
                                        : "";
 }
 
 std::string fault_of(const ProcessResult& end, const std::string& reason) {
   if (end.signal != 0) {
-    return formatted("the agent was ended by signal {}", end.signal);
+    return formatted("the fence agent was terminated by signal {}", end.signal);
   }
-  return reason.empty() ? formatted("the agent ended with exit code {}", end.exit_status) : reason;
+  return reason.empty() ? formatted("the fence agent failed with exit code {}", end.exit_status)
+                        : reason;
 }
 
 }  // namespace
@@ -248,9 +253,9 @@ Result<agent::AgentInfo> describe_fence_agent(const Installation& installation,
     return end.error();
   }
   if (end->timed_out || end->signal != 0 || end->exit_status != 0) {
-    return fail(Errc::unavailable, end->timed_out
-                                       ? path + " does not describe itself in time"
-                                       : path + " does not describe itself: " + fault_of(*end, ""));
+    return fail(Errc::unavailable,
+                end->timed_out ? path + " timed out in the metadata action"
+                               : path + " did not return its metadata: " + fault_of(*end, ""));
   }
   Result<agent::AgentInfo> info = parse_metadata(end->output);
   if (!info) {
@@ -272,7 +277,8 @@ Result<std::string> fence_options(const agent::AgentCall& call, const agent::Age
       continue;
     }
     if (value.find_first_of("\n\r") != std::string::npos) {
-      return fail(Errc::invalid_input, "the value of " + name + " has a line break");
+      return fail(Errc::invalid_input,
+                  "the value of parameter " + name + " must not contain a line break");
     }
     says_itself |= names_target;
     lines += formatted("{}={}\n", name, value);

@@ -107,15 +107,15 @@ ShellOutcome run_init_script(const agent::AgentCall& call, const Installation& i
     return {true, agent::ActionResult::failed("")};
   }
   if (end->signal != 0) {
-    return {false, agent::ActionResult::failed("the init script was ended by signal " +
+    return {false, agent::ActionResult::failed("the init script was terminated by signal " +
                                                std::to_string(end->signal))};
   }
   const OcfExitCode code = ocf_code_of(action, end->exit_status);
-  return {
-      false,
-      {code, code == OcfExitCode::success ? std::string()
-                                          : "init script: " + action + " ended with exit code " +
-                                                std::to_string(end->exit_status)}};
+  return {false,
+          {code, code == OcfExitCode::success
+                     ? std::string()
+                     : "init script action " + action + " returned exit code " +
+                           std::to_string(end->exit_status)}};
 }
 
 agent::AgentInfo describe_init_script(const std::string& type, std::string_view script) {

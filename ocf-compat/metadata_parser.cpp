@@ -134,24 +134,24 @@ std::optional<Duration> parse_interval(std::string_view text) {
 
 Result<agent::AgentInfo> parse_metadata(std::string_view xml) {
   if (xml.size() > kMaxDocument) {
-    return fail(Errc::limit_exceeded, "meta-data of more than 1 MiB");
+    return fail(Errc::limit_exceeded, "the agent's metadata is larger than 1 MiB");
   }
   // Some scripts print to stdout before the document begins.
   const std::size_t begin = xml.find('<');
   if (begin == std::string_view::npos) {
-    return fail(Errc::invalid_input, "the meta-data is no XML");
+    return fail(Errc::invalid_input, "the agent's metadata is not XML");
   }
   xml.remove_prefix(begin);
   pugi::xml_document document;
   const pugi::xml_parse_result parsed = document.load_buffer(xml.data(), xml.size());
   if (!parsed) {
-    return fail(Errc::invalid_input, std::string("the meta-data is malformed at byte ") +
+    return fail(Errc::invalid_input, std::string("the agent's metadata is malformed at byte ") +
                                          std::to_string(parsed.offset) + ": " +
                                          parsed.description());
   }
   const pugi::xml_node root = document.child("resource-agent");
   if (!root) {
-    return fail(Errc::invalid_input, "the meta-data has no resource-agent element");
+    return fail(Errc::invalid_input, "the agent's metadata has no resource-agent element");
   }
   agent::AgentInfo info;
   info.type = root.attribute("name").value();

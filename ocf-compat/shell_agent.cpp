@@ -37,7 +37,8 @@ class ErrorLines {
     } else if (log_ && ++logged_ <= kMaxLoggedLines) {
       log_(agent::LogSeverity::info, std::string(line));
     } else if (log_ && logged_ == kMaxLoggedLines + 1) {
-      log_(agent::LogSeverity::warning, "more output of the agent is dropped");
+      log_(agent::LogSeverity::warning,
+           "too many lines of agent output; the remaining lines of this action are not logged");
     }
   }
   const std::string& reason() const { return reason_; }
@@ -57,11 +58,12 @@ bool is_ocf_code(int code) {
 
 agent::ActionResult result_of(const ProcessResult& end, const std::string& reason) {
   if (end.signal != 0) {
-    return agent::ActionResult::failed("the agent was ended by signal " +
+    return agent::ActionResult::failed("the agent was terminated by signal " +
                                        std::to_string(end.signal));
   }
   if (!is_ocf_code(end.exit_status)) {
-    const std::string code = "exit code " + std::to_string(end.exit_status) + " is none of OCF's";
+    const std::string code =
+        "exit code " + std::to_string(end.exit_status) + " is not a valid OCF exit code";
     return agent::ActionResult::failed(reason.empty() ? code : reason + " (" + code + ")");
   }
   return {static_cast<agent::OcfExitCode>(end.exit_status), reason};
@@ -155,8 +157,8 @@ Result<std::string> script_metadata(const Installation& installation, const std:
     return fail(
         Errc::unavailable,
         process.arguments.front() + " meta-data " +
-            (end->timed_out     ? "did not end in time"
-             : end->signal != 0 ? "was ended by signal " + std::to_string(end->signal)
+            (end->timed_out     ? "timed out"
+             : end->signal != 0 ? "was terminated by signal " + std::to_string(end->signal)
                                 : "failed with exit code " + std::to_string(end->exit_status)));
   }
   return std::move(end->output);

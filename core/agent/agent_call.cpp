@@ -138,7 +138,7 @@ ActionResult contained(Work work) {
   } catch (const std::exception& error) {
     return ActionResult::failed(error.what());
   } catch (...) {
-    return ActionResult::failed("the plugin threw something that is no std::exception");
+    return ActionResult::failed("the plugin threw an exception that is not a std::exception");
   }
 }
 
@@ -182,7 +182,7 @@ ActionResult PluginInstance::run(const AgentCall& call, const LogSink& log,
     if (make(output.get())) {
       plugin_->run(object_, input.get(), output.get());
     } else if (output.result().reason.empty()) {
-      return ActionResult::failed("the plugin made no agent object");
+      return ActionResult::failed("the plugin failed to create its agent object");
     }
     return output.result();
   });
@@ -214,7 +214,10 @@ void PluginInstance::unwatch(void* watch) {
 }
 
 std::string version_mismatch(std::uint32_t version) {
-  return formatted("it speaks agent ABI version {}, this host version {}", version, abi::kVersion);
+  return formatted(
+      "the plugin uses agent ABI version {}, but this agent host requires version {}. Rebuild the "
+      "plugin with the installed mainstay headers",
+      version, abi::kVersion);
 }
 
 std::string defect(const abi::Plugin& plugin) {
@@ -224,14 +227,15 @@ std::string defect(const abi::Plugin& plugin) {
   // Up to `run`: what came later is optional.
   constexpr std::size_t kLeast = offsetof(abi::Plugin, list_types);
   if (plugin.size < kLeast) {
-    return formatted("its table has {} bytes, at least {} are needed", plugin.size, kLeast);
+    return formatted("the plugin's export table has {} bytes, but at least {} are required",
+                     plugin.size, kLeast);
   }
   if (plugin.standard == nullptr || plugin.provider == nullptr || plugin.type == nullptr ||
       *plugin.standard == '\0' || *plugin.type == '\0') {
-    return "its table names no class or type";
+    return "the plugin's export table has no agent class or type";
   }
   if (plugin.create == nullptr || plugin.destroy == nullptr || plugin.run == nullptr) {
-    return "its table lacks a function";
+    return "the plugin's export table lacks a required function";
   }
   const bool parameters_fit =
       plugin.parameter_count == 0 ||
@@ -244,7 +248,7 @@ std::string defect(const abi::Plugin& plugin) {
       !has_translations ||
       (plugin.translations != nullptr && plugin.translation_size >= sizeof(Translation));
   if (!parameters_fit || !actions_fit || !translations_fit) {
-    return "its list of parameters, actions or translations is malformed";
+    return "the plugin's list of parameters, actions or translations is malformed";
   }
   return {};
 }

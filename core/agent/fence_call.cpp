@@ -99,10 +99,11 @@ std::optional<ActionResult> result_without_agent(const AgentCall& call, const Ag
   if (call.meta.contains(kExpectsOffMeta) &&
       (!has_action(info, "status") || !reboot_is_off_and_on(call, info) ||
        call.parameters.contains("pcmk_status_action"))) {
-    return ActionResult::failed("the agent does not report a power state");
+    return ActionResult::failed("the fence agent does not report a power state");
   }
   if (call.action == "list" && !can_find_targets(call.parameters, info)) {
-    return excluded("the agent cannot list its targets; set pcmk_host_list");
+    return excluded(
+        "the fence agent cannot list its targets. Set pcmk_host_list on the fence device");
   }
   if (call.action == "list" && !runs_list(call.parameters, info) && !has_action(info, "status")) {
     return ActionResult::ok();
@@ -112,18 +113,19 @@ std::optional<ActionResult> result_without_agent(const AgentCall& call, const Ag
     return ActionResult::ok();
   }
   if (call.action == "on" && on == nullptr) {
-    return excluded("the agent has no action \"on\"");
+    return excluded("the fence agent does not support the \"on\" action");
   }
   if (call.action == "on" && on->on_target && !call.meta.contains(kOnTargetMeta)) {
-    return excluded("only the node itself can run \"on\" of this agent");
+    return excluded("the \"on\" action of this fence agent must run on the target node");
   }
   return std::nullopt;
 }
 
 /// Without kExpectsOffMeta the question is only whether the device knows the target.
 ActionResult result_of_status(const AgentCall& call, bool is_off) {
-  return is_off || !call.meta.contains(kExpectsOffMeta) ? ActionResult::ok()
-                                                        : ActionResult::failed("the node is on");
+  return is_off || !call.meta.contains(kExpectsOffMeta)
+             ? ActionResult::ok()
+             : ActionResult::failed("the node is powered on");
 }
 
 }  // namespace mainstay::agent

@@ -293,7 +293,8 @@ void guarded(abi::ActionOutput* output, Work work) noexcept {
   } catch (const std::exception& error) {
     put(output, OcfExitCode::err_generic, error.what());
   } catch (...) {
-    put(output, OcfExitCode::err_generic, "the agent threw something that is no std::exception");
+    put(output, OcfExitCode::err_generic,
+        "the agent threw an exception that is not a std::exception");
   }
 }
 

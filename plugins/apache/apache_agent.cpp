@@ -67,7 +67,7 @@ std::optional<std::string> beyond_our_client(const ActionContext& context) {
   }
   for (const char* name : {"statusurl", "testurl"}) {
     if (context.parameter(name).starts_with("https")) {
-      return std::string(name) + " by https";
+      return std::string(name) + " with an https URL";
     }
   }
   return std::nullopt;
@@ -121,7 +121,7 @@ std::variant<ApacheAgent::Target, ActionResult> ApacheAgent::target_of(
     beyond = beyond_the_unit(context, default_config);
   }
   if (beyond) {
-    return ActionResult::decline(*beyond + " needs the script");
+    return ActionResult::decline(*beyond + " requires the OCF script");
   }
   Target target;
   target.config_file = context.parameter("configfile");
@@ -139,7 +139,7 @@ std::variant<ApacheAgent::Target, ActionResult> ApacheAgent::target_of(
     target.unit = *name;
   } else {
     return unfit(context, ActionResult::misconfigured("\"" + std::string(unit) +
-                                                      "\" cannot be the name of a systemd unit"));
+                                                      "\" is not a valid systemd unit name"));
   }
   if (unit.empty() && program.empty()) {
     target.complaint = ActionResult::not_installed("apache httpd program not found");
@@ -160,7 +160,7 @@ std::variant<ApacheAgent::Target, ActionResult> ApacheAgent::prepare(const Actio
       target != nullptr && target->distribution != nullptr) {
     const auto files = pid_files(context, *target->distribution, target->config_file);
     if (const int pid = find_outside(target->unit, files); pid != 0) {
-      return ActionResult::decline("the server that runs (process " + std::to_string(pid) +
+      return ActionResult::decline("the running web server (process " + std::to_string(pid) +
                                    ") was not started by " + target->unit);
     }
   }
@@ -269,7 +269,8 @@ ActionResult ApacheAgent::validate_all(const ActionContext& context) {
   }
   for (const char* name : {"testregex", "testregex10"}) {
     if (!has_match("", std::string(context.parameter(name)))) {
-      return ActionResult::misconfigured(std::string(name) + " is no extended regular expression");
+      return ActionResult::misconfigured(std::string(name) +
+                                         " is not a valid extended regular expression");
     }
   }
   return ActionResult::ok();

@@ -49,7 +49,7 @@ class Connection {
 
   /// The first of the addresses that answers.
   Status connect(const addrinfo* targets) {
-    Status status = fail(Errc::unavailable, "no address");
+    Status status = fail(Errc::unavailable, "the host name has no IP address");
     for (const addrinfo* target = targets; target != nullptr; target = target->ai_next) {
       status = connect_to(*target);
       if (status || status.error().code == Errc::timed_out) {
@@ -133,7 +133,7 @@ class Connection {
         std::chrono::duration_cast<std::chrono::milliseconds>(deadline_ - Clock::now()).count();
     pollfd wanted{.fd = socket_.get(), .events = events, .revents = 0};
     if (left <= 0 || ::poll(&wanted, 1, static_cast<int>(left)) == 0) {
-      return fail(Errc::timed_out, "no answer in time");
+      return fail(Errc::timed_out, "the request timed out");
     }
     return Done{};
   }
@@ -210,7 +210,7 @@ Result<Answer> ask_server(const Url& url, bool head, Clock::time_point deadline)
 Result<Answer> ask(const std::string& address, bool head, Clock::time_point deadline) {
   const auto url = parse_url(address);
   if (!url) {
-    return fail(Errc::invalid_input, "\"" + address + "\" is no plain HTTP address");
+    return fail(Errc::invalid_input, "\"" + address + "\" is not a valid http:// URL");
   }
   Result<Answer> answer = ask_server(*url, head, deadline);
   return answer ? std::move(answer)

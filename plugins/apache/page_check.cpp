@@ -31,17 +31,18 @@ std::string defect(const ActionContext& context, const std::string& url, const s
   if (!page->moved_to.empty()) {
     const bool is_usual = context.interval().count() > 0 && context.check_level() < kDeepLevel;
     context.log(is_usual ? agent::LogSeverity::debug : agent::LogSeverity::warning,
-                url + " has moved to " + page->moved_to +
-                    ", which is not asked: the server answers, its page is not checked");
+                url + " redirects to " + page->moved_to +
+                    ", which the agent does not follow. The server responds, but the page content "
+                    "is not checked");
     return {};
   }
   const std::string status = " (status " + std::to_string(page->status) + ")";
   if (page->status >= kFirstError && !shows_error_pages(std::string(context.parameter("client")))) {
-    return url + " is an error" + status;
+    return url + " returned an HTTP error" + status;
   }
   const auto match = has_match(page->body, regex);
   if (!match) {
-    return "\"" + regex + "\" is no extended regular expression";
+    return "\"" + regex + "\" is not a valid extended regular expression";
   }
   return *match ? std::string() : url + " does not match \"" + regex + "\"" + status;
 }
@@ -55,7 +56,7 @@ ActionResult check_test_page(const ActionContext& context, const std::string& lo
   const std::string regex(context.parameter("testregex10"));
   if (url.empty() || regex.empty()) {
     return ActionResult::misconfigured(
-        "a monitor of depth 10 needs the parameters testurl and testregex10");
+        "a monitor with OCF_CHECK_LEVEL=10 requires the parameters testurl and testregex10");
   }
   if (!url.starts_with("http")) {
     url.insert(0, local);

@@ -15,55 +15,60 @@ using mainstay::agent::ParameterType;
 constexpr auto kParameters = std::to_array<Parameter>({
     {.name = "configfile",
      .shortdesc = "Configuration file",
-     .longdesc =
-         "The main configuration file. Another one than the distribution's needs a unit that "
-         "uses it, else the script serves the resource.",
+     .longdesc = "The main configuration file. If it is not the distribution's default file, set "
+                 "unit to a systemd unit that uses it. Otherwise mainstay runs the OCF script.",
      .unique = true},
     {.name = "unit",
      .shortdesc = "systemd unit",
-     .longdesc = "The unit that runs the server; apache2.service or httpd.service without it."},
+     .longdesc = "The systemd unit that runs the server. The default is apache2.service or "
+                 "httpd.service, depending on the distribution."},
     {.name = "httpd",
-     .shortdesc = "Server program",
-     .longdesc = "Without a unit, the script serves the resource."},
+     .shortdesc = "Path of the httpd program",
+     .longdesc = "The path of the httpd program. If it is not the distribution's program and unit "
+                 "is not set, mainstay runs the OCF script."},
     {.name = "port",
      .shortdesc = "Port of the status page",
-     .longdesc = "The port to look for the status page on; found in the configuration without it.",
+     .longdesc = "The port on which the monitor requests the status page. By default, the agent "
+                 "detects the port.",
      .type = ParameterType::integer},
     {.name = "statusurl",
      .shortdesc = "URL of the status page",
-     .longdesc = "The page that a monitor asks for. Without it, the location of the handler "
-                 "server-status in the configuration, or the index page. Where no page and no "
-                 "expression is configured, any answer will do."},
+     .longdesc = "The URL that the monitor requests. The default is the location of the "
+                 "server-status handler in the configuration, or the index page. If no URL and no "
+                 "regular expression is configured, any HTTP response is a success."},
     {.name = "testregex",
-     .shortdesc = "What the status page must match",
-     .longdesc = "An extended regular expression, case ignored.",
+     .shortdesc = "Regular expression for the status page",
+     .longdesc = "An extended regular expression that the page must match. Case is ignored.",
      .default_value = mainstay::apache::kDefaultRegex},
     {.name = "client",
      .shortdesc = "HTTP client",
-     .longdesc = "curl and wget are accepted and not used; another one needs the script."},
+     .longdesc = "The native agent accepts curl and wget, but uses its built-in HTTP client. For "
+                 "any other client, mainstay runs the OCF script."},
     {.name = "testurl",
-     .shortdesc = "URL for the deeper check",
-     .longdesc =
-         "The page that a monitor with OCF_CHECK_LEVEL 10 asks for; without a host, the local "
-         "server's."},
+     .shortdesc = "URL for the depth 10 monitor",
+     .longdesc = "The URL that a monitor with OCF_CHECK_LEVEL=10 requests. A URL without a host "
+                 "refers to the local server."},
     {.name = "testregex10",
-     .shortdesc = "What the page of the deeper check must match",
-     .longdesc = "An extended regular expression, case ignored."},
+     .shortdesc = "Regular expression for the depth 10 monitor",
+     .longdesc = "An extended regular expression that the page must match. Case is ignored."},
     {.name = "testconffile",
-     .shortdesc = "File with test stanzas",
-     .longdesc = "The script serves the resource."},
+     .shortdesc = "Test configuration file",
+     .longdesc =
+         "A file with test definitions for the monitor. If set, mainstay runs the OCF script."},
     {.name = "testname",
-     .shortdesc = "Name of a test stanza",
-     .longdesc = "The script serves the resource."},
+     .shortdesc = "Name of a test in testconffile",
+     .longdesc = "The name of a test in testconffile. Only the OCF script uses it."},
     {.name = "options",
-     .shortdesc = "Options of the server program",
-     .longdesc = "Without a unit, the script serves the resource."},
+     .shortdesc = "Command-line options for httpd",
+     .longdesc = "Command-line options for httpd. If options are set and unit is not, mainstay "
+                 "runs the OCF script."},
     {.name = "envfiles",
      .shortdesc = "Environment files",
-     .longdesc = "Without a unit, the script serves the resource."},
+     .longdesc = "Files with environment variables for httpd. If they differ from the script's "
+                 "default and unit is not set, mainstay runs the OCF script."},
     {.name = "use_ipv6",
-     .shortdesc = "Ask over IPv6",
-     .longdesc = "Whether the pages are asked for at ::1.",
+     .shortdesc = "Use IPv6 for the monitor",
+     .longdesc = "If true, the monitor connects to ::1 instead of 127.0.0.1.",
      .default_value = "false",
      .type = ParameterType::boolean},
 });
@@ -81,8 +86,8 @@ constexpr Description kDescription{
     .type = "apache",
     .shortdesc = "Apache web server",
     .longdesc =
-        "Runs the web server by its systemd unit and asks it for its status page. Native: "
-        "without a shell and without curl.",
+        "Runs the Apache web server through its systemd unit and monitors its status page over "
+        "HTTP. This native agent requires neither a shell nor curl.",
     .parameters = kParameters,
     .actions = kActions,
     // The server is systemd's; these are for apache2ctl configtest, for configurations of others,

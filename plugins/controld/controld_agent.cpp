@@ -29,8 +29,8 @@ using Strings = std::vector<std::string>;
 
 constexpr auto kParameters = std::to_array<Parameter>({
     {.name = "args",
-     .shortdesc = "Options of the daemon",
-     .longdesc = "Options for dlm_controld, separated by blanks.",
+     .shortdesc = "Daemon options",
+     .longdesc = "Command-line options for dlm_controld, separated by spaces.",
      .default_value = "-s 0"},
     {.name = "daemon",
      .shortdesc = "The daemon to start",
@@ -39,7 +39,8 @@ constexpr auto kParameters = std::to_array<Parameter>({
      .unique = true},
     {.name = "allow_stonith_disabled",
      .shortdesc = "Start without fencing",
-     .longdesc = "Start even if stonith-enabled is false. All locks then hang when a node is lost.",
+     .longdesc = "If true, the resource starts even if stonith-enabled is false. All locks then "
+                 "hang when a node fails.",
      .default_value = "false",
      .type = ParameterType::boolean},
 });
@@ -176,7 +177,8 @@ Strings command_line(const ActionContext& context) {
 ActionResult without_daemon() {
   return entries_of(kLockspaces).empty()
              ? ActionResult::not_running()
-             : ActionResult::failed("lockspaces remain without dlm_controld; the node must reboot");
+             : ActionResult::failed(
+                   "dlm_controld is not running, but DLM lockspaces still exist. Reboot the node");
 }
 
 class ControldAgent final : public agent::ResourceAgent {
@@ -199,7 +201,8 @@ class ControldAgent final : public agent::ResourceAgent {
     wait_for(context, [&] { return has_members() || !find_daemon(context); });
     return has_members() && find_daemon(context)
                ? ActionResult::ok()
-               : ActionResult::failed("dlm_controld did not become ready; see its journal");
+               : ActionResult::failed(
+                     "dlm_controld did not become ready. Check its messages in the journal");
   }
 
   ActionResult stop(const ActionContext& context) override {
@@ -207,7 +210,9 @@ class ControldAgent final : public agent::ResourceAgent {
       ::kill(*pid, SIGTERM);
     }
     if (!wait_for(context, [&] { return !find_daemon(context); })) {
-      return ActionResult::failed("dlm_controld does not exit; a lockspace may be in use");
+      return ActionResult::failed(
+          "dlm_controld did not exit before the timeout. Check whether a lockspace is still in use "
+          "(dlm_tool ls)");
     }
     const ActionResult state = without_daemon();
     return state.code == OcfExitCode::not_running ? ActionResult::ok() : state;
@@ -220,12 +225,16 @@ class ControldAgent final : public agent::ResourceAgent {
     const std::string status = run(context, {"dlm_tool", "status", "-v"}).value_or("");
     return status.find("stateful_merge_wait=1") == std::string::npos
                ? ActionResult::ok()
-               : ActionResult::failed("two partitions with locks have merged; one must be fenced");
+               : ActionResult::failed(
+                     "two cluster partitions with active DLM lockspaces have merged. Fence the "
+                     "nodes of one partition");
   }
 
   ActionResult validate_all(const ActionContext& context) override {
     return agent::is_true(context.meta("globally-unique").value_or(""))
-               ? ActionResult::misconfigured("the clone must not be globally unique")
+               ? ActionResult::misconfigured(
+                     "controld must be an anonymous clone. Set the meta attribute "
+                     "globally-unique=false")
                : ActionResult::ok();
   }
 };

@@ -24,18 +24,18 @@ using std::chrono::milliseconds;
 
 constexpr auto kParameters = std::to_array<Parameter>({
     {.name = "startdelay",
-     .shortdesc = "Seconds that a start takes",
-     .longdesc = "How long a start takes, in seconds.",
+     .shortdesc = "Start delay",
+     .longdesc = "The duration of the start action, in seconds.",
      .default_value = "20",
      .type = ParameterType::integer},
     {.name = "stopdelay",
-     .shortdesc = "Seconds that a stop takes",
-     .longdesc = "How long a stop takes, in seconds.",
+     .shortdesc = "Stop delay",
+     .longdesc = "The duration of the stop action, in seconds.",
      .default_value = "30",
      .type = ParameterType::integer},
     {.name = "mondelay",
-     .shortdesc = "Seconds that a monitor takes",
-     .longdesc = "How long a monitor takes, in seconds, a probe too.",
+     .shortdesc = "Monitor delay",
+     .longdesc = "The duration of a monitor or probe, in seconds.",
      .default_value = "30",
      .type = ParameterType::integer},
 });
@@ -52,7 +52,9 @@ constexpr auto kActions = std::to_array<Action>({
 constexpr Description kDescription{
     .type = "Delay",
     .shortdesc = "Waits for a defined time",
-    .longdesc = "A resource that does nothing but take its time at start, stop and monitor.",
+    .longdesc =
+        "A test resource that only waits for a configured time in its start, stop and monitor "
+        "actions.",
     .parameters = kParameters,
     .actions = kActions,
     .capabilities = "",
@@ -128,7 +130,7 @@ class DelayAgent final : public mainstay::agent::ResourceAgent {
       if (!is_plain_number(context.parameter(name))) {
         return ActionResult{OcfExitCode::err_args, std::string(name) + " [" +
                                                        std::string(context.parameter(name)) +
-                                                       "] is no number of seconds"};
+                                                       "] is not a valid number of seconds"};
       }
     }
     return std::nullopt;

@@ -21,8 +21,8 @@ using mainstay::pseudo::StateFile;
 constexpr auto kParameters = std::to_array<Parameter>({
     {.name = "state",
      .shortdesc = "State file",
-     .longdesc = "Where to keep the state; without it Dummy-RESOURCE.state in the agents' state "
-                 "directory, /run/resource-agents.",
+     .longdesc = "The path of the state file. The default is Dummy-RESOURCE.state in the agents' "
+                 "state directory, /run/resource-agents.",
      .unique = true},
     {.name = "fake",
      .shortdesc = "Fake attribute that can be changed to cause a reload",
@@ -62,8 +62,7 @@ constexpr Description kDescription{
     .type = "Dummy",
     .shortdesc = "Example stateless resource agent",
     .longdesc =
-        "Does nothing but keep track of whether it is running. For tests, and as a "
-        "template for agents.",
+        "Only records whether it is running. Use it for tests and as a template for new agents.",
     .parameters = kParameters,
     .actions = kActions,
     .capabilities = "",

@@ -30,29 +30,30 @@ using mainstay::pseudo::StateFile;
 constexpr auto kParameters = std::to_array<Parameter>({
     {.name = "state",
      .shortdesc = "State file",
-     .longdesc = "Where to keep the state; without it Dummy-RESOURCE.state in /var/run, without "
-                 "the number of a clone's instance unless it is globally-unique.",
+     .longdesc =
+         "The path of the state file. The default is /var/run/Dummy-RESOURCE.state. RESOURCE "
+         "includes the clone instance number only if the clone is globally unique.",
      .unique = true},
     {.name = "passwd",
      .shortdesc = "Password",
-     .longdesc = "Stands for a password and does nothing.",
+     .longdesc = "A fake password. It has no effect.",
      .default_value = "",
      .reloadable = true},
     {.name = "fake",
-     .shortdesc = "Does nothing, may be changed",
-     .longdesc = "Does nothing. A change of it causes a reload of the agent.",
+     .shortdesc = "Fake parameter that can be changed to cause a reload",
+     .longdesc = "A fake parameter. Changing it causes an agent reload and has no other effect.",
      .default_value = "dummy",
      .reloadable = true},
     {.name = "op_sleep",
-     .shortdesc = "Seconds that each action takes",
-     .longdesc = "Seconds that start, stop and monitor take, to see what a cluster does with slow "
-                 "actions.",
+     .shortdesc = "Duration of each action in seconds",
+     .longdesc = "The duration of the start, stop and monitor actions, in seconds. Use it to test "
+                 "how the cluster handles slow actions.",
      .default_value = "0",
      .reloadable = true},
     {.name = "fail_start_on",
      .shortdesc = "Node on which starts are reported as failed",
-     .longdesc = "On the node of this name (uname -n) start, migrate_from and reload-agent answer "
-                 "that they have failed, though they have not.",
+     .longdesc = "The name of a node (uname -n). On this node, start, migrate_from and "
+                 "reload-agent report a failure although they succeed.",
      .default_value = "",
      .reloadable = true},
     mainstay::pseudo::kEnvironmentFile,
@@ -76,8 +77,8 @@ constexpr Description kDescription{
     .version = "2.1",
     .shortdesc = "Example stateless resource agent",
     .longdesc =
-        "Does nothing but keep track of whether it is running, and on request lets actions "
-        "fail or take long. For tests.",
+        "Only records whether it is running. Parameters can make its actions slow or make them "
+        "fail. Use it for tests.",
     .parameters = kParameters,
     .actions = kActions,
     .capabilities = "",
@@ -121,7 +122,7 @@ ActionResult code_in(const StateFile& file) {
   unsigned code = 0;
   std::from_chars(text.data(), text.data() + text.size(), code);
   return {static_cast<OcfExitCode>(code % 256U),
-          "CPU ejected: the state file orders exit code " + std::to_string(code)};
+          "CPU ejected: the state file specifies exit code " + std::to_string(code)};
 }
 
 class PacemakerDummy final : public mainstay::agent::ResourceAgent {
@@ -138,7 +139,7 @@ class PacemakerDummy final : public mainstay::agent::ResourceAgent {
       }
     }
     return is_named(context.parameter("fail_start_on"))
-               ? ActionResult::failed("reported as failed, as fail_start_on wants")
+               ? ActionResult::failed("simulated failure: fail_start_on is set to this node")
                : ActionResult::ok();
   }
 
@@ -168,7 +169,7 @@ class PacemakerDummy final : public mainstay::agent::ResourceAgent {
     }
     const std::string_view pause = context.parameter("op_sleep");
     if (!pause.empty() && pause.find_first_of("0123456789") == std::string_view::npos) {
-      return ActionResult::misconfigured("op_sleep is no number of seconds");
+      return ActionResult::misconfigured("op_sleep is not a valid number of seconds");
     }
     if (context.check_level() == 10 && !state_file(context).is_writable()) {
       return {OcfExitCode::err_args,
@@ -201,7 +202,7 @@ class PacemakerDummy final : public mainstay::agent::ResourceAgent {
     }
     const StateFile mark = marker(state_file(context));
     if (alone && mark.exists()) {
-      context.log(LogSeverity::error, mark.path() + " exists already");
+      context.log(LogSeverity::error, mark.path() + " already exists");
       return ActionResult::failed("alternate universe collision");
     }
     (void)mark.create();
@@ -222,7 +223,7 @@ class PacemakerDummy final : public mainstay::agent::ResourceAgent {
     }
     switch (context.check_level()) {
       case 10:
-        return mainstay::pseudo::pause(context, kSlowMonitor, "a monitor of depth 10");
+        return mainstay::pseudo::pause(context, kSlowMonitor, "the depth 10 monitor");
       case 20: {
         std::random_device dice;
         return dice() % 5 == 1 ? ActionResult::failed("smoke detected near CPU fan")

@@ -87,16 +87,17 @@ class Session final : public power::PowerSwitch {
       return fail(Errc::unavailable, "OpenIPMI cannot set up the connection");
     }
     if (!library_.run_until([this] { return is_up_.has_value(); }, deadline)) {
-      return fail(Errc::timed_out, "the BMC does not answer");
+      return fail(Errc::timed_out, "the BMC did not respond before the timeout");
     }
     const auto guard = library_.lock();
-    return is_up_ == true ? Status(Done{}) : fail(Errc::unavailable, "the BMC refuses the session");
+    return is_up_ == true ? Status(Done{})
+                          : fail(Errc::unavailable, "cannot open an IPMI session with the BMC");
   }
 
   Result<Power> read(Clock::time_point deadline) override {
     const Result<Bytes> answer = command(IPMI_GET_CHASSIS_STATUS_CMD, {}, deadline);
     if (!answer || answer->size() < 2) {
-      return answer ? fail(Errc::invalid_input, "the BMC's answer is too short") : answer.error();
+      return answer ? fail(Errc::invalid_input, "the BMC's response is too short") : answer.error();
     }
     return (answer->at(1) & 1U) != 0 ? Power::on : Power::off;
   }
@@ -174,12 +175,12 @@ class Session final : public power::PowerSwitch {
     const Response answer = std::make_shared<std::optional<Bytes>>();
     if (!send(code, data, answer) ||
         !library_.run_until([&] { return answer->has_value(); }, deadline)) {
-      return fail(Errc::timed_out, "the BMC does not answer");
+      return fail(Errc::timed_out, "the BMC did not respond before the timeout");
     }
     const Bytes bytes = answer->value_or(Bytes{});
     if (bytes.empty() || bytes.front() != 0) {
       return fail(Errc::unavailable,
-                  formatted("the command ended with completion code {:#04x}",
+                  formatted("the IPMI command failed with completion code {:#04x}",
                             bytes.empty() ? IPMI_UNKNOWN_ERR_CC : bytes.front()));
     }
     return bytes;

@@ -11,19 +11,19 @@ namespace {
 using agent::ActionContext;
 
 constexpr auto kParameters = std::to_array<agent::Parameter>({
-    {.name = "ip", .shortdesc = "Address or host name of the BMC"},
-    {.name = "ipaddr", .shortdesc = "Older name of ip"},
+    {.name = "ip", .shortdesc = "IP address or host name of the BMC"},
+    {.name = "ipaddr", .shortdesc = "Alias for ip"},
     {.name = "ipport", .shortdesc = "UDP port of the BMC", .default_value = "623"},
     {.name = "username", .shortdesc = "Login name"},
-    {.name = "login", .shortdesc = "Older name of username"},
+    {.name = "login", .shortdesc = "Alias for username"},
     {.name = "password", .shortdesc = "Login password"},
-    {.name = "passwd", .shortdesc = "Older name of password"},
+    {.name = "passwd", .shortdesc = "Alias for password"},
     {.name = "lanplus", .shortdesc = "Use IPMI 2.0"},
     {.name = "cipher", .shortdesc = "Cipher suite", .default_value = "3"},
     {.name = "privlvl", .shortdesc = "Privilege level", .default_value = "administrator"},
-    {.name = "method", .shortdesc = "How to reboot", .default_value = "onoff"},
+    {.name = "method", .shortdesc = "Reboot method", .default_value = "onoff"},
     {.name = "power_wait", .shortdesc = "Seconds to wait after a power request"},
-    {.name = "power_timeout", .shortdesc = "Seconds to wait for the new power state"},
+    {.name = "power_timeout", .shortdesc = "Timeout in seconds for reaching the new power state"},
 });
 
 constexpr agent::Description kDescription{
@@ -31,7 +31,7 @@ constexpr agent::Description kDescription{
     .provider = "",
     .type = "fence_ipmilan",
     .shortdesc = "Fence agent for IPMI",
-    .longdesc = "Switches a machine off and on through its BMC.",
+    .longdesc = "Powers a machine off and on through its BMC, using IPMI 2.0.",
     .parameters = kParameters,
     .actions = power::kActions,
     .capabilities = "",
@@ -46,9 +46,9 @@ class IpmilanAgent final : public power::PowerAgent {
     const std::string host = power::parameter(context, "ip", "ipaddr");
     if (!power::is_enabled(context.parameter("lanplus")) || context.parameter("cipher") != "3" ||
         (level != "operator" && level != "administrator") || host.empty()) {
-      return fail(
-          Errc::unsupported,
-          "the plugin requires ip, lanplus=1, cipher 3, and privlvl operator or administrator");
+      return fail(Errc::unsupported,
+                  "the native agent requires ip, lanplus=1, cipher=3, and privlvl=operator or "
+                  "privlvl=administrator");
     }
     Result<std::string> address = power::resolve(host, deadline);
     if (!address) {

@@ -88,7 +88,9 @@ HttpsClient::~HttpsClient() = default;
 Result<std::string> HttpsClient::request(const std::string& path, const std::string& body,
                                          Clock::time_point deadline) {
   if (!path.starts_with('/') || std::ranges::any_of(path, [](char c) { return c <= ' '; })) {
-    return fail(Errc::invalid_input, "a Redfish URI is not a plain path");
+    return fail(Errc::invalid_input,
+                "a Redfish URI is invalid: it must be an absolute path without spaces or control "
+                "characters");
   }
   constexpr unsigned kHttp11 = 11;
   http::request<http::string_body> request(body.empty() ? http::verb::get : http::verb::post, path,
@@ -118,8 +120,8 @@ Result<std::string> HttpsClient::request(const std::string& path, const std::str
     return fail(Errc::unavailable, formatted("{}: {}", server_.host, error.message()));
   }
   if (http::to_status_class(parser.get().result_int()) != http::status_class::successful) {
-    return fail(Errc::unavailable,
-                formatted("{} answers with status {}", path, parser.get().result_int()));
+    return fail(Errc::unavailable, formatted("the request for {} returned HTTP status {}", path,
+                                             parser.get().result_int()));
   }
   return parser.release().body();
 }
@@ -129,7 +131,7 @@ Result<Json> HttpsClient::get(const std::string& path, Clock::time_point deadlin
   try {
     return body ? Result<Json>(parse_json(*body)) : Result<Json>(body.error());
   } catch (const Json::exception&) {
-    return fail(Errc::invalid_input, path + " does not answer with JSON");
+    return fail(Errc::invalid_input, path + " did not return valid JSON");
   }
 }
 

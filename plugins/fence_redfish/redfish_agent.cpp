@@ -14,20 +14,20 @@ using power::Clock;
 using power::Power;
 
 constexpr auto kParameters = std::to_array<agent::Parameter>({
-    {.name = "ip", .shortdesc = "Address or host name of the BMC"},
-    {.name = "ipaddr", .shortdesc = "Older name of ip"},
+    {.name = "ip", .shortdesc = "IP address or host name of the BMC"},
+    {.name = "ipaddr", .shortdesc = "Alias for ip"},
     {.name = "ipport", .shortdesc = "TCP port of the BMC", .default_value = "443"},
     {.name = "username", .shortdesc = "Login name"},
-    {.name = "login", .shortdesc = "Older name of username"},
+    {.name = "login", .shortdesc = "Alias for username"},
     {.name = "password", .shortdesc = "Login password"},
-    {.name = "passwd", .shortdesc = "Older name of password"},
-    {.name = "ssl_insecure", .shortdesc = "Do not verify the certificate"},
+    {.name = "passwd", .shortdesc = "Alias for password"},
+    {.name = "ssl_insecure", .shortdesc = "Do not verify the BMC's TLS certificate"},
     {.name = "redfish_uri",
-     .shortdesc = "Path of the service root",
+     .shortdesc = "Path of the Redfish service root",
      .default_value = "/redfish/v1"},
-    {.name = "systems_uri", .shortdesc = "Path of the system to switch"},
+    {.name = "systems_uri", .shortdesc = "Path of the Redfish system to power off and on"},
     {.name = "power_wait", .shortdesc = "Seconds to wait after a power request"},
-    {.name = "power_timeout", .shortdesc = "Seconds to wait for the new power state"},
+    {.name = "power_timeout", .shortdesc = "Timeout in seconds for reaching the new power state"},
 });
 
 constexpr agent::Description kDescription{
@@ -35,7 +35,7 @@ constexpr agent::Description kDescription{
     .provider = "",
     .type = "fence_redfish",
     .shortdesc = "Fence agent for Redfish",
-    .longdesc = "Switches a machine off and on through the Redfish service of its BMC.",
+    .longdesc = "Powers a machine off and on through the Redfish service of its BMC.",
     .parameters = kParameters,
     .actions = power::kActions,
     .capabilities = "",
@@ -47,7 +47,7 @@ Result<std::string> text_at(const Result<Json>& document, const std::string& poi
   }
   const Json::json_pointer place(pointer);
   if (!document->contains(place) || !document->at(place).is_string()) {
-    return fail(Errc::invalid_input, "the BMC's answer lacks " + pointer);
+    return fail(Errc::invalid_input, "the BMC's response does not contain " + pointer);
   }
   return document->at(place).get<std::string>();
 }
@@ -69,7 +69,8 @@ class System final : public power::PowerSwitch {
     const Result<Json> list = client_.get(*systems, deadline);
     const Result<std::string> first = text_at(list, "/Members/0/@odata.id");
     if (!first || list->at("Members").size() != 1) {
-      return first ? fail(Errc::unsupported, "the BMC has several systems; set systems_uri")
+      return first ? fail(Errc::unsupported,
+                          "the BMC manages several systems. Set systems_uri on the fence device")
                    : first.error();
     }
     path_ = *first;
@@ -107,7 +108,7 @@ class RedfishAgent final : public power::PowerAgent {
     unsigned short port = 0;
     const auto [end, error] = std::from_chars(port_text.begin(), port_text.end(), port);
     if (host.empty() || error != std::errc() || end != port_text.end()) {
-      return fail(Errc::unsupported, "the plugin requires ip, and a number as ipport");
+      return fail(Errc::unsupported, "the native agent requires ip and a numeric ipport");
     }
     const Result<std::string> address = power::resolve(host, deadline);
     if (!address) {

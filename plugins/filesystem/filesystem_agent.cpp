@@ -182,7 +182,7 @@ ActionResult FilesystemAgent::start(const ActionContext& context) {
   const CloneVerdict verdict = judge_clone(context, settings);
   if (verdict.refused) {
     return ActionResult::misconfigured("DANGER! " + settings.fstype + " on " + settings.device +
-                                       " is NOT cluster-aware: it is not mounted as a clone");
+                                       " is NOT cluster-aware and cannot be mounted by a clone");
   }
   if (!verdict.warning.empty()) {
     context.log(LogSeverity::warning, verdict.warning);
@@ -198,15 +198,15 @@ ActionResult FilesystemAgent::start(const ActionContext& context) {
   if (const Mount* there = find_at(*mounts, target.mount_point)) {
     return is_own(target, *mounts, *there)
                ? ActionResult::ok()
-               : ActionResult::failed(describe(*there) + " is mounted at " + settings.directory +
-                                      ", not " + settings.device);
+               : ActionResult::failed(describe(*there) + " is already mounted at " +
+                                      settings.directory + " instead of " + settings.device);
   }
   const std::string type = kernel_name(settings.fstype);
   if (!type.empty() && type != "none" && !is_known_to_kernel(type)) {
     (void)process::run_program({"modprobe", type}, context.deadline() - kReserve);
     if (!is_known_to_kernel(type)) {
-      return ActionResult::not_installed("The kernel does not know filesystem " + type +
-                                         " and has no module for it");
+      return ActionResult::not_installed("the kernel does not support filesystem type " + type +
+                                         ", and no module for it could be loaded");
     }
   }
   if (needs_own_helper(settings.fstype) && !has_helper(settings.fstype)) {
@@ -272,7 +272,8 @@ Status FilesystemAgent::release_until(const ActionContext& context, const Settin
     const Mount top = *find_at(*mounts, mount.target);
     if (!last) {
       if (is_covered(top)) {  // by its path others would be found, and ended
-        return fail(Errc::unavailable, "something else is mounted above " + mount.target);
+        return fail(Errc::unavailable,
+                    "another filesystem is mounted over a parent directory of " + mount.target);
       }
       if (Clock::now() >= patience.end) {
         return last;
@@ -373,10 +374,12 @@ ActionResult FilesystemAgent::monitor(const ActionContext& context) {
   const Mount* top = find_at(*mounts, target.mount_point);
   if (find_own(target, *mounts) == nullptr) {
     return ActionResult::not_running(
-        top == nullptr ? "" : describe(*top) + " is mounted there, not " + target.settings.device);
+        top == nullptr ? ""
+                       : describe(*top) + " is mounted at the mount point instead of " +
+                             target.settings.device);
   }
   if (!is_own(target, *mounts, *top)) {
-    return ActionResult::failed(describe(*top) + " is mounted over it");
+    return ActionResult::failed(describe(*top) + " is mounted on top of the resource's filesystem");
   }
   return context.action() == "status" ? ActionResult::ok() : look_deeper(context, target);
 }

@@ -38,12 +38,13 @@ class MountWatches::Hub {
     epoll_event event{};
     event.events = EPOLLPRI;
     if (!table || !changes || ::epoll_ctl(changes.get(), EPOLL_CTL_ADD, table.get(), &event) != 0) {
-      return fail_errno("watch mounts");
+      return fail_errno("cannot watch the mount table");
     }
     auto hub = std::make_shared<Hub>(std::move(table), std::move(changes));
     hub->listening_ = watcher.listen(hub->changes_.get(), [hub = hub.get()] { hub->receive(); });
     if (!*hub->listening_) {
-      return fail(Errc::limit_exceeded, "watch mounts: the agent host watches too much");
+      return fail(Errc::limit_exceeded,
+                  "cannot watch the mount table: the agent host has too many watches");
     }
     return hub;
   }

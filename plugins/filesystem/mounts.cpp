@@ -93,7 +93,7 @@ bool is_served(const std::string& fstype) {
 }  // namespace
 
 Result<std::vector<Mount>> list_mounts(const std::string& table_file) {
-  const std::string what = "read " + table_file;
+  const std::string what = "cannot read " + table_file;
   const Table table(mnt_new_table_from_file(table_file.c_str()));
   const Iterator iterator(mnt_new_iter(MNT_ITER_FORWARD));
   if (!table || !iterator) {
@@ -181,7 +181,7 @@ bool has_helper(const std::string& fstype) {
 
 Status mount(const std::string& device, const std::string& directory, const std::string& fstype,
              const std::string& options, std::chrono::steady_clock::time_point deadline) {
-  const std::string what = "mount " + device + " at " + directory;
+  const std::string what = "cannot mount " + device + " at " + directory;
   if (has_helper(fstype)) {
     std::vector<std::string> words = {"mount", "-t", fstype};
     if (!options.empty()) {
@@ -210,7 +210,7 @@ Status mount(const std::string& device, const std::string& directory, const std:
 }
 
 Status unmount(const Mount& mounted, bool force, std::chrono::steady_clock::time_point deadline) {
-  const std::string what = "unmount " + mounted.target;
+  const std::string what = "cannot unmount " + mounted.target;
   if (is_served(mounted.fstype)) {
     return force ? run({"umount", "-f", "--", mounted.target}, what, deadline)
                  : run({"umount", "--", mounted.target}, what, deadline);

@@ -13,61 +13,68 @@ using mainstay::agent::ParameterType;
 
 constexpr auto kParameters = std::to_array<Parameter>({
     {.name = "device",
-     .shortdesc = "What to mount",
-     .longdesc = R"(A block device by its path, UUID=… or LABEL=… (also "-U …", "-L …"); )"
-                 R"(HOST:/EXPORT of a file server; a directory to bind; "tmpfs".)",
+     .shortdesc = "Device or other source to mount",
+     .longdesc =
+         "The source to mount: a block device (a path, UUID=..., LABEL=..., \"-U ...\" or \"-L "
+         "...\"), HOST:/EXPORT of a file server, a directory for a bind mount, or \"tmpfs\".",
      .default_value = "",
      .required = true},
     {.name = "directory",
      .shortdesc = "Mount point",
-     .longdesc = "The directory at which to mount; made at start if it does not exist.",
+     .longdesc = "The mount point. The start action creates the directory if it does not exist.",
      .default_value = "",
      .required = true},
     {.name = "fstype",
-     .shortdesc = "Type of the filesystem",
-     .longdesc = "As for mount(8): \"xfs\", \"ext4\", \"nfs4\", \"tmpfs\", … \"none\" for bind "
-                 "mounts. Without it the type is found out.",
+     .shortdesc = "Filesystem type",
+     .longdesc = "The filesystem type as for mount(8), for example \"xfs\", \"ext4\", \"nfs4\" or "
+                 "\"tmpfs\". Use \"none\" for a bind mount. By default, the type is detected.",
      .default_value = ""},
     {.name = "options",
      .shortdesc = "Mount options",
-     .longdesc = "As for mount -o. \"bind\" makes a bind mount.",
+     .longdesc = "Mount options as for mount -o. Use \"bind\" for a bind mount.",
      .default_value = ""},
     {.name = "statusfile_prefix",
-     .shortdesc = "Where monitors of depth 20 write",
-     .longdesc = "Beginning of the status file's path below the mount point. A monitor of depth 20 "
-                 "writes and reads it.",
+     .shortdesc = "Status file prefix for the depth 20 monitor",
+     .longdesc = "The prefix of the status file's path, relative to the mount point. A monitor "
+                 "with OCF_CHECK_LEVEL=20 writes and reads this file.",
      .default_value = ".Filesystem_status/"},
     {.name = "run_fsck",
-     .shortdesc = "Whether to check the filesystem before it is mounted",
-     .longdesc = "\"auto\": unless the type checks itself; \"force\"; \"no\".",
+     .shortdesc = "Run fsck before mounting",
+     .longdesc = "\"auto\" runs fsck before mounting unless the filesystem type does not require "
+                 "it. \"force\" always runs fsck. \"no\" never runs it.",
      .default_value = "auto"},
     {.name = "fast_stop",
-     .shortdesc = "Give up early when nothing can free the filesystem",
-     .longdesc = "Whether stop tries for six seconds only, instead of for the action's timeout.",
+     .shortdesc = "Fail early if the filesystem stays busy",
+     .longdesc = "If true, the stop action tries to unmount for only six seconds instead of until "
+                 "its timeout.",
      .default_value = "no",
      .type = ParameterType::boolean},
     {.name = "force_clones",
-     .shortdesc = "Allow a clone of a filesystem that is not made for it",
-     .longdesc = "Allows a local filesystem to run as a clone. Two nodes that write to the same "
-                 "device destroy it.",
+     .shortdesc = "Allow cloning a filesystem that is not cluster-aware",
+     .longdesc = "If true, a local filesystem can run as a clone. If two nodes write to the same "
+                 "device, they corrupt the filesystem.",
      .default_value = "false",
      .type = ParameterType::boolean},
     {.name = "force_unmount",
-     .shortdesc = "Whose processes to end when the filesystem is busy",
-     .longdesc = "\"true\": all that use the filesystem; \"safe\": those with files below the "
-                 "mount point, found without touching it; \"false\": none.",
+     .shortdesc = "Processes to terminate if the filesystem is busy",
+     .longdesc = "Selects the processes that the stop action terminates if the filesystem is busy. "
+                 "\"true\": all processes that use the filesystem. \"safe\": processes with open "
+                 "files below the mount point, which the agent finds without accessing the "
+                 "filesystem. \"false\": none.",
      .default_value = "true"},
     {.name = "term_signals",
-     .shortdesc = "Signals for the first half of stop",
-     .longdesc = "Sent, one after the other, to those who use the filesystem.",
+     .shortdesc = "Signals for the first half of the stop timeout",
+     .longdesc = "The signals to send, in order, to processes that use the filesystem during the "
+                 "first half of the stop timeout.",
      .default_value = "TERM"},
     {.name = "kill_signals",
-     .shortdesc = "Signals for the second half of stop",
-     .longdesc = "Sent, one after the other, to those who still use the filesystem.",
+     .shortdesc = "Signals for the second half of the stop timeout",
+     .longdesc = "The signals to send, in order, to processes that still use the filesystem during "
+                 "the second half of the stop timeout.",
      .default_value = "KILL"},
     {.name = "signal_delay",
      .shortdesc = "Seconds between signals",
-     .longdesc = "How long to wait, at most, for those who were signalled.",
+     .longdesc = "The maximum time in seconds to wait for processes to exit after each signal.",
      .default_value = "1",
      .type = ParameterType::integer},
 });
@@ -84,12 +91,12 @@ constexpr auto kActions = std::to_array<Action>({
 constexpr Description kDescription{
     .type = "Filesystem",
     .version = "1.1",
-    .shortdesc = "Manages mounts of filesystems",
+    .shortdesc = "Manages filesystem mounts",
     .longdesc =
-        "Mounts a filesystem on the active node and unmounts it again. A monitor looks "
-        "whether it is mounted; of depth 10 it also reads the device, of depth 20 it "
-        "writes and reads a file. Native: by libmount, and told by the kernel when "
-        "something is unmounted.",
+        "Mounts and unmounts a filesystem. The monitor checks that the filesystem is mounted. With "
+        "OCF_CHECK_LEVEL=10 it also reads the device, and with OCF_CHECK_LEVEL=20 it writes and "
+        "reads a status file. This native agent uses libmount and detects an unmount through "
+        "kernel events.",
     .parameters = kParameters,
     .actions = kActions,
     // Mounts, the search for users of a filesystem and their end; and what mount's helpers need,

@@ -125,13 +125,13 @@ std::optional<ActionResult> read_signalling(const ActionContext& context, Settin
     if (auto read = read_signals(context.parameter(name))) {
       *signals = std::move(*read);
     } else if (context.judges_parameters()) {
-      return complain(name, "names something that is no signal");
+      return complain(name, "contains an invalid signal");
     }
   }
   if (const auto delay = read_seconds(context.parameter("signal_delay"))) {
     settings.signal_delay = *delay;
   } else if (context.judges_parameters()) {
-    return complain("signal_delay", "is no number of seconds");
+    return complain("signal_delay", "is not a valid number of seconds");
   }
   return std::nullopt;
 }
@@ -173,7 +173,7 @@ std::variant<Settings, ActionResult> read_settings(const ActionContext& context,
   Settings settings;
   settings.device = named_device(context.parameter("device"));
   if (settings.device.empty()) {
-    return context.refuse("device is not set");
+    return context.refuse("parameter device is required");
   }
   settings.fstype = context.parameter("fstype");
   settings.options = context.parameter("options");
@@ -183,7 +183,7 @@ std::variant<Settings, ActionResult> read_settings(const ActionContext& context,
   settings.directory = directory_of(context.parameter("directory"));
   if (settings.directory.empty() &&
       (context.action() == "start" || !settings.may_be_block_device)) {
-    return context.refuse("directory is not set");
+    return context.refuse("parameter directory is required");
   }
   settings.needs_fsck = wants_fsck(context.parameter("run_fsck"), settings.fstype);
   settings.fast_stop = context.is_true("fast_stop");
@@ -218,8 +218,8 @@ CloneVerdict judge_clone(const ActionContext& context, const Settings& settings)
   }
   return {.refused = false,
           .warning = settings.fstype + " on " + settings.device +
-                     " is NOT cluster-aware; mounted in several places because " +
-                     (forced ? "force_clones says so" : "it is read-only")};
+                     " is NOT cluster-aware. The clone may mount it on several nodes because " +
+                     (forced ? "force_clones is set" : "it is mounted read-only")};
 }
 
 }  // namespace mainstay::filesystem

@@ -59,7 +59,8 @@ Status Announcer::announce(Send send, int rounds, std::chrono::milliseconds inte
       (void)repeat(stop, send, rounds - 1, interval, Clock::time_point::max());
     });
   } catch (const std::system_error& error) {
-    return fail(Errc::unavailable, std::string("repeat the announcement: ") + error.what());
+    return fail(Errc::unavailable,
+                std::string("cannot repeat the address announcement: ") + error.what());
   }
   return Done{};
 }

@@ -93,8 +93,8 @@ Result<HolderAnswer> ask_holder(netlink::ArpSocket& arp, const netlink::Link& li
 
 /// What to do about it depends on whose machine that is.
 std::string had_by(const std::string& machine, const netlink::IpAddress& ip) {
-  return "another machine, " + machine + ", has " + ip.text() +
-         " too; give it another address, or this resource";
+  return "duplicate IP address: another machine (" + machine + ") also uses " + ip.text() +
+         ". Change the address of that machine or of this resource";
 }
 
 }  // namespace
@@ -181,7 +181,7 @@ std::variant<Ipaddr2Agent::Target, ActionResult> Ipaddr2Agent::prepare(
   }
   auto opened = kernel_.open();
   if (!opened) {
-    return failed("reach the kernel", opened.error());
+    return failed("cannot connect to the kernel over netlink", opened.error());
   }
   Target target{std::get<Settings>(std::move(read)), {}, {}, {}, std::move(*opened)};
   Settings& settings = target.settings;
@@ -193,7 +193,7 @@ std::variant<Ipaddr2Agent::Target, ActionResult> Ipaddr2Agent::prepare(
   }
   auto around = look_around(*target.netlink, settings, judges_configuration(context));
   if (!around) {
-    return failed("choose an interface", around.error());
+    return failed("cannot select a network interface", around.error());
   }
   if (judges_configuration(context)) {
     if (auto complaint = network::check_address(settings)) {
@@ -206,7 +206,7 @@ std::variant<Ipaddr2Agent::Target, ActionResult> Ipaddr2Agent::prepare(
     }
     // Only a new address needs a broadcast address, and only that needs the others' addresses.
     if (const Status found = find_sources(*target.netlink, *around); !found) {
-      return failed("choose an interface", found.error());
+      return failed("cannot select a network interface", found.error());
     }
   }
   auto choice = network::choose_interface(settings, *around);
@@ -219,11 +219,11 @@ std::variant<Ipaddr2Agent::Target, ActionResult> Ipaddr2Agent::prepare(
     if (link) {
       target.link = std::move(*link);
     } else if (link.error().code != std::errc::no_such_device) {
-      return failed("look at the interface", link.error());
+      return failed("cannot query the network interface", link.error());
     }
   }
   if (target.link && target.link->hardware == ARPHRD_INFINIBAND) {
-    return ActionResult::decline("an InfiniBand interface");
+    return ActionResult::decline("an InfiniBand interface requires the OCF script");
   }
   if (auto complaint = choose_label(context, target)) {
     return *complaint;
@@ -241,10 +241,10 @@ ActionResult Ipaddr2Agent::await_unique(const ActionContext& context, const Targ
   for (;;) {
     auto found = find_address(target);
     if (!found) {
-      return failed("look at the new address", found.error());
+      return failed("cannot query the new IP address", found.error());
     }
     if (!*found) {
-      return ActionResult::failed("the new address has disappeared");
+      return ActionResult::failed("the IP address disappeared after it was added");
     }
     if (((*found)->flags & IFA_F_DADFAILED) != 0) {
       if (auto removed = target.netlink->remove_address(**found); !removed) {
@@ -252,7 +252,8 @@ ActionResult Ipaddr2Agent::await_unique(const ActionContext& context, const Targ
       }
       const auto machine = find_other_machine(context, target, seconds(1));
       return ActionResult::failed("IPv6 address collision " + target.settings.ip->text() +
-                                  " [DAD]" + (machine ? ": " + *machine + " has it" : ""));
+                                  " [DAD]" +
+                                  (machine ? ": " + *machine + " already uses the address" : ""));
     }
     if (((*found)->flags & IFA_F_TENTATIVE) == 0) {
       return ActionResult::ok();
@@ -273,7 +274,7 @@ ActionResult Ipaddr2Agent::announce(const ActionContext& context, const Target& 
   }
   auto link = target.netlink->find_link(target.link->index);
   if (!link) {
-    return failed("announce " + target.settings.ip->text(), link.error());
+    return failed("cannot announce " + target.settings.ip->text(), link.error());
   }
   auto send = [announce = kernel_.announce, link = std::move(*link), ip = *target.settings.ip] {
     return announce(link, ip);
@@ -285,7 +286,7 @@ ActionResult Ipaddr2Agent::announce(const ActionContext& context, const Target& 
     return ActionResult::ok();
   }
   context.log(LogSeverity::error,
-              "Could not announce " + target.settings.ip->text() + ": " + sent.error().context);
+              "cannot announce " + target.settings.ip->text() + ": " + sent.error().context);
   // As the script: an address that nobody heard of counts as started with IPv4, not with IPv6.
   return target.settings.is_ipv4() || background ? ActionResult::ok()
                                                  : ActionResult::failed(sent.error().context);
@@ -298,8 +299,8 @@ std::optional<std::string> Ipaddr2Agent::find_other_machine(const ActionContext&
   const auto link = target.netlink->find_link(target.link->index);
   const auto answer = link ? kernel_.ask_holder(*link, ip) : Result<HolderAnswer>(link.error());
   if (!answer) {
-    context.log(LogSeverity::warning,
-                "Could not ask who has " + ip.text() + ": " + answer.error().context);
+    context.log(LogSeverity::warning, "cannot check whether another machine uses " + ip.text() +
+                                          ": " + answer.error().context);
     return std::nullopt;
   }
   return (*answer)(
@@ -338,7 +339,7 @@ ActionResult Ipaddr2Agent::add(const ActionContext& context, Target& target) {
   if (target.settings.looks_for_others) {
     if (const auto machine = find_other_machine(context, target, seconds(2))) {
       return ActionResult::failed("IPv4 address collision " + target.settings.ip->text() +
-                                  " [DAD]: " + *machine + " has it");
+                                  " [DAD]: " + *machine + " already uses the address");
     }
   }
   const std::string what = "Failed to add " + target.settings.ip->text();
@@ -348,7 +349,7 @@ ActionResult Ipaddr2Agent::add(const ActionContext& context, Target& target) {
   }
   const netlink::Address address = wanted_address(target);
   if (address.broadcast && address.broadcast->family() != address.ip.family()) {
-    return ActionResult::failed(what + ": a broadcast address is for IPv4");
+    return ActionResult::failed(what + ": a broadcast address is valid only for IPv4");
   }
   context.log(LogSeverity::info, "Adding address " + address.ip.text() + "/" +
                                      std::to_string(address.prefix) + " to " + target.link->name);
@@ -375,9 +376,10 @@ ActionResult Ipaddr2Agent::add(const ActionContext& context, Target& target) {
       break;
     }
     if (*now_served != Served::down || left <= milliseconds(0)) {
-      return ActionResult::failed(what + (*now_served == Served::down
-                                              ? ": the device has status down"
-                                              : ": the address is not there"));
+      return ActionResult::failed(
+          what + (*now_served == Served::down
+                      ? ": the interface is down"
+                      : ": the address is missing from the interface after it was added"));
     }
     (*watch)->wait(left);
   }
@@ -403,7 +405,7 @@ ActionResult Ipaddr2Agent::start(const ActionContext& context) {
   }
   const auto before = served(target);
   if (!before) {
-    return failed("look for the address", before.error());
+    return failed("cannot look up the IP address", before.error());
   }
   switch (*before) {
     case Served::ok:
@@ -433,7 +435,7 @@ ActionResult Ipaddr2Agent::stop(const ActionContext& context) {
   auto& target = std::get<Target>(prepared);
   auto found = find_address(target);
   if (!found) {
-    return failed("look for the address", found.error());
+    return failed("cannot look up the IP address", found.error());
   }
   if (!*found) {
     return ActionResult::ok();
@@ -460,7 +462,7 @@ ActionResult Ipaddr2Agent::monitor(const ActionContext& context) {
   auto& target = std::get<Target>(prepared);
   const auto now = served(target);
   if (!now) {
-    return failed("look for the address", now.error());
+    return failed("cannot look up the IP address", now.error());
   }
   switch (*now) {
     case Served::ok:
@@ -468,9 +470,9 @@ ActionResult Ipaddr2Agent::monitor(const ActionContext& context) {
       return announce(context, target, target.settings.arp_count_refresh,
                       target.settings.arp_background);
     case Served::label_missing:
-      return ActionResult::failed("the address lacks its label " + target.label);
+      return ActionResult::failed("the IP address does not have the label " + target.label);
     case Served::down:
-      return ActionResult::not_running("the device " + target.link->name + " has status down");
+      return ActionResult::not_running("interface " + target.link->name + " is down");
     case Served::no:
       break;
   }

@@ -18,88 +18,91 @@ constexpr Parameter kParameters[] = {
     {.name = "nic",
      .shortdesc = "Network interface",
      .longdesc =
-         "The interface that gets the address. Without it, the one whose route leads to the "
-         "address. The form eth0:label is accepted; prefer iflabel."},
+         "The network interface for the address. By default, the agent selects the interface from "
+         "the routing table. The form eth0:label is accepted, but iflabel is preferred."},
     {.name = "cidr_netmask",
      .shortdesc = "CIDR netmask",
-     .longdesc =
-         "The length of the prefix, 24 for example; a dotted quad is converted. Without it, "
-         "that of the route which leads to the address."},
+     .longdesc = "The prefix length, for example 24. A dotted-quad netmask is converted. The "
+                 "default is the prefix length of the route that matches the address."},
     {.name = "netmask",
-     .shortdesc = "Old name of cidr_netmask",
-     .longdesc = "Old name of cidr_netmask.",
+     .shortdesc = "Deprecated alias for cidr_netmask",
+     .longdesc = "Deprecated alias for cidr_netmask.",
      .replaced_with = "cidr_netmask"},
     {.name = "broadcast",
      .shortdesc = "Broadcast address",
      .longdesc =
-         "The broadcast address; + and - set or clear all host bits. Without it, that of the "
-         "address which the matching route prefers. IPv4 only."},
+         "The broadcast address (IPv4 only). \"+\" sets all host bits and \"-\" clears them. The "
+         "default is the broadcast address of the matching route's preferred source address."},
     {.name = "proto",
-     .shortdesc = "Protocol of the route",
-     .longdesc = "Look for the interface only along routes of this origin, kernel for example."},
+     .shortdesc = "Routing protocol",
+     .longdesc = "If set, the agent uses only routes of this protocol, for example \"kernel\", to "
+                 "select the interface."},
     {.name = "iflabel",
      .shortdesc = "Interface label",
-     .longdesc =
-         "A label for the address, added to the name of the interface: at most 15 characters "
-         "together. IPv4 only."},
+     .longdesc = "A label for the address (IPv4 only). It is appended to the interface name, and "
+                 "the result must not exceed 15 characters."},
     {.name = "arp_interval",
-     .shortdesc = "Interval of announcements in ms",
-     .longdesc = "Milliseconds between two announcements of the address.",
+     .shortdesc = "Announcement interval in milliseconds",
+     .longdesc = "The interval between announcements of the address, in milliseconds.",
      .default_value = "200",
      .type = ParameterType::integer},
     {.name = "arp_count",
      .shortdesc = "Number of announcements",
-     .longdesc = "How often a started address is announced by gratuitous ARP or unsolicited "
-                 "neighbour advertisement.",
+     .longdesc = "The number of gratuitous ARP packets (IPv4) or unsolicited neighbor "
+                 "advertisements (IPv6) to send at start.",
      .default_value = "5",
      .type = ParameterType::integer},
     {.name = "arp_count_refresh",
      .shortdesc = "Number of announcements at each monitor",
-     .longdesc = "How often an active address is announced at each monitor.",
+     .longdesc = "The number of announcements to send at each monitor.",
      .default_value = "0",
      .type = ParameterType::integer},
     {.name = "arp_bg",
      .shortdesc = "Announce in the background",
-     .longdesc = "Whether start returns before the last announcement. The default is true for IPv4 "
-                 "and false for IPv6."},
+     .longdesc = "If true, the start action returns before the last announcement is sent. The "
+                 "default is true for IPv4 and false for IPv6."},
     {.name = "arp_sender",
-     .shortdesc = "Who announces",
-     .longdesc = "send_arp, the default, is done natively; iputils_arping, libnet_arping and "
-                 "ipoibarping make the script serve the resource."},
+     .shortdesc = "Program that sends the announcements",
+     .longdesc = "The native agent implements the default, send_arp. For iputils_arping, "
+                 "libnet_arping and ipoibarping, mainstay runs the OCF script."},
     {.name = "flush_routes",
      .shortdesc = "Flush the routing cache on stop",
-     .longdesc = "Whether to flush the kernel's routing cache after the address was removed.",
+     .longdesc = "If true, the stop action flushes the kernel's routing cache after it removes the "
+                 "address.",
      .default_value = "false",
      .type = ParameterType::boolean},
     {.name = "run_arping",
-     .shortdesc = "Look for a collision first",
-     .longdesc = "Whether start asks by ARP, for two seconds, if another machine has the IPv4 "
-                 "address, and fails then. Of IPv6 addresses the kernel finds out.",
+     .shortdesc = "Check for an IPv4 address collision before starting",
+     .longdesc = "If true, the start action checks with ARP for two seconds whether another "
+                 "machine uses the IPv4 address, and fails if one does. For IPv6, the kernel "
+                 "performs duplicate address detection.",
      .default_value = "false",
      .type = ParameterType::boolean},
     {.name = "nodad",
-     .shortdesc = "No duplicate address detection",
-     .longdesc = "Whether an IPv6 address is used without duplicate address detection.",
+     .shortdesc = "Disable duplicate address detection",
+     .longdesc = "If true, an IPv6 address is added without duplicate address detection.",
      .default_value = "false",
      .type = ParameterType::boolean},
     {.name = "noprefixroute",
-     .shortdesc = "No route for the prefix",
-     .longdesc = "Whether the kernel shall make no route for the prefix of the address.",
+     .shortdesc = "Do not create a prefix route",
+     .longdesc = "If true, the kernel does not create a route for the prefix of the address.",
      .default_value = "false",
      .type = ParameterType::boolean},
     {.name = "preferred_lft",
      .shortdesc = "Preferred lifetime of an IPv6 address",
-     .longdesc = "Seconds, or forever. 0 makes the address deprecated at once, so that it is not "
-                 "chosen as a source.",
+     .longdesc =
+         "The preferred lifetime of an IPv6 address in seconds, or \"forever\". 0 deprecates the "
+         "address immediately, so that the kernel does not select it as a source address.",
      .default_value = "forever"},
     {.name = "check_link_status",
-     .shortdesc = "Check the link",
-     .longdesc = "Whether an address on an interface without link counts as not running.",
+     .shortdesc = "Check the link status",
+     .longdesc =
+         "If true, the resource is reported as not running when the link of its interface is down.",
      .default_value = "true",
      .type = ParameterType::boolean},
     {.name = "unique_clone_address",
-     .shortdesc = "An address of its own for each clone",
-     .longdesc = "Whether the number of the clone instance is added to the address. Needs the meta "
+     .shortdesc = "Use a unique address for each clone instance",
+     .longdesc = "If true, the clone instance number is added to the address. Requires the meta "
                  "attribute globally-unique=true.",
      .default_value = "false",
      .type = ParameterType::boolean},
@@ -118,8 +121,8 @@ constexpr Description kDescription{
     .type = "IPaddr2",
     .shortdesc = "Manages virtual IPv4 and IPv6 addresses",
     .longdesc =
-        "Adds an address to an interface of the active node and removes it again. Native: by "
-        "netlink instead of a script.",
+        "Adds a virtual IP address to a network interface and removes it. This native agent uses "
+        "netlink.",
     .parameters = kParameters,
     .actions = kActions,
     // network_namespace enters another namespace: CAP_SYS_ADMIN.

@@ -87,12 +87,14 @@ void read_interface(const agent::ActionContext& context, Settings& settings) {
 std::optional<Complaint> beyond_us(const agent::ActionContext& context) {
   const auto clones = read_decimal(meta(context, "clone-max", "clone_max")).value_or(1);
   if (clones > 1 && !context.is_true("unique_clone_address")) {
-    return ActionResult::decline("a cluster IP (clone without unique_clone_address)");
+    return ActionResult::decline(
+        "a cluster IP (a clone without unique_clone_address) requires the OCF script");
   }
   const std::string_view sender = context.parameter("arp_sender");
   for (const std::string_view other : {"iputils_arping", "libnet_arping", "ipoibarping"}) {
     if (sender == other) {
-      return ActionResult::decline("arp_sender=" + std::string(sender));
+      return ActionResult::decline("arp_sender=" + std::string(sender) +
+                                   " requires the OCF script");
     }
   }
   return std::nullopt;
@@ -137,7 +139,7 @@ std::variant<Settings, Complaint> read_settings(const agent::ActionContext& cont
   if (const std::string_view proto = context.parameter("proto"); !proto.empty()) {
     settings.protocol = netlink::protocol_number(proto);
     if (!settings.protocol) {
-      return ActionResult::decline("proto=" + std::string(proto));
+      return ActionResult::decline("proto=" + std::string(proto) + " requires the OCF script");
     }
   }
   return settings;
@@ -178,7 +180,8 @@ std::optional<Complaint> check_announcement(const agent::ActionContext& context,
   if (!settings.is_ipv4() && lifetime != "forever") {
     const auto seconds = read_decimal(lifetime);
     if (!seconds && context.action() == "start") {
-      return ActionResult::failed("preferred_lft [" + lifetime + "] is no number of seconds");
+      return ActionResult::failed("preferred_lft [" + lifetime +
+                                  "] is not a valid number of seconds");
     }
     settings.preferred_lft = seconds.value_or(netlink::kForever);
   }

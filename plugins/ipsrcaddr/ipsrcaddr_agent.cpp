@@ -30,28 +30,32 @@ using netlink::Route;
 constexpr auto kParameters = std::to_array<Parameter>({
     {.name = "ipaddress",
      .shortdesc = "IP address",
-     .longdesc = "The IPv4 address that packets are to carry. The node must have it.",
+     .longdesc = "The preferred IPv4 source address. It must be configured on the node.",
      .default_value = "",
      .required = true},
     {.name = "cidr_netmask",
      .shortdesc = "Prefix length of the address's network",
-     .longdesc = "As a number (24) or a dotted quad (255.255.255.0). Helps to find the interface.",
+     .longdesc = "The prefix length (24) or dotted-quad netmask (255.255.255.0) of the address's "
+                 "network. The agent uses it to find the interface.",
      .default_value = ""},
     {.name = "destination",
      .shortdesc = "Destination of the route",
-     .longdesc = "The network, with its prefix length, to which packets are to carry the address.",
+     .longdesc = "The destination network for which the source address is preferred, with its "
+                 "prefix length.",
      .default_value = "0.0.0.0/0"},
     {.name = "proto",
-     .shortdesc = "Origin of the network's route",
-     .longdesc = "Only a route of this origin (\"kernel\") counts as that of the network.",
+     .shortdesc = "Routing protocol of the network's route",
+     .longdesc = "If set, the agent considers only routes of this protocol, for example "
+                 "\"kernel\", when it looks up the route of the network.",
      .default_value = ""},
     {.name = "metric",
      .shortdesc = "Metric of the route",
-     .longdesc = "Only needed where the one that is found is not right.",
+     .longdesc = "The metric of the route. Set it only if the detected metric is wrong.",
      .default_value = ""},
     {.name = "table",
      .shortdesc = "Routing table",
-     .longdesc = "Name or number of the table that has a route to the destination.",
+     .longdesc =
+         "The name or number of the routing table that contains the route to the destination.",
      .default_value = ""},
 });
 
@@ -68,8 +72,8 @@ constexpr agent::Description kDescription{
     .type = "IPsrcaddr",
     .shortdesc = "Manages the preferred source address of outgoing packets",
     .longdesc =
-        "Lets the default route, or the route to a destination, prefer an address that the "
-        "node has. Native: by netlink instead of a script.",
+        "Sets the preferred source address of the default route, or of the route to a destination. "
+        "The address must be configured on the node. This native agent uses netlink.",
     .parameters = kParameters,
     .actions = kActions,
     .capabilities = "CAP_NET_ADMIN",
@@ -100,7 +104,7 @@ class IpsrcaddrAgent final : public agent::ResourceAgent {
     }
     auto& target = std::get<Target>(prepared);
     if (target.settings.is_default && !target.network) {
-      return {OcfExitCode::err_args, "no directly connected network holds " +
+      return {OcfExitCode::err_args, "no directly connected network contains " +
                                          target.settings.address.text() + " on its interface"};
     }
     if (auto complaint = find_subject(context, target)) {
@@ -136,7 +140,8 @@ class IpsrcaddrAgent final : public agent::ResourceAgent {
       return failed(primary.error());
     }
     if (!*primary) {
-      return ActionResult::failed("the interface has no primary address");
+      return ActionResult::failed(
+          "cannot restore the source address: the interface has no primary address");
     }
     return prefer(target, **primary, RTPROT_KERNEL);
   }
@@ -255,7 +260,8 @@ class IpsrcaddrAgent final : public agent::ResourceAgent {
       return ActionResult::not_running();
     } else if (context.action() != "stop") {  // which ends what is on the link of the address
       const auto* why = std::get_if<std::string>(&choice);
-      return ActionResult::failed(why != nullptr ? *why : "no interface");
+      return ActionResult::failed(
+          why != nullptr ? *why : "cannot find the interface of the source address");
     }
     const Settings& settings = target.settings;
     for (const Route& route : *routes) {
@@ -329,7 +335,7 @@ class IpsrcaddrAgent final : public agent::ResourceAgent {
   static ActionResult prefer(const Target& target, const IpAddress& source, std::uint8_t protocol) {
     const Settings& settings = target.settings;
     if (settings.is_default && !target.network) {
-      return ActionResult::failed("no directly connected network holds " + source.text());
+      return ActionResult::failed("no directly connected network contains " + source.text());
     }
     Route network;
     network.destination = settings.is_default ? target.network->destination : settings.destination;

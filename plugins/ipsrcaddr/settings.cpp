@@ -21,10 +21,10 @@ constexpr std::string_view kDefault = "0.0.0.0/0";
 std::optional<ActionResult> judge(const ActionContext& context) {
   const std::string_view text = context.parameter("ipaddress");
   if (text.empty()) {
-    return context.refuse("ipaddress is not set");
+    return context.refuse("parameter ipaddress is required");
   }
   if (context.parameter("destination").find('/') == std::string_view::npos) {
-    return context.refuse("destination needs a prefix length");
+    return context.refuse("parameter destination must include a prefix length");
   }
   const auto address = IpAddress::parse(text);
   if (!address || address->family() != Family::inet) {
@@ -39,7 +39,8 @@ std::optional<ActionResult> judge(const ActionContext& context) {
 }
 
 ActionResult decline(const ActionContext& context, std::string_view name) {
-  return ActionResult::decline(std::string(name) + "=" + std::string(context.parameter(name)));
+  return ActionResult::decline(std::string(name) + "=" + std::string(context.parameter(name)) +
+                               " requires the OCF script");
 }
 
 /// The mask as it helps to find the interface: what is none is told from none configured.
@@ -75,7 +76,8 @@ std::variant<Settings, ActionResult> read_settings(const ActionContext& context)
   if (!prefix) {
     return destination.find(' ') != std::string_view::npos
                ? decline(context, "destination")
-               : context.refuse("destination [" + std::string(destination) + "] is no network");
+               : context.refuse("destination [" + std::string(destination) +
+                                "] is not a valid network address");
   }
   settings.destination = prefix->address;
   settings.destination_prefix = prefix->length;
@@ -98,7 +100,7 @@ std::variant<Settings, ActionResult> read_settings(const ActionContext& context)
   if (const std::string_view table = context.parameter("table"); !table.empty()) {
     const auto number = netlink::table_number(table);
     if (!number) {
-      return context.refuse("table [" + std::string(table) + "] is no routing table");
+      return context.refuse("table [" + std::string(table) + "] is not a known routing table");
     }
     const bool is_plain = *number != RT_TABLE_UNSPEC && *number != RT_TABLE_LOCAL &&
                           (!settings.is_default || *number == RT_TABLE_MAIN);

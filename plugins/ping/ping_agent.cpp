@@ -23,59 +23,64 @@ using pseudo::StateFile;
 constexpr auto kParameters = std::to_array<Parameter>({
     {.name = "pidfile",
      .shortdesc = "State file",
-     .longdesc = "A file that says that the resource runs; without it ping-NAME in /var/run.",
+     .longdesc =
+         "The file that records that the resource is running. The default is /var/run/ping-NAME.",
      .unique = true},
     {.name = "dampen",
-     .shortdesc = "How long the value must be still",
-     .longdesc = "The cluster hears of a new value when it has not changed again for this long.",
+     .shortdesc = "Dampening interval",
+     .longdesc =
+         "A new value of the attribute takes effect after it has been unchanged for this long.",
      .default_value = "5s",
      .type = ParameterType::integer,
      .reloadable = true},
     {.name = "name",
-     .shortdesc = "Name of the attribute",
-     .longdesc = "The node attribute to set, for use in rules of constraints.",
+     .shortdesc = "Attribute name",
+     .longdesc = "The node attribute to set. Use it in the rules of location constraints.",
      .default_value = "pingd",
      .unique = true},
     {.name = "multiplier",
-     .shortdesc = "What a host that answers counts",
-     .longdesc = "The number of hosts that answer is multiplied by it.",
+     .shortdesc = "Score for each reachable host",
+     .longdesc =
+         "The value of the attribute is the number of reachable hosts multiplied by this number.",
      .default_value = "1",
      .type = ParameterType::integer},
     {.name = "host_list",
-     .shortdesc = "Hosts to ask",
-     .longdesc = "Addresses or names, separated by blanks.",
+     .shortdesc = "Hosts to ping",
+     .longdesc = "The IP addresses or host names to ping, separated by spaces.",
      .default_value = "",
      .required = true},
     {.name = "attempts",
      .shortdesc = "Attempts per host",
-     .longdesc = "How often a host is asked before it counts as dead.",
+     .longdesc = "The number of echo requests to send before a host is considered unreachable.",
      .default_value = "3",
      .type = ParameterType::integer,
      .reloadable = true},
     {.name = "timeout",
-     .shortdesc = "Seconds to wait for an answer",
-     .longdesc = "How long to wait after the last attempt; without it the action's timeout is "
-                 "shared among hosts and attempts.",
+     .shortdesc = "Reply timeout in seconds",
+     .longdesc = "The time in seconds to wait for a reply after the last attempt. By default, the "
+                 "action's timeout is divided among the hosts and attempts.",
      .default_value = "",
      .type = ParameterType::integer,
      .reloadable = true},
     {.name = "options",
      .shortdesc = "Options for the ping program",
-     .longdesc = "If set, the script serves the resource.",
+     .longdesc = "Options for the ping program. If set, mainstay runs the OCF script.",
      .default_value = ""},
     {.name = "failure_score",
-     .shortdesc = "Least score",
-     .longdesc = "The resource has failed if its score is lower. Without it it never fails.",
+     .shortdesc = "Minimum score",
+     .longdesc = "The resource fails if its score is lower than this value. By default, a low "
+                 "score is not a failure.",
      .default_value = "",
      .type = ParameterType::integer},
     {.name = "use_fping",
-     .shortdesc = "Whether the script uses fping",
-     .longdesc = "Of no meaning here: no program is used.",
+     .shortdesc = "Use fping in the OCF script",
+     .longdesc = "Selects fping in the OCF script. The native agent ignores this parameter.",
      .default_value = "1",
      .type = ParameterType::boolean},
     {.name = "debug",
-     .shortdesc = "Log more",
-     .longdesc = "\"true\": which hosts do not answer is logged.",
+     .shortdesc = "Verbose logging",
+     .longdesc =
+         "If \"true\", the agent logs the number of reachable hosts when a host does not reply.",
      .default_value = "false",
      .reloadable = true},
 });
@@ -94,8 +99,8 @@ constexpr agent::Description kDescription{
     .type = "ping",
     .shortdesc = "Node connectivity",
     .longdesc =
-        "Asks hosts for an ICMP echo and sets a node attribute to the number of those that "
-        "answer. Native: by sockets instead of the ping program.",
+        "Pings a list of hosts and sets a node attribute from the number of hosts that reply. This "
+        "native agent uses ICMP sockets instead of the ping program.",
     .parameters = kParameters,
     .actions = kActions,
     .capabilities = "CAP_NET_RAW",
@@ -143,8 +148,9 @@ class PingAgent final : public agent::ResourceAgent {
         return ActionResult{OcfExitCode::err_args,
                             "the directory of " + settings.pid_file + " is not writable"};
       }
-      return settings.hosts.empty() ? ActionResult::misconfigured("host_list is empty")
-                                    : ActionResult::ok();
+      return settings.hosts.empty()
+                 ? ActionResult::misconfigured("parameter host_list must not be empty")
+                 : ActionResult::ok();
     });
   }
 
@@ -165,15 +171,16 @@ class PingAgent final : public agent::ResourceAgent {
   static ActionResult update(const ActionContext& context, const Settings& settings) {
     const int active = count_answering(
         settings.hosts, settings.attempts, settings.timeout, context.deadline() - kReserve,
-        [&](const std::string& why) { context.log(LogSeverity::warning, "cannot ask " + why); });
+        [&](const std::string& why) { context.log(LogSeverity::warning, "cannot ping " + why); });
     if (active < static_cast<int>(settings.hosts.size()) && context.is_true("debug")) {
       context.log(LogSeverity::warning, std::to_string(active) + " of " +
                                             std::to_string(settings.hosts.size()) +
-                                            " hosts answer");
+                                            " hosts are reachable");
     }
     const long score = active * settings.multiplier;
     if (!context.set_attribute(settings.attribute, std::to_string(score), settings.dampening)) {
-      return ActionResult::failed("there is no cluster to tell of " + settings.attribute);
+      return ActionResult::failed("no connection to the cluster; cannot set node attribute " +
+                                  settings.attribute);
     }
     if (score < settings.failure_score) {
       return ActionResult::failed(settings.attribute + " is " + std::to_string(score) +

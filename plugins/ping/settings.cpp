@@ -71,7 +71,8 @@ std::optional<milliseconds> read_interval(std::string_view text) {
 
 std::variant<Settings, ActionResult> read_settings(const ActionContext& context) {
   const auto decline = [&](std::string_view name) {
-    return ActionResult::decline(std::string(name) + "=" + std::string(context.parameter(name)));
+    return ActionResult::decline(std::string(name) + "=" + std::string(context.parameter(name)) +
+                                 " requires the OCF script");
   };
   if (!context.parameter("options").empty()) {
     return decline("options");

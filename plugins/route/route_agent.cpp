@@ -23,29 +23,31 @@ using netlink::Route;
 constexpr auto kParameters = std::to_array<Parameter>({
     {.name = "destination",
      .shortdesc = "Destination network",
-     .longdesc = "Network or host that the route leads to, with the prefix length (\"/24\") unless "
-                 "it is a host. \"0.0.0.0/0\" or \"default\": the default route.",
+     .longdesc = "The destination network with its prefix length (\"/24\"), or a host address. Use "
+                 "\"0.0.0.0/0\" or \"default\" for the default route.",
      .required = true,
      .unique = true},
     {.name = "device",
      .shortdesc = "Outgoing network interface",
-     .longdesc = "The interface by which the route leaves. This or gateway must be given.",
+     .longdesc = "The outgoing network interface. At least one of device and gateway is required.",
      .default_value = ""},
     {.name = "gateway",
-     .shortdesc = "Address of the gateway",
-     .longdesc = "The router to which packets are sent. It must be reachable at start.",
+     .shortdesc = "Gateway address",
+     .longdesc = "The IP address of the gateway. It must be reachable when the resource starts.",
      .default_value = ""},
     {.name = "source",
      .shortdesc = "Preferred source address",
-     .longdesc = "The address that packets by this route carry. The node must have it at start.",
+     .longdesc = "The preferred source address of the route. It must be configured on the node "
+                 "when the resource starts.",
      .default_value = ""},
     {.name = "table",
      .shortdesc = "Routing table",
-     .longdesc = "Name or number of the routing table; without it the main table.",
+     .longdesc = "The name or number of the routing table. The default is the main table.",
      .default_value = ""},
     {.name = "family",
      .shortdesc = "Address family",
-     .longdesc = "\"ip4\", \"ip6\", or \"detect\": by the form of the destination.",
+     .longdesc =
+         "The address family: \"ip4\", \"ip6\", or \"detect\" to derive it from the destination.",
      .default_value = "detect"},
 });
 
@@ -62,9 +64,7 @@ constexpr auto kActions = std::to_array<Action>({
 constexpr agent::Description kDescription{
     .type = "Route",
     .shortdesc = "Manages network routes",
-    .longdesc =
-        "Adds a route to a routing table of the active node and removes it again. Native: "
-        "by netlink instead of a script.",
+    .longdesc = "Adds a route to a routing table and removes it. This native agent uses netlink.",
     .parameters = kParameters,
     .actions = kActions,
     .capabilities = "CAP_NET_ADMIN",
@@ -122,7 +122,9 @@ class RouteAgent final : public agent::ResourceAgent {
     const bool askable = target.settings.route.table != 0 && !target.device_is_missing;
     if (!askable) {
       return context.is_probe() ? ActionResult::not_running()
-                                : ActionResult::failed("there is no such destination or device");
+                                : ActionResult::failed(
+                                      "cannot look up the route: the destination is not set or the "
+                                      "device does not exist");
     }
     const auto there = is_there(target);
     if (!there) {

@@ -57,7 +57,8 @@ std::variant<Settings, ActionResult> read_settings(const ActionContext& context)
   // The script gives ip(8) the words as they are, which may be several: "inet6 fe80::1".
   for (const std::string_view name : {"destination", "gateway", "source", "table"}) {
     if (context.parameter(name).find(' ') != std::string_view::npos) {
-      return ActionResult::decline(std::string(name) + "=" + std::string(context.parameter(name)));
+      return ActionResult::decline(std::string(name) + "=" + std::string(context.parameter(name)) +
+                                   " requires the OCF script");
     }
   }
   const auto refuse = [&](std::string_view name, const char* why) {
@@ -67,7 +68,7 @@ std::variant<Settings, ActionResult> read_settings(const ActionContext& context)
   const Family family = family_of(context);
   const auto prefix = netlink::read_prefix(destination, family);
   if (!prefix) {
-    return refuse("destination", "is no network");
+    return refuse("destination", "is not a valid network address");
   }
   netlink::Route& route = settings.route;
   route.destination = prefix->address;
@@ -75,17 +76,17 @@ std::variant<Settings, ActionResult> read_settings(const ActionContext& context)
   for (const auto& [name, address] :
        {std::pair("gateway", &route.gateway), std::pair("source", &route.source)}) {
     if (!read_address(context, name, family, *address)) {
-      return refuse(name, "is no address of the destination's family");
+      return refuse(name, "is not a valid address in the address family of the destination");
     }
   }
   route.table = RT_TABLE_MAIN;
   if (const std::string_view table = context.parameter("table"); !table.empty()) {
     const auto number = netlink::table_number(table);
     if (!number) {
-      return refuse("table", "is no routing table");
+      return refuse("table", "is not a known routing table");
     }
     if (*number == RT_TABLE_UNSPEC) {  // ip(8) adds to the main table, and lists those of all
-      return ActionResult::decline("table=" + std::string(table));
+      return ActionResult::decline("table=" + std::string(table) + " requires the OCF script");
     }
     route.table = *number;
   }

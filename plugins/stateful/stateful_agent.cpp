@@ -26,12 +26,13 @@ using mainstay::pseudo::StateFile;
 constexpr auto kParameters = std::to_array<Parameter>({
     {.name = "state",
      .shortdesc = "State file",
-     .longdesc = "Where to keep the role; without it Stateful-RESOURCE.state in /var/run.",
+     .longdesc = "The path of the file that stores the role. The default is "
+                 "/var/run/Stateful-RESOURCE.state.",
      .unique = true},
     mainstay::pseudo::kEnvironmentFile,
     {.name = "notify_delay",
-     .shortdesc = "Seconds that a notification takes",
-     .longdesc = "How long the notify action takes, in seconds.",
+     .shortdesc = "Notify delay",
+     .longdesc = "The duration of the notify action, in seconds.",
      .default_value = "",
      .reloadable = true},
 });
@@ -55,8 +56,8 @@ constexpr Description kDescription{
     .version = "1.1",
     .shortdesc = "Example stateful resource agent",
     .longdesc =
-        "Does nothing but keep track of whether it is running and promoted. For tests, and "
-        "as a template for agents with roles.",
+        "Only records whether it is running and whether it is promoted. Use it for tests and as a "
+        "template for promotable agents.",
     .parameters = kParameters,
     .actions = kActions,
     .capabilities = "",
@@ -85,7 +86,7 @@ class StatefulAgent final : public mainstay::agent::ResourceAgent {
       return script_wanted();
     }
     if (role(context) == kPromoted) {
-      return {OcfExitCode::running_promoted, "it is promoted already"};
+      return {OcfExitCode::running_promoted, "cannot start: the resource is already promoted"};
     }
     return take_role(context, kUnpromoted, kScoreUnpromoted);
   }
@@ -96,7 +97,7 @@ class StatefulAgent final : public mainstay::agent::ResourceAgent {
     }
     context.delete_promotion_score();
     if (role(context) == kPromoted) {
-      return {OcfExitCode::running_promoted, "it is still promoted"};
+      return {OcfExitCode::running_promoted, "cannot stop: the resource is still promoted"};
     }
     const StateFile file = state_file(context);
     if (const auto error = file.remove()) {
@@ -129,7 +130,7 @@ class StatefulAgent final : public mainstay::agent::ResourceAgent {
     }
     const bool promoted = *now == kPromoted;
     if (!promoted && *now != kUnpromoted) {
-      return ActionResult::failed("the state file holds an unknown role");
+      return ActionResult::failed("the state file contains an unknown role");
     }
     if (context.is_probe()) {
       context.set_promotion_score(promoted ? kScorePromoted : kScoreUnpromoted);

@@ -32,8 +32,8 @@ constexpr Description kDescription{
     .type = "*",
     .shortdesc = "systemd unit",
     .longdesc =
-        "Starts and stops a unit over D-Bus. While the cluster runs it, systemd does not "
-        "restart it, and a shutdown of the host leaves its end to the cluster.",
+        "Starts and stops a systemd unit over D-Bus. While the cluster runs the unit, systemd does "
+        "not restart it. When the node shuts down, the cluster stops the unit before systemd does.",
     .parameters = {},
     .actions = kActions,
     // systemd, which is asked, has them.
@@ -85,7 +85,7 @@ class SystemdAgent final : public mainstay::agent::ResourceAgent {
     const auto unit = mainstay::systemd::unit_name(context.type());
     if (!unit) {
       return context.refuse("\"" + std::string(context.type()) +
-                            "\" cannot be the name of a systemd unit");
+                            "\" is not a valid systemd unit name");
     }
     return (control_.*method)(context, *unit);
   }

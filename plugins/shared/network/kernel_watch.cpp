@@ -40,7 +40,8 @@ Result<std::shared_ptr<KernelWatches::Subscription>> KernelWatches::subscribe(
   auto made = std::make_shared<Subscription>(std::move(*socket));
   made->listening = watcher.listen(made->hub.descriptor(), [hub = &made->hub] { hub->receive(); });
   if (!*made->listening) {
-    return fail(Errc::limit_exceeded, "watch the kernel: the agent host watches too much");
+    return fail(Errc::limit_exceeded,
+                "cannot watch netlink events: the agent host has too many watches");
   }
   return made;
 }

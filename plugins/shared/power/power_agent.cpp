@@ -72,8 +72,9 @@ ActionResult reach(PowerSwitch& device, Power wanted, Power state, seconds power
       problem = ": " + read.error().context;
     }
   }
-  return ActionResult::failed(formatted("the device did not report the power as {} in time{}",
-                                        wanted == Power::off ? "off" : "on", problem));
+  return ActionResult::failed(
+      formatted("the fence device did not report power state '{}' before the timeout{}",
+                wanted == Power::off ? "off" : "on", problem));
 }
 
 }  // namespace

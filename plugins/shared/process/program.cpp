@@ -43,7 +43,7 @@ Result<ProgramEnd> run_program(const std::vector<std::string>& words, Clock::tim
   if (!result->timed_out) {
     return ProgramEnd{result->exit_status, on_one_line(std::move(result->errors))};
   }
-  return fail_errno("run " + words.front(), ETIMEDOUT);
+  return fail_errno("cannot run " + words.front(), ETIMEDOUT);
 }
 
 }  // namespace mainstay::process

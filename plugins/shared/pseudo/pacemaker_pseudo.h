@@ -8,10 +8,10 @@ namespace mainstay::pseudo {
 
 inline constexpr agent::Parameter kEnvironmentFile{
     .name = "envfile",
-    .shortdesc = "File for the script's environment",
+    .shortdesc = "Environment dump file",
     .longdesc =
-        "The environment of each call is appended to this file. Only a script has one: "
-        "it serves the resource if this is set.",
+        "A file to which the OCF script appends its environment at each action. If set, mainstay "
+        "runs the OCF script.",
     .default_value = "",
     .reloadable = true};
 
@@ -21,7 +21,7 @@ inline bool needs_script(const agent::ActionContext& context) {
 }
 
 inline agent::ActionResult script_wanted() {
-  return agent::ActionResult::decline("envfile: the environment of a script");
+  return agent::ActionResult::decline("envfile requires the OCF script");
 }
 
 }  // namespace mainstay::pseudo

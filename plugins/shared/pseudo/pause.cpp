@@ -33,9 +33,9 @@ agent::ActionResult pause(const agent::ActionContext& context, milliseconds leng
   if (suffices) {
     return agent::ActionResult::ok();
   }
-  return agent::ActionResult::failed(std::string(what) + " of " + std::to_string(length.count()) +
-                                     " ms does not end before the timeout of " +
-                                     std::to_string(context.timeout().count()) + " ms");
+  return agent::ActionResult::failed(
+      "the delay for " + std::string(what) + " of " + std::to_string(length.count()) +
+      " ms exceeds the action's timeout of " + std::to_string(context.timeout().count()) + " ms");
 }
 
 }  // namespace mainstay::pseudo

@@ -78,14 +78,14 @@ class SdbusBus : public Bus {
       : connection_(std::move(connection)), manager_(proxy_of(kManagerPath)) {}
 
   Result<UnitState> unit_state(const std::string& unit, Deadline deadline) override {
-    return attempt("look at " + unit, [&] {
+    return attempt("cannot query " + unit, [&] {
       const std::string path = load(unit, deadline);
       return read_state(unit, path, deadline);
     });
   }
 
   Result<UnitState> settled_state(const std::string& unit, Deadline deadline) override {
-    return attempt("look at " + unit, [&] {
+    return attempt("cannot query " + unit, [&] {
       const std::string path = load(unit, deadline);
       UnitState state = read_state(unit, path, deadline);
       if (activity(state) != Activity::changing) {
@@ -114,7 +114,7 @@ class SdbusBus : public Bus {
   }
 
   Result<std::string> run_job(Verb verb, const std::string& unit, Deadline deadline) override {
-    const std::string what = (verb == Verb::start ? "start " : "stop ") + unit;
+    const std::string what = (verb == Verb::start ? "cannot start " : "cannot stop ") + unit;
     auto result = attempt(what, [&]() -> std::optional<std::string> {
       std::string job;
       std::optional<std::string> outcome;
@@ -152,13 +152,13 @@ class SdbusBus : public Bus {
       return result.error();
     }
     if (!*result) {
-      return fail(Errc::timed_out, what + ": systemd's job has not ended in time");
+      return fail(Errc::timed_out, what + ": the systemd job did not complete before the timeout");
     }
     return **result;
   }
 
   Result<LoadedFiles> loaded_files(const std::string& unit, Deadline deadline) override {
-    return attempt("look at the files of " + unit, [&] {
+    return attempt("cannot query the unit files of " + unit, [&] {
       const auto proxy = proxy_of(load(unit, deadline));
       limit(deadline);
       const sdbus::Variant drop_ins = proxy->getProperty("DropInPaths").onInterface(kUnit);
@@ -168,7 +168,7 @@ class SdbusBus : public Bus {
   }
 
   Status reload(Deadline deadline) override {
-    return attempt("reload systemd's configuration", [&] {
+    return attempt("cannot reload the systemd configuration", [&] {
       limit(deadline);
       manager_->callMethod("Reload").onInterface(kManager);
       return Done{};
@@ -176,7 +176,7 @@ class SdbusBus : public Bus {
   }
 
   Status begin_reload(Deadline deadline) override {
-    const std::string what = "reload systemd's configuration";
+    const std::string what = "cannot reload the systemd configuration";
     bool begun = false;
     auto sent = attempt(what, [&] {
       // systemd asks the bus who we are before it says that it begins: the connection must last
@@ -192,13 +192,13 @@ class SdbusBus : public Bus {
       return Done{};
     });
     if (sent && !begun) {
-      return fail(Errc::timed_out, what + ": systemd has not begun");
+      return fail(Errc::timed_out, what + ": systemd did not begin the reload before the timeout");
     }
     return sent;
   }
 
   Result<bool> is_shutting_down(Deadline deadline) override {
-    return attempt("ask for the state of the host", [&] {
+    return attempt("cannot query the system state from systemd", [&] {
       limit(deadline);
       const sdbus::Variant value = manager_->getProperty("SystemState").onInterface(kManager);
       if (value.get<std::string>() == "stopping") {
@@ -210,7 +210,7 @@ class SdbusBus : public Bus {
   }
 
   Status reset_failed(const std::string& unit, Deadline deadline) override {
-    return attempt("reset " + unit, [&] {
+    return attempt("cannot reset the failed state of " + unit, [&] {
       limit(deadline);
       manager_->callMethod("ResetFailedUnit").onInterface(kManager).withArguments(unit);
       return Done{};
@@ -218,7 +218,7 @@ class SdbusBus : public Bus {
   }
 
   Result<std::vector<std::string>> unit_files(Deadline deadline) override {
-    return attempt("list unit files", [&] {
+    return attempt("cannot list the systemd unit files", [&] {
       limit(deadline);
       std::vector<sdbus::Struct<std::string, std::string>> files;
       manager_->callMethod("ListUnitFiles").onInterface(kManager).storeResultsTo(files);
@@ -232,7 +232,7 @@ class SdbusBus : public Bus {
   }
 
   Result<int> main_process(const std::string& unit, Deadline deadline) override {
-    return attempt("look for the main process of " + unit, [&] {
+    return attempt("cannot query the main process of " + unit, [&] {
       if (!unit.ends_with(".service")) {
         return 0;
       }
@@ -244,7 +244,7 @@ class SdbusBus : public Bus {
   }
 
   Result<UnitProcesses> processes(const std::string& unit, Deadline deadline) override {
-    const auto listed = attempt("list the processes of " + unit, [&] {
+    const auto listed = attempt("cannot list the processes of " + unit, [&] {
       std::vector<sdbus::Struct<std::string, std::uint32_t, std::string>> all;
       limit(deadline);
       manager_->callMethod("GetUnitProcesses")
@@ -265,7 +265,7 @@ class SdbusBus : public Bus {
 
   std::string last_words(const std::string& unit, milliseconds patience,
                          Deadline deadline) override {
-    const auto begun = attempt("look at " + unit, [&] {
+    const auto begun = attempt("cannot query " + unit, [&] {
       const auto proxy = proxy_of(load(unit, deadline));
       limit(deadline);
       // The last moment before systemd begins: what it notes of the start itself is later than the
@@ -371,7 +371,7 @@ class SdbusBus : public Bus {
 }  // namespace
 
 Result<std::unique_ptr<Bus>> connect_system_bus() {
-  auto bus = attempt("connect to the system bus", [] {
+  auto bus = attempt("cannot connect to the D-Bus system bus", [] {
     return std::unique_ptr<Bus>(std::make_unique<SdbusBus>(sdbus::createSystemBusConnection()));
   });
   if (!bus && bus.error().code == make_error_code(Errc::internal)) {

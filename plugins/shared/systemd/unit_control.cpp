@@ -97,10 +97,9 @@ Status await_last_process(Bus& bus, const std::string& unit, const UnitState& st
       return count ? Status(Done{}) : count.error();
     }
     if (Clock::now() + 2 * kPollInterval >= deadline) {
-      return fail(Errc::timed_out,
-                  formatted("cannot stop {}: {} of its processes still run. Raise the timeout of "
-                            "the stop operation",
-                            unit, *count));
+      return fail(Errc::timed_out, formatted("cannot stop {}: {} of its processes are still "
+                                             "running. Increase the timeout of the stop operation",
+                                             unit, *count));
     }
     // systemd sends no signal when the control group of a stopped unit becomes empty.
     ::poll(nullptr, 0, static_cast<int>(kPollInterval.count()));
@@ -122,9 +121,10 @@ Result<ActionResult> stopped_result(const ActionContext& context, Bus& bus, cons
   if (!count) {
     return count.error();
   }
-  return *count == 0 ? ActionResult::not_running(describe_stopped(unit, state))
-                     : ActionResult::failed(formatted("{}, but {} of its processes still run",
-                                                      describe_stopped(unit, state), *count));
+  return *count == 0
+             ? ActionResult::not_running(describe_stopped(unit, state))
+             : ActionResult::failed(formatted("{}, but {} of its processes are still running",
+                                              describe_stopped(unit, state), *count));
 }
 
 /// Removes the file; false if there is none.
@@ -132,7 +132,7 @@ Result<bool> remove_file(const std::string& file) {
   if (::unlink(file.c_str()) == 0) {
     return true;
   }
-  return errno == ENOENT ? Result<bool>(false) : Result<bool>(fail_errno("remove " + file));
+  return errno == ENOENT ? Result<bool>(false) : Result<bool>(fail_errno("cannot remove " + file));
 }
 
 }  // namespace
@@ -152,7 +152,7 @@ Result<Value> UnitControl::with_bus(Deadline deadline,
       return answer;
     }
     if (Clock::now() + pause >= deadline) {
-      return within("systemd could not be asked until the deadline", answer.error());
+      return within("systemd was unreachable until the action timed out", answer.error());
     }
     // There is nothing to wait for: the bus does not tell those who are not connected that it is
     // back.
@@ -172,7 +172,7 @@ Result<bool> UnitControl::write_drop_in(const std::string& unit) const {
   }
   const std::string directory = drop_in_directory(drop_in_root_, unit);
   if (::mkdir(directory.c_str(), 0755) != 0 && errno != EEXIST) {
-    return fail_errno("make " + directory);
+    return fail_errno("cannot create directory " + directory);
   }
   const std::string draft = file + ".new";
   UniqueFd out(::open(draft.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0644));
@@ -180,7 +180,7 @@ Result<bool> UnitControl::write_drop_in(const std::string& unit) const {
   if (!out || ::fchmod(out.get(), 0644) != 0 ||
       ::write(out.get(), text.data(), text.size()) != static_cast<ssize_t>(text.size()) ||
       ::rename(draft.c_str(), file.c_str()) != 0) {
-    return fail_errno("write " + file);
+    return fail_errno("cannot write " + file);
   }
   return true;
 }
@@ -266,7 +266,7 @@ ActionResult UnitControl::start(const ActionContext& context, const std::string&
     const std::string words = own_words(bus, unit, *after, kForLastWords, deadline);
     return ActionResult::failed(!words.empty()
                                     ? words
-                                    : "start of " + unit + " ended with " +
+                                    : "the systemd start job for " + unit + " finished with " +
                                           (job->empty() ? "no result" : "\"" + *job + "\"") + ": " +
                                           describe_stopped(unit, *after));
   });
@@ -318,9 +318,9 @@ ActionResult UnitControl::stop(const ActionContext& context, const std::string& 
     if (activity(*after) == Activity::stopped) {
       return ActionResult::ok();
     }
-    return ActionResult::failed("stop of " + unit + " ended with " +
+    return ActionResult::failed("the systemd stop job for " + unit + " finished with " +
                                 (job->empty() ? "no result" : "\"" + *job + "\"") +
-                                " but the unit is " + after->active_state);
+                                ", but the unit is " + after->active_state);
   });
   return end ? *end : failed(end.error());
 }
@@ -340,9 +340,9 @@ ActionResult UnitControl::monitor(const ActionContext& context, const std::strin
       case Activity::changing:
         break;
     }
-    return ActionResult::failed(unit + " was " + state->active_state + " (" + state->sub_state +
-                                (state->has_job ? ", with a job of systemd's to come" : "") +
-                                ") until the deadline of the monitor");
+    return ActionResult::failed(
+        unit + " was still " + state->active_state + " (" + state->sub_state +
+        (state->has_job ? ", with a pending systemd job" : "") + ") when the monitor timed out");
   });
   if (!end) {
     return failed(end.error());

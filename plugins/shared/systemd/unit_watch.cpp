@@ -111,7 +111,7 @@ class Hub {
     } catch (const sdbus::Error& error) {
       broken_ = true;
       for (const auto& [path, watcher] : all_) {
-        watcher.lost("the bus connection is gone: " + error.getMessage());
+        watcher.lost("lost the D-Bus connection: " + error.getMessage());
       }
     }
   }
@@ -154,14 +154,14 @@ class Hubs {
       if (!hub || hub->is_broken()) {
         hub = std::make_shared<Hub>(sdbus::createSystemBusConnection());
         if (!hub->listen(watcher)) {
-          return {.watch = nullptr, .failure = "the agent host watches too much"};
+          return {.watch = nullptr, .failure = "the agent host has too many watches"};
         }
         hub_ = hub;
       }
       const Hub::Place place = hub->add(unit, watcher);
       return {.watch = std::make_unique<UnitWatch>(std::move(hub), place), .failure = {}};
     } catch (const std::exception& error) {
-      return {.watch = nullptr, .failure = "watch " + unit + ": " + error.what()};
+      return {.watch = nullptr, .failure = "cannot watch " + unit + ": " + error.what()};
     }
   }
 
