@@ -50,9 +50,9 @@ std::vector<Effect> Clients::answer_stored(
     }
     Reply reply{.request = here->first, .error = std::nullopt, .detail = waiting.version.text()};
     if (durability.state == Durability::State::not_stored) {
-      reply.error =
-          fail(Errc::unavailable,
-               "the change is in force but could not be stored on this node: " + durability.reason);
+      reply.error = fail(
+          Errc::unavailable,
+          "the change was applied, but this node could not write it to disk: " + durability.reason);
     } else if (durability.state != Durability::State::durable) {
       reply.detail += "; " + durability.reason +
                       ": the change is lost if nodes without it continue as the cluster";
@@ -99,10 +99,10 @@ std::vector<Effect> Clients::lost(const std::string& why) {
     if (here->second.stage == Stage::held) {
       continue;
     }
-    const std::string what =
-        here->second.stage != Stage::idle
-            ? "; whether the change was made is not known, look before asking again"
-            : "";
+    const std::string what = here->second.stage != Stage::idle
+                                 ? "; the change may or may not have been applied. Check the "
+                                   "current state before you retry"
+                                 : "";
     effects.emplace_back(
         Reply{.request = here->first, .error = fail(Errc::unavailable, why + what), .detail = {}});
     waiting_.erase(here);

@@ -157,7 +157,8 @@ void Controller::State::on(const Disconnected& event) {
     emit(ArmTimer{outage, missed->stop_at});
   }
   note(LogLevel::error, "corosync_lost",
-       "the cluster engine is gone; resources are left as they are", {{"reason", event.reason}});
+       "lost the connection to corosync; resources keep running for now",
+       {{"reason", event.reason}});
   phase_ = Outside{missed};
   behind_ = false;
   note_delivery();
@@ -167,7 +168,7 @@ void Controller::State::on(const Disconnected& event) {
   replica_.forget_cluster();
   begin_departure_anew();
   emit(local_.abandon());
-  refuse_all("the cluster engine is gone (" + event.reason + ")");
+  refuse_all("mainstayd lost the connection to corosync (" + event.reason + ")");
   emit(CancelTimer{sync_watch});
   if (departure_) {
     go_solo();
@@ -178,7 +179,7 @@ void Controller::State::on(const Disconnected& event) {
 void Controller::State::on(const Resumed&) {
   if (!is<Outside>() && !is<Solo>()) {
     note(LogLevel::warning, "daemon_stalled",
-         "this daemon stood still; it acts again when it knows what was missed");
+         "mainstayd was stalled; it runs no actions until it has caught up with the cluster");
     behind_ = true;
     send_barrier();
   }
@@ -221,16 +222,16 @@ void Controller::State::note_delivery() {
     emit(CancelTimer{heartbeat_overdue});
   }
   if (std::exchange(stale_, false)) {
-    note(LogLevel::notice, "corosync_responds", "corosync responds again");
+    note(LogLevel::notice, "corosync_responds", "corosync is delivering messages again");
   }
 }
 
 void Controller::State::note_silence() {
   stale_ = heartbeat_sent_.has_value();
   if (stale_) {
-    note(
-        LogLevel::error, "corosync_silent",
-        "corosync delivers no messages; membership, quorum and resource states may be out of date");
+    note(LogLevel::error, "corosync_silent",
+         "corosync is not delivering messages; membership, quorum and resource states may be out "
+         "of date");
   }
 }
 
@@ -246,7 +247,7 @@ void Controller::State::on(const MessageArrived& event) {
 void Controller::State::deliver(std::uint32_t from, const std::string& payload) {
   Result<std::optional<std::string>> message = transport_.receive(from, payload);
   if (!message) {
-    note(LogLevel::warning, "message_refused", "a message was refused",
+    note(LogLevel::warning, "message_refused", "discarded an invalid cluster message",
          {{"reason", message.error().context}});
     return;
   }
@@ -255,7 +256,7 @@ void Controller::State::deliver(std::uint32_t from, const std::string& payload) 
   }
   Result<Envelope> envelope = decode(**message);
   if (!envelope) {
-    note(LogLevel::warning, "message_refused", "a message was refused",
+    note(LogLevel::warning, "message_refused", "discarded an invalid cluster message",
          {{"node", name_of(from)}, {"reason", envelope.error().context}});
     return;
   }
@@ -327,7 +328,8 @@ void Controller::State::forget_missing_agents() {
 
 void Controller::State::on(const AttributeSet& event) {
   if (!attributes_.set(event.update, now_.steady)) {
-    note(LogLevel::warning, "too_many_attributes", "this node has too many attributes",
+    note(LogLevel::warning, "too_many_attributes",
+         "cannot set a transient node attribute: this node has too many attributes",
          {{"name", event.update.name}});
   }
   if (event.update.name == fencing::kWatchdogAttribute) {
@@ -392,7 +394,7 @@ void Controller::State::on(const TimerFired& event) {
       note_departure();
       break;
     case escalation:
-      leave("the time for an orderly shutdown is over");
+      leave("the graceful shutdown timed out (shutdown-escalation)");
       break;
     case deadline:
       dc_.give_up_overdue();
@@ -411,12 +413,14 @@ bool Controller::State::accept(const Request& event) {
   if (is<Outside>() || is<Solo>()) {
     emit(Reply{event.request,
                fail(Errc::unavailable,
-                    "this node is not connected to the cluster engine (is corosync running?)"),
+                    "mainstayd on this node is not connected to corosync. Check 'systemctl status "
+                    "corosync'"),
                {}});
   } else if (clients_.full()) {
-    emit(Reply{event.request,
-               fail(Errc::limit_exceeded, "too many requests are waiting, try again later"),
-               {}});
+    emit(Reply{
+        event.request,
+        fail(Errc::limit_exceeded, "mainstayd has too many pending requests. Try again later"),
+        {}});
   } else if (!synced()) {
     clients_.hold(event.request, event);
   } else {
@@ -466,13 +470,13 @@ void Controller::State::on(const ChangeAttribute& event) {
   }
   const std::string& node = event.node.empty() ? self_.name : event.node;
   if (!cib::lists_node(cib(), node)) {
-    emit(Reply{event.request, fail(Errc::not_found, "there is no node " + node), {}});
+    emit(Reply{event.request, fail(Errc::not_found, "the cluster has no node named " + node), {}});
   } else if (!permitted(event.request,
                         cib::may_set_attribute(cib(), node, event.update.name, event.user))) {
     return;
   } else if (node == self_.name && event.update.dampening > Duration{0}) {
     on(AttributeSet{event.update});
-    emit(Reply{event.request, std::nullopt, "waiting for it to be still"});
+    emit(Reply{event.request, std::nullopt, "the value is written after the dampening delay"});
   } else {
     clients_.sent(event.request);
     send(NodeAttribute{node, event.update.name, event.update.value, event.request,
@@ -596,7 +600,7 @@ std::vector<std::string> Controller::State::notices() const {
   }
   for (const auto& [id, member] : replica_.members()) {
     if (replica_.attribute(member.name, "shutdown")) {
-      all.push_back(member.name + " is leaving and waits for " + waits_for(member.name));
+      all.push_back(member.name + " is shutting down and is waiting for " + waits_for(member.name));
     }
     if (const auto offset = std::chrono::round<std::chrono::seconds>(clocks_.offset(id));
         offset.count() != 0) {
@@ -607,11 +611,11 @@ std::vector<std::string> Controller::State::notices() const {
   }
   if (store_lost_ && is<InCluster>()) {
     all.emplace_back(
-        "this node's store was damaged, so the configuration may be outdated. Start the other "
-        "nodes");
+        "the stored configuration of this node was damaged, so the configuration in use may be "
+        "outdated. Start the other nodes");
   }
   if (!not_stored_.empty()) {
-    all.push_back("the configuration is not on this node's disk, and is tried again: " +
+    all.push_back("this node cannot write the configuration to disk and is retrying: " +
                   not_stored_);
   }
   if (!lagging_.empty()) {
@@ -632,11 +636,11 @@ void Controller::State::tell_condition() {
 
 std::string Controller::State::condition() const {
   if (const auto* solo = std::get_if<Solo>(&phase_); solo != nullptr && solo->missed) {
-    return (solo->late ? "Without corosync, and too slow: other nodes may have started what still "
-                         "runs here, which only fencing prevents. Stop it by hand or switch this "
-                         "node off. It waits for "
-                       : "Without corosync: other nodes will start what runs here, so it is "
-                         "stopped. Waiting for ") +
+    return (solo->late ? "Corosync is down and resources did not stop in time: they may also be "
+                         "active on other nodes (split brain), which only fencing prevents. Stop "
+                         "them manually or power off this node. Waiting for "
+                       : "Corosync is down: stopping local resources because other nodes will take "
+                         "them over. Waiting for ") +
            waits_for(self_.name);
   }
   if (departure_) {

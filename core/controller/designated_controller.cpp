@@ -80,9 +80,8 @@ bool DesignatedController::correct_names() {
   if (change.empty() || change == own.tried_names) {
     return false;
   }
-  node_.note(
-      LogLevel::warning, "node_list_corrected",
-      "the configuration lists nodes otherwise than the cluster knows them; it is corrected");
+  node_.note(LogLevel::warning, "node_list_corrected",
+             "the node list in the CIB does not match corosync's nodelist; correcting the CIB");
   own.tried_names = change;
   own.correcting_names = true;
   node_.send(EditCib{
@@ -96,8 +95,7 @@ void DesignatedController::own_edit_applied(const cib::Change& change, const Sta
   }
   if (!done) {
     node_.note(LogLevel::error, "node_list_not_corrected",
-               "the configuration's list of nodes could not be corrected",
-               {{"reason", done.error().context}});
+               "cannot correct the node list in the CIB", {{"reason", done.error().context}});
   }
   term_->correcting_names = false;
 }
@@ -208,10 +206,9 @@ void DesignatedController::plan(bool alone) {
   log_.pace.planned(node_.now().steady);
   const bool exhausted = log_.pace.exhausted();
   if (exhausted && !log_.hurry) {
-    node_.note(
-        LogLevel::warning, "scheduler_throttled",
-        "plans follow each other without end; they are made more slowly now. Something fails or "
-        "changes as soon as it is done");
+    node_.note(LogLevel::warning, "scheduler_throttled",
+               "too many consecutive transitions; throttling the scheduler. A resource may be "
+               "failing repeatedly: see 'mainstay status --full'");
   }
   log_.hurry = exhausted;
   std::set<std::string> lost;
@@ -225,7 +222,7 @@ void DesignatedController::plan(bool alone) {
   if (!made) {
     if (log_.error != made.error().context) {
       log_.error = made.error().context;
-      node_.note(LogLevel::error, "scheduler_failed", "no plan can be made",
+      node_.note(LogLevel::error, "scheduler_failed", "the scheduler cannot compute a transition",
                  {{"reason", log_.error}});
     }
     return;
@@ -321,27 +318,28 @@ void DesignatedController::report(const std::vector<std::string>& silent_hosts) 
   if (own.transition) {
     report.blocked = own.transition->blocked();
   } else if (!log_.error.empty()) {
-    report.blocked = {"no plan can be made: " + log_.error};
+    report.blocked = {"the scheduler cannot compute a transition: " + log_.error};
   }
   for (std::string& sentence : fencer_.retries_in_progress()) {
     report.blocked.push_back(std::move(sentence));
   }
   for (const auto& [id, member] : node_.replica().lost()) {
     report.blocked.push_back(
-        member.name + "'s mainstayd is gone and its host is there: what it ran is left alone " +
+        member.name +
+        " is a corosync member, but its mainstayd is not running. Its resources are unmanaged " +
         (cib::is_in_maintenance(node_.cib(), member.name)
-             ? "until it is back or its maintenance ends"
-             : "until it is back, or for " +
+             ? "until mainstayd returns or the node leaves maintenance mode"
+             : "until mainstayd returns, for at most " +
                    std::to_string(lost_daemon_timeout(node_.cib()).count() / 1000) +
                    " s (lost-daemon-timeout)"));
   }
   for (const std::string& host : silent_hosts) {
     report.blocked.push_back(
         host +
-        "'s mainstayd is silent, and may run what nobody knows of or know newer changes: until it "
-        "has joined, or for " +
+        " is a corosync member, but its mainstayd has not joined. The node may have active "
+        "resources or a newer configuration. Until it joins, for at most " +
         std::to_string(lost_daemon_timeout(node_.cib()).count() / 1000) +
-        " s (lost-daemon-timeout), what runs goes on and nothing else starts");
+        " s (lost-daemon-timeout), active resources keep running and no others are started");
   }
   report.idle = !own.outdated && own.undelivered.empty() && node_.replica().in_flight().empty() &&
                 node_.replica().fencings().empty() && (!own.transition || own.transition->ended());
@@ -369,7 +367,8 @@ void DesignatedController::watch_lost() {
     if (due <= node_.now().steady) {
       term_->given_up.insert(id);
       node_.note(LogLevel::error, "daemon_lost",
-                 "a node's mainstayd did not come back; what it ran counts as lost",
+                 "mainstayd on a node did not return within lost-daemon-timeout; treating the node "
+                 "as lost",
                  {{"node", member.name}});
       node_.send(GiveUp{id});
     } else {

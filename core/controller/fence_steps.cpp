@@ -32,7 +32,7 @@ void Controller::State::act(std::uint32_t, WallTime, const FenceAsked& message) 
   if (record->second.id != message.id) {
     dc_.replan();  // it joins one that is under way
   } else {
-    note(LogLevel::warning, "fencing_requested", "a node is to be fenced",
+    note(LogLevel::warning, "fencing_requested", "requesting a fencing operation",
          {{"node", message.target}, {"action", message.action}, {"for", message.client}});
   }
 }
@@ -49,7 +49,7 @@ void Controller::State::act(std::uint32_t from, WallTime, const FenceStep& messa
   if (attempt.kind == fencing::DeviceKind::watchdog && record.target == self_.name &&
       record.session == session_) {
     note(LogLevel::error, "watchdog_reset",
-         "the cluster fences this node by its watchdog: this host is reset");
+         "the cluster is fencing this node by watchdog; resetting this node");
     emit(ResetHost{});
   }
   if (attempt.executor != self_.name) {
@@ -59,7 +59,7 @@ void Controller::State::act(std::uint32_t from, WallTime, const FenceStep& messa
     send(FenceStepEnded{.id = message.id,
                         .number = message.number,
                         .outcome = fencing::Outcome::failed,
-                        .reason = self_.name + " stood still"});
+                        .reason = self_.name + " was stalled"});
     return;
   }
   fencer_.accept_step(message, record.target);
@@ -93,9 +93,9 @@ void Controller::State::act(std::uint32_t from, WallTime sent, const FenceEnded&
     return;
   }
   note(result.succeeded || needless ? LogLevel::notice : LogLevel::error, "fencing_ended",
-       result.succeeded ? "a node is fenced"
-       : needless       ? "a node need not be fenced any more"
-                        : "a node could not be fenced",
+       result.succeeded ? "fencing operation succeeded"
+       : needless       ? "fencing operation is no longer needed"
+                        : "fencing operation failed",
        {{"node", result.target},
         {"action", result.action},
         {"by", result.delegate},
@@ -131,7 +131,7 @@ void Controller::State::act(std::uint32_t from, WallTime sent, const PowerOnEnde
     fencer_.delivered(message.id);
   }
   if (replica_.apply(message, sent) && !message.failure.empty()) {
-    note(LogLevel::error, "power_on_failed", "a fenced node could not be switched on",
+    note(LogLevel::error, "power_on_failed", "cannot power on a node after fencing it",
          {{"node", replica_.past_fencings().back().target}, {"reason", message.failure}});
   }
 }
@@ -171,9 +171,9 @@ void Controller::State::act(std::uint32_t from, WallTime, const Returned& messag
 void Controller::State::react_to_own_fencing() {
   const bool panics = cib::cluster_option(cib(), "fence-reaction") == "panic";
   note(LogLevel::error, "self_fenced",
-       "the cluster has fenced this node, and it still runs. Reboot it. If the device should have "
+       "this node was fenced but is still running. Reboot it. If the fence device should have "
        "powered it off, check the device's configuration",
-       {{"reaction", panics ? "this host is reset" : "what runs here is stopped"}});
+       {{"reaction", panics ? "resetting this node" : "stopping local resources"}});
   if (panics) {
     emit(ResetHost{});
   }
@@ -198,11 +198,12 @@ void Controller::State::answer_fence_clients(const std::string& target,
 
 std::optional<Error> Controller::State::cannot_fence(const std::string& target) const {
   if (!cib::lists_node(cib(), target)) {
-    return fail(Errc::not_found, "there is no node " + target);
+    return fail(Errc::not_found, "the cluster has no node named " + target);
   }
   if (!replica_.supports(Feature::fencing)) {
-    return fail(Errc::unsupported,
-                "some nodes run an earlier release, which cannot fence: upgrade them first");
+    return fail(
+        Errc::unsupported,
+        "some nodes run an earlier release that does not support fencing. Upgrade them first");
   }
   return std::nullopt;
 }
@@ -216,7 +217,9 @@ std::optional<Error> Controller::State::refusal_of(const RequestFencing& event) 
   const auto running = replica_.fencings().find(event.target);
   if (running != replica_.fencings().end() && event.action == "on" &&
       running->second.action != "on") {
-    return fail(Errc::conflict, event.target + " is being fenced; try again afterwards");
+    return fail(
+        Errc::conflict,
+        event.target + " is being fenced. Try again when the fencing operation has completed");
   }
   if (replica_.fencings().size() >= kMaxOperations) {
     return fail(Errc::limit_exceeded, "too many fencing operations are in progress");
@@ -251,8 +254,8 @@ void Controller::State::confirm_fencing(const ConfirmFencing& event) {
                   [&](const model::Node& host) { return name_of(host.id) == event.target; });
   if (!error && is_there) {
     error = fail(Errc::conflict, event.target +
-                                     " is there: its host is in the cluster's ring. A node is "
-                                     "confirmed to be off only after it was switched off");
+                                     " is still a corosync member, so it cannot be confirmed as "
+                                     "fenced. Power off the node first");
   }
   if (error) {
     emit(Reply{event.request, std::move(error), {}});

@@ -10,7 +10,7 @@ namespace {
 fencing::Outcome read_outcome(const Json& json) {
   const int outcome = json.get<int>();
   if (outcome < 0 || outcome > static_cast<int>(fencing::Outcome::lost)) {
-    throw WireError("unknown outcome of a fencing");
+    throw WireError("unknown outcome of a fencing operation");
   }
   return static_cast<fencing::Outcome>(outcome);
 }

@@ -88,9 +88,9 @@ std::map<std::string, std::string> FencingCoordinator::reasons_against_unfencing
   for (const auto& [id, member] : replica.members()) {
     if (!is_only_partition) {
       reasons[member.name] =
-          "another partition may have fenced it; the missing nodes must join or be fenced first";
+          "another partition may have fenced it. The missing nodes must join or be fenced first";
     } else if (replica.fenced().contains(member.name)) {
-      reasons[member.name] = "it may still run resources";
+      reasons[member.name] = "it may still be running resources";
     }
   }
   return reasons;
@@ -143,7 +143,7 @@ std::vector<std::string> FencingCoordinator::retries_in_progress() const {
     const std::vector<fencing::PastFencing>& past = node_.replica().past_fencings();
     const fencing::PastFencing* last = last_of(past, target);
     if (fencing.action != "on" && last != nullptr && !last->succeeded && last->action != "on") {
-      sentences.push_back(target + " must be fenced, which is tried again, and " +
+      sentences.push_back(target + " must be fenced, and the cluster is retrying because " +
                           failed_fencing_text(target, last->reason));
     }
   }
@@ -250,7 +250,7 @@ void FencingCoordinator::coordinate(const fencing::Fencing& fencing) {
                                      .ended = {}}});
   };
   if (node_.replica().is_back(fencing)) {
-    end(false, "", fencing.target + " is back: it has joined the cluster anew");
+    end(false, "", fencing.target + " has rejoined the cluster");
     return;
   }
   if (!fencing.attempts.empty() && fencing.attempts.back().outcome == fencing::Outcome::running) {
@@ -325,14 +325,14 @@ void FencingCoordinator::await_step(const fencing::Fencing& fencing) {
     node_.send(FenceStepEnded{.id = fencing.id,
                               .number = number,
                               .outcome = fencing::Outcome::lost,
-                              .reason = attempt.executor + " did not answer"});
+                              .reason = attempt.executor + " did not respond"});
   }
   node_.emit(ArmTimer{fence_deadline, due});
 }
 
 void FencingCoordinator::accept_step(const FenceStep& step, const std::string& target) {
   const fencing::Attempt& attempt = step.attempt;
-  node_.note(LogLevel::notice, "fence_device_started", "this node fences another",
+  node_.note(LogLevel::notice, "fence_device_started", "running a fence device on this node",
              {{"node", target},
               {"device", attempt.device},
               {"action", attempt.action},
@@ -442,7 +442,7 @@ void FencingCoordinator::begin_step(PendingStep& step) {
       FenceStepEnded{.id = step.id,
                      .number = step.number,
                      .outcome = has_waited ? fencing::Outcome::succeeded : fencing::Outcome::failed,
-                     .reason = has_waited ? "" : "the device is not configured any more"});
+                     .reason = has_waited ? "" : "the fence device is no longer configured"});
 }
 
 std::optional<FenceStepEnded> FencingCoordinator::agent_finished(
@@ -451,7 +451,8 @@ std::optional<FenceStepEnded> FencingCoordinator::agent_finished(
   for (PendingStep& waiting : steps_) {
     if (succeeded && waiting.query == outcome.call_id && !waiting.call) {
       node_.note(LogLevel::notice, "fence_delay_skipped",
-                 "the node is off already, so the delay is skipped", {{"node", waiting.target}});
+                 "the target node is already powered off; skipping the fencing delay",
+                 {{"node", waiting.target}});
       waiting.due = node_.now().steady;
     }
   }
@@ -466,8 +467,7 @@ std::optional<FenceStepEnded> FencingCoordinator::agent_finished(
                        .reason = outcome.exit_reason.substr(0, kMaxReason)};
   if (outcome.status == model::OperationStatus::timed_out) {
     ended.outcome = fencing::Outcome::timed_out;
-    ended.reason =
-        ended.reason.empty() ? "no answer in time" : "no answer in time: " + ended.reason;
+    ended.reason = ended.reason.empty() ? "timed out" : "timed out: " + ended.reason;
   } else if (succeeded) {
     ended.outcome = fencing::Outcome::succeeded;
   } else if (node_.replica().supports(Feature::operator_fencing)) {

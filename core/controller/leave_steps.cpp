@@ -55,11 +55,11 @@ void Controller::State::begin_departure() {
 /// What keeps a leaving node of the cluster here, in few words.
 std::string Controller::State::waits_for(const std::string& node) const {
   if (!synced()) {
-    return "the cluster's state";
+    return "the cluster state";
   }
   if (const std::vector<std::string> stuck = cib::failed_stops(cib(), node); !stuck.empty()) {
-    return "what could not be stopped there: " + some_of(stuck) +
-           " (stop it by hand and clean it up)";
+    return "resources that failed to stop: " + some_of(stuck) +
+           " (stop them manually, then run 'mainstay resource cleanup')";
   }
   std::vector<std::string> running;
   for (const auto& [target, reboot] : replica_.power_ons()) {
@@ -72,7 +72,7 @@ std::string Controller::State::waits_for(const std::string& node) const {
     return some_of(std::move(running));
   }
   const std::vector<std::string>& blocked = replica_.report().blocked;
-  return blocked.empty() ? "the cluster's plan" : some_of(blocked);
+  return blocked.empty() ? "the next transition" : some_of(blocked);
 }
 
 /// Once in a while, for the log.
@@ -81,7 +81,7 @@ void Controller::State::note_departure() {
     return;
   }
   if (std::string waits = waits_for(self_.name); waits != departure_->waited_for) {
-    note(LogLevel::notice, "shutdown_waiting", "this node has not left yet",
+    note(LogLevel::notice, "shutdown_waiting", "shutdown is still in progress",
          {{"waits_for", waits}});
     departure_->waited_for = std::move(waits);
   }
@@ -101,12 +101,12 @@ void Controller::State::say_farewell() {
   const auto* solo = std::get_if<Solo>(&phase_);
   if (solo != nullptr && (solo->fenced || solo->view) && is_idle()) {
     if (solo->fenced || solo->missed) {
-      leave("this node cannot proceed: it waits for " + waits_for(self_.name));
+      leave("the shutdown cannot proceed: it is waiting for " + waits_for(self_.name));
       return;
     }
     if (departure_->stage == Departure::Stage::requested) {
       note(LogLevel::warning, "shutdown_rejoins",
-           "this node cannot finish its shutdown alone; it joins the cluster",
+           "this node cannot complete its shutdown alone; rejoining the cluster",
            {{"waits_for", waits_for(self_.name)}});
       begin_departure_anew();
       end_solo();
@@ -132,8 +132,8 @@ void Controller::State::say_farewell() {
     send(Leaving{});
   } else if (held != departure_->held_by) {
     note(LogLevel::error, "shutdown_blocked",
-         "this node does not leave yet: what it could not stop may still be active, and the other "
-         "nodes would start it too. Stop it by hand and clean it up",
+         "shutdown is blocked: resources failed to stop and may still be active, so other nodes "
+         "must not start them. Stop them manually, then run 'mainstay resource cleanup'",
          {{"resources", held}});
   }
   departure_->held_by = held;
@@ -148,13 +148,16 @@ void Controller::State::ask_to_leave() {
 
 /// `missed`: it stays, and only its engine is gone.
 void Controller::State::go_solo(std::optional<Missed> missed) {
-  note(LogLevel::error, "local_shutdown",
-       missed ? "corosync does not come back: what runs here is stopped, as other nodes start it"
-              : "leaving without the cluster: this node's resources are stopped by itself");
+  note(
+      LogLevel::error, "local_shutdown",
+      missed
+          ? "corosync is still down; stopping local resources because other nodes will take them "
+            "over"
+          : "cannot coordinate the shutdown with the cluster; stopping local resources without it");
   phase_ = Solo{.missed = missed, .view = is<Outside>() ? std::nullopt : std::optional(view_)};
   transport_.clear();
   behind_ = false;  // alone, there is nothing to catch up with
-  refuse_all(missed ? "corosync is gone" : "this node is shutting down");
+  refuse_all(missed ? "corosync is down on this node" : "this node is shutting down");
   view_ = {.ring_seq = 0,
            .quorate = false,
            .hosts = {self_},
@@ -180,8 +183,8 @@ void Controller::State::judge_outage() {
   if (solo != nullptr && solo->missed && solo->missed->started_elsewhere <= now_.steady) {
     solo->late = true;
     note(LogLevel::error, "local_shutdown_late",
-         "what still runs here may run on another node, too, which only fencing prevents: stop it "
-         "by hand or switch this node off",
+         "local resources did not stop in time and may also be active on another node (split "
+         "brain), which only fencing prevents. Stop them manually or power off this node",
          {{"waits_for", waits_for(self_.name)}});
   }
 }
@@ -189,7 +192,8 @@ void Controller::State::judge_outage() {
 /// Only the cluster engine was missing.
 void Controller::State::come_back() {
   note(LogLevel::notice, "local_shutdown_done",
-       "this node has stopped what it could; it joins when corosync is back");
+       "finished stopping local resources as far as possible; this node rejoins when corosync is "
+       "available");
   departure_.reset();
   for (const Timer timer : {escalation, outage, departure}) {
     emit(CancelTimer{timer});
@@ -213,7 +217,8 @@ void Controller::State::end_solo() {
 void Controller::State::leave(const std::string& why_early) {
   if (!why_early.empty()) {
     note(LogLevel::error, "shutdown_incomplete",
-         "leaving although resources may still be active here", {{"reason", why_early}});
+         "leaving the cluster although resources may still be active on this node",
+         {{"reason", why_early}});
   }
   emit(local_.abandon());
   const auto* solo = std::get_if<Solo>(&phase_);

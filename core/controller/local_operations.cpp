@@ -245,7 +245,7 @@ bool LocalOperations::tolerated(const model::ActionOutcome& outcome, Recurring& 
   }
   effects.emplace_back(Note{LogLevel::warning,
                             "monitor_timeout_tolerated",
-                            "a monitor timed out, which is tolerated",
+                            "monitor timed out; not yet treated as a failure (monitor-tolerance)",
                             {{"resource", std::string(entry.action.resource())},
                              {"in_a_row", std::to_string(entry.timeouts)},
                              {"monitor-tolerance", std::to_string(tolerance)}}});
@@ -261,8 +261,8 @@ void LocalOperations::remark(const model::ActionOutcome& outcome, Recurring& ent
   effects.emplace_back(Note{LogLevel::warning,
                             "monitor_slow",
                             made == Latency::Remark::rising
-                                ? "a monitor takes longer and longer"
-                                : "a monitor took almost as long as it may take",
+                                ? "monitor duration is increasing"
+                                : "monitor duration is close to its timeout",
                             {{"resource", std::string(entry.action.resource())},
                              {"took_ms", std::to_string(outcome.took.count())},
                              {"recently_ms", std::to_string(entry.latency.recent().count())},

@@ -46,7 +46,7 @@ Json edit_to_json(const cib::Edit& edit) {
 cib::Edit read_edit(const Json& json) {
   const int kind = json.at("kind").get<int>();
   if (kind < 0 || kind > static_cast<int>(cib::Edit::Kind::unset_attributes)) {
-    throw WireError("unknown kind of edit");
+    throw WireError("unknown type of CIB edit");
   }
   return {.kind = static_cast<cib::Edit::Kind>(kind),
           .path = json.at("path").get<std::string>(),
@@ -281,7 +281,7 @@ Message read_fencing_message(const std::string& type, const Json& body) {
     return ForgetPast{body.at("request").get<std::uint64_t>(),
                       body.at("target").get<std::string>()};
   }
-  throw WireError("unknown type of message '" + type + "'");
+  throw WireError("unknown message type '" + type + "'");
 }
 
 Message read_message(const std::string& type, const Json& body) {
@@ -364,14 +364,15 @@ Result<Envelope> decode(std::string_view bytes) {
     const Json json = parse_cbor(bytes);
     const int version = json.at("v").get<int>();
     if (version != kWireVersion) {
-      return fail(Errc::unsupported, "a message has wire version " + std::to_string(version) +
-                                         ", this node speaks " + std::to_string(kWireVersion));
+      return fail(Errc::unsupported, "the message has wire protocol version " +
+                                         std::to_string(version) + ", but this node uses version " +
+                                         std::to_string(kWireVersion));
     }
     return Envelope{.session = json.at("s").get<std::string>(),
                     .sent = WallTime{Duration{json.at("w").get<std::int64_t>()}},
                     .message = read_message(json.at("t").get<std::string>(), json.at("b"))};
   } catch (const std::exception& error) {
-    return fail(Errc::invalid_input, std::string("a message cannot be read: ") + error.what());
+    return fail(Errc::invalid_input, std::string("cannot decode the message: ") + error.what());
   }
 }
 

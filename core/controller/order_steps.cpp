@@ -55,7 +55,7 @@ void Controller::State::receive(std::uint32_t from, Envelope envelope) {
     receiving->after.emplace_back(from, std::move(envelope));
     if (receiving->after.size() > Receiving::kMaxKept) {
       note(LogLevel::error, "sync_overflow",
-           "too much happened while the cluster's state was awaited; asking again");
+           "too many messages arrived while waiting for the cluster state; requesting it again");
       begin_round(ballot_ + 1);
     }
     return;
@@ -167,7 +167,7 @@ void Controller::State::run_here(const OrderedAction& action) {
     return;
   }
   if (action.resource.empty()) {
-    note(LogLevel::warning, "action_unknown", "an action is unknown here",
+    note(LogLevel::warning, "action_unknown", "this node does not support the requested action",
          {{"action", describe(action)}});
     send(OperationLost{action.key});
     return;
@@ -213,7 +213,7 @@ void Controller::State::note_result(const OperationResult& result) {
   }
   note(good || probe ? LogLevel::info : LogLevel::warning,
        good || probe ? "action_ended" : "action_failed",
-       good || probe ? "an action ended" : "an action failed", std::move(fields));
+       good || probe ? "action completed" : "action failed", std::move(fields));
 }
 
 /// One node does for all.
@@ -264,7 +264,8 @@ void Controller::State::act(std::uint32_t, WallTime, const OperationCancelled& m
 void Controller::State::act(std::uint32_t, WallTime sent, const OperationLost& message) {
   const auto lost = replica_.in_flight().find(message.key);
   if (lost != replica_.in_flight().end()) {
-    note(LogLevel::error, "action_lost", "no answer about an action; it counts as failed",
+    note(LogLevel::error, "action_lost",
+         "no result was received for an action; treating it as failed",
          {{"action", describe(lost->second)}});
   }
   replica_.apply(message, sent);
@@ -280,7 +281,7 @@ void Controller::State::act(std::uint32_t from, WallTime, const NodeAttribute& m
   }
   const auto value = replica_.attribute(message.node, message.name);
   if (changed) {
-    note(LogLevel::info, "attribute_changed", "an attribute changed",
+    note(LogLevel::info, "attribute_changed", "node attribute changed",
          {{"node", message.node}, {"name", message.name}, {"value", value.value_or("(deleted)")}});
     tell_of_attribute(message.node, message.name);
     if (replica_.position() != before) {
@@ -303,7 +304,8 @@ void Controller::State::act(std::uint32_t from, WallTime sent, const WriteDampen
 }
 
 void Controller::State::act(std::uint32_t from, WallTime sent, const ShutdownNode&) {
-  note(LogLevel::notice, "shutdown_requested", "a node wants to leave", {{"node", name_of(from)}});
+  note(LogLevel::notice, "shutdown_requested", "node requested shutdown",
+       {{"node", name_of(from)}});
   replica_.apply_shutdown(from, sent);
   tell_of_attribute(name_of(from), "shutdown");
   dc_.replan();
@@ -331,7 +333,7 @@ void Controller::State::act(std::uint32_t, WallTime sent, const Facts& message) 
   }
   const Status done = replica_.apply(message, sent);
   if (!done) {
-    note(LogLevel::warning, "node_not_listed", "a node could not be listed in the CIB",
+    note(LogLevel::warning, "node_not_listed", "cannot add a node to the CIB",
          {{"reason", done.error().context}});
   }
   record_watchdog();

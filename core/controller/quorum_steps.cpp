@@ -112,8 +112,8 @@ void Controller::State::take_authority_from(const Facts& facts) {
   }
   if (const std::vector<std::string> silent = silent_hosts(); !silent.empty()) {
     note(LogLevel::error, "unsynced_nodes_ignored",
-         "the cluster continues without hosts whose mainstayd does not respond; if they have a "
-         "newer configuration, it takes effect when they join",
+         "continuing without nodes whose mainstayd does not respond; if they have a newer "
+         "configuration, it takes effect when they join",
          {{"hosts", join(silent, " ")}});
   }
   cluster.knows_all = cluster.confirmed || has_all_changes();

@@ -21,7 +21,7 @@ Planner real_planner() {
       return scheduler::schedule_possible(*state);
     } catch (const std::bad_alloc&) {
       return fail(Errc::limit_exceeded,
-                  "the scheduler ran out of memory. Undo the last change of the configuration");
+                  "the scheduler ran out of memory. Undo the last configuration change");
     }
   };
 }

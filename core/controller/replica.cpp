@@ -418,7 +418,7 @@ Status Replica::apply(const EditCib& edit, WallTime sent) {
 }
 
 Status Replica::apply(const SwapCib& swap, WallTime sent) {
-  const Result<cib::Document> replacement = cib::Document::parse(swap.xml, "the given CIB");
+  const Result<cib::Document> replacement = cib::Document::parse(swap.xml, "the new CIB");
   if (!replacement) {
     return replacement.error();
   }
@@ -536,7 +536,7 @@ void Replica::apply(const OperationLost& lost, WallTime sent) {
   result.action = found->second;
   result.rc = model::kOcfErrGeneric;
   result.status = model::OperationStatus::timed_out;
-  result.exit_reason = "no answer from " + result.action.node;
+  result.exit_reason = "no response from " + result.action.node;
   result.took = result.action.timeout;
   if (result.action.resource.empty() || result.action.task == "cancel") {
     in_flight_.erase(found);
@@ -573,7 +573,7 @@ Status Replica::list_node(const model::Node& node, WallTime sent) {
                         .before = {}};
   Status done = document_.apply({entry}, {.client = "mainstayd", .user = "", .node = ""}, sent);
   configuration_changed();
-  return done ? std::move(done) : Status(within("list node " + node.name, done.error()));
+  return done ? std::move(done) : Status(within("cannot add node " + node.name, done.error()));
 }
 
 /// A configuration from elsewhere may know none of our nodes, but without its nodes a cluster would

@@ -181,7 +181,7 @@ Result<Replica> Replica::decode(const std::string& bytes) {
     return replica;
   } catch (const std::exception& error) {
     return fail(Errc::invalid_input,
-                std::string("the cluster's state cannot be read: ") + error.what());
+                std::string("cannot decode the cluster state: ") + error.what());
   }
 }
 

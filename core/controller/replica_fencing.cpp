@@ -112,7 +112,7 @@ void Replica::lose_executor(const std::string& name) {
       for (fencing::Attempt& attempt : fencing.attempts) {
         if (attempt.executor == name && attempt.outcome == fencing::Outcome::running) {
           attempt.outcome = fencing::Outcome::lost;
-          attempt.reason = name + " was lost meanwhile";
+          attempt.reason = name + " was lost during the operation";
         }
       }
     }
@@ -139,7 +139,8 @@ bool Replica::apply(const PowerOnEnded& ended, WallTime sent) {
               .action = "on",
               .client = reboot.client,
               .origin = reboot.origin,
-              .reason = reboot.target + " is fenced, but still off: " + ended.failure},
+              .reason = reboot.target +
+                        " was fenced, but could not be powered on again: " + ended.failure},
              sent);
   }
   ++position_;

@@ -50,8 +50,7 @@ void Controller::State::on(const CibStored& event) {
   not_stored_ = event.error ? event.error->context : "";
   report_disk({.version = version, .ring = storing_copy_.accepted.ring, .error = not_stored_});
   if (event.error) {
-    note(LogLevel::error, "store_failed",
-         "the configuration could not be stored; it will be tried again",
+    note(LogLevel::error, "store_failed", "cannot write the configuration to disk; retrying",
          {{"reason", not_stored_}});
     storing_ = version;  // nothing else is written until the retry
     arm(store, kStoreRetry);
@@ -83,7 +82,7 @@ void Controller::State::answer_stored_changes() {
   emit(clients_.answer_stored(
       [this](const cib::Version& version) {
         return synced() ? disks_.assess(version, self_.id, view_, replica_)
-                        : Durability{.reason = "the nodes have not completed a join"};
+                        : Durability{.reason = "the nodes have not finished joining"};
       },
       now_.steady));
   const std::optional<TimePoint> next = clients_.next_deadline();

@@ -72,7 +72,7 @@ void Controller::State::on(const ViewChanged& event) {
     }
     return join(all, " ");
   };
-  note(LogLevel::notice, "membership_changed", "the membership changed",
+  note(LogLevel::notice, "membership_changed", "cluster membership changed",
        {{"members", names(view_.members)},
         {"hosts", names(view_.hosts)},
         {"quorum", view_.quorate ? "yes" : "no"}});
@@ -265,7 +265,8 @@ void Controller::State::conclude_round(const std::vector<std::uint32_t>& silent)
   }
   if (result.level < level_) {
     note(LogLevel::notice, "mixed_versions",
-         "an older version runs on some nodes; what it does not know begins when all are upgraded",
+         "some nodes run an older release; newer features stay disabled until all nodes are "
+         "upgraded",
          {{"level", std::to_string(result.level)}});
   }
   const std::vector<std::uint32_t> strangers = result.anew ? silent : std::vector<std::uint32_t>{};
@@ -297,7 +298,8 @@ void Controller::State::conclude_round(const std::vector<std::uint32_t>& silent)
 void Controller::State::begin_anew(const Member& self) {
   if (self.name != self_.name) {
     note(LogLevel::warning, "duplicate_node_name",
-         "another node has this host's name, too; give nodes names in corosync.conf",
+         "another node has the same name as this node. Give each node a unique name in "
+         "corosync.conf",
          {{"name", self_.name}, {"now", self.name}});
     self_.name = self.name;
   }
@@ -316,7 +318,7 @@ void Controller::State::lose_round(const SyncResult& result,
                      .was_apart = joining == nullptr || joining->was_apart,
                      .knows_all = result.quorate,
                      .strangers = strangers};
-  emit(clients_.lost("this node takes over the state of another part of the cluster"));
+  emit(clients_.lost("this node is adopting the state of another partition"));
   transport_.drop_queued();
   disks_.clear();
   replica_.forget_cluster();
@@ -331,7 +333,7 @@ void Controller::State::receive_snapshot(const Snapshot& snapshot) {
   }
   Result<Replica> cluster = Replica::decode(snapshot.replica);
   if (!cluster) {
-    note(LogLevel::error, "sync_invalid", "the cluster's state cannot be used; asking again",
+    note(LogLevel::error, "sync_invalid", "received an invalid cluster state; requesting it again",
          {{"reason", cluster.error().context}});
     begin_round(ballot_ + 1);
     return;
@@ -365,7 +367,8 @@ void Controller::State::keep_aside_if_diverged(const Replica& cluster, bool was_
                           ", which is not part of the history of the cluster's configuration " +
                           theirs.text();
   note(LogLevel::error, "cib_diverged",
-       "a configuration that lost against the cluster's is kept aside",
+       "local configuration diverged from the cluster's; using the cluster's and saving the local "
+       "one as a backup",
        {{"ours", ours.text()}, {"cluster", theirs.text()}});
   emit(KeepAside{.text = cib().configuration_text(), .why = why});
 }
@@ -383,15 +386,15 @@ void Controller::State::enter_cluster(bool knows_all, std::vector<std::uint32_t>
   if (replica_.config_digest() == on_disk_.digest && !storing_) {
     report_disk({.version = cib().version(), .ring = on_disk_.accepted.ring});
   }
-  note(LogLevel::notice, "sync_done", "this node has the cluster's state",
+  note(LogLevel::notice, "sync_done", "this node is synchronized with the cluster",
        {{"version", cib().version().text()}, {"dc", name_of(replica_.standing().front())}});
 }
 
 void Controller::State::sync_overdue() {
   if (awaits_configuration() && round() != nullptr && round()->complete()) {
-    emit(
-        clients_.refuse_held("this node's stored configuration is damaged, and no other member has "
-                             "one yet; nothing was changed"));
+    emit(clients_.refuse_held(
+        "the stored configuration of this node is damaged, and no other member has provided one "
+        "yet; nothing was changed. Start the other nodes"));
     begin_round(ballot_ + 1);
     return;
   }
@@ -401,7 +404,8 @@ void Controller::State::sync_overdue() {
   if (departure_ && !synced()) {
     go_solo();
   } else if (is<Receiving>()) {
-    note(LogLevel::warning, "sync_timeout", "the cluster's state did not arrive; asking again");
+    note(LogLevel::warning, "sync_timeout",
+         "timed out waiting for the cluster state; requesting it again");
     begin_round(ballot_ + 1);
   } else if (is<Joining>() && round()->silent().size() + 1 == view_.members.size()) {
     // Members of the first release that saw nobody come ignore a newcomer's low ballots.
@@ -430,7 +434,7 @@ void Controller::State::go_on_without_silent() {
     names += (names.empty() ? "" : " ") + name_of(id);
   }
   note(LogLevel::error, "join_stalled",
-       "joining takes too long: no word from some members; their mainstayd may hang",
+       "join is stalled because some members do not respond; their mainstayd may be hung",
        {{"silent", names}});
   if (may_close_round()) {
     if (supports(round()->level(), Feature::closable_rounds)) {
@@ -440,8 +444,9 @@ void Controller::State::go_on_without_silent() {
     }
   }
   if (!synced()) {
-    emit(clients_.refuse_held("this node is still joining the cluster and has no word from " +
-                              names + "; nothing was changed"));
+    emit(clients_.refuse_held(
+        "this node is still joining the cluster and has received no response from " + names +
+        "; nothing was changed"));
   }
 }
 

@@ -60,7 +60,7 @@ bool unfences(const model::GraphAction& action) {
 
 std::string failed_fencing_text(const std::string& node, const std::string& reason) {
   return formatted(
-      "it has failed ({}). Switch it off by hand, then say so with `mainstay stonith confirm {}`",
+      "fencing failed ({}). Power off the node manually, then run `mainstay stonith confirm {}`",
       reason, node);
 }
 
@@ -249,7 +249,7 @@ bool Transition::can_ever_start(const model::GraphAction& action) const {
 
 std::string Transition::why_not_fenced(const model::GraphAction& action) const {
   if (!fencings_.possible) {
-    return "the nodes' mainstayd of an earlier release cannot do it";
+    return "some nodes run an earlier release that does not support this";
   }
   const auto running = fencings_.running.find(action.node);
   if (unfences(action) && running != fencings_.running.end() && running->second.action != "on") {
@@ -263,7 +263,7 @@ std::string Transition::why_not_fenced(const model::GraphAction& action) const {
   if (failed == fencings_.failed.end()) {
     return {};
   }
-  return unfences(action) ? "it has failed (" + failed->second + ")"
+  return unfences(action) ? "unfencing failed (" + failed->second + ")"
                           : failed_fencing_text(action.node, failed->second);
 }
 
@@ -402,9 +402,9 @@ std::string Transition::why_blocked(std::size_t index) const {
   if (action.kind == model::ActionKind::fence) {
     sentence = action.node + (unfences(action) ? " must be unfenced" : " must be fenced");
     sentence += reason.empty() ? "" : " (" + reason + ")";
-    sentence += ", and " + why_not_fenced(action);
+    sentence += ", but " + why_not_fenced(action);
   } else if (action.runnable) {
-    sentence = describe(action) + " waits for the node's mainstayd";
+    sentence = describe(action) + " is waiting for mainstayd on that node";
   } else {
     sentence = describe(action) + " cannot run";
     sentence += reason.empty() ? "" : ": " + reason;
@@ -412,7 +412,7 @@ std::string Transition::why_blocked(std::size_t index) const {
   const std::vector<std::string> waiting = dependents_of(index);
   const std::size_t named = std::min(waiting.size(), kNamedDependents);
   for (std::size_t at = 0; at < named; ++at) {
-    sentence += (at == 0 ? "; waiting for it: " : ", ") + waiting[at];
+    sentence += (at == 0 ? "; this blocks: " : ", ") + waiting[at];
   }
   if (named < waiting.size()) {
     sentence += formatted(" and {} more", waiting.size() - named);

@@ -78,7 +78,8 @@ void Transport::acknowledge(std::uint64_t id, std::size_t bytes) {
 Result<std::optional<std::string>> Transport::receive(std::uint32_t from,
                                                       std::string_view payload) {
   if (payload.size() <= kHeader) {
-    return fail(Errc::invalid_input, "a message of node " + std::to_string(from) + " is cut short");
+    return fail(Errc::invalid_input,
+                "a message from node " + std::to_string(from) + " is truncated");
   }
   const std::uint64_t id = get(payload, 0);
   const std::uint64_t total = get(payload, 8);
@@ -88,9 +89,9 @@ Result<std::optional<std::string>> Transport::receive(std::uint32_t from,
     acknowledge(id, piece.size());
   }
   if (total > kMaxMessage || piece.size() > total || offset > total - piece.size()) {
-    return fail(Errc::limit_exceeded, "a message of node " + std::to_string(from) +
-                                          " has impossible sizes (" + std::to_string(total) +
-                                          " bytes at " + std::to_string(offset) + ")");
+    return fail(Errc::limit_exceeded, "a message from node " + std::to_string(from) +
+                                          " has an invalid size (" + std::to_string(total) +
+                                          " bytes, offset " + std::to_string(offset) + ")");
   }
   if (offset == 0 && piece.size() == total) {
     return std::optional<std::string>(std::string(piece));

@@ -33,7 +33,8 @@ AuditedAction audited_action_of(const ipc::ConfirmFenced& requested) {
   return {"confirm that " + requested.node + " is off", requested.client};
 }
 AuditedAction audited_action_of(const ipc::ForgetFencings& requested) {
-  return {"forget past fencings" + (requested.node.empty() ? "" : " of " + requested.node), ""};
+  return {"clear the fencing history" + (requested.node.empty() ? "" : " of " + requested.node),
+          ""};
 }
 template <class Query>
 AuditedAction audited_action_of(const Query& /*changes nothing*/) {

@@ -18,8 +18,9 @@ void CibWriter::store(Write write) {
 
 void CibWriter::keep_aside(std::string text, Kept kept) {
   if (asides_.size() >= kMaxAsides) {
-    kept(fail(Errc::limit_exceeded, "the disk has not taken " + std::to_string(kMaxAsides) +
-                                        " configurations that were kept before"));
+    kept(fail(Errc::limit_exceeded, "the disk has not finished writing " +
+                                        std::to_string(kMaxAsides) +
+                                        " earlier configuration backups"));
     return;
   }
   asides_.push_back({std::move(text), "aside", std::move(kept)});
@@ -41,17 +42,18 @@ void CibWriter::next() {
 
 void CibWriter::run(const Job& job) {
   constexpr int kAfterStandardOnes = 3;
-  program_.run_for_output({.arguments = {place_.program, place_.directory, job.kind},
-                           .fds = {{place_.lock.get(), kAfterStandardOnes}},
-                           .input = job.text},
-                          [this, done = job.done](const Result<std::string>& output) {
-                            next();
-                            if (output) {
-                              done(output->substr(0, output->find('\n')));
-                            } else {
-                              done(within("write the CIB to " + place_.directory, output.error()));
-                            }
-                          });
+  program_.run_for_output(
+      {.arguments = {place_.program, place_.directory, job.kind},
+       .fds = {{place_.lock.get(), kAfterStandardOnes}},
+       .input = job.text},
+      [this, done = job.done](const Result<std::string>& output) {
+        next();
+        if (output) {
+          done(output->substr(0, output->find('\n')));
+        } else {
+          done(within("cannot write the CIB to " + place_.directory, output.error()));
+        }
+      });
 }
 
 }  // namespace mainstay::daemon

@@ -43,7 +43,7 @@ void ClusterEngine::bind(bool corosync) {
                             [](const Result<std::string>& done) {
                               if (!done) {
                                 log(LogLevel::warning, "daemon_reload_failed",
-                                    "systemd does not read its units again",
+                                    "systemctl daemon-reload failed",
                                     {{"reason", done.error().context}});
                               }
                             });
@@ -60,8 +60,8 @@ void ClusterEngine::revive() {
         [this](const Result<std::string>& done) {
           const std::string problem = done ? "" : done.error().context;
           if (!problem.empty() && problem != problem_) {
-            log(LogLevel::error, "corosync_start_failed",
-                "corosync cannot be started, trying again", {{"reason", problem}});
+            log(LogLevel::error, "corosync_start_failed", "cannot start corosync; retrying",
+                {{"reason", problem}});
           }
           problem_ = problem;
         });

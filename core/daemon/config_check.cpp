@@ -66,7 +66,7 @@ class ConfigChecker {
                        excerpt(name), nearest.empty() ? "NAME" : nearest);
     }
     return formatted("the unknown setting '{}' is ignored. {}", excerpt(name),
-                     nearest.empty() ? "For the known names, see: mainstayd --help"
+                     nearest.empty() ? "For the valid settings, see 'mainstayd --help'"
                                      : "Did you mean '" + nearest + "'?");
   }
 
@@ -111,7 +111,7 @@ ConfigCheck check_config(const std::string& path, std::string_view content,
   }
   if (faults > ConfigCheck::kMaxWarnings) {
     check.warnings.push_back(
-        formatted("{}: {} more lines have faults", path, faults - ConfigCheck::kMaxWarnings));
+        formatted("{}: {} more lines have errors", path, faults - ConfigCheck::kMaxWarnings));
   }
   check.locations = checker.locations();
   return check;

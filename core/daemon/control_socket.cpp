@@ -147,8 +147,9 @@ class ControlSocket::Session : public std::enable_shared_from_this<Session> {
       return;
     }
     if (is_long_wait(*request) && owner_->long_waits_.size() >= kMaxWaitingClients) {
-      write({.error = fail(Errc::limit_exceeded,
-                           "cannot wait for the cluster: too many clients are waiting. Try again")},
+      write({.error = fail(
+                 Errc::limit_exceeded,
+                 "cannot wait for the cluster: too many clients are waiting. Try again later")},
             false);
       return;
     }
@@ -205,15 +206,16 @@ Status ControlSocket::listen(const std::string& path) {
     acceptor_.listen(stream_protocol::socket::max_listen_connections, error);
   }
   if (error) {
-    return fail_errno("listen on " + path, error.value());
+    return fail_errno("cannot listen on " + path, error.value());
   }
   const gid_t group = allowed_group();
   if (group != 0 && ::chown(path.c_str(), 0, group) != 0) {
-    log(LogLevel::warning, "socket_group_failed", "control socket stays with root only",
+    log(LogLevel::warning, "socket_group_failed",
+        "cannot set the group of the control socket; only root can connect",
         {{"group", kGroup}, {"reason", fail_errno("chown").context}});
   }
   if (::chmod(path.c_str(), group != 0 ? 0660 : 0600) != 0) {
-    return fail_errno("chmod " + path);
+    return fail_errno("cannot set the permissions of " + path);
   }
   accept_next();
   return Done{};
@@ -233,28 +235,30 @@ void ControlSocket::accept_later() {
 }
 
 void ControlSocket::accept_next() {
-  acceptor_.async_accept(
-      while_alive_([this](const boost::system::error_code& error, stream_protocol::socket socket) {
-        if (error) {
-          accept_later();
-          return;
-        }
-        const std::uint64_t id = next_id_++;
-        const bool allowed = may_connect(socket.native_handle());
-        auto session = std::make_shared<Session>(*this, id, std::move(socket));
-        sessions_[id] = session;
-        if (!allowed) {
-          session->write({.error = fail(Errc::permission_denied,
-                                        "only root and members of group haclient may do this")},
-                         true);
-        } else if (sessions_.size() > kMaxClients) {
-          session->write(
-              {.error = fail(Errc::limit_exceeded, "too many clients at once; try again")}, true);
-        } else {
-          session->identify();
-        }
-        accept_next();
-      }));
+  acceptor_.async_accept(while_alive_([this](const boost::system::error_code& error,
+                                             stream_protocol::socket socket) {
+    if (error) {
+      accept_later();
+      return;
+    }
+    const std::uint64_t id = next_id_++;
+    const bool allowed = may_connect(socket.native_handle());
+    auto session = std::make_shared<Session>(*this, id, std::move(socket));
+    sessions_[id] = session;
+    if (!allowed) {
+      session->write({.error = fail(Errc::permission_denied,
+                                    "permission denied: only root and members of group haclient "
+                                    "can connect to mainstayd")},
+                     true);
+    } else if (sessions_.size() > kMaxClients) {
+      session->write({.error = fail(Errc::limit_exceeded,
+                                    "mainstayd has too many client connections. Try again later")},
+                     true);
+    } else {
+      session->identify();
+    }
+    accept_next();
+  }));
 }
 
 void ControlSocket::answer(std::uint64_t id, const ipc::Reply& reply) {

@@ -81,7 +81,7 @@ Daemon::Daemon(const Parts& parts, Store store, bool corosync)
 
 Status Daemon::start() {
   for (const std::string& warning : parts_.options.warnings) {
-    log(LogLevel::warning, "config_invalid", "the configuration file has a fault",
+    log(LogLevel::warning, "config_invalid", "the configuration file has an invalid line",
         {{"reason", warning}});
     notice(warning);
   }
@@ -95,8 +95,8 @@ Status Daemon::start() {
     }
     if (watchdog_.timeout() == std::chrono::seconds(0)) {
       notice(options.watchdog +
-             " stops when mainstayd dies (its driver lacks magic close), so it cannot fence this "
-             "node");
+             " is disarmed when mainstayd dies (its driver lacks the magic close feature), so it "
+             "cannot fence this node");
     }
   }
   await_signal();
@@ -112,7 +112,7 @@ Status Daemon::start() {
     return Done{};
   }
   if (auto joined = parts_.membership.join(*this); !joined) {
-    return within("join the cluster", joined.error());
+    return within("cannot join the cluster", joined.error());
   }
   manager_.notify("READY=1\nSTATUS=Waiting for the cluster");
   engine_.bind(corosync_);
@@ -191,7 +191,7 @@ struct Daemon::Performer {
       // The controller's state rests on every broadcast arriving: going on without one would let
       // copies differ.
       log(LogLevel::error, "cluster_unreachable",
-          "cannot reach the cluster: leaving it so as to rejoin with a clean state",
+          "cannot send a message to the cluster; exiting in order to rejoin with a clean state",
           {{"reason", sent.error().context}});
       self.exit_code_ = 1;
       self.leave();
@@ -238,10 +238,12 @@ struct Daemon::Performer {
                                                         const Result<std::string>& path) {
       daemon->notice(
           why +
-          (path ? ". It is kept in " + *path +
-                      ". Compare it with `mainstay cib`: `mainstay cib push --force " + *path +
-                      "` would replace the cluster's configuration, including all newer changes"
-                : ". It could not be kept: " + path.error().context));
+          (path
+               ? ". It was saved as " + *path +
+                     ". Compare it with the output of `mainstay cib`. `mainstay cib push --force " +
+                     *path +
+                     "` would replace the cluster's configuration, including all newer changes"
+               : ". It could not be saved: " + path.error().context));
     });
   }
   /// The run directory is in memory, so this does not wait for a disk.
@@ -250,7 +252,7 @@ struct Daemon::Performer {
     if (const Status written = write_file(path, effect.record, 0600); !written) {
       ::unlink(path.c_str());  // an outdated record would be believed
       log(LogLevel::warning, "restart_record_failed",
-          "transient attributes may not survive a restart of mainstayd",
+          "cannot save transient node attributes; they may be lost if mainstayd restarts",
           {{"reason", written.error().context}});
     }
   }
@@ -274,7 +276,7 @@ struct Daemon::Performer {
   void operator()(const controller::ResetHost&) const {
     self.watchdog_.starve();
     flush_log();
-    log(LogLevel::error, "reset_failed", "this host cannot be reset",
+    log(LogLevel::error, "reset_failed", "cannot reset this node. Power it off manually",
         {{"reason", reset_host().context}});
   }
   void operator()(const controller::Condition& effect) const {
@@ -318,10 +320,10 @@ void Daemon::perform(const controller::Event& event) {
 void Daemon::refuse(const controller::Event& event) {
   const auto turn_away = [this](std::uint64_t id) {
     answer(id,
-           {.error = fail(Errc::unavailable,
-                          awaits_corosync_conf_
-                              ? kNoCorosyncConf
-                              : "this node waits for its cluster engine; is corosync running?")});
+           {.error = fail(Errc::unavailable, awaits_corosync_conf_
+                                                 ? kNoCorosyncConf
+                                                 : "mainstayd on this node is waiting for "
+                                                   "corosync. Check 'systemctl status corosync'")});
   };
   if (const auto* change = std::get_if<controller::ChangeCib>(&event)) {
     turn_away(change->request);
@@ -368,7 +370,8 @@ void Daemon::notice_agent_note(const std::string& resource, const std::string& n
       agent_notes_.erase(known);
     }
   } else if (known == agent_notes_.end() || known->second != note) {
-    log(LogLevel::notice, "agent_not_native", "agent is not run natively",
+    log(LogLevel::notice, "agent_not_native",
+        "the native agent cannot run the resource as configured",
         {{"resource", resource}, {"why", note}});
     agent_notes_[resource] = note;
     notes_fit_.reset();
@@ -478,7 +481,8 @@ ipc::ClusterStatus Daemon::status() {
   }
   if (const std::uint64_t dropped = alert_agents_.dropped(); dropped > 0) {
     status.notices.push_back(formatted(
-        "{} alerts were dropped since mainstayd was started: their agents are too slow", dropped));
+        "{} alerts were dropped since mainstayd started because alert agents are too slow",
+        dropped));
   }
   status.daemon_version = kVersion;
   return status;

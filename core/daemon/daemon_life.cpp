@@ -66,7 +66,7 @@ void Daemon::shut_down() {
   shutting_down_ = true;
   handing_over_ = false;
   engine_.let_go();
-  log(LogLevel::notice, "shutdown_started", "leaving the cluster in order");
+  log(LogLevel::notice, "shutdown_started", "shutting down; leaving the cluster gracefully");
   manager_.notify("STOPPING=1");
   for (controller::RunAction& action : std::exchange(postponed_, {})) {
     run(std::move(action));
@@ -78,8 +78,8 @@ void Daemon::shut_down() {
 void Daemon::hand_over() {
   if (!std::exchange(handing_over_, true)) {
     log(LogLevel::notice, "restart_started",
-        "restarting: resources go on, and the next mainstayd takes them over");
-    manager_.notify("STOPPING=1\nSTATUS=Waiting for actions that run");
+        "restarting; resources keep running and the new mainstayd takes them over");
+    manager_.notify("STOPPING=1\nSTATUS=Waiting for running actions to complete");
   }
   if (changing_ == 0) {
     leave();
@@ -92,9 +92,10 @@ void Daemon::reload() {
   if (const auto options = read_again(parts_.options)) {
     set_log_level(options->log_level);
     log(LogLevel::notice, "config_reloaded",
-        "the log level is read again; other options are read at a start");
+        "reloaded the log level; changes to other settings require a restart");
   } else {
-    log(LogLevel::error, "config_reload_failed", "the options are wrong and stay as they were",
+    log(LogLevel::error, "config_reload_failed",
+        "cannot reload the configuration file because it is invalid; keeping the current settings",
         {{"file", kConfigFile}});
   }
   manager_.notify("READY=1");
@@ -127,7 +128,7 @@ void Daemon::beat() {
 void Daemon::await_corosync_conf() {
   if (uses_corosync(parts_.options.membership, corosync_conf::kCorosyncConfPath)) {
     log(LogLevel::notice, "corosync_conf_restored",
-        "corosync.conf is back; mainstayd exits to be restarted with it");
+        "corosync.conf was restored; mainstayd exits so that systemd restarts it");
     exit_code_ = 1;
     leave();
   }
@@ -150,8 +151,8 @@ void Daemon::leave() {
     watchdog_.release();
   } else if (!handing_over_ && watchdog_.timeout() > std::chrono::seconds(0)) {
     log(LogLevel::error, "watchdog_stays_armed",
-        "resources are still active and the cluster relies on the watchdog: this host will be "
-        "reset");
+        "resources are still active and the cluster relies on the watchdog; the watchdog will "
+        "reset this node");
   }
   socket_.close();
   parts_.membership.leave();

@@ -39,13 +39,14 @@ Result<UniqueFd> lock_host(const std::string& run_dir) {
   const std::string path = run_dir + "/mainstayd.lock";
   UniqueFd fd(::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600));
   if (!fd) {
-    return fail_errno("open " + path);
+    return fail_errno("cannot open " + path);
   }
   if (::flock(fd.get(), LOCK_EX | LOCK_NB) != 0) {
     return errno == EWOULDBLOCK
-               ? fail(Errc::conflict, "another mainstayd runs on this host (it holds " + path +
-                                          "); see systemctl status mainstayd")
-               : fail_errno("lock " + path);
+               ? fail(Errc::conflict,
+                      "another mainstayd is running on this node (it holds the lock " + path +
+                          "). See 'systemctl status mainstayd'")
+               : fail_errno("cannot lock " + path);
   }
   return fd;
 }
@@ -54,11 +55,11 @@ Status make_directory(const std::string& path, mode_t mode) {
   std::error_code error;
   std::filesystem::create_directories(path, error);
   if (error) {
-    return Error{error, "create " + path + ": " + error.message()};
+    return Error{error, "cannot create " + path + ": " + error.message()};
   }
   // A read-only store is treated like a full one: the daemon runs and reports each failed write.
   if (::chmod(path.c_str(), mode) != 0 && errno != EROFS) {
-    return fail_errno("chmod " + path);
+    return fail_errno("cannot set the permissions of " + path);
   }
   return Done{};
 }
@@ -66,9 +67,10 @@ Status make_directory(const std::string& path, mode_t mode) {
 Status require_directory(const std::string& path, const std::string& what) {
   std::error_code ignored;
   if (!std::filesystem::is_directory(path, ignored)) {
-    return fail(Errc::not_found, what + " " + path +
-                                     " is missing; reinstall mainstay or set the right place in " +
-                                     kConfigFile);
+    return fail(Errc::not_found,
+                what + " " + path +
+                    " does not exist. Reinstall mainstay, or set the correct path in " +
+                    kConfigFile);
   }
   return Done{};
 }
@@ -86,7 +88,7 @@ Result<int> serve(boost::asio::io_context& io, const Options& options,
   if (auto started = daemon.start(); !started) {
     return started.error();
   }
-  log(LogLevel::notice, "daemon_started", "mainstayd runs",
+  log(LogLevel::notice, "daemon_started", "mainstayd started",
       {{"version", kVersion}, {"membership", corosync ? "corosync" : "standalone"}});
   io.run();
   return daemon.exit_code();
@@ -96,7 +98,7 @@ Result<int> serve(boost::asio::io_context& io, const Options& options,
 Daemon::Store without_configuration(const std::string& directory, UniqueFd lock, const Error& why) {
   const Result<std::string> copy = cib_store::copy_damaged(directory);
   std::string notice =
-      "the stored configuration was damaged, so this node takes it from the cluster. " +
+      "the stored configuration was damaged, so this node obtains it from the cluster. " +
       (copy ? "The damaged files are in " + *copy
             : "The damaged files could not be saved: " + copy.error().context);
   log(LogLevel::error, "daemon_notice", notice, {{"reason", why.context}});
@@ -113,7 +115,7 @@ Result<Daemon::Store> open_store(const std::string& directory, bool corosync) {
     return without_configuration(directory, std::move(*lock), loaded.error());
   }
   if (!loaded) {
-    return within("load the CIB", loaded.error());
+    return within("cannot load the CIB", loaded.error());
   }
   for (const std::string& notice : loaded->notices) {
     log(LogLevel::error, "daemon_notice", notice);

@@ -58,7 +58,7 @@ Reading read_options(std::span<char*> arguments, bool normalize) {
                                                {"info", LogLevel::info},
                                                {"debug", LogLevel::debug}};
 
-  const CommandLine command_line("mainstayd", "mainstay's cluster resource manager daemon");
+  const CommandLine command_line("mainstayd", "The mainstay cluster resource manager daemon");
   command_line.set_version(std::string("mainstayd ") + kVersion);
   command_line.set_configuration("--config", kConfigFile, "Configuration file (option = value)",
                                  [&](const std::string& path, const std::string& content) {
@@ -69,24 +69,28 @@ Reading read_options(std::span<char*> arguments, bool normalize) {
                                    return text;
                                  });
   const Grammar grammar = command_line.grammar();
-  grammar.add_choice("--membership", options.membership, kinds, "auto, corosync or standalone")
+  grammar
+      .add_choice("--membership", options.membership, kinds,
+                  "Cluster membership: auto, corosync or standalone")
       .last_counts();
   const auto add = [&grammar](const char* name, std::string& value, const char* text) {
     grammar.add_option(name, value, text).last_counts();
   };
-  add("--node-name", options.node_name, "This host's name where corosync.conf gives none");
-  add("--state-dir", options.state_dir, "Where the CIB is kept");
-  add("--run-dir", options.run_dir, "Where socket, lock and records of what was started are");
-  add("--agent-dir", options.agent_dir, "Where agent plugins are found");
-  add("--libexec-dir", options.libexec_dir, "Where helper programs are found");
+  add("--node-name", options.node_name, "Name of this node, if corosync.conf does not set one");
+  add("--state-dir", options.state_dir, "Directory in which the CIB is stored");
+  add("--run-dir", options.run_dir,
+      "Directory for the control socket, the lock file and the records of started resources");
+  add("--agent-dir", options.agent_dir, "Directory of the native agent plugins");
+  add("--libexec-dir", options.libexec_dir, "Directory of the helper programs");
   add("--watchdog", options.watchdog,
-      "The device (/dev/watchdog) that resets this host when it has lost quorum or hangs");
+      "Watchdog device (such as /dev/watchdog) that resets this node if it loses quorum or hangs");
   grammar
       .add_option("--watchdog-timeout", options.watchdog_timeout,
-                  "After how many seconds it does that")
+                  "Seconds until the watchdog resets this node")
       .last_counts();
   grammar
-      .add_choice("--log-level", options.log_level, levels, "error, warning, notice, info or debug")
+      .add_choice("--log-level", options.log_level, levels,
+                  "Log level: error, warning, notice, info or debug")
       .last_counts();
   reading.stop = command_line.read({arguments.begin() + 1, arguments.end()});
   options.warnings = reading.check.warnings;
@@ -128,9 +132,9 @@ ParsedOptions parse_options(std::span<char*> arguments) {
   // Earlier releases did not see the lines behind a byte order mark or a CR, and started.
   if (reading.is_normalized && !stop.served) {
     if (Reading as_released = read_options(arguments, false); !as_released.stop) {
-      as_released.options.warnings = {stop.fault +
-                                      ". Until then, other settings in that file may "
-                                      "be ignored too"};
+      as_released.options.warnings = {
+          stop.fault +
+          ". Until this is corrected, other settings in that file may also be ignored"};
       return {.options = std::move(as_released.options)};
     }
   }

@@ -30,9 +30,10 @@ std::string differing_versions(const controller::ClusterInfo& info) {
   }
   std::string text;
   for (const auto& [node, version] : by_node) {
-    text.append(text.empty() ? "" : ", ").append(node).append(" has ").append(version);
+    text.append(text.empty() ? "" : ", ").append(node).append(" runs ").append(version);
   }
-  return "mainstay's versions differ: " + text + "; what is new begins when all are upgraded";
+  return "the nodes run different versions of mainstay: " + text +
+         ". New features are enabled when all nodes are upgraded";
 }
 
 }  // namespace mainstay::daemon

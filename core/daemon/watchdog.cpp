@@ -54,11 +54,11 @@ Watchdog::Watchdog(boost::asio::io_context& io, std::string record,
 Status Watchdog::open(const std::string& device, std::chrono::seconds timeout) {
   UniqueFd opened(::open(device.c_str(), O_WRONLY | O_CLOEXEC));
   if (!opened) {
-    return fail_errno("open the watchdog " + device);
+    return fail_errno("cannot open the watchdog device " + device);
   }
   int seconds = static_cast<int>(timeout.count());
   if (::ioctl(opened.get(), WDIOC_SETTIMEOUT, &seconds) != 0) {
-    Error error = fail_errno("set the time of the watchdog " + device);
+    Error error = fail_errno("cannot set the timeout of the watchdog device " + device);
     static_cast<void>(::write(opened.get(), "V", 1));  // it lets the host live
     return error;
   }
@@ -93,7 +93,7 @@ void Watchdog::write_record() const {
   const UniqueFd file(::open(record_.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0600));
   const std::string text = std::to_string(uptime_ms());  // never shorter than the one before
   if (!file || ::write(file.get(), text.data(), text.size()) < 0) {
-    log(LogLevel::error, "watchdog_record_failed", "the watchdog's record cannot be written",
+    log(LogLevel::error, "watchdog_record_failed", "cannot write the watchdog state file",
         {{"file", record_}});
   }
 }
@@ -111,8 +111,9 @@ void Watchdog::feed() {
   if (!starves_ && (is_proven || !had_quorum_)) {
     is_shortened_ = is_shortened_ && !set_timeout(device_, timeout_.count());
     if (::ioctl(device_.get(), WDIOC_KEEPALIVE, 0) != 0) {
-      log(LogLevel::error, "watchdog_feed_failed", "the watchdog cannot be fed",
-          {{"reason", fail_errno("feed it").context}});
+      log(LogLevel::error, "watchdog_feed_failed",
+          "cannot send a keepalive to the watchdog; it may reset this node",
+          {{"reason", fail_errno("WDIOC_KEEPALIVE").context}});
     }
     if (had_quorum_) {
       write_record();
@@ -137,7 +138,7 @@ void Watchdog::release() {
   const bool is_locked = ::ioctl(device_.get(), WDIOC_SETOPTIONS, &disable) != 0 && errno == EBUSY;
   if (::write(device_.get(), "V", 1) != 1 || is_locked) {
     log(LogLevel::error, "watchdog_stop_failed",
-        "the watchdog cannot be stopped and resets this host");
+        "cannot disarm the watchdog; it will reset this node");
   }
   device_.reset();
   timeout_ = std::chrono::seconds(0);

@@ -53,8 +53,9 @@ class AgentExecutor::Engine {
   void run(model::ActionRequest&& request, Completion&& done) {
     const auto job = std::make_shared<Job>(std::move(request), std::move(done), steady_now());
     if (jobs_.size() >= kMaxJobs || jobs_.contains(job->request.call_id)) {
-      complete(job, {model::OperationStatus::error, model::kOcfErrGeneric,
-                     "the executor has too many actions, or one of this number"});
+      complete(job,
+               {model::OperationStatus::error, model::kOcfErrGeneric,
+                "the executor has too many pending actions, or an action with the same call ID"});
       return;
     }
     jobs_.emplace(job->request.call_id, job);
@@ -125,11 +126,11 @@ class AgentExecutor::Engine {
       catalog_ = renewed(catalog_, std::move(*catalog),
                          [this](const std::string& file) { return host_pid(file) != 0; });
     } else {
-      log(LogLevel::error, "catalog_failed", "the native agents cannot be listed",
+      log(LogLevel::error, "catalog_failed", "cannot list the native agents",
           {{"directory", options_.plugin_directory}, {"reason", catalog.error().context}});
     }
     for (const BadPlugin& bad : catalog_.bad) {
-      log(LogLevel::warning, "plugin_unusable", "a file is no usable plugin",
+      log(LogLevel::warning, "plugin_unusable", "ignoring a file that is not a usable agent plugin",
           {{"file", bad.file}, {"reason", bad.reason}});
     }
     const bool again = std::exchange(catalog_known_, true);
@@ -203,9 +204,9 @@ class AgentExecutor::Engine {
     // A script is a process of its own anyway.
     if (is_plugin(host) && !choose_slot(*job)) {
       finished(job, {model::OperationStatus::error, model::kOcfErrGeneric,
-                     setup_of(host).name + " is given up on for " + job->request.resource +
-                         ": within ten minutes it has ended its agent host " +
-                         std::to_string(Offenders::kGivenUp) + " times"});
+                     setup_of(host).name + " is temporarily disabled for " + job->request.resource +
+                         ": it crashed its agent host process " +
+                         std::to_string(Offenders::kGivenUp) + " times within ten minutes"});
       return;
     }
     job->routed = true;
@@ -214,7 +215,7 @@ class AgentExecutor::Engine {
       HostSlot::Setup setup = setup_of(host);
       setup.cgroup_name = std::to_string(++last_slot_);
       if (job->slot != host) {
-        setup.name += " (in a host of its own for " + job->request.resource + ")";
+        setup.name += " (in a separate agent host for " + job->request.resource + ")";
       }
       slot =
           std::make_unique<HostSlot>(reactor_, timers_, std::move(setup), listener_of(job->slot));
@@ -382,8 +383,7 @@ class AgentExecutor::Engine {
       return true;
     }
     verdict.exit_code = model::kOcfErrConfigured;
-    job->outcome.note =
-        "the native agent leaves these parameters to the script, which is not installed";
+    job->outcome.note = "these parameters require the agent's script, which is not installed";
     return false;
   }
 

@@ -61,7 +61,7 @@ Result<Catalog> parse_catalog(std::string_view text) {
     }
     return catalog;
   } catch (const std::exception& error) {
-    return fail(Errc::invalid_input, std::string("malformed catalog of plugins: ") + error.what());
+    return fail(Errc::invalid_input, std::string("malformed plugin catalog: ") + error.what());
   }
 }
 
@@ -107,8 +107,8 @@ Route route(const Catalog& catalog, const model::ActionRequest& request,
   if (request.force_shell) {
     return script() ? Route{script_host(name), "shell agent used: agent-implementation=shell", ""}
                     : Route{"", "",
-                            "agent-implementation=shell, but no script " + name.text() +
-                                " is installed"};
+                            "agent-implementation=shell is set, but the script " + name.text() +
+                                " is not installed"};
   }
   // Units take no parameters and ignore what they are given, as with Pacemaker.
   const std::string unknown = name.standard == "ocf" || name.standard == "stonith"
@@ -119,14 +119,14 @@ Route route(const Catalog& catalog, const model::ActionRequest& request,
   }
   if (script()) {
     return {script_host(name),
-            "shell agent used: the native one does not know parameter '" + unknown + "'", ""};
+            "shell agent used: the native agent does not support parameter '" + unknown + "'", ""};
   }
   if (name.standard == "stonith") {  // an ignored parameter could select another machine
-    return {
-        "", "",
-        "parameter '" + unknown + "' needs the script " + name.type + ", which is not installed"};
+    return {"", "",
+            "parameter '" + unknown + "' requires the script " + name.type +
+                ", which is not installed"};
   }
-  return {native->file, "parameter '" + unknown + "' is not known to the agent and was ignored",
+  return {native->file, "parameter '" + unknown + "' is not supported by the agent and was ignored",
           ""};
 }
 

@@ -19,7 +19,7 @@ CatalogReader::CatalogReader(boost::asio::io_context& reactor, TimerService& tim
       done_(std::move(done)),
       process_(reactor),
       timer_(timers.arm(steady_now() + kLimit, [this] {
-        finish(fail(Errc::timed_out, "it took too long to read the catalog of plugins"));
+        finish(fail(Errc::timed_out, "timed out reading the plugin catalog"));
       })) {
   process_.run({.arguments = arguments,
                 .environment = environment_for_child(),
@@ -28,7 +28,7 @@ CatalogReader::CatalogReader(boost::asio::io_context& reactor, TimerService& tim
                 .max_output = kMaxCatalog + 1},
                [this](const Result<ProcessResult>& result) {
                  if (result && result->output.size() > kMaxCatalog) {
-                   finish(fail(Errc::limit_exceeded, "the catalog of plugins is too long"));
+                   finish(fail(Errc::limit_exceeded, "the plugin catalog is too large"));
                  } else {
                    finish(result ? parse_catalog(result->output) : result.error());
                  }

@@ -66,7 +66,7 @@ struct HostProcess::State : std::enable_shared_from_this<State> {
       }
       Result<Frame> frame = decode({buffer.data(), static_cast<std::size_t>(count)});
       if (!frame) {
-        kill("it sent " + frame.error().context);
+        kill("the agent host sent " + frame.error().context);
         return false;
       }
       listener.on_frame(*frame);
@@ -132,7 +132,7 @@ Result<HostProcess> HostProcess::start(boost::asio::io_context& reactor,
                                        std::unique_ptr<HostCgroup> cgroup) {
   std::array<int, 2> ends{};
   if (::socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, ends.data()) != 0) {
-    return fail_errno("socket pair for an agent host");
+    return fail_errno("cannot create a socket pair for an agent host");
   }
   UniqueFd ours(ends[0]);
   const UniqueFd theirs(ends[1]);
@@ -178,7 +178,7 @@ Status HostProcess::send(const Frame& frame) {
   } while (sent < 0 && errno == EINTR);
   // A broken socket is told by on_gone; until then the frame is as good as unread.
   if (sent < 0) {
-    return fail(Errc::unavailable, "the agent host does not read");
+    return fail(Errc::unavailable, "the agent host is not reading requests");
   }
   return Done{};
 }

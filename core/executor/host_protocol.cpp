@@ -62,7 +62,7 @@ class Reader {
   T number(std::int64_t least) {
     const auto value = static_cast<std::int64_t>(number());
     if (value < least || std::cmp_greater(value, std::numeric_limits<T>::max())) {
-      refuse("a number out of range");
+      refuse("a number is out of range");
       return T{};
     }
     return static_cast<T>(value);
@@ -92,7 +92,7 @@ class Reader {
   /// Empty if all was well and nothing is left over.
   std::string_view fault() {
     if (!rest_.empty()) {
-      refuse("bytes behind its end");
+      refuse("trailing bytes");
     }
     return fault_;
   }
@@ -100,7 +100,7 @@ class Reader {
  private:
   std::string_view take(std::uint64_t size) {
     if (size > rest_.size()) {
-      refuse("it is cut short");
+      refuse("truncated data");
       return {};
     }
     const std::string_view taken = rest_.substr(0, static_cast<std::size_t>(size));
@@ -175,7 +175,7 @@ void read(Reader& in, EndedFrame& frame) {
   frame.id = in.number();
   const auto ending = in.number<std::int32_t>(0);
   if (ending > static_cast<int>(Ending::declined)) {
-    in.refuse("an unknown ending");
+    in.refuse("unknown completion status");
     return;
   }
   frame.ending = static_cast<Ending>(ending);
@@ -228,7 +228,7 @@ void read(Reader& in, AttributeFrame& frame) {
   }
   update.dampening = in.duration();
   if (const std::string wrong = defect(update); !wrong.empty()) {
-    in.refuse("an attribute that cannot be");
+    in.refuse("invalid attribute");
   }
 }
 
@@ -236,7 +236,7 @@ void read(Reader& in, AttributeFrame& frame) {
 template <std::size_t index = 0>
 void read(Reader& in, std::size_t kind, Frame& frame) {
   if constexpr (index == std::variant_size_v<Frame>) {
-    in.refuse("an unknown kind of frame");
+    in.refuse("unknown frame type");
   } else if (kind == index) {
     read(in, frame.emplace<index>());
   } else {
@@ -253,15 +253,15 @@ Result<std::string> encode(const Frame& frame) {
   std::string bytes = out.take();
   if (bytes.size() > kMaxFrame) {
     return fail(Errc::limit_exceeded, "a frame of " + std::to_string(bytes.size()) +
-                                          " bytes; at most " + std::to_string(kMaxFrame) +
-                                          " fit into a packet");
+                                          " bytes exceeds the limit of " +
+                                          std::to_string(kMaxFrame) + " bytes per packet");
   }
   return bytes;
 }
 
 Result<Frame> decode(std::string_view bytes) {
   if (bytes.size() > kMaxFrame) {
-    return fail(Errc::limit_exceeded, "a frame that is too long");
+    return fail(Errc::limit_exceeded, "an oversized frame");
   }
   Reader in(bytes);
   Result<Frame> frame{Frame()};

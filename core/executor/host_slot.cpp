@@ -78,7 +78,7 @@ HostSlot::~HostSlot() {
 
 void HostSlot::submit(JobPtr job) {
   if (ready_ && job->request.action == "start" && file_version(setup_.plugin) != version_) {
-    outdated_ = "there is a new version of its plugin";
+    outdated_ = "a new version of the plugin is installed";
     replace_if_idle();
   }
   waiting_.push_back(std::move(job));
@@ -162,14 +162,14 @@ void HostSlot::start_host() {
     refusal_ = process.error().context;
     not_before_ = steady_now() + std::max(backoff(crashes_), kFirstBackoff);
     pump_at(not_before_);
-    log(LogLevel::error, "agent_host_start_failed", "an agent host cannot be started",
+    log(LogLevel::error, "agent_host_start_failed", "cannot start an agent host process",
         {{"host", setup_.name}, {"reason", process.error().context}});
     return;
   }
   process_.emplace(std::move(*process));
   start_timer_ = timers_.arm(steady_now() + kStartLimit, [this] {
     if (process_ && !ready_) {
-      process_->kill("it was not ready after " + seconds(kStartLimit));
+      process_->kill("the agent host was not ready after " + seconds(kStartLimit));
     }
   });
 }
@@ -201,7 +201,7 @@ bool HostSlot::feed(const JobPtr& job) {
   if (!sent) {
     job->timer = timers_.arm(now, while_alive_([this, job, why = sent.error().context] {
                                finish(job, {model::OperationStatus::error_hard, model::kOcfErrArgs,
-                                            "cannot be run: " + why});
+                                            "cannot run the action: " + why});
                              }));
     return true;
   }
@@ -229,7 +229,7 @@ void HostSlot::on_frame(const Frame& frame) {
   } else if (const auto* hello = std::get_if<ReadyFrame>(&frame)) {
     refusal_ = hello->failure;
     if (hello->protocol != kProtocol) {
-      refusal_ = "mainstay-agent-host is of another release than mainstayd: restart mainstayd";
+      refusal_ = "mainstay-agent-host and mainstayd are from different releases. Restart mainstayd";
       process_->kill(refusal_);
     } else if (refusal_.empty()) {
       ready_ = true;
@@ -237,14 +237,14 @@ void HostSlot::on_frame(const Frame& frame) {
       pump();
     }
   } else {
-    process_->kill("it sent a frame that only we may send");
+    process_->kill("the agent host sent a frame that only mainstayd may send");
   }
 }
 
 void HostSlot::on_ended(const EndedFrame& frame) {
   const auto found = running_.find(frame.id);
   if (found == running_.end()) {
-    process_->kill("it answered an action that it was not given");
+    process_->kill("the agent host sent a result for an unknown action");
     return;
   }
   const JobPtr job = found->second;
@@ -268,7 +268,7 @@ void HostSlot::on_ended(const EndedFrame& frame) {
   finish(job, std::move(verdict));
   if (frame.exhausted) {
     exhausted_ = true;
-    outdated_ = "its plugin has left too many descriptors open";
+    outdated_ = "the plugin left too many file descriptors open";
   }
   replace_if_idle();
   pump();
@@ -279,7 +279,7 @@ void HostSlot::on_timeout(std::uint64_t id) {
   if (found != running_.end()) {
     found->second->timed_out = true;
     process_->kill("action " + found->second->request.action + " of " +
-                   found->second->request.resource + " was past its timeout");
+                   found->second->request.resource + " exceeded its timeout");
   }
 }
 
@@ -297,7 +297,7 @@ void HostSlot::on_gone(const std::string& fault) {
     }
     (job->timed_out || job->aborted ? guilty : others).push_back(job);
   }
-  log(LogLevel::warning, "agent_host_exited", "an agent host ended",
+  log(LogLevel::warning, "agent_host_exited", "agent host process exited",
       {{"host", setup_.name},
        {"fault", refusal_.empty() ? fault : refusal_},
        {"running", std::to_string(guilty.size() + others.size())}});
@@ -317,7 +317,7 @@ void HostSlot::on_gone(const std::string& fault) {
     ++crashes_;
     not_before_ = steady_now() + backoff(crashes_);
     if (!refusal_.empty() || crashes_ >= kGiveUpAfter) {
-      give_up(refusal_.empty() ? "its host ended " + std::to_string(crashes_) +
+      give_up(refusal_.empty() ? "its agent host exited " + std::to_string(crashes_) +
                                      " times before it was ready: " + fault
                                : refusal_);
     }
@@ -335,7 +335,7 @@ void HostSlot::after_crash(const std::string& fault, std::vector<JobPtr> victims
     const JobPtr& job = victims.front();
     Verdict verdict{
         model::OperationStatus::error, model::kOcfErrGeneric,
-        setup_.name + ": its agent host ended (" + fault + ") during " + job->request.action};
+        setup_.name + ": the agent host exited (" + fault + ") during " + job->request.action};
     verdict.offence = Offence::crash;
     finish(job, std::move(verdict));
     return;
@@ -355,8 +355,8 @@ void HostSlot::retry(std::vector<JobPtr> jobs, const std::string& fault) {
       waiting_.push_front(job);
     } else {
       finish(job, {model::OperationStatus::error, model::kOcfErrGeneric,
-                   setup_.name + ": its agent host ended " + std::to_string(kMaxAttempts) +
-                       " times while it ran this action and others (last: " + fault + ")"});
+                   setup_.name + ": the agent host exited " + std::to_string(kMaxAttempts) +
+                       " times while running this action and others (last: " + fault + ")"});
     }
   }
 }

@@ -40,7 +40,8 @@ struct InstalledAgents::State {
       await_change();
     } else {
       log(LogLevel::warning, "agent_watch_failed",
-          "agents that are installed later will not be noticed",
+          "cannot watch the agent directories; newly installed agents will not be detected "
+          "automatically",
           {{"reason", fail_errno("inotify").context}});
     }
     read_catalog();

@@ -55,7 +55,7 @@ std::string reap(const Child& child) {
   ::kill(-child.pid, SIGKILL);
   const int status = wait_for_child(child.pid);
   if (!was_dead) {
-    return "ended by us";
+    return "killed by mainstayd";
   }
   if (WIFSIGNALED(status)) {
     const char* name = ::sigdescr_np(WTERMSIG(status));

@@ -169,7 +169,8 @@ StartedResources::StartedResources(std::string directory) : directory_(std::move
   std::filesystem::create_directories(directory_, failure);
   if (::chmod(directory_.c_str(), 0700) != 0) {
     log(LogLevel::error, "started_records_unavailable",
-        "what is started here is known only as long as this mainstayd runs",
+        "cannot prepare the directory for the start parameters of resources; they will be lost if "
+        "mainstayd restarts",
         {{"directory", directory_}, {"reason", fail_errno("chmod").context}});
   }
   std::vector<std::string> files;
@@ -206,7 +207,7 @@ void StartedResources::read(const std::string& path) {
     }
   } catch (const std::exception& error) {
     log(LogLevel::warning, "started_record_unreadable",
-        "it is not known with what a resource was started",
+        "cannot read the saved start parameters of a resource",
         {{"file", path}, {"reason", error.what()}});
   }
 }
@@ -253,12 +254,14 @@ std::string StartedResources::doubt(const model::ActionRequest& action,
     return {};
   }
   if (interrupted_.contains(action.resource)) {
-    return formatted("its {} had not succeeded when mainstayd exited, so it may be partly active",
-                     found->second.unfinished);
+    return formatted(
+        "the {} action had not succeeded when mainstayd exited, so the resource may be partly "
+        "active",
+        found->second.unfinished);
   }
-  return is_refused(status, exit_code)
-             ? "it was started on this node and may still be active, but its agent cannot check it"
-             : "";
+  return is_refused(status, exit_code) ? "the resource was started on this node and may still be "
+                                         "active, but its agent cannot check it"
+                                       : "";
 }
 
 void StartedResources::begins(const model::ActionRequest& action) {
@@ -318,7 +321,7 @@ void StartedResources::keep(const std::string& resource, Started entry) {
   }
   if (known == entries_.end() && entries_.size() >= kMaxCount) {
     log(LogLevel::warning, "started_records_full",
-        "too much runs here to keep with what a resource was started",
+        "cannot save the resource's start parameters: too many resources are active on this node",
         {{"resource", resource}, {"most", std::to_string(kMaxCount)}});
     return;
   }
@@ -326,7 +329,7 @@ void StartedResources::keep(const std::string& resource, Started entry) {
     if (const Status written = write_file(file_of(resource), text_of(resource, entry), 0600);
         !written) {
       log(LogLevel::error, "started_record_not_saved",
-          "with what a resource was started is known only as long as this mainstayd runs",
+          "cannot save the resource's start parameters; they will be lost if mainstayd restarts",
           {{"resource", resource}, {"reason", written.error().context}});
     }
   }

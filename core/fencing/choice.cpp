@@ -287,9 +287,10 @@ class Choice {
       };
       const bool in_topology = std::any_of(config_.levels.begin(), config_.levels.end(), names_it);
       if (in_topology && !is_for_target(it)) {
-        why.push_back(it.id + " is in its topology and names other nodes as its targets");
+        why.push_back(it.id +
+                      " is in the node's fencing topology, but is configured only for other nodes");
       } else if (in_topology || (config_.levels.empty() && is_for_target(it))) {
-        why.push_back("no other node that is online may run " + it.id);
+        why.push_back("no other online node is allowed to run " + it.id);
       }
     }
     return "no device can fence " + fencing_.target + (why.empty() ? "" : ": " + join(why, "; "));

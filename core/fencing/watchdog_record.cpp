@@ -61,7 +61,7 @@ std::optional<std::string> watchdog_obstacle(const model::View& view) {
   }
   const bool has_arbiter = view.quorum.device_votes > 0 && !view.quorum.two_node;
   if (view.configured.size() < (has_arbiter ? 2U : 3U)) {
-    return "that requires three nodes, or two nodes and a quorum device";
+    return "watchdog fencing requires three nodes, or two nodes and a quorum device";
   }
   return std::nullopt;
 }

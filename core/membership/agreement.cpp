@@ -125,7 +125,8 @@ model::Node Agreement::named(std::uint32_t id) const {
 }
 
 std::string Agreement::describe() const {
-  return formatted("ring {}, quorum last spoke of ring {}", ring_ ? text_of(*ring_) : "none",
+  return formatted("current ring {}, last quorum notification for ring {}",
+                   ring_ ? text_of(*ring_) : "none",
                    verdicts_.empty() ? "none" : text_of(verdicts_.back().ring));
 }
 

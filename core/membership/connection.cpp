@@ -131,10 +131,10 @@ Status Connection::take_group(const GroupChanged& change) {
   // Joins are in CPG's order too: this is true only for the one that came later.
   if (second && std::any_of(change.joined.begin(), change.joined.end(), is_us)) {
     return fail(Errc::already_exists,
-                "another mainstayd of this host is in the cluster: stop one of them");
+                "another mainstayd on this node has already joined the cluster. Stop one of them");
   }
   if (in_group_ && !inside && !leaving_) {
-    return fail(Errc::unavailable, "corosync has put this daemon out of the process group");
+    return fail(Errc::unavailable, "corosync removed this mainstayd from the process group");
   }
   in_group_ = inside;
   agreement_.group_is(change.members, change.ring_follows);
@@ -159,7 +159,7 @@ void Connection::publish() {
 void Connection::watch_agreement(TimePoint now) {
   if (!agreement_.waiting()) {
     if (std::exchange(warned_, false)) {
-      log(LogLevel::notice, "quorum_confirmed", "corosync has agreed on its quorum");
+      log(LogLevel::notice, "quorum_confirmed", "corosync has reported the quorum state");
     }
     next_warning_at_.reset();
   } else if (!next_warning_at_ && !warned_) {
@@ -214,8 +214,8 @@ Status Connection::wake(TimePoint now) {
     next_warning_at_.reset();
     warned_ = true;
     log(LogLevel::warning, "quorum_delayed",
-        "corosync takes longer than its settings allow to say whether there is quorum; waiting "
-        "(is the quorum device reachable?)",
+        "corosync has not reported the quorum state within its configured timeouts; still waiting. "
+        "Check that the quorum device is reachable",
         {{"state", agreement_.describe()}});
   }
   if (join_at_ && *join_at_ <= now) {

@@ -39,7 +39,7 @@ constexpr int kReadsPerTurn = 16;  // then timers and other sockets get theirs
 std::string how_it_ended(int status) {
   return WIFSIGNALED(status)
              ? "mainstay-corosync was killed by signal " + std::to_string(WTERMSIG(status))
-             : "mainstay-corosync has ended with status " + std::to_string(WEXITSTATUS(status));
+             : "mainstay-corosync exited with status " + std::to_string(WEXITSTATUS(status));
 }
 
 }  // namespace
@@ -59,7 +59,7 @@ class CorosyncMembership::State : public std::enable_shared_from_this<State> {
 
   Status join(Listener& listener) {
     if (listener_ != nullptr) {
-      return fail(Errc::conflict, "corosync membership is joined already");
+      return fail(Errc::conflict, "the corosync membership was already joined");
     }
     listener_ = &listener;
     connect();
@@ -157,7 +157,7 @@ void CorosyncMembership::State::connect() {
 Status CorosyncMembership::State::start_engine() {
   std::array<int, 2> ends{};
   if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0) {
-    return fail_errno("socket pair for mainstay-corosync");
+    return fail_errno("cannot create a socket pair for mainstay-corosync");
   }
   UniqueFd ours(ends[0]);
   const UniqueFd theirs(ends[1]);
@@ -186,7 +186,7 @@ void CorosyncMembership::State::not_connected(const Error& reason) {
     const bool operator_must_act =
         reason.code == Errc::already_exists || reason.code == Errc::unsupported;
     log(operator_must_act ? LogLevel::error : LogLevel::warning, "corosync_connect_failed",
-        "not in the cluster, trying again", {{"reason", reason.context}});
+        "cannot join the cluster through corosync; retrying", {{"reason", reason.context}});
   }
   arm(retry_delay_, &State::connect);
   retry_delay_ = std::min(2 * retry_delay_, kLastRetry);

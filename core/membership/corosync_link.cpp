@@ -138,7 +138,7 @@ Status CorosyncLink::open_cpg() {
           reinterpret_cast<cpg_model_data_t*>(&model),  // NOLINT: the library's own idiom
           this);
       answer != CS_OK) {
-    return corosync_fail("connect to corosync's CPG service", answer);
+    return corosync_fail("cannot connect to corosync's CPG service", answer);
   }
   cpg_ = handle;
   if (const cs_error_t answer = cpg_fd_get(handle, &cpg_fd_); answer != CS_OK) {
@@ -146,7 +146,7 @@ Status CorosyncLink::open_cpg() {
   }
   unsigned int id = 0;
   if (const cs_error_t answer = cpg_local_get(handle, &id); answer != CS_OK) {
-    return corosync_fail("ask corosync for our nodeid", answer);
+    return corosync_fail("cannot get the local node ID from corosync", answer);
   }
   self_ = {id, static_cast<std::uint32_t>(::getpid())};
   return Done{};
@@ -163,20 +163,20 @@ Status CorosyncLink::open_quorum() {
           reinterpret_cast<quorum_model_data_t*>(&model),  // NOLINT: the library's own idiom
           &type, this);
       answer != CS_OK) {
-    return corosync_fail("connect to corosync's quorum service", answer);
+    return corosync_fail("cannot connect to corosync's quorum service", answer);
   }
   quorum_ = handle;
   if (type != QUORUM_SET) {
     return fail(Errc::unsupported,
-                "corosync.conf names no quorum provider: set provider: corosync_votequorum in "
-                "its quorum section");
+                "corosync.conf has no quorum provider. Set 'provider: corosync_votequorum' in its "
+                "quorum section");
   }
   if (const cs_error_t answer = quorum_fd_get(handle, &quorum_fd_); answer != CS_OK) {
     return corosync_fail("quorum_fd_get", answer);
   }
   if (const cs_error_t answer = quorum_trackstart(handle, CS_TRACK_CURRENT | CS_TRACK_CHANGES);
       answer != CS_OK) {
-    return corosync_fail("track corosync's quorum", answer);
+    return corosync_fail("cannot track corosync's quorum", answer);
   }
   return Done{};
 }
@@ -184,7 +184,7 @@ Status CorosyncLink::open_quorum() {
 Status CorosyncLink::open_cmap() {
   cmap_handle_t handle = 0;
   if (const cs_error_t answer = cmap_initialize(&handle); answer != CS_OK) {
-    return corosync_fail("connect to corosync's cmap service", answer);
+    return corosync_fail("cannot connect to corosync's cmap service", answer);
   }
   cmap_ = handle;
   if (const cs_error_t answer = cmap_fd_get(handle, &cmap_fd_); answer != CS_OK) {
@@ -198,7 +198,7 @@ Status CorosyncLink::open_cmap() {
     if (const cs_error_t answer =
             cmap_track_add(handle, key, flags, &Callbacks::configuration_changed, this, &track);
         answer != CS_OK) {
-      return corosync_fail("track corosync's nodelist", answer);
+      return corosync_fail("cannot track corosync's nodelist", answer);
     }
   }
   return Done{};
@@ -220,18 +220,18 @@ Result<Link::Sent> sent_or_again(const char* call, cs_error_t answer) {
 
 Result<Link::Sent> CorosyncLink::join() {
   const cpg_name name = group_name();
-  return sent_or_again("join the process group", cpg_join(cpg_, &name));
+  return sent_or_again("cannot join the corosync process group", cpg_join(cpg_, &name));
 }
 
 Result<Link::Sent> CorosyncLink::leave() {
   const cpg_name name = group_name();
-  return sent_or_again("leave the process group", cpg_leave(cpg_, &name));
+  return sent_or_again("cannot leave the corosync process group", cpg_leave(cpg_, &name));
 }
 
 Result<Link::Sent> CorosyncLink::send(std::string_view payload) {
   const iovec part{.iov_base = const_cast<char*>(payload.data()),  // NOLINT: read only
                    .iov_len = payload.size()};
-  return sent_or_again("send to the process group",
+  return sent_or_again("cannot send to the corosync process group",
                        cpg_mcast_joined(cpg_, CPG_TYPE_AGREED, &part, 1));
 }
 
@@ -244,7 +244,7 @@ Result<std::optional<CpgEvent>> CorosyncLink::take_cpg() {
       return std::optional<CpgEvent>();
     }
     if (answer != CS_OK) {
-      return corosync_fail("read from corosync's CPG service", answer);
+      return corosync_fail("cannot read from corosync's CPG service", answer);
     }
   }
   if (cpg_events_.empty()) {
@@ -257,14 +257,14 @@ Result<std::optional<CpgEvent>> CorosyncLink::take_cpg() {
 
 Result<std::vector<QuorumChanged>> CorosyncLink::take_quorum() {
   if (const cs_error_t answer = quorum_dispatch(quorum_, CS_DISPATCH_ALL); answer != CS_OK) {
-    return corosync_fail("read from corosync's quorum service", answer);
+    return corosync_fail("cannot read from corosync's quorum service", answer);
   }
   return std::exchange(quorum_events_, {});
 }
 
 Result<bool> CorosyncLink::take_configuration_changed() {
   if (const cs_error_t answer = cmap_dispatch(cmap_, CS_DISPATCH_ALL); answer != CS_OK) {
-    return corosync_fail("read from corosync's cmap service", answer);
+    return corosync_fail("cannot read from corosync's cmap service", answer);
   }
   if (!configuration_changed_) {
     return false;

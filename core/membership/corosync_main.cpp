@@ -72,7 +72,7 @@ class Engine {
         pollfd{connection_.reads_cpg() ? link_.cpg_fd() : -1, POLLIN, 0},
         pollfd{link_.quorum_fd(), POLLIN, 0}, pollfd{link_.cmap_fd(), POLLIN, 0}};
     if (::poll(ready.data(), ready.size(), wait_ms()) < 0 && errno != EINTR) {
-      return fail_errno("wait for corosync");
+      return fail_errno("cannot poll the connection to corosync");
     }
     Status going = connection_.wake(now());
     if (going && ready[2].revents != 0) {
@@ -138,7 +138,7 @@ class Engine {
 Status serve(std::string_view protocol) {
   if (protocol != std::to_string(kProtocol)) {
     return fail(Errc::unsupported,
-                "mainstay was upgraded while this mainstayd runs: restart mainstayd");
+                "mainstay was upgraded while this mainstayd was running. Restart mainstayd");
   }
   const auto link = CorosyncLink::open();
   return link ? Engine(**link).run() : Status(link.error());

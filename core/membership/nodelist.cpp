@@ -33,7 +33,7 @@ Result<std::vector<ListedNode>> read_nodelist(std::uint64_t cmap_handle) {
   cmap_iter_handle_t iterator = 0;
   if (const cs_error_t answer = cmap_iter_init(cmap_handle, kPrefix.data(), &iterator);
       answer != CS_OK) {
-    return corosync_fail("read corosync's nodelist", answer);
+    return corosync_fail("cannot read corosync's nodelist", answer);
   }
   std::map<std::string, ListedNode> entries;  // by position in the nodelist, as text
   cs_error_t answer = CS_OK;
@@ -62,7 +62,7 @@ Result<std::vector<ListedNode>> read_nodelist(std::uint64_t cmap_handle) {
   }
   cmap_iter_finalize(cmap_handle, iterator);
   if (answer != CS_ERR_NO_SECTIONS) {
-    return corosync_fail("read corosync's nodelist", answer);
+    return corosync_fail("cannot read corosync's nodelist", answer);
   }
   std::vector<ListedNode> nodes;
   for (auto& [position, entry] : entries) {

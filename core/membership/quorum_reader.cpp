@@ -69,21 +69,21 @@ Result<Ring> read_ring() {
           reinterpret_cast<quorum_model_data_t*>(&model),  // NOLINT: the library's own idiom
           &type, &ring);
       answer != CS_OK) {
-    return corosync_fail("connect to corosync's quorum service", answer);
+    return corosync_fail("cannot connect to corosync's quorum service", answer);
   }
   OwnedHandle<quorum_handle_t, &quorum_finalize> owned;
   owned.set(handle);
   if (const cs_error_t answer = quorum_trackstart(handle, CS_TRACK_CURRENT); answer != CS_OK) {
-    return corosync_fail("ask corosync for its ring", answer);
+    return corosync_fail("cannot get the ring ID from corosync", answer);
   }
   // corosync tells the ring and the members one after the other, in no order that is promised.
   for (int told = 0; told < 8 && !ring.told; ++told) {
     if (const cs_error_t answer = quorum_dispatch(handle, CS_DISPATCH_ONE); answer != CS_OK) {
-      return corosync_fail("read from corosync's quorum service", answer);
+      return corosync_fail("cannot read from corosync's quorum service", answer);
     }
   }
   if (!ring.told) {
-    return fail(Errc::unavailable, "corosync told no ring");
+    return fail(Errc::unavailable, "corosync did not report a ring ID");
   }
   return ring;
 }
@@ -107,13 +107,13 @@ Status read_votes(const Ring& ring, const std::map<std::uint32_t, std::string>& 
   votequorum_handle_t handle = 0;
   votequorum_callbacks_t callbacks{};
   if (const cs_error_t answer = votequorum_initialize(&handle, &callbacks); answer != CS_OK) {
-    return corosync_fail("connect to corosync's votequorum service", answer);
+    return corosync_fail("cannot connect to corosync's votequorum service", answer);
   }
   OwnedHandle<votequorum_handle_t, &votequorum_finalize> owned;
   owned.set(handle);
   votequorum_info self{};
   if (const cs_error_t answer = votequorum_getinfo(handle, facts.self_id, &self); answer != CS_OK) {
-    return corosync_fail("ask corosync for votes", answer);
+    return corosync_fail("cannot get the votes from corosync", answer);
   }
   facts.expected_votes = self.node_expected_votes;
   facts.highest_expected = self.highest_expected;
@@ -126,7 +126,7 @@ Status read_votes(const Ring& ring, const std::map<std::uint32_t, std::string>& 
   for (const std::uint32_t id : ring.hosts) {
     votequorum_info info{};
     if (const cs_error_t answer = votequorum_getinfo(handle, id, &info); answer != CS_OK) {
-      return corosync_fail("ask corosync for the votes of node " + std::to_string(id), answer);
+      return corosync_fail("cannot get the votes of node " + std::to_string(id), answer);
     }
     const auto name = names.find(id);
     facts.hosts.push_back(
@@ -143,7 +143,9 @@ Status read_votes(const Ring& ring, const std::map<std::uint32_t, std::string>& 
 Result<QuorumFacts> read_quorum_facts() {
   cmap_handle_t cmap = 0;
   if (const cs_error_t answer = cmap_initialize(&cmap); answer != CS_OK) {
-    return within("is corosync running?", corosync_fail("connect to corosync", answer));
+    Error error = corosync_fail("cannot connect to corosync", answer);
+    error.context += ". Check 'systemctl status corosync'";
+    return error;
   }
   OwnedHandle<cmap_handle_t, &cmap_finalize> owned;
   owned.set(cmap);
@@ -151,13 +153,13 @@ Result<QuorumFacts> read_quorum_facts() {
   facts.provider = cmap_text(cmap, "quorum.provider");
   if (facts.provider != "corosync_votequorum") {
     return fail(Errc::unsupported,
-                "corosync.conf names no quorum provider: set provider: corosync_votequorum in its "
+                "corosync.conf has no quorum provider. Set 'provider: corosync_votequorum' in its "
                 "quorum section");
   }
   if (const cs_error_t answer =
           cmap_get_uint32(cmap, "runtime.votequorum.this_node_id", &facts.self_id);
       answer != CS_OK) {
-    return corosync_fail("ask corosync for our nodeid", answer);
+    return corosync_fail("cannot get the local node ID from corosync", answer);
   }
   const auto nodelist = read_nodelist(cmap);
   if (!nodelist) {

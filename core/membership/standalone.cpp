@@ -16,7 +16,7 @@ class StandaloneMembership::State : public std::enable_shared_from_this<State> {
 
   Status join(Listener& listener) {
     if (listener_ != nullptr) {
-      return fail(Errc::conflict, "standalone membership is joined already");
+      return fail(Errc::conflict, "the standalone membership was already joined");
     }
     listener_ = &listener;
     view_due_ = true;
@@ -26,7 +26,7 @@ class StandaloneMembership::State : public std::enable_shared_from_this<State> {
 
   Status broadcast(std::string payload) {
     if (listener_ == nullptr || view_due_) {
-      return fail(Errc::unavailable, "no view yet");
+      return fail(Errc::unavailable, "the membership is not established yet");
     }
     if (payload.size() > kMaxPayload) {
       return fail(Errc::limit_exceeded,

@@ -96,7 +96,7 @@ double to_number(const std::string& text) {
 Status add_corosync(Exposition& to, const std::string& quorumtool, const std::string& cfgtool) {
   const std::string quorate = value_of(quorumtool, "Quorate");
   if (quorate.empty()) {
-    return fail(Errc::unavailable, "corosync tells nothing of quorum");
+    return fail(Errc::unavailable, "corosync did not report the quorum state");
   }
   const std::vector<MemberVotes> members = members_of(quorumtool);
   std::set<std::string> there;

@@ -63,14 +63,14 @@ void Counters::count_result(const model::ResourceEvent& event, TimePoint now) {
 std::string Counters::text() const {
   Exposition out;
   out.begin("mainstay_failures_total", "counter",
-            "Operations that failed anywhere in the cluster; a cleanup does not reset it");
+            "Number of failed resource operations in the cluster; a cleanup does not reset it");
   for (const auto& [key, count] : failures_) {
     const auto& [resource, operation, result] = key;
     out.add({{"operation", operation}, {"resource", resource}, {"result", result}},
             static_cast<double>(count));
   }
   out.begin("mainstay_recovery_duration_seconds", "histogram",
-            "From a resource's first failure until it runs again");
+            "Time from the first failure of a resource until it is running again");
   for (const auto& [resource, recoveries] : recoveries_) {
     for (std::size_t i = 0; i < kBounds.size(); ++i) {
       out.add("_bucket", {{"resource", resource}, {"le", std::to_string(kBounds[i])}},
@@ -81,11 +81,13 @@ std::string Counters::text() const {
     out.add("_sum", {{"resource", resource}}, recoveries.seconds);
     out.add("_count", {{"resource", resource}}, all);
   }
-  out.begin("mainstay_fencings_total", "counter", "Nodes that were to be fenced");
+  out.begin("mainstay_fencings_total", "counter",
+            "Number of completed fencing operations, by result");
   for (const auto& [result, count] : fencings_) {
     out.add({{"result", result}}, static_cast<double>(count));
   }
-  out.begin("mainstay_membership_changes_total", "counter", "Hosts that came or were lost");
+  out.begin("mainstay_membership_changes_total", "counter",
+            "Number of times that a node joined or left the cluster");
   out.add(static_cast<double>(host_changes_));
   return out.text();
 }

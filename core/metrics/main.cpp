@@ -50,7 +50,7 @@ Status add_cluster(metrics::Exposition& to) {
   }
   const auto cib = cib::Document::parse(status->cib, "the cluster's CIB");
   if (!cib || !status->status) {
-    return cib ? fail(Errc::corrupt, "no status") : cib.error();
+    return cib ? fail(Errc::corrupt, "mainstayd returned no cluster status") : cib.error();
   }
   const auto view = report::make_status_view(*cib, *status->status, local_now());
   if (!view) {
@@ -113,25 +113,26 @@ std::optional<Response> refusal_of_request() {
     const auto left = std::chrono::duration_cast<std::chrono::milliseconds>(end - Clock::now());
     pollfd input{STDIN_FILENO, POLLIN, 0};
     if (left.count() <= 0 || ::poll(&input, 1, static_cast<int>(left.count())) <= 0) {
-      return Response{"408 Request Timeout", "no request within 10 seconds\n"};
+      return Response{"408 Request Timeout", "no request was received within 10 seconds\n"};
     }
     std::array<char, 4096> block{};
     const ssize_t size = ::read(STDIN_FILENO, block.data(), block.size());
     if (size <= 0) {
-      return Response{"400 Bad Request", "the request ends too early\n"};
+      return Response{"400 Bad Request", "the request is incomplete\n"};
     }
     text.append(block.data(), static_cast<std::size_t>(size));
     boost::system::error_code error;
     const std::size_t used = parser.put(boost::asio::buffer(text), error);
     if (error && error != http::error::need_more) {
       return error == http::error::header_limit
-                 ? Response{"431 Request Header Fields Too Large", "at most 8192 bytes\n"}
-                 : Response{"400 Bad Request", "this is not HTTP\n"};
+                 ? Response{"431 Request Header Fields Too Large",
+                            "the request header exceeds 8192 bytes\n"}
+                 : Response{"400 Bad Request", "the request is not valid HTTP\n"};
     }
     text.erase(0, used);
   }
   if (parser.get().method() != http::verb::get) {
-    return Response{"405 Method Not Allowed", "only GET is understood\n"};
+    return Response{"405 Method Not Allowed", "only the GET method is supported\n"};
   }
   const std::string_view target(parser.get().target().data(), parser.get().target().size());
   if (target.substr(0, target.find('?')) != "/metrics") {
@@ -160,7 +161,7 @@ int main() {
   using namespace mainstay::metrics;
   std::string text = gather();
   if (!give_up_rights()) {
-    mainstay::print_to(stderr, "mainstay-metrics: cannot give up root's rights\n");
+    mainstay::print_to(stderr, "mainstay-metrics: cannot drop root privileges\n");
     return 1;
   }
   const auto refusal = refusal_of_request();

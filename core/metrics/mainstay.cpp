@@ -20,17 +20,22 @@ void add_times(Exposition& to, const std::vector<model::MonitorTimes>& times) {
              value(of));
     }
   };
-  add("mainstay_operation_runs_total", "counter", "Runs of a recurring operation on this host",
+  add("mainstay_operation_runs_total", "counter",
+      "Number of runs of a recurring operation on this node",
       [](const auto& of) { return static_cast<double>(of.runs); });
-  add("mainstay_operation_timeout_seconds", "gauge", "How long it may take",
+  add("mainstay_operation_timeout_seconds", "gauge", "Configured timeout of a recurring operation",
       [](const auto& of) { return seconds(of.timeout); });
-  add("mainstay_operation_last_seconds", "gauge", "How long the last run took",
+  add("mainstay_operation_last_seconds", "gauge",
+      "Duration of the last run of a recurring operation",
       [](const auto& of) { return seconds(of.last); });
-  add("mainstay_operation_recent_seconds", "gauge", "How long it takes, over some 8 runs",
+  add("mainstay_operation_recent_seconds", "gauge",
+      "Moving average of the duration of a recurring operation over about 8 runs",
       [](const auto& of) { return seconds(of.recent); });
-  add("mainstay_operation_usual_seconds", "gauge", "How long it takes, over some 256 runs",
+  add("mainstay_operation_usual_seconds", "gauge",
+      "Moving average of the duration of a recurring operation over about 256 runs",
       [](const auto& of) { return seconds(of.usual); });
-  add("mainstay_operation_longest_seconds", "gauge", "How long the slowest run took",
+  add("mainstay_operation_longest_seconds", "gauge",
+      "Duration of the slowest run of a recurring operation",
       [](const auto& of) { return seconds(of.longest); });
 }
 
@@ -38,19 +43,20 @@ void add_times(Exposition& to, const std::vector<model::MonitorTimes>& times) {
 
 void add_mainstay(Exposition& to, const ipc::ClusterStatus& cluster,
                   const std::vector<model::MonitorTimes>& times) {
-  to.begin("mainstay_build_info", "gauge", "The release of this host's mainstayd");
+  to.begin("mainstay_build_info", "gauge", "Version of mainstayd on this node");
   to.add({{"version", cluster.daemon_version}}, 1);
-  to.add_gauge("mainstay_synced", "Whether this host takes part in the cluster's decisions",
+  to.add_gauge("mainstay_synced",
+               "Whether this node has joined the cluster and is synchronized with it",
                cluster.synced ? 1 : 0);
   to.add_gauge("mainstay_status_stale",
                "Whether corosync has stopped delivering messages to this node",
                cluster.stale ? 1 : 0);
-  to.add_gauge("mainstay_notices", "What an operator should know, as `mainstay status` tells it",
+  to.add_gauge("mainstay_notices", "Number of notices that `mainstay status` shows",
                static_cast<double>(cluster.notices.size()));
-  to.add_gauge("mainstay_blocked_decisions", "What the cluster wants to do and cannot",
+  to.add_gauge("mainstay_blocked_decisions", "Number of required actions that are blocked",
                static_cast<double>(cluster.blocked.size()));
   to.add_gauge("mainstay_actions_in_flight",
-               "Actions that run or are ordered, in the whole cluster",
+               "Number of dispatched or running actions in the cluster",
                static_cast<double>(cluster.in_flight.size()));
   add_times(to, times);
 }

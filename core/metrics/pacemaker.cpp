@@ -139,7 +139,8 @@ double seconds_of(const std::string& date) {
 Status add_pacemaker(Exposition& to, const std::string& crm_mon, const cib::Document& cib) {
   pugi::xml_document document;
   if (const auto parsed = document.load_buffer(crm_mon.data(), crm_mon.size()); !parsed) {
-    return fail(Errc::corrupt, std::string("the status of the cluster: ") + parsed.description());
+    return fail(Errc::corrupt,
+                std::string("cannot parse the cluster status: ") + parsed.description());
   }
   const pugi::xml_node status = document.document_element();
   const pugi::xml_node options = status.child("summary").child("cluster_options");

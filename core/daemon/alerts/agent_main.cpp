@@ -40,12 +40,12 @@ bool become_hacluster() {
   }
   const passwd* user = ::getpwnam(kUser);  // NOLINT(concurrency-mt-unsafe)
   if (user == nullptr) {
-    mainstay::print_to(stderr, "mainstay-alert: there is no user {}\n", kUser);
+    mainstay::print_to(stderr, "mainstay-alert: user {} does not exist\n", kUser);
     return false;
   }
   if (::initgroups(kUser, user->pw_gid) != 0 || ::setgid(user->pw_gid) != 0 ||
       ::setuid(user->pw_uid) != 0) {
-    mainstay::print_to(stderr, "mainstay-alert: cannot become {}: {}\n", kUser,
+    mainstay::print_to(stderr, "mainstay-alert: cannot switch to user {}: {}\n", kUser,
                        std::strerror(errno));  // NOLINT(concurrency-mt-unsafe)
     return false;
   }
@@ -84,7 +84,7 @@ int main(int argc, char** argv) {
   const std::array<const char*, 5> words{"timeout", "--kill-after=5", seconds.c_str(), argv[2],
                                          nullptr};
   ::execvp(words[0], const_cast<char* const*>(words.data()));  // NOLINT: exec's signature
-  mainstay::print_to(stderr, "mainstay-alert: cannot run timeout: {}\n",
+  mainstay::print_to(stderr, "mainstay-alert: cannot run the 'timeout' program: {}\n",
                      std::strerror(errno));  // NOLINT(concurrency-mt-unsafe)
   return kCannot;
 }

@@ -12,7 +12,7 @@ namespace {
 constexpr int kTimedOut = 124;  ///< coreutils' timeout
 
 void log_problem(const Call& call, const std::string& reason) {
-  log(LogLevel::warning, "alert_failed", "an alert agent failed",
+  log(LogLevel::warning, "alert_failed", "alert agent failed",
       {{"alert", call.alert}, {"path", call.path}, {"reason", reason}});
 }
 
@@ -23,7 +23,8 @@ void AlertAgents::call(Call call) {
     waiting_.pop_front();
     if (dropped_++ == 0) {
       log(LogLevel::error, "alerts_dropped",
-          "alert agents are too slow: the oldest alerts are dropped", {{"path", call.path}});
+          "the alert queue is full because alert agents are too slow; dropping the oldest alerts",
+          {{"path", call.path}});
     }
   }
   waiting_.push_back(std::move(call));
@@ -54,7 +55,7 @@ void AlertAgents::start(const Call& call) {
                  if (!result) {
                    log_problem(call, result.error().context);
                  } else if (result->exit_status == kTimedOut) {
-                   log_problem(call, formatted("took longer than {} ms", call.timeout.count()));
+                   log_problem(call, formatted("timed out after {} ms", call.timeout.count()));
                  } else if (result->exit_status != 0) {
                    log_problem(call, result->ending());
                  }

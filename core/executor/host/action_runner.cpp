@@ -61,7 +61,7 @@ executor::EndedFrame ended(std::uint64_t id, agent::ActionResult result) {
   // A plugin's answer is data of a stranger.
   if (frame.exit_code < 0 || frame.exit_code > 255) {
     frame.reason = "the agent returned " + std::to_string(frame.exit_code) +
-                   ", which is no exit code of OCF's";
+                   ", which is not a valid OCF exit code";
     frame.exit_code = static_cast<std::int32_t>(agent::OcfExitCode::err_generic);
   }
   return frame;
@@ -77,7 +77,7 @@ bool is_over(const agent::AgentCall& call, agent::OcfExitCode code) {
 agent::ActionResult run_fence_plugin(agent::PluginInstance& plugin, const agent::AgentCall& call,
                                      const agent::AgentInfo& info) {
   if (call.action == "list") {  // Only the script's metadata shows whether it has targets to list.
-    return agent::ActionResult::decline("the plugin does not run the action list");
+    return agent::ActionResult::decline("the native agent does not support the action list");
   }
   if (auto result = agent::result_without_agent(call, info)) {
     return std::move(*result);
@@ -87,7 +87,8 @@ agent::ActionResult run_fence_plugin(agent::PluginInstance& plugin, const agent:
   const bool is_native = own.action == "off" || own.action == "on" || own.action == "status" ||
                          own.action == "monitor";
   if (!is_native || own.action != agent::fence_action(call, info)) {
-    return agent::ActionResult::decline("the plugin does not run the action " + own.action);
+    return agent::ActionResult::decline("the native agent does not support the action " +
+                                        own.action);
   }
   agent::ActionResult result = plugin.run(own, log_for(own), {});
   const bool is_off = result.code == agent::OcfExitCode::not_running;

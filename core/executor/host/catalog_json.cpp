@@ -148,7 +148,8 @@ Result<Plugin> parse_inspection(const std::string& file, std::string_view text) 
     }
     return plugin_of(file, map);
   } catch (const std::exception& error) {
-    return fail(Errc::unsupported, std::string("its description is not readable: ") + error.what());
+    return fail(Errc::unsupported,
+                std::string("cannot parse the plugin's metadata: ") + error.what());
   }
 }
 

@@ -35,7 +35,7 @@ Status keep_capabilities(const std::string& names) {
     const int capability =
         word.starts_with("CAP_") ? ::capng_name_to_capability(word.c_str() + 4) : -1;
     if (capability < 0) {
-      return fail(Errc::invalid_input, "it wants a capability that does not exist: " + word);
+      return fail(Errc::invalid_input, "the plugin requires an unknown capability: " + word);
     }
     // In a container we may not have it ourselves.
     if (::capng_have_capability(CAPNG_PERMITTED, static_cast<unsigned>(capability)) != 0) {
@@ -52,7 +52,7 @@ Status keep_capabilities(const std::string& names) {
                    capability);
   }
   if (::capng_apply(bounds ? CAPNG_SELECT_ALL : CAPNG_SELECT_CAPS) != 0) {
-    return fail_errno("give up capabilities");
+    return fail_errno("cannot drop capabilities");
   }
   return Done{};
 }
@@ -60,7 +60,7 @@ Status keep_capabilities(const std::string& names) {
 Status enter_cgroup(const std::string& path) {
   std::ofstream out(path + "/cgroup.procs");
   if (!(out << "0" << std::flush)) {
-    return fail_errno("enter cgroup " + path);
+    return fail_errno("cannot enter cgroup " + path);
   }
   return Done{};
 }

@@ -6,7 +6,7 @@
 #include "core/base/own_program.h"
 
 #ifndef MAINSTAY_AGENT_DIR
-#error "the build says where plugins are installed"
+#error "the build must define MAINSTAY_AGENT_DIR"
 #endif
 
 namespace mainstay::executor::host {

@@ -37,7 +37,8 @@ Result<std::vector<std::string>> plugin_files(const std::string& directory) {
     }
   }
   if (failure) {
-    return Error{failure, "plugin directory " + directory + ": " + failure.message()};
+    return Error{failure,
+                 "cannot read the plugin directory " + directory + ": " + failure.message()};
   }
   std::sort(files.begin(), files.end());
   return files;
@@ -58,14 +59,14 @@ Result<Plugin> look_at(const Places& places, const std::string& file, bool with_
     return end.error();
   }
   if (end->timed_out) {
-    return fail(Errc::timed_out, "it hung while it was loaded");
+    return fail(Errc::timed_out, "loading the plugin timed out");
   }
   if (end->signal != 0) {
-    return fail(Errc::unsupported,
-                "signal " + std::to_string(end->signal) + " ended the process that loaded it");
+    return fail(Errc::unsupported, "signal " + std::to_string(end->signal) +
+                                       " terminated the process that loaded the plugin");
   }
   if (end->exit_status != 0) {
-    return fail(Errc::unsupported, "the process that loaded it ended with exit code " +
+    return fail(Errc::unsupported, "the process that loaded the plugin exited with code " +
                                        std::to_string(end->exit_status));
   }
   return parse_inspection(file, end->output);
@@ -99,8 +100,8 @@ Result<Inventory> take_inventory(const Places& places, bool with_types) {
     if (!plugin) {
       inventory.bad.push_back({file, plugin.error().context});
     } else if (!known.insert(name_of(plugin->info)).second) {
-      inventory.bad.push_back(
-          {file, "it serves " + name_of(plugin->info) + ", which another plugin serves already"});
+      inventory.bad.push_back({file, "the plugin implements " + name_of(plugin->info) +
+                                         ", which another plugin already implements"});
     } else {
       inventory.plugins.push_back(std::move(*plugin));
     }
@@ -189,7 +190,7 @@ Result<agent::AgentInfo> describe_agent(const Places& places, const std::string&
     return ocf::describe_fence_agent(places.ocf, name->type);
   }
   if (name->standard == "systemd" && executor::lacks_unit({}, name->type)) {
-    return fail(Errc::not_found, "systemd has no such unit on this host");
+    return fail(Errc::not_found, "the systemd unit does not exist on this node");
   }
   std::optional<agent::AgentInfo> native;
   if (!script_only) {

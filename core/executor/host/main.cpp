@@ -102,7 +102,8 @@ int serve_plugin(const Options& options) {
                 std::chrono::milliseconds dampening) {
         const model::AttributeUpdate update{name, value, dampening};
         if (const std::string wrong = model::defect(update); !wrong.empty()) {
-          log(LogLevel::error, "attribute_refused", "an agent's attribute is refused: " + wrong);
+          log(LogLevel::error, "attribute_refused",
+              "rejected a node attribute from an agent: " + wrong);
           return;
         }
         send_frame(socket, executor::AttributeFrame{update});
@@ -188,36 +189,40 @@ int run(const Options& options) {
   if (!options.describe.empty()) {
     return print_description(places, options);
   }
-  std::cerr << "mainstay-agent-host: nothing to do; see --help\n";
+  std::cerr << "mainstay-agent-host: no mode was specified. See 'mainstay-agent-host --help'\n";
   return 2;
 }
 
 int main_of(int argc, char** argv) {
   Options options;
-  const CommandLine command_line("mainstay-agent-host",
-                                 "Runs resource agents for mainstayd and tells which there are.");
+  const CommandLine command_line(
+      "mainstay-agent-host", "Runs resource agents for mainstayd and lists the installed agents.");
   const Grammar app = command_line.grammar();
-  app.add_option("--plugin", options.plugin, "serve the actions of this plugin (with --fd)");
-  app.add_flag("--shell", options.shell, "serve the actions of all scripts (with --fd)");
-  app.add_option("--cgroup", options.cgroup, "with --plugin: enter this cgroup first");
-  app.add_option("--fd", options.fd, "number of the socket to serve on");
-  app.add_option("--protocol", options.protocol, "with --fd: what is spoken there");
-  app.add_option("--catalog", options.catalog, "print the plugins (of this directory) as JSON")
+  app.add_option("--plugin", options.plugin, "Run the actions of this plugin (with --fd)");
+  app.add_flag("--shell", options.shell, "Run the actions of script agents (with --fd)");
+  app.add_option("--cgroup", options.cgroup, "With --plugin: enter this cgroup first");
+  app.add_option("--fd", options.fd, "File descriptor of the socket to mainstayd");
+  app.add_option("--protocol", options.protocol, "With --fd: protocol version");
+  app.add_option("--catalog", options.catalog,
+                 "Print the plugins (optionally those in this directory) as JSON")
       .value_is_optional();
-  app.add_option(
-      "--describe", options.describe,
-      "print the OCF meta-data of an agent, CLASS:[PROVIDER:]TYPE, or of a plugin's file");
-  app.add_flag("--script", options.script, "with --describe: of the script, not of the plugin");
-  app.add_flag("--list", options.list, "print the names of all agents");
-  app.add_option("--inspect", options.inspect, "print what one plugin says of itself");
-  app.add_flag("--types", options.types, "with --inspect: the types of a class, too");
-  app.add_option("--plugins", options.plugins, "directory of the plugins");
-  app.add_option("--ocf-root", options.ocf_root, "where resource.d is");
-  app.add_option("--init-dir", options.init_directory, "where init scripts are");
-  app.add_option("--fence-dir", options.fence_directory, "where fence agents are");
-  app.add_flag("--quiet", options.quiet, "log errors only");
-  app.add_option("--state-dir", options.state_directory, "HA_RSCTMP");
-  app.add_option("--secrets-dir", options.secrets_directory, "what lrm:// stands for");
+  app.add_option("--describe", options.describe,
+                 "Print the OCF metadata of an agent (CLASS:[PROVIDER:]TYPE) or of a plugin file");
+  app.add_flag("--script", options.script,
+               "With --describe: describe the script instead of the plugin");
+  app.add_flag("--list", options.list, "Print the names of all agents");
+  app.add_option("--inspect", options.inspect, "Print the metadata of this plugin file");
+  app.add_flag("--types", options.types,
+               "With --inspect: also print the agent types of the plugin's class");
+  app.add_option("--plugins", options.plugins, "Directory of the native agent plugins");
+  app.add_option("--ocf-root", options.ocf_root, "OCF root directory, which contains resource.d");
+  app.add_option("--init-dir", options.init_directory, "Directory of the init scripts");
+  app.add_option("--fence-dir", options.fence_directory, "Directory of the fence agents");
+  app.add_flag("--quiet", options.quiet, "Log only errors");
+  app.add_option("--state-dir", options.state_directory,
+                 "Directory for the state files of agents (HA_RSCTMP)");
+  app.add_option("--secrets-dir", options.secrets_directory,
+                 "Directory of the secrets that lrm:// values refer to");
   if (const auto stop = command_line.read({argv + 1, argv + argc})) {
     return stop->explain();
   }

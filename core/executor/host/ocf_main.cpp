@@ -56,7 +56,7 @@ void tell_attribute(const std::string& name, const std::optional<std::string>& v
     words.emplace_back("-D");
   }
   if (run_attached(words).value_or(1) != 0) {
-    log_line(agent::LogSeverity::warning, "attrd_updater did not take the attribute " + name);
+    log_line(agent::LogSeverity::warning, "attrd_updater failed to update the attribute " + name);
   }
 }
 
@@ -148,8 +148,8 @@ int run(const std::string& plugin, const std::string& file, const std::string& a
 
 int main(int argc, char** argv) {
   if (argc < 3) {
-    std::cerr << "usage: mainstay-ocf PLUGIN FILE ACTION; it is run by the files in "
-                 "/usr/lib/ocf/resource.d/mainstay\n";
+    std::cerr << "usage: mainstay-ocf PLUGIN FILE ACTION\nThe agents in "
+                 "/usr/lib/ocf/resource.d/mainstay run this program.\n";
     return 2;
   }
   try {

@@ -22,7 +22,7 @@ Result<PluginLibrary> PluginLibrary::load(const std::string& file) {
     auto library = std::make_shared<boost::dll::shared_library>(std::filesystem::path(file),
                                                                 boost::dll::load_mode::rtld_now);
     if (!library->has(kSymbol)) {
-      return fail(Errc::unsupported, formatted("it does not export {}", kSymbol));
+      return fail(Errc::unsupported, formatted("the library does not export {}", kSymbol));
     }
     // By itself first: of a table of another version nothing else may be relied on.
     const auto version = library->get<const std::uint32_t>(kSymbol);
@@ -46,7 +46,7 @@ Result<PluginLibrary> PluginLibrary::load(const std::string& file) {
     const agent::abi::Plugin* copy = &loaded->table;
     return PluginLibrary(std::move(loaded), copy);
   } catch (const std::exception& error) {
-    return fail(Errc::unsupported, std::string("it cannot be loaded: ") + error.what());
+    return fail(Errc::unsupported, std::string("cannot load the library: ") + error.what());
   }
 }
 

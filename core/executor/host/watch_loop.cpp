@@ -100,7 +100,7 @@ void WatchLoop::call(void* registration) {
   try {
     now.ready(now.context);
   } catch (...) {
-    log(LogLevel::error, "watch_threw", "a plugin threw while it handled what it watches");
+    log(LogLevel::error, "watch_threw", "a plugin threw an exception while handling a watch event");
   }
   {
     const std::lock_guard lock(mutex_);

@@ -78,7 +78,8 @@ void Watches::begin(Entry& entry, const agent::AgentCall& call,
   // Every monitor tries again; once is enough to read of it.
   if (failed && failure != entry.failure) {
     log(agent::LogSeverity::warning,
-        "changes will not be noticed before they are polled: " + failure);
+        "event-driven monitoring is unavailable, so only the recurring monitor detects failures: " +
+            failure);
   }
   entry.failure = failed && failure.empty() ? "no reason given" : std::move(failure);
 }
@@ -123,7 +124,8 @@ agent::abi::WatchInput Watches::input_for(Entry& entry) {
   input.lost = [](void* watch, const char* why) {
     auto& one = *static_cast<Entry*>(watch);
     if (!one.lost.exchange(true)) {
-      log(LogLevel::warning, "watch_restarted", "a watch was lost and is begun anew",
+      log(LogLevel::warning, "watch_restarted",
+          "event-driven monitoring was interrupted; restarting the watch",
           {{"resource", one.resource}, {"reason", why == nullptr ? "" : why}});
     }
     one.owner.changed(one);
