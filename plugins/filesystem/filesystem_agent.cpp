@@ -273,7 +273,8 @@ Status FilesystemAgent::release_until(const ActionContext& context, const Settin
     if (!last) {
       if (is_covered(top)) {  // by its path others would be found, and ended
         return fail(Errc::unavailable,
-                    "another filesystem is mounted over a parent directory of " + mount.target);
+                    "another filesystem is mounted over the mount point or a parent directory: " +
+                        mount.target);
       }
       if (Clock::now() >= patience.end) {
         return last;

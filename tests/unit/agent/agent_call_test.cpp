@@ -138,7 +138,7 @@ TEST(AgentCall, FindsDefectsOfATable) {
   EXPECT_THAT(defect(table), testing::HasSubstr("12 bytes"));
   table = mainstay_agent_plugin;
   table.run = nullptr;
-  EXPECT_THAT(defect(table), testing::HasSubstr("lacks a function"));
+  EXPECT_THAT(defect(table), testing::HasSubstr("lacks a required function"));
   table = mainstay_agent_plugin;
   table.parameter_size = 3;
   EXPECT_THAT(defect(table), testing::HasSubstr("malformed"));

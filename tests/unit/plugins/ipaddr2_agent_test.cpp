@@ -306,7 +306,9 @@ TEST_F(Ipaddr2, DoesNotAddWhatAnotherMachineHas) {
   other_holder_ = "02:00:00:00:00:07";
   const auto refused = run("start", careful);
   EXPECT_EQ(refused.code, OcfExitCode::err_generic);
-  EXPECT_EQ(refused.reason, "IPv4 address collision 192.168.56.10 [DAD]: 02:00:00:00:00:07 has it");
+  EXPECT_EQ(
+      refused.reason,
+      "IPv4 address collision 192.168.56.10 [DAD]: 02:00:00:00:00:07 already uses the address");
   EXPECT_EQ(added(), nullptr);
   EXPECT_CODE(run("start", {{"ip", "192.168.56.10"}}), success);
   EXPECT_CODE(run("stop", careful), success);
@@ -325,8 +327,9 @@ TEST_F(Ipaddr2, TellsWhichOtherMachineHasTheAddress) {
   EXPECT_TRUE(attributes_.empty());
   EXPECT_CODE(run("monitor", vip), success);
   EXPECT_EQ(attributes_["notice-R"],
-            "another machine, 02:00:00:00:00:07, has 192.168.56.10 too; give it another address, "
-            "or this resource: mainstay resource update R ip=ADDRESS");
+            "duplicate IP address: another machine (02:00:00:00:00:07) also uses 192.168.56.10. "
+            "Change the address of that machine or of this resource: mainstay resource update R "
+            "ip=ADDRESS");
   logged_.clear();
   EXPECT_CODE(run("monitor", vip), success);
   EXPECT_TRUE(logged_.empty());  // once is enough

@@ -179,7 +179,8 @@ TEST_F(UnitControlTest, IsNotStoppedWhileItsProcessesRun) {
   systemd_.processes.count = 100;
   const ActionResult stop = run("stop", std::chrono::milliseconds(100));
   EXPECT_EQ(stop.code, OcfExitCode::err_generic);
-  EXPECT_TRUE(stop.reason.starts_with("cannot stop a.service: 100 of its processes still run"));
+  EXPECT_TRUE(
+      stop.reason.starts_with("cannot stop a.service: 100 of its processes are still running"));
   EXPECT_EQ(run("probe").code, OcfExitCode::err_generic);
 }
 
@@ -210,7 +211,8 @@ TEST_F(UnitControlTest, AUnitThatDoesNotStayUpIsAFailedStart) {
   const auto result = run("start");
   EXPECT_EQ(result.code, OcfExitCode::err_generic);
   EXPECT_EQ(result.reason,
-            "start of a.service ended with \"failed\": a.service is failed (exit-code)");
+            "the systemd start job for a.service finished with \"failed\": a.service is failed "
+            "(exit-code)");
 }
 
 TEST_F(UnitControlTest, AServiceThatEndedSaysItselfWhy) {
@@ -326,7 +328,7 @@ TEST_F(UnitControlTest, ABusThatStaysAwayIsAnErrorAndNotAStoppedUnit) {
   systemd_.errors.assign(100, fail(Errc::unavailable, "no bus"));
   const auto result = run("monitor", std::chrono::milliseconds(120));
   EXPECT_EQ(result.code, OcfExitCode::err_generic);
-  EXPECT_EQ(result.reason, "systemd could not be asked until the deadline: no bus");
+  EXPECT_EQ(result.reason, "systemd was unreachable until the action timed out: no bus");
 }
 
 }  // namespace
