@@ -33,9 +33,10 @@ agent::ActionResult pause(const agent::ActionContext& context, milliseconds leng
   if (suffices) {
     return agent::ActionResult::ok();
   }
-  return agent::ActionResult::failed(
-      "the delay for " + std::string(what) + " of " + std::to_string(length.count()) +
-      " ms exceeds the action's timeout of " + std::to_string(context.timeout().count()) + " ms");
+  return agent::ActionResult::failed("the delay for " + std::string(what) + " of " +
+                                     std::to_string(length.count()) +
+                                     " ms does not fit in the action's timeout of " +
+                                     std::to_string(context.timeout().count()) + " ms");
 }
 
 }  // namespace mainstay::pseudo

@@ -107,7 +107,7 @@ TEST_F(PseudoAgents, NoticesAnActionInTheMiddleOfItsSleep) {
 TEST_F(PseudoAgents, EndsASleepBeforeTheDeadline) {
   NativeResource resource = dummy({{"op_sleep", "3600"}});
   resource.call().timeout = std::chrono::milliseconds(510);
-  EXPECT_THAT(resource.run("monitor").reason, HasSubstr("exceeds the action's timeout"));
+  EXPECT_THAT(resource.run("monitor").reason, HasSubstr("does not fit in the action's timeout"));
   EXPECT_FALSE(exists("state.serialized"));
 }
 
