@@ -83,12 +83,12 @@ Result<UniqueFd> file_in_memory(std::string_view text) {
   while (done < text.size()) {
     const ssize_t n = ::write(fd.get(), text.data() + done, text.size() - done);
     if (n < 0) {
-      return fail_errno("write to memory file");
+      return fail_errno("cannot write to a memory file");
     }
     done += static_cast<std::size_t>(n);
   }
   if (::lseek(fd.get(), 0, SEEK_SET) != 0) {
-    return fail_errno("rewind memory file");
+    return fail_errno("cannot rewind a memory file");
   }
   return fd;
 }

@@ -9,7 +9,7 @@ constexpr int kMaxDepth = 64;
 
 class TooDeep : public Json::exception {
  public:
-  TooDeep() : Json::exception(0, "more than 64 levels") {}
+  TooDeep() : Json::exception(0, "JSON is nested deeper than 64 levels") {}
 };
 
 }  // namespace

@@ -60,7 +60,8 @@ std::size_t LogOutlet::write_some(std::string_view text) const {
 void LogOutlet::flush() {
   kept_.erase(0, kept_.empty() ? 0 : write_some(kept_));
   if (kept_.empty() && dropped_ > 0) {
-    kept_ = "<4>the log was not read: " + std::to_string(dropped_) + " lines were dropped here\n";
+    kept_ = "<4>the log reader did not keep up: " + std::to_string(dropped_) +
+            " lines were dropped here\n";
     dropped_ = 0;
     kept_.erase(0, write_some(kept_));
   }

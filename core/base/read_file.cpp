@@ -23,7 +23,8 @@ Result<std::string> read_file(const std::string& path, std::size_t most) {
   std::size_t room = kStep;
   struct stat info {};
   const auto too_long = [&] {
-    return fail(Errc::limit_exceeded, path + " has more than " + std::to_string(most) + " bytes");
+    return fail(Errc::limit_exceeded,
+                path + " exceeds the size limit of " + std::to_string(most) + " bytes");
   };
   if (::fstat(file.get(), &info) == 0 && S_ISREG(info.st_mode) && info.st_size > 0) {
     const auto size = static_cast<std::size_t>(info.st_size);

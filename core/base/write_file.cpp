@@ -18,7 +18,7 @@ Status write_all(int fd, std::string_view text, const std::string& path) {
   while (!text.empty()) {
     const ssize_t written = ::write(fd, text.data(), text.size());
     if (written < 0 && errno != EINTR) {
-      return fail_errno("write " + path);
+      return fail_errno("cannot write " + path);
     }
     text.remove_prefix(written > 0 ? static_cast<std::size_t>(written) : 0);
   }
@@ -30,9 +30,9 @@ Status fill(int fd, std::string_view text, mode_t mode, const std::string& path)
     return written;
   }
   if (::fchmod(fd, mode) != 0) {
-    return fail_errno("chmod " + path);
+    return fail_errno("cannot set the permissions of " + path);
   }
-  return ::fsync(fd) == 0 ? Status(Done{}) : fail_errno("fsync " + path);
+  return ::fsync(fd) == 0 ? Status(Done{}) : fail_errno("cannot fsync " + path);
 }
 
 mode_t usual_mode(const std::string& path) {
@@ -52,7 +52,7 @@ Status write_new_file(const std::string& path, std::string_view text, mode_t mod
   // Nobody else may open it before it has its mode.
   const UniqueFd fd(::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600));
   if (!fd) {
-    return fail_errno("create " + path);
+    return fail_errno("cannot create " + path);
   }
   Status filled = fill(fd.get(), text, mode, path);
   if (!filled) {
@@ -63,7 +63,7 @@ Status write_new_file(const std::string& path, std::string_view text, mode_t mod
 
 Status sync_directory(const std::string& directory) {
   const UniqueFd fd(::open(directory.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-  return fd && ::fsync(fd.get()) == 0 ? Status(Done{}) : fail_errno("fsync " + directory);
+  return fd && ::fsync(fd.get()) == 0 ? Status(Done{}) : fail_errno("cannot fsync " + directory);
 }
 
 Status write_file(const std::string& path, std::string_view text, std::optional<mode_t> mode) {
@@ -72,7 +72,7 @@ Status write_file(const std::string& path, std::string_view text, std::optional<
     return written;
   }
   if (::rename(temporary.c_str(), path.c_str()) != 0) {
-    Error failed = fail_errno("rename " + temporary + " to " + path);
+    Error failed = fail_errno("cannot rename " + temporary + " to " + path);
     ::unlink(temporary.c_str());
     return failed;
   }

@@ -286,7 +286,7 @@ class Comparison {
 
   void refuse(const pugi::xml_node& node, Right seen) {
     if (refused_.empty()) {
-      refused_ = seen == Right::none ? "what he may not see"
+      refused_ = seen == Right::none ? "an element that this user may not read"
                  : node.attribute("id")
                      ? formatted("{} '{}'", node.name(), node.attribute("id").value())
                      : std::string(node.name());
@@ -341,7 +341,7 @@ bool may_write_anything(const std::vector<Permission>& permissions) {
 
 Error denial(const User& user, const std::string& what) {
   return fail(Errc::permission_denied,
-              formatted("the cluster's ACLs do not let {} change {}", user.name, what));
+              formatted("the cluster's ACLs do not allow {} to change {}", user.name, what));
 }
 
 /// `make` turns a copy of the document into what he wants of it.
@@ -376,7 +376,7 @@ Status may_apply(const Document& document, const Change& change, const User& use
 
 Status may_replace(const Document& document, const std::string& xml, const User& user) {
   return judge(document, user, [&](Document& after) {
-    const Result<Document> replacement = Document::parse(xml, "the given CIB");
+    const Result<Document> replacement = Document::parse(xml, "the supplied CIB");
     return replacement ? after.replace_configuration(*replacement, {}, WallTime{})
                        : Status(replacement.error());
   });

@@ -104,8 +104,8 @@ Status Document::apply(const Change& change, const Origin& origin, WallTime now)
   if (asked < before) {
     transaction.undo();
     tree().histories.clear();
-    return fail(Errc::conflict,
-                formatted("the version cannot go back from {} to {}", before.text(), asked.text()));
+    return fail(Errc::conflict, formatted("cannot lower the CIB version from {} to {}",
+                                          before.text(), asked.text()));
   }
   transaction.set_attributes(tree().cib(), origin_attributes(origin, now));
   transaction.keep();
@@ -120,8 +120,8 @@ Status Document::replace_configuration(const Document& replacement, const Origin
   const Version theirs = replacement.version();
   if (is_newer(ours, theirs)) {
     return fail(Errc::conflict,
-                formatted("the given CIB has version {}, the cluster's has {}: it was changed "
-                          "meanwhile; fetch it again and repeat the change",
+                formatted("the supplied CIB has version {}, but the cluster's CIB has changed and "
+                          "now has version {}. Fetch the CIB again and repeat the change",
                           theirs.text(), ours.text()));
   }
   if (const std::vector<std::string> errors = errors_of(replacement); !errors.empty()) {

@@ -173,7 +173,7 @@ class Scanner {
   /// From the opening quote to behind the closing one.
   bool value() {
     if (++attributes_ > kMaxAttributes) {
-      return refuse("more than " + std::to_string(kMaxAttributes) + " attributes");
+      return refuse("the document has more than " + std::to_string(kMaxAttributes) + " attributes");
     }
     const char quote = text_[at_++];
     while (find_other_than(kPlainInValue)) {
@@ -183,13 +183,13 @@ class Scanner {
         return true;
       }
       if (c == '<') {
-        return refuse("a '<' in an attribute value; close the value or write &lt;");
+        return refuse("'<' is not allowed in an attribute value. Close the value or use &lt;");
       }
       if (!character()) {
         return false;
       }
     }
-    return refuse("an attribute value is not ended; close it with its quote");
+    return refuse("unterminated attribute value. Add the closing quote");
   }
 
   bool character() {
@@ -198,14 +198,15 @@ class Scanner {
     }
     const std::size_t length = reference_length(text_, at_);
     at_ += length;
-    return length > 0 ||
-           refuse("a '&' that begins no reference; write &amp; (entities are not supported)");
+    return length > 0 || refuse(
+                             "'&' does not begin a valid reference (custom entities are not "
+                             "supported). Use &amp;");
   }
 
   bool plain_character() {
     const std::size_t length = character_length(text_, at_);
     at_ += length;
-    return length > 0 || refuse("a byte that is not allowed in XML text; save the text as UTF-8");
+    return length > 0 || refuse("invalid byte in XML text. Save the text as UTF-8");
   }
 
   bool markup() {
@@ -215,14 +216,14 @@ class Scanner {
       marks_.tags.push_back(static_cast<std::uint32_t>(at_));
     }
     if (in_tag_) {
-      return refuse("a '<' inside a tag; close the tag before it with '>'");
+      return refuse("'<' is not allowed inside a tag. Close the preceding tag with '>'");
     }
     return is_tag ? tag() : no_element();
   }
 
   bool tag() {
     if (marks_.tags.size() > 2 * kMaxElements) {
-      return refuse("more than " + std::to_string(kMaxElements) + " elements");
+      return refuse("the document has more than " + std::to_string(kMaxElements) + " elements");
     }
     in_tag_ = true;
     ++at_;
@@ -237,28 +238,28 @@ class Scanner {
       return skip(2, "?>", "processing instruction");
     }
     if (starts_with(text_, at_, "<![CDATA[")) {
-      return refuse("text between elements; the CIB keeps everything in attributes");
+      return refuse("text between elements is not allowed. A CIB stores all values in attributes");
     }
-    return refuse("DOCTYPE and entity declarations are not allowed in a CIB; remove them");
+    return refuse("DOCTYPE and entity declarations are not allowed in a CIB. Remove them");
   }
 
   bool skip(std::size_t opening, std::string_view closing, const std::string& what) {
     const auto end = text_.find(closing, at_ + opening);
     if (end == std::string_view::npos) {
-      return refuse("a " + what + " is not ended; close it with " + std::string(closing));
+      return refuse("unterminated " + what + ". Close it with " + std::string(closing));
     }
     const bool comment = closing == "-->";
     const std::size_t begin = at_;
     for (at_ += opening; at_ < end;) {
       if (comment && starts_with(text_, at_, "--")) {
-        return refuse("'--' inside a comment; write something else");
+        return refuse("'--' is not allowed inside a comment. Remove it");
       }
       if (!plain_character()) {
         return false;
       }
     }
     if (comment && end > begin + opening && text_[end - 1] == '-') {
-      return refuse("a comment ends with '--->'; write '-->'");
+      return refuse("a comment must not end with '--->'. Use '-->'");
     }
     at_ = end + closing.size();
     return true;

@@ -168,12 +168,13 @@ Result<Document> Document::parse(std::string xml, const std::string& source) {
     return error_at(tree.laid_out, *marks, marks->tags.front(), source, message);
   };
   if (std::string_view(cib.name()) != "cib") {
-    return error(formatted("the root element is <{}>; a CIB's is <cib>", cib.name()));
+    return error(formatted("the root element is <{}>, but a CIB requires <cib>", cib.name()));
   }
   for (const char* counter : kCounters) {
     if (cib.attribute(counter) && !is_counter(value_of(cib, counter))) {
-      return error(formatted("{}=\"{}\" is no count; write a whole number below 2^52", counter,
-                             value_of(cib, counter)));
+      return error(formatted(
+          "{}=\"{}\" is not a valid version number. Use a non-negative integer below 2^52", counter,
+          value_of(cib, counter)));
     }
   }
   tree.marks = std::move(*marks);

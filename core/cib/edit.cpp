@@ -100,8 +100,8 @@ Result<pugi::xml_node> parse_fragment(Fragment& fragment, const Edit& edit,
   const pugi::xml_node added = fragment.xml.document_element();
   if (depth_of(parent) + height_of(added) > Document::kMaxDepth) {
     return fail(Errc::limit_exceeded,
-                formatted("edit at {}: elements would be nested deeper than {}", edit.path,
-                          Document::kMaxDepth));
+                formatted("cannot edit {}: elements would be nested deeper than {} levels",
+                          edit.path, Document::kMaxDepth));
   }
   return added;
 }
@@ -125,11 +125,12 @@ Status Transaction::perform(const Edit& edit) {
     return Done{};
   }
   if (found.empty()) {
-    return fail(Errc::not_found, formatted("nothing in the CIB is at {}", edit.path));
+    return fail(Errc::not_found, formatted("no element of the CIB matches {}", edit.path));
   }
   if (found.size() > 1) {
     return fail(Errc::conflict,
-                formatted("{} elements of the CIB are at {}; name one", found.size(), edit.path));
+                formatted("{} elements of the CIB match {}. Use a path that matches exactly one",
+                          found.size(), edit.path));
   }
   const pugi::xml_node node = found.front();
   switch (edit.kind) {
@@ -153,15 +154,16 @@ Status Transaction::create(const Edit& edit, pugi::xml_node parent) {
     return added.error();
   }
   if (const pugi::xml_node taken = find_taken(parent, *added)) {
-    return fail(Errc::already_exists, formatted("id '{}' is taken by a <{}>; choose another one",
-                                                value_of(*added, "id"), taken.name()));
+    return fail(Errc::already_exists,
+                formatted("ID '{}' is already used by a <{}> element. Choose another ID",
+                          value_of(*added, "id"), taken.name()));
   }
   pugi::xml_node next;
   if (!edit.before.empty()) {
     next = parent.find_child_by_attribute("id", edit.before.c_str());
     if (!next) {
-      return fail(Errc::not_found, formatted("no element with id '{}' is directly below {}",
-                                             edit.before, edit.path));
+      return fail(Errc::not_found,
+                  formatted("no element with ID '{}' is a child of {}", edit.before, edit.path));
     }
   }
   insert(parent, *added, next);
@@ -186,7 +188,8 @@ Status Transaction::replace(const Edit& edit, pugi::xml_node old) {
   }
   if (is_fixed(old) &&
       (old == xml_.document_element() || std::string_view(added->name()) != old.name())) {
-    return fail(Errc::conflict, formatted("<{}> cannot become a <{}>", old.name(), added->name()));
+    return fail(Errc::conflict, formatted("cannot replace a <{}> element with a <{}> element",
+                                          old.name(), added->name()));
   }
   const pugi::xml_node parent = old.parent();
   const pugi::xml_node next = old.next_sibling();
@@ -200,9 +203,9 @@ Status Transaction::replace(const Edit& edit, pugi::xml_node old) {
 
 Status Transaction::remove(pugi::xml_node node) {
   if (is_fixed(node)) {
-    return fail(Errc::conflict, formatted("the section <{}> cannot be removed; remove what it "
-                                          "holds",
-                                          node.name()));
+    return fail(Errc::conflict,
+                formatted("cannot remove the required section <{}>. Remove its contents instead",
+                          node.name()));
   }
   take_out(node);
   return Done{};
@@ -221,8 +224,10 @@ Status Transaction::change_attributes(const Edit& edit, pugi::xml_node node) {
     }
     if (name.size() > kLongestName || !is_xml_name(name) || !is_storable(name) ||
         !is_storable(value)) {
-      return fail(Errc::invalid_input,
-                  formatted("'{}' at {}: its name or value cannot stand in XML", name, edit.path));
+      return fail(
+          Errc::invalid_input,
+          formatted("cannot set attribute '{}' at {}: its name or value is not valid in XML", name,
+                    edit.path));
     }
     if (!old || value != old.value()) {
       changed.emplace_back(name, value);

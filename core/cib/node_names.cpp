@@ -136,8 +136,8 @@ std::vector<std::string> clashing_names(const Document& document,
   for (const model::Node& host : hosts) {
     if (remote.contains(host.name)) {
       sentences.push_back(
-          formatted("'{}' is a host of the cluster and a remote node of the configuration: rename "
-                    "one of them",
+          formatted("'{}' is the name of both a cluster node and a remote node in the "
+                    "configuration. Rename one of them",
                     host.name));
     }
   }
@@ -153,9 +153,8 @@ std::vector<std::string> other_names(const Document& document,
                                         [&](const auto& other) { return other.name == listed; });
     if (!listed.empty() && !is_another) {
       sentences.push_back(
-          formatted("node {} is '{}' in this cluster and '{}' in the configuration; the cluster "
-                    "corrects that, "
-                    "constraints included",
+          formatted("node {} is named '{}' in this cluster but '{}' in the configuration. The "
+                    "cluster corrects the name in the configuration, including in constraints",
                     host.id, host.name, listed));
     }
   }

@@ -19,184 +19,265 @@ constexpr ReadBy kAgents = ReadBy::agents;
 
 constexpr auto kOptions = std::to_array<Option>({
     {kCluster, "batch-limit", Kind::integer, "0", kController,
-     "How many actions may be in flight in the whole cluster; 0: 512"},
+     "Maximum number of actions that run concurrently in the whole cluster. 0 selects the built-in "
+     "limit of 512"},
     {kCluster, "cancel-removed-actions", Kind::boolean, "true", kScheduler,
-     "Whether monitors that are no longer configured are cancelled", "stop-orphan-actions"},
+     "Whether the cluster cancels recurring operations, such as monitors, that were removed from "
+     "the configuration",
+     "stop-orphan-actions"},
     {kCluster, "cluster-delay", Kind::time, "60s", kNobody,
-     "How long an answer may take beyond the timeout of its action"},
+     "In Pacemaker, the time that the DC waits for the result of an action in addition to the "
+     "action's timeout"},
     {kCluster, "cluster-ipc-limit", Kind::integer, "500", kNobody,
-     "How many messages may wait for a client"},
+     "In Pacemaker, the maximum number of IPC messages that are queued for one client"},
     {kCluster, "cluster-name", Kind::text, "", kScheduler,
-     "A name for the cluster, which rules may ask for as #cluster-name"},
+     "Name of the cluster. Rules can test it as the node attribute #cluster-name"},
     {kCluster, "cluster-recheck-interval", Kind::time, "15min", kController,
-     "How often the cluster looks again where nothing happens"},
+     "Interval at which the scheduler runs even if no event has occurred. 0 disables these "
+     "periodic runs"},
     {kCluster, "concurrent-fencing", Kind::boolean, "true", kScheduler,
-     "Whether several nodes may be fenced at the same time"},
+     "Whether the cluster may fence several nodes at the same time. If false, it fences them one "
+     "after another"},
     {kCluster, "dc-deadtime", Kind::time, "20s", kNobody,
-     "How long a starting node waits for an answer of others"},
-    {kCluster, "election-timeout", Kind::time, "2min", kNobody, "How long an election may take"},
+     "In Pacemaker, the time that a starting node waits for a response from the other nodes"},
+    {kCluster, "election-timeout", Kind::time, "2min", kNobody,
+     "In Pacemaker, the timeout for the election of a DC"},
     {kCluster, "enable-acl", Kind::boolean, "false", kController,
-     "Whether access control lists decide who may change what"},
+     "Whether access control lists (ACLs) restrict which parts of the CIB a user may read and "
+     "change"},
     {kCluster, "enable-startup-probes", Kind::boolean, "true", kScheduler,
-     "Whether a node that joins is asked which resources it runs already"},
+     "Whether the cluster probes a node that joins, to find resources that are already active on "
+     "it"},
     {kCluster, "fence-reaction", Kind::fence_reaction, "stop", kController,
-     "What a node does that learns of its own fencing"},
+     "Reaction of a node that is still running when it is notified of its own fencing. With "
+     "'stop', the node stops its resources and leaves the cluster. With 'panic', it resets itself "
+     "immediately"},
     {kCluster, "fence-remote-without-quorum", Kind::boolean, "false", kScheduler,
-     "Whether remote nodes are fenced without quorum, too"},
+     "Not supported: this version does not run remote nodes. Whether a partition without quorum "
+     "may fence remote nodes"},
     {kCluster, "fencing-action", Kind::fencing_action, "reboot", kScheduler,
-     "What is done to a node that is fenced", "stonith-action"},
+     "Action that the fence device performs on a node that must be fenced: reboot it or power it "
+     "off",
+     "stonith-action"},
     {kCluster, "fencing-enabled", Kind::boolean, "true", kScheduler,
-     "Whether nodes that are lost, or cannot stop a resource, are fenced; false only where two "
-     "active copies of a resource can do no harm",
+     "Whether the cluster fences a node that is lost or that fails to stop a resource. If false, a "
+     "resource can be active on multiple nodes (split brain). Disable fencing only if that cannot "
+     "cause damage",
      "stonith-enabled"},
     {kCluster, "fencing-max-attempts", Kind::integer, "10", kController,
-     "How often fencing of one node may fail before it is not tried any more",
+     "Number of failed attempts to fence a node after which the cluster pauses between further "
+     "attempts. The cluster never stops retrying",
      "stonith-max-attempts"},
-    {kCluster, "fencing-timeout", Kind::time, "60s", kScheduler, "How long fencing a node may take",
+    {kCluster, "fencing-timeout", Kind::time, "60s", kScheduler,
+     "Timeout for fencing a node. A fence device can override it with pcmk_reboot_timeout or "
+     "pcmk_off_timeout",
      "stonith-timeout"},
     {kCluster, "fencing-watchdog-timeout", Kind::time, "0s", kController,
-     "After which time a lost node counts as reset by its own watchdog; 0: never",
+     "Time after which the cluster assumes that a lost node has been reset by its own watchdog. It "
+     "must be at least twice the node's watchdog-timeout. 0 disables watchdog fencing",
      "stonith-watchdog-timeout"},
     {kCluster, "join-finalization-timeout", Kind::time, "30min", kNobody,
-     "How long the last step of joining may take"},
+     "In Pacemaker, the timeout for the last phase of joining the cluster"},
     {kCluster, "join-integration-timeout", Kind::time, "3min", kNobody,
-     "How long the first step of joining may take"},
+     "In Pacemaker, the timeout for the first phase of joining the cluster"},
     {kCluster, "load-threshold", Kind::percentage, "80%", kNobody,
-     "How busy nodes may be before they are given less to do at once"},
+     "In Pacemaker, the system load above which a node runs fewer actions concurrently"},
     {kCluster, "lost-daemon-timeout", Kind::time, "60s", kController,
-     "How long the resources of a host are left alone whose mainstayd is gone while the host is "
-     "still there, and how long a cluster that starts waits for it where it may know newer changes "
-     "of the configuration"},
+     "Time for which a node's resources stay unmanaged if mainstayd is not running on the node but "
+     "the node is still a corosync member. A starting cluster also waits this long for such a node "
+     "if the node may have a newer configuration"},
     {kCluster, "maintenance-mode", Kind::boolean, "false", kScheduler,
-     "Whether all resources are left alone, monitors included"},
+     "Whether the whole cluster is in maintenance mode. If true, the cluster does not start, stop "
+     "or monitor any resource, and active resources keep running"},
     {kCluster, "migration-limit", Kind::integer, "-1", kNobody,
-     "How many live migrations may run at once on a node"},
+     "In Pacemaker, the maximum number of concurrent live migrations on one node"},
     {kCluster, "no-quorum-policy", Kind::quorum_policy, "stop", kScheduler,
-     "What a part of the cluster without quorum does with its resources"},
+     "Behavior of a partition without quorum. 'stop' stops its resources. 'freeze' keeps them "
+     "running but does not take over others. 'demote' demotes promotable resources and stops the "
+     "others. 'ignore' continues as with quorum. 'fence' and 'suicide' fence the nodes of the "
+     "partition"},
     {kCluster, "node-action-limit", Kind::integer, "0", kController,
-     "How many actions may be in flight on one node; 0: 64"},
+     "Maximum number of actions that run concurrently on one node. 0 selects the built-in limit of "
+     "64"},
     {kCluster, "node-health-base", Kind::score, "0", kScheduler,
-     "With the strategy progressive: the score with which a healthy node begins"},
+     "Base health score of a node, to which the scores of its health attributes are added. Used "
+     "only with node-health-strategy=progressive"},
     {kCluster, "node-health-green", Kind::score, "0", kScheduler,
-     "The score of an attribute of health that is green"},
+     "Score of a node health attribute with the value 'green'. See node-health-strategy"},
     {kCluster, "node-health-red", Kind::score, "-INFINITY", kScheduler,
-     "The score of an attribute of health that is red"},
+     "Score of a node health attribute with the value 'red'. See node-health-strategy"},
     {kCluster, "node-health-strategy", Kind::health_strategy, "none", kScheduler,
-     "How the attributes of a node that begin with #health keep resources away from it"},
+     "How node health attributes (those whose names begin with #health) affect the placement of "
+     "resources. 'none' ignores them. 'migrate-on-red' bans resources from a node with a red "
+     "attribute, and 'only-green' also from a node with a yellow one. 'progressive' and 'custom' "
+     "use the scores of node-health-red, node-health-yellow and node-health-green"},
     {kCluster, "node-health-yellow", Kind::score, "0", kScheduler,
-     "The score of an attribute of health that is yellow"},
+     "Score of a node health attribute with the value 'yellow'. See node-health-strategy"},
     {kCluster, "node-pending-timeout", Kind::time, "0s", kScheduler,
-     "How long a host may be in the ring without joining before it is fenced; 0: any time"},
+     "Time after which the cluster fences a node that is a corosync member but has not joined the "
+     "cluster. 0 disables this timeout"},
     {kCluster, "pe-error-series-max", Kind::integer, "-1", kNobody,
-     "How many inputs of the scheduler that led to errors are kept"},
+     "In Pacemaker, the number of saved scheduler inputs that caused errors"},
     {kCluster, "pe-input-series-max", Kind::integer, "4000", kNobody,
-     "How many inputs of the scheduler are kept"},
+     "In Pacemaker, the number of saved scheduler inputs that caused no errors or warnings"},
     {kCluster, "pe-warn-series-max", Kind::integer, "5000", kNobody,
-     "How many inputs of the scheduler that led to warnings are kept"},
+     "In Pacemaker, the number of saved scheduler inputs that caused warnings"},
     {kCluster, "placement-strategy", Kind::placement_strategy, "default", kScheduler,
-     "How utilization and capacity count when resources are placed"},
+     "How the utilization of resources and the capacity of nodes affect placement. 'default' "
+     "ignores them. The other strategies use only nodes with enough free capacity: 'utilization' "
+     "balances the number of resources, 'balanced' prefers the node with the most free capacity, "
+     "and 'minimal' uses as few nodes as possible"},
     {kCluster, "priority-fencing-delay", Kind::time, "0s", kController,
-     "How long fencing of the node waits whose resources have the higher priority"},
+     "Delay before fencing the node whose resources have the highest total priority. When two "
+     "nodes try to fence each other, the delay lets that node survive. 0 disables the delay"},
     {kCluster, "shutdown-escalation", Kind::time, "20min", kController,
-     "How long a node that leaves may take to stop its resources"},
+     "Maximum time that a node waits for its resources to stop during a graceful shutdown. After "
+     "this time, the node leaves the cluster even if resources are still active"},
     {kCluster, "shutdown-lock", Kind::boolean, "false", kScheduler,
-     "Whether resources wait for their node when that is stopped in an orderly way"},
+     "Whether resources stay locked to a node that is shut down gracefully. If true, they remain "
+     "stopped until the node rejoins or shutdown-lock-limit expires, instead of failing over"},
     {kCluster, "shutdown-lock-limit", Kind::time, "0s", kScheduler,
-     "How long they wait for it; 0: any time"},
+     "Maximum time for which shutdown-lock keeps resources locked to a node. After this time, they "
+     "can start on other nodes. 0 means no limit"},
     {kCluster, "start-failure-is-fatal", Kind::boolean, "true", kController,
-     "Whether one failed start bans a resource from the node, instead of migration-threshold"},
+     "Whether a single failed start bans the resource from the node. If false, a failed start "
+     "counts toward migration-threshold like any other failure"},
     {kCluster, "startup-fencing", Kind::boolean, "true", kScheduler,
-     "Whether nodes are fenced that nobody has seen since the cluster was started"},
+     "Whether the cluster fences nodes that it has not seen since it started. If false, the "
+     "cluster assumes that these nodes run no resources, which risks split brain"},
     {kCluster, "stop-all-resources", Kind::boolean, "false", kScheduler,
-     "Whether the cluster keeps all resources stopped"},
+     "Whether the cluster stops all resources and keeps them stopped"},
     {kCluster, "stop-removed-resources", Kind::boolean, "true", kScheduler,
-     "Whether resources are stopped that are no longer configured", "stop-orphan-resources"},
+     "Whether the cluster stops active resources that were removed from the configuration. If "
+     "false, they keep running unmanaged",
+     "stop-orphan-resources"},
     {kCluster, "symmetric-cluster", Kind::boolean, "true", kScheduler,
-     "Whether resources may run anywhere unless a constraint says otherwise"},
+     "Whether resources may run on any node by default. If false, a resource runs only on nodes "
+     "that a location constraint allows"},
 
     {kResource, "agent-implementation", Kind::text, "", kAgents,
-     "shell: run the agent's script even if there is a native agent"},
+     "Set to 'shell' to run the agent's script even if a native agent exists. By default, the "
+     "native agent is preferred"},
     {kResource, "allow-migrate", Kind::boolean, "false", kScheduler,
-     "Whether the resource can be moved while it runs (live migration)"},
+     "Whether the cluster moves the resource by live migration instead of stopping and starting "
+     "it. The agent must support migrate_to and migrate_from"},
     {kResource, "allow-unhealthy-nodes", Kind::boolean, "false", kScheduler,
-     "Whether it may run on nodes that their health keeps others away from"},
+     "Whether the resource may run on nodes from which node-health-strategy bans other resources"},
     {kResource, "clone-max", Kind::integer, "", kScheduler,
-     "Clone: how many instances there are; one for each node if not set"},
+     "For clones: the number of instances. The default is the number of nodes"},
     {kResource, "clone-min", Kind::integer, "0", kScheduler,
-     "Clone: how many instances must run before what is ordered after them starts"},
+     "For clones: the number of instances that must be running before resources that are ordered "
+     "after the clone can start"},
     {kResource, "clone-node-max", Kind::integer, "1", kScheduler,
-     "Clone: how many instances one node may run"},
+     "For clones: the maximum number of instances on one node"},
     {kResource, "container", Kind::text, "", kScheduler,
-     "The resource in which this one lives, and with which it fails"},
+     "ID of the resource that contains this resource, such as a virtual machine. After a failure, "
+     "the cluster recovers the two together"},
     {kResource, "critical", Kind::boolean, "true", kScheduler,
-     "Whether it takes what it is colocated with along when it has to move"},
+     "Default 'influence' for colocation constraints in which this resource is the dependent. If "
+     "true, the primary resource also moves when this resource reaches its migration-threshold"},
     {kResource, "failure-timeout", Kind::time, "0s", kScheduler,
-     "After which time without another failure one is forgotten; 0: never"},
+     "Time after the most recent failure at which the resource's failures expire and its fail "
+     "count is cleared. 0 means that failures never expire"},
     {kResource, "globally-unique", Kind::boolean, "false", kScheduler,
-     "Clone: whether each instance does something else"},
+     "For clones: whether each instance performs a distinct function. If false, the instances are "
+     "interchangeable"},
     {kResource, "interleave", Kind::boolean, "false", kScheduler,
-     "Clone: whether an instance waits only for the instances on its own node"},
+     "For clones that are ordered relative to another clone: whether an instance waits only for "
+     "the other clone's instance on the same node, instead of for all instances"},
     {kResource, "is-managed", Kind::boolean, "true", kScheduler,
-     "Whether the cluster starts and stops it"},
+     "Whether the cluster may start and stop the resource. If false, the resource is unmanaged, "
+     "but its monitors keep running"},
     {kResource, "maintenance", Kind::boolean, "false", kScheduler,
-     "Whether it is left alone, monitors included"},
+     "Whether the resource is in maintenance mode. If true, the cluster does not start, stop or "
+     "monitor it"},
     {kResource, "migration-threshold", Kind::count, "INFINITY", kScheduler,
-     "After how many failures it leaves a node"},
+     "Number of failures on a node after which the resource is banned from that node and fails "
+     "over. The ban lasts until the failures are cleaned up or expire (failure-timeout)"},
     {kResource, "monitor-tolerance", Kind::integer, "1", kController,
-     "How many monitors in a row must time out to count as one failure"},
+     "Number of consecutive monitor timeouts that count as one failure. Earlier timeouts are only "
+     "logged. Other monitor failures always count immediately"},
     {kResource, "multiple-active", Kind::multiple_active, "stop_start", kScheduler,
-     "What is done when it is found running on several nodes"},
+     "Recovery of a resource that is found active on multiple nodes. 'stop_start' stops all "
+     "instances and starts one. 'stop_only' stops all instances. 'stop_unexpected' stops all "
+     "except the expected instance. 'block' makes the resource unmanaged"},
     {kResource, "notify", Kind::boolean, "false", kScheduler,
-     "Clone: whether its instances are told before and after others act"},
+     "For clones: whether the cluster calls the agent's notify action on the instances before and "
+     "after an instance is started, stopped, promoted or demoted"},
     {kResource, "ordered", Kind::boolean, "", kScheduler,
-     "Whether the members of a group (true if not set), or the instances of a clone (false), start "
-     "one after the other"},
+     "Whether the members of a group or the instances of a clone start one after another. The "
+     "default is true for groups and false for clones"},
     {kResource, "priority", Kind::score, "0", kScheduler,
-     "Where not everything can run, what has more goes first"},
+     "Priority of the resource. If not all resources can run, the cluster keeps those with a "
+     "higher priority active. See also priority-fencing-delay"},
     {kResource, "promotable", Kind::boolean, "false", kScheduler,
-     "Clone: whether instances can be promoted"},
+     "For clones: whether instances can be promoted. The agent must support promote and demote"},
     {kResource, "promoted-max", Kind::integer, "1", kScheduler,
-     "Promotable clone: how many instances may be promoted", "master-max"},
+     "For promotable clones: the maximum number of promoted instances", "master-max"},
     {kResource, "promoted-node-max", Kind::integer, "1", kScheduler,
-     "Promotable clone: how many of them on one node", "master-node-max"},
-    {kResource, "remote-addr", Kind::text, "", kScheduler, "The address of the remote node"},
+     "For promotable clones: the maximum number of promoted instances on one node",
+     "master-node-max"},
+    {kResource, "remote-addr", Kind::text, "", kScheduler,
+     "Not supported: this version does not run guest nodes. IP address or host name of the guest "
+     "node"},
     {kResource, "remote-connect-timeout", Kind::time, "60s", kScheduler,
-     "How long connecting to the remote node may take"},
+     "Not supported: this version does not run guest nodes. Timeout for connecting to the guest "
+     "node"},
     {kResource, "remote-node", Kind::text, "", kScheduler,
-     "The name of the node that this resource, a virtual machine, is"},
-    {kResource, "remote-port", Kind::integer, "3121", kScheduler, "The port of the remote node"},
+     "Not supported: this version does not run guest nodes. Name of the guest node that this "
+     "resource (a virtual machine) provides"},
+    {kResource, "remote-port", Kind::integer, "3121", kScheduler,
+     "Not supported: this version does not run guest nodes. TCP port for the connection to the "
+     "guest node"},
     {kResource, "requires", Kind::requirement, "", kScheduler,
-     "What must be so before it may start; fencing where fencing is enabled, else quorum"},
+     "Condition for starting the resource. 'quorum' requires quorum. 'fencing' also requires that "
+     "failed nodes have been fenced, and 'unfencing' also that the resource's node has been "
+     "unfenced. The default is 'fencing' if fencing is enabled ('unfencing' if a fence device "
+     "provides it), and otherwise 'quorum'"},
     {kResource, "resource-stickiness", Kind::score, "0", kScheduler,
-     "How much it would rather stay where it is; 1 for instances of clones"},
+     "Score that is added to the node on which the resource is active. A higher value makes the "
+     "resource less likely to move. For clone instances, the default is 1"},
     {kResource, "target-role", Kind::role, "Started", kScheduler,
-     "What the cluster tries to make of it"},
+     "Role in which the cluster tries to keep the resource. 'Stopped' disables the resource. "
+     "'Unpromoted' prevents the promotion of a promotable clone"},
 
     {kOperation, "OCF_CHECK_LEVEL", Kind::integer, "0", kAgents,
-     "How thoroughly a monitor looks, by what the agent offers"},
-    {kOperation, "description", Kind::text, "", kNobody, "For people"},
-    {kOperation, "enabled", Kind::boolean, "true", kScheduler, "Whether the operation is done"},
-    {kOperation, "id", Kind::text, "", kScheduler, "The name of the entry in the configuration"},
+     "Depth of the check that a monitor performs. The agent defines which levels it supports"},
+    {kOperation, "description", Kind::text, "", kNobody, "Free-form description of the operation"},
+    {kOperation, "enabled", Kind::boolean, "true", kScheduler,
+     "Whether the operation is enabled. Set it to false to pause a recurring monitor without "
+     "removing it"},
+    {kOperation, "id", Kind::text, "", kScheduler,
+     "Unique ID of the operation in the configuration"},
     {kOperation, "interval", Kind::time, "0s", kScheduler,
-     "How often it is repeated; 0: it is not"},
+     "Interval at which the operation recurs. 0 means that it does not recur"},
     {kOperation, "interval-origin", Kind::text, "", kScheduler,
-     "A date from which intervals are counted, as 2024-01-01 03:00Z; it decides about start-delay"},
-    {kOperation, "name", Kind::text, "", kScheduler, "The action"},
+     "Date and time to which the runs of a recurring operation are aligned, such as 2024-01-01 "
+     "03:00Z. The cluster calculates start-delay from it"},
+    {kOperation, "name", Kind::text, "", kScheduler,
+     "Action that the agent performs, such as start, stop or monitor"},
     {kOperation, "on-fail", Kind::on_fail, "", kScheduler,
-     "What is done when it fails; restart if not set, and for a stop fence or, without fencing, "
-     "block"},
+     "Recovery action if the operation fails. The default is 'restart'. For a stop operation, the "
+     "default is 'fence', or 'block' if fencing is disabled"},
     {kOperation, "record-pending", Kind::boolean, "true", kController,
-     "Whether the status tells of it while it is under way"},
-    {kOperation, "role", Kind::role, "", kScheduler, "The role in which a monitor is done"},
+     "Whether the operation is recorded in the CIB while it is in progress, so that the status "
+     "shows it as pending"},
+    {kOperation, "role", Kind::role, "", kScheduler,
+     "Role that the resource must have for this monitor to run, such as Promoted"},
     {kOperation, "start-delay", Kind::time, "0s", kController,
-     "How long after it was ordered the operation begins"},
-    {kOperation, "timeout", Kind::time, "20s", kScheduler, "How long it may take"},
+     "Delay between the request for the operation and its execution"},
+    {kOperation, "timeout", Kind::time, "20s", kScheduler,
+     "Maximum duration of the operation. If it takes longer, it fails"},
 
     {kNode, "maintenance", Kind::boolean, "false", kScheduler,
-     "Whether the resources of the node are left alone"},
+     "Whether the node is in maintenance mode. If true, the cluster does not start, stop or "
+     "monitor resources on the node"},
     {kNode, "site-name", Kind::text, "", kScheduler,
-     "Where the node is, which rules may ask for as #site-name; the cluster's name if not set"},
-    {kNode, "standby", Kind::boolean, "false", kScheduler, "Whether the node runs no resources"},
+     "Name of the node's site. Rules can test it as the node attribute #site-name. The default is "
+     "the cluster name"},
+    {kNode, "standby", Kind::boolean, "false", kScheduler,
+     "Whether the node is in standby. A node in standby runs no resources but still votes for "
+     "quorum"},
 });
 
 constexpr bool is_before(const Option& a, const Option& b) {

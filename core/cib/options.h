@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Every option that a configuration may set, once: what commands check, list and describe, and the
-// manual (docs/options.md), come from here.
+// manual (docs/reference/options.md), come from here.
 #pragma once
 
 #include <span>
@@ -30,7 +30,7 @@ struct Option {
   ValueKind kind;
   std::string_view fallback;  ///< what counts where it is not set; empty: nothing does
   ReadBy reader;
-  std::string_view text;        ///< one sentence
+  std::string_view text;        ///< the description, without a final period
   std::string_view older = {};  ///< an older name, which counts where the name is not set
   std::string_view since = "0.1";
 };

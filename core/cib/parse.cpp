@@ -33,19 +33,19 @@ std::string element_at(std::string_view text, const Marks& marks, std::size_t of
 const char* advice(pugi::xml_parse_status status) {
   switch (status) {
     case pugi::status_end_element_mismatch:
-      return "an end tag does not fit the element that is open; every <x> needs its </x>";
+      return "the end tag does not match the open element. Close every <x> with </x>";
     case pugi::status_bad_attribute:
-      return "a broken attribute; write name=\"value\"";
+      return "malformed attribute. Use name=\"value\"";
     case pugi::status_bad_start_element:
-      return "a broken start tag; write <name attribute=\"value\">";
+      return "malformed start tag. Use <name attribute=\"value\">";
     case pugi::status_bad_end_element:
-      return "a broken end tag; write </name>";
+      return "malformed end tag. Use </name>";
     case pugi::status_unrecognized_tag:
-      return "a '<' that begins no element; write &lt; for the character";
+      return "'<' does not begin an element. Use &lt; for a literal '<'";
     case pugi::status_no_document_element:
-      return "there is no element; a CIB is one <cib> element";
+      return "the document has no element. A CIB consists of one <cib> element";
     case pugi::status_out_of_memory:
-      return "there is not enough memory for it";
+      return "not enough memory to parse the document";
     default:
       return nullptr;
   }
@@ -102,12 +102,12 @@ class Names {
 /// What pugixml lets pass: an attribute twice, text between elements.
 const char* fault_of(const pugi::xml_node& node, Names& names) {
   if (node.type() == pugi::node_pcdata || node.type() == pugi::node_cdata) {
-    return "text between elements; the CIB keeps everything in attributes";
+    return "text between elements is not allowed. A CIB stores all values in attributes";
   }
   if (node.type() != pugi::node_element) {
     return nullptr;
   }
-  return names.any_twice(node) ? "an attribute is given twice; keep one of them" : nullptr;
+  return names.any_twice(node) ? "duplicate attribute. Remove one of the two" : nullptr;
 }
 
 std::size_t offset_of(const pugi::xml_node& node) {
@@ -139,12 +139,13 @@ Status check_tree(const pugi::xml_document& xml, const Place& place) {
       return place.error(node, fault);
     }
     if (++elements > kMaxElements) {
-      return place.error(node, "more than " + std::to_string(kMaxElements) + " elements");
+      return place.error(
+          node, "the document has more than " + std::to_string(kMaxElements) + " elements");
     }
     if (node.first_child()) {
       if (++depth >= Document::kMaxDepth) {
-        return place.error(node,
-                           "elements nested deeper than " + std::to_string(Document::kMaxDepth));
+        return place.error(node, "elements are nested deeper than the limit of " +
+                                     std::to_string(Document::kMaxDepth));
       }
       node = node.first_child();
       continue;
@@ -168,7 +169,7 @@ Status keep_only_root(pugi::xml_document& xml, const Place& place) {
   for (pugi::xml_node node = xml.first_child(); node; node = next) {
     next = node.next_sibling();
     if (node != root && node.type() == pugi::node_element) {
-      return place.error(node, "a second root element; there can be one");
+      return place.error(node, "the document has a second root element. Only one is allowed");
     }
     if (node != root) {
       xml.remove_child(node);
@@ -201,11 +202,12 @@ Error error_at(std::string_view text, const Marks& marks, std::size_t offset,
 Result<Marks> parse_xml(pugi::xml_document& xml, std::string& text, const std::string& source) {
   if (text.size() > Document::kMaxBytes) {
     return fail(Errc::limit_exceeded, source + ": " + std::to_string(text.size()) +
-                                          " bytes are more than the limit of " +
+                                          " bytes exceed the size limit of " +
                                           std::to_string(Document::kMaxBytes));
   }
   if (is_blank(text)) {
-    return error_at(text, {}, 0, source, "there is no text; a CIB is one <cib> element");
+    return error_at(text, {}, 0, source,
+                    "the document is empty. A CIB consists of one <cib> element");
   }
   auto marks = check_text(text, source);
   if (!marks) {

@@ -235,14 +235,16 @@ Result<pugi::xml_node> subject(const pugi::xml_node& root, const pugi::xml_node&
 }
 
 Error unfit(const pugi::xml_node& change) {
-  return fail(Errc::conflict, formatted("the patch does not fit: there is no {} to {}",
-                                        value_of(change, "path"), value_of(change, "operation")));
+  return fail(Errc::conflict,
+              formatted("cannot apply the patch: {} does not exist (operation '{}')",
+                        value_of(change, "path"), value_of(change, "operation")));
 }
 
 Status modify(pugi::xml_node node, const pugi::xml_node& change) {
   const pugi::xml_node result = change.child("change-result").first_child();
   if (!result) {
-    return fail(Errc::invalid_input, "a change of the patch has no change-result");
+    return fail(Errc::invalid_input,
+                "cannot apply the patch: a 'modify' change has no <change-result> element");
   }
   node.remove_attributes();
   for (const pugi::xml_attribute& attribute : result.attributes()) {
@@ -289,9 +291,10 @@ Status apply_operation(const pugi::xml_node& root, const pugi::xml_node& change,
     later.push_back({position, node.parent(), node});
     return Done{};
   }
-  return fail(Errc::invalid_input, formatted("the patch wants to '{}', which is unknown, or not "
-                                             "possible with {}",
-                                             operation, value_of(change, "path")));
+  return fail(
+      Errc::invalid_input,
+      formatted("cannot apply the patch: operation '{}' is unknown or is not possible on {}",
+                operation, value_of(change, "path")));
 }
 
 /// The status changes all the time: num_updates does not count.
@@ -302,9 +305,10 @@ Status check_version(const pugi::xml_node& diff, const Version& ours) {
   if (!source || theirs == std::pair(ours.admin_epoch, ours.epoch)) {
     return Done{};
   }
-  return fail(Errc::conflict, formatted("the patch is for version {}.{} of the configuration, "
-                                        "which now is {}: make it anew",
-                                        theirs.first, theirs.second, ours.text()));
+  return fail(Errc::conflict,
+              formatted("cannot apply the patch: it is for configuration version {}.{}, but the "
+                        "current version is {}. Create the patch again from the current CIB",
+                        theirs.first, theirs.second, ours.text()));
 }
 
 }  // namespace
@@ -321,7 +325,8 @@ Result<Document> patched(Document document, const std::string& patch) {
   }
   const pugi::xml_node diff = parsed.document_element();
   if (std::string_view(diff.name()) != "diff" || value_of(diff, "format") != "2") {
-    return fail(Errc::invalid_input, "the patch is no <diff format=\"2\">");
+    return fail(Errc::invalid_input,
+                "cannot apply the patch: its root element must be <diff format=\"2\">");
   }
   const Version version = document.version();
   if (const Status fits = check_version(diff, version); !fits) {
@@ -346,7 +351,7 @@ Result<Document> patched(Document document, const std::string& patch) {
   });
   std::for_each(later.begin(), later.end(), put);
   // A patch may have taken a section away.
-  auto result = Document::parse(document.text(), "what the patch leads to");
+  auto result = Document::parse(document.text(), "the patched CIB");
   if (result && !diff.child("version")) {
     result->set_version(version);  // the root's other attributes brought an older one along
   }

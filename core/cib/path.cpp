@@ -19,8 +19,8 @@ bool is_name_end(char c) {
 
 Error bad_path(std::string_view path, const std::string& why) {
   return fail(Errc::invalid_input,
-              "path '" + std::string(path) + "': " + why +
-                  "; write steps such as /cib/configuration//primitive[@id='VIP']");
+              "invalid path '" + std::string(path) + "': " + why +
+                  ". Use a path such as /cib/configuration//primitive[@id='VIP']");
 }
 
 /// Reads "[@name='value']" at the front of `rest` into `step`.
@@ -144,7 +144,7 @@ Result<std::vector<PathStep>> parse_path(std::string_view path) {
     }
     steps.push_back(std::move(step));
     if (steps.size() > kMaxSteps) {
-      return bad_path(path, "more than " + std::to_string(kMaxSteps) + " steps");
+      return bad_path(path, "it has more than " + std::to_string(kMaxSteps) + " steps");
     }
   }
   if (steps.empty()) {

@@ -59,10 +59,9 @@ class References {
     if (known == ids_.end() || !is_resource(known->second)) {
       const pugi::xml_node about =
           *from.attribute("id").value() != '\0' && !is_reference(from) ? from : owner_of(from);
-      complaints_.error(about,
-                        formatted("{} names '{}', but there is no such resource; create it first "
-                                  "or correct the name",
-                                  is_reference(from) ? "resource_ref" : attribute, id));
+      complaints_.error(about, formatted("{} refers to resource '{}', which does not exist. Create "
+                                         "the resource first or correct the ID",
+                                         is_reference(from) ? "resource_ref" : attribute, id));
     }
   }
 
@@ -73,8 +72,8 @@ class References {
     }
     const auto found = ids_.find(named.value());
     if (found == ids_.end() || std::string_view(found->second.name()) != wanted) {
-      complaints_.error(from, formatted("{} names '{}', but there is no <{}> of that id; create "
-                                        "it first or correct the name",
+      complaints_.error(from, formatted("{} refers to '{}', but no <{}> element has that ID. "
+                                        "Create the element first or correct the ID",
                                         attribute, named.value(), wanted));
     }
   }
@@ -104,8 +103,8 @@ void check_location_node(const pugi::xml_node& location, const std::set<std::str
   const bool known =
       nodes.contains(name) || (unnumbered.ends_with(kReplicaMark) && nodes.contains(unnumbered));
   if (!name.empty() && !nodes.empty() && !known) {
-    complaints.warning(location, formatted("node '{}' is not known to the cluster; check its "
-                                           "name if it is not to be added later",
+    complaints.warning(location, formatted("node '{}' is not a node of this cluster. Check the "
+                                           "name, unless you plan to add the node later",
                                            value_of(location, "node")));
   }
 }
@@ -155,19 +154,20 @@ Ids check_ids(const pugi::xml_node& configuration, Complaints& complaints) {
     if (!id) {
       if (std::find(kNeedId.begin(), kNeedId.end(), node.name()) != kNeedId.end() &&
           !node.attribute("id-ref")) {
-        complaints.error(node, "there is no id; give it one that nothing else has");
+        complaints.error(node, "the id attribute is missing. Add a unique ID");
       }
       return false;
     }
     if (!is_id(id.value())) {
-      complaints.error(node, formatted("'{}' is no id; begin with a letter or '_' and use "
-                                       "letters, digits, '-', '_' and '.'",
+      complaints.error(node, formatted("'{}' is not a valid ID. An ID must begin with a letter or "
+                                       "'_' and contain only letters, digits, '-', '_' and '.'",
                                        id.value()));
     }
     const auto [first, fresh] = ids.emplace(id.value(), node);
     if (!fresh) {
       complaints.error(node,
-                       formatted("a {} has the same id; choose another one", first->second.name()));
+                       formatted("the ID is already used by a <{}> element. Choose another ID",
+                                 first->second.name()));
     }
     return false;
   });

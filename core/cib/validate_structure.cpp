@@ -37,7 +37,7 @@ std::size_t count_children(const pugi::xml_node& parent, const Words& names) {
 void allow_only(const pugi::xml_node& section, const Words& names, Complaints& complaints) {
   for (const pugi::xml_node& child : section.children()) {
     if (child.type() == pugi::node_element && !is_one_of(child.name(), names)) {
-      complaints.error(child, formatted("an element that <{}> does not know; it holds {}",
+      complaints.error(child, formatted("this element is not allowed in <{}>. Allowed elements: {}",
                                         section.name(), list(names)));
     }
   }
@@ -51,7 +51,7 @@ void check_configuration(const pugi::xml_node& configuration, Complaints& compla
   std::set<std::string_view> seen;
   for (const pugi::xml_node& section : configuration.children()) {
     if (section.type() == pugi::node_element && !seen.insert(section.name()).second) {
-      complaints.error(section, "the section is there twice; join the two");
+      complaints.error(section, "duplicate section. Merge the two sections");
     }
   }
 }
@@ -66,15 +66,15 @@ void check_primitive(const pugi::xml_node& primitive, Complaints& complaints) {
                            "stonith", "heartbeat", "upstart", "nagios"};
   if (standard.empty() || value_of(primitive, "type").empty()) {
     complaints.error(primitive,
-                     "class or type is missing; name the agent, such as class=\"ocf\" "
+                     "class or type is missing. Specify the agent, such as class=\"ocf\" "
                      "provider=\"heartbeat\" type=\"Dummy\"");
   } else if (!is_one_of(standard, standards)) {
-    complaints.error(primitive,
-                     formatted("class '{}' is not known; write {}", standard, list(standards)));
+    complaints.error(
+        primitive, formatted("unknown class '{}'. Allowed classes: {}", standard, list(standards)));
   } else if (standard == "ocf" && provider.empty()) {
-    complaints.error(primitive, "an ocf agent needs a provider, such as provider=\"heartbeat\"");
+    complaints.error(primitive, "an ocf agent requires a provider, such as provider=\"heartbeat\"");
   } else if (standard != "ocf" && !provider.empty()) {
-    complaints.error(primitive, formatted("class '{}' has no providers; remove provider=\"{}\"",
+    complaints.error(primitive, formatted("class '{}' has no providers. Remove provider=\"{}\"",
                                           standard, provider));
   }
 }
@@ -82,14 +82,14 @@ void check_primitive(const pugi::xml_node& primitive, Complaints& complaints) {
 void check_collective(const pugi::xml_node& resource, Complaints& complaints) {
   const std::string_view name = resource.name();
   if (name == "group" && count_children(resource, {"primitive"}) == 0) {
-    complaints.error(resource, "it has no members; add a primitive or remove the group");
+    complaints.error(resource, "the group has no members. Add a primitive or remove the group");
   } else if ((name == "clone" || name == "master") &&
              count_children(resource, {"primitive", "group"}) != 1) {
-    complaints.error(resource, "it must hold exactly one primitive or group");
+    complaints.error(resource, "a clone must contain exactly one primitive or group");
   } else if (name == "bundle" && count_children(resource, {"docker", "podman", "rkt"}) != 1) {
-    complaints.error(resource, "it must hold exactly one of docker, podman, rkt");
+    complaints.error(resource, "a bundle must contain exactly one of docker, podman, rkt");
   } else if (name == "bundle" && count_children(resource, {"primitive"}) > 1) {
-    complaints.error(resource, "it may hold only one primitive");
+    complaints.error(resource, "a bundle may contain only one primitive");
   }
 }
 
@@ -104,15 +104,16 @@ void check_operations(const pugi::xml_node& operations, Complaints& complaints) 
   for (const pugi::xml_node& op : operations.children("op")) {
     const std::string_view name = value_of(op, "name");
     if (name.empty() || !op.attribute("interval")) {
-      complaints.error(op,
-                       "name or interval is missing; write both, such as name=\"monitor\" "
-                       "interval=\"10s\"");
+      complaints.error(
+          op,
+          "name or interval is missing. Specify both, such as name=\"monitor\" interval=\"10s\"");
       continue;
     }
     const Duration interval = length_of(std::string(value_of(op, "interval")));
     if (interval > Duration(0) && !model::can_recur(name)) {
-      complaints.warning(op,
-                         formatted("{} cannot recur and is ignored; write interval=\"0\"", name));
+      complaints.warning(
+          op,
+          formatted("{} cannot be a recurring operation and is ignored. Use interval=\"0\"", name));
     }
     if (interval < Duration(0)) {
       continue;
@@ -122,7 +123,7 @@ void check_operations(const pugi::xml_node& operations, Complaints& complaints) 
       continue;
     }
     const std::string message =
-        formatted("op '{}' has the same name and interval; change one of them",
+        formatted("op '{}' has the same name and interval. Change one of the two operations",
                   value_of(first->second, "id"));
     // Of one-off operations the first counts; roles tell recurring ones apart, if badly.
     if (interval > Duration(0) && value_of(op, "role") == value_of(first->second, "role")) {
@@ -139,7 +140,7 @@ void require(const pugi::xml_node& constraint, const Words& attributes, Complain
   }
   for (const std::string_view attribute : attributes) {
     if (!constraint.attribute(std::string(attribute).c_str())) {
-      complaints.error(constraint, formatted("{} is missing; name the resource", attribute));
+      complaints.error(constraint, formatted("{} is missing. Specify the resource", attribute));
     }
   }
 }
@@ -157,8 +158,7 @@ void check_constraint(const pugi::xml_node& constraint, Complaints& complaints) 
     const bool direct = constraint.attribute("node") && constraint.attribute("score");
     if (!direct && !constraint.child("rule") && !constraint.attribute("id-ref")) {
       complaints.error(constraint,
-                       "it says neither where nor how much; give it a node and a "
-                       "score, or a rule");
+                       "the constraint is incomplete. Specify a node and a score, or a rule");
     }
   }
 }

@@ -91,7 +91,7 @@ const Option* enforced_option(OptionOwner owner, std::string_view name) {
 void check_pair(const pugi::xml_node& pair, Complaints& complaints) {
   const std::string_view name = value_of(pair, "name");
   if (name.empty() && !pair.attribute("id-ref")) {
-    complaints.error(pair, "there is no name; say which option it sets");
+    complaints.error(pair, "the name attribute is missing. Specify the option to set");
     return;
   }
   const pugi::xml_attribute value = pair.attribute("value");

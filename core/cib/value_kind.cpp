@@ -65,15 +65,15 @@ constexpr auto kRequirements =
 
 constexpr auto kChoices = std::to_array<Choice>({
     {ValueKind::role, true, "role", kRoles, kOlderRoles},
-    {ValueKind::on_fail, true, "reaction", kOnFail},
-    {ValueKind::order_kind, true, "kind of order", kOrderKinds},
-    {ValueKind::order_action, false, "action that can be ordered", kOrderActions},
+    {ValueKind::on_fail, true, "recovery action", kOnFail},
+    {ValueKind::order_kind, true, "order kind", kOrderKinds},
+    {ValueKind::order_action, false, "action for an order constraint", kOrderActions},
     {ValueKind::quorum_policy, true, "policy", kQuorumPolicies},
-    {ValueKind::fencing_action, false, "way of fencing", kFencingActions},
-    {ValueKind::fence_reaction, false, "reaction", kFenceReactions},
+    {ValueKind::fencing_action, false, "fencing action", kFencingActions},
+    {ValueKind::fence_reaction, false, "fence reaction", kFenceReactions},
     {ValueKind::placement_strategy, false, "strategy", kPlacementStrategies},
     {ValueKind::health_strategy, false, "strategy", kHealthStrategies},
-    {ValueKind::multiple_active, false, "reaction", kMultipleActive},
+    {ValueKind::multiple_active, false, "recovery policy", kMultipleActive},
     {ValueKind::requirement, false, "requirement", kRequirements},
 });
 
@@ -175,17 +175,17 @@ std::span<const std::string_view> words_of(ValueKind kind) {
 std::string complaint_about(ValueKind kind) {
   switch (kind) {
     case ValueKind::boolean:
-      return "is neither true nor false; write one of them";
+      return "is not a valid boolean. Use true or false";
     case ValueKind::integer:
-      return "is no whole number; write one";
+      return "is not a valid integer. Use a whole number";
     case ValueKind::count:
-      return "is no count; write a whole number or INFINITY";
+      return "is not a valid count. Use an integer or INFINITY";
     case ValueKind::score:
-      return "is no score; write a whole number, INFINITY or -INFINITY";
+      return "is not a valid score. Use an integer, INFINITY or -INFINITY";
     case ValueKind::percentage:
-      return "is no percentage; write a whole number and %";
+      return "is not a valid percentage. Use an integer followed by %";
     case ValueKind::time:
-      return "is no time; write a number with a unit, such as 10s, 500ms, 2min or 1h";
+      return "is not a valid duration. Use a number with a unit, such as 10s, 500ms, 2min or 1h";
     default:
       break;
   }
@@ -193,7 +193,7 @@ std::string complaint_about(ValueKind kind) {
   if (choice == nullptr) {
     return {};
   }
-  std::string text = std::string("is no ") + choice->noun + "; write ";
+  std::string text = std::string("is not a valid ") + choice->noun + ". Use ";
   for (std::size_t i = 0; i < choice->words.size(); ++i) {
     const bool last = i + 1 == choice->words.size();
     text += std::string(i == 0 ? "" : last ? " or " : ", ").append(choice->words[i]);

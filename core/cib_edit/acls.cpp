@@ -25,7 +25,9 @@ Error no_such_role(const std::string& id) {
 Status append_permissions(const cib::Document& cib, pugi::xml_node role, const std::string& role_id,
                           const Strings& args) {
   if (args.size() % 3 != 0) {
-    return fail(Errc::invalid_input, "write read|write|deny xpath|id WHAT");
+    return fail(
+        Errc::invalid_input,
+        "invalid permission. Specify each permission as: read|write|deny xpath|id XPATH|ID");
   }
   FreshIds ids(cib);
   for (auto word = args.begin(); word != args.end(); word += 3) {
@@ -33,7 +35,9 @@ Status append_permissions(const cib::Document& cib, pugi::xml_node role, const s
     const std::string& scope = word[1];
     if (!cib::is_one_of(kind, {"read", "write", "deny"}) ||
         !cib::is_one_of(scope, {"xpath", "id"})) {
-      return fail(Errc::invalid_input, "write read|write|deny xpath|id WHAT");
+      return fail(
+          Errc::invalid_input,
+          "invalid permission. Specify each permission as: read|write|deny xpath|id XPATH|ID");
     }
     if (scope == "id" && !find_by_id(cib, word[2])) {
       return fail(Errc::not_found, "id '" + word[2] + "' does not exist");
@@ -64,8 +68,8 @@ Result<Assignment> read_assignment(const Strings& args, std::string_view preposi
     rest.erase(rest.begin() + 1);
   }
   if (rest.size() != 2) {
-    return fail(Errc::invalid_input,
-                "write ROLE " + std::string(preposition) + " [user|group] NAME");
+    return fail(Errc::invalid_input, "invalid arguments. Expected: ROLE " +
+                                         std::string(preposition) + " [user|group] NAME");
   }
   request.role = rest[0];
   request.name = rest[1];
@@ -98,7 +102,8 @@ void remove_role_of(cib::Change& change, const pugi::xml_node& holder, const std
 
 Result<CibChange> create_acl_role(const cib::Document& cib, const Strings& args) {
   if (args.empty()) {
-    return fail(Errc::invalid_input, "write acl role create ROLE [description=TEXT] …");
+    return fail(Errc::invalid_input,
+                "a role ID is required. Usage: acl role create ROLE [description=TEXT] …");
   }
   if (const Status usable = check_id(args[0], "ACL role"); !usable) {
     return usable.error();
@@ -127,7 +132,9 @@ Result<CibChange> add_acl_permissions(const cib::Document& cib, const Strings& a
   const std::string id = args.empty() ? "" : args[0];
   const pugi::xml_node role = find_in_acls(cib, "acl_role", id);
   if (args.size() < 4) {
-    return fail(Errc::invalid_input, "write ROLE read|write|deny xpath|id WHAT");
+    return fail(
+        Errc::invalid_input,
+        "a role and a permission are required. Expected: ROLE read|write|deny xpath|id XPATH|ID");
   }
   if (!role) {
     return create_acl_role(cib, args);
@@ -188,7 +195,8 @@ Result<CibChange> delete_acl_role(const cib::Document& cib, const std::string& i
 Result<CibChange> create_acl_holder(const cib::Document& cib, const char* tag,
                                     const Strings& args) {
   if (args.empty()) {
-    return fail(Errc::invalid_input, "wants a name and, at choice, roles");
+    return fail(Errc::invalid_input,
+                "a user or group name is required, optionally followed by roles");
   }
   if (find_by_id(cib, args[0])) {
     return fail(Errc::already_exists, "'" + args[0] + "' already exists");
@@ -201,7 +209,7 @@ Result<CibChange> create_acl_holder(const cib::Document& cib, const char* tag,
       return no_such_role(*role);
     }
     if (std::find(args.begin() + 1, role, *role) != role) {
-      return fail(Errc::invalid_input, "Role '" + *role + "' is named twice");
+      return fail(Errc::invalid_input, "Role '" + *role + "' is specified more than once");
     }
     holder.append_child("role").append_attribute("id") = role->c_str();
   }

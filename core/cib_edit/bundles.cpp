@@ -90,9 +90,9 @@ Result<std::vector<Part>> parts_of(const Strings& args) {
     if (std::find(kParts.begin(), kParts.end(), *word) != kParts.end()) {
       parts.push_back({*word, {}});
     } else if (parts.empty()) {
-      return fail(Errc::invalid_input, "'" + *word + "' is not understood; after the bundle's id " +
-                                           "come the parts " +
-                                           quoted_list({kParts.begin(), kParts.end()}));
+      return fail(Errc::invalid_input,
+                  "'" + *word + "' is not a valid keyword. The bundle ID must be followed by " +
+                      "one of " + quoted_list({kParts.begin(), kParts.end()}));
     } else {
       parts.back().args.push_back(*word);
     }
@@ -172,7 +172,9 @@ class BundleWriter {
     if (what != "remove" && what != "delete") {
       return fail(
           Errc::invalid_input,
-          formatted("{0} wants add or remove: {0} add NAME=VALUE…, {0} remove ID…", part.name));
+          formatted(
+              "'{0}' requires 'add' or 'remove'. Use '{0} add NAME=VALUE…' or '{0} remove ID…'",
+              part.name));
     }
     for (const std::string& id : rest) {
       pugi::xml_node maps = bundle_.child(part.name == "port-map" ? "network" : "storage");
@@ -274,7 +276,7 @@ class BundleWriter {
 
 Result<pugi::xml_node> bundle_in(const cib::Document& cib, const Strings& args) {
   if (args.empty()) {
-    return fail(Errc::invalid_input, "which bundle?");
+    return fail(Errc::invalid_input, "a bundle ID is required");
   }
   const pugi::xml_node bundle = find_resource(cib, args[0]);
   if (!bundle || std::string_view(bundle.name()) != "bundle") {
@@ -313,7 +315,7 @@ Result<CibChange> write_parts(const cib::Document& cib, pugi::xml_node bundle,
 Result<CibChange> create_bundle(const cib::Document& cib, const Strings& args, bool disabled,
                                 bool force) {
   if (args.empty()) {
-    return fail(Errc::invalid_input, "the new bundle needs an id");
+    return fail(Errc::invalid_input, "an ID for the new bundle is required");
   }
   if (const Status usable = check_id(args[0], "bundle name"); !usable) {
     return usable.error();

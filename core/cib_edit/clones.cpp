@@ -26,7 +26,7 @@ Error cannot_be_cloned(const std::string& id, const pugi::xml_node& resource) {
   if (parent == "group") {
     return fail(Errc::conflict, "cannot clone '" + id + "': it is a member of the group '" +
                                     resource.parent().attribute("id").value() +
-                                    "'; clone the group instead");
+                                    "'. Clone the group instead");
   }
   return fail(Errc::invalid_input, "'" + id + "' is not a primitive or a group");
 }
@@ -87,7 +87,7 @@ void append_clone(pugi::xml_node parent, const std::string& id, const pugi::xml_
 
 Result<CloneArguments> parse_clone(const Words& words, bool promotable) {
   if (words.empty()) {
-    return fail(Errc::invalid_input, "wants a resource or group id");
+    return fail(Errc::invalid_input, "this command requires a resource or group ID");
   }
   CloneArguments arguments{
       .resource = words[0], .clone_id = {}, .promotable = promotable, .meta = {}};

@@ -57,7 +57,7 @@ Result<Pair> split_pair(const cib::Document& cib, const Strings& args, const std
   pair.right.id = *next++;
   pair.rest = Strings(next, args.end());
   if (!pair.left.qualifier.empty() && !is_qualifier(pair.left.qualifier)) {
-    return fail(Errc::invalid_input, "invalid word '" + pair.left.qualifier + "'; " + usage);
+    return fail(Errc::invalid_input, "invalid argument '" + pair.left.qualifier + "': " + usage);
   }
   for (const Side* side : {&pair.left, &pair.right}) {
     if (const Status fits = check_constrained(cib, side->id, force); !fits) {
@@ -114,7 +114,8 @@ Result<Options> order_options(Strings args) {
   }
   return options->contains("kind") && options->contains("score")
              ? fail(Errc::invalid_input,
-                    "an order has either a kind or a score: 0 is Optional, any other Mandatory")
+                    "an order constraint cannot have both a kind and a score. Score 0 means "
+                    "kind=Optional, and any other score means kind=Mandatory")
              : options;
 }
 
@@ -138,9 +139,9 @@ Status check_colocation_option(const std::string& name, const std::string& value
 
 Result<CibChange> add_order(const cib::Document& cib, const Strings& args, bool force) {
   auto pair = split_pair(cib, args, "then",
-                         "write constraint order [ACTION] RESOURCE then [ACTION] RESOURCE "
-                         "[kind=Optional|Mandatory|Serialize] [symmetrical=true|false]; actions "
-                         "are start, stop, promote, demote",
+                         "invalid order constraint. Usage: constraint order [ACTION] RESOURCE then "
+                         "[ACTION] RESOURCE [kind=Optional|Mandatory|Serialize] "
+                         "[symmetrical=true|false]. ACTION is start, stop, promote or demote",
                          is_action, force);
   if (!pair) {
     return pair.error();
@@ -197,8 +198,8 @@ Result<CibChange> add_order(const cib::Document& cib, const Strings& args, bool 
 
 Result<CibChange> add_colocation(const cib::Document& cib, const Strings& args, bool force) {
   auto pair = split_pair(cib, args, "with",
-                         "write constraint colocation add [ROLE] RESOURCE with [ROLE] RESOURCE "
-                         "[SCORE] [id=ID]",
+                         "invalid colocation constraint. Usage: constraint colocation add [ROLE] "
+                         "RESOURCE with [ROLE] RESOURCE [SCORE] [id=ID]",
                          is_role, force);
   if (!pair) {
     return pair.error();
@@ -271,7 +272,7 @@ Result<CibChange> add_ticket(const cib::Document& cib, const Strings& args, bool
   const auto named = std::distance(args.begin(), first_option);
   if (named < 2 || named > 3 || (named == 3 && !is_role(args[1]))) {
     return fail(Errc::invalid_input,
-                "write constraint ticket add TICKET [ROLE] RESOURCE "
+                "invalid ticket constraint. Usage: constraint ticket add TICKET [ROLE] RESOURCE "
                 "[loss-policy=fence|stop|freeze|demote] [id=ID]");
   }
   const std::string& resource = *(first_option - 1);
@@ -302,7 +303,7 @@ Result<CibChange> add_ticket(const cib::Document& cib, const Strings& args, bool
     if (!force && args[0] == constraint.attribute("ticket").value() &&
         resource == constraint.attribute("rsc").value() &&
         role == role_word(constraint.attribute("rsc-role").value())) {
-      return duplicate(resource + " needs ticket " + args[0], constraint);
+      return duplicate(resource + " requires ticket " + args[0], constraint);
     }
   }
   const auto id = chosen_id(

@@ -79,7 +79,7 @@ Status read_part(CreateArguments& arguments, const std::string& keyword, const W
   }
   if (keyword == "bundle") {
     if (words.size() != 1) {
-      return fail(Errc::invalid_input, "'bundle' wants the id of a bundle");
+      return fail(Errc::invalid_input, "'bundle' requires a bundle ID");
     }
     arguments.bundle = words[0];
     return Done{};
@@ -92,7 +92,7 @@ Status read_part(CreateArguments& arguments, const std::string& keyword, const W
 Result<CreateArguments> parse_create(const Words& words) {
   if (words.size() < 2) {
     return fail(Errc::invalid_input,
-                "resource create wants a resource id and an agent: resource create ID "
+                "'resource create' requires a resource ID and an agent. Usage: resource create ID "
                 "CLASS:[PROVIDER:]TYPE [NAME=VALUE]…");
   }
   CreateArguments arguments;

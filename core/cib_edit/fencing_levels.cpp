@@ -71,7 +71,7 @@ Result<int> level_number(const std::string& word) {
   const auto [end, failure] = std::from_chars(word.data(), word.data() + word.size(), level);
   if (failure != std::errc() || end != word.data() + word.size() || level < 1 ||
       level > kMaxLevels) {
-    return fail(Errc::invalid_input, "'" + word + "' is not a level, use 1 to 9");
+    return fail(Errc::invalid_input, "'" + word + "' is not a valid fencing level. Use 1 to 9");
   }
   return level;
 }
@@ -111,14 +111,15 @@ Result<std::vector<Chosen>> chosen_levels(const Strings& args) {
   if (args[0] == "target") {
     const auto target = target_of(args.size() > 1 ? args[1] : "");
     if (!target || devices - args.begin() != 2) {
-      return target ? fail(Errc::invalid_input, "'target' wants one target") : target.error();
+      return target ? fail(Errc::invalid_input, "'target' requires exactly one target")
+                    : target.error();
     }
     chosen.target = target->attributes;
   }
   if (devices != args.end()) {
     chosen.devices = device_list(Strings(devices + 1, args.end()));
     if (chosen.devices.empty()) {
-      return fail(Errc::invalid_input, "'stonith' wants devices");
+      return fail(Errc::invalid_input, "'stonith' requires at least one fence device");
     }
   }
   return std::vector<Chosen>{chosen};
@@ -160,28 +161,33 @@ agent::AgentInfo as_device(agent::AgentInfo info) {
     parameter.shortdesc = text;
     info.parameters.push_back(std::move(parameter));
   };
-  add("pcmk_host_list", "The nodes that this device can fence: node1,node2");
-  add("pcmk_host_map", "The same with what the device calls them: node1:1;node2:2");
+  add("pcmk_host_list", "Nodes that this device can fence, for example node1,node2");
+  add("pcmk_host_map",
+      "Mapping of node names to the device's ports or plugs, for example node1:1;node2:2");
   add("pcmk_host_check",
-      "How it is known whom the device fences: static-list, dynamic-list, status, or none for "
-      "every "
-      "node");
-  add("pcmk_host_argument", "The agent's parameter that names the node, where it is not plug");
-  add("pcmk_delay_base", "Wait so long before fencing; for each node: node1:0s;node2:5s");
-  add("pcmk_delay_max", "Wait a random time of at most so much");
+      "Method that determines which nodes the device can fence: static-list, dynamic-list, status, "
+      "or none (every node)");
+  add("pcmk_host_argument", "Agent parameter that receives the node to fence, if it is not plug");
+  add("pcmk_delay_base",
+      "Fixed delay before fencing. It can differ per node, for example node1:0s;node2:5s");
+  add("pcmk_delay_max", "Upper limit of a random delay before fencing");
   add("pcmk_action_limit",
-      "How many fencings it may do at a time, from one node (1); -1: any number");
+      "Maximum number of concurrent fencing operations that one node runs with this device "
+      "(default: 1). -1 means no limit");
   for (const std::string action : {"reboot", "off", "on", "monitor", "status", "list"}) {
-    add("pcmk_" + action + "_action", "What the agent is told instead of " + action);
-    add("pcmk_" + action + "_timeout", "For " + action + ", instead of stonith-timeout");
-    add("pcmk_" + action + "_retries", "How often " + action + " is tried in all (2)");
+    add("pcmk_" + action + "_action", "Action to send to the agent instead of " + action);
+    add("pcmk_" + action + "_timeout",
+        "Timeout for the " + action + " action, instead of stonith-timeout");
+    add("pcmk_" + action + "_retries",
+        "Maximum number of attempts for the " + action + " action (default: 2)");
   }
   return info;
 }
 
 Result<CibChange> add_fencing_level(const cib::Document& cib, const Strings& args, bool force) {
   if (args.size() < 3) {
-    return fail(Errc::invalid_input, "a level wants its number, a target and its devices");
+    return fail(Errc::invalid_input,
+                "a fencing level requires a level number, a target and at least one fence device");
   }
   const auto level = level_number(args[0]);
   if (!level) {
@@ -208,8 +214,8 @@ Result<CibChange> add_fencing_level(const cib::Document& cib, const Strings& arg
   }
   for (const pugi::xml_node& each : section(cib, "fencing-topology").children("fencing-level")) {
     if (each.attribute("index").as_int() == *level && own_target(each) == target->attributes) {
-      return fail(Errc::already_exists,
-                  "level " + args[0] + " for " + args[1] + " exists already: remove it first");
+      return fail(Errc::already_exists, "fencing level " + args[0] + " for " + args[1] +
+                                            " already exists. Remove it first");
     }
   }
   pugi::xml_document scratch;
@@ -233,7 +239,8 @@ Result<CibChange> add_fencing_level(const cib::Document& cib, const Strings& arg
 
 Result<CibChange> remove_fencing_level(const cib::Document& cib, const Strings& args) {
   if (args.empty()) {
-    return fail(Errc::invalid_input, "which level? LEVEL [target TARGET] [stonith DEVICE…]");
+    return fail(Errc::invalid_input,
+                "a level number is required. Expected: LEVEL [target TARGET] [stonith DEVICE…]");
   }
   const auto level = level_number(args[0]);
   if (!level) {
@@ -244,7 +251,7 @@ Result<CibChange> remove_fencing_level(const cib::Document& cib, const Strings& 
     return chosen.error();
   }
   CibChange change = remove_levels(cib, *level, *chosen);
-  return change.edits.empty() ? fail(Errc::not_found, "there is no such fencing level")
+  return change.edits.empty() ? fail(Errc::not_found, "no matching fencing level exists")
                               : Result<CibChange>(std::move(change));
 }
 
@@ -255,7 +262,7 @@ Result<CibChange> clear_fencing_levels(const cib::Document& cib, const Strings& 
   }
   CibChange change = remove_levels(cib, 0, *chosen);
   return change.edits.empty() && chosen->size() == 1 && !args.empty()
-             ? fail(Errc::not_found, "there is no fencing level of " + join(args, " "))
+             ? fail(Errc::not_found, "no fencing level matches " + join(args, " "))
              : Result<CibChange>(std::move(change));
 }
 

@@ -33,10 +33,10 @@ Status remove_emptied(CibChange& change, const cib::Document& cib, const Strings
     const pugi::xml_node whole = outermost(group);
     for (const std::string& id : {id_of(group), id_of(whole)}) {
       if (!constraints_on(cib, {id}).empty() || !tags_of(cib, id).empty()) {
-        return fail(Errc::conflict, formatted("Unable to leave the group '{}' empty while "
-                                              "constraints or tags name '{}': run resource "
-                                              "ungroup {} first",
-                                              id_of(group), id, id_of(group)));
+        return fail(Errc::conflict,
+                    formatted("cannot leave group '{}' empty: constraints or tags refer to '{}'. "
+                              "Run 'mainstay resource ungroup {}' first",
+                              id_of(group), id, id_of(group)));
       }
     }
     remove_element(change.edits, whole);
@@ -58,7 +58,7 @@ Result<std::string> place_among(const pugi::xml_node& existing, const std::strin
     neighbour = existing.find_child_by_attribute("primitive", "id", beside.c_str());
     if (!neighbour || std::find(ids.begin(), ids.end(), beside) != ids.end()) {
       return fail(Errc::not_found, "there is no resource '" + beside + "' in the group '" + group +
-                                       "' to put others beside");
+                                       "' that can be used with --before or --after");
     }
   }
   std::string in_front_of = before;
@@ -82,7 +82,7 @@ Status check_member(const cib::Document& cib, const std::string& id, const Strin
     return fail(Errc::conflict, "'" + id + "' is already in '" + id_of(primitive.parent()) + "'");
   }
   if (std::count(ids.begin(), ids.end(), id) > 1) {
-    return fail(Errc::invalid_input, "Resource '" + id + "' is named twice");
+    return fail(Errc::invalid_input, "Resource '" + id + "' is specified more than once");
   }
   return Done{};
 }

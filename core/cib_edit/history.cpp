@@ -164,7 +164,7 @@ class NodeCleaner {
 void report_cleanup(CibChange& change, const std::string& uname, const Names& wanted,
                     const Words& kept) {
   if (!kept.empty()) {
-    change.warnings.push_back(formatted("{}, so that history is kept. {}",
+    change.warnings.push_back(formatted("{}, so the operation history was not cleared. {}",
                                         offline_active_text(uname, kept),
                                         offline_active_remedy(uname)));
   }
@@ -203,11 +203,13 @@ Result<Failures> parse_failures(const Words& words) {
     } else if (const auto length = cib::parse_duration(value); name == "interval" && length) {
       which.interval = *length;
     } else {
-      return usage_error("'" + word + "' is not understood");
+      return usage_error(
+          "'" + word +
+          "' is not a valid argument. Use node=NODE, operation=NAME or interval=DURATION");
     }
   }
   return which.interval && which.operation.empty()
-             ? usage_error("'interval' is of an operation: name it with operation=NAME")
+             ? usage_error("'interval' requires an operation. Add operation=NAME")
              : Result<Failures>(which);
 }
 

@@ -147,8 +147,8 @@ Status put_rule(const cib::Document& cib, pugi::xml_node constraint, const RuleO
 Result<CibChange> add_location(const cib::Document& cib, const Strings& args, bool force) {
   if (args.size() < 3 || (args[1] != "prefers" && args[1] != "avoids")) {
     return fail(Errc::invalid_input,
-                "write constraint location RESOURCE prefers|avoids NODE[=SCORE] [NODE[=SCORE]]…, "
-                "or RESOURCE rule …");
+                "invalid location constraint. Usage: constraint location RESOURCE prefers|avoids "
+                "NODE[=SCORE] [NODE[=SCORE]]…, or constraint location RESOURCE rule …");
   }
   const auto subject = subject_of(cib, args[0], force);
   if (!subject) {
@@ -179,7 +179,8 @@ Result<CibChange> add_location(const cib::Document& cib, const Strings& args, bo
 Result<CibChange> add_location_with_id(const cib::Document& cib, const Strings& args, bool force) {
   if (args.size() < 4) {
     return fail(Errc::invalid_input,
-                "write constraint location add ID RESOURCE NODE SCORE [resource-discovery=…]");
+                "invalid location constraint. Usage: constraint location add ID RESOURCE NODE "
+                "SCORE [resource-discovery=…]");
   }
   const auto subject = subject_of(cib, args[1], force);
   if (!subject) {

@@ -84,8 +84,8 @@ Status check_node_removal(const cib::Document& cib, const std::string& name, Loc
   if (const Strings unmanaged = unmanaged_on(cib, name, now); !unmanaged.empty()) {
     return fail(Errc::conflict,
                 formatted("cannot remove the node: the cluster would not stop {} on {}, because of "
-                          "maintenance mode or is-managed=false. End that first, or use --force to "
-                          "override",
+                          "maintenance mode or is-managed=false. End maintenance mode or manage "
+                          "the resources first, or use --force to override",
                           quoted_list(unmanaged), name));
   }
   return Done{};
@@ -93,7 +93,7 @@ Status check_node_removal(const cib::Document& cib, const std::string& name, Loc
 
 Result<Strings> remote_node_as_resource(const cib::Document& cib, const Strings& args) {
   if (args.empty()) {
-    return usage_error("cluster node add-remote wants the name of a node");
+    return usage_error("'cluster node add-remote' requires a node name");
   }
   if (const Status free = check_new_node(cib, args[0]); !free) {
     return free.error();
@@ -115,8 +115,9 @@ Result<CibChange> remove_remote_node(const cib::Document& cib, const std::string
 }
 
 Result<CibChange> add_guest_node(const cib::Document& cib, const Strings& args) {
-  auto meta = args.size() < 2 ? usage_error("cluster node add-guest wants a name and a resource")
-                              : parse_options({args.begin() + 2, args.end()});
+  auto meta = args.size() < 2
+                  ? usage_error("'cluster node add-guest' requires a node name and a resource ID")
+                  : parse_options({args.begin() + 2, args.end()});
   if (const Status free = meta ? check_new_node(cib, args[0]) : meta.error(); !free) {
     return free.error();
   }

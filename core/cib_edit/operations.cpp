@@ -26,9 +26,10 @@ Status check_operation(const OperationArguments& operation, bool force) {
   if (!force &&
       !cib::is_one_of(operation.name, {"start", "stop", "monitor", "promote", "demote", "notify",
                                        "migrate_to", "migrate_from", "reload", "reload-agent"})) {
-    errors.push_back(formatted(
-        "'{}' is not a valid operation name value: no cluster runs it, use --force to override",
-        operation.name));
+    errors.push_back(
+        formatted("'{}' is not a valid operation name value: the cluster never runs this "
+                  "operation, use --force to override",
+                  operation.name));
   }
   return errors.empty() ? Status(Done{}) : fail(Errc::invalid_input, join(errors, "\nError: "));
 }

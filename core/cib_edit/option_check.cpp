@@ -48,14 +48,12 @@ std::string doubt_about(cib::OptionOwner owner, const std::string& name, const s
   const cib::Option* const option = cib::find_option(owner, name);
   if (option == nullptr) {
     const std::string meant = nearest_word(name, names_of(owner));
-    return meant.empty()
-               ? ""
-               : formatted("the cluster knows no option '{}'; did you mean '{}'?", name, meant);
+    return meant.empty() ? "" : formatted("unknown option '{}'. Did you mean '{}'?", name, meant);
   }
   return option->reader == cib::ReadBy::nobody && option->kind != cib::ValueKind::text
              ? formatted(
-                   "'{}' is accepted and of no effect: mainstay does not "
-                   "use it",
+                   "'{}' is accepted for compatibility with Pacemaker but has no effect in "
+                   "mainstay",
                    name)
              : value_error(*option, name, value);
 }

@@ -31,7 +31,8 @@ Result<Set> read_set(const cib::Document& cib, const Strings& args, bool force) 
   }
   if (set.resources.empty()) {
     return fail(Errc::invalid_input,
-                "write set RESOURCE [RESOURCE]… [NAME=VALUE]… [set …] [setoptions NAME=VALUE…]");
+                "invalid resource set. Expected: set RESOURCE [RESOURCE]… [NAME=VALUE]… [set …] "
+                "[setoptions NAME=VALUE…]");
   }
   for (const std::string& id : set.resources) {
     if (const Status usable = check_constrained(cib, id, force); !usable) {
@@ -163,7 +164,7 @@ Result<CibChange> add_resource_sets(const cib::Document& cib, const char* tag, c
     if (!force && sets_of(other) == sets_of(constraint) &&
         std::string_view(other.attribute("ticket").value()) ==
             constraint.attribute("ticket").value()) {
-      return duplicate("the same sets", other);
+      return duplicate("constraint with the same resource sets", other);
     }
   }
   CibChange change;

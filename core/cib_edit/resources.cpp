@@ -290,10 +290,11 @@ Result<CibChange> delete_resource(const cib::Document& cib, const std::string& i
   for (const pugi::xml_node tag : section(cib, "tags").children("tag")) {
     for (const pugi::xml_node reference : tag.children("obj_ref")) {
       if (std::find(leaving.begin(), leaving.end(), id_of(reference)) != leaving.end()) {
-        return fail(Errc::conflict,
-                    formatted("Unable to remove resource '{}' because it is referenced in the tag: "
-                              "'{}'; take it out: mainstay tag update {} remove {}",
-                              id_of(reference), id_of(tag), id_of(tag), id_of(reference)));
+        return fail(
+            Errc::conflict,
+            formatted("Unable to remove resource '{}' because it is referenced in the tag: '{}'. "
+                      "Remove it from the tag first: mainstay tag update {} remove {}",
+                      id_of(reference), id_of(tag), id_of(tag), id_of(reference)));
       }
     }
   }

@@ -138,7 +138,7 @@ class Parser {
   /// "and" and "or" bind alike, from the left.
   Result<Rule> expression() {
     if (++depth_ > kDeepest) {
-      return fail(Errc::limit_exceeded, "too many parentheses");
+      return fail(Errc::limit_exceeded, "the rule has too many nested parentheses");
     }
     auto left = operand();
     while (left && is_boolean_word(peek())) {
@@ -256,7 +256,8 @@ class Parser {
     const std::size_t first = name.find(':');
     const std::size_t second = first == std::string::npos ? first : name.find(':', first + 1);
     if (second == std::string::npos) {
-      return fail(Errc::invalid_input, "write resource [CLASS]:[PROVIDER]:[TYPE]");
+      return fail(Errc::invalid_input,
+                  "invalid resource expression. Expected: resource [CLASS]:[PROVIDER]:[TYPE]");
     }
     Rule rule{.element = "rsc_expression", .label = "rsc"};
     for (const auto& [attribute, value] :

@@ -13,7 +13,7 @@
 namespace mainstay::cib_edit {
 Result<CibChange> set_properties(const cib::Document& cib, const Options& values, bool force) {
   if (values.empty()) {
-    return fail(Errc::invalid_input, "property set wants NAME=VALUE [NAME=VALUE]…");
+    return fail(Errc::invalid_input, "'property set' requires at least one NAME=VALUE");
   }
   Strings errors;
   for (const auto& [name, value] : values) {

@@ -70,8 +70,8 @@ Strings shared_addresses(const model::ClusterState& state) {
   for (const auto& [address, resources] : holders) {
     if (resources.size() > 1) {
       sentences.push_back(formatted(
-          "Resources {} have the same address {}, which would be on two hosts at once; give each "
-          "its own, or delete or disable one",
+          "Resources {} have the same IP address {}, which could be active on two nodes at the "
+          "same time. Give each resource its own address, or delete or disable one of them",
           quoted_list(resources), address));
     }
   }

@@ -41,7 +41,9 @@ pugi::xml_node append_tag(pugi::xml_node parent, const std::string& id, const St
 
 Result<CibChange> create_tag(const cib::Document& cib, const Strings& args) {
   if (args.size() < 2) {
-    return fail(Errc::invalid_input, "write tag create TAG RESOURCE [RESOURCE]…");
+    return fail(Errc::invalid_input,
+                "a tag ID and at least one resource are required. Usage: tag create TAG RESOURCE "
+                "[RESOURCE]…");
   }
   const Strings members(args.begin() + 1, args.end());
   if (const Status usable = check_id(args[0], "tag id"); !usable) {
@@ -70,7 +72,8 @@ Result<std::pair<Strings, Strings>> added_and_removed(const Strings& args) {
     if (*word == "add" || *word == "remove") {
       list = *word == "add" ? &added : &removed;
     } else if (list == nullptr) {
-      return fail(Errc::invalid_input, "write tag update TAG [add RESOURCE…] [remove RESOURCE…]");
+      return fail(Errc::invalid_input,
+                  "invalid arguments. Usage: tag update TAG [add RESOURCE…] [remove RESOURCE…]");
     } else {
       list->push_back(*word);
     }
@@ -131,7 +134,7 @@ Result<CibChange> update_tag(const cib::Document& cib, const Strings& args,
                  added.end());
   if (members.empty()) {
     return fail(Errc::conflict, "There would be no references left in the tag '" + args[0] +
-                                    "'; delete it: mainstay tag delete " + args[0]);
+                                    "'. To delete the tag, run: mainstay tag delete " + args[0]);
   }
   pugi::xml_document scratch;
   cib::Edit edit;
@@ -162,7 +165,7 @@ Result<CibChange> delete_tags(const cib::Document& cib, const Strings& ids) {
     }
     if (const auto constraints = constraints_on(cib, {id}); !constraints.empty()) {
       return fail(Errc::conflict, "Tag '" + id + "' cannot be removed because constraint '" +
-                                      id_of(constraints.front()) + "' names it");
+                                      id_of(constraints.front()) + "' refers to it");
     }
     remove_element(change.edits, tag);
   }

@@ -11,7 +11,7 @@ namespace {
 
 Result<std::string> path_of_ticket(const std::string& ticket) {
   return ticket.empty() || ticket.find('\'') != std::string::npos
-             ? fail(Errc::invalid_input, "'" + ticket + "' is no name of a ticket")
+             ? fail(Errc::invalid_input, "'" + ticket + "' is not a valid ticket name")
              : Result<std::string>("/cib/status/tickets/ticket_state[@id='" + ticket + "']");
 }
 
@@ -27,7 +27,7 @@ Result<CibChange> change_ticket(const std::string& ticket, const Options& values
   using Kind = cib::Edit::Kind;
   const auto path = path_of_ticket(ticket);
   if (!path || values.contains("id")) {
-    return path ? fail(Errc::invalid_input, "a ticket's id cannot be changed") : path.error();
+    return path ? fail(Errc::invalid_input, "cannot change the ID of a ticket") : path.error();
   }
   pugi::xml_document scratch;
   scratch.append_child("tickets").append_child("ticket_state").append_attribute("id") =

@@ -8,15 +8,15 @@ Strings unsupported(const model::ClusterState& state) {
   for (const model::Resource& resource : state.resources) {
     if (resource.variant == model::Variant::bundle && !resource.removed) {
       sentences.push_back("'" + resource.id +
-                          "' is a bundle, which is kept in the configuration and does not run: "
-                          "this version does not run bundles");
+                          "' is a bundle. It stays in the configuration but is not started: this "
+                          "version does not run bundles");
     }
   }
   for (const model::NodeState& node : state.nodes) {
     if (node.type == model::NodeType::remote && !node.of_removed && !node.of_bundle) {
       sentences.push_back("'" + node.name +
-                          "' is a remote or guest node, which is kept in the configuration: this "
-                          "version does not run remote or guest nodes, so nothing runs there");
+                          "' is a remote or guest node. It stays in the configuration but runs no "
+                          "resources: this version does not run remote or guest nodes");
     }
   }
   return sentences;

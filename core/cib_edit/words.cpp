@@ -28,6 +28,15 @@ Status check_id(const std::string& id, const std::string& what) {
   return Done{};
 }
 
+Strings as_sentences(Strings warnings) {
+  for (std::string& text : warnings) {
+    for (auto at = text.find("\n\t"); at != std::string::npos; at = text.find("\n\t", at)) {
+      text.replace(at, 2, at > 0 && text[at - 1] == '.' ? " " : ". ");
+    }
+  }
+  return warnings;
+}
+
 std::string local_time(WallTime time) {
   const std::time_t seconds = to_unix_seconds(time);
   std::tm parts{};

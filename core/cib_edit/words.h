@@ -14,6 +14,10 @@ namespace mainstay::cib_edit {
 /// An XML id as the CIB's schema wants it. `what` names it in the message ("resource name").
 Status check_id(const std::string& id, const std::string& what);
 
+/// Joins the indented lines of each pcs-style warning into sentences, for output that has no line
+/// breaks, such as the web UI.
+Strings as_sentences(Strings warnings);
+
 /// "Tue Nov 24 00:18:15 2026", local time.
 std::string local_time(WallTime time);
 

@@ -41,12 +41,14 @@ Result<std::string_view> checked(std::string_view stored) {
   if (at == std::string_view::npos ||
       stored.size() < at + kDigestStart.size() + kDigestEnd.size() ||
       stored.substr(stored.size() - kDigestEnd.size()) != kDigestEnd) {
-    return fail(Errc::corrupt, "it is cut short or not mainstay's (no digest at its end)");
+    return fail(
+        Errc::corrupt,
+        "the file is truncated or was not written by mainstay (it does not end with a digest)");
   }
   const std::string_view text = stored.substr(0, at);
   const std::size_t from = at + kDigestStart.size();
   if (stored.substr(from, stored.size() - kDigestEnd.size() - from) != cib::md5_hex(text)) {
-    return fail(Errc::corrupt, "its digest does not match its content");
+    return fail(Errc::corrupt, "the file's digest does not match its content");
   }
   return text;
 }
@@ -118,19 +120,19 @@ std::string with_digest(std::string_view text) {
 Result<UniqueFd> lock_directory(const std::string& directory) {
   UniqueFd fd(::open(directory.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
   if (!fd) {
-    return fail_errno("open " + directory);
+    return fail_errno("cannot open " + directory);
   }
   if (::flock(fd.get(), LOCK_EX | LOCK_NB) == 0) {
     return fd;
   }
   if (errno == EWOULDBLOCK) {
     log(LogLevel::notice, "store_waiting",
-        "waiting until an earlier change of the configuration is on disk",
+        "waiting for an earlier configuration change to be written to disk",
         {{"directory", directory}});
   }
   while (::flock(fd.get(), LOCK_EX) != 0) {
     if (errno != EINTR) {
-      return fail_errno("lock " + directory);
+      return fail_errno("cannot lock " + directory);
     }
   }
   return fd;
@@ -145,10 +147,10 @@ Status write_generation(const std::string& directory, std::string_view text, int
   const auto old = generations(directory, kOldPrefix);
   if (::link(newest.c_str(), next_path(directory, kOldPrefix, old).c_str()) != 0 &&
       errno != ENOENT) {
-    return fail_errno("keep the previous generation of " + newest);
+    return fail_errno("cannot keep the previous version of " + newest);
   }
   if (::rename(temporary.c_str(), newest.c_str()) != 0) {
-    return fail_errno("rename " + temporary);
+    return fail_errno("cannot rename " + temporary);
   }
   if (auto synced = sync_directory(directory); !synced) {
     return synced;
@@ -172,7 +174,7 @@ Result<Loaded> load_newest(const std::string& directory) {
     // A directory that cannot be read is not one without a configuration.
     const fs::directory_iterator readable(directory, error);
     if (error && error != std::errc::no_such_file_or_directory) {
-      return Error{error, "read " + directory + ": " + error.message()};
+      return Error{error, "cannot read " + directory + ": " + error.message()};
     }
     return loaded;
   }
@@ -182,10 +184,11 @@ Result<Loaded> load_newest(const std::string& directory) {
     if (found) {
       if (!complaints.empty()) {
         loaded.notices.push_back(
-            formatted("The configuration on disk is damaged; going on with {} (version {}). {}",
+            formatted("The configuration on disk is damaged. Using {} (version {}) instead. "
+                      "Damaged files: {}",
                       path, found->document.version().text(), complaints));
       } else if (path != newest) {
-        loaded.notices.push_back(formatted("{} is missing; going on with {} (version {})", newest,
+        loaded.notices.push_back(formatted("{} is missing. Using {} (version {}) instead", newest,
                                            path, found->document.version().text()));
       }
       found->notices = std::move(loaded.notices);
@@ -193,10 +196,10 @@ Result<Loaded> load_newest(const std::string& directory) {
     }
     complaints += (complaints.empty() ? "" : "; ") + path + ": " + found.error().context;
   }
-  return fail(Errc::corrupt,
-              "no good generation of the CIB in " + directory + " (" + complaints +
-                  "); restore one from another node or a backup, or move the files away "
-                  "to start with an empty configuration");
+  return fail(Errc::corrupt, "cannot load the configuration: no valid CIB file in " + directory +
+                                 " (" + complaints +
+                                 "). Restore a file from another node or from a backup, or move "
+                                 "the files away to start with an empty configuration");
 }
 
 bool belongs_to_cluster(const Loaded& loaded) {
@@ -220,7 +223,7 @@ Result<std::string> copy_damaged(const std::string& directory) {
     }
   }
   if (error) {
-    return Error{error, "copy to " + target.string() + ": " + error.message()};
+    return Error{error, "cannot copy to " + target.string() + ": " + error.message()};
   }
   return target.string();
 }

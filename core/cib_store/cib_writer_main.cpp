@@ -25,7 +25,7 @@ int main(int argc, char** argv) {
     text.append(buffer.data(), static_cast<std::size_t>(n));
   }
   if (n < 0 || text.empty()) {
-    std::fputs("nothing to write on standard input\n", stderr);
+    std::fputs("cannot write the CIB: standard input is empty or unreadable\n", stderr);
     return 1;
   }
   if (std::string_view(argv[2]) == "aside") {

@@ -26,9 +26,9 @@ std::int64_t now_ms() {
 
 Error cannot_connect(const std::string& path, int reason) {
   if (reason == EACCES || reason == EPERM) {
-    return fail(Errc::permission_denied, "no permission to use " + path +
-                                             ": only root and members of the group haclient may "
-                                             "talk to the cluster");
+    return fail(Errc::permission_denied,
+                "permission denied for " + path +
+                    ": only root and members of the group haclient may connect to mainstayd");
   }
   if (reason == ENOENT || reason == ECONNREFUSED) {
     return fail(Errc::unavailable, "cluster is not currently running on this node");
@@ -82,7 +82,7 @@ Status DaemonClient::receive(std::string& bytes, std::size_t wanted, std::int64_
     const int ready = ::poll(watched.data(), watched.size(),
                              static_cast<int>(std::min<std::int64_t>(left, 1'000'000'000)));
     if (ready == 0) {
-      return fail(Errc::timed_out, "the cluster did not answer in time");
+      return fail(Errc::timed_out, "timed out waiting for a reply from the cluster");
     }
     if (watched[1].revents != 0) {
       return Error{std::make_error_code(std::errc::interrupted), "interrupted"};
@@ -96,8 +96,8 @@ Status DaemonClient::receive(std::string& bytes, std::size_t wanted, std::int64_
     }
     if (got <= 0) {
       return fail(Errc::unavailable,
-                  "mainstayd closed the connection: it may have stopped, or it allows only root "
-                  "and members of the group haclient");
+                  "mainstayd closed the connection. It may have stopped, or this user is neither "
+                  "root nor a member of the group haclient");
     }
     have += static_cast<std::size_t>(got);
   }
@@ -121,7 +121,7 @@ Result<Reply> DaemonClient::call(const Request& request, std::optional<Duration>
   }
   const std::size_t length = frame_length(header);
   if (length > kMaxFrame) {
-    return fail(Errc::limit_exceeded, "mainstayd's answer is too long");
+    return fail(Errc::limit_exceeded, "the reply from mainstayd exceeds the size limit");
   }
   std::string body;
   received = receive(body, length, deadline, interrupt);

@@ -27,8 +27,9 @@ void read_frame(FrameSocket::Socket& socket, std::size_t maximum,
     if (failure) {
       on_body(failure, 0);
     } else if (size > maximum) {
-      done(fail(Errc::limit_exceeded,
-                formatted("request of {} bytes; the limit is {}", size, maximum)));
+      done(fail(
+          Errc::limit_exceeded,
+          formatted("the request has {} bytes, which exceeds the limit of {}", size, maximum)));
     } else {
       bytes->resize(size);
       boost::asio::async_read(socket, boost::asio::buffer(*bytes), on_body);

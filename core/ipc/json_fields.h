@@ -29,7 +29,7 @@ inline const Json& member(const Json& object, const char* name) {
 inline std::string text(const Json& object, const char* name) {
   const Json& value = member(object, name);
   if (!value.is_string()) {
-    throw Malformed{std::string("'") + name + "' is no string"};
+    throw Malformed{std::string("'") + name + "' is not a string"};
   }
   return value.get<std::string>();
 }
@@ -37,7 +37,7 @@ inline std::string text(const Json& object, const char* name) {
 inline bool flag(const Json& object, const char* name) {
   const Json& value = member(object, name);
   if (!value.is_boolean()) {
-    throw Malformed{std::string("'") + name + "' is no boolean"};
+    throw Malformed{std::string("'") + name + "' is not a boolean"};
   }
   return value.get<bool>();
 }
@@ -45,7 +45,7 @@ inline bool flag(const Json& object, const char* name) {
 inline std::uint64_t number(const Json& object, const char* name) {
   const Json& value = member(object, name);
   if (!value.is_number_unsigned()) {
-    throw Malformed{std::string("'") + name + "' is no whole number"};
+    throw Malformed{std::string("'") + name + "' is not an integer"};
   }
   return value.get<std::uint64_t>();
 }
@@ -53,7 +53,7 @@ inline std::uint64_t number(const Json& object, const char* name) {
 inline const Json& list(const Json& object, const char* name) {
   const Json& value = member(object, name);
   if (!value.is_array()) {
-    throw Malformed{std::string("'") + name + "' is no list"};
+    throw Malformed{std::string("'") + name + "' is not a list"};
   }
   return value;
 }
@@ -62,7 +62,7 @@ inline std::vector<std::string> texts(const Json& object, const char* name) {
   std::vector<std::string> out;
   for (const Json& value : list(object, name)) {
     if (!value.is_string()) {
-      throw Malformed{std::string("'") + name + "' holds what is no string"};
+      throw Malformed{std::string("'") + name + "' contains a value that is not a string"};
     }
     out.push_back(value.get<std::string>());
   }
@@ -72,7 +72,7 @@ inline std::vector<std::string> texts(const Json& object, const char* name) {
 inline Duration milliseconds(const Json& object, const char* name) {
   const Json& value = member(object, name);
   if (!value.is_number_integer()) {
-    throw Malformed{std::string("'") + name + "' is no whole number"};
+    throw Malformed{std::string("'") + name + "' is not an integer"};
   }
   return Duration{value.get<Duration::rep>()};
 }

@@ -20,7 +20,7 @@ Json to_json(const model::Node& node) {
 model::Node node_from(const Json& json) {
   const std::uint64_t id = number(json, "id");
   if (id > std::numeric_limits<std::uint32_t>::max()) {
-    throw Malformed{"'id' is no node id"};
+    throw Malformed{"'id' is not a valid node ID"};
   }
   return {.id = static_cast<std::uint32_t>(id), .name = text(json, "name")};
 }
@@ -151,7 +151,7 @@ Error error_from(const Json& json) {
   const std::uint64_t code = number(json, "code");
   const bool ours = flag(json, "ours");
   if (ours && (code < kFirstErrc || code > kLastErrc)) {
-    throw Malformed{"'code' is no error of ours"};
+    throw Malformed{"'code' is not a known error code"};
   }
   const int value = static_cast<int>(code & 0xFFFFU);
   return {ours ? make_error_code(static_cast<Errc>(value))

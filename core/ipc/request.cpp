@@ -56,14 +56,14 @@ cib::Edit edit_from(const Json& json) {
     }
   }
   if (!known) {
-    throw Malformed{"'kind' is '" + kind + "', which is no kind of edit"};
+    throw Malformed{"'kind' is '" + kind + "', which is not a known kind of edit"};
   }
   edit.path = text(json, "path");
   edit.xml = text(json, "xml");
   edit.before = text(json, "before");
   const Json& attributes = member(json, "attributes");
   if (!attributes.is_object()) {
-    throw Malformed{"'attributes' is no object"};
+    throw Malformed{"'attributes' is not an object"};
   }
   for (const auto& item : attributes.items()) {
     edit.attributes[item.key()] = text(attributes, item.key().c_str());
@@ -111,7 +111,7 @@ std::string key_from(const Json& json) {
 FenceNode fence_from(const Json& json) {
   FenceNode fence{text(json, "node"), text(json, "action"), text(json, "client")};
   if (fence.action != "reboot" && fence.action != "off" && fence.action != "on") {
-    throw Malformed{"'action' is '" + fence.action + "', neither reboot nor off nor on"};
+    throw Malformed{"'action' is '" + fence.action + "', but must be reboot, off or on"};
   }
   const auto limited = [&](const char* name) {
     const Duration value = milliseconds(json, name);
@@ -177,14 +177,14 @@ Request request_from(const Json& json) {
     return attribute_from(json);
   }
   if (kind != "change") {
-    throw Malformed{"'request' is '" + kind + "', which is no request"};
+    throw Malformed{"'request' is '" + kind + "', which is not a known request"};
   }
   ChangeCib change;
   change.once = key_from(json);
   change.origin = origin_from(member(json, "origin"));
   const Json& edits = list(json, "edits");
   if (edits.size() > kMaxEdits) {
-    throw Malformed{"'edits' holds more than " + std::to_string(kMaxEdits)};
+    throw Malformed{"the number of 'edits' exceeds the limit of " + std::to_string(kMaxEdits)};
   }
   for (const Json& edit : edits) {
     change.change.push_back(edit_from(edit));

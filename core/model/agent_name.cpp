@@ -10,8 +10,8 @@ std::string AgentName::text() const {
 Result<AgentName> AgentName::parse(std::string_view text) {
   const auto malformed = [&] {
     return fail(Errc::invalid_input, "'" + std::string(text) +
-                                         "' is not an agent name; write CLASS:TYPE or, for ocf, "
-                                         "ocf:PROVIDER:TYPE (for example ocf:heartbeat:IPaddr2)");
+                                         "' is not a valid agent name. Use CLASS:TYPE or "
+                                         "ocf:PROVIDER:TYPE, for example ocf:heartbeat:IPaddr2");
   };
   const std::size_t first = text.find(':');
   if (first == std::string_view::npos || first == 0 || first + 1 == text.size()) {

@@ -17,12 +17,13 @@ bool is_clean(const std::string& text) {
 
 std::string defect(const AttributeUpdate& update) {
   if (update.name.empty() || !is_clean(update.name)) {
-    return "its name is empty, longer than 1024 bytes, or has control characters";
+    return "the attribute name is empty, is longer than 1024 bytes, or contains control characters";
   }
   if (update.value && !is_clean(*update.value)) {
-    return "the value of " + update.name + " is longer than 1024 bytes, or has control characters";
+    return "the value of attribute " + update.name +
+           " is longer than 1024 bytes or contains control characters";
   }
-  return update.dampening < Duration{0} ? "its dampening is negative" : "";
+  return update.dampening < Duration{0} ? "the attribute's dampening delay is negative" : "";
 }
 
 }  // namespace mainstay::model

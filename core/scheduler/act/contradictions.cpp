@@ -237,15 +237,16 @@ class Circles {
 
   /// Of what stands on the way, only constraints and the order within a group can be changed.
   std::string remedy_for(const std::vector<Step>& way) const {
-    std::string remedy = "delete it";
+    std::string remedy = "delete the constraint";
     for (std::size_t i = 1; i < way.size(); ++i) {
       if (source_of(way[i - 1], way[i]) != kNobody) {
-        return "delete one of them";
+        return "delete one of these constraints";
       }
       const int parent = common_parent(way[i - 1], way[i]);
       if (parent >= 0 && plan_.resource(parent).variant == model::Variant::group) {
-        remedy = formatted("delete it, or change the order of the members in group '{}'",
-                           plan_.resource(parent).id);
+        remedy =
+            formatted("delete the constraint, or change the order of the members in group '{}'",
+                      plan_.resource(parent).id);
       }
     }
     return remedy;
@@ -270,7 +271,7 @@ class Circles {
       }
     }
     if (reasons.empty()) {
-      add(formatted("what '{}' consists of", id_of(way.front())));
+      add(formatted("the implicit order of the actions of '{}'", id_of(way.front())));
     }
     return reasons;
   }
@@ -287,7 +288,7 @@ class Circles {
 }  // namespace
 
 std::string Contradiction::text() const {
-  return formatted("Constraint '{}' cannot be heeded: {}", constraint, reason);
+  return formatted("Constraint '{}' cannot be satisfied: {}", constraint, reason);
 }
 
 std::vector<Contradiction> find_contradictions(const model::ClusterState& state) {

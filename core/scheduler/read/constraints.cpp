@@ -107,9 +107,10 @@ void note_ignored_names(Reading& reading, pugi::xml_node constraint) {
   const auto note = [&](const std::string& name) {
     const std::vector<int> found = constrained_resources(reading, name);
     if (found.empty() || names_nothing(found)) {
-      reading.state.problems.push_back(
-          "Ignoring constraint '" + attr(constraint, "id") + "', or a part of it: '" + name +
-          "' names no resource, or one inside a clone or bundle (name the clone or bundle)");
+      reading.state.problems.push_back("Ignoring constraint '" + attr(constraint, "id") +
+                                       "', or a part of it: '" + name +
+                                       "' is not a resource, or is inside a clone or bundle. In "
+                                       "that case, use the ID of the clone or bundle");
     }
   };
   for (const char* end : {"rsc", "with-rsc", "first", "then"}) {

@@ -38,8 +38,9 @@ void check_on_fail(Reading& reading, const Resource& resource, const model::Oper
   const auto policy = operation.meta.find("on-fail");
   if (policy != operation.meta.end() &&
       (policy->second == "stop" || policy->second == "standby" || policy->second == "demote")) {
-    const std::string problem = "Ignoring on-fail=" + policy->second + " of the stop of " +
-                                resource.base + ", where it is not allowed";
+    const std::string problem = "Ignoring on-fail=" + policy->second +
+                                " for the stop operation of " + resource.base +
+                                ": this value is not allowed for stop";
     auto& known = reading.state.problems;  // instances say the same
     if (std::find(known.begin(), known.end(), problem) == known.end()) {
       known.push_back(problem);
@@ -59,8 +60,8 @@ void read_origin(Reading& reading, model::Operation& operation) {
   if (const auto delay = reading.clock.until_next(origin->second, operation.interval)) {
     operation.meta["start-delay"] = std::to_string(delay->count()) + "ms";
   } else {
-    reading.state.problems.push_back("Ignoring interval-origin of " + operation.id + ", as '" +
-                                     origin->second + "' is no date");
+    reading.state.problems.push_back("Ignoring interval-origin of operation " + operation.id +
+                                     ": '" + origin->second + "' is not a valid date");
   }
 }
 

@@ -23,7 +23,7 @@ Result<model::ClusterState> read_cluster_state(pugi::xml_node cib, LocalTime now
 Result<model::ClusterState> read_cluster_state(pugi::xml_node cib, LocalTime now,
                                                const ReadingRules& rules) {
   if (!cib || std::string(cib.name()) != "cib") {
-    return fail(Errc::invalid_input, "there is no <cib> element");
+    return fail(Errc::invalid_input, "the document has no <cib> element");
   }
   Reading reading(cib, now, rules);
   if (!reading.configuration) {

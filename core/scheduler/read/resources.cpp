@@ -186,7 +186,9 @@ int Builder::build(pugi::xml_node raw, int parent, const std::string& suffix,
   resource.promotable =
       tag == "master" || (tag == "clone" && read_bool(resource.meta, "promotable", false));
   if (resource.promotable && parent < 0 && cannot_be_promoted(reading, clone_child(xml))) {
-    reading.state.problems.push_back("Ignoring " + resource.id + ", which cannot be promoted");
+    reading.state.problems.push_back(
+        "Ignoring " + resource.id +
+        ": it is a promotable clone, but its agent does not support promotion");
     return -1;
   }
   read_common(resource);

@@ -14,7 +14,7 @@
 namespace mainstay::cib {
 namespace {
 
-constexpr const char* kManual = MAINSTAY_SOURCE_DIR "/docs/options.md";
+constexpr const char* kManual = MAINSTAY_SOURCE_DIR "/docs/reference/options.md";
 
 std::string values_of(const Option& option) {
   std::string text;
@@ -25,42 +25,67 @@ std::string values_of(const Option& option) {
 }
 
 std::string row(const Option& option) {
-  const std::string older = option.older.empty() ? "" : formatted(" (older: `{}`)", option.older);
-  return formatted("| `{}`{} | {} | {} | {} |\n", option.name, older, values_of(option),
+  const std::string alias = option.older.empty() ? "" : formatted(" (alias: `{}`)", option.older);
+  return formatted("| `{}`{} | {} | {} | {}. |\n", option.name, alias, values_of(option),
                    option.fallback, option.text);
 }
 
 std::string section(const std::string& heading, const std::string& how, OptionOwner owner) {
-  std::string text = formatted(
-      "\n## {}\n\n{}\n\n| option | value | default | |\n|---|---|---|---|\n", heading, how);
+  std::string text =
+      formatted("\n## {}\n\n{}\n\n| Option | Values | Default | Description |\n|---|---|---|---|\n",
+                heading, how);
   std::string unused;
   for (const Option& option : options_of(owner)) {
     if (option.reader == ReadBy::nobody) {
-      unused += formatted("{}`{}`", unused.empty() ? "" : ", ", option.name);
+      unused += formatted("- `{}`\n", option.name);
     } else {
       text += row(option);
     }
   }
-  return unused.empty()
-             ? text
-             : text + "\nAccepted for Pacemaker's sake and of no effect: " + unused + ".\n";
+  return unused.empty() ? text
+                        : text +
+                              "\nThe following options are accepted for compatibility with "
+                              "Pacemaker and have no effect:\n\n" +
+                              unused;
 }
 
+constexpr const char* kIntroduction = R"(# Configuration options
+
+This page lists the cluster properties, resource meta attributes, operation options and node
+attributes that mainstay recognizes. For the parameters of an agent, run
+`mainstay resource describe AGENT`.
+
+- A **time** is a number with a unit (`500ms`, `10s`, `2min`, `1h`) or an ISO 8601 duration. A
+  number without a unit is in seconds.
+- A **score** is an integer, `INFINITY` or `-INFINITY`.
+- An **alias** is another name for the same option, such as `stonith-enabled` for
+  `fencing-enabled`. If both names are set, the alias is ignored.
+
+<!-- Generated from core/cib/options.cpp by tests/unit/cib/options_test.cpp. Do not edit. -->
+)";
+
 std::string manual() {
-  return "# Options\n\nAll that a configuration may set beside the parameters of agents. Times are "
-         "numbers with a unit (`10s`, `500ms`, `2min`, `1h`;\nseconds without one) or ISO 8601; "
-         "scores are whole numbers, `INFINITY` or `-INFINITY`. This page is made of the table in\n"
-         "`core/cib/options.cpp` by the test that compares them.\n" +
-         section("Cluster properties", "`mainstay property set NAME=VALUE`", OptionOwner::cluster) +
-         section("Meta attributes of resources",
-                 "`mainstay resource meta ID NAME=VALUE`; for all resources `mainstay resource "
-                 "defaults NAME=VALUE`",
+  return kIntroduction +
+         section("Cluster properties",
+                 "Cluster properties apply to the whole cluster. To set one:\n\n"
+                 "    mainstay property set NAME=VALUE",
+                 OptionOwner::cluster) +
+         section("Resource meta attributes",
+                 "Meta attributes control how the cluster manages a resource. To set one for a "
+                 "resource, or as the default for all resources:\n\n"
+                 "    mainstay resource meta ID NAME=VALUE\n"
+                 "    mainstay resource defaults NAME=VALUE",
                  OptionOwner::resource) +
-         section("Operations",
-                 "`mainstay resource op add ID OPERATION NAME=VALUE`; for all operations `mainstay "
-                 "resource op defaults NAME=VALUE`",
+         section("Operation options",
+                 "To add an operation with options to a resource, or to set a default for all "
+                 "operations:\n\n"
+                 "    mainstay resource op add ID OPERATION NAME=VALUE\n"
+                 "    mainstay resource op defaults NAME=VALUE",
                  OptionOwner::operation) +
-         section("Nodes", "`mainstay node attribute NODE NAME=VALUE`", OptionOwner::node);
+         section("Node attributes",
+                 "These node attributes have a special meaning to the cluster. To set one:\n\n"
+                 "    mainstay node attribute NODE NAME=VALUE",
+                 OptionOwner::node);
 }
 
 TEST(Options, HaveDefaultsThatTheyWouldAccept) {
@@ -89,8 +114,8 @@ TEST(Options, StandInTheManual) {
   }
   std::ifstream file(kManual);
   const std::string written((std::istreambuf_iterator<char>(file)), {});
-  EXPECT_EQ(written, manual())
-      << "renew docs/options.md: MAINSTAY_WRITE_MANUAL=1 unit_cib --gtest_filter='Options.*'";
+  EXPECT_EQ(written, manual()) << "regenerate docs/reference/options.md: MAINSTAY_WRITE_MANUAL=1 "
+                                  "unit_cib --gtest_filter='Options.*'";
 }
 
 }  // namespace
