@@ -174,7 +174,7 @@ TEST_P(FencingSituation, ADeviceThatOnlyItsTargetMayRunIsNone) {
   make({.constraints = {avoids("ipmi1", "node2"), avoids("ipmi1", "node3")}});
   cluster().crash(1);
   until([this] { return cluster().settled() && !first_blocked(2).empty(); });
-  EXPECT_THAT(first_blocked(2), HasSubstr("no other node that is online may run ipmi1"));
+  EXPECT_THAT(first_blocked(2), HasSubstr("no other online node is allowed to run ipmi1"));
   EXPECT_EQ(active(), Ids{});
   EXPECT_EQ(history(2).size(), 1U);  // another time would end the same
 }

@@ -25,7 +25,7 @@ constexpr Duration kPauseIsOver{60'000};
 /// In the answer to a change that may not last.
 constexpr std::string_view kNotForCertain = "the change is lost if";
 /// In the log of a cluster that no longer waits for those who may know newer changes.
-constexpr std::string_view kGoesOn = "the cluster continues without hosts";
+constexpr std::string_view kGoesOn = "unsynced_nodes_ignored";
 
 /// Another host counts lives otherwise.
 bool same_view(const model::View& one, const model::View& other) {
@@ -535,7 +535,7 @@ void SimulatedCluster::perform(std::uint32_t id, const controller::Effect& effec
     let_go(id);
   } else if (const auto* line = std::get_if<controller::Note>(&effect)) {
     tell(node_name(id) + ": " + line->message + " " + render_fields(line->fields));
-    if (line->message.find(kGoesOn) != std::string::npos) {
+    if (line->event == kGoesOn) {
       accepted_.clear();
     }
   }

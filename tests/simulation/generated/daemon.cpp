@@ -83,7 +83,7 @@ struct Daemon::Performer {
     self.world_.loop.after(Duration{0}, [&node = self.node_] { node.reset(); });
   }
   void operator()(controller::Note& effect) const {
-    if (effect.message.starts_with("no answer about an action") &&
+    if (std::string_view(effect.event) == "action_lost" &&
         render_fields(effect.fields).starts_with("action=\"stop ")) {
       self.world_.oracle.on_unanswered_stop();
     }

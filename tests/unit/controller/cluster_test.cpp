@@ -149,7 +149,8 @@ TEST_F(ClusterTest, WhatWaitsForACancellationThatNobodyWantsAnyMoreGoesOn) {
   make(std::move(options));
   cluster().boot(1);
   const auto cancelling = [this] {
-    return cluster().trace().find("this node has the cluster's state") != std::string::npos;
+    return cluster().trace().find("this node is synchronized with the cluster") !=
+           std::string::npos;
   };
   ASSERT_TRUE(cluster().run_until(cancelling, kLong));
   cluster().change(1, target_role("A", "Started"));
@@ -493,7 +494,7 @@ TEST_F(ClusterTest, ANodeThatCannotStopAResourceDoesNotLeaveItBehind) {
   EXPECT_EQ(cluster().active_on("A"), Ids{home});
   for (const std::uint32_t node : {home, other}) {
     EXPECT_THAT(cluster().controller(node).info().notices,
-                testing::ElementsAre(testing::HasSubstr("could not be stopped there: A")));
+                testing::ElementsAre(testing::HasSubstr("resources that failed to stop: A")));
   }
   cluster().set_behaviour("A", {});
   cluster().change(other, forget("A"));
@@ -701,7 +702,8 @@ TEST_F(OldCopyTest, DecidesNothingUntilThoseWhoMayKnowMoreAreThere) {
   const controller::ClusterInfo info = cluster().controller(3).info();
   EXPECT_FALSE(info.view.quorate);
   ASSERT_EQ(info.blocked.size(), 1U);
-  EXPECT_NE(info.blocked[0].find("node2's mainstayd is silent"), std::string::npos);
+  EXPECT_NE(info.blocked[0].find("node2 is a corosync member, but its mainstayd has not joined"),
+            std::string::npos);
   EXPECT_EQ(changes(3), 0U);
   cluster().boot(2);
   settle();
@@ -745,7 +747,9 @@ TEST_F(LostDaemonTest, WhatItRanStaysAndIsTakenOver) {
   cluster().kill_daemon(1);
   cluster().run_for(Duration{50'000});
   EXPECT_EQ(cluster().active_on("A"), Ids{1}) << cluster().trace();
-  EXPECT_NE(blocked().find("node1's mainstayd is gone"), std::string::npos) << blocked();
+  EXPECT_NE(blocked().find("node1 is a corosync member, but its mainstayd is not running"),
+            std::string::npos)
+      << blocked();
   const std::size_t monitors = cluster().runs("A", "monitor");
   cluster().boot(1);
   cluster().run_for(Duration{30'000});

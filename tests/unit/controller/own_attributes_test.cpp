@@ -156,7 +156,7 @@ TEST_F(AttributesInACluster, AClientSetsThemForAnyNode) {
     EXPECT_FALSE(cluster_.reply(request)->error);
   }
   ASSERT_NE(cluster_.reply(nowhere), nullptr);
-  EXPECT_EQ(cluster_.reply(nowhere)->error->context, "there is no node nobody");
+  EXPECT_EQ(cluster_.reply(nowhere)->error->context, "the cluster has no node named nobody");
   EXPECT_EQ(known(2, "master-A"), "5");
   EXPECT_EQ(known(1, "ping"), "0");
   // What others set is the node's own: it tells them again when it joins anew.

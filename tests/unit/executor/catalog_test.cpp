@@ -68,7 +68,8 @@ TEST(Route, TakesTheScriptWhenForcedOrForAnUnknownParameter) {
   wanted.force_shell = true;
   EXPECT_EQ(route(sample(), wanted, yes).host, "");
   EXPECT_THAT(route(sample(), wanted, yes).note, HasSubstr("agent-implementation=shell"));
-  EXPECT_THAT(route(sample(), wanted, no).missing, HasSubstr("no script"));
+  EXPECT_THAT(route(sample(), wanted, no).missing,
+              HasSubstr("agent-implementation=shell is set, but the script"));
   wanted.force_shell = false;
   wanted.parameters = {{"clusterip_hash", "x"}};
   EXPECT_EQ(route(sample(), wanted, yes).host, "");

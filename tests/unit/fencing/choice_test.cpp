@@ -229,12 +229,13 @@ TEST(FencingChoice, WithoutADeviceItSaysWhy) {
   };
   EXPECT_EQ(reason({}), "no device can fence node2");
   EXPECT_THAT(reason({.devices = {device("a", {})}}),
-              HasSubstr("no other node that is online may run a"));
+              HasSubstr("no other online node is allowed to run a"));
   Device other = device("b", {"node1"});
   other.parameters["pcmk_host_list"] = "node1";
   EXPECT_EQ(reason({.devices = {other}}), "no device can fence node2");
-  EXPECT_THAT(reason({.devices = {other}, .levels = {{1, {"b"}}}}),
-              HasSubstr("b is in its topology and names other nodes"));
+  EXPECT_THAT(
+      reason({.devices = {other}, .levels = {{1, {"b"}}}}),
+      HasSubstr("b is in the node's fencing topology, but is configured only for other nodes"));
 }
 
 TEST(FencingChoice, ADeviceWithoutTargetsIsAskedForThem) {

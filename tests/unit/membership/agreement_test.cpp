@@ -170,7 +170,7 @@ TEST(Agreement, NameOutlivesTheNodelist) {
 TEST(Agreement, DescribesBothRings) {
   Agreement agreement = joined_alone();
   agreement.ring_is(kThird, {1});
-  EXPECT_EQ(agreement.describe(), "ring 2.c, quorum last spoke of ring 1.4");
+  EXPECT_EQ(agreement.describe(), "current ring 2.c, last quorum notification for ring 1.4");
 }
 
 }  // namespace
