@@ -82,10 +82,11 @@ Result<QuorumDevice> device_args(const Strings& args, const std::string& model) 
     (is_generic ? device.generic : device.of_model) = *options;
   }
   if (device.model != "net") {
-    return fail(Errc::invalid_input, device.model.empty()
-                                         ? "write [NAME=VALUE]… model net host=HOST "
-                                           "algorithm=ffsplit|lms [heuristics NAME=VALUE…]"
-                                         : "'" + device.model + "' is not a model, use 'net'");
+    return fail(Errc::invalid_input,
+                device.model.empty()
+                    ? "no quorum device model specified. Use: [NAME=VALUE]... model net host=HOST "
+                      "algorithm=ffsplit|lms [heuristics NAME=VALUE...]"
+                    : "'" + device.model + "' is not a valid model value, use 'net'");
   }
   if (const auto algorithm = device.of_model.find("algorithm");
       algorithm != device.of_model.end() && algorithm->second.empty()) {
@@ -166,7 +167,8 @@ Status update_device(ConfSection& conf, const Strings& args) {
   for (const char* name : {"host", "algorithm"}) {
     const auto given = device->of_model.find(name);
     if (given != device->of_model.end() && given->second.empty()) {
-      return fail(Errc::invalid_input, formatted("{} cannot be removed", name));
+      return fail(Errc::invalid_input,
+                  formatted("cannot remove quorum device model option '{}': it is required", name));
     }
   }
   put_device(*section, *device);

@@ -53,9 +53,10 @@ ConfSection* node_called(ConfSection& conf, const std::string& name) {
 }
 
 Error no_nodelist() {
-  return fail(Errc::unsupported,
-              "corosync.conf has no nodelist: corosync finds its hosts by multicast. A host that "
-              "gets the same corosync.conf and authkey is in the cluster");
+  return fail(
+      Errc::unsupported,
+      "cannot add or remove nodes: corosync.conf has no nodelist, so corosync discovers nodes by "
+      "multicast. Any host with the same corosync.conf and authkey joins the cluster");
 }
 
 /// Of totem, for the link; null if there is none.
@@ -78,7 +79,7 @@ Result<int> link_number(const std::string& word) {
   return failure == std::errc() && end == word.data() + word.size() && number >= 0 &&
                  number < kMaxLinks
              ? Result<int>(number)
-             : fail(Errc::invalid_input, "'" + word + "' is no link number, use 0 to 7");
+             : fail(Errc::invalid_input, "'" + word + "' is not a valid link number, use 0 to 7");
 }
 
 Status check_links(const ConfSection& conf) {
@@ -241,13 +242,15 @@ Status add_link(ConfSection& conf, const Strings& args) {
   }
   if (number >= kMaxLinks || is_used(number)) {
     return number < kMaxLinks
-               ? fail(Errc::already_exists, formatted("Cannot add link '{}': it exists", number))
-               : fail(Errc::limit_exceeded, "a cluster has at most 8 links");
+               ? fail(Errc::already_exists,
+                      formatted("Cannot add link '{}': it already exists", number))
+               : fail(Errc::limit_exceeded,
+                      "cannot add a link: the cluster already has the maximum of 8 links");
   }
   for (const ConfSection* node : nodes_of(std::as_const(conf))) {
     if (!link->addresses.contains(name_of(*node))) {
-      return fail(Errc::invalid_input,
-                  "No address specified for node '" + name_of(*node) + "'; write NODE=ADDRESS");
+      return fail(Errc::invalid_input, "No address specified for node '" + name_of(*node) +
+                                           "'. Specify NODE=ADDRESS for every node");
     }
   }
   if (Status put = put_addresses(conf, number, link->addresses); !put) {
@@ -286,9 +289,10 @@ Status remove_links(ConfSection& conf, const Strings& links) {
       return fail(Errc::not_found, "Cannot remove non-existent link '" + link + "'");
     }
     if (*number == 0) {
-      return fail(Errc::unsupported,
-                  "link 0 stays: hosts are known by their addresses there. Give it others by "
-                  "cluster link update 0 NODE=ADDRESS…");
+      return fail(
+          Errc::unsupported,
+          "cannot remove link 0: mainstay identifies nodes by their addresses on this link. To "
+          "change the addresses, run 'mainstay cluster link update 0 NODE=ADDRESS...'");
     }
     for (ConfSection* node : nodes_of(conf)) {
       node->set(address_key(*number), "");
@@ -312,15 +316,15 @@ Status add_node(ConfSection& conf, const std::string& name, const Strings& addre
   }
   if (const std::size_t links = links_of(conf).size(); links != addresses.size()) {
     return fail(Errc::invalid_input,
-                formatted("the cluster has {} links, and {} addresses were given for {}; give one "
-                          "for each link as addr=ADDRESS",
+                formatted("cannot add node '{2}': the number of addresses ({1}) differs from the "
+                          "number of links ({0}). Specify one addr=ADDRESS for each link",
                           links, addresses.size(), name));
   }
   std::uint32_t id = 1;
   for (const ConfNode& node : known->nodes) {
     id = std::max(id, node.id + 1);
     if (node.name == name) {
-      return fail(Errc::already_exists, "node '" + name + "' is in the cluster already");
+      return fail(Errc::already_exists, "node '" + name + "' is already a member of the cluster");
     }
   }
   for (const std::string& address : addresses) {
@@ -329,7 +333,7 @@ Status add_node(ConfSection& conf, const std::string& name, const Strings& addre
     }
     if (const std::string owner = other_owner(conf, 0, {}, name, address); !owner.empty()) {
       return fail(Errc::already_exists,
-                  formatted("address {} belongs to node '{}'", address, owner));
+                  formatted("address '{}' is already used by node '{}'", address, owner));
     }
   }
   ConfSection& node = conf.sections("nodelist").front()->add_section("node");
@@ -357,10 +361,9 @@ Status remove_nodes(ConfSection& conf, const Strings& names) {
     }
   }
   if (nodes_of(conf).empty()) {
-    return fail(
-        Errc::invalid_input,
-        "No nodes would be left in the cluster; to destroy it use 'mainstay cluster destroy "
-        "--all'");
+    return fail(Errc::invalid_input,
+                "No nodes would be left in the cluster. To destroy the cluster, use 'mainstay "
+                "cluster destroy --all'");
   }
   settle_two_node(conf);
   return Done{};

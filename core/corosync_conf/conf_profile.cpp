@@ -16,7 +16,8 @@ unsigned number_of(const ConfSection& totem, const char* name, unsigned otherwis
 
 Status put_profile(ConfSection& conf, const std::string& name) {
   if (name != "fast" && name != "default") {
-    return fail(Errc::invalid_input, "'" + name + "' is not a profile, use 'default' or 'fast'");
+    return fail(Errc::invalid_input,
+                "'" + name + "' is not a valid profile, use 'default' or 'fast'");
   }
   conf.section("totem").set("token", name == "fast" ? "500" : "");
   conf.section("totem").set("consensus", name == "fast" ? "100" : "");

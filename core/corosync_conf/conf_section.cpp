@@ -19,15 +19,16 @@ std::string path_below(const std::string& above, std::string_view name) {
 /// `above`: the path of the open section.
 Status check_line(const ConfLine& line, const std::string& above) {
   if (line.kind == ConfLine::Kind::closes && above.empty()) {
-    return fail(Errc::invalid_input, "'}' closes no section");
+    return fail(Errc::invalid_input, "unexpected '}': no section is open");
   }
   if (!line.name.empty() && path_below(above, line.name).size() > kMaxPath) {
-    return fail(Errc::invalid_input, "the sections and the name are too long together");
+    return fail(Errc::invalid_input,
+                "the key, including the names of its sections, is longer than 254 characters");
   }
   if (line.kind == ConfLine::Kind::sets && above == "nodelist.node" && line.name == "nodeid" &&
       !parse_node_id(line.value)) {
     return fail(Errc::invalid_input,
-                formatted("nodeid '{}' is no number from 1 to 4294967295", line.value));
+                formatted("nodeid '{}' is not an integer from 1 to 4294967295", line.value));
   }
   return Done{};
 }
@@ -36,7 +37,7 @@ Status check_line(const ConfLine& line, const std::string& above) {
 
 Result<ConfSection> ConfSection::parse(std::string_view text) {
   if (text.size() > kMaxCorosyncConf) {
-    return fail(Errc::limit_exceeded, "corosync.conf is longer than 1 MiB");
+    return fail(Errc::limit_exceeded, "corosync.conf is larger than the limit of 1 MiB");
   }
   ConfSection root;
   std::vector<std::pair<ConfSection*, std::string>> open{{&root, ""}};

@@ -26,10 +26,9 @@ bool is_ipv6(const std::string& address) {
 
 Status check_name(std::string_view what, std::string_view name) {
   if (!consists_of(name, "-_.") || name.front() == '-' || name.size() > 255) {
-    return fail(Errc::invalid_input,
-                formatted("{} '{}' must be 1 to 255 letters, digits, '-', '_' or '.', and not "
-                          "begin with '-'",
-                          what, name));
+    return fail(Errc::invalid_input, formatted("{} '{}' must be 1 to 255 letters, digits, '-', '_' "
+                                               "or '.', and must not begin with '-'",
+                                               what, name));
   }
   return Done{};
 }
@@ -39,8 +38,9 @@ Status check(const CorosyncConf& conf) {
     return name;
   }
   if (conf.nodes.empty() || conf.nodes.size() > kMaxConfNodes) {
-    return fail(Errc::invalid_input, formatted("a cluster has 1 to {} nodes, {} were given",
-                                               kMaxConfNodes, conf.nodes.size()));
+    return fail(Errc::invalid_input,
+                formatted("a cluster must have 1 to {} nodes, but {} were specified", kMaxConfNodes,
+                          conf.nodes.size()));
   }
   std::set<std::uint32_t> ids;
   std::set<std::string> names;
@@ -51,15 +51,15 @@ Status check(const CorosyncConf& conf) {
     }
     if (node.id == 0 || !ids.insert(node.id).second) {
       return fail(Errc::invalid_input,
-                  formatted("nodeid {} of node {} is 0 or taken", node.id, node.name));
+                  formatted("nodeid {} of node {} is 0 or already in use", node.id, node.name));
     }
     if (!names.insert(node.name).second) {
-      return fail(Errc::invalid_input, formatted("node {} is given twice", node.name));
+      return fail(Errc::invalid_input, formatted("node {} is specified twice", node.name));
     }
     if (!addresses.insert(node.address).second) {
-      return fail(
-          Errc::invalid_input,
-          formatted("address {} of node {} belongs to another node too", node.address, node.name));
+      return fail(Errc::invalid_input,
+                  formatted("address {} of node {} is already used by another node", node.address,
+                            node.name));
     }
   }
   return Done{};
@@ -73,8 +73,8 @@ Status check_node(const ConfNode& node) {
   }
   if (!consists_of(node.address, "-_.:")) {
     return fail(Errc::invalid_input,
-                formatted("address '{}' of node {} is neither a host name nor an IP address "
-                          "without a zone, which is all that corosync takes",
+                formatted("address '{}' of node {} is invalid: corosync requires a host name or an "
+                          "IP address without a zone ID",
                           node.address, node.name));
   }
   return Done{};
@@ -87,10 +87,14 @@ Result<std::vector<ConfNode>> parse_node_arguments(const std::vector<std::string
     if (word.find('=') == std::string::npos) {
       nodes.push_back({static_cast<std::uint32_t>(nodes.size() + 1), word, {}});
     } else if (!word.starts_with(prefix)) {
-      return fail(Errc::invalid_input,
-                  formatted("unknown node option '{}', the one known is addr=ADDRESS", word));
+      return fail(
+          Errc::invalid_input,
+          formatted("unknown node option '{}'. The only node option is addr=ADDRESS", word));
     } else if (nodes.empty() || !nodes.back().address.empty()) {
-      return fail(Errc::invalid_input, formatted("'{}' must follow the one node it is for", word));
+      return fail(
+          Errc::invalid_input,
+          formatted("'{}' must follow a node name, and only one address is allowed for each node",
+                    word));
     } else {
       nodes.back().address = word.substr(prefix.size());
       if (nodes.back().address.empty()) {
@@ -136,9 +140,10 @@ Status settle_addresses(CorosyncConf& conf,
                        join(candidates[i], " and "));
     }
   }
-  return fail(Errc::conflict,
-              "corosync wants either IPv4 or IPv6 addresses for all nodes, but " + who +
-                  "; give addresses of one kind as addr=ADDRESS, or add them to /etc/hosts or DNS");
+  return fail(
+      Errc::conflict,
+      "corosync requires the same IP version (IPv4 or IPv6) on all nodes, but " + who +
+          ". Specify addresses of one version with addr=ADDRESS, or add them to /etc/hosts or DNS");
 }
 
 Result<std::string> render_corosync_conf(const CorosyncConf& conf) {

@@ -26,11 +26,11 @@ std::string_view name_in(std::string_view text) {
 
 Result<ConfLine> opening(std::string_view name, std::string_view behind) {
   if (name.empty()) {
-    return fail(Errc::invalid_input, "there is no name before '{'");
+    return fail(Errc::invalid_input, "missing section name before '{'");
   }
   if (!behind.empty()) {
     return fail(Errc::invalid_input,
-                formatted("'{}' stands behind '{{'; write it on a line of its own", behind));
+                formatted("unexpected '{}' after '{{'. Move it to a separate line", behind));
   }
   return ConfLine{.kind = ConfLine::Kind::opens, .name = name};
 }
@@ -39,9 +39,8 @@ Result<ConfLine> opening(std::string_view name, std::string_view behind) {
 
 Result<ConfLine> read_conf_line(std::string_view line) {
   if (line.size() > kMaxLine) {
-    return fail(Errc::invalid_input, formatted("the line is longer than the {} characters that "
-                                               "corosync reads",
-                                               kMaxLine));
+    return fail(Errc::invalid_input,
+                formatted("the line is longer than corosync's limit of {} characters", kMaxLine));
   }
   line = trim(line.ends_with('\r') ? line.substr(0, line.size() - 1) : line);
   if (line.empty() || line.front() == '#') {
@@ -53,7 +52,7 @@ Result<ConfLine> read_conf_line(std::string_view line) {
   if (const std::size_t colon = line.find(':'); colon != std::string_view::npos) {
     const std::string_view name = name_in(line.substr(0, colon));
     if (name.empty()) {
-      return fail(Errc::invalid_input, "there is no name before ':'");
+      return fail(Errc::invalid_input, "missing key before ':'");
     }
     return ConfLine{
         .kind = ConfLine::Kind::sets, .name = name, .value = trim(line.substr(colon + 1))};
@@ -64,8 +63,10 @@ Result<ConfLine> read_conf_line(std::string_view line) {
   return fail(
       Errc::invalid_input,
       line.find('}') != std::string_view::npos
-          ? formatted("'{}' has more than the '}}' that closes a section", line)
-          : formatted("'{}' neither opens nor closes a section nor is a 'key: value'", line));
+          ? formatted(
+                "invalid line '{}': the '}}' that closes a section must be on a separate line",
+                line)
+          : formatted("invalid line '{}': expected 'key: value', 'section {{' or '}}'", line));
 }
 
 }  // namespace mainstay::corosync_conf

@@ -54,7 +54,7 @@ Result<CorosyncConf> parse_corosync_conf(std::string_view text) {
   });
   if (conf.nodes.size() > kMaxConfNodes) {
     return fail(Errc::limit_exceeded,
-                formatted("corosync.conf: more than {} nodes", kMaxConfNodes));
+                formatted("corosync.conf lists more than the maximum of {} nodes", kMaxConfNodes));
   }
   for (ConfNode& node : conf.nodes) {
     if (node.name.empty()) {

@@ -63,7 +63,10 @@ Status check_option(const std::string& name, const std::string& value, const std
   return read && read->name == name && read->value == value
              ? check_option_value(what, name, value)
              : fail(Errc::invalid_input,
-                    formatted("corosync would not read '{}' as it is meant", written));
+                    formatted("cannot write '{}' to corosync.conf: corosync would not parse it as "
+                              "this option and value. Check the value's length, braces and "
+                              "surrounding whitespace",
+                              written));
 }
 
 Result<Options> known_options(const Strings& args, const std::string& what,
@@ -112,7 +115,10 @@ Status put_options(ConfSection& conf, const std::string& keyword, const Strings&
       std::find_if(kGroups.begin(), kGroups.end(),
                    [&](const OptionGroup& each) { return each.keyword == keyword; });
   if (group == kGroups.end()) {
-    return fail(Errc::invalid_input, "'" + join(args, " ") + "' is not understood here");
+    return fail(
+        Errc::invalid_input,
+        "'" + join(args, " ") +
+            "' does not follow an option group: transport, compression, crypto, totem or quorum");
   }
   const auto options = known_options(args, keyword, group->names);
   if (!options) {

@@ -36,8 +36,8 @@ Result<std::vector<std::string>> resolve_addresses(const std::string& host_name)
   hints.ai_socktype = SOCK_DGRAM;
   addrinfo* found = nullptr;
   if (const int answer = ::getaddrinfo(host_name.c_str(), nullptr, &hints, &found); answer != 0) {
-    return fail(Errc::not_found, "resolve " + host_name + ": " + ::gai_strerror(answer) +
-                                     "; give the node's address as addr=ADDRESS");
+    return fail(Errc::not_found, "cannot resolve " + host_name + ": " + ::gai_strerror(answer) +
+                                     ". Specify the node's address with addr=ADDRESS");
   }
   const std::unique_ptr<addrinfo, decltype(&::freeaddrinfo)> owned(found, &::freeaddrinfo);
   std::vector<std::string> addresses;
@@ -53,8 +53,8 @@ Result<std::vector<std::string>> resolve_addresses(const std::string& host_name)
   if (addresses.empty()) {
     return fail(Errc::invalid_input,
                 host_name +
-                    " has only loopback or link-local addresses, by which corosync cannot reach "
-                    "other hosts: correct /etc/hosts or give addr=ADDRESS");
+                    " resolves only to loopback or link-local addresses, which corosync cannot use "
+                    "to reach other nodes. Correct /etc/hosts or specify addr=ADDRESS");
   }
   return addresses;
 }

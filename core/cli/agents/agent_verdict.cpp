@@ -72,7 +72,7 @@ Result<conformance::Answer> ask(const Invocation& invocation, const model::Agent
     return plugin.error();
   }
   const std::string program = libexec_program("mainstay-agent-host");
-  conformance::Answer answer{.fault = "it is a script"};
+  conformance::Answer answer{.fault = "the agent is a script"};
   if (!plugin->empty()) {
     conformance::Step thorough = step;
     if (fresh && ::geteuid() == 0) {
@@ -101,7 +101,7 @@ Result<std::optional<Complaint>> problem_of(const Invocation& invocation, const 
     return answer.error();
   }
   if (answer->timed_out || !answer->fault.empty()) {
-    return fail(Errc::unavailable, answer->timed_out ? "it did not answer in time" : answer->fault);
+    return fail(Errc::unavailable, answer->timed_out ? "the agent timed out" : answer->fault);
   }
   if (answer->exit_code == model::kOcfOk || answer->exit_code == model::kOcfErrUnimplemented) {
     return std::optional<Complaint>();
@@ -119,7 +119,8 @@ Strings device_errors(const Invocation& invocation, const cib::Document& cib) {
   for (const std::string& id : state ? report::untried_devices(*state) : Strings()) {
     const auto problem = problem_of(invocation, cib, id, false, true);
     if (problem && *problem) {  // where the agent is not installed it cannot be asked
-      lines.push_back("the agent of " + id + " refuses its parameters: " + (*problem)->text);
+      lines.push_back("the agent of fence device " + id +
+                      " rejects its parameters: " + (*problem)->text);
     }
   }
   std::ranges::copy(devices_without_targets(invocation, cib), std::back_inserter(lines));
@@ -140,8 +141,8 @@ Strings devices_without_targets(const Invocation& invocation, const cib::Documen
     if (info &&
         !agent::can_find_targets({device.parameters.begin(), device.parameters.end()}, *info)) {
       lines.push_back(formatted(
-          "{0} fences no node, because its agent cannot list targets. Name them with: mainstay "
-          "stonith update {0} pcmk_host_list=NODE",
+          "fence device {0} cannot fence any node, because its agent cannot list targets. Set the "
+          "targets with: mainstay stonith update {0} pcmk_host_list=NODE",
           device.id));
     }
   }
@@ -151,10 +152,9 @@ Strings devices_without_targets(const Invocation& invocation, const cib::Documen
 Result<conformance::Answer> act_here(const Invocation& invocation, const cib::Document& cib,
                                      const std::string& id, const std::string& action) {
   const auto command_args = question(cib, id, action);
-  return command_args
-             ? ask(invocation, command_args->first, command_args->second, false, true)
-             : Result<conformance::Answer>(
-                   fail(Errc::not_found, "unable to find a resource with its own agent: " + id));
+  return command_args ? ask(invocation, command_args->first, command_args->second, false, true)
+                      : Result<conformance::Answer>(
+                            fail(Errc::not_found, "unable to find a primitive resource: " + id));
 }
 
 Result<conformance::Answer> query_device_here(const fencing::Device& device,

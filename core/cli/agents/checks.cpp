@@ -74,24 +74,24 @@ class Maker {
   }
 
   void stopped() {
-    add("before the first start, monitor says that it does not run", monitor(), {kOcfNotRunning})
+    add("monitor reports 'not running' before the first start", monitor(), {kOcfNotRunning})
         .essential = true;
-    add("so does a probe, or that it is not installed", step("monitor"),
+    add("a probe reports 'not running' or 'not installed' before the first start", step("monitor"),
         {kOcfNotRunning, kOcfErrInstalled});
     if (agent::has_action(subject_.info, "validate-all")) {
       add("validate-all accepts the parameters", step("validate-all"));
     }
-    add("stop of what never ran succeeds", step("stop"));
+    add("stop succeeds before the first start", step("stop"));
   }
 
   void started() {
     add("start succeeds", step("start")).essential = true;
-    add("then monitor says that it runs", monitor());
-    add("so does a probe", step("monitor"));
-    add("start of what runs already succeeds", step("start"));
-    add("and it still runs", monitor());
+    add("monitor reports 'running' after start", monitor());
+    add("a probe reports 'running' after start", step("monitor"));
+    add("start succeeds when the resource is already running", step("start"));
+    add("monitor reports 'running' after the repeated start", monitor());
     if (subject_.native) {
-      add("an agent host that knows nothing of it finds that it runs", monitor()).host =
+      add("monitor reports 'running' after a restart of the agent host", monitor()).host =
           Host::fresh;
     }
     add("notify succeeds or is not implemented", step("notify"), {kOcfOk, kOcfErrUnimplemented});
@@ -106,21 +106,21 @@ class Maker {
     if (!promotes()) {
       return;
     }
-    add("demote of what is not promoted succeeds", step("demote"));
+    add("demote succeeds when the resource is not promoted", step("demote"));
     add("promote succeeds", step("promote"));
-    add("then monitor says that it runs promoted", monitor(), {kOcfRunningPromoted});
-    add("promote of what is promoted succeeds", step("promote"));
-    add("and it is still promoted", monitor(), {kOcfRunningPromoted});
+    add("monitor reports 'promoted' after promote", monitor(), {kOcfRunningPromoted});
+    add("promote succeeds when the resource is already promoted", step("promote"));
+    add("monitor reports 'promoted' after the repeated promote", monitor(), {kOcfRunningPromoted});
     add("demote succeeds", step("demote"));
-    add("then monitor says that it runs, not promoted", monitor());
-    add("demote once more succeeds", step("demote"));
+    add("monitor reports 'running' (unpromoted) after demote", monitor());
+    add("a repeated demote succeeds", step("demote"));
   }
 
   void optional_actions() {
     for (const char* action : {"reload-agent", "reload"}) {
       if (agent::has_action(subject_.info, action)) {
         add(formatted("{} succeeds", action), step(action));
-        add(formatted("and it runs after {}", action), monitor());
+        add(formatted("monitor reports 'running' after {}", action), monitor());
       }
     }
     if (agent::has_action(subject_.info, "migrate_to") &&
@@ -128,38 +128,37 @@ class Maker {
       for (const char* action : {"migrate_to", "migrate_from"}) {
         Step migration = step(action);
         migration.meta["migrate_source"] = migration.meta["migrate_target"] = subject_.node;
-        add(formatted("{} to and from this very host succeeds", action), migration).undecided = {
-            kOcfErrGeneric};
+        add(formatted("{} succeeds with this node as source and target", action), migration)
+            .undecided = {kOcfErrGeneric};
       }
-      add("and it runs after the migration", monitor());
+      add("monitor reports 'running' after the migration", monitor());
     }
   }
 
   void stopped_again() {
     add("stop succeeds", step("stop"));
-    add("then monitor says that it does not run", monitor(), {kOcfNotRunning});
-    add("stop of what is stopped succeeds", step("stop"));
-    add("and it still does not run", monitor(), {kOcfNotRunning});
-    add("it can be started again", step("start"));
-    add("and runs again", monitor());
-    add("and can be stopped again", step("stop"));
-    add("and does not run again", monitor(), {kOcfNotRunning});
+    add("monitor reports 'not running' after stop", monitor(), {kOcfNotRunning});
+    add("stop succeeds when the resource is already stopped", step("stop"));
+    add("monitor reports 'not running' after the repeated stop", monitor(), {kOcfNotRunning});
+    add("start succeeds after stop", step("start"));
+    add("monitor reports 'running' after the restart", monitor());
+    add("stop succeeds after the restart", step("stop"));
+    add("monitor reports 'not running' after the restart and stop", monitor(), {kOcfNotRunning});
     if (subject_.native) {
-      add("and no process is left that has ended and is not waited for", monitor(),
-          {kOcfNotRunning})
-          .host = Host::examined;
+      add("no zombie processes remain after stop", monitor(), {kOcfNotRunning}).host =
+          Host::examined;
     }
   }
 
   void refusals() {
-    add("an action that nobody knows is not implemented", step("no-such-action"),
+    add("an unknown action returns 'unimplemented'", step("no-such-action"),
         {kOcfErrUnimplemented});
     for (const agent::ParameterInfo& parameter : subject_.info.parameters) {
       if (parameter.required) {
         Step lacking =
             step(agent::has_action(subject_.info, "validate-all") ? "validate-all" : "start");
         lacking.parameters.erase(parameter.name);
-        add(formatted("{} without the required parameter {} is a wrong configuration",
+        add(formatted("{} returns 'not configured' without the required parameter {}",
                       lacking.action, parameter.name),
             lacking, {kOcfErrConfigured});
       }
@@ -170,34 +169,35 @@ class Maker {
     if (!obstacle_to_second(subject_).empty()) {
       return;
     }
-    add("it starts beside a second instance", step("start"));
-    Check& another =
-        add("which does not run because the first one does", monitor(kSecond), {kOcfNotRunning});
+    add("the first of two instances starts", step("start"));
+    Check& another = add("the second instance is not running while only the first is started",
+                         monitor(kSecond), {kOcfNotRunning});
     const auto& parameters = subject_.info.parameters;
     if (std::none_of(parameters.begin(), parameters.end(),
                      [](const agent::ParameterInfo& parameter) { return parameter.unique; })) {
       another.undecided = {kOcfOk};  // nothing tells instances apart
     }
-    another.otherwise = "what is tested exists once on a host";
+    another.otherwise = "the resource can exist only once on a node";
     another.essential = true;
-    add("the first one stops", step("stop"));
+    add("the first instance stops", step("stop"));
     const auto both = [&](std::string claim, std::vector<Step> steps, int accepted) {
       checks_.push_back({std::move(claim), std::move(steps), {accepted}});
     };
-    both("two instances start at the same time", {step("start"), step("start", kSecond)}, kOcfOk);
-    both("both run", {monitor(), monitor(kSecond)}, kOcfOk);
-    both("one is stopped", {step("stop")}, kOcfOk);
-    both("and does not run any more", {monitor()}, kOcfNotRunning);
-    both("while the other one still does", {monitor(kSecond)}, kOcfOk);
-    both("both are stopped at the same time", {step("stop"), step("stop", kSecond)}, kOcfOk);
-    both("and neither runs", {monitor(), monitor(kSecond)}, kOcfNotRunning);
+    both("two instances start concurrently", {step("start"), step("start", kSecond)}, kOcfOk);
+    both("monitor reports 'running' for both instances", {monitor(), monitor(kSecond)}, kOcfOk);
+    both("the first instance stops while the second is running", {step("stop")}, kOcfOk);
+    both("monitor reports 'not running' for the first instance", {monitor()}, kOcfNotRunning);
+    both("monitor still reports 'running' for the second instance", {monitor(kSecond)}, kOcfOk);
+    both("two instances stop concurrently", {step("stop"), step("stop", kSecond)}, kOcfOk);
+    both("monitor reports 'not running' for both instances", {monitor(), monitor(kSecond)},
+         kOcfNotRunning);
   }
 
   void leaks() {
-    add("it starts once more", step("start"));
-    add("many monitors leave no descriptor, thread or memory behind", monitor()).host =
+    add("start succeeds before the leak check", step("start"));
+    add("repeated monitors leak no file descriptors, threads or memory", monitor()).host =
         Host::measured;
-    add("it stops once more", step("stop"));
+    add("stop succeeds after the leak check", step("stop"));
   }
 
   /// The least timeout that the agent advises; of several depths the longest.
@@ -238,8 +238,10 @@ std::string obstacle_to_second(const Subject& subject) {
     const auto second = subject.second.find(parameter.name);
     if (parameter.unique && !value.empty() &&
         (second == subject.second.end() || second->second == value)) {
-      return formatted("two instances need two values of {}: append 'second {}=VALUE'",
-                       parameter.name, parameter.name);
+      return formatted(
+          "a second instance requires a different value of {}. Append 'second {}=VALUE' to the "
+          "command",
+          parameter.name, parameter.name);
     }
   }
   return {};

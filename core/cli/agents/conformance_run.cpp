@@ -69,7 +69,7 @@ class CheckRun {
   void check_metadata() {
     const auto complaints =
         conformance::metadata_complaints(agent_.metadata, agent_.subject.info.type);
-    found("meta-data is valid by OCF's resource agent API 1.1",
+    found("meta-data conforms to the OCF resource agent API 1.1",
           complaints.empty() ? Verdict{}
                              : Verdict{Outcome::failed, formatted("{}", join(complaints, "; "))});
   }
@@ -83,9 +83,10 @@ class CheckRun {
       all_held = all_held && verdict.outcome != Outcome::failed;
       found(check.claim, verdict);
       if (verdict.outcome != Outcome::held && check.essential) {
-        found("the other checks",
-              {Outcome::left_out, touched ? "they mean nothing without this one"
-                                          : "nothing is done to what may be in use"});
+        found("the remaining checks",
+              {Outcome::left_out,
+               touched ? "they depend on the previous check"
+                       : "the resource may be in use, so it is not started or stopped"});
         if (touched) {
           host_.run(conformance::clean_up(agent_.subject));
         }
@@ -130,8 +131,8 @@ class CheckRun {
         static_cast<double>(answer.took.count()) / static_cast<double>(step.timeout.count());
     if (slowest_.empty() || share > slowest_share_) {
       slowest_share_ = share;
-      slowest_ = formatted("no action came nearer to its timeout than {}: {} ms of {} ms",
-                           step.action, answer.took.count(), step.timeout.count());
+      slowest_ = formatted("the action closest to its timeout was {}: {} ms of {} ms", step.action,
+                           answer.took.count(), step.timeout.count());
     }
   }
 
@@ -206,12 +207,12 @@ Result<TestedAgent> find_tested_agent(const std::string& host_program, const std
   }
   auto info = ocf::parse_metadata(*metadata);
   if (!info) {
-    return within("meta-data of " + agent, info.error());
+    return within("cannot parse the meta-data of " + agent, info.error());
   }
   if (info->type == "*") {
     return fail(Errc::invalid_input,
-                "this plugin serves every type of a class: name one, as "
-                "systemd:TYPE");
+                "this plugin implements a whole resource class. Specify an agent of the class, "
+                "such as systemd:TYPE");
   }
   tested.metadata = *metadata;
   if (tested.name.type.empty()) {
@@ -233,7 +234,7 @@ Result<std::vector<Finding>> run_conformance(const std::string& host_program,
                                              const std::function<void(const Finding&)>& tell) {
   const TemporaryDirectory state;  // files of what is tested must not meet those of the cluster
   if (state.path().empty()) {
-    return fail_errno("directory for the state of what is tested");
+    return fail_errno("cannot create a temporary state directory for the test");
   }
   std::vector<std::string> arguments = {host_program};
   if (agent.subject.native) {

@@ -40,7 +40,7 @@ class Reader {
  public:
   std::vector<std::string> read(const pugi::xml_node& agent, std::string_view type) {
     if (std::string_view(agent.name()) != "resource-agent") {
-      complain("the document is no resource-agent");
+      complain("the root element is not resource-agent");
       return std::move(complaints_);
     }
     if (type != agent.attribute("name").value()) {
@@ -50,7 +50,7 @@ class Reader {
     know(agent, "resource-agent", {"name", "version"},
          {"version", "longdesc", "shortdesc", "parameters", "actions", "special"});
     if (std::string_view(agent.child_value("version")).empty()) {
-      complain("element version, the version of the API, is missing");
+      complain("the version element (the OCF API version) is missing");
     }
     describe(agent, "resource-agent");
     for (const pugi::xml_node& parameter : agent.child("parameters").children()) {
@@ -61,14 +61,14 @@ class Reader {
     }
     for (const char* action : {"start", "stop", "monitor", "meta-data"}) {
       if (!actions_.contains(action)) {
-        complain(formatted("action {} is missing: every agent has it", action));
+        complain(formatted("required action {} is missing", action));
       }
     }
     if (actions_.contains("promote") != actions_.contains("demote")) {
-      complain("of promote and demote there must be both or neither");
+      complain("promote and demote must both be listed, or neither");
     }
     if (actions_.contains("migrate_to") != actions_.contains("migrate_from")) {
-      complain("of migrate_to and migrate_from there must be both or neither");
+      complain("migrate_to and migrate_from must both be listed, or neither");
     }
     return std::move(complaints_);
   }
@@ -102,19 +102,20 @@ class Reader {
   void check_flag(const pugi::xml_node& node, const std::string& what, const char* name) {
     const pugi::xml_attribute flag = node.attribute(name);
     if (flag && !is_flag(flag.value())) {
-      complain(formatted("{}: {}=\"{}\" is neither 0 nor 1", what, name, flag.value()));
+      complain(formatted("{}: {}=\"{}\" must be 0 or 1", what, name, flag.value()));
     }
   }
 
   void read_parameter(const pugi::xml_node& node) {
     const std::string name = node.attribute("name").value();
     if (std::string_view(node.name()) != "parameter" || name.empty()) {
-      complain(formatted("parameters holds a {} without a name", node.name()));
+      complain(
+          formatted("parameters contains a {} element that is not a named parameter", node.name()));
       return;
     }
     const std::string what = "parameter " + name;
     if (!parameters_.insert(name).second) {
-      complain(what + " is described twice");
+      complain(what + " is listed twice");
     }
     know(node, what, {"name", "unique", "unique-group", "required", "reloadable"},
          {"deprecated", "longdesc", "shortdesc", "content"});
@@ -124,7 +125,7 @@ class Reader {
     }
     const pugi::xml_node content = node.child("content");
     if (std::string_view(content.attribute("type").value()).empty()) {
-      complain(what + " has no content with a type");
+      complain(what + " has no content element with a type");
     }
     check_default(content, what);
   }
@@ -137,7 +138,7 @@ class Reader {
                        (type == "boolean" && !contains(booleans, value)) ||
                        (type == "time" && !is_time(value));
     if (!value.empty() && wrong) {
-      complain(formatted("{}: the default '{}' is no {}", what, value, type));
+      complain(formatted("{}: the default '{}' is not a valid {}", what, value, type));
     }
     if (type == "select") {
       const auto options = content.children("option");
@@ -145,7 +146,7 @@ class Reader {
         return value == option.attribute("value").value();
       });
       if (content.child("option").empty() || (!value.empty() && !offered)) {
-        complain(what + ": select lacks options, or its default is none of them");
+        complain(what + ": type select requires options, and the default must be one of them");
       }
     }
   }
@@ -153,7 +154,7 @@ class Reader {
   void read_action(const pugi::xml_node& node) {
     const std::string name = node.attribute("name").value();
     if (std::string_view(node.name()) != "action" || name.empty()) {
-      complain(formatted("actions holds a {} without a name", node.name()));
+      complain(formatted("actions contains a {} element that is not a named action", node.name()));
       return;
     }
     const std::string what = "action " + name;
@@ -161,7 +162,7 @@ class Reader {
         formatted("{} depth {} role {}", name, node.attribute("depth").as_int(),
                   node.attribute("role").value());
     if (!kinds_.insert(kind).second) {
-      complain(what + " is there twice with the same depth and role");
+      complain(what + " is listed twice with the same depth and role");
     }
     actions_.insert(name);
     know(node, what, {"name", "timeout", "interval", "depth", "role", "start-delay"}, {});
@@ -171,12 +172,12 @@ class Reader {
     for (const char* time : {"timeout", "interval", "start-delay"}) {
       const pugi::xml_attribute value = node.attribute(time);
       if (value && !is_time(value.value())) {
-        complain(formatted("{}: {}=\"{}\" is no time", what, time, value.value()));
+        complain(formatted("{}: {}=\"{}\" is not a valid duration", what, time, value.value()));
       }
     }
     const pugi::xml_attribute depth = node.attribute("depth");
     if (depth && !is_integer(depth.value())) {
-      complain(formatted("{}: depth=\"{}\" is no number", what, depth.value()));
+      complain(formatted("{}: depth=\"{}\" is not an integer", what, depth.value()));
     }
     const Names roles = {"", "Promoted", "Unpromoted", "Started", "Stopped", "Master", "Slave"};
     if (!contains(roles, node.attribute("role").value())) {
@@ -197,7 +198,8 @@ std::vector<std::string> metadata_complaints(std::string_view xml, std::string_v
   // A DOCTYPE is skipped and nothing is ever fetched.
   const pugi::xml_parse_result parsed = document.load_buffer(xml.data(), xml.size());
   if (!parsed) {
-    return {formatted("no well-formed XML: {} at byte {}", parsed.description(), parsed.offset)};
+    return {formatted("the XML is not well-formed: {} at byte {}", parsed.description(),
+                      parsed.offset)};
   }
   return Reader().read(document.document_element(), type);
 }

@@ -27,8 +27,8 @@ Status check_name(const std::string& name, const std::string& what) {
                     });
   if (!fits) {
     return fail(Errc::invalid_input,
-                formatted("'{}' cannot be the name of {}: begin with a letter and go on with "
-                          "letters, digits, - and _, {} characters at most",
+                formatted("'{}' is not a valid name for {}. Use letters, digits, '-' and '_', "
+                          "begin with a letter, and use at most {} characters",
                           name, what, kMaxName));
   }
   return Done{};
@@ -72,9 +72,9 @@ Result<std::map<std::string, std::string>> agent_project(const std::string& name
     }
   }
   if (name == "test" || name == "install" || name == "all" || name == "clean") {
-    return fail(
-        Errc::invalid_input,
-        formatted("'{}' cannot be the name of an agent: make has a target of that name", name));
+    return fail(Errc::invalid_input, formatted("'{}' is not a valid name for an agent: it is a "
+                                               "reserved make target. Choose another name",
+                                               name));
   }
   std::map<std::string, std::string> files;
   for (const auto& [file, text] : kAgentTemplate) {

@@ -144,7 +144,7 @@ class TestHost::Reactor {
              [this](const std::string& fault) {
                gone_ = true;
                if (fault_.empty()) {
-                 fault_ = "its agent host ended (" + fault + ")";
+                 fault_ = "the agent host exited (" + fault + ")";
                }
              }});
     if (!started) {
@@ -154,7 +154,7 @@ class TestHost::Reactor {
     wait(executor::steady_now() + kReadyLimit, [this] { return ready_ || !process_; });
     if (!ready_ && process_) {
       process_.reset();
-      return "its agent host was not ready after 10 s";
+      return "the agent host was not ready after 10 s";
     }
     return process_ ? std::string() : fault_;
   }
@@ -174,7 +174,8 @@ class TestHost::Reactor {
       answer.timed_out = ended->ending == executor::Ending::timed_out;
       answer.took = executor::steady_now() - begin_;
       if (ended->ending == executor::Ending::declined) {
-        answer.fault = "it leaves these parameters to the script: " + ended->reason;
+        answer.fault =
+            "the native agent requires the OCF script for these parameters: " + ended->reason;
       }
       running_.erase(found);
     }

@@ -26,15 +26,15 @@ Verdict judge(const Check& check, const std::vector<Answer>& answers) {
     const Answer& answer = answers[i];
     const Step& step = check.steps[i];
     if (answer.timed_out) {
-      return {Outcome::failed, formatted("{} had not ended after its timeout of {} ms", step.action,
-                                         step.timeout.count())};
+      return {Outcome::failed,
+              formatted("{} timed out after {} ms", step.action, step.timeout.count())};
     }
     if (!answer.fault.empty()) {
       return {Outcome::failed, formatted("{}: {}", step.action, answer.fault)};
     }
     if (contains(check.undecided, answer.exit_code)) {
       return {Outcome::left_out, check.otherwise.empty()
-                                     ? formatted("{} gave exit code {}{}", step.action,
+                                     ? formatted("{} returned exit code {}{}", step.action,
                                                  answer.exit_code, reason_text(answer))
                                      : check.otherwise};
     }
@@ -44,7 +44,7 @@ Verdict judge(const Check& check, const std::vector<Answer>& answers) {
         accepted.push_back(std::to_string(code));
       }
       return {Outcome::failed,
-              formatted("{} gave exit code {}{} instead of {}", step.action, answer.exit_code,
+              formatted("{} returned exit code {}{} instead of {}", step.action, answer.exit_code,
                         reason_text(answer), join(accepted, " or "))};
     }
   }
@@ -66,8 +66,8 @@ Verdict judge_growth(const Use& before, const Use& after, long repeated) {
   if (grown.empty()) {
     return {};
   }
-  return {Outcome::failed,
-          formatted("during {} monitors the agent host grew: {}", repeated, join(grown, ", "))};
+  return {Outcome::failed, formatted("the agent host's usage grew during {} monitors: {}", repeated,
+                                     join(grown, ", "))};
 }
 
 Verdict judge_remains(const Use& use) {
@@ -75,8 +75,8 @@ Verdict judge_remains(const Use& use) {
     return {};
   }
   return {Outcome::failed,
-          formatted("zombies: {}. Wait for a process that an action has started, or start a server "
-                    "so that it is not the agent host's child",
+          formatted("zombie processes: {}. Wait for each process that an action starts, or start "
+                    "the server so that it is not a child of the agent host",
                     join(use.zombies, ", "))};
 }
 

@@ -72,7 +72,8 @@ Result<Snapshot> CibAccess::load_now() const {
 
 Status CibAccess::write(const std::string& xml) const {
   if (file_.ends_with(".bz2")) {
-    return fail(Errc::unsupported, file_ + " is compressed: decompress it to change it");
+    return fail(Errc::unsupported,
+                file_ + " cannot be modified because it is compressed. Decompress it first");
   }
   return writing_ == Writing::anew ? write_file(file_, xml) : overwrite_file(file_, xml);
 }
@@ -116,8 +117,8 @@ Status CibAccess::retry_if_overtaken(const Snapshot& read,
     reread = std::move(*current);
   }
   return fail(Errc::conflict,
-              formatted("cannot change the configuration: other changes came first {} times, so "
-                        "nothing was changed. Run the command again",
+              formatted("cannot change the configuration: {} attempts conflicted with concurrent "
+                        "changes, so nothing was changed. Run the command again",
                         kMaxChangeAttempts));
 }
 

@@ -39,12 +39,12 @@ Result<std::string> decompress(std::string packed, const std::string& path) {
     }
     BZ2_bzDecompressEnd(&stream);
     if (text.size() > kMost) {
-      return fail(Errc::limit_exceeded,
-                  path + " has more than " + std::to_string(kMost) + " bytes when decompressed");
+      return fail(Errc::limit_exceeded, path + " exceeds the limit of " + std::to_string(kMost) +
+                                            " bytes when decompressed");
     }
     if (state != BZ_STREAM_END) {
-      return fail(Errc::invalid_input, path + " is compressed by bzip2, and " +
-                                           (state == BZ_UNEXPECTED_EOF ? "cut off" : "damaged"));
+      return fail(Errc::invalid_input, path + " cannot be decompressed: the bzip2 data is " +
+                                           (state == BZ_UNEXPECTED_EOF ? "truncated" : "corrupt"));
     }
   }
   return text;
@@ -116,7 +116,7 @@ Result<cib::Document> read_cib_file(const std::string& path) {
 Status overwrite_file(const std::string& path, const std::string& text) {
   std::ofstream file(path);
   file << text;
-  return file.flush() ? Status(Done{}) : fail_errno("write " + path);
+  return file.flush() ? Status(Done{}) : fail_errno("cannot write " + path);
 }
 
 }  // namespace mainstay::cli

@@ -23,19 +23,20 @@ std::string shadow_file(const std::string& name) {
   return (directory.empty() ? "/var/lib/pacemaker/cib" : directory) + "/shadow." + name;
 }
 
-Run::Run(const char* name) : command_line_(name, "As Pacemaker's; asks mainstayd.") {
+Run::Run(const char* name)
+    : command_line_(name, "mainstay's implementation of the Pacemaker command of the same name.") {
   grammar().set_help_flag("-h,-?,--help,--help-all");
   grammar()
       .add_option("--socket", socket, "Control socket of mainstayd")
       .from_environment("MAINSTAY_SOCKET");
-  grammar().add_flag("-V,--verbose", verbose_, "Tell more, where there is more");
+  grammar().add_flag("-V,--verbose", verbose_, "Show more detail, if available");
 }
 
 void Run::offer_forms(std::initializer_list<const char*> forms) {
-  grammar().add_option("--output-as", form_, "The form of the answer").one_of(forms);
-  grammar().add_option("--output-to", page_, "A file for the answer; '-': stdout");
+  grammar().add_option("--output-as", form_, "Output format").one_of(forms);
+  grammar().add_option("--output-to", page_, "Write the output to this file ('-' for stdout)");
   grammar().add_flag(
-      "--text-fancy", [] {}, "Of no effect");
+      "--text-fancy", [] {}, "Accepted for compatibility; has no effect");
 }
 
 void Run::print(std::string_view text) {

@@ -33,19 +33,23 @@ void add_options(Run& run, UpdaterOptions& asked) {
   const Grammar app = run.grammar();
   run.offer_xml();
   app.add_option("-n,--name", asked.name, "Name of the attribute");
-  app.add_option("-U,-v,--update", asked.value, "Set it");
-  app.add_option("-B,--update-both", asked.value_and_delay, "Set it and its delay");
+  app.add_option("-U,-v,--update", asked.value, "Set the attribute to this value");
+  app.add_option("-B,--update-both", asked.value_and_delay,
+                 "Set the attribute to this value, with the delay given by --delay");
   app.add_flag("-Y,--update-delay", asked.delay_only,
-               "Of no effect: each update has its own delay");
-  app.add_flag("-Q,--query", asked.query, "Show it");
-  app.add_flag("-D,--delete", asked.remove, "Delete it");
-  app.add_flag("-R,--refresh", asked.refresh, "Of no effect: nothing is ever out of date");
-  app.add_option("-d,--delay", asked.delay, "How long it must not change before it counts");
-  app.add_option("-N,--node", asked.node, "The node");
-  app.add_flag("-A,--all", asked.all, "Show it for all nodes");
-  app.add_flag("-p,--private", asked.is_private, "For agents alone: never in the CIB");
-  app.add_option("-s,-S,--set,-l,--lifetime", asked.ignored, "Of no effect");
-  app.add_flag("-q,--quiet", run.quiet, "Print values alone");
+               "Has no effect: each update carries its own delay");
+  app.add_flag("-Q,--query", asked.query, "Show the attribute's value");
+  app.add_flag("-D,--delete", asked.remove, "Delete the attribute");
+  app.add_flag("-R,--refresh", asked.refresh, "Has no effect: attribute values are always current");
+  app.add_option("-d,--delay", asked.delay,
+                 "Dampening: time to wait for further changes before the value takes effect");
+  app.add_option("-N,--node", asked.node, "Node that the attribute belongs to");
+  app.add_flag("-A,--all", asked.all, "With --query: show the value on all nodes");
+  app.add_flag("-p,--private", asked.is_private,
+               "Make the attribute private: it is not written to the CIB");
+  app.add_option("-s,-S,--set,-l,--lifetime", asked.ignored,
+                 "Accepted for compatibility; has no effect");
+  app.add_flag("-q,--quiet", run.quiet, "Print only the values");
 }
 
 /// A private one, or one of the CIB.
@@ -96,7 +100,7 @@ int serve(Run& run, const UpdaterOptions& asked) {
     return kOk;
   }
   if (asked.name.empty()) {
-    return run.print_error(fail(Errc::invalid_input, "no name is given: use --name"));
+    return run.print_error(fail(Errc::invalid_input, "no attribute name specified. Use --name"));
   }
   const auto value = asked.value_and_delay ? asked.value_and_delay : asked.value;
   if (!value && !asked.remove) {
@@ -104,8 +108,8 @@ int serve(Run& run, const UpdaterOptions& asked) {
   }
   const auto delay = asked.delay.empty() ? Duration{0} : cib::parse_duration(asked.delay);
   if (!delay) {
-    return run.print_error(
-        fail(Errc::invalid_input, "--delay: '" + asked.delay + "' is no length of time"));
+    return run.print_error(fail(Errc::invalid_input,
+                                "invalid --delay: '" + asked.delay + "' is not a valid duration"));
   }
   return run.set_transient(asked.node, {.name = asked.name,
                                         .value = asked.remove ? std::nullopt : value,

@@ -47,33 +47,42 @@ void add_options(Run& run, CibadminOptions& request) {
   };
   app.set_help_flag("-?,--help,--help-all");
   app.add_flag("-Q,--query", request.query, "Show the CIB or a part of it");
-  change("-C,--create", cib_edit::CibTask::Kind::create, "Add an object");
-  change("-M,--modify", cib_edit::CibTask::Kind::modify, "Change an object");
-  change("-R,--replace", cib_edit::CibTask::Kind::replace, "Put an object in the place of another");
-  change("-D,--delete", cib_edit::CibTask::Kind::remove, "Remove the first such object");
-  change("-d,--delete-all", cib_edit::CibTask::Kind::remove_all, "Remove all objects of an XPath");
-  change("-E,--erase", cib_edit::CibTask::Kind::erase, "Remove everything but the nodes");
-  change("-u,--upgrade", cib_edit::CibTask::Kind::upgrade, "Name the newest schema");
+  change("-C,--create", cib_edit::CibTask::Kind::create, "Create an object");
+  change("-M,--modify", cib_edit::CibTask::Kind::modify, "Modify an object");
+  change("-R,--replace", cib_edit::CibTask::Kind::replace, "Replace an object");
+  change("-D,--delete", cib_edit::CibTask::Kind::remove, "Delete the first matching object");
+  change("-d,--delete-all", cib_edit::CibTask::Kind::remove_all,
+         "Delete all objects that match --xpath");
+  change("-E,--erase", cib_edit::CibTask::Kind::erase,
+         "Delete the whole configuration except the nodes");
+  change("-u,--upgrade", cib_edit::CibTask::Kind::upgrade,
+         "Set the CIB's schema to the newest version");
   change("-B,--bump", cib_edit::CibTask::Kind::bump, "Increase the epoch by 1");
-  app.add_flag("-P,--patch", request.patch, "Change what a patch says, see crm_diff");
+  app.add_flag("-P,--patch", request.patch, "Apply a patch created by crm_diff");
   request.empty = app.add_option("-a,--empty", request.empty_for,
-                                 "Show an empty CIB, of this schema if one is given")
+                                 "Show an empty CIB, optionally for this schema")
                       .value_is_optional();
-  app.add_flag("-5,--md5-sum", request.digest, "Show the digest of a CIB as it is stored");
+  app.add_flag("-5,--md5-sum", request.digest, "Show the on-disk digest of the input CIB");
   app.add_flag("-6,--md5-sum-versioned", request.versioned_digest,
-               "Show the digest of a CIB as it is sent");
-  app.add_option("-S,--show-access", request.ignored, "Of no effect").value_is_optional();
-  app.add_option("-o,--scope", request.task.scope, "A section");
-  app.add_option("-A,--xpath", request.task.xpath, "An XPath instead of a section");
-  app.add_option("-X,--xml-text", request.task.xml, "The object");
-  app.add_option("-x,--xml-file", request.file, "A file with the object");
-  app.add_flag("-p,--xml-pipe", request.piped, "The object comes by stdin");
-  app.add_flag("-c,--allow-create", request.task.allow_create, "--modify: what is not there");
-  app.add_flag("-n,--no-children", request.alone, "Without what it holds");
-  app.add_flag("-e,--node-path", request.paths, "--xpath: where it was found");
-  app.add_flag("-f,--force", request.force, "Do what may destroy much");
-  app.add_flag("-l,--local,-s,--sync-call", request.of_no_effect, "Of no effect");
-  app.add_option("-t,--timeout,-N,--node,-U,--user", request.ignored, "Of no effect");
+               "Show the versioned (on-the-wire) digest of the input CIB");
+  app.add_option("-S,--show-access", request.ignored, "Accepted for compatibility; has no effect")
+      .value_is_optional();
+  app.add_option("-o,--scope", request.task.scope, "Limit the command to this CIB section");
+  app.add_option("-A,--xpath", request.task.xpath,
+                 "Select objects with this XPath expression instead of --scope");
+  app.add_option("-X,--xml-text", request.task.xml, "Use this XML string as input");
+  app.add_option("-x,--xml-file", request.file, "Read the input XML from this file");
+  app.add_flag("-p,--xml-pipe", request.piped, "Read the input XML from stdin");
+  app.add_flag("-c,--allow-create", request.task.allow_create,
+               "With --modify: create the object if it does not exist");
+  app.add_flag("-n,--no-children", request.alone, "With --query: omit child elements");
+  app.add_flag("-e,--node-path", request.paths,
+               "With --xpath: show the path of each match instead of its XML");
+  app.add_flag("-f,--force", request.force, "Confirm a destructive command");
+  app.add_flag("-l,--local,-s,--sync-call", request.of_no_effect,
+               "Accepted for compatibility; has no effect");
+  app.add_option("-t,--timeout,-N,--node,-U,--user", request.ignored,
+                 "Accepted for compatibility; has no effect");
 }
 
 /// "/cib/configuration/resources/primitive[@id='VIP']"
@@ -313,7 +322,8 @@ int cibadmin(int argc, char** argv) {
     return change(run, request);
   }
   if (!request.query) {
-    return run.print_error(fail(Errc::invalid_input, "no command is given"));
+    return run.print_error(
+        fail(Errc::invalid_input, "no command specified. Use --help for usage information"));
   }
   const auto snapshot = run.cib().load();
   return snapshot ? show(run, request, snapshot->cib) : run.print_error(snapshot.error());

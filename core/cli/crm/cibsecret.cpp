@@ -49,7 +49,7 @@ int write(const Secret& secret, const std::string& value) {
 
 int set(Run& run, const Secret& secret) {
   if (secret.value.empty()) {
-    return run.print_error(kUsage, "set wants a value");
+    return run.print_error(kUsage, "'set' requires a value");
   }
   const int written = write(secret, secret.value);
   return written != kOk || secret.in_files ? written : configure(run, secret, kSecretMark);
@@ -128,7 +128,7 @@ int cibsecret(int argc, char** argv) {
   Run run("cibsecret");
   Secret secret;
   Strings args;
-  run.grammar().add_flag("-C", secret.in_files, "Leave the configuration alone");
+  run.grammar().add_flag("-C", secret.in_files, "Change only the secret files, not the CIB");
   run.grammar().add_words(args,
                           "set|get|check|stash|unstash|delete RESOURCE PARAMETER [VALUE], or sync");
   if (const auto ended = run.parse(argc, argv)) {
@@ -145,7 +145,8 @@ int cibsecret(int argc, char** argv) {
     }
   }
   return run.print_error(kUsage,
-                         "wanted: set|get|check|stash|unstash|delete RESOURCE PARAMETER, or sync");
+                         "invalid arguments. Use: set|get|check|stash|unstash|delete RESOURCE "
+                         "PARAMETER [VALUE], or sync");
 }
 
 }  // namespace mainstay::cli::crm

@@ -35,15 +35,16 @@ struct AttributeOptions {
 void add_options(Run& run, AttributeOptions& asked) {
   const Grammar app = run.grammar();
   app.add_option("-n,--name,--attr-name", asked.name, "Name of the attribute or option");
-  app.add_option("-v,--update,--attr-value", asked.value, "Set it");
-  app.add_flag("-D,--delete,--delete-attr", asked.remove, "Delete it");
-  app.add_flag("-G,--query,--get-value", asked.query, "Show it");
-  app.add_flag("-q,-Q,--quiet", run.quiet, "Print the value alone");
-  app.add_option("-N,-U,--node,--uname", asked.node, "The node");
-  app.add_option("-l,--lifetime", asked.lifetime, "reboot or forever");
-  app.add_option("-d,--default", asked.fallback, "What to show if it is not set");
-  app.add_option("-s,--set-name", asked.set_id, "The set with this id");
-  app.add_option("-i,--id", asked.id, "The one with this id");
+  app.add_option("-v,--update,--attr-value", asked.value, "Set the attribute to this value");
+  app.add_flag("-D,--delete,--delete-attr", asked.remove, "Delete the attribute");
+  app.add_flag("-G,--query,--get-value", asked.query, "Show the attribute's value");
+  app.add_flag("-q,-Q,--quiet", run.quiet, "Print only the value");
+  app.add_option("-N,-U,--node,--uname", asked.node, "Node that the attribute belongs to");
+  app.add_option("-l,--lifetime", asked.lifetime,
+                 "Lifetime of the node attribute: reboot or forever");
+  app.add_option("-d,--default", asked.fallback, "Value to show if the attribute is not set");
+  app.add_option("-s,--set-name", asked.set_id, "ID of the attribute set");
+  app.add_option("-i,--id", asked.id, "ID of the attribute (nvpair)");
 }
 
 /// The one of this agent's resource; empty: there is none.
@@ -107,7 +108,8 @@ Result<std::vector<cib_edit::StoredAttribute>> find(const AttributeOptions& aske
     const std::regex pattern(asked.pattern, std::regex::extended);
     std::erase_if(found, [&](const auto& each) { return !std::regex_search(each.name, pattern); });
   } catch (const std::regex_error&) {
-    return fail(Errc::invalid_input, "--pattern: '" + asked.pattern + "' is none");
+    return fail(Errc::invalid_input,
+                "invalid --pattern: '" + asked.pattern + "' is not a valid regular expression");
   }
   return found;
 }
@@ -180,19 +182,20 @@ int serve(Run& run, AttributeOptions& asked) {
     const std::string resource = asked.promotion->empty() ? own_resource() : *asked.promotion;
     if (resource.empty()) {
       return run.print_error(
-          fail(Errc::invalid_input, "no resource: neither given nor in OCF_RESOURCE_INSTANCE"));
+          fail(Errc::invalid_input,
+               "no resource specified. Give a resource ID or set OCF_RESOURCE_INSTANCE"));
     }
     asked.name = "master-" + resource;
   }
   const auto section = section_of(asked);
   if (!section) {
-    return run.print_error(fail(Errc::invalid_input, "there are no attributes of type '" +
+    return run.print_error(fail(Errc::invalid_input, "invalid combination of attribute type '" +
                                                          asked.type + "' and lifetime '" +
                                                          asked.lifetime + "'"));
   }
   const bool changes = asked.remove || asked.value;
   if (changes && asked.name.empty() && asked.id.empty() && asked.pattern.empty()) {
-    return run.print_error(fail(Errc::invalid_input, "no name is given: use --name"));
+    return run.print_error(fail(Errc::invalid_input, "no attribute name specified. Use --name"));
   }
   const auto snapshot = run.cib().load();
   if (!snapshot) {
@@ -213,13 +216,17 @@ int crm_attribute(int argc, char** argv) {
   AttributeOptions asked;
   add_options(run, asked);
   run.grammar().add_option("-t,--type", asked.type,
-                           "crm_config, nodes, status, rsc_defaults, op_defaults");
-  run.grammar().add_flag("-z,--utilization", asked.utilization, "A capacity of the node");
-  run.grammar().add_option("-P,--pattern", asked.pattern, "All whose names match");
+                           "CIB section: crm_config, nodes, status, rsc_defaults or op_defaults");
+  run.grammar().add_flag("-z,--utilization", asked.utilization,
+                         "Operate on a utilization attribute of the node");
+  run.grammar().add_option("-P,--pattern", asked.pattern,
+                           "Operate on all attributes whose names match this regular expression");
   run.offer_xml();
   const OptionRule promotion =
       run.grammar()
-          .add_option("-p,--promotion", asked.promotion, "The promotion score of a resource")
+          .add_option(
+              "-p,--promotion", asked.promotion,
+              "Operate on the promotion score of this resource (default: OCF_RESOURCE_INSTANCE)")
           .value_is_optional();
   if (const auto ended = run.parse(argc, argv)) {
     return *ended;
@@ -236,7 +243,7 @@ int crm_master(int argc, char** argv) {
   asked.promotion.emplace();
   add_options(run, asked);
   run.grammar().add_option("-r,--resource", *asked.promotion,
-                           "The resource, if not the agent's own");
+                           "Resource ID (default: OCF_RESOURCE_INSTANCE)");
   if (const auto ended = run.parse(argc, argv)) {
     return *ended;
   }

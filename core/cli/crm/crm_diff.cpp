@@ -62,18 +62,19 @@ int crm_diff(int argc, char** argv) {
   bool no_version = false;
   bool as_cib = false;
   const Grammar app = run.grammar();
-  app.add_option("-o,--original", original.file, "A file with the original CIB");
-  app.add_option("-O,--original-string", original.text, "The original CIB");
-  app.add_option("-n,--new", changed.file, "A file with the changed CIB; '-': stdin");
-  app.add_option("-N,--new-string", changed.text, "The changed CIB");
+  app.add_option("-o,--original", original.file, "Read the original CIB from this file");
+  app.add_option("-O,--original-string", original.text, "Original CIB as an XML string");
+  app.add_option("-n,--new", changed.file, "Read the changed CIB from this file ('-' for stdin)");
+  app.add_option("-N,--new-string", changed.text, "Changed CIB as an XML string");
   app.add_option("-p,--patch", patch.file, "Apply the patch in this file to the original");
-  app.add_flag("-u,--no-version", no_version, "Versions do not count");
-  app.add_flag("-c,--cib", as_cib, "Of no effect: it always is one");
+  app.add_flag("-u,--no-version", no_version, "Ignore the CIB version numbers");
+  app.add_flag("-c,--cib", as_cib, "Has no effect: the input is always treated as a CIB");
   if (const auto ended = run.parse(argc, argv)) {
     return *ended;
   }
   if (!original.is_given() || !(changed.is_given() || patch.is_given())) {
-    return run.print_error(fail(Errc::invalid_input, "--original and --new or --patch are needed"));
+    return run.print_error(
+        fail(Errc::invalid_input, "both --original and either --new or --patch are required"));
   }
   const auto document = original.parse();
   if (!document) {

@@ -41,7 +41,7 @@ int tell_all(Run& run, CodeKind kind, const Strings& numbers, bool names) {
     int number = 0;
     const auto [end, error] = std::from_chars(word.data(), word.data() + word.size(), number);
     if (error != std::errc() || end != word.data() + word.size()) {
-      return run.print_error(fail(Errc::invalid_input, "'" + word + "' is no number"));
+      return run.print_error(fail(Errc::invalid_input, "'" + word + "' is not a valid number"));
     }
     if (kind == CodeKind::older && number < 0) {
       number = -number;
@@ -73,11 +73,11 @@ int crm_error(int argc, char** argv) {
   Strings numbers;
   const Grammar app = run.grammar();
   run.offer_xml();
-  app.add_flag("-X,--exit", exits, "They are exit codes of Pacemaker's commands");
-  app.add_flag("-r,--rc", returned, "They are what Pacemaker's functions return");
-  app.add_flag("-n,--name", names, "Their names, too");
-  app.add_flag("-l,--list", all, "All that are known");
-  app.add_words(numbers, "Numbers");
+  app.add_flag("-X,--exit", exits, "Interpret the codes as exit codes of Pacemaker commands");
+  app.add_flag("-r,--rc", returned, "Interpret the codes as return codes of Pacemaker functions");
+  app.add_flag("-n,--name", names, "Also show the name of each code");
+  app.add_flag("-l,--list", all, "List all known codes");
+  app.add_words(numbers, "Codes to look up");
   if (const auto ended = run.parse(argc, argv)) {
     return *ended;
   }

@@ -47,18 +47,21 @@ void add_section_options(Grammar app, MonArguments& command_args) {
         names, [&command_args, sections] { command_args.sections.emplace_back(true, sections); },
         text);
   };
-  app.add_option("-I,--include", change(true), "These sections, too: none,resources").may_repeat();
-  app.add_option("-U,--exclude", change(false), "Not these sections").may_repeat();
-  add("-A,--show-node-attributes", "attributes", "Attributes of nodes");
-  add("-f,--failcounts", "failcounts", "Fail counts");
-  add("-o,--operations", "failcounts,operations", "What was done");
-  add("-c,--tickets", "tickets", "Tickets");
+  app.add_option("-I,--include", change(true),
+                 "Comma-separated sections to show, for example none,resources")
+      .may_repeat();
+  app.add_option("-U,--exclude", change(false), "Comma-separated sections to hide").may_repeat();
+  add("-A,--show-node-attributes", "attributes", "Show node attributes");
+  add("-f,--failcounts", "failcounts", "Show resource fail counts");
+  add("-o,--operations", "failcounts,operations", "Show the operation history");
+  add("-c,--tickets", "tickets", "Show tickets");
   app.add_option(
          "-L,--neg-locations",
          [&command_args](const std::string& prefix) {
            command_args.sections.emplace_back(true, "bans:" + prefix);
          },
-         "Constraints that keep resources off nodes; of those whose ids begin so")
+         "Show location constraints that ban resources from nodes, optionally only those with this "
+         "ID prefix")
       .value_is_optional();
   app.add_flag(
       "-t,--timing-details",
@@ -66,12 +69,14 @@ void add_section_options(Grammar app, MonArguments& command_args) {
         command_args.show.timing = true;
         command_args.sections.emplace_back(true, "failcounts,operations");
       },
-      "What was done, when, and how long it took");
+      "Show the operation history with times and durations");
   app.add_flag(
       "-D,--hide-headers",
-      [&command_args] { command_args.sections.emplace_back(false, "summary"); }, "No summary");
-  app.add_option("-m,--fence-history", command_args.fence_history,
-                 "0: nothing of fencing; 1: what failed or is pending; 2 or 3: all")
+      [&command_args] { command_args.sections.emplace_back(false, "summary"); },
+      "Hide the cluster summary");
+  app.add_option(
+         "-m,--fence-history", command_args.fence_history,
+         "Fencing history to show: 0 for none, 1 for failed and pending operations, 2 or 3 for all")
       .value_is_optional()
       .last_counts();
 }
@@ -81,28 +86,31 @@ void add_options(Run& run, MonArguments& command_args) {
   app.set_help_flag("-?,--help,--help-all");
   run.offer_forms({"console", "text", "xml", "html"});
   add_section_options(app, command_args);
-  app.add_flag("-n,--group-by-node", command_args.show.by_node, "Resources by node");
-  app.add_flag("-r,--inactive", command_args.show.inactive, "Resources that run nowhere, too");
+  app.add_flag("-n,--group-by-node", command_args.show.by_node, "Group resources by node");
+  app.add_flag("-r,--inactive", command_args.show.inactive, "Also show inactive resources");
   app.add_flag("-R,--show-detail", command_args.show.detail,
-               "Ids of nodes, and each instance of a clone by itself");
-  app.add_flag("-b,--brief", command_args.show.brief, "How many resources of a kind are active");
-  app.add_option("--resource", command_args.resource, "Only this resource, or those with this tag");
-  app.add_option("--node", command_args.node,
-                 "Only what is on this node, or on those with this tag");
-  app.add_option("--html-title", command_args.page.title, "The title of the page");
-  app.add_option("--html-stylesheet", command_args.page.stylesheet, "A stylesheet for the page");
-  app.add_flag("-w,--web-cgi,--html-cgi", command_args.for_cgi,
-               "With what a web server wants to read");
-  app.add_flag("-X,--as-xml", command_args.old_xml, "XML in its old form");
-  app.add_flag("-s,--simple-status", command_args.verdict,
-               "One line for Nagios; exit code 1 if a node or the DC is missing");
-  app.add_option("-h,--as-html", command_args.old_page, "Write a page to this file");
-  app.add_flag("-d,--daemonize", command_args.daemon, "In the background, again and again");
-  app.add_option("-p,--pid-file", command_args.pid_file, "Where the daemon says who it is");
-  app.add_option("-i,--interval", command_args.interval, "How often the daemon writes");
+               "Show node IDs and individual clone instances");
+  app.add_flag("-b,--brief", command_args.show.brief,
+               "Show only the number of active resources of each type");
+  app.add_option("--resource", command_args.resource,
+                 "Show only this resource, or the resources with this tag");
+  app.add_option("--node", command_args.node, "Show only this node, or the nodes with this tag");
+  app.add_option("--html-title", command_args.page.title, "Title of the HTML page");
+  app.add_option("--html-stylesheet", command_args.page.stylesheet, "Stylesheet for the HTML page");
+  app.add_flag("-w,--web-cgi,--html-cgi", command_args.for_cgi, "Output HTML with a CGI header");
+  app.add_flag("-X,--as-xml", command_args.old_xml, "Output XML in the legacy format");
+  app.add_flag(
+      "-s,--simple-status", command_args.verdict,
+      "Print a one-line status for Nagios; exit with 1 if a node is offline or there is no DC");
+  app.add_option("-h,--as-html", command_args.old_page, "Write the status as HTML to this file");
+  app.add_flag("-d,--daemonize", command_args.daemon,
+               "Run in the background and update the output file periodically");
+  app.add_option("-p,--pid-file", command_args.pid_file,
+                 "With --daemonize: write the process ID to this file");
+  app.add_option("-i,--interval", command_args.interval, "With --daemonize: time between updates");
   app.add_flag("-1,--one-shot,-N,--disable-ncurses,-j,--pending", command_args.of_no_effect,
-               "Of no effect");
-  app.add_flag("-Q,--quiet", run.quiet, "Without times");
+               "Accepted for compatibility; has no effect");
+  app.add_flag("-Q,--quiet", run.quiet, "Omit timestamps");
 }
 
 /// What the options come to. An error names the sections that there are.
@@ -124,7 +132,7 @@ Status choose_sections(const Run& run, MonArguments& command_args) {
     return Done{};
   }
   if (command_args.fence_history > "3" || command_args.fence_history.size() > 1) {
-    return fail(Errc::invalid_input, "--fence-history: 0, 1, 2 or 3");
+    return fail(Errc::invalid_input, "--fence-history must be 0, 1, 2 or 3");
   }
   static_cast<void>(sections.exclude("fencing"));
   return command_args.fence_history == "0"
@@ -204,7 +212,7 @@ bool ended_within(Duration time) {
 /// Until it is told to end. A cluster that cannot be asked may be there later.
 int serve_page(Run& run, const MonArguments& command_args) {
   if (::daemon(1, 0) != 0) {
-    return run.print_error(fail_errno("cannot go into the background"));
+    return run.print_error(fail_errno("cannot run in the background"));
   }
   if (!command_args.pid_file.empty() &&
       !write_file(command_args.pid_file, formatted("{}\n", ::getpid()))) {
@@ -231,7 +239,8 @@ int crm_mon(int argc, char** argv) {
   }
   const auto interval = cib::parse_duration(command_args.interval);
   if (!interval || *interval <= Duration{0}) {
-    return run.end(run.print_error(fail(Errc::invalid_input, "--interval: no length of time")));
+    return run.end(run.print_error(
+        fail(Errc::invalid_input, "--interval must be a positive duration, such as 5s")));
   }
   command_args.page.interval = *interval;
   if (command_args.verdict) {
@@ -242,7 +251,8 @@ int crm_mon(int argc, char** argv) {
   }
   const std::string& page = command_args.old_page.empty() ? run.page() : command_args.old_page;
   if (page.empty() || page == "-") {
-    return run.print_error(fail(Errc::invalid_input, "--daemonize wants --output-to"));
+    return run.print_error(
+        fail(Errc::invalid_input, "--daemonize requires --output-to with a file name"));
   }
   return serve_page(run, command_args);
 }

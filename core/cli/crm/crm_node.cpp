@@ -105,9 +105,10 @@ int remove(Run& run, const std::string& name) {
       return run.print_error(idle.error());
     }
   }
-  return run.print_error(fail(Errc::conflict, "Node " + name +
-                                                  " is in corosync's nodelist: take it out of "
-                                                  "corosync.conf on all hosts first"));
+  return run.print_error(fail(
+      Errc::conflict,
+      "Node " + name +
+          " is still in the corosync nodelist. Remove it from corosync.conf on all nodes first"));
 }
 
 }  // namespace
@@ -120,18 +121,20 @@ int crm_node(int argc, char** argv) {
     run.grammar().add_flag(
         names, [&question, asked] { question = asked; }, text);
   };
-  flag("-n,--name", Question::name, "Name of this node");
-  flag("-i,--cluster-id", Question::id, "Id of this node");
-  flag("-l,--list", Question::list, "All nodes");
-  flag("-p,--partition", Question::partition, "The members");
-  flag("-q,--quorum", Question::quorum, "1 with quorum, else 0");
+  flag("-n,--name", Question::name, "Show the name of the local node");
+  flag("-i,--cluster-id", Question::id, "Show the ID of the local node");
+  flag("-l,--list", Question::list, "List all nodes");
+  flag("-p,--partition", Question::partition, "List the members of this partition");
+  flag("-q,--quorum", Question::quorum, "Print 1 if this partition has quorum, otherwise 0");
   const OptionRule name_for_id =
-      run.grammar().add_option("-N,--name-for-id", id, "Name of the node of an id");
+      run.grammar().add_option("-N,--name-for-id", id, "Show the name of the node with this ID");
   std::string removed;
   bool force = false;
-  run.grammar().add_option("-R,--remove", removed, "Forget a node that corosync no longer lists");
-  run.grammar().add_flag("-f,--force", force, "Needed by --remove");
-  run.grammar().add_flag("-Q,--quiet", run.quiet, "Of no effect");
+  run.grammar().add_option(
+      "-R,--remove", removed,
+      "Remove this node from the CIB; it must no longer be in the corosync nodelist");
+  run.grammar().add_flag("-f,--force", force, "Confirm --remove");
+  run.grammar().add_flag("-Q,--quiet", run.quiet, "Accepted for compatibility; has no effect");
   if (const auto ended = run.parse(argc, argv)) {
     return *ended;
   }
@@ -147,7 +150,8 @@ int crm_node(int argc, char** argv) {
                                       "required in order to proceed."));
   }
   if (!question) {
-    return run.print_error(fail(Errc::invalid_input, "no command is given"));
+    return run.print_error(
+        fail(Errc::invalid_input, "no command specified. Use --help for usage information"));
   }
   return *question == Question::name ? name_alone(run) : answer(run, *question, id);
 }
@@ -157,7 +161,8 @@ int pacemakerd(int argc, char** argv) {
   if (const auto ended = run.parse(argc, argv)) {
     return *ended;
   }
-  print_to(stderr, "pacemakerd: mainstayd does its work here; it only tells its --version\n");
+  print_to(stderr,
+           "pacemakerd: mainstayd replaces this daemon; this command only supports --version\n");
   return kUsage;
 }
 

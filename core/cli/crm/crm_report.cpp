@@ -15,9 +15,9 @@ int crm_report(int argc, char** argv) {
         names, [&invocation, key](const std::string& value) { invocation.options[key] = value; },
         text);
   };
-  pass_on("-f,--from", "from", "Since when: '2026-01-31 12:00'");
-  pass_on("-t,--to", "to", "Until when");
-  run.grammar().add_words(invocation.args, "The archive's name");
+  pass_on("-f,--from", "from", "Start of the period to collect, for example '2026-01-31 12:00'");
+  pass_on("-t,--to", "to", "End of the period to collect");
+  run.grammar().add_words(invocation.args, "Name of the archive");
   if (const auto ended = run.parse(argc, argv)) {
     return *ended;
   }

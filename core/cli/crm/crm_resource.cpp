@@ -30,26 +30,31 @@ void add_action(Grammar app, const ResourceAction& action, const ResourceAction*
 
 void add_details(Run& run, ResourceRequest& request) {
   const Grammar app = run.grammar();
-  app.add_option("-r,--resource", request.resource, "The resource");
-  app.add_option("-N,-H,--node,--host-uname", request.node, "The node");
-  app.add_option("-v,--parameter-value", request.value, "What to set a parameter to");
-  app.add_flag("-m,--meta", request.meta, "The parameter is a meta attribute");
+  app.add_option("-r,--resource", request.resource, "Resource ID");
+  app.add_option("-N,-H,--node,--host-uname", request.node, "Node name");
+  app.add_option("-v,--parameter-value", request.value, "Value for --set-parameter");
+  app.add_flag("-m,--meta", request.meta, "Operate on a meta attribute instead of a parameter");
   app.add_flag("-z,--utilization", request.utilization,
-               "The parameter is what the resource uses of its node");
-  app.add_option("-u,--lifetime", request.lifetime, "How long --move and --ban count: PT5M, P1D");
-  app.add_flag("--promoted,--master", request.promoted, "--move, --ban: only what is promoted");
-  app.add_flag("-e,--expired", request.expired, "--clear: only what has outlived its lifetime");
-  app.add_option("-T,--timeout", request.timeout, "How long --wait and --restart wait, in seconds");
+               "Operate on a utilization attribute instead of a parameter");
+  app.add_option("-u,--lifetime", request.lifetime,
+                 "With --move or --ban: lifetime of the constraint, for example PT5M or P1D");
+  app.add_flag("--promoted,--master", request.promoted,
+               "With --move or --ban: apply only to the promoted role");
+  app.add_flag("-e,--expired", request.expired, "With --clear: remove only expired constraints");
+  app.add_option("-T,--timeout", request.timeout, "With --wait or --restart: timeout in seconds");
   app.add_flag("-f,--force", request.force, "Override checks");
-  app.add_flag("--recursive", request.recursive, "--constraints: of what is colocated, too");
-  app.add_option("-s,--set-name", request.set_id, "The set of parameters with this id");
-  app.add_option("-i,--nvpair", request.pair_id, "The parameter with this id");
-  app.add_option("-t,--resource-type", request.element, "--delete: primitive, group, clone, …");
-  app.add_option("-n,--operation", request.operation, "--cleanup: only failures of this operation");
-  app.add_option("-I,--interval", request.interval, "--cleanup: and of this interval");
-  app.add_option("--class", request.agent.standard, "--validate: of this agent");
-  app.add_option("--provider", request.agent.provider, "--validate: of this provider");
-  app.add_option("--agent", request.agent.type, "--validate: this agent");
+  app.add_flag("--recursive", request.recursive,
+               "With --constraints: also show the constraints of colocated resources");
+  app.add_option("-s,--set-name", request.set_id, "ID of the attribute set");
+  app.add_option("-i,--nvpair", request.pair_id, "ID of the parameter (nvpair)");
+  app.add_option("-t,--resource-type", request.element,
+                 "With --delete: type of the resource, such as primitive, group or clone");
+  app.add_option("-n,--operation", request.operation,
+                 "With --cleanup: clear only failures of this operation");
+  app.add_option("-I,--interval", request.interval, "With --cleanup: interval of the operation");
+  app.add_option("--class", request.agent.standard, "With --validate: class of the agent");
+  app.add_option("--provider", request.agent.provider, "With --validate: provider of the agent");
+  app.add_option("--agent", request.agent.type, "With --validate: name of the agent");
   app.add_option(
          "--option",
          [&request](const std::string& pair) {
@@ -57,10 +62,10 @@ void add_details(Run& run, ResourceRequest& request) {
            request.parameters[pair.substr(0, equals)] =
                pair.substr(std::min(equals + 1, pair.size()));
          },
-         "--validate: NAME=VALUE")
+         "With --validate: a parameter as NAME=VALUE")
       .may_repeat();
-  app.add_words(request.args, "--digests: NAME=VALUE instead of what is configured");
-  app.add_flag("-Q,--quiet", run.quiet, "Print the value alone");
+  app.add_words(request.args, "With --digests: NAME=VALUE overrides a configured parameter");
+  app.add_flag("-Q,--quiet", run.quiet, "Print only the value");
 }
 
 }  // namespace

@@ -59,13 +59,16 @@ int crm_rule(int argc, char** argv) {
   std::string xml;
   bool check = false;
   run.offer_xml();
-  run.grammar().add_flag("-c,--check", check, "Tell by the exit code whether it is in effect");
+  run.grammar().add_flag("-c,--check", check,
+                         "Check whether the rule is in effect; the exit code gives the result");
   run.grammar()
       .add_option(
-          "-r,--rule", [&](const std::string& id) { rules.push_back(id); }, "The id of a rule")
+          "-r,--rule", [&](const std::string& id) { rules.push_back(id); },
+          "ID of the rule to check")
       .may_repeat();
-  run.grammar().add_option("-d,--date", date, "Whether it is at that time");
-  run.grammar().add_option("-X,--xml-text", xml, "The CIB; '-': stdin");
+  run.grammar().add_option("-d,--date", date,
+                           "Check the rule at this date and time instead of now");
+  run.grammar().add_option("-X,--xml-text", xml, "Use this XML string as the CIB ('-' for stdin)");
   if (const auto ended = run.parse(argc, argv)) {
     return *ended;
   }

@@ -33,14 +33,15 @@ int keep_shadow(Run& run, const ShadowRequest& request, const Result<Snapshot>& 
   if (!written) {
     return run.print_error(written.error());
   }
-  print_to(stdout, "To work on it: export CIB_shadow={}\n", request.name);
+  print_to(stdout, "To use the shadow copy, run: export CIB_shadow={}\n", request.name);
   return kOk;
 }
 
 int create_shadow_of(Run& run, const ShadowRequest& request, const Result<Snapshot>& snapshot) {
   if (!request.force && std::filesystem::exists(shadow_file(request.name))) {
-    return run.print_error(fail(Errc::conflict, "A shadow instance '" + request.name +
-                                                    "' already exists. To overwrite it: --force"));
+    return run.print_error(fail(
+        Errc::conflict,
+        "A shadow instance '" + request.name + "' already exists. Use --force to overwrite it"));
   }
   return keep_shadow(run, request, snapshot);
 }
@@ -62,8 +63,9 @@ int commit_shadow(Run& run, const ShadowRequest& request) {
     return run.print_error(shadow.error());
   }
   if (!request.force) {
-    return run.print_error(fail(Errc::invalid_input,
-                                "The cluster's configuration will be replaced: --force is needed"));
+    return run.print_error(
+        fail(Errc::invalid_input,
+             "--commit replaces the cluster's configuration. Use --force to confirm"));
   }
   const Status done = run.cluster().overwrite(*shadow);
   return done ? kOk : run.print_error(done.error());
@@ -72,12 +74,13 @@ int commit_shadow(Run& run, const ShadowRequest& request) {
 int delete_shadow(Run& run, const ShadowRequest& request) {
   if (!request.force) {
     return run.print_error(
-        fail(Errc::invalid_input, "It will be gone for good: --force is needed"));
+        fail(Errc::invalid_input,
+             "--delete removes the shadow copy permanently. Use --force to confirm"));
   }
   const std::string file = shadow_file(request.name);
   return std::remove(file.c_str()) == 0 || errno == ENOENT
              ? kOk
-             : run.print_error(fail_errno("remove " + file));
+             : run.print_error(fail_errno("cannot remove " + file));
 }
 
 int show_shadow_difference(Run& run, const ShadowRequest& /*asked*/) {
@@ -135,23 +138,28 @@ int crm_shadow(int argc, char** argv) {
         },
         text);
   };
-  on_named("-c,--create", create_shadow, "Copy the cluster's CIB");
-  on_named("-e,--create-empty", create_empty_shadow, "Begin with an empty CIB");
-  on_named("-r,--reset", reset_shadow, "Copy the cluster's CIB once more");
-  on_named("-C,--commit", commit_shadow, "Put it in the place of the cluster's configuration");
-  on_named("-D,--delete", delete_shadow, "Remove it");
-  on_active("-w,--which", name_shadow, "The name of the active copy");
-  on_active("-F,--file", name_shadow_file, "The file of the active copy");
-  on_active("-p,--display", display_shadow, "The active copy");
-  on_active("-d,--diff", show_shadow_difference, "What was changed in the active copy");
+  on_named("-c,--create", create_shadow,
+           "Create a shadow copy of the cluster's CIB with this name");
+  on_named("-e,--create-empty", create_empty_shadow, "Create an empty shadow copy with this name");
+  on_named("-r,--reset", reset_shadow, "Overwrite this shadow copy with the cluster's current CIB");
+  on_named("-C,--commit", commit_shadow,
+           "Replace the cluster's configuration with this shadow copy");
+  on_named("-D,--delete", delete_shadow, "Delete this shadow copy");
+  on_active("-w,--which", name_shadow, "Show the name of the active shadow copy");
+  on_active("-F,--file", name_shadow_file, "Show the path of the active shadow copy");
+  on_active("-p,--display", display_shadow, "Show the contents of the active shadow copy");
+  on_active("-d,--diff", show_shadow_difference,
+            "Show the differences between the cluster's CIB and the active shadow copy");
   bool of_no_effect = false;
-  app.add_flag("-f,--force", request.force, "Do it");
-  app.add_flag("-b,--batch,-a,--all", of_no_effect, "Of no effect: no shell is started");
+  app.add_flag("-f,--force", request.force,
+               "Confirm --commit, --delete or the overwriting of a shadow copy");
+  app.add_flag("-b,--batch,-a,--all", of_no_effect, "Has no effect: no shell is started");
   if (const auto ended = run.parse(argc, argv)) {
     return *ended;
   }
   if (chosen == nullptr) {
-    return run.print_error(fail(Errc::invalid_input, "no command is given"));
+    return run.print_error(
+        fail(Errc::invalid_input, "no command specified. Use --help for usage information"));
   }
   if (needs_active && environment("CIB_shadow").empty()) {
     return run.print_error(fail(Errc::not_found, "No active shadow copy: CIB_shadow is not set"));

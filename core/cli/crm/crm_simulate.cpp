@@ -173,41 +173,49 @@ void add_events(Grammar app, Injections& injections) {
            names, [&args](const std::string& word) { args.push_back(word); }, text)
         .may_repeat();
   };
-  add("-u,--node-up", injections.nodes_up, "This node comes");
-  add("-d,--node-down", injections.nodes_down, "This node leaves");
-  add("-f,--node-fail", injections.nodes_failed, "This node is lost");
-  add("-g,--ticket-grant", injections.granted, "This ticket is granted");
-  add("-r,--ticket-revoke", injections.revoked, "This ticket is revoked");
-  add("-b,--ticket-standby", injections.standby, "This ticket goes to standby");
-  add("-e,--ticket-activate", injections.activated, "This ticket leaves standby");
+  add("-u,--node-up", injections.nodes_up, "Simulate this node coming online");
+  add("-d,--node-down", injections.nodes_down, "Simulate a clean shutdown of this node");
+  add("-f,--node-fail", injections.nodes_failed, "Simulate a failure of this node");
+  add("-g,--ticket-grant", injections.granted, "Simulate granting this ticket");
+  add("-r,--ticket-revoke", injections.revoked, "Simulate revoking this ticket");
+  add("-b,--ticket-standby", injections.standby, "Simulate putting this ticket into standby");
+  add("-e,--ticket-activate", injections.activated, "Simulate activating this ticket");
   add("-i,--op-inject", injections.operations,
-      "This ended so: VIP_monitor_10000@node1=7, with an exit code of OCF");
-  app.add_option("-q,--quorum", injections.quorum, "1: there is quorum; 0: there is none");
-  app.add_option("-w,--watchdog", injections.watchdog, "1: there is a watchdog; 0: there is none");
+      "Simulate an operation result with an OCF exit code, for example VIP_monitor_10000@node1=7");
+  app.add_option("-q,--quorum", injections.quorum,
+                 "Simulate a cluster with (1) or without (0) quorum");
+  app.add_option("-w,--watchdog", injections.watchdog,
+                 "Simulate a cluster with (1) or without (0) a watchdog");
 }
 
 void add_options(Run& run, SimulationOptions& request) {
   const Grammar app = run.grammar();
   run.offer_xml();
-  app.add_flag("-L,--live-check", request.live, "The cluster as it is");
-  app.add_option("-x,--xml-file", request.how.file, "A CIB instead");
-  app.add_flag("-p,--xml-pipe", request.piped, "A CIB that comes by stdin");
-  app.add_flag("-s,--show-scores", request.how.scores, "Scores, too");
-  app.add_flag("-U,--show-utilization", request.utilization, "What resources use of their nodes");
-  app.add_flag("-A,--show-attrs", request.attributes, "Attributes of nodes");
-  app.add_flag("-c,--show-failcounts", request.fail_counts, "Fail counts and failures");
-  app.add_flag("-S,--simulate", request.how.execute, "Carry it out on a copy");
-  app.add_flag("-X,--in-place", request.in_place, "Carry it out and keep the result in --xml-file");
-  app.add_option("-t,--set-datetime", request.how.time, "When it is to be");
+  app.add_flag("-L,--live-check", request.live, "Use the CIB of the running cluster");
+  app.add_option("-x,--xml-file", request.how.file, "Read the CIB from this file");
+  app.add_flag("-p,--xml-pipe", request.piped, "Read the CIB from stdin");
+  app.add_flag("-s,--show-scores", request.how.scores, "Show allocation scores");
+  app.add_flag("-U,--show-utilization", request.utilization,
+               "Show node capacity and resource utilization");
+  app.add_flag("-A,--show-attrs", request.attributes, "Show node attributes");
+  app.add_flag("-c,--show-failcounts", request.fail_counts, "Show fail counts and failed actions");
+  app.add_flag("-S,--simulate", request.how.execute,
+               "Simulate the transition and show the resulting cluster status");
+  app.add_flag("-X,--in-place", request.in_place,
+               "Simulate the transition and write the resulting CIB back to --xml-file");
+  app.add_option("-t,--set-datetime", request.how.time, "Date and time to use for the simulation");
   app.add_option("-I,--save-input", request.how.input_file,
-                 "Write the CIB to this file, with what is assumed");
+                 "Write the input CIB, including the simulated events, to this file");
   app.add_option("-O,--save-output", request.how.output_file,
-                 "Write the CIB to this file as it is afterwards");
-  app.add_option("-G,--save-graph", request.how.graph_file, "Write the transition to this file");
-  app.add_option("-D,--save-dotfile", request.how.dot_file, "The same for dot(1)");
-  app.add_flag("-Q,--quiet", run.quiet, "Print scores alone");
-  app.add_flag("-R,--run", request.run, "What would be done");
-  app.add_flag("-j,--pending,-a,--all-actions", request.of_no_effect, "Of no effect");
+                 "Write the resulting CIB to this file");
+  app.add_option("-G,--save-graph", request.how.graph_file,
+                 "Write the transition graph to this file");
+  app.add_option("-D,--save-dotfile", request.how.dot_file,
+                 "Write the transition graph to this file in dot(1) format");
+  app.add_flag("-Q,--quiet", run.quiet, "Print only the scores");
+  app.add_flag("-R,--run", request.run, "Show the actions that the cluster would perform");
+  app.add_flag("-j,--pending,-a,--all-actions", request.of_no_effect,
+               "Accepted for compatibility; has no effect");
   add_events(app, request.injections);
 }
 

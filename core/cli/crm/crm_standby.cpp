@@ -33,11 +33,11 @@ struct StandbyOptions {
 
 void add_common_options(Run& run, StandbyOptions& asked) {
   const Grammar app = run.grammar();
-  app.add_flag("-G,--query,--get-value", asked.query, "Show it");
-  app.add_flag("-D,--delete,--delete-attr", asked.remove, "Delete it");
-  app.add_option("-N,-U,--node,--uname", asked.node, "The node, if not this one");
-  app.add_option("-i,--id,--attr-id", asked.ignored, "Of no effect");
-  app.add_flag("-q,-Q,--quiet", run.quiet, "Print the value alone");
+  app.add_flag("-G,--query,--get-value", asked.query, "Show the current value");
+  app.add_flag("-D,--delete,--delete-attr", asked.remove, "Delete the value");
+  app.add_option("-N,-U,--node,--uname", asked.node, "Node name (default: the local node)");
+  app.add_option("-i,--id,--attr-id", asked.ignored, "Accepted for compatibility; has no effect");
+  app.add_flag("-q,-Q,--quiet", run.quiet, "Print only the value");
 }
 
 int tell(Run& run, const char* scope, const std::string& name, const std::string& value) {
@@ -128,9 +128,10 @@ int crm_standby(int argc, char** argv) {
   Run run("crm_standby");
   StandbyOptions asked;
   add_common_options(run, asked);
-  run.grammar().add_option("-v,--update,--attr-value", asked.value, "on or off");
+  run.grammar().add_option("-v,--update,--attr-value", asked.value, "Set standby mode: on or off");
   run.grammar()
-      .add_option("-l,--lifetime", asked.lifetime, "reboot or forever")
+      .add_option("-l,--lifetime", asked.lifetime,
+                  "Lifetime of the node attribute: reboot or forever")
       .one_of({"reboot", "forever"});
   if (const auto ended = run.parse(argc, argv)) {
     return *ended;
@@ -147,16 +148,16 @@ int crm_failcount(int argc, char** argv) {
   Run run("crm_failcount");
   StandbyOptions asked;
   add_common_options(run, asked);
-  run.grammar()
-      .add_option("-r,--resource,--resource-id", asked.resource, "The resource")
-      .required();
-  run.grammar().add_option("-n,--operation", asked.operation, "Only failures of this operation");
-  run.grammar().add_option("-I,--interval", asked.interval, "Its interval");
+  run.grammar().add_option("-r,--resource,--resource-id", asked.resource, "Resource ID").required();
+  run.grammar().add_option("-n,--operation", asked.operation,
+                           "Apply only to failures of this operation");
+  run.grammar().add_option("-I,--interval", asked.interval, "Interval of the operation");
   if (const auto ended = run.parse(argc, argv)) {
     return *ended;
   }
   if (asked.query == asked.remove) {
-    return run.print_error(fail(Errc::invalid_input, "one command is wanted: --query or --delete"));
+    return run.print_error(
+        fail(Errc::invalid_input, "specify exactly one of --query and --delete"));
   }
   const auto snapshot = load(run, asked);
   if (!snapshot) {

@@ -120,21 +120,23 @@ int show_constraints(Run& run, const TicketOptions& request, const Snapshot& sna
 /// Who gives a ticket by hand is not asked whether another site has it.
 int refuse_without_force(Run& run, const std::string& ticket, bool grants) {
   constexpr int kNotAllowed = 4;
-  run.print(
-      grants ? formatted("Nothing here knows whether another site has '{0}'. To grant it all the "
-                         "same: --force\n",
-                         ticket)
-             : formatted("What needs '{0}' is stopped, demoted or fenced when it is revoked: "
-                         "crm_ticket --ticket {0} --constraints\nTo stop it in order first: "
-                         "crm_ticket --ticket {0} --standby\nTo revoke it now: --force\n",
-                         ticket));
+  run.print(grants
+                ? formatted("This command cannot check whether '{0}' is already granted to another "
+                            "site. Use --force to grant it anyway.\n",
+                            ticket)
+                : formatted("Revoking '{0}' stops or demotes the resources that depend on it, or "
+                            "fences their nodes.\nTo list these resources: crm_ticket --ticket {0} "
+                            "--constraints\nTo stop them gracefully first: crm_ticket --ticket {0} "
+                            "--standby\nUse --force to revoke the ticket now.\n",
+                            ticket));
   return run.print_error(kNotAllowed, "Ticket modification not allowed");
 }
 
 int change(Run& run, const TicketOptions& request) {
   if (request.ticket.empty() || request.names.size() != request.given.size()) {
-    return run.print_error(kUsage, request.ticket.empty() ? "Must supply ticket ID with -t"
-                                                          : "Each -S wants its value with -v");
+    return run.print_error(kUsage, request.ticket.empty()
+                                       ? "Must supply ticket ID with -t"
+                                       : "Each -S requires a value given with -v");
   }
   const auto snapshot = run.cib().load();
   if (!snapshot) {
@@ -171,18 +173,20 @@ void add_changes(Grammar app, TicketOptions& request) {
   const auto collect = [](Strings& args) {
     return [&args](const std::string& word) { args.push_back(word); };
   };
-  sets("-g,--grant", "granted", "true", "Give it to this site");
-  sets("-r,--revoke", "granted", "false", "Take it from this site");
-  sets("-s,--standby", "standby", "true", "Stop in order what needs it");
-  sets("-a,--activate", "standby", "false", "Use it again");
-  app.add_flag("-C,--cleanup", request.forget, "Forget all that is known of it");
-  app.add_option("-S,--set-attr", collect(request.names), "Set an attribute").may_repeat();
-  app.add_option("-v,--attr-value", collect(request.given), "To this value").may_repeat();
+  sets("-g,--grant", "granted", "true", "Grant the ticket to this site");
+  sets("-r,--revoke", "granted", "false", "Revoke the ticket from this site");
+  sets("-s,--standby", "standby", "true",
+       "Put the ticket into standby, which gracefully stops the resources that depend on it");
+  sets("-a,--activate", "standby", "false", "Take the ticket out of standby");
+  app.add_flag("-C,--cleanup", request.forget, "Delete all state of the ticket");
+  app.add_option("-S,--set-attr", collect(request.names), "Set this ticket attribute").may_repeat();
+  app.add_option("-v,--attr-value", collect(request.given), "Value for --set-attr").may_repeat();
   app.add_option(
          "-D,--delete-attr", [&request](const std::string& name) { request.values[name].clear(); },
-         "Remove an attribute")
+         "Delete this ticket attribute")
       .may_repeat();
-  app.add_flag("-f,--force", request.force, "Grant or revoke, whatever other sites have");
+  app.add_flag("-f,--force", request.force,
+               "Confirm granting or revoking the ticket; other sites are not checked");
 }
 
 int serve(Run& run, const TicketOptions& request) {
@@ -210,17 +214,18 @@ int crm_ticket(int argc, char** argv) {
   TicketOptions request;
   std::string value;
   const Grammar app = run.grammar();
-  app.add_flag("-l,--info", request.info, "All tickets, or the one given");
-  app.add_flag("-L,--details", request.details, "The same with all that is known of them");
-  app.add_flag("-w,--raw", request.ids, "Their ids");
-  app.add_flag("-q,--query-xml", request.xml, "Their XML");
-  app.add_flag("-c,--constraints", request.constraints, "Constraints that depend on them");
-  app.add_option("-t,--ticket", request.ticket, "The ticket");
-  app.add_option("-G,--get-attr", request.attribute, "One attribute of a ticket");
-  app.add_option("-d,--default", request.fallback, "What to show if it is not set");
-  app.add_flag("-Q,--quiet", run.quiet, "Of no effect");
+  app.add_flag("-l,--info", request.info, "Show all tickets, or the one given by --ticket");
+  app.add_flag("-L,--details", request.details, "Like --info, with all ticket attributes");
+  app.add_flag("-w,--raw", request.ids, "Show only the ticket IDs");
+  app.add_flag("-q,--query-xml", request.xml, "Show the ticket state as XML");
+  app.add_flag("-c,--constraints", request.constraints,
+               "Show the constraints that refer to the tickets");
+  app.add_option("-t,--ticket", request.ticket, "Ticket ID");
+  app.add_option("-G,--get-attr", request.attribute, "Show this ticket attribute");
+  app.add_option("-d,--default", request.fallback, "Value to show if the attribute is not set");
+  app.add_flag("-Q,--quiet", run.quiet, "Accepted for compatibility; has no effect");
   add_changes(app, request);
-  app.add_option("-n,--set-name,-i,--nvpair", value, "Of no effect");
+  app.add_option("-n,--set-name,-i,--nvpair", value, "Accepted for compatibility; has no effect");
   if (const auto ended = run.parse(argc, argv)) {
     return *ended;
   }

@@ -64,11 +64,11 @@ int crm_verify(int argc, char** argv) {
   bool piped = false;
   const Grammar app = run.grammar();
   run.offer_xml();
-  app.add_flag("-L,--live-check", request.live, "The configuration of the cluster");
-  app.add_option("-x,--xml-file", request.file, "The configuration in this file");
-  app.add_flag("-p,--xml-pipe", piped, "The configuration that comes by stdin");
-  app.add_option("-X,--xml-text", request.xml, "This configuration");
-  app.add_option("-S,--save-xml", request.saved, "Write what was verified to this file");
+  app.add_flag("-L,--live-check", request.live, "Check the configuration of the running cluster");
+  app.add_option("-x,--xml-file", request.file, "Check the configuration in this file");
+  app.add_flag("-p,--xml-pipe", piped, "Check the configuration read from stdin");
+  app.add_option("-X,--xml-text", request.xml, "Check the configuration in this XML string");
+  app.add_option("-S,--save-xml", request.saved, "Write the checked CIB to this file");
   if (const auto ended = run.parse(argc, argv)) {
     return *ended;
   }

@@ -64,7 +64,8 @@ int list_nodes(Run& run, const AdminOptions& request) {
 
 int print_dc(Run& run, const ipc::ClusterStatus& cluster) {
   if (cluster.dc.empty()) {
-    return run.print_error(fail(Errc::not_found, "No messages received: there is no DC now"));
+    return run.print_error(
+        fail(Errc::not_found, "No messages received: the cluster currently has no DC"));
   }
   if (run.as_xml()) {
     run.xml().add("dc", {{"node_name", cluster.dc}});
@@ -122,15 +123,19 @@ int crmadmin(int argc, char** argv) {
   std::string ignored;
   const Grammar app = run.grammar();
   run.offer_xml();
-  app.add_flag("-D,--dc_lookup", request.dc, "The node that decides");
-  app.add_option("-S,--status", request.node, "What this node does");
-  app.add_flag("-P,--pacemakerd", request.daemon, "Whether the daemon of this host runs");
+  app.add_flag("-D,--dc_lookup", request.dc, "Show the name of the designated controller (DC)");
+  app.add_option("-S,--status", request.node, "Show the controller state of this node");
+  app.add_flag("-P,--pacemakerd", request.daemon,
+               "Show whether mainstayd is running on the local node");
   const OptionRule nodes =
-      app.add_option("-N,--nodes", request.kinds, "The nodes: all, cluster, guest, remote")
+      app.add_option("-N,--nodes", request.kinds,
+                     "List the nodes, optionally of one type: all, cluster, guest or remote")
           .value_is_optional();
-  app.add_flag("-B,--bash-export", request.as_shell, "--nodes as commands of a shell");
-  app.add_option("-t,--timeout,-i,--ipc-name", ignored, "Of no effect");
-  app.add_flag("-q,--quiet", run.quiet, "Print the value alone");
+  app.add_flag("-B,--bash-export", request.as_shell,
+               "With --nodes: print the nodes as shell export commands");
+  app.add_option("-t,--timeout,-i,--ipc-name", ignored,
+                 "Accepted for compatibility; has no effect");
+  app.add_flag("-q,--quiet", run.quiet, "Print only the value");
   if (const auto ended = run.parse(argc, argv)) {
     return *ended;
   }

@@ -17,7 +17,7 @@ agent::ParameterInfo parameter(const cib::Option& option, std::string_view name)
           .default_value = std::string(option.fallback),
           .shortdesc = std::string(option.text),
           .longdesc = std::string(option.text) +
-                      (option.reader == cib::ReadBy::nobody ? " (of no effect here)" : ""),
+                      (option.reader == cib::ReadBy::nobody ? " (has no effect in mainstay)" : ""),
           .options = {args.begin(), args.end()}};
 }
 
@@ -29,7 +29,7 @@ std::string daemon_metadata(const std::string& daemon) {
         {.type = daemon,
          .version = "1.0",
          .shortdesc = "Parameters of all fencing devices",
-         .longdesc = "Parameters of all fencing devices, as mainstayd reads them"});
+         .longdesc = "Parameters that mainstayd accepts for all fencing devices"});
     for (agent::ParameterInfo& parameter : info.parameters) {
       parameter.type = "string";
     }
@@ -41,7 +41,7 @@ std::string daemon_metadata(const std::string& daemon) {
   agent::AgentInfo info{.type = daemon,
                         .version = "1.0",
                         .shortdesc = "Cluster options",
-                        .longdesc = "Cluster options, as mainstayd reads them"};
+                        .longdesc = "Cluster options that mainstayd accepts"};
   for (const cib::Option& option : cib::options_of(cib::OptionOwner::cluster)) {
     if (option.reader != reader) {
       continue;

@@ -38,7 +38,7 @@ int ensure_fenced(Run& run, const LostNode& lost) {
   }
   const auto node = std::ranges::find(known->state.nodes, lost.id, &model::NodeState::id);
   if (node == known->state.nodes.end()) {
-    return run.print_error(kNoSuch, "no node has the id '" + lost.id + "'");
+    return run.print_error(kNoSuch, "no node has the corosync ID '" + lost.id + "'");
   }
   const std::chrono::seconds since(std::strtoll(lost.since.c_str(), nullptr, 10));
   if (since.count() > 0 && known->snapshot.cluster &&
@@ -56,8 +56,8 @@ int dlm_stonith(int argc, char** argv) {
   Run run("dlm_stonith");
   LostNode lost;
   const Grammar app = run.grammar();
-  app.add_option("-n", lost.id, "The corosync id of the lost node");
-  app.add_option("-t", lost.since, "When the node was lost, in seconds since the epoch");
+  app.add_option("-n", lost.id, "Corosync ID of the lost node");
+  app.add_option("-t", lost.since, "Time at which the node was lost, in seconds since the epoch");
   const auto ended = run.parse(argc, argv);
   return ended ? *ended : run.end(ensure_fenced(run, argc > 1 ? lost : read_lost_node()));
 }

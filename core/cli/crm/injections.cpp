@@ -176,8 +176,9 @@ Status inject_operation(pugi::xml_node cib, const model::ClusterState& state,
                         const std::string& text, WallTime now, Reported& reported) {
   const auto operation = parse(text);
   if (!operation) {
-    return fail(Errc::invalid_input,
-                "'" + text + "' is no operation such as VIP_monitor_10000@node1=7");
+    return fail(
+        Errc::invalid_input,
+        "'" + text + "' is not a valid operation result. Use the form VIP_monitor_10000@node1=7");
   }
   reported.push_back(
       {formatted("Injecting {} into the configuration", text), "inject_spec", {{"spec", text}}});

@@ -75,16 +75,18 @@ int iso8601(int argc, char** argv) {
     app.add_flag(
         names, [&request, wanted] { request.form = wanted; }, text);
   };
-  app.add_flag("-n,--now", request.now, "The date and time now");
-  app.add_option("-d,--date", request.date, "A date: 2026-01-31, '2026-01-31 12:00:00 +01:00'");
-  app.add_option("-D,--duration", request.duration, "A duration: P1M, PT5M");
-  app.add_option("-p,--period", request.period, "A period: START/END");
-  app.add_option("-E,--expected", request.expected, "Exit with 1 if the date is not this");
-  form("-s,--seconds", DateForm::seconds, "Seconds since the year 0");
-  form("-S,--epoch", DateForm::epoch, "Seconds since 1970");
-  form("-L,--local", DateForm::local, "In this machine's zone");
-  form("-O,--ordinal", DateForm::ordinal, "With the day of the year");
-  form("-W,--week", DateForm::week, "With the week of the year");
+  app.add_flag("-n,--now", request.now, "Show the current date and time");
+  app.add_option("-d,--date", request.date,
+                 "Parse this date, for example 2026-01-31 or '2026-01-31 12:00:00 +01:00'");
+  app.add_option("-D,--duration", request.duration, "Parse this duration, for example P1M or PT5M");
+  app.add_option("-p,--period", request.period, "Parse this period, given as START/END");
+  app.add_option("-E,--expected", request.expected,
+                 "Exit with 1 if the resulting date differs from this text");
+  form("-s,--seconds", DateForm::seconds, "Show dates as seconds since the year 0");
+  form("-S,--epoch", DateForm::epoch, "Show dates as seconds since 1970");
+  form("-L,--local", DateForm::local, "Show dates in the local time zone");
+  form("-O,--ordinal", DateForm::ordinal, "Show dates with the day of the year");
+  form("-W,--week", DateForm::week, "Show dates with the week of the year");
   if (const auto ended = run.parse(argc, argv)) {
     return *ended;
   }

@@ -23,8 +23,10 @@ int pacemaker_daemon(int argc, char** argv) {
     print_to(stdout, "CRM Version: {}\n", kPacemakerVersion);
     return kOk;
   }
-  print_to(stderr, "{}: mainstayd does its work here; it only tells its metadata and version\n",
-           name);
+  print_to(
+      stderr,
+      "{}: mainstayd replaces this daemon; this command only supports 'metadata' and 'version'\n",
+      name);
   return kUsage;
 }
 

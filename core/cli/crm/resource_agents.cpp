@@ -143,11 +143,12 @@ int show_metadata(Run& run, const ResourceRequest& request) {
 
 std::span<const ResourceAction> agent_actions() {
   static constexpr auto kActions = std::to_array<ResourceAction>(
-      {{"--list-standards", "The classes of agents", list_standards},
-       {"--list-ocf-providers", "The providers of OCF agents", list_ocf_providers},
-       {"--list-ocf-alternatives", "The providers of an OCF agent", list_ocf_alternatives, true},
-       {"--list-agents", "The agents of a CLASS[:PROVIDER]", list_agents_of, true},
-       {"--show-metadata", "What CLASS[:PROVIDER]:AGENT says of itself", show_metadata, true}});
+      {{"--list-standards", "List the agent classes", list_standards},
+       {"--list-ocf-providers", "List the OCF providers", list_ocf_providers},
+       {"--list-ocf-alternatives", "List the providers of this OCF agent", list_ocf_alternatives,
+        true},
+       {"--list-agents", "List the agents of CLASS[:PROVIDER]", list_agents_of, true},
+       {"--show-metadata", "Show the metadata of CLASS[:PROVIDER]:AGENT", show_metadata, true}});
   return kActions;
 }
 

@@ -227,7 +227,8 @@ int wait(Run& run, const ResourceRequest& request) {
   const auto limit =
       request.timeout.empty() ? std::optional(kMaxWait) : cib::parse_duration(request.timeout);
   if (!limit || *limit <= Duration(0)) {
-    return run.print_error(fail(Errc::invalid_input, "--timeout: no length of time"));
+    return run.print_error(
+        fail(Errc::invalid_input, "--timeout must be a positive duration, such as 60s"));
   }
   const auto idle = run.cluster().await_idle(limit);
   return idle ? kOk : run.print_error(idle.error());
@@ -344,7 +345,7 @@ int validate(Run& run, const ResourceRequest& request) {
     return run.print_error(answer.error());
   }
   if (answer->timed_out || !answer->fault.empty()) {
-    return run.print_error(kError, answer->timed_out ? "The agent did not answer" : answer->fault);
+    return run.print_error(kError, answer->timed_out ? "The agent timed out" : answer->fault);
   }
   print_check_result(run, agent, request.resource, *answer);
   return answer->exit_code == 0
@@ -356,22 +357,27 @@ int validate(Run& run, const ResourceRequest& request) {
 }  // namespace
 
 std::span<const ResourceAction> change_actions() {
-  constexpr const char* kPastTheCluster = "Run that action on this host, past the cluster";
+  constexpr const char* kPastTheCluster =
+      "Run this action directly on the local node, bypassing the cluster";
   static constexpr auto kActions = std::to_array<ResourceAction>(
-      {{"-g,--get-parameter", "Show a parameter", get_parameter, true, true},
-       {"-p,--set-parameter", "Set a parameter to --parameter-value", set_parameter, true, true},
-       {"-d,--delete-parameter", "Delete a parameter", delete_parameter, true, true},
-       {"-D,--delete", "Delete it from the configuration; needs --resource-type", delete_resource,
+      {{"-g,--get-parameter", "Show the value of this parameter", get_parameter, true, true},
+       {"-p,--set-parameter", "Set this parameter to --parameter-value", set_parameter, true, true},
+       {"-d,--delete-parameter", "Delete this parameter", delete_parameter, true, true},
+       {"-D,--delete", "Delete the resource from the configuration; requires --resource-type",
+        delete_resource, false, true},
+       {"--validate", "Validate the parameters with the agent's validate-all action", validate,
+        true, false, true},
+       {"-M,--move",
+        "Create a constraint that moves the resource to --node, or off its current node", move,
         false, true},
-       {"--validate", "Ask the agent what it thinks of the parameters", validate, true, false,
-        true},
-       {"-M,--move", "Move it to --node or away, by a constraint", move, false, true},
-       {"-B,--ban", "Keep it off --node, or from where it runs", ban, false, true},
-       {"-U,--clear", "Remove what --move and --ban have left", clear, false, true},
-       {"-C,--cleanup", "Forget failures; of --resource, on --node", cleanup},
-       {"-R,--refresh", "Forget the history and look again", refresh},
-       {"--wait", "Wait until nothing is left to be done", wait},
-       {"--restart", "Stop it and start it again", restart, false, true},
+       {"-B,--ban",
+        "Create a constraint that bans the resource from --node, or from its current node", ban,
+        false, true},
+       {"-U,--clear", "Remove the constraints created by --move and --ban", clear, false, true},
+       {"-C,--cleanup", "Clear failures, optionally only for --resource or --node", cleanup},
+       {"-R,--refresh", "Clear the operation history and probe the resources again", refresh},
+       {"--wait", "Wait until the cluster has no pending actions", wait},
+       {"--restart", "Restart the resource", restart, false, true},
        {"--force-start", kPastTheCluster, force_start, false, true},
        {"--force-stop", kPastTheCluster, force_stop, false, true},
        {"--force-check", kPastTheCluster, force_check, true, true, true},

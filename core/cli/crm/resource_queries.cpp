@@ -353,14 +353,16 @@ int print_digests(Run& run, const ResourceRequest& request) {
   const int node = state.find_node(request.node);
   const auto primitives = primitives_in(state, request.resource);
   if (node < 0 || primitives.size() != 1) {
-    return run.print_error(fail(Errc::invalid_input, "--digests wants a primitive and its --node"));
+    return run.print_error(
+        fail(Errc::invalid_input, "--digests requires a primitive resource and a valid --node"));
   }
   const model::Resource& resource = state.resource(primitives.front());
   model::Values parameters = resource.parameters.on(node);
   for (const std::string& word : request.args) {
     const std::size_t equals = word.find('=');
     if (equals == std::string::npos) {
-      return run.print_error(fail(Errc::invalid_input, "'" + word + "' is not NAME=VALUE"));
+      return run.print_error(
+          fail(Errc::invalid_input, "'" + word + "' is not in the form NAME=VALUE"));
     }
     parameters[word.substr(0, equals)] = word.substr(equals + 1);
   }
@@ -387,18 +389,23 @@ int print_digests(Run& run, const ResourceRequest& request) {
 
 std::span<const ResourceAction> query_actions() {
   static constexpr auto kActions = std::to_array<ResourceAction>(
-      {{"-L,--list", "All resources and their state", list_resources},
-       {"-l,--list-raw", "The ids of all instances", list_instances},
+      {{"-L,--list", "List all resources with their status", list_resources},
+       {"-l,--list-raw", "List the IDs of all resource instances", list_instances},
        {"-O,-o,--list-operations,--list-all-operations",
-        "What was done, and what is not done yet; of --resource, on --node", list_operations},
-       {"-W,--locate", "Where a resource runs", locate, false, true},
-       {"-q,-w,--query-xml,--query-xml-raw", "The XML of a resource", show_xml, false, true},
-       {"-a,--constraints", "Locations and colocations of a resource", show_constraints, false,
-        true},
-       {"-A,--stack", "The same of all that is colocated with it, too", show_stack, false, true},
-       {"-Y,--why", "Whether resources run, and what their configuration has against it", explain},
-       {"--digests", "By which the cluster knows that parameters have changed", print_digests,
-        false, true}});
+        "List completed and pending operations, optionally only for --resource or --node",
+        list_operations},
+       {"-W,--locate", "Show the nodes on which the resource is running", locate, false, true},
+       {"-q,-w,--query-xml,--query-xml-raw", "Show the XML configuration of the resource", show_xml,
+        false, true},
+       {"-a,--constraints", "Show the location and colocation constraints of the resource",
+        show_constraints, false, true},
+       {"-A,--stack", "Like --constraints, including those of colocated resources", show_stack,
+        false, true},
+       {"-Y,--why", "Show whether resources are running, and any settings that prevent it",
+        explain},
+       {"--digests",
+        "Show the parameter digests that the cluster uses to detect configuration changes",
+        print_digests, false, true}});
   return kActions;
 }
 

@@ -224,7 +224,7 @@ int query_device(Run& run, const StonithOptions& request) {
     return run.print_error(answer.error());
   }
   if (answer->timed_out) {
-    return run.print_error(kTimedOut, request.query + ": the device did not answer in time");
+    return run.print_error(kTimedOut, request.query + ": the fence device timed out");
   }
   return answer->exit_code == 0 && answer->fault.empty()
              ? kOk
@@ -267,7 +267,8 @@ int print_metadata(Run& run, const StonithOptions& request) {
   const auto ended = run_captured({path, "-o", "metadata"});
   if (!ended || ended->exit_status != 0) {
     return run.print_error(
-        fail(Errc::not_found, "agent " + request.agent + " is not installed or does not answer"));
+        fail(Errc::not_found,
+             "agent " + request.agent + " is not installed or does not provide valid metadata"));
   }
   if (run.as_xml()) {
     run.xml().add_cdata("metadata", ended->output);
@@ -365,7 +366,8 @@ int act(Run& run, const StonithOptions& request) {
       return function(run, request);
     }
   }
-  return run.print_error(fail(Errc::invalid_input, "no command is given"));
+  return run.print_error(
+      fail(Errc::invalid_input, "no command specified. Use --help for usage information"));
 }
 
 /// 0.2.0 accepted any value, so a unit is allowed and other text stands for the default.
@@ -385,23 +387,27 @@ int stonith_admin(int argc, char** argv) {
   StonithOptions request;
   const Grammar app = run.grammar();
   app.set_help_flag("-?,--help,--help-all");
-  app.add_option("-B,--reboot", request.reboot, "Reboot this node by its fencing device");
-  app.add_option("-F,--fence", request.off, "Switch this node off");
+  app.add_option("-B,--reboot", request.reboot, "Fence this node by rebooting it");
+  app.add_option("-F,--fence", request.off, "Fence this node by powering it off");
   app.add_option("-U,--unfence", request.on, "Unfence this node");
-  app.add_option("-C,--confirm", request.confirm, "This node is off: somebody has seen to it");
-  app.add_option("-H,--history", request.history, "Who was fenced: a node, or '*'");
-  app.add_flag("-c,--cleanup", request.cleanup, "With --history: forget it");
-  app.add_flag("-b,--broadcast", request.broadcast, "Of no effect: all nodes know the same");
-  app.add_option("-h,--last", request.last, "When this node was fenced last");
-  app.add_flag("-L,--list-registered", request.devices, "List the devices");
+  app.add_option(
+      "-C,--confirm", request.confirm,
+      "Confirm that this node is powered off; verify this first, or shared data can be corrupted");
+  app.add_option("-H,--history", request.history,
+                 "Show the fencing history of this node ('*' for all nodes)");
+  app.add_flag("-c,--cleanup", request.cleanup, "With --history: clear the history");
+  app.add_flag("-b,--broadcast", request.broadcast,
+               "Has no effect: all nodes have the same fencing history");
+  app.add_option("-h,--last", request.last, "Show when this node was last fenced");
+  app.add_flag("-L,--list-registered", request.devices, "List the configured fence devices");
   app.add_option("-l,--list", request.devices_for, "List the devices that can fence this node");
-  app.add_flag("-I,--list-installed", request.installed, "List the agents of this host");
+  app.add_flag("-I,--list-installed", request.installed,
+               "List the fence agents installed on the local node");
   app.add_option("-s,--list-targets", request.targets_of,
                  "List the nodes that this device can fence");
-  app.add_option("-Q,--query", request.query, "Whether this device answers");
-  app.add_flag("-M,--metadata", request.metadata, "Show what an agent (-a) says of itself");
-  app.add_flag("-K,--validate", request.validate,
-               "Ask an agent (-a) what it thinks of options (-o)");
+  app.add_option("-Q,--query", request.query, "Check whether this fence device responds");
+  app.add_flag("-M,--metadata", request.metadata, "Show the metadata of the agent (-a)");
+  app.add_flag("-K,--validate", request.validate, "Validate the options (-o) with the agent (-a)");
   app.add_option(
          "-o,--option",
          [&](const std::string& pair) {
@@ -409,7 +415,7 @@ int stonith_admin(int argc, char** argv) {
            request.parameters[pair.substr(0, equals)] =
                equals == std::string::npos ? "" : pair.substr(equals + 1);
          },
-         "NAME=VALUE, for --register and --validate")
+         "With --register or --validate: a device parameter as NAME=VALUE")
       .may_repeat();
   app.add_option(
          "-e,--env-option",
@@ -419,33 +425,36 @@ int stonith_admin(int argc, char** argv) {
              request.missing_variables.push_back(name);
            }
          },
-         "As --option, with the value of the variable OCF_RESKEY_NAME")
+         "Like --option, but read the value from the environment variable OCF_RESKEY_NAME")
       .may_repeat();
   app.add_option("-R,--register", request.register_device,
                  "Add a device with an agent (-a) and options (-o)");
   app.add_option("-D,--deregister", request.deregister_device, "Remove a device that -R added");
-  app.add_option("-r,--register-level", request.register_level,
-                 "Add devices (-v) to a level (-i) of NAME, @PATTERN or ATTRIBUTE=VALUE");
+  app.add_option(
+      "-r,--register-level", request.register_level,
+      "Add devices (-v) to a fencing level (-i) of this target: NAME, @PATTERN or ATTRIBUTE=VALUE");
   app.add_option("-d,--deregister-level", request.deregister_level,
-                 "Remove a level (-i) that -r added");
-  app.add_option("-i,--index", request.index, "The level, from 1 to 9");
+                 "Remove a fencing level (-i) that -r added for this target");
+  app.add_option("-i,--index", request.index, "Fencing level, from 1 to 9");
   app.add_option(
          "-v,--device", [&](const std::string& id) { request.level_devices.push_back(id); },
-         "A device of the level")
+         "Fence device to add to the level")
       .may_repeat();
   app.add_flag("-n,--as-node-id", request.as_node_id,
-               "With --last: the node is a corosync node id");
-  app.add_option("--tolerance", request.tolerance, "Enough if it was done so short a time ago");
-  app.add_option("-a,--agent", request.agent, "An agent, as fence_ipmilan");
+               "With --last: interpret the node as a corosync node ID");
+  app.add_option("--tolerance", request.tolerance,
+                 "Skip the operation if the same one succeeded within this many seconds");
+  app.add_option("-a,--agent", request.agent, "Fence agent, for example fence_ipmilan");
   run.offer_forms({"text", "xml", "html"});
-  app.add_option("-T,--tag", request.tag, "Appended to the client's name in the history")
+  app.add_option("-T,--tag", request.tag,
+                 "Text to append to the client name in the fencing history")
       .last_counts();
   add_seconds(app, "-t,--timeout", request.timeout,
-              "Seconds for each device, instead of stonith-timeout");
+              "Timeout for each device in seconds (default: stonith-timeout)");
   add_seconds(app, "-y,--delay", request.delay,
               "Seconds to wait before the first device; -1 skips all delays");
-  app.add_words(request.ignored, "Ignored, as by Pacemaker");
-  app.add_flag("-q,--quiet", run.quiet, "Print less");
+  app.add_words(request.ignored, "Ignored, as in Pacemaker");
+  app.add_flag("-q,--quiet", run.quiet, "Print less output");
   const auto ended = run.parse(argc, argv);
   return ended ? *ended : run.end(act(run, request));
 }

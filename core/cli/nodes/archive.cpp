@@ -33,7 +33,9 @@ Result<fs::path> make_content(const TemporaryDirectory& place) {
   const fs::path content = fs::path(place.path()) / kContent;
   std::error_code failure;
   if (place.path().empty() || !fs::create_directory(content, failure)) {
-    return fail(Errc::unavailable, "there is no place for temporary files (see TMPDIR)");
+    return fail(Errc::unavailable,
+                "cannot create a temporary directory. Check that TMPDIR, or /tmp if it is not set, "
+                "is writable");
   }
   return content;
 }

@@ -14,7 +14,7 @@ Procedure restore_cluster(const Strings& hosts, const std::vector<HostFile>& fil
                       {.announced = {},
                        .hosts = hosts,
                        .action = NodeCommand{"keep-cib-aside"},
-                       .failure = "unable to keep the present configuration"}};
+                       .failure = "unable to back up the current configuration"}};
   for (const HostFile& file : files) {
     procedure.push_back({.announced = {"Sending '" + file.label + "' to " + quoted_list(hosts)},
                          .hosts = hosts,
@@ -22,7 +22,9 @@ Procedure restore_cluster(const Strings& hosts, const std::vector<HostFile>& fil
                          .failure = "unable to write '" + file.label + "'"});
   }
   procedure.push_back(
-      {.announced = {"Restored. To start the cluster: mainstay cluster start --all"}, .hosts = {}});
+      {.announced =
+           {"Configuration restored. To start the cluster, run 'mainstay cluster start --all'."},
+       .hosts = {}});
   return procedure;
 }
 

@@ -74,7 +74,10 @@ Status check_ticket_option(const std::string& name, const std::string& value, bo
 Status check_booth_file(const std::string& name) {
   return consists_of(name, "._-") && !name.starts_with('.') && !name.starts_with('-')
              ? Status(Done{})
-             : fail(Errc::invalid_input, "'" + name + "' is no name of a file of Booth");
+             : fail(Errc::invalid_input,
+                    "'" + name +
+                        "' is not a valid Booth file name. Use letters, digits, '.', '_' and '-', "
+                        "and do not begin with '.' or '-'");
 }
 
 Result<std::string> new_booth_conf(const std::string& key_path, const Strings& args) {
@@ -86,7 +89,10 @@ Result<std::string> new_booth_conf(const std::string& key_path, const Strings& a
     if (word == "sites" || word == "arbitrators") {
       kind = word.substr(0, word.size() - 1);
     } else if (kind.empty() || !consists_of(word, ".:-_%")) {
-      return fail(Errc::invalid_input, "'" + word + "' is no address behind sites or arbitrators");
+      return fail(Errc::invalid_input,
+                  "'" + word +
+                      "' is not a valid address or does not follow 'sites' or 'arbitrators'. Use: "
+                      "sites ADDRESS ADDRESS... [arbitrators ADDRESS...]");
     } else if (!peers.insert(word).second) {
       return fail(Errc::invalid_input, "duplicate address for booth configuration: '" + word + "'");
     } else {
@@ -101,7 +107,7 @@ Result<std::string> new_booth_conf(const std::string& key_path, const Strings& a
              ? Result<std::string>(conf)
              : fail(Errc::invalid_input,
                     formatted(
-                        "odd number of peers is required (entered {} peers): add an arbitrator",
+                        "odd number of peers is required (entered {} peers). Add an arbitrator",
                         peers.size()));
 }
 

@@ -45,7 +45,7 @@ void append_what_follows(Procedure& procedure, const Strings& hosts, const After
     procedure.push_back({.announced = {},
                          .hosts = hosts,
                          .action = *then.first,
-                         .failure = "unable to prepare the host"});
+                         .failure = "unable to prepare the node"});
   }
   append(procedure, then.before_start);
   if (then.enable) {
@@ -107,7 +107,7 @@ Procedure start_alone(const std::string& host) {
   return {{.announced = {"Starting Cluster (standalone)..."},
            .hosts = {host},
            .action = NodeCommand{"start-alone"},
-           .failure = "unable to start"}};
+           .failure = "unable to start mainstayd"}};
 }
 
 Procedure stop_cluster(const Strings& hosts) {
@@ -209,24 +209,25 @@ Procedure show_certificate(const Strings& hosts, const std::string& pem) {
            .hosts = hosts,
            .action = NodeCommand{"show-certificate"},
            .done = "Certificate and key updated",
-           .failure = "unable to give the certificate to mainstay-gate"}};
+           .failure = "unable to install the certificate for the API server (mainstay-gate)"}};
 }
 
 Procedure renew_key(const Strings& hosts, const std::string& here, const std::string& old_key,
                     const std::string& new_key) {
-  return {{.announced = {},
-           .hosts = hosts,
-           .action = NodeCommand{"accept-second-key", {old_key, new_key}},
-           .failure = "the old key stays in use until all have heard of the new one"},
-          {.announced = {},
-           .hosts = {here},
-           .action = NodeCommand{"use-next-key"},
-           .failure = "unable to use the new key"},
-          {.announced = {},
-           .hosts = hosts,
-           .action = NodeCommand{"accept-only-key", {new_key}},
-           .done = "knows the new key alone",
-           .failure = "the old key is still accepted; again: mainstay host rekey"}};
+  return {
+      {.announced = {},
+       .hosts = hosts,
+       .action = NodeCommand{"accept-second-key", {old_key, new_key}},
+       .failure = "unable to send the new host key to all nodes, so the old key remains in use"},
+      {.announced = {},
+       .hosts = {here},
+       .action = NodeCommand{"use-next-key"},
+       .failure = "unable to activate the new host key"},
+      {.announced = {},
+       .hosts = hosts,
+       .action = NodeCommand{"accept-only-key", {new_key}},
+       .done = "accepts only the new key",
+       .failure = "unable to revoke the old host key (run 'mainstay host rekey' again)"}};
 }
 
 }  // namespace mainstay::cli

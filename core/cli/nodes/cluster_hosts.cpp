@@ -61,7 +61,7 @@ Status write_with_directory(const HostFile& file) {
   const std::filesystem::path directory = std::filesystem::path(file.path).parent_path();
   std::error_code failure;
   std::filesystem::create_directories(directory, failure);
-  return failure ? Status(Error{failure, "create folder " + directory.string()})
+  return failure ? Status(Error{failure, "cannot create directory " + directory.string()})
                  : write_file(file.path, file.content, file.mode);
 }
 
@@ -145,7 +145,8 @@ Strings those_reached(const Invocation& invocation, Strings hosts) {
   if (invocation.has("skip-offline")) {
     for (const RemoteOutcome& outcome : do_everywhere(hosts, NodeCommand{"show-conf"})) {
       if (outcome.error) {
-        print_warning(outcome.error->context + "; it is left out, and keeps what it has");
+        print_warning(outcome.error->context +
+                      ". Skipping this node (--skip-offline); it remains unchanged");
         std::erase(hosts, outcome.host);
       }
     }
@@ -166,7 +167,8 @@ Result<std::string> new_cluster_uuid() {
 }
 
 std::string reason_in(const api::HostResponse& response) {
-  return ipc::decode(response.body, "response", read_reason).value_or("no mainstay-gate answers");
+  return ipc::decode(response.body, "response", read_reason)
+      .value_or("the response is not from a mainstay API server (mainstay-gate)");
 }
 
 Result<Way> way_of(const Invocation& invocation) {
@@ -174,10 +176,10 @@ Result<Way> way_of(const Invocation& invocation) {
   if (message.empty()) {
     return Way::automatic;
   }
-  return message == "gate" ? Result<Way>(Way::gate)
+  return message == "api" || message == "gate" ? Result<Way>(Way::gate)
          : message == "ssh"
              ? Result<Way>(Way::ssh)
-             : fail(Errc::invalid_input, "--via wants gate or ssh, not '" + message + "'");
+             : fail(Errc::invalid_input, "--via must be 'api' or 'ssh', not '" + message + "'");
 }
 
 HostOutcome do_here(const HostAction& action) {
@@ -251,7 +253,8 @@ void retry_over_ssh(RemoteOutcome& outcome, const HostAction& action,
 void explain_ssh(RemoteOutcome& outcome) {
   constexpr int kFailureOfSsh = 255;
   if (outcome.exit_status == kFailureOfSsh && outcome.error) {
-    outcome.error->context += "; or let this host manage it: mainstay host auth " + outcome.host;
+    outcome.error->context +=
+        ". To use the node's API server instead of ssh, run: mainstay host auth " + outcome.host;
   }
 }
 
@@ -290,8 +293,9 @@ std::vector<RemoteOutcome> do_everywhere(const Strings& nodes, const HostAction&
       ordered.push_back(*found);
     } else if (!is_this_host(node)) {
       ordered.emplace_back().error =
-          fail(Errc::not_found,
-               formatted("{0}: its gate is not known here; first: mainstay host auth {0}", node));
+          fail(Errc::not_found, formatted("{0}: this host is not authenticated to the node's API "
+                                          "server. Run 'mainstay host auth {0}' first",
+                                          node));
     } else {
       ordered.push_back(outcome_of(node, here ? end_here(*here) : do_here(action)));
       here.reset();

@@ -23,7 +23,8 @@ bool confirm(const Invocation& invocation, const std::string& consequence) {
   if (cib::is_one_of(reply, {"y", "Y", "yes"})) {
     return true;
   }
-  print_error("not confirmed, so nothing was changed. Use --yes to skip this question");
+  print_error(
+      "the command was not confirmed, so nothing was changed. Use --yes to skip this prompt");
   return false;
 }
 

@@ -26,7 +26,8 @@ Result<std::string> by_tls_program(Strings args, const std::string& input = {}) 
   const std::string text = last_line(result->errors);
   return result->exit_status == 0
              ? Result<std::string>(std::move(result->output))
-             : fail(Errc::internal, text.empty() ? "mainstay-tls has failed" : text);
+             : fail(Errc::internal,
+                    text.empty() ? "mainstay-tls failed without an error message" : text);
 }
 
 Result<std::vector<HostResponse>> responses_to(const std::vector<HostRequest>& requests,
@@ -40,7 +41,7 @@ Result<std::vector<HostResponse>> responses_to(const std::vector<HostRequest>& r
   auto responses = answer ? api::decode_responses(*answer) : answer.error();
   return !responses || responses->size() == requests.size()
              ? responses
-             : fail(Errc::internal, "mainstay-tls did not answer for each host");
+             : fail(Errc::internal, "mainstay-tls did not return one response for each host");
 }
 
 std::vector<HostRequest> queries_to(const Strings& hosts, const api::KnownHosts& known) {
@@ -96,16 +97,16 @@ int forget_gates(const Strings& hosts, const Strings& cluster) {
       execute({{.announced = {},
                 .hosts = others,
                 .action = *cluster_file("known hosts", api::known_hosts_text(*known)),
-                .failure = "unable to tell the other hosts"}});
+                .failure = "unable to update the list of known hosts on the other nodes"}});
   const Status written = api::write_known_hosts(api::kKnownHostsPath, *known);
   return written ? reported : print_error(written.error());
 }
 
 void warn_of_corosync_key(const std::string& host) {
-  print_warning(
-      "with corosync's key " + host +
-      " can still join the cluster, and change all in it. If it is not to be trusted: mainstay "
-      "cluster stop --all, then mainstay cluster authkey corosync, once it is no node any more");
+  print_warning("host '" + host +
+                "' still has the corosync key, so it can join the cluster and change anything in "
+                "it. If the host is not trusted, remove it from the cluster, then replace the key "
+                "with 'mainstay cluster stop --all' and 'mainstay cluster authkey corosync'");
 }
 
 Result<std::vector<GateState>> gate_states(const Strings& hosts, const api::HostTimeouts& timeout) {

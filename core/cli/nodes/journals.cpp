@@ -64,8 +64,8 @@ std::optional<std::string> ask_journal_service(const std::string& order) {
   }
   if (answer.size() >= kMaxJournals) {
     print_warning(
-        "the journals are too large together, so some nodes are left out. Choose a "
-        "shorter period with --since and --until");
+        "the combined journals exceed the size limit, so some nodes are omitted. Choose a shorter "
+        "period with --since and --until");
   }
   return answer.empty() ? std::nullopt : std::optional(answer);
 }
@@ -125,8 +125,10 @@ int serve_journals(const Invocation& /*invocation*/) {
   const auto action = text ? decode_host_action(*text) : Result<HostAction>(text.error());
   const auto* const order = action ? std::get_if<NodeCommand>(&*action) : nullptr;
   if (order == nullptr || (order->verb != "journal" && order->verb != "audit")) {
-    return print_error(action ? fail(Errc::permission_denied, "only journals are shown here")
-                              : action.error());
+    return print_error(
+        action ? fail(Errc::permission_denied,
+                      "request denied: this service accepts only 'journal' and 'audit' requests")
+               : action.error());
   }
   for (const RemoteOutcome& outcome : ask_hosts_directly(hosts_of_cluster(), *order)) {
     print(outcome.host + " " +

@@ -13,7 +13,7 @@ fail() {
   exit 1
 }
 # require PROGRAM PACKAGE
-require() { command -v "$1" >/dev/null || fail "the package $2 is not installed"; }
+require() { command -v "$1" >/dev/null || fail "the package $2 is not installed. Install it and run the command again"; }
 is_active() { systemctl is-active --quiet "$@"; }
 yes_or_no() { if "$@" >/dev/null 2>&1; then echo YES; else echo ' NO'; fi; }
 
@@ -111,7 +111,7 @@ report() {
 enable_sbd() {
   require sbd sbd
   for disk in $(echo "$1" | tr ';' ' '); do
-    sbd -d "$disk" dump >/dev/null 2>&1 || fail "$disk is not an sbd device; create it with: mainstay stonith sbd device setup"
+    sbd -d "$disk" dump >/dev/null 2>&1 || fail "$disk is not an sbd device. Initialize it with 'mainstay stonith sbd device setup'"
   done
   shift
   names=$(printf '%s\n' "$@" | cut -d= -f1 | paste -sd'|')
@@ -161,7 +161,10 @@ case $verb in
   destroy) destroy /etc/corosync/authkey ;;
   destroy-but-key) destroy ;;
   reload-corosync) reload_corosync ;;
-  check-stopped) ! is_active mainstayd corosync pacemaker || fail 'the cluster runs here; first: mainstay cluster stop --all' ;;
+  check-stopped)
+    ! is_active mainstayd corosync pacemaker ||
+      fail "the cluster is running on this node. Run 'mainstay cluster stop --all' first"
+    ;;
   forget-node)
     is_active mainstayd || exit 0
     "$(readlink -f "$(command -v mainstay)" | sed 's,bin/mainstay$,libexec/mainstay,')/crm/crm_node" --force --remove "$1"
@@ -180,9 +183,9 @@ case $verb in
   report) report "$@" ;;
 
   check-takeover)
-    command -v mainstay >/dev/null || fail 'mainstay is not installed here'
-    is_active corosync || fail 'corosync does not run here'
-    ! is_active mainstayd || fail 'mainstayd runs here already'
+    command -v mainstay >/dev/null || fail 'mainstay is not installed on this node'
+    is_active corosync || fail 'corosync is not running on this node'
+    ! is_active mainstayd || fail 'mainstayd is already running on this node'
     ;;
   calm-pacemaker) # Pacemaker finishes its actions, and then leaves the resources running
     is_active pacemaker || exit 0
@@ -231,5 +234,5 @@ case $verb in
     systemctl disable --now --quiet corosync-qdevice
     rm -rf "$QDEVICE"
     ;;
-  *) fail "unknown order: $verb" ;;
+  *) fail "unknown node command: $verb" ;;
 esac

@@ -22,7 +22,7 @@ Result<std::string> base64_output(const std::string& host, std::string output) {
   if (!is_base64) {
     return fail(Errc::invalid_input,
                 formatted("cannot read the certificate from {}: the output is not base64. Make "
-                          "sure that root's shell startup files print nothing there",
+                          "sure that root's shell startup files on that host print nothing",
                           host));
   }
   return output;

@@ -28,8 +28,8 @@ Result<Sites> parse_sites(std::string_view text) {
       site->hosts.emplace_back(take_until(line, ' '));
     }
     if ((site->role != "Primary" && site->role != "Recovery") || site->hosts.empty()) {
-      return fail(Errc::corrupt, formatted("{} does not name two sites; remove it, then: mainstay "
-                                           "dr set-recovery-site",
+      return fail(Errc::corrupt, formatted("{} is invalid: it must list two sites. Remove the "
+                                           "file, then run 'mainstay dr set-recovery-site'",
                                            kRecoverySitesPath));
     }
   }

@@ -50,13 +50,15 @@ Result<SbdWishes> read_wishes(const Strings& hosts, const Strings& args) {
     }
     const auto& [name, value] = *option;
     if (!is_plain(value)) {
-      return fail(Errc::invalid_input, formatted("sbd cannot read '{}'", word));
+      return fail(Errc::invalid_input, formatted("invalid sbd option '{}': the value must consist "
+                                                 "of letters, digits and the characters /._:,+=@-",
+                                                 word));
     }
     if (name == "device" || name == "watchdog") {
       const std::size_t at = value.rfind('@');
       const std::string host = at == std::string::npos ? "" : value.substr(at + 1);
       if (!host.empty() && std::ranges::find(hosts, host) == hosts.end()) {
-        return fail(Errc::not_found, formatted("'{}' is no host of the cluster", host));
+        return fail(Errc::not_found, formatted("node '{}' is not a member of this cluster", host));
       }
       (name == "device" ? devices : watchdogs)[host].push_back(value.substr(0, at));
     } else if (std::ranges::find(kOptions, name) != kOptions.end()) {
@@ -91,12 +93,15 @@ Result<Procedure> enable_sbd(const Strings& hosts, const Strings& args) {
     if (disks.empty()) {
       return fail(
           Errc::unsupported,
-          formatted("no device for {}: sbd without a shared disk needs Pacemaker; 'watchdog' "
-                    "in /etc/mainstay/mainstay.conf does its job",
-                    host));
+          formatted(
+              "no sbd device specified for node '{}': diskless sbd requires Pacemaker. Specify "
+              "device=PATH, or set 'watchdog' in /etc/mainstay/mainstay.conf instead of using sbd",
+              host));
     }
     if (disks.size() > 3 || own_watchdog.size() > 1) {
-      return fail(Errc::invalid_input, host + " may have three devices and one watchdog");
+      return fail(Errc::invalid_input, formatted("too many sbd devices or watchdogs for node '{}': "
+                                                 "the maximum is three devices and one watchdog",
+                                                 host));
     }
     Options settings = common;
     settings["SBD_DEVICE"] = join(disks, ";");
@@ -172,7 +177,9 @@ Result<Strings> sbd_enabling_arguments(const std::string& lines) {
     return setting.first.starts_with("SBD_") && is_plain(setting.first) && is_plain(paths);
   };
   if (!settings.contains("SBD_DEVICE") || !std::ranges::all_of(settings, is_safe)) {
-    return fail(Errc::invalid_input, "these are not valid settings for sbd");
+    return fail(Errc::invalid_input,
+                "invalid sbd settings: SBD_DEVICE is required, all names must begin with SBD_, and "
+                "values must not contain special characters");
   }
   Strings arguments = {settings.at("SBD_DEVICE")};
   for (const auto& [name, value] : settings) {

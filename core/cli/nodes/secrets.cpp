@@ -49,12 +49,14 @@ Result<std::string> read_secret(const std::string& resource, const std::string& 
   const std::string path = path_of(resource, parameter);
   const auto value = read_file(path, kMaxSize);
   if (!value || value->empty()) {
-    return fail(Errc::not_found, "there is no secret " + parameter + " of " + resource);
+    return fail(Errc::not_found, "no secret is stored on this node for parameter " + parameter +
+                                     " of resource " + resource);
   }
   std::string secret = without_line_end(*value);
   const auto digest = read_file(path + kDigestEnding, kMaxSize);
   if (!digest || without_line_end(*digest) != cib::md5_hex(secret)) {
-    return fail(Errc::corrupt, path + " is not what was written");
+    return fail(Errc::corrupt,
+                path + " does not match its checksum (.sign file). Set the secret again");
   }
   return secret;
 }

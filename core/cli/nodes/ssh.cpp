@@ -35,13 +35,13 @@ ProcessRequest ssh_request(const RemoteCommand& command, const RemoteOptions& op
 void record_result(RemoteOutcome& outcome, ProcessResult result, const RemoteOptions& options) {
   outcome.exit_status = result.signal == 0 ? result.exit_status : -1;
   if (result.timed_out) {
-    outcome.error = fail(Errc::timed_out, formatted("{}: no answer within {} s", outcome.host,
+    outcome.error = fail(Errc::timed_out, formatted("{}: no response within {} s", outcome.host,
                                                     options.timeout.count()));
   } else if (result.exit_status != 0) {
     std::string reason = last_line(result.errors);
     if (reason.empty()) {
-      reason =
-          result.signal == 0 ? result.ending() : formatted("ended by signal {}", result.signal);
+      reason = result.signal == 0 ? result.ending()
+                                  : formatted("terminated by signal {}", result.signal);
     }
     outcome.error = fail(outcome.exit_status == kSshFailure ? Errc::unavailable : Errc::conflict,
                          formatted("{}: {}", outcome.host, reason));

@@ -91,7 +91,8 @@ Result<HostFile> secret_file(const std::string& label, std::string_view name, st
   const std::size_t slash = name.find('/');
   if (slash == std::string_view::npos || !is_file_name(name.substr(0, slash)) ||
       !is_file_name(name.substr(slash + 1))) {
-    return fail(Errc::invalid_input, "'" + label + "' is not the name of a secret");
+    return fail(Errc::invalid_input,
+                "'" + label + "' is not a valid secret name: expected secrets/RESOURCE/PARAMETER");
   }
   return HostFile{label, formatted("/var/lib/pacemaker/lrm/secrets/{}", name), 0600,
                   std::move(content)};
@@ -122,7 +123,8 @@ std::string as_bytes(std::string_view text) {
       bytes +=
           static_cast<char>((byte & 3U) << 6U | (static_cast<unsigned char>(text[++i]) & 0x3FU));
     } else {
-      throw ipc::Malformed{"'content' holds what is no byte"};
+      throw ipc::Malformed{
+          "the data contains a character above U+00FF, which does not encode a byte"};
     }
   }
   return bytes;
@@ -156,8 +158,10 @@ Result<Strings> command_for(const NodeCommand& order) {
   const auto* const verb = std::find_if(
       kVerbs.begin(), kVerbs.end(), [&](const HostVerb& each) { return each.name == order.verb; });
   if (verb == kVerbs.end() || order.arguments.size() != verb->arguments) {
-    return fail(Errc::invalid_input, "hosts do not know how to '" + order.verb + "' with " +
-                                         std::to_string(order.arguments.size()) + " arguments");
+    return fail(Errc::invalid_input,
+                "unsupported node command '" + order.verb + "' with " +
+                    std::to_string(order.arguments.size()) +
+                    " arguments. Check that all nodes run the same version of mainstay");
   }
   if (order.verb == "enable-sbd") {
     const Result<Strings> arguments = sbd_enabling_arguments(order.arguments[0]);
@@ -194,7 +198,7 @@ Result<HostFile> cluster_file(const std::string& label, std::string content) {
   const auto* const place = std::find_if(
       kPlaces.begin(), kPlaces.end(), [&](const FilePlace& each) { return each.label == label; });
   if (place == kPlaces.end()) {
-    return fail(Errc::invalid_input, "'" + label + "' is no file of a cluster");
+    return fail(Errc::invalid_input, "'" + label + "' is not a known cluster file");
   }
   return HostFile{label, place->path, place->mode, std::move(content)};
 }
@@ -206,7 +210,8 @@ Result<std::string> encode(const HostAction& action) {
   const auto& file = std::get<HostFile>(action);
   const auto known = cluster_file(file.label, "");
   if (!known || known->path != file.path) {
-    return fail(Errc::unsupported, "'" + file.label + "' is sent over ssh alone");
+    return fail(Errc::unsupported,
+                "'" + file.label + "' cannot be sent through the API server, only over ssh");
   }
   return to_line({{"file", file.label}, {"content", as_text(file.content)}});
 }
