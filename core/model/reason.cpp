@@ -25,7 +25,7 @@ constexpr auto kWords = std::to_array<Strings>({
     {Kind::action_changed, "action definition changed"},
     {Kind::parameters_changed, "resource parameters have changed"},
     {Kind::removed, "it is removed"},
-    {Kind::runs_already, "it runs already"},
+    {Kind::runs_already, "it is already active"},
     {Kind::lock_expired, "shutdown lock expired"},
     {Kind::failure_expired, "it expired"},
     {Kind::reconnects_later, "reconnect interval is set"},

@@ -188,7 +188,7 @@ int Builder::build(pugi::xml_node raw, int parent, const std::string& suffix,
   if (resource.promotable && parent < 0 && cannot_be_promoted(reading, clone_child(xml))) {
     reading.state.problems.push_back(
         "Ignoring " + resource.id +
-        ": it is a promotable clone, but its agent does not support promotion");
+        ": it is a promotable clone, but only ocf agents can be promoted");
     return -1;
   }
   read_common(resource);

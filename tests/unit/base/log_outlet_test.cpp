@@ -52,7 +52,7 @@ void expect_whole_lines_and_a_count(std::string text) {
     text.erase(0, line(arrived).size());
   }
   EXPECT_GT(arrived, 200);
-  EXPECT_EQ(text, "<4>the log was not read: " + std::to_string(3000 - arrived) +
+  EXPECT_EQ(text, "<4>the log reader did not keep up: " + std::to_string(3000 - arrived) +
                       " lines were dropped here\n<6>after it\n");
 }
 

@@ -133,7 +133,7 @@ TEST(Access, ToNothingHidesWhatIsThere) {
   const Change taken{edit(Edit::Kind::create, "/cib/configuration/resources",
                           "<primitive id='VIP' class='systemd' type='x'/>")};
   EXPECT_THAT(may_apply(cluster({kReadAll}), taken, kAlice).error().context,
-              HasSubstr("do not let alice change anything"));
+              HasSubstr("do not allow alice to change anything"));
   EXPECT_THAT(may_apply(cluster(kOperator), taken, kAlice).error().context, HasSubstr("taken"));
   EXPECT_TRUE(may_apply(cluster({}), {}, kAlice)) << "a question whether this node has joined";
 }

@@ -105,7 +105,7 @@ TEST(Document, CreatesInFrontOfASiblingAndRefusesTakenIds) {
                        .xml = "<rsc_location id='VIP' rsc='A' node='n' score='1'/>"});
   ASSERT_FALSE(taken);
   EXPECT_EQ(taken.error().code, Errc::already_exists);
-  EXPECT_THAT(reason(taken), testing::HasSubstr("id 'VIP' is taken by a <primitive>"));
+  EXPECT_THAT(reason(taken), testing::HasSubstr("ID 'VIP' is already used by a <primitive>"));
   const Status lost = apply(document, {.kind = Edit::Kind::create,
                                        .path = "/cib/configuration/resources",
                                        .xml = "<primitive id='B' class='systemd' type='a'/>",
@@ -141,7 +141,7 @@ TEST(Document, RefusesAChangeThatBreaksTheConfiguration) {
                                        .xml = "<rsc_order id='o' first='VIP' then='Web'/>"});
   ASSERT_FALSE(done);
   EXPECT_EQ(done.error().code, Errc::invalid_input);
-  EXPECT_THAT(reason(done), testing::HasSubstr("rsc_order 'o': then names 'Web'"));
+  EXPECT_THAT(reason(done), testing::HasSubstr("rsc_order 'o': then refers to resource 'Web'"));
   EXPECT_EQ(document.text(), before);
 }
 

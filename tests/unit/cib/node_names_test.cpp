@@ -109,10 +109,10 @@ TEST(NodeConflicts, NamesWhatOnlyPeopleCanSettle) {
   EXPECT_THAT(conflicts(entry("1", "node1") + entry("9", "node9"), ""), testing::IsEmpty());
   EXPECT_THAT(conflicts(entry("1", "node2") + entry("2", "node1"), ""), testing::IsEmpty());
   EXPECT_THAT(conflicts(entry("1", "long1"), ""),
-              testing::ElementsAre(testing::HasSubstr("node 1 is 'node1' in this cluster and "
+              testing::ElementsAre(testing::HasSubstr("node 1 is named 'node1' in this cluster but "
                                                       "'long1' in the configuration")));
   const auto clash =
-      testing::ElementsAre(testing::HasSubstr("'node2' is a host of the cluster and "
+      testing::ElementsAre(testing::HasSubstr("'node2' is the name of both a cluster node and "
                                               "a remote node"));
   EXPECT_THAT(conflicts(R"(<node id="node2" uname="node2" type="remote"/>)", ""), clash);
   EXPECT_THAT(

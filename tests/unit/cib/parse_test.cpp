@@ -28,27 +28,29 @@ TEST(Parse, NamesPlaceElementAndRemedy) {
 TEST(Parse, NamesPlaceAndElementBehindWhatItHasRead) {
   const std::string read = "<cib>\n<a x='1 &lt;b&gt;\n&lt;c' y='&amp;'/>\n";
   EXPECT_EQ(refusal(read + "<a z='&lt;b'></d></cib>").substr(0, 31),
-            "cib.xml:4:16: in element <d>: a");
+            "cib.xml:4:16: in element <d>: t");
   EXPECT_EQ(refusal(read + " <e f='&lt;b' f='2'/></cib>"),
-            "cib.xml:4:3: in element <e>: an attribute is given twice; keep one of them");
+            "cib.xml:4:3: in element <e>: duplicate attribute. Remove one of the two");
   EXPECT_EQ(refusal(read + "<e/>&lt;x</cib>"),
-            "cib.xml:4:5: in element <e>: text between elements; the CIB keeps everything in "
+            "cib.xml:4:5: in element <e>: text between elements is not allowed. A CIB stores all "
+            "values in "
             "attributes");
 }
 
 TEST(Parse, RefusesWhatIsNoCib) {
-  EXPECT_THAT(refusal(""), HasSubstr("there is no text"));
-  EXPECT_THAT(refusal(" \n\t"), HasSubstr("there is no text"));
-  EXPECT_THAT(refusal("hello"), HasSubstr("there is no element"));
-  EXPECT_THAT(refusal("<html/>"), HasSubstr("the root element is <html>; a CIB's is <cib>"));
+  EXPECT_THAT(refusal(""), HasSubstr("the document is empty"));
+  EXPECT_THAT(refusal(" \n\t"), HasSubstr("the document is empty"));
+  EXPECT_THAT(refusal("hello"), HasSubstr("the document has no element"));
+  EXPECT_THAT(refusal("<html/>"),
+              HasSubstr("the root element is <html>, but a CIB requires <cib>"));
   EXPECT_THAT(refusal("<cib/><cib/>"), HasSubstr("a second root element"));
   EXPECT_THAT(refusal("<cib>\n\ntext</cib>"), HasSubstr("text between elements"));
-  EXPECT_THAT(refusal("<cib a='1' a='2'/>"), HasSubstr("given twice"));
+  EXPECT_THAT(refusal("<cib a='1' a='2'/>"), HasSubstr("duplicate attribute"));
 }
 
 TEST(Parse, TellsNamesApartThatLookAlike) {
   EXPECT_EQ(refusal("<cib abcde='1' aXcYe='2'/>"), "accepted");
-  EXPECT_THAT(refusal("<cib abcde='1' aXcYe='2' abcde='3'/>"), HasSubstr("given twice"));
+  EXPECT_THAT(refusal("<cib abcde='1' aXcYe='2' abcde='3'/>"), HasSubstr("duplicate attribute"));
   EXPECT_EQ(refusal("<cib><a id='1'/><a id='1'/></cib>"), "accepted");
 }
 
@@ -60,8 +62,8 @@ TEST(Parse, EndsAValueAtItsOwnQuote) {
   EXPECT_EQ(document->attribute("c"), ">");
   EXPECT_EQ(document->attribute("d"), "'\"/>");
   EXPECT_THAT(refusal("<cib\n  a='1\"/>"),
-              testing::AllOf(StartsWith("cib.xml:2:"), HasSubstr("close it with its quote")));
-  EXPECT_THAT(refusal("<cib a='1'\n<b/>"), HasSubstr("close the tag before it"));
+              testing::AllOf(StartsWith("cib.xml:2:"), HasSubstr("Add the closing quote")));
+  EXPECT_THAT(refusal("<cib a='1'\n<b/>"), HasSubstr("Close the preceding tag"));
 }
 
 TEST(Parse, RefusesDoctypesEntitiesAndBytesThatAreNoText) {
@@ -75,9 +77,10 @@ TEST(Parse, RefusesDoctypesEntitiesAndBytesThatAreNoText) {
 }
 
 TEST(Parse, RefusesCountersThatCannotBeCountedOn) {
-  EXPECT_THAT(refusal("<cib epoch='x'/>"), HasSubstr("epoch=\"x\" is no count"));
-  EXPECT_THAT(refusal("<cib epoch='-1'/>"), HasSubstr("is no count"));
-  EXPECT_THAT(refusal("<cib epoch='18446744073709551615'/>"), HasSubstr("is no count"));
+  EXPECT_THAT(refusal("<cib epoch='x'/>"), HasSubstr("epoch=\"x\" is not a valid version number"));
+  EXPECT_THAT(refusal("<cib epoch='-1'/>"), HasSubstr("is not a valid version number"));
+  EXPECT_THAT(refusal("<cib epoch='18446744073709551615'/>"),
+              HasSubstr("is not a valid version number"));
 }
 
 TEST(Parse, LimitsDepthAndSize) {
@@ -90,7 +93,8 @@ TEST(Parse, LimitsDepthAndSize) {
   for (int i = 0; i < 70; ++i) {
     closed += "</a>";
   }
-  EXPECT_THAT(refusal("<cib>" + closed + "</cib>"), HasSubstr("nested deeper than 64"));
+  EXPECT_THAT(refusal("<cib>" + closed + "</cib>"),
+              HasSubstr("nested deeper than the limit of 64"));
   const auto large = Document::parse(std::string(Document::kMaxBytes + 1, ' '), "cib.xml");
   ASSERT_FALSE(large);
   EXPECT_EQ(large.error().code, Errc::limit_exceeded);

@@ -111,13 +111,14 @@ TEST(Patch, NamesWhatDoesNotFit) {
   const auto outdated = patched(newer, patch_between(before, newer));
   ASSERT_FALSE(outdated);
   EXPECT_EQ(outdated.error().code, make_error_code(Errc::conflict));
-  EXPECT_THAT(outdated.error().context, HasSubstr("for version 0.3"));
+  EXPECT_THAT(outdated.error().context, HasSubstr("for configuration version 0.3"));
 
   const auto elsewhere =
       patched(with_resources(""), patch_between(before, with_resources(group("AB"))));
   ASSERT_FALSE(elsewhere);
   EXPECT_THAT(elsewhere.error().context,
-              HasSubstr("there is no /cib/configuration/resources/group"));
+              testing::AllOf(HasSubstr("patch: /cib/configuration/resources/group"),
+                             HasSubstr("does not exist")));
 }
 
 TEST(Patch, RefusesWhatIsNoPatch) {

@@ -56,7 +56,7 @@ TEST(Validate, IsSilentAboutAGoodConfiguration) {
 
 TEST(Validate, NamesTheLineOfADuplicateId) {
   EXPECT_THAT(complaints_about(primitive("A") + primitive("A")),
-              ElementsAre(error("primitive 'A': a primitive has the same id", 7)));
+              ElementsAre(error("primitive 'A': the ID is already used by a <primitive>", 7)));
 }
 
 TEST(Validate, TakesTheRoleThatAnAclNamesForNoSecondOne) {
@@ -76,15 +76,15 @@ TEST(Validate, FindsReferencesToWhatIsMissing) {
                                "<rsc_order id='o' first='X' then='A'/>\n"
                                "<rsc_order id='o2'><resource_set id='s'>"
                                "<resource_ref id='W'/></resource_set></rsc_order>"),
-              ElementsAre(error("rsc_location 'l': rsc names 'Z'", 9),
-                          error("rsc_colocation 'c': with-rsc names 'Y'", 10),
-                          error("rsc_order 'o': first names 'X'", 11),
-                          error("resource_set 's': resource_ref names 'W'", 12)));
+              ElementsAre(error("rsc_location 'l': rsc refers to resource 'Z'", 9),
+                          error("rsc_colocation 'c': with-rsc refers to resource 'Y'", 10),
+                          error("rsc_order 'o': first refers to resource 'X'", 11),
+                          error("resource_set 's': resource_ref refers to resource 'W'", 12)));
   EXPECT_THAT(complaints_about("<primitive id='A' template='T'/>"),
-              ElementsAre(error("template names 'T'", 6)));
+              ElementsAre(error("template refers to 'T'", 6)));
   EXPECT_THAT(
       complaints_about(primitive("A"), "<rsc_location id='l' rsc='A' node='elsewhere' score='1'/>"),
-      ElementsAre(warning("node 'elsewhere' is not known")));
+      ElementsAre(warning("node 'elsewhere' is not a node of this cluster")));
 }
 
 TEST(Validate, RefusesScoresTimesAndWordsThatAreNone) {
@@ -92,12 +92,12 @@ TEST(Validate, RefusesScoresTimesAndWordsThatAreNone) {
                                "<rsc_location id='l' rsc='A' node='n1' score='high'/>\n"
                                "<rsc_colocation id='c' rsc='A' with-rsc='B' score='1.5'/>\n"
                                "<rsc_order id='o' first='A' then='B' kind='sometimes'/>"),
-              ElementsAre(error("score='high' is no score", 10), error("score='1.5'", 11),
+              ElementsAre(error("score='high' is not a valid score", 10), error("score='1.5'", 11),
                           error("kind='sometimes'", 12)));
   for (const char* interval : {"abc", "-5", "10parsec", "", "10s5", "99999999999999999999"}) {
     EXPECT_THAT(complaints_about(primitive("A", "<operations><op id='m' name='monitor' interval='" +
                                                     std::string(interval) + "'/></operations>")),
-                ElementsAre(error("is no time", 6)))
+                ElementsAre(error("is not a valid duration", 6)))
         << interval;
   }
 }
@@ -107,10 +107,10 @@ TEST(Validate, WantsAgentsAndMembers) {
                                "<primitive id='B' class='ocf' type='Dummy'/>\n"
                                "<primitive id='C' class='oc' type='Dummy'/>\n"
                                "<group id='G'/>\n<clone id='K'/>\n<foo id='F'/>\n"),
-              ElementsAre(error("class or type is missing", 6), error("needs a provider", 7),
-                          error("class 'oc' is not known", 8), error("no members", 9),
+              ElementsAre(error("class or type is missing", 6), error("requires a provider", 7),
+                          error("unknown class 'oc'", 8), error("no members", 9),
                           error("exactly one primitive or group", 10),
-                          error("<resources> does not know", 11)));
+                          error("not allowed in <resources>", 11)));
 }
 
 TEST(Validate, RefusesTwoMonitorsOfOneInterval) {

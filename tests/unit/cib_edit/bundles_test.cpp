@@ -72,9 +72,10 @@ TEST(Bundles, SayWhatIsWrongAndWhatWouldBeRight) {
 
 TEST(Bundles, AreNamedWhereverSomebodyMightCountOnThem) {
   const auto change = create_bundle(two_nodes(), args(kWeb), false, false);
-  EXPECT_THAT(change->warnings, Contains(HasSubstr("'web' is a bundle, which is kept")));
+  EXPECT_THAT(change->warnings,
+              Contains(HasSubstr("'web' is a bundle. It stays in the configuration")));
   EXPECT_THAT(report::verify_cib(with_bundle(), "test", LocalTime{}).lines,
-              Contains(HasSubstr("'web' is a bundle, which is kept")));
+              Contains(HasSubstr("'web' is a bundle. It stays in the configuration")));
 }
 
 TEST(Bundles, AreMadeAgainByTheirCommands) {

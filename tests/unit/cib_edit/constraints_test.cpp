@@ -95,7 +95,7 @@ TEST(Constraints, ThatCouldNeverBeHeededAreRefused) {
   must_apply(cib, add_order(cib, args("A then B"), false));
   must_apply(cib, add_order(cib, args("B then C"), false));
   const std::string reason =
-      "Constraint 'order-C-A-mandatory' cannot be heeded: start C before start A contradicts "
+      "Constraint 'order-C-A-mandatory' cannot be satisfied: start C before start A contradicts "
       "constraint 'order-A-B-mandatory' and constraint 'order-B-C-mandatory'";
   EXPECT_EQ(add_order(cib, args("C then A"), false).error().context,
             reason + ", use --force to override");
@@ -114,9 +114,10 @@ TEST(Constraints, ThatContradictAGroupAreNamed) {
   }
   cib::Document grouped = cib;
   must_apply(grouped, add_to_group(grouped, "G", {"A", "B"}, "", ""));
-  EXPECT_EQ(add_order(grouped, args("B then A"), false).error().context,
-            "Constraint 'order-B-A-mandatory' cannot be heeded: start B before start A contradicts "
-            "the order of group 'G', use --force to override");
+  EXPECT_EQ(
+      add_order(grouped, args("B then A"), false).error().context,
+      "Constraint 'order-B-A-mandatory' cannot be satisfied: start B before start A contradicts "
+      "the order of group 'G', use --force to override");
   must_apply(cib, add_order(cib, args("B then A"), false));
   const auto late = add_to_group(cib, "G", {"A", "B"}, "", "");
   ASSERT_TRUE(late);
@@ -270,6 +271,11 @@ TEST(Node, StandbyIsAnAttributeOfTheNode) {
   EXPECT_EQ(part(cib, "nodes"), before);
   EXPECT_EQ(set_node_attribute(cib, {"nodeX"}, "standby", "on").error().context,
             "Node 'nodeX' does not appear to exist in configuration");
+}
+
+TEST(Warnings, IndentedLinesBecomeSentences) {
+  EXPECT_EQ(as_sentences({"One.\n\tTwo\n\tThree", "unchanged"}),
+            (Strings{"One. Two. Three", "unchanged"}));
 }
 
 }  // namespace

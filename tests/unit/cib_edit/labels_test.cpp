@@ -40,8 +40,10 @@ TEST(Tags, StandForTheirResources) {
 TEST(Tags, KeepTheirResourcesFromBeingDeleted) {
   auto cib = three_services();
   must_apply(cib, create_tag(cib, args("day A")));
-  EXPECT_THAT(delete_resource(cib, "A").error().context,
-              HasSubstr("referenced in the tag: 'day'; take it out: mainstay tag update day"));
+  EXPECT_THAT(
+      delete_resource(cib, "A").error().context,
+      HasSubstr(
+          "referenced in the tag: 'day'. Remove it from the tag first: mainstay tag update day"));
   must_apply(cib, delete_tags(cib, {"day"}));
   must_apply(cib, delete_resource(cib, "A"));
 }

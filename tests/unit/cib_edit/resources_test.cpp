@@ -143,10 +143,10 @@ TEST(ResourceCreate, NamesAnotherResourceThatHasTheAddress) {
   EXPECT_THAT(first->warnings, testing::IsEmpty());
   must_apply(cib, first);
   EXPECT_THAT(create(cib, "B ocf:heartbeat:IPaddr2 ip=1.2.3.4")->warnings,
-              testing::ElementsAre(HasSubstr("'A', 'B' have the same address 1.2.3.4")));
+              testing::ElementsAre(HasSubstr("'A', 'B' have the same IP address 1.2.3.4")));
   must_apply(cib, create(cib, "B ocf:heartbeat:IPaddr2 ip=1.2.3.5"));
   EXPECT_THAT(update_resource(cib, *parse_create(args("B - ip=1.2.3.4")), ipaddr2())->warnings,
-              testing::ElementsAre(HasSubstr("'A', 'B' have the same address 1.2.3.4")));
+              testing::ElementsAre(HasSubstr("'A', 'B' have the same IP address 1.2.3.4")));
 }
 
 TEST(ResourceUpdate, ChangesAddsAndRemovesParameters) {

@@ -52,7 +52,7 @@ TEST(Rule, SaysWhatIsWrong) {
   EXPECT_THAT(reported("(pingd gt 1"), HasSubstr("missing ')'"));
   EXPECT_THAT(reported("date gt tomorrow"), HasSubstr("'tomorrow' is not an ISO 8601 date"));
   EXPECT_THAT(reported(""), HasSubstr("no rule expression"));
-  EXPECT_THAT(reported(std::string(100, '(')), HasSubstr("too many parentheses"));
+  EXPECT_THAT(reported(std::string(100, '(')), HasSubstr("too many nested parentheses"));
   EXPECT_FALSE(parse_rule(args("pingd gt 0"), {.agents = true}));
 }
 

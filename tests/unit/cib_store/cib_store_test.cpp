@@ -127,7 +127,7 @@ TEST_F(CibStore, RefusesWhenNothingIsGood) {
   ASSERT_FALSE(loaded);
   EXPECT_EQ(loaded.error().code, Errc::corrupt);
   EXPECT_THAT(loaded.error().context, HasSubstr("cib.xml"));
-  EXPECT_THAT(loaded.error().context, HasSubstr("restore one"));
+  EXPECT_THAT(loaded.error().context, HasSubstr("Restore a file"));
 }
 
 TEST_F(CibStore, SurvivesACrashBeforeTheRename) {

@@ -55,9 +55,10 @@ TEST(Contradictions, SaysWhatHelps) {
     return texts;
   };
   EXPECT_THAT(remedies({order("1", "A", "G"), order("2", "G", "A")}),
-              ElementsAre("delete one of them"));
-  EXPECT_THAT(remedies({order("1", "C", "B")}),
-              ElementsAre("delete it, or change the order of the members in group 'G'"));
+              ElementsAre("delete one of these constraints"));
+  EXPECT_THAT(
+      remedies({order("1", "C", "B")}),
+      ElementsAre("delete the constraint, or change the order of the members in group 'G'"));
 }
 
 TEST(Contradictions, TheLaterConstraintIsNamedWithWhatItContradicts) {
@@ -99,7 +100,7 @@ TEST(Contradictions, DoNotHoldUpWhatTheClusterCarriesOut) {
   EXPECT_NE(schedule(state).actions, expected.actions);
   EXPECT_EQ(graph.actions, expected.actions);
   EXPECT_EQ(graph.decisions, expected.decisions);
-  EXPECT_THAT(graph.warnings, ElementsAre(HasSubstr("Constraint 'before' cannot be heeded")));
+  EXPECT_THAT(graph.warnings, ElementsAre(HasSubstr("Constraint 'before' cannot be satisfied")));
 }
 
 }  // namespace
