@@ -64,12 +64,12 @@ std::optional<ApiResponse> refusal_of_foreign(const HttpRequest& request) {
   }
   const std::string host = request.field("host");
   if (host.empty() || request.field("origin") != "https://" + host) {
-    return refusal(403, "a change must come from this host's own page",
+    return refusal(403, "cross-origin request rejected: the Origin header does not match this host",
                    "send the header 'Origin: https://" + host + "'");
   }
   const std::string type = request.field("content-type");
   if (!request.body.empty() && type.substr(0, type.find(';')) != "application/json") {
-    return refusal(400, "the request is no JSON",
+    return refusal(400, "the content type of the request is not JSON",
                    "send the header 'Content-Type: application/json'");
   }
   return std::nullopt;

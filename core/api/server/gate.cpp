@@ -57,12 +57,13 @@ void Gate::on_request(const HttpRequest& request, const Exchange& exchange) {
     answer(exchange,
            request.method == "GET" || request.method == "HEAD"
                ? page(request.path)
-               : refusal(404, "the page has nothing to change; the API is at /api/v1"),
+               : refusal(404,
+                         "the web UI's files accept only GET and HEAD. The REST API is at /api/v1"),
            known);
     return;
   }
   if (!request.path.starts_with(std::string(kApi) + "/")) {
-    answer(exchange, refusal(404, "this host speaks /api/v1"));
+    answer(exchange, refusal(404, "unsupported API version. This node serves /api/v1"));
     return;
   }
   const std::string what = request.path.substr(kApi.size());
@@ -88,7 +89,7 @@ void Gate::on_request(const HttpRequest& request, const Exchange& exchange) {
   Logins::Entry* const login =
       cookie.empty() ? nullptr : logins_.find(digest_of(cookie), settings_.clock());
   if (login == nullptr) {
-    answer(exchange, refusal(401, "nobody is logged in here", "log in"));
+    answer(exchange, refusal(401, "not logged in, or the session has expired", "log in"));
     return;
   }
   serve(*login, request, exchange);
@@ -127,7 +128,10 @@ void Gate::serve_host(const HttpRequest& request, const Exchange& exchange) {
     return;
   }
   if (what != "/hosts/self" || request.method != "POST") {
-    answer(exchange, refusal(404, "hosts may POST to /api/v1/hosts and /api/v1/hosts/self"));
+    answer(exchange,
+           refusal(
+               404,
+               "unsupported request: hosts can POST only to /api/v1/hosts and /api/v1/hosts/self"));
     return;
   }
   const auto session = std::make_shared<SessionLink>(io_);
@@ -155,13 +159,13 @@ void Gate::log_in(const HttpRequest& request, const Exchange& exchange) {
   if (const Duration delay = pace_.delay(request.from, now); delay > Duration::zero()) {
     const auto seconds = std::chrono::ceil<std::chrono::seconds>(delay).count();
     HttpResponse later = http_response(
-        refusal(429, formatted("too many failed logins; try again in {} s", seconds)), "");
+        refusal(429, formatted("too many failed logins. Try again in {} s", seconds)), "");
     later.fields.emplace_back("Retry-After", std::to_string(seconds));
     exchange->answer(later);
     return;
   }
   if (checks_ >= kMaxChecks) {
-    answer(exchange, refusal(503, "too many log in at once; try again"));
+    answer(exchange, refusal(503, "too many concurrent logins. Try again in a moment"));
     return;
   }
   pace_.tried(request.from, now);
@@ -222,7 +226,7 @@ ApiResponse Gate::page(const std::string& path) const {
     }
   }
   return {.status = 404,
-          .body = "There is no such page. The start is at /\n",
+          .body = "Page not found. The web UI is at /\n",
           .type = "text/plain; charset=utf-8"};
 }
 

@@ -42,7 +42,8 @@ TimePoint now() {
 Result<UniqueFd> given_socket() {
   const char* const process = std::getenv("LISTEN_PID");  // NOLINT(concurrency-mt-unsafe)
   if (process == nullptr || std::to_string(::getpid()) != process) {
-    return fail(Errc::invalid_input, "there is no socket: systemctl start mainstay-gate.socket");
+    return fail(Errc::invalid_input,
+                "systemd passed no listening socket. Run: systemctl start mainstay-gate.socket");
   }
   constexpr int kFirst = 3;
   ::fcntl(kFirst, F_SETFD, FD_CLOEXEC);
@@ -103,12 +104,15 @@ class Program {
 int main(int argc, char** argv) try {
   using namespace mainstay;
   api::Options options;
-  const CommandLine command_line("mainstay-gate", "Answers browsers and other hosts for mainstay.");
+  const CommandLine command_line(
+      "mainstay-gate",
+      "API server of mainstay: serves the web UI, the REST API and requests from other nodes.");
   const Grammar grammar = command_line.grammar();
   command_line.set_version(MAINSTAY_VERSION);
-  grammar.add_option("--state", options.state, "Folder of this host's key");
-  grammar.add_option("--session", options.session, "Socket at which mainstay-session answers");
-  grammar.add_option("--page", options.page, "Folder of the page, instead of the one built in");
+  grammar.add_option("--state", options.state, "Directory that holds this host's key");
+  grammar.add_option("--session", options.session, "Path of the mainstay-session socket");
+  grammar.add_option("--page", options.page,
+                     "Serve the web UI from this directory instead of the built-in files");
   if (const auto stop = command_line.read({argv + 1, argv + argc})) {
     return stop->explain();
   }
@@ -116,7 +120,7 @@ int main(int argc, char** argv) try {
   std::signal(SIGPIPE, SIG_IGN);
   const Status ended = api::Program(options).run(options);
   if (!ended) {
-    log(LogLevel::error, "gate_failed", "mainstay-gate cannot run: " + ended.error().context);
+    log(LogLevel::error, "gate_failed", "cannot run the API server: " + ended.error().context);
   }
   return ended ? 0 : 1;
 } catch (const std::exception& error) {

@@ -17,7 +17,8 @@ void SessionLink::log_in(const std::string& socket_path, const ToSession& who, A
   error_code failure;
   socket.connect(ipc::FrameSocket::Socket::endpoint_type(socket_path), failure);
   if (failure) {
-    answered(refusal(503, "the login service does not answer: " + failure.message(),
+    answered(refusal(503,
+                     "cannot connect to the login service (mainstay-session): " + failure.message(),
                      "systemctl start mainstay-session.socket"));
     return;
   }
@@ -42,21 +43,22 @@ void SessionLink::log_in(const std::string& socket_path, const ToSession& who, A
   timeout_.async_wait([weak](const error_code& stopped) {
     const auto self = weak.lock();
     if (self && !stopped) {
-      self->on_end(refusal(504, "the login service does not answer within 20 seconds",
-                           "use an account of this host itself"));
+      self->on_end(refusal(504,
+                           "the login service (mainstay-session) did not respond within 20 seconds",
+                           "use a local account of this host"));
     }
   });
 }
 
 void SessionLink::ask(ApiRequest request, Answered answered) {
   if (requested_.size() >= kMaxRequests) {
-    answered(refusal(429, "too many requests at once"));
+    answered(refusal(429, "too many concurrent requests"));
     return;
   }
   const std::uint64_t id = next_id_++;
   request.id = id;
   if (!socket_->send(encode(ToSession(std::move(request))))) {
-    answered(refusal(503, "too much is being asked already", "ask again in a moment"));
+    answered(refusal(503, "the session's request queue is full", "try again in a moment"));
     return;
   }
   requested_[id] = std::move(answered);
@@ -64,7 +66,9 @@ void SessionLink::ask(ApiRequest request, Answered answered) {
 
 void SessionLink::listen(Listener listener) {
   if (listeners_.size() >= kMaxListeners) {
-    listener->answer(http_response(refusal(429, "too many pages listen already"), ""));
+    listener->answer(http_response(
+        refusal(429, "too many open event streams in this session. Close other tabs of the web UI"),
+        ""));
     return;
   }
   listener->begin({.status = 200,

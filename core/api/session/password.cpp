@@ -42,14 +42,14 @@ std::string sentence_for(int result) {
   switch (result) {
     case PAM_NEW_AUTHTOK_REQD:
     case PAM_AUTHTOK_EXPIRED:
-      return "the password has expired; log in at a terminal of this host to change it";
+      return "the password has expired. Log in to this host on a terminal to change it";
     case PAM_ACCT_EXPIRED:
     case PAM_PERM_DENIED:
-      return "this account may not log in";
+      return "this account is not permitted to log in";
     case PAM_AUTHINFO_UNAVAIL:
-      return "the login service does not answer";
+      return "PAM cannot reach the authentication service";
     default:
-      return "user or password is wrong";
+      return "incorrect user name or password";
   }
 }
 
@@ -124,7 +124,8 @@ Status check_membership(const std::string& name) {
   return user != nullptr && may_use_cluster(*user)
              ? Status(Done{})
              : fail(Errc::permission_denied,
-                    "only root and members of group haclient may use the cluster");
+                    "only root and members of the group haclient have permission to access the "
+                    "cluster");
 }
 
 Status become(const std::string& name) {
@@ -133,17 +134,18 @@ Status become(const std::string& name) {
   }
   const passwd* const user = ::getpwnam(name.c_str());  // NOLINT(concurrency-mt-unsafe): one thread
   if (user == nullptr) {
-    return fail(Errc::permission_denied, "this host does not know the user " + name);
+    return fail(Errc::permission_denied, "no such user on this host: " + name);
   }
   if (::geteuid() == 0) {
     remember_login(user->pw_uid);
     if (::initgroups(user->pw_name, user->pw_gid) != 0 || ::setgid(user->pw_gid) != 0 ||
         ::setuid(user->pw_uid) != 0) {
-      return fail_errno("cannot become " + name);
+      return fail_errno("cannot switch to user " + name);
     }
   }
   if (::geteuid() != user->pw_uid) {
-    return fail(Errc::permission_denied, "only root can become another user");
+    return fail(Errc::permission_denied,
+                "cannot switch to another user: mainstay-session is not running as root");
   }
   for (const auto& [variable, value] :
        {std::pair{"HOME", user->pw_dir}, std::pair{"USER", user->pw_name},

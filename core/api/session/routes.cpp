@@ -128,12 +128,12 @@ Result<Call> query_for(const ApiRequest& request) {
     return fail(Errc::not_found, "/api/v1" + request.path + " does not exist");
   }
   if (request.method != "GET" && request.method != "HEAD") {
-    return fail(Errc::invalid_input, "/api/v1" + request.path + " can only be read (GET)");
+    return fail(Errc::invalid_input, "/api/v1" + request.path + " is read-only. Use GET");
   }
   Call call{question->args, question->respond};
   const std::string name = unescaped(request.path.substr(question->path.size()));
   if (name.starts_with('-')) {
-    return fail(Errc::not_found, "there is nothing named '" + name + "'");
+    return fail(Errc::not_found, "no resource or agent is named '" + name + "'");
   }
   std::replace(call.args.begin(), call.args.end(), std::string("*"), name);
   static constexpr auto kPeriod = std::to_array<std::string_view>({"since", "until"});
@@ -151,9 +151,15 @@ struct CommandRequest {
 };
 
 CommandRequest read_order(const Json& json) {
-  CommandRequest order{.args = ipc::texts(json, "words"), .plan = {}, .reason = {}};
+  const bool has_args = json.contains("args");
+  if (has_args && json.contains("words")) {
+    throw ipc::Malformed{"'args' is an alias of 'words'. Send only one of them"};
+  }
+  const char* const key = has_args ? "args" : "words";
+  CommandRequest order{.args = ipc::texts(json, key), .plan = {}, .reason = {}};
   if (order.args.empty() || order.args.size() > kMaxArgs) {
-    throw ipc::Malformed{R"('words' is a command, such as ["node","standby","node2"])"};
+    throw ipc::Malformed{formatted(
+        R"('{}' must have 1 to {} arguments, such as ["node","standby","node2"])", key, kMaxArgs)};
   }
   for (auto [name, value] : {std::pair("plan", &order.plan), std::pair("reason", &order.reason)}) {
     if (json.contains(name) && !json.at(name).is_null()) {
@@ -188,7 +194,7 @@ std::string summary_of(const Strings& args) {
 
 Result<Call> order_for(const ApiRequest& request) {
   if (request.method != "POST") {
-    return fail(Errc::invalid_input, "/api/v1" + request.path + " wants POST");
+    return fail(Errc::invalid_input, "/api/v1" + request.path + " requires the POST method");
   }
   auto order = ipc::decode(request.body, "command", read_order);
   if (!order) {
@@ -216,15 +222,16 @@ Result<Call> order_for(const ApiRequest& request) {
 
 ApiResponse refusal_of(const CommandResult& result) {
   if (!result.report.error) {
-    return refusal(500, result.report.messages.empty() ? "mainstay has failed"
-                                                       : join(result.report.messages, "\n"));
+    return refusal(500, result.report.messages.empty()
+                            ? "the mainstay command failed without an error message"
+                            : join(result.report.messages, "\n"));
   }
   const Error& error = *result.report.error;
   if (result.exit_status == kOtherVersion) {
-    return refusal(412, error.context, "look at the new state, and ask again");
+    return refusal(412, error.context, "review the current configuration and try again");
   }
   if (result.exit_status == kOtherPlan) {
-    Json body = parse_json(refusal(409, error.context, "look at the new plan").body);
+    Json body = parse_json(refusal(409, error.context, "review the new plan and try again").body);
     body["plan"] = parse_json(result.output);
     return {.status = 409, .body = to_line(body)};
   }

@@ -15,7 +15,8 @@
 namespace mainstay::api {
 namespace {
 
-constexpr const char* kLoginRefused = "user or password is wrong, or this account may not log in";
+constexpr const char* kLoginRefused =
+    "incorrect user name or password, or this account is not permitted to log in";
 
 AuditEntry read_order(const Json& outcome) {
   const bool well = ipc::number(outcome, "exit_status") == 0;
@@ -76,7 +77,7 @@ void Session::on_message(const ToSession& message) {
   } else if (host != nullptr) {
     log_in(*host);
   } else if (request != nullptr && waiting_.size() >= kMaxWaiting) {
-    answer(request->id, refusal(429, "too many requests at once"));
+    answer(request->id, refusal(429, "too many concurrent requests"));
   } else if (request != nullptr && is_person) {
     on_request(*request);
   } else if (request != nullptr && !host_.empty()) {
@@ -104,8 +105,8 @@ void Session::log_in(const Login& login) {
   log_audit({.user = login.user,
              .from = login.from,
              .did = !is_host ? "log in"
-                             : "let the host " + login.host_name + " manage this one" +
-                                   (login.code.empty() ? "" : ", by an invitation"),
+                             : "allow host " + login.host_name + " to manage this host" +
+                                   (login.code.empty() ? "" : ", with an invitation code"),
              .result = may ? "done" : "denied",
              .reason = may ? "" : may.error().context});
   if (!may) {
@@ -190,7 +191,7 @@ bool Session::is_repeated(const ApiRequest& request) {
   } else if (past->waiting.size() < kMaxWaiting) {
     past->waiting.push_back(request.id);
   } else {
-    answer(request.id, refusal(429, "too many requests at once"));
+    answer(request.id, refusal(429, "too many concurrent requests"));
   }
   return true;
 }
@@ -262,7 +263,7 @@ void Session::log_order(const ApiResponse& response) const {
 void Session::answer(std::uint64_t id, ApiResponse response) {
   response.id = id;
   if (!gate_->send(encode(ToGate(std::move(response))))) {
-    ApiResponse too_long = refusal(413, "the answer is too long");
+    ApiResponse too_long = refusal(413, "the response exceeds the size limit");
     too_long.id = id;
     notify(too_long);
   }

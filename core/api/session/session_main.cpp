@@ -47,14 +47,15 @@ int main(int argc, char** argv) try {
   std::string known_hosts = api::kKnownHostsPath;
   std::string invitations = api::kInvitationsPath;
   const CommandLine command_line(
-      "mainstay-session", "Does what one user asks of mainstay-gate, with that user's rights.");
+      "mainstay-session",
+      "Runs one user's API requests for mainstay-gate, with that user's permissions.");
   command_line.set_version(MAINSTAY_VERSION);
   command_line.grammar().add_option("--pam-directory", pam_directory,
-                                    "Folder of PAM's files, instead of /etc/pam.d");
+                                    "PAM configuration directory (default: /etc/pam.d)");
   command_line.grammar().add_option("--known-hosts", known_hosts,
-                                    "File of the hosts that may manage this one");
+                                    "File that lists the hosts authorized to manage this host");
   command_line.grammar().add_option("--invitations", invitations,
-                                    "Folder of the invitations that this host has made");
+                                    "Directory that holds this host's invitations");
   if (const auto stop = command_line.read({argv + 1, argv + argc})) {
     return stop->explain();
   }
@@ -66,7 +67,8 @@ int main(int argc, char** argv) try {
   gate.assign(boost::asio::local::stream_protocol(), ::dup(STDIN_FILENO), failure);
   if (failure) {
     log(LogLevel::error, "session_misused",
-        "mainstay-session is started by mainstay-session.socket for each login");
+        "standard input is not a socket. Do not run mainstay-session directly; "
+        "mainstay-session.socket starts it for each login");
     return 2;
   }
   const api::Session session(io, std::move(gate),

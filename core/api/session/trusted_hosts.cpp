@@ -7,7 +7,8 @@ namespace mainstay::api {
 
 Status trust_host(const Login& login, const std::string& user, const std::string& known_hosts) {
   if (user != "root" && user != "hacluster") {
-    return fail(Errc::permission_denied, "only root and hacluster may let a host manage this one");
+    return fail(Errc::permission_denied,
+                "only root and hacluster can authorize another host to manage this host");
   }
   auto hosts = read_known_hosts(known_hosts);
   if (!hosts) {
@@ -26,7 +27,9 @@ Result<std::string> known_host(const HostLogin& host, const std::string& known_h
   }
   std::string name = name_of(*hosts, host.key);
   if (name.empty()) {
-    return fail(Errc::permission_denied, "this host does not know the one that asks");
+    return fail(
+        Errc::permission_denied,
+        "the requesting host is not authorized. Run 'mainstay host auth' on the requesting host");
   }
   return name;
 }

@@ -39,14 +39,15 @@ int await_connection(int socket, Deadline due) {
 Result<UniqueFd> connect_to_one(const std::string& address, Deadline due) {
   const auto endpoint = parse_endpoint(address);
   if (!endpoint) {
-    return fail(Errc::not_found, "no address: " + endpoint.error().context);
+    return fail(Errc::not_found, "cannot resolve the address: " + endpoint.error().context);
   }
   addrinfo hints{};
   hints.ai_socktype = SOCK_STREAM;
   addrinfo* found = nullptr;
   if (const int unknown =
           ::getaddrinfo(endpoint->host.c_str(), endpoint->port.c_str(), &hints, &found)) {
-    return fail(Errc::not_found, std::string("no address: ") + ::gai_strerror(unknown));
+    return fail(Errc::not_found,
+                std::string("cannot resolve the address: ") + ::gai_strerror(unknown));
   }
   const std::unique_ptr<addrinfo, decltype(&::freeaddrinfo)> owned(found, &::freeaddrinfo);
   int failure = ECONNREFUSED;
@@ -58,10 +59,11 @@ Result<UniqueFd> connect_to_one(const std::string& address, Deadline due) {
       return socket;
     }
   }
-  return fail(
-      failure == ETIMEDOUT ? Errc::timed_out : Errc::unavailable,
-      fail_errno("port " + endpoint->port, failure).context +
-          (failure == ECONNREFUSED ? "; there: systemctl enable --now mainstay-gate.socket" : ""));
+  return fail(failure == ETIMEDOUT ? Errc::timed_out : Errc::unavailable,
+              fail_errno("port " + endpoint->port, failure).context +
+                  (failure == ECONNREFUSED
+                       ? ". On that host, run: systemctl enable --now mainstay-gate.socket"
+                       : ""));
 }
 
 }  // namespace
@@ -85,7 +87,8 @@ std::vector<Result<UniqueFd>> connect_to(const std::vector<HostRequest>& request
     Result<UniqueFd> socket =
         begun[i].wait_until(due) == std::future_status::ready
             ? begun[i].get()
-            : fail(Errc::timed_out, formatted("no answer within {} s", timeout.count() / 1000));
+            : fail(Errc::timed_out,
+                   formatted("connection timed out after {} s", timeout.count() / 1000));
     sockets.push_back(socket ? std::move(socket) : within(requests[i].host, socket.error()));
   }
   return sockets;

@@ -32,12 +32,13 @@ using boost::system::error_code;
 
 constexpr std::size_t kMaxResponse = 16UL << 20U;
 
-constexpr const char* kNoGate = "what answers on its port is no mainstay-gate";
+constexpr const char* kNoGate =
+    "the service on the API port is not a mainstay API server (mainstay-gate)";
 
 Result<Context> client_context(const HostKey& own) {
   auto context = context_of(own.pem, TLS_client_method());
   if (!context) {
-    return within("this host's key cannot be used", context.error());
+    return within("cannot use this host's key", context.error());
   }
   const std::string protocol =
       static_cast<char>(std::string_view(kHostProtocol).size()) + std::string(kHostProtocol);
@@ -94,9 +95,10 @@ class Exchange {
     if (!request_.keys.empty() && std::ranges::count(request_.keys, response_.key) == 0) {
       fail_with(
           Errc::conflict,
-          formatted("another key than the known one; nothing was sent. Known: {}, now: {}. If "
-                    "it was installed anew: mainstay host auth {} --replace",
-                    key_text(request_.keys.front()), key_text(response_.key), request_.host));
+          formatted(
+              "the host key has changed, so the request was not sent. Known key: {}, received key: "
+              "{}. If the host was reinstalled, run: mainstay host auth {} --replace",
+              key_text(request_.keys.front()), key_text(response_.key), request_.host));
       return false;
     }
     return true;
@@ -114,7 +116,7 @@ class Exchange {
     message_.prepare_payload();
     http::async_write(stream_, message_, [this](const error_code& failure, std::size_t) {
       if (failure) {
-        fail_with(Errc::unavailable, "the connection broke");
+        fail_with(Errc::unavailable, "the connection was lost while sending the request");
       } else {
         receive();
       }
@@ -126,9 +128,9 @@ class Exchange {
     buffer_.reserve(std::size_t{16} << 10U);  // Beast otherwise reads 512 bytes at a time
     http::async_read(stream_, buffer_, parser_, [this](const error_code& failure, std::size_t) {
       if (failure == http::error::body_limit) {
-        fail_with(Errc::limit_exceeded, "the response is too long");
+        fail_with(Errc::limit_exceeded, "the response exceeds the size limit");
       } else if (failure) {
-        fail_with(Errc::unavailable, "the connection broke before the response was whole");
+        fail_with(Errc::unavailable, "the connection was lost before the response was complete");
       } else {
         response_.status = parser_.get().result_int();
         response_.body = std::move(parser_.get().body());

@@ -79,7 +79,7 @@ std::string make_pem() {
 Status make_file(const std::string& directory, const std::string& path) {
   const std::string pem = make_pem();
   if (pem.empty()) {
-    return fail(Errc::internal, "cannot make a key for this host");
+    return fail(Errc::internal, "cannot generate a key for this host");
   }
   const std::string fresh = formatted("{}.{}", path, ::getpid());
   if (Status written = write_new_file(fresh, pem, 0600); !written) {
@@ -119,9 +119,10 @@ Result<Context> context_of(std::string_view pem, const SSL_METHOD* side) {
   }
   ERR_clear_error();  // the end of the text counts as one
   if (!fits) {
-    return fail(Errc::corrupt, !first ? "there is no certificate in PEM form"
-                               : !key ? "there is no private key in PEM form without a passphrase"
-                                      : "the key is not the certificate's, or is too weak");
+    return fail(Errc::corrupt,
+                !first ? "no PEM certificate found"
+                : !key ? "no unencrypted PEM private key found"
+                       : "the private key does not match the certificate or is too weak");
   }
   return context;
 }
@@ -152,9 +153,10 @@ Result<HostKey> open_host_key(const std::string& directory, const char* file) {
   const Memory memory(BIO_new_mem_buf(pem->data(), static_cast<int>(pem->size())));
   const Certificate certificate(PEM_read_bio_X509(memory.get(), nullptr, nullptr, nullptr));
   if (!certificate) {
-    return fail(Errc::corrupt, path +
-                                   " holds no certificate; without the file a new key is made, "
-                                   "and other hosts must be told of it (mainstay host auth)");
+    return fail(Errc::corrupt,
+                path +
+                    " contains no certificate. Remove the file to generate a new key, then "
+                    "authenticate with the other hosts again (mainstay host auth)");
   }
   return HostKey{std::move(*pem), digest_of_key(certificate.get())};
 }

@@ -89,7 +89,8 @@ class BrowsersCertificate {
       auto made = server_context(pem_);
       if (!made && !pem_.empty()) {
         log(LogLevel::warning, "browser_certificate_unusable",
-            "browsers are shown this host's own certificate",
+            "cannot use the custom web UI certificate; serving this host's self-signed certificate "
+            "instead",
             {{"file", path}, {"why", made.error().context}});
       }
       context_ = made ? std::move(*made) : nullptr;
@@ -293,11 +294,11 @@ class HttpsServer::Connection final : public Exchange,
       return;
     }
     keep_alive_ = false;
-    answer(
-        {.status = status,
-         .fields = {{"Content-Type", "text/plain; charset=utf-8"}},
-         .body = formatted("A request has a head of at most {} bytes and a body of at most {}.\n",
-                           kMaxHead, kMaxBody)});
+    answer({.status = status,
+            .fields = {{"Content-Type", "text/plain; charset=utf-8"}},
+            .body = formatted("Invalid or oversized request. The limits are {} bytes of headers "
+                              "and {} bytes of body.\n",
+                              kMaxHead, kMaxBody)});
   }
 
   void write(std::string text, std::function<void()> then) {
@@ -433,7 +434,7 @@ HttpsServer::~HttpsServer() {
 Status HttpsServer::listen(const HostKey& key, UniqueFd socket, std::string for_browsers) {
   auto context = server_context(key.pem);
   if (!context) {
-    return within("the key of this host cannot be used", context.error());
+    return within("cannot use this host's key", context.error());
   }
   state_->for_browsers.path = std::move(for_browsers);
   SSL_CTX_set_client_hello_cb(context->get(), on_client_hello, &state_->for_browsers);
@@ -445,7 +446,7 @@ Status HttpsServer::listen(const HostKey& key, UniqueFd socket, std::string for_
   state_->acceptor.assign(address.ss_family == AF_INET6 ? tcp::v6() : tcp::v4(), socket.get(),
                           failure);
   if (failure) {
-    return fail_errno("cannot listen", failure.value());
+    return fail_errno("cannot listen on the API socket", failure.value());
   }
   socket.release();
   state_->accept(state_);

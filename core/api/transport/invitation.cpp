@@ -51,7 +51,8 @@ Result<Invitation> parse_invitation(std::string_view code) {
   }
   if (digits.size() != kSecretDigits + kShownKeyDigits) {
     return fail(Errc::invalid_input,
-                "a code has ten groups of four digits, as 'mainstay host invite' prints it there");
+                "invalid invitation code: expected ten groups of four digits, as printed by "
+                "'mainstay host invite' on the other host");
   }
   return Invitation{digits.substr(0, kSecretDigits), digits.substr(kSecretDigits)};
 }
@@ -79,7 +80,8 @@ Status use_invitation(const std::string& directory, std::string_view secret, Tim
   // Of two who come at once one removes it.
   if (::unlink(path.c_str()) != 0 || !valid) {
     return fail(Errc::permission_denied,
-                "the code is wrong, was used already, or is older than 15 minutes");
+                "the invitation code is incorrect, already used or older than 15 minutes. Create a "
+                "new code with 'mainstay host invite'");
   }
   return Done{};
 }

@@ -52,7 +52,7 @@ Result<Endpoint> parse_endpoint(std::string_view address) {
   if (!is_name(host) || std::from_chars(endpoint.port.data(), end, number).ptr != end ||
       number == 0 || number > kHighestPort) {
     return fail(Errc::invalid_input,
-                formatted("'{}' is neither ADDRESS nor ADDRESS:PORT", std::string(address)));
+                formatted("'{}' is not a valid ADDRESS or ADDRESS:PORT", std::string(address)));
   }
   return endpoint;
 }
@@ -67,12 +67,13 @@ Result<KnownHosts> parse_known_hosts(std::string_view text) {
     const std::string_view name = take_until(address, ' ');
     const std::string_view key = take_until(address, ' ');
     if (!is_name(name) || !is_key(key) || (!address.empty() && !parse_endpoint(address))) {
-      return fail(
-          Errc::invalid_input,
-          formatted("line {} is no host's name and the {} digits of its key", line, kKeyDigits));
+      return fail(Errc::invalid_input,
+                  formatted("line {} is invalid: expected a host name and a key of {} digits", line,
+                            kKeyDigits));
     }
     if (hosts.size() == kMaxKnownHosts) {
-      return fail(Errc::limit_exceeded, formatted("more than {} hosts", kMaxKnownHosts));
+      return fail(Errc::limit_exceeded,
+                  formatted("too many known hosts: the limit is {}", kMaxKnownHosts));
     }
     KnownHost host{std::string(name), std::string(key), std::string(address)};
     if (std::find(hosts.begin(), hosts.end(), host) == hosts.end()) {
@@ -83,7 +84,7 @@ Result<KnownHosts> parse_known_hosts(std::string_view text) {
 }
 
 std::string known_hosts_text(const KnownHosts& hosts) {
-  std::string text = "# Hosts that may manage this one (mainstay host auth).\n";
+  std::string text = "# Hosts that are authorized to manage this host (mainstay host auth).\n";
   for (const KnownHost& host : hosts) {
     text += host.name + " " + host.key + (host.address.empty() ? "" : " ") + host.address + "\n";
   }

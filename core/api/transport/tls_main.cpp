@@ -39,7 +39,8 @@ Result<std::string> serve(const std::vector<std::string>& args, const std::strin
     return checked ? Result<std::string>("") : checked.error();
   }
   return fail(Errc::invalid_input,
-              "mainstay-tls is for the command mainstay: key FILE | ask MS MS | check");
+              "mainstay-tls is an internal helper of the mainstay command. Usage: mainstay-tls key "
+              "FILE | ask MS MS | check");
 }
 
 }  // namespace

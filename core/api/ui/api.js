@@ -17,7 +17,7 @@ function over() {
 export class Refusal extends Error {
   /** @param {number} status @param {{code?: string, message?: string, fix?: string}} error */
   constructor(status, error) {
-    super(error.message || 'The host gave no reason');
+    super(error.message || 'The request failed without an error message');
     this.status = status;
     this.fix = error.fix || '';
   }
@@ -43,7 +43,7 @@ async function request(method, path, body, headers = {}, signal = AbortSignal.ti
     });
     text = await response.text();
   } catch {
-    throw new Refusal(0, { message: 'No answer from this host' });
+    throw new Refusal(0, { message: 'No response from this node' });
   }
   const isJson = (response.headers.get('Content-Type') || '').includes('json');
   const answer = isJson && text ? JSON.parse(text) : text;
@@ -51,7 +51,7 @@ async function request(method, path, body, headers = {}, signal = AbortSignal.ti
     over();
   }
   if (!response.ok) {
-    throw new Refusal(response.status, answer.error || { message: `The host answered ${response.status}` });
+    throw new Refusal(response.status, answer.error || { message: `The API server returned HTTP status ${response.status}` });
   }
   return answer;
 }
@@ -68,7 +68,7 @@ export async function logIn(user, password) {
 export const logOut = () => request('DELETE', '/session').then(over);
 
 /** Commands that do more than to change the configuration. */
-const NO_PLAN = { version: '', plan: '', sentences: ['This command cannot be planned: it is done at once.'], warnings: [] };
+const NO_PLAN = { version: '', plan: '', sentences: ['This command does not support a dry run. Apply runs it immediately.'], warnings: [] };
 
 /**
  * @typedef {{version: string, plan: string, sentences: string[], warnings: string[]}} Plan

@@ -28,7 +28,7 @@ const VIEWS = new Map(Object.entries({
   new: (_, agent) => create(agent),
   options,
 }));
-const MENU = { now: 'Now', timeline: 'Timeline', setup: 'Set up' };
+const MENU = { now: 'Overview', timeline: 'Timeline', setup: 'Configure' };
 
 /** The view and the name that the address has. */
 function place() {
@@ -48,7 +48,7 @@ function render() {
     show(top, h('strong', {}, 'mainstay'));
     show(main, login(render, begin));
   } else if (!status) {
-    show(main, h('p', { role: 'status' }, live.problem || 'Asking the cluster…'));
+    show(main, h('p', { role: 'status' }, live.problem || 'Loading cluster status…'));
   } else {
     const { view, name } = place();
     const age = span((Date.now() - live.sure) / 1000);
@@ -69,7 +69,7 @@ function doubtOf(status) {
   if (live.link === 'open') {
     return live.problem;
   }
-  return Date.now() - live.sure < 3000 ? '' : live.link === 'lost' ? `No answer from ${host}` : `Asking ${host}…`;
+  return Date.now() - live.sure < 3000 ? '' : live.link === 'lost' ? `No response from ${host}` : `Connecting to ${host}…`;
 }
 
 /** @param {any} status */
@@ -81,8 +81,8 @@ function banner(status, view, old) {
     h('strong', {}, nameOf(status)),
     h('nav', { 'aria-label': 'Views' }, Object.entries(MENU).map(([name, text]) =>
       h('a', { href: `#${name}`, 'aria-current': name === view && 'page' }, text))),
-    h('span', { class: 'quiet via' }, `through ${status.cluster.local_node}, ${old || 'live'}`),
-    h('button', { type: 'button', onclick: () => logOut().catch((error) => tell(`You are still logged in: ${error.message}`)) }, 'Log out'),
+    h('span', { class: 'quiet via' }, `via ${status.cluster.local_node}, ${old || 'live'}`),
+    h('button', { type: 'button', onclick: () => logOut().catch((error) => tell(`Logout failed; you are still logged in: ${error.message}`)) }, 'Log out'),
   ];
 }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Every change: its plan in sentences first, then "Do it". Somebody else may be faster: then there is a new plan.
+// Every change: its plan in sentences first, then "Apply". Somebody else may be faster: then there is a new plan.
 
 import { carryOut, plan, Refusal } from './api.js';
 import { h, show } from './dom.js';
@@ -74,12 +74,12 @@ function render(proposal) {
     h('h2', { id: 'dialog-title' }, title),
     h('p', {}, h('code', {}, commandOf(words))),
     notice && h('p', { class: 'notice', role: 'alert', key: 'notice' }, notice),
-    h('div', { 'aria-live': 'polite' }, doing === 'plan' && h('p', {}, 'Asking what would happen…'), planned && planView(planned)),
+    h('div', { 'aria-live': 'polite' }, doing === 'plan' && h('p', {}, 'Dry run in progress…'), planned && planView(planned)),
     h('form', { onsubmit: (/** @type {SubmitEvent} */ event) => { event.preventDefault(); carry(proposal, event); } },
-      planned && h('label', { key: 'reason' }, 'Reason, for the log (optional)',
+      planned && h('label', { key: 'reason' }, 'Reason for the audit log (optional)',
         h('input', { name: 'reason', autocomplete: 'off', maxlength: 200 })),
       h('div', { class: 'actions' },
-        h('button', { type: 'submit', class: 'primary', disabled: doing || !planned }, doing === 'change' ? 'It is being done…' : 'Do it'),
+        h('button', { type: 'submit', class: 'primary', disabled: doing || !planned }, doing === 'change' ? 'Applying…' : 'Apply'),
         h('button', { type: 'button', onclick: leave }, doing === 'change' ? 'Close' : 'Cancel'))));
 }
 
@@ -125,15 +125,15 @@ function refuse(proposal, error) {
   const status = error instanceof Refusal ? error.status : 0;
   const isStale = status === 409 || status === 412; // the cluster is another one than the plan was made for
   const isLost = status === 0 || status > 501;
-  const outcome = isStale && proposal.unsure ? '. That may be your own change, whose answer was lost.'
-    : isStale ? '. Nothing was done.'
-      : isLost ? '. It may be done all the same. If you ask again, it is done once.' : '';
+  const outcome = isStale && proposal.unsure ? '. The cause may be your previous request, whose response was lost.'
+    : isStale ? '. Your change was not applied.'
+      : isLost ? '. The change may have been applied. You can retry safely: it is applied only once.' : '';
   proposal.notice = (isStale ? /** @type {Refusal} */ (error).message : reasonOf(error)) + outcome;
   proposal.unsure = isLost;
   if (proposal !== current) {
     tell(`${proposal.title}: ${proposal.notice}`);
   } else if (isStale) {
-    proposal.notice += ' This is the new plan:';
+    proposal.notice += ' Review the new dry run:';
     proposal.key = newKey();
     makePlan(proposal);
   } else {
@@ -151,7 +151,7 @@ function reasonOf(error) {
 function planView({ sentences, warnings }) {
   return [
     warnings.map((text) => h('p', { class: 'notice' }, text)),
-    h('ul', { class: 'plan' }, (sentences.length ? sentences : ['Nothing would start, stop or move.']).map((text) => h('li', {}, text))),
+    h('ul', { class: 'plan' }, (sentences.length ? sentences : ['No resource would start, stop or move.']).map((text) => h('li', {}, text))),
   ];
 }
 

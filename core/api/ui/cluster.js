@@ -15,7 +15,9 @@ import { baseOf } from './words.js';
 const GRAVITY = ['down', 'busy', 'fine'];
 
 /** What an action in flight does to a service. @type {Record<string, string>} */
-const DOING = { start: 'starts', stop: 'stops', promote: 'is promoted', demote: 'is demoted', migrate_to: 'moves', migrate_from: 'moves' };
+const DOING = {
+  start: 'starting', stop: 'stopping', promote: 'promoting', demote: 'demoting', migrate_to: 'migrating', migrate_from: 'migrating',
+};
 
 /** @param {any} resource @returns {Condition} of an instance that is somewhere */
 function conditionOf(resource) {
@@ -25,7 +27,7 @@ function conditionOf(resource) {
   if (resource.pending in DOING) {
     return { state: 'busy', word: DOING[resource.pending] };
   }
-  return { state: 'fine', word: resource.role === 'Started' ? 'runs' : resource.role.toLowerCase() };
+  return { state: 'fine', word: resource.role.toLowerCase() };
 }
 
 /**
@@ -52,7 +54,7 @@ export function servicesOf(status) {
       managed: resource.managed,
       disabled,
       hosts: new Map(),
-      condition: disabled ? { state: 'off', word: 'disabled' } : { state: 'down', word: 'down' },
+      condition: disabled ? { state: 'off', word: 'disabled' } : { state: 'down', word: 'stopped' },
     };
     services.set(name, service);
     const condition = conditionOf(resource);
@@ -72,18 +74,18 @@ export function servicesOf(status) {
 /** @param {any} node @returns {Condition} */
 export function hostCondition(node) {
   if (node.unclean) {
-    return { state: 'down', word: node.online ? 'must be switched off' : 'lost' };
+    return { state: 'down', word: node.online ? 'needs fencing' : 'unclean' };
   }
   if (!node.online) {
-    return node.pending ? { state: 'busy', word: 'joins' } : { state: 'noted', word: 'missing' };
+    return node.pending ? { state: 'busy', word: 'joining' } : { state: 'noted', word: 'offline' };
   }
   if (node.shutdown) {
-    return { state: 'busy', word: 'leaves' };
+    return { state: 'busy', word: 'shutting down' };
   }
   if (node.standby) {
     return { state: 'noted', word: 'standby' };
   }
-  return node.maintenance ? { state: 'noted', word: 'maintenance' } : { state: 'fine', word: 'there' };
+  return node.maintenance ? { state: 'noted', word: 'maintenance' } : { state: 'fine', word: 'online' };
 }
 
 /**

@@ -52,8 +52,8 @@ function sentence(constraint) {
     case 'rsc_location':
       return score.startsWith('-') ? `${of('rsc')} avoids ${of('node')} (${score})` : `${of('rsc')} prefers ${of('node')} (${score})`;
     case 'rsc_colocation':
-      return score.startsWith('-') ? `${of('rsc')} never runs with ${of('with-rsc')} (${score})`
-        : `${of('rsc')} runs with ${of('with-rsc')} (${score || 'INFINITY'})`;
+      return score.startsWith('-') ? `${of('rsc')} is not colocated with ${of('with-rsc')} (${score})`
+        : `${of('rsc')} is colocated with ${of('with-rsc')} (${score || 'INFINITY'})`;
     case 'rsc_order':
       return `${of('first')} first, then ${of('then')}${of('kind') ? ` (${of('kind')})` : ''}`;
     default:

@@ -20,16 +20,16 @@ function choose(fencing) {
   const { value, error } = answer('/agents', Infinity);
   const agents = (value || []).filter((/** @type {string} */ name) => name.startsWith(`${FENCING}:`) === fencing);
   return [
-    h('h1', {}, fencing ? 'Add a fencing device' : 'Create a service'),
+    h('h1', {}, fencing ? 'Add a fence device' : 'Create a resource'),
     h('form', { key: 'choose', onsubmit: (/** @type {SubmitEvent} */ event) => {
       location.hash = address('new', submitted(event).said.agent.trim());
     } },
-    h('div', { class: 'field' }, h('label', { for: 'agent' }, 'What kind? Type a part of its name'),
+    h('div', { class: 'field' }, h('label', { for: 'agent' }, 'Agent (type part of its name)'),
       h('input', { id: 'agent', name: 'agent', list: 'agents', required: true, autocomplete: 'off', autocapitalize: 'off', spellcheck: 'false',
         placeholder: fencing ? 'stonith:fence_ipmilan' : 'ocf:heartbeat:IPaddr2' }),
       h('datalist', { id: 'agents' }, agents.map((/** @type {string} */ name) => h('option', { value: name }))),
-      h('p', { class: 'help' }, error || (!value && 'Asking for the agents of this host…') || `${agents.length} agents are installed here.`,
-        !fencing && ' An address is ocf:heartbeat:IPaddr2; what systemd starts is systemd:NAME.')),
+      h('p', { class: 'help' }, error || (!value && 'Loading agents…') || `${agents.length} agents are installed on this node.`,
+        !fencing && ' Use ocf:heartbeat:IPaddr2 for a virtual IP address, or systemd:NAME for a systemd unit.')),
     h('button', { type: 'submit', class: 'primary' }, 'Next')),
   ];
 }
@@ -38,8 +38,8 @@ function choose(fencing) {
 function describe(agent) {
   const { value, error } = answer(`/agents/${encodeURIComponent(agent)}`, Infinity);
   if (!value) {
-    return [h('h1', {}, agent), h('p', { class: error ? 'notice' : 'quiet' }, error || 'Asking the agent…'),
-      h('p', {}, h('a', { class: 'button', href: '#new' }, 'Choose another one'))];
+    return [h('h1', {}, agent), h('p', { class: error ? 'notice' : 'quiet' }, error || 'Loading agent metadata…'),
+      h('p', {}, h('a', { class: 'button', href: '#new' }, 'Choose another agent'))];
   }
   const fencing = agent.startsWith(`${FENCING}:`);
   const monitor = value.actions.find((/** @type {any} */ action) => action.name === 'monitor');
@@ -60,11 +60,11 @@ function describe(agent) {
     text('id', 'Name', { required: true, pattern: '[A-Za-z_][\\w.\\-]*', title: 'Letters, digits, "_", "-" and "."' }),
     fields(value.parameters),
     !fencing && [
-      text('interval', 'Look after it every', { value: interval, required: true, pattern: '\\d+(ms|s|min|m|h)?' }),
-      text('group', 'In the group', { list: 'groups' }, 'Its members run on one host and start in their order. Empty: in none.'),
+      text('interval', 'Monitor interval', { value: interval, required: true, pattern: '\\d+(ms|s|min|m|h)?' }),
+      text('group', 'Group', { list: 'groups' }, 'Optional. Members of a group run on the same node and start in order.'),
       h('datalist', { id: 'groups' }, cib && groupsOf(cib).map((group) => h('option', { value: group }))),
     ],
-    h('button', { type: 'submit', class: 'primary' }, 'Show what it would do…')),
+    h('button', { type: 'submit', class: 'primary' }, 'Preview…')),
   ];
 }
 

@@ -21,7 +21,7 @@ export function fields(parameters, current = {}) {
   const rest = parameters.filter((each) => !isFirst(each) && !each.deprecated);
   return [
     parameters.filter(isFirst).map((each) => field(each, current[each.name])),
-    rest.length > 0 && h('details', { key: 'more' }, h('summary', {}, `${rest.length} more options`), rest.map((each) => field(each))),
+    rest.length > 0 && h('details', { key: 'more' }, h('summary', {}, `More options (${rest.length})`), rest.map((each) => field(each))),
   ];
 }
 
@@ -36,7 +36,7 @@ function field(parameter, value = '') {
     h('label', { for: `field-${name}` }, name, required && h('span', { class: 'quiet' }, ' required')),
     words.length
       ? h('select', common, [...new Set(['', value, ...words])].map((word) => h('option', { value: word, selected: word === value },
-        word || (parameter.default ? `not set (${parameter.default})` : 'not set'))))
+        word || (parameter.default ? `not set (default: ${parameter.default})` : 'not set'))))
       : h('input', { ...common, value, placeholder: parameter.default, autocomplete: 'off', autocapitalize: 'off', spellcheck: 'false',
         type: /passw/.test(name) ? 'password' : 'text' }),
     about && h('p', { class: 'help', id: help }, about));

@@ -11,30 +11,30 @@ import { address, stated } from './words.js';
 export function host(status, name) {
   const node = status.nodes.find((/** @type {any} */ each) => each.name === name);
   if (!node) {
-    return [h('h1', {}, name), h('p', {}, 'There is no such host (any more).')];
+    return [h('h1', {}, name), h('p', {}, 'This node is not in the cluster configuration.')];
   }
   const { state, word } = hostCondition(node);
   const services = servicesOf(status).filter((service) => service.hosts.has(name));
   return [
     h('h1', { key: name }, name),
     h('p', {}, stated(state, word),
-      node.name === status.cluster.local_node && h('span', { class: 'quiet' }, ' You look through this host.')),
+      node.name === status.cluster.local_node && h('span', { class: 'quiet' }, ' You are connected to this node.')),
     h('div', { class: 'columns' },
       h('div', {},
-        h('section', {}, h('h2', {}, 'What you can do'), h('div', { class: 'actions' },
+        h('section', {}, h('h2', {}, 'Actions'), h('div', { class: 'actions' },
           toggle(node, 'standby', 'Standby'), toggle(node, 'maintenance', 'Maintenance')),
-        h('p', { class: 'help' }, 'In standby everything moves away; in maintenance it runs on, and the cluster leaves it alone.')),
-        h('section', {}, h('h2', {}, 'What runs here'),
+        h('p', { class: 'help' }, 'Standby moves all resources off the node. Maintenance mode leaves them running but unmanaged.')),
+        h('section', {}, h('h2', {}, 'Resources on this node'),
           services.length ? h('ul', { class: 'plain dense' }, services.map((service) => {
             const there = /** @type {import('./cluster.js').Condition} */ (service.hosts.get(name));
             return h('li', { key: service.name }, h('a', { href: address('service', service.name) }, service.name), ' ',
               stated(there.state, there.word));
-          })) : h('p', {}, 'Nothing.'))),
-      h('section', {}, h('h2', {}, 'What happened'), history({ since: '-1day', limit: 20, about: name }))),
+          })) : h('p', {}, 'No active resources.'))),
+      h('section', {}, h('h2', {}, 'Events'), history({ since: '-1day', limit: 20, about: name }))),
   ];
 }
 
 /** @param {any} node @param {'standby' | 'maintenance'} state @param {string} text */
 const toggle = (node, state, text) => (node[state]
-  ? changeButton(`End ${state}`, ['node', `un${state}`, node.name], { key: `un${state}`, title: `End ${state} of ${node.name}` })
-  : changeButton(text, ['node', state, node.name], { key: state, title: `${text} of ${node.name}` }));
+  ? changeButton(`End ${state}`, ['node', `un${state}`, node.name], { key: `un${state}`, title: `Take ${node.name} out of ${state}` })
+  : changeButton(text, ['node', state, node.name], { key: state, title: `Put ${node.name} in ${state}` }));

@@ -25,13 +25,13 @@ export function login(again, done) {
   };
   return [
     h('h1', {}, 'Log in'),
-    h('p', { class: 'quiet' }, `With an account of ${location.hostname}: hacluster or another member of the group haclient.`),
+    h('p', { class: 'quiet' }, `Use a system account on ${location.hostname}: hacluster or another member of the group haclient.`),
     h('form', { class: 'login', onsubmit: send },
       h('div', { class: 'field' }, h('label', { for: 'user' }, 'User'),
         h('input', { id: 'user', name: 'user', value: 'hacluster', required: true, autocomplete: 'username', autocapitalize: 'off', spellcheck: 'false' })),
       h('div', { class: 'field' }, h('label', { for: 'password' }, 'Password'),
         h('input', { id: 'password', name: 'password', type: 'password', required: true, autocomplete: 'current-password' })),
       refused && h('p', { class: 'notice', role: 'alert', key: 'refused' }, refused),
-      h('button', { type: 'submit', class: 'primary', disabled: busy }, busy ? 'One moment…' : 'Log in')),
+      h('button', { type: 'submit', class: 'primary', disabled: busy }, busy ? 'Logging in…' : 'Log in')),
   ];
 }

@@ -15,19 +15,19 @@ export function now(status) {
       wants(status),
       doing(status),
       h('section', { 'aria-labelledby': 'map-title' },
-        h('h2', { id: 'map-title' }, 'What runs where'),
+        h('h2', { id: 'map-title' }, 'Resources'),
         services.length ? map(status, services) : begin())),
     h('section', { 'aria-labelledby': 'last-title' },
-      h('h2', { id: 'last-title' }, 'What happened last'),
+      h('h2', { id: 'last-title' }, 'Recent events'),
       h('div', { class: 'brief' }, history({ since: '-6h', limit: 12 })),
-      h('p', {}, h('a', { class: 'button', href: '#timeline' }, 'All that happened'))));
+      h('p', {}, h('a', { class: 'button', href: '#timeline' }, 'All events'))));
 }
 
 const begin = () => [
-  h('p', {}, 'Nothing is configured yet.'),
+  h('p', {}, 'No resources are configured.'),
   h('div', { class: 'actions' },
-    h('a', { class: 'button primary', href: '#new' }, 'Create a service'),
-    h('a', { class: 'button', href: '#new/stonith' }, 'Add a fencing device')),
+    h('a', { class: 'button primary', href: '#new' }, 'Create a resource'),
+    h('a', { class: 'button', href: '#new/stonith' }, 'Add a fence device')),
 ];
 
 /** What is wrong, why, and the command that mends it. @param {any} status */
@@ -49,13 +49,13 @@ function wants(status) {
   }
   for (const fencing of status.fencings.filter((/** @type {any} */ each) => each.status === 'failed')) {
     item(['stonith', 'history', 'cleanup', fencing.node]).reasons.push(
-      `${fencing.node} could not be switched off (${clock(fencing.ended)}): ${fencing.reason || 'no reason was given'}`);
+      `Fencing of ${fencing.node} failed (${clock(fencing.ended)}): ${fencing.reason || 'no reason reported'}`);
   }
   for (const text of [...status.blocked, ...status.notices]) {
     item([], text).advice = text;
   }
   return items.size > 0 && h('section', { 'aria-labelledby': 'wants-title', key: 'wants' },
-    h('h2', { id: 'wants-title' }, 'What wants a look'),
+    h('h2', { id: 'wants-title' }, 'Problems'),
     h('ul', { class: 'wants' }, [...items].map(([key, { words, reasons, advice }]) => h('li', { key },
       h('div', {}, reasons.map((line) => h('p', {}, line)), advice && h('p', {}, advice)),
       words.length > 0 && changeButton(commandOf(words).replace('mainstay ', ''), words, { class: 'command' })))));
@@ -91,11 +91,11 @@ export const failureLine = ({ resource, operation, reason, nodes, at }) => [
 function doing(status) {
   const lines = [
     ...status.fencings.filter((/** @type {any} */ each) => each.status === 'pending')
-      .map((/** @type {any} */ each) => `${each.action} of ${each.node}`),
+      .map((/** @type {any} */ each) => `fence ${each.node} (${each.action})`),
     ...status.in_flight,
   ];
   return lines.length > 0 && h('section', { 'aria-labelledby': 'doing-title', key: 'doing' },
-    h('h2', { id: 'doing-title' }, 'What the cluster does just now'),
+    h('h2', { id: 'doing-title' }, 'Actions in progress'),
     h('ul', {}, lines.map((line) => h('li', {}, line))));
 }
 
@@ -105,7 +105,7 @@ function map({ nodes }, services) {
   return h('div', { class: 'scroll', tabindex: 0, role: 'region', 'aria-labelledby': 'map-title' },
     h('table', { class: nodes.length > 2 ? 'map tight' : 'map' },
       h('thead', {}, h('tr', {},
-        h('th', { scope: 'col' }, 'Service'),
+        h('th', { scope: 'col' }, 'Resource'),
         nodes.map((/** @type {any} */ node) => {
           const { state, word } = hostCondition(node);
           return h('th', { scope: 'col', key: node.name }, h('div', {},
@@ -115,11 +115,11 @@ function map({ nodes }, services) {
         h('th', { scope: 'row' }, h('div', {},
           h('a', { href: address('service', service.name) }, service.name),
           !service.hosts.size && stated(service.condition.state, service.condition.word),
-          !service.managed && h('span', { class: 'quiet' }, 'left alone'),
+          !service.managed && h('span', { class: 'quiet' }, 'unmanaged'),
           service.kind && h('span', { class: 'quiet' }, service.kind))),
         nodes.map((/** @type {any} */ node) => {
           const there = service.hosts.get(node.name);
-          return h('td', { key: node.name }, there ? stated(there.state, there.word) : h('span', { class: 'hidden' }, 'not here'));
+          return h('td', { key: node.name }, there ? stated(there.state, there.word) : h('span', { class: 'hidden' }, 'not active on this node'));
         }))))));
 }
 
@@ -130,16 +130,16 @@ function map({ nodes }, services) {
  */
 export function verdict(status, doubt, age, brief) {
   const { state, text, last_failure: failed } = doubt ? { state: 'unknown', text: doubt, last_failure: 0 } : status.verdict;
-  return h('section', { class: `verdict ${state}${brief ? ' brief' : ''}`, 'aria-label': 'Verdict' }, sign(state),
+  return h('section', { class: `verdict ${state}${brief ? ' brief' : ''}`, 'aria-label': 'Cluster health' }, sign(state),
     h('div', {},
       h('p', { role: 'status' }, text),
-      state === 'unknown' && h('p', {}, doubt && `What is shown below is ${age} old. `, otherHosts(status)),
+      state === 'unknown' && h('p', {}, doubt && `The status below is ${age} old. `, otherHosts(status)),
       failed > 0 && !brief && h('p', { class: 'quiet' }, `Last failure ${ago(failed)}, ${clock(failed)}`)));
 }
 
 /** Who may know more. @param {any} status */
 function otherHosts({ nodes, cluster }) {
   const others = nodes.filter((/** @type {any} */ node) => node.name !== cluster.local_node);
-  return others.length > 0 && ['Look through ', others.map((/** @type {any} */ node, /** @type {number} */ i) => [i > 0 && ' · ',
+  return others.length > 0 && ['Connect to another node: ', others.map((/** @type {any} */ node, /** @type {number} */ i) => [i > 0 && ' · ',
     h('a', { href: `https://${node.name}:${location.port || 443}/${location.hash}` }, node.name)])];
 }

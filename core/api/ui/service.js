@@ -14,7 +14,7 @@ import { address, baseOf, stated } from './words.js';
 export function service(status, name) {
   const found = servicesOf(status).find((each) => each.name === name);
   if (!found) {
-    return [h('h1', {}, name), h('p', {}, 'There is no such service (any more).')];
+    return [h('h1', {}, name), h('p', {}, 'This resource is not in the cluster configuration.')];
   }
   const failures = failuresOf(status).filter((each) => baseOf(each.resource) === name);
   return [
@@ -25,11 +25,11 @@ export function service(status, name) {
     failures.map((failure) => h('p', { class: 'notice' }, failureLine(failure))),
     h('div', { class: 'columns' },
       h('div', {},
-        h('section', {}, h('h2', {}, 'What you can do'), actions(status, found, failures.length > 0)),
+        h('section', {}, h('h2', {}, 'Actions'), actions(status, found, failures.length > 0)),
         why(name),
-        h('section', {}, h('h2', {}, 'Rules'), constraints(found.top)),
-        h('section', {}, h('h2', {}, 'Options'), parametersForm(found))),
-      h('section', {}, h('h2', {}, 'What happened'), history({ since: '-1day', limit: 20, about: name }))),
+        h('section', {}, h('h2', {}, 'Constraints'), constraints(found.top)),
+        h('section', {}, h('h2', {}, 'Parameters'), parametersForm(found))),
+      h('section', {}, h('h2', {}, 'Events'), history({ since: '-1day', limit: 20, about: name }))),
   ];
 }
 
@@ -45,17 +45,17 @@ function actions(status, found, failed) {
   return h('div', { class: 'actions' },
     single && others.map((/** @type {any} */ node) => button(`Move ${it}to ${node.name}`, ['resource', 'move', top, node.name])),
     [...hosts.keys()].map((host) => button(`Ban ${it}from ${host}`, ['resource', 'ban', top, host])),
-    button('Lift bans', ['resource', 'clear', top]),
+    button('Clear bans', ['resource', 'clear', top]),
     disabled ? button('Enable', ['resource', 'enable', disabled]) : button('Disable', ['resource', 'disable', name]),
-    failed && button('Forget failures', ['resource', 'cleanup', name]),
+    failed && button('Clean up failures', ['resource', 'cleanup', name]),
     button('Delete', ['resource', 'delete', name], { class: 'danger' }));
 }
 
 /** @param {string} name */
 function why(name) {
   const { value, error } = answer(`/explain/${encodeURIComponent(name)}`);
-  return h('section', {}, h('h2', {}, 'Why it is where it is'),
-    !value && h('p', { class: 'quiet' }, error || 'Asking…'),
+  return h('section', {}, h('h2', {}, 'Placement'),
+    !value && h('p', { class: 'quiet' }, error || 'Loading…'),
     value?.map((/** @type {any} */ one) => [
       h('p', {}, one.decision),
       h('dl', {}, one.nodes.map((/** @type {any} */ node) => [

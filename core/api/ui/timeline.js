@@ -6,7 +6,7 @@ import { h } from './dom.js';
 import { clock, listed, sign } from './words.js';
 
 const KINDS = /** @type {const} */ ({
-  failure: ['down', 'Failure'], plan: ['busy', 'Decision'], change: ['noted', 'Change'], other: ['off', 'Event'],
+  failure: ['down', 'Failure'], plan: ['busy', 'Scheduled action'], change: ['noted', 'Change'], other: ['off', 'Event'],
 });
 // All hosts are asked.
 const GAP_MS = 5000;
@@ -18,11 +18,11 @@ const GAP_MS = 5000;
 export function history({ since, limit, about }) {
   const { value, error } = answer(`/history?since=${encodeURIComponent(since)}`, GAP_MS);
   if (!value) {
-    return h('p', { class: 'quiet' }, error || 'Asking the host…');
+    return h('p', { class: 'quiet' }, error || 'Loading events…');
   }
   const events = value.filter((/** @type {any} */ event) => !about || event.hosts.includes(about) || mentions(event.text, about));
   if (!events.length) {
-    return h('p', { class: 'quiet' }, 'Nothing.');
+    return h('p', { class: 'quiet' }, 'No events in this period.');
   }
   return h('ol', { class: 'events' }, events.slice(-limit).reverse().map((/** @type {any} */ event) => {
     const hosts = event.hosts.toSorted();
@@ -31,7 +31,7 @@ export function history({ since, limit, about }) {
       sign(state), h('span', { class: 'hidden' }, `${word}:`),
       h('time', { datetime: new Date(event.at * 1000).toISOString() }, clock(event.at)),
       h('span', {}, event.text, ' ', h('span', { class: 'quiet', title: listed(hosts) },
-        hosts.length > 2 ? `${hosts.length} hosts` : listed(hosts))));
+        hosts.length > 2 ? `${hosts.length} nodes` : listed(hosts))));
   }));
 }
 

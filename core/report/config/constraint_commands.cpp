@@ -82,8 +82,8 @@ std::string constraint_command(const pugi::xml_node& constraint) {
     unspoken = constraint.attribute("role") ? "role" : "resource_set";
   }
   if (!unspoken.empty()) {
-    return formatted("# no command makes {}, which has '{}'\n", cib_edit::id_of(constraint),
-                     unspoken);
+    return formatted("# cannot export constraint {} as a command: it uses '{}'\n",
+                     cib_edit::id_of(constraint), unspoken);
   }
   if (kind == "location") {
     return location_commands(constraint);

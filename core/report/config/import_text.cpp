@@ -60,8 +60,8 @@ Strings settings_left_behind(const PacemakerHost& host) {
   Strings sentences;
   for (const std::string& path : host.drop_ins) {
     sentences.push_back(path +
-                        " does not apply to mainstayd. Copy what it must keep to "
-                        "/etc/systemd/system/mainstayd.service.d/ on each host");
+                        " does not apply to mainstayd. Copy the settings that you still need to "
+                        "/etc/systemd/system/mainstayd.service.d/ on each node");
   }
   std::istringstream lines(host.settings);
   for (std::string line; std::getline(lines, line);) {
@@ -72,7 +72,7 @@ Strings settings_left_behind(const PacemakerHost& host) {
     }
     if (word.starts_with("PCMK_")) {
       sentences.push_back(word.substr(0, word.find('=')) +
-                          " in Pacemaker's environment file has no effect here");
+                          " in Pacemaker's environment file has no effect on mainstay");
     }
   }
   return sentences;
@@ -94,9 +94,9 @@ Result<ImportFindings> judge_import(const cib::Document& cib,
         return resource.agent.type == "controld";
       })) {
     findings.differences.emplace_back(
-        "a dlm_controld that Pacemaker started cannot learn of fencing, so its locks hang when a "
-        "node "
-        "is lost. After the takeover, put one node after the other in standby to restart it");
+        "a dlm_controld that Pacemaker started is not notified of fencing, so its locks hang when "
+        "a node is lost. After the takeover, put each node in standby, one at a time, to restart "
+        "dlm_controld");
   }
   // Without a watchdog, Pacemaker could not fence such a node either.
   add_new(state->options.have_watchdog ? findings.obstacles : findings.differences,
@@ -116,11 +116,11 @@ std::string import_text(const cib::Document& cib, const Strings& hosts,
     resources += cib_edit::primitives_of(child).size();
   }
   const auto constraints = cib_edit::section(cib, "constraints").children();
-  return formatted("A cluster of Pacemaker; hosts: {}; resources: {}; constraints: {}\n",
+  return formatted("Pacemaker cluster; nodes: {}; resources: {}; constraints: {}\n",
                    join(hosts, " "), resources,
                    std::distance(constraints.begin(), constraints.end())) +
-         bullets("Different here:", findings.differences) +
-         bullets("In the way:", findings.obstacles);
+         bullets("Differences from Pacemaker:", findings.differences) +
+         bullets("Problems that block the takeover:", findings.obstacles);
 }
 
 }  // namespace mainstay::report

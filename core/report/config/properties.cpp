@@ -48,7 +48,9 @@ std::string description(const cib::Option& option) {
                         : formatted("  Allowed values: {}\n", quoted_list(words));
   text += option.fallback.empty() ? "" : formatted("  Default: {}\n", option.fallback);
   text += option.older.empty() ? "" : formatted("  Older name: {}\n", option.older);
-  return text + (option.reader == cib::ReadBy::nobody ? "  Of no effect here\n" : "");
+  return text + (option.reader == cib::ReadBy::nobody
+                     ? "  This property has no effect in mainstay\n"
+                     : "");
 }
 
 }  // namespace

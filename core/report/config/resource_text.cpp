@@ -293,14 +293,13 @@ std::string latency_text(const std::vector<model::MonitorTimes>& times, const Wo
         });
     if (wanted) {
       text += formatted(
-          "{} {} every {} ms: last {} ms, recently {} ms, usually {} ms, longest {} ms of {} ms "
-          "({} "
-          "runs)\n",
+          "{} {} every {} ms: last {} ms, recent {} ms, typical {} ms, maximum {} ms, timeout {} "
+          "ms ({} runs)\n",
           one.resource, one.operation, one.interval.count(), one.last.count(), one.recent.count(),
           one.usual.count(), one.longest.count(), one.timeout.count(), one.runs);
     }
   }
-  return text.empty() ? "No monitor has run twice on this node\n" : text;
+  return text.empty() ? "No latency data: no monitor has run twice on this node yet\n" : text;
 }
 
 }  // namespace mainstay::report

@@ -21,9 +21,9 @@ constexpr std::array kNoFencing{
     "Resource start-up disabled since no STONITH resources have been defined",
     "Either configure some or disable STONITH with the stonith-enabled option",
     "NOTE: Clusters with shared data need STONITH to ensure data integrity",
-    "`mainstay stonith create` makes a device; where two active copies of a service can do no "
-    "harm, "
-    "`mainstay property set stonith-enabled=false` goes without"};
+    "Create a fence device with `mainstay stonith create`. If a resource that is active on two "
+    "nodes (split brain) can do no harm, you can disable fencing with `mainstay property set "
+    "stonith-enabled=false`"};
 
 void add(Verdict& verdict, const char* origin, const char* severity, const std::string& message) {
   (severity[0] == 'e' ? verdict.errors : verdict.warnings) = true;

@@ -45,7 +45,7 @@ std::string sentence(const LogLine& line) {
   if (line.event == "planned") {
     return formatted("{}: {}{}{}{}", field("resource"), field("action"),
                      with(" (", field("details"), ")"), with(", due to ", field("reason")),
-                     field("blocked") == "yes" ? "; it cannot be done" : "");
+                     field("blocked") == "yes" ? "; the action is blocked" : "");
   }
   if (line.event == "action_failed") {
     return formatted("{}: {} failed, exit code {}{}", field("resource"), field("action"),

@@ -23,10 +23,10 @@ std::string note_truncation(const std::string& host, std::string& journal) {
     journal.erase(0, journal.find('\n') + 1);
   }
   return formatted(
-      "the journal of {} has more than {} MiB in this period, so {}. Choose a shorter period with "
+      "the journal of {} exceeds {} MiB in this period, so {}. Choose a shorter period with "
       "--since and --until",
       host, kMaxJournalBytes >> 20U,
-      is_newest_kept ? "its oldest entries are left out" : "its newest entries may be missing");
+      is_newest_kept ? "its oldest entries are omitted" : "its newest entries may be missing");
 }
 
 /// "1766584800.123456 node1 mainstayd[123]: planned action=…"; other lines are journalctl's own.

@@ -24,7 +24,7 @@ Strings fencing_risks(const cib::Document& cib, const model::ClusterState& state
         "fencing is disabled: after a node is lost, a resource can be active on multiple nodes"};
   }
   return state.options.lacks_fencing()
-             ? Strings{"fencing is enabled and no fence device is configured: no resource starts"}
+             ? Strings{"fencing is enabled but no fence device is configured, so no resource can start"}
              : fencing_faults(cib, state);
 }
 
@@ -87,7 +87,7 @@ std::string configuration_version(const cib::Document& cib) {
 }
 
 std::string what_changed(const cib::Document& cib) {
-  return formatted("{} changed the configuration at {} (it is {} now)",
+  return formatted("{} changed the configuration at {} (the current version is {})",
                    cib.attribute("update-user"), cib.attribute("cib-last-written"),
                    configuration_version(cib));
 }

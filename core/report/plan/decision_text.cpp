@@ -51,26 +51,28 @@ const char* past_participle(Verb verb) {
 
 std::string DecisionText::sentence(const Decision& decision) const {
   if (decision.verb == Verb::fence) {
-    const bool for_want_of_quorum = decision.blocked && !state_.options.have_quorum;
-    return formatted("Node {} {} be fenced ({}): {}{}.", decision.subject,
-                     decision.blocked ? "should, but cannot," : "would", decision.fence_action,
-                     model::summary_text(decision.reason),
-                     for_want_of_quorum ? "; there is no quorum" : "");
+    const char* const blocked = state_.options.have_quorum
+                                    ? " Fencing is blocked."
+                                    : " Fencing is blocked because the partition has no quorum.";
+    return formatted("Node {} {} be fenced ({}): {}.{}", decision.subject,
+                     decision.blocked ? "should" : "would", decision.fence_action,
+                     model::summary_text(decision.reason), decision.blocked ? blocked : "");
   }
   if (decision.verb == Verb::shutdown) {
     return formatted("Node {} would shut down.", decision.subject);
   }
-  const std::string text = formatted("{} {} be {} ({})", decision.subject,
-                                     decision.blocked ? "should, but cannot," : "would",
-                                     past_participle(decision.verb), details_text(decision));
+  const std::string text =
+      formatted("{} {} be {} ({})", decision.subject, decision.blocked ? "should" : "would",
+                past_participle(decision.verb), details_text(decision));
   std::string reason;
   if (!decision.reason || decision.reason.kind == model::Reason::Kind::no_node) {
     reason = why(decision);  // that it has no node says nothing
   }
-  if (reason.empty() && decision.reason) {
-    reason = cause(decision.reason);
+  if (!reason.empty()) {
+    return text + ", " + reason + (decision.blocked ? ". The action is blocked." : ".");
   }
-  return text + (reason.empty() ? "" : ", " + reason) + ".";
+  return text + (decision.blocked ? " but is blocked" : "") +
+         (decision.reason ? ", " + cause(decision.reason) : "") + ".";
 }
 
 std::string DecisionText::why(const Decision& decision) const {
@@ -106,9 +108,10 @@ std::string DecisionText::why_started(const std::string& id) const {
     const std::string& name =
         before_.nodes[at(before_.resources[at(known)].running_on.front())].name;
     const int node = state_.find_node(name);
-    const std::string trouble = node < 0 ? "is gone" : condition(state_.nodes[at(node)]);
+    const std::string trouble =
+        node < 0 ? "is no longer in the cluster" : condition(state_.nodes[at(node)]);
     if (!trouble.empty()) {
-      return formatted("because {}, where it runs, {}", name, trouble);
+      return formatted("because its current node {} {}", name, trouble);
     }
   }
   return "because it is not running";
@@ -143,11 +146,12 @@ std::string DecisionText::why_moved(int resource) const {
   const std::string& there = state_.nodes[at(to)].name;
   const int after = weights.score[at(to)];
   if (after == before) {
-    return formatted("because {} and {} are as good for it and resources are spread", there,
-                     from.name);
+    return formatted(
+        "because {} and {} have the same score and the scheduler balances resources across nodes",
+        there, from.name);
   }
   return after < before ? ""
-                        : formatted("because {} is better for it (score {} against {})", there,
+                        : formatted("because {} has a higher score ({} versus {})", there,
                                     score_text(after), score_text(before));
 }
 
@@ -159,18 +163,18 @@ std::string DecisionText::why_stopped(int resource) const {
   if (placement_.node[at(resource)] >= 0) {
     return "";
   }
-  constexpr const char* kNoNodeLeft = "because no node is left for it";
+  constexpr const char* kNoNodeLeft = "because no node is eligible to run it";
   if (r.running_on.empty()) {
     return kNoNodeLeft;
   }
   const model::NodeState& from = state_.nodes[at(r.running_on.front())];
   if (const std::string trouble = condition(from); !trouble.empty()) {
-    return formatted("because {} {} and no other node is left for it", from.name, trouble);
+    return formatted("because {} {} and no other node is eligible", from.name, trouble);
   }
   const bool banned = placement_.weights[at(resource)].score[at(r.running_on.front())] < 0;
   const std::string ban = banned ? worst_reason(resource, r.running_on.front()) : "";
   return ban.empty() ? kNoNodeLeft
-                     : formatted("{} ({} is ruled out {})", kNoNodeLeft, from.name, ban);
+                     : formatted("{} ({} is excluded {})", kNoNodeLeft, from.name, ban);
 }
 
 std::string DecisionText::why_recovered(int resource) const {
@@ -184,7 +188,7 @@ std::string DecisionText::why_recovered(int resource) const {
   }
   const Resource& r = state_.resources[at(resource)];
   return r.failed                   ? "because it has failed"
-         : r.running_on.size() > 1U ? "because it runs on several nodes"
+         : r.running_on.size() > 1U ? "because it is active on multiple nodes"
                                     : "";
 }
 

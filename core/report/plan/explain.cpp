@@ -40,16 +40,16 @@ std::string names(const ClusterState& state, const std::vector<int>& nodes) {
 std::string decide(const ClusterState& state, const Resource& resource, const Explanation& e,
                    bool managed) {
   if (!managed) {
-    return " and is left alone, " + obstacle(state, resource) + ".";
+    return ". The cluster takes no action on it, " + obstacle(state, resource) + ".";
   }
   if (!e.now.empty() && !e.then.empty()) {
     return e.now == e.then ? ", which is the best node for it." : ".";
   }
   if (!e.then.empty()) {
-    return ". It could run on " + e.then + ", but something that has to be started before is not.";
+    return ". It could run on " + e.then + ", but a resource that must start first is not running.";
   }
   return resource.target_role == model::Role::stopped ? ", because its target-role is Stopped."
-                                                      : ", and no node may run it.";
+                                                      : ", and no node is eligible to run it.";
 }
 
 void collect_primitives(const ClusterState& state, int index, std::vector<int>& into) {
@@ -171,9 +171,9 @@ std::string explanation_text(const std::vector<Explanation>& explanations) {
       text += "  " + decide_role(one) + "\n";
     }
     for (const NodeVerdict& node : one.nodes) {
-      text += formatted(
-          "  {}: {}\n", node.node,
-          node.allowed ? "score " + score_text(node.score) : "not allowed, no constraint names it");
+      text += formatted("  {}: {}\n", node.node,
+                        node.allowed ? "score " + score_text(node.score)
+                                     : "not allowed (no location constraint enables this node)");
       if (!node.condition.empty()) {
         text += "    " + node.condition + "\n";
       }

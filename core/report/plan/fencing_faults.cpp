@@ -102,8 +102,8 @@ Strings unfenceable_nodes(const cib::Document& cib, const model::ClusterState& s
   for (const std::string& node : members_of(state)) {
     const auto [impossible, doubtful] = forecast_fencing(cib, state, node, fencing::Places::all);
     if (!impossible.empty() || !doubtful.empty()) {
-      faults.push_back(
-          formatted("{}{}. If it is lost, what it ran starts nowhere", impossible, doubtful));
+      faults.push_back(formatted("{}{}. If that node is lost, its resources cannot fail over",
+                                 impossible, doubtful));
     }
   }
   return faults;
@@ -120,11 +120,11 @@ Strings fencing_faults(const cib::Document& cib, const model::ClusterState& stat
     config.push_back(fencing::config_of(cib, state, node, fencing::Places::all));
   }
   if (faults.empty() && may_both_die(config, nodes, state)) {
-    faults.push_back(formatted(
-        "{0} and {1} switch each other off when they lose sight of each other: give the device of "
-        "the one that is to survive a pcmk_delay_base, or set priority-fencing-delay and give a "
-        "resource a priority",
-        nodes[0], nodes[1]));
+    faults.push_back(
+        formatted("{0} and {1} can fence each other at the same time in a network partition (fence "
+                  "race). Set pcmk_delay_base on the device that fences the node that should "
+                  "survive, or set priority-fencing-delay and give a resource a priority",
+                  nodes[0], nodes[1]));
   }
   for (const pugi::xml_node& level :
        cib.root().child("configuration").child("fencing-topology").children()) {
@@ -133,7 +133,7 @@ Strings fencing_faults(const cib::Document& cib, const model::ClusterState& stat
       return fencing::is_same_node(node.name, target);
     };
     if (!target.empty() && std::ranges::none_of(state.nodes, is_target)) {
-      faults.push_back(formatted("fencing level {} is for {}, which is not a node",
+      faults.push_back(formatted("fencing level {} targets {}, which is not a cluster node",
                                  level.attribute("index").value(), target));
     }
   }
@@ -141,10 +141,9 @@ Strings fencing_faults(const cib::Document& cib, const model::ClusterState& stat
   for (const Device& device : devices) {
     const auto method = device.parameters.find("method");
     if (method != device.parameters.end() && method->second == "cycle") {
-      faults.push_back(
-          device.id +
-          " has method=cycle: its agent then says \"done\" without looking whether the "
-          "node was off; use method=onoff");
+      faults.push_back(device.id +
+                       " has method=cycle, so its agent reports success without verifying that the "
+                       "node was powered off. Use method=onoff");
     }
   }
   return faults;

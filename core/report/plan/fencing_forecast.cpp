@@ -142,10 +142,10 @@ Strings apply_fencing_forecast(model::TransitionGraph& graph, const pugi::xml_no
       block_behind(graph, fence);
     }
     if (!impossible.empty() || !doubtful.empty()) {
-      warnings.push_back(formatted(
-          "{0}{1}. Without fencing, the resources of {2} wait until you power it off and run: "
-          "mainstay stonith confirm {2}",
-          impossible, doubtful, fence.node));
+      warnings.push_back(
+          formatted("{0}{1}. Without fencing, the resources of {2} stay blocked until you power "
+                    "off the node and run: mainstay stonith confirm {2}",
+                    impossible, doubtful, fence.node));
     }
   }
   return warnings;

@@ -26,7 +26,7 @@ Status check_destination(const Move& move, const model::ClusterState& state) {
     }
   }
   return fail(Errc::conflict, move.to.empty()
-                                  ? "there is no other node that can run '" + move.resource + "'"
+                                  ? "no other node is available to run '" + move.resource + "'"
                                   : "node '" + move.to + "' cannot run resources now: it is " +
                                         "offline, in standby or in maintenance");
 }
@@ -36,14 +36,14 @@ Status check_kind(const pugi::xml_node& outer, const model::ClusterState& state,
   const int found = state.find_resource(cib_edit::id_of(outer));
   const bool promotable = found >= 0 && state.resources[static_cast<std::size_t>(found)].promotable;
   if (promoted && !promotable) {
-    return fail(Errc::invalid_input, "--promoted is for promotable clones, and '" +
-                                         cib_edit::id_of(outer) + "' is none");
+    return fail(Errc::invalid_input, "--promoted requires a promotable clone, but '" +
+                                         cib_edit::id_of(outer) + "' is not promotable");
   }
   return promoted || kind == "primitive" || kind == "group"
              ? Status(Done{})
              : fail(Errc::unsupported,
                     formatted("cannot move {} resources{}", kind,
-                              promotable ? "; --promoted moves the promoted role" : ""));
+                              promotable ? ". Use --promoted to move the promoted role" : ""));
 }
 
 struct Foreseen {
@@ -100,9 +100,10 @@ Result<Move> plan_move(const cib::Document& cib, LocalTime now, Move wanted) {
   const Strings active = active_nodes(cib, *state, move.resource, move.promoted);
   const char* const what = move.promoted ? "promoted" : "running";
   if (active.empty()) {
-    return fail(Errc::conflict, move.promoted ? "'" + move.resource + "' is promoted nowhere"
-                                              : "It is not possible to move stopped resources: '" +
-                                                    move.resource + "' is stopped");
+    return fail(Errc::conflict, move.promoted
+                                    ? "'" + move.resource + "' is not promoted on any node"
+                                    : "It is not possible to move stopped resources: '" +
+                                          move.resource + "' is stopped");
   }
   if (active.size() > 1) {
     return fail(Errc::conflict, formatted("'{}' is {} on more than one node: {}", move.resource,
@@ -130,14 +131,15 @@ Result<cib_edit::CibChange> without_constraint(const cib::Document& cib, const M
 
 Status foresee(const cib::Document& cib, LocalTime now, const Move& move, bool strict) {
   const auto refusal = [&move](const std::string& why) {
-    return fail(Errc::conflict, formatted("Unable to move resource '{}', and nothing was done: {}",
+    return fail(Errc::conflict, formatted("Unable to move resource '{}' (nothing was changed): {}",
                                           move.resource, why));
   };
   cib::Document future = cib;
   const auto moved = play(future, now, move, constraint_for(future, move));
   if (moved && !move.has_arrived(moved->nodes)) {
-    return refusal(formatted("then it {}; why: mainstay explain {}",
-                             whereabouts_text(moved->nodes, move.promoted), move.resource));
+    return refusal(
+        formatted("in a simulation of the move, it {}. For details, run: mainstay explain {}",
+                  whereabouts_text(moved->nodes, move.promoted), move.resource));
   }
   const auto freed = moved ? play(future, now, move, without_constraint(future, move)) : moved;
   if (!freed) {
@@ -146,13 +148,13 @@ Status foresee(const cib::Document& cib, LocalTime now, const Move& move, bool s
   // Agents give other scores for promotion once the roles have changed: that cannot be foreseen.
   if (freed->nodes != moved->nodes && !move.promoted) {
     return refusal(
-        "its constraints or a missing resource-stickiness would take it away again. To keep it "
-        "there: mainstay resource move-with-constraint " +
+        "it would move away again because of its constraints or insufficient resource-stickiness. "
+        "To keep it on the new node, run: mainstay resource move-with-constraint " +
         move.resource + (move.to.empty() ? "" : " " + move.to));
   }
   return strict && !freed->touched.empty()
-             ? Status(refusal("without the constraint " + quoted_list(freed->touched) +
-                              " would be affected"))
+             ? Status(refusal("removing the temporary constraint would affect " +
+                              quoted_list(freed->touched)))
              : Done{};
 }
 

@@ -101,11 +101,13 @@ Result<Strings> outcomes(const cib::Document& cib, LocalTime now,
     if (is_met(each, nodes, is_whole)) {
       met.push_back(sentence);
     } else if (is_held(cib, *state, each.resource)) {
-      met.push_back(sentence + ": the cluster was told to leave it so");
+      met.push_back(sentence +
+                    ": it is unmanaged, in maintenance mode or stopped by stop-all-resources");
     } else {
-      missed.push_back(formatted(
-          "{}{}; why: mainstay status, mainstay explain {}", sentence,
-          nodes.empty() || is_whole ? "" : ", but has failed or is not whole", each.resource));
+      missed.push_back(
+          formatted("{}{}. For details, see 'mainstay status' and 'mainstay explain {}'", sentence,
+                    nodes.empty() || is_whole ? "" : ", but has failed or is only partly started",
+                    each.resource));
     }
   }
   return missed.empty() ? Result<Strings>(met) : fail(Errc::conflict, join(missed, "\nError: "));

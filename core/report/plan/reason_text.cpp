@@ -29,14 +29,14 @@ std::string belonging(scheduler::Bond bond) {
 
 std::string colocation_phrase(const ScoreReason& reason, const std::string& other) {
   const std::string how = belonging(reason.bond);
-  return how.empty() ? formatted("by the colocation {} with {}", reason.source, other)
-                     : formatted("because it goes with {} {}", other, how);
+  return how.empty() ? formatted("from colocation constraint {} with {}", reason.source, other)
+                     : formatted("because it is colocated with {} {}", other, how);
 }
 
 std::string attraction_phrase(const ScoreReason& reason, const std::string& other) {
   const std::string how = belonging(reason.bond);
-  return formatted("by the wishes of {}, which goes with it {}", other,
-                   how.empty() ? "by the colocation " + reason.source : how);
+  return formatted("from the preferences of {}, which is colocated with it {}", other,
+                   how.empty() ? "by constraint " + reason.source : how);
 }
 
 /// Of what a resource does; empty: something else.
@@ -54,23 +54,24 @@ std::string_view past_tense(std::string_view task) {
 std::string cause(const Reason& reason) {
   using Kind = Reason::Kind;
   if (!reason.constraint.empty()) {
-    return formatted("because too few of {} can be started", reason.constraint);
+    return formatted("because too few resources of {} can be started", reason.constraint);
   }
   const bool fences = reason.resource.empty() && reason.task == "stonith";
   const std::string_view past = past_tense(reason.task);
   switch (reason.kind) {
     case Kind::no_quorum:
     case Kind::quorum_freeze:
-      return "because there is no quorum";
+      return "because the partition has no quorum";
     case Kind::multiply_active:
-      return "because it runs on several nodes";
+      return "because it is active on multiple nodes";
     case Kind::definition_changed:
       return "because its definition has changed";
     case Kind::colocation:
-      return formatted("because {}, which it has to be with, cannot be there", reason.resource);
+      return formatted("because it is colocated with {}, which cannot run on that node",
+                       reason.resource);
     case Kind::unrunnable:
       if (fences) {
-        return "because a node has to be fenced first, which cannot be done";
+        return "because a node must be fenced first and fencing is not possible";
       }
       if (!past.empty()) {
         return formatted("because {} cannot be {}", reason.resource, past);
@@ -78,13 +79,13 @@ std::string cause(const Reason& reason) {
       break;
     case Kind::required:
       if (fences) {
-        return "because a node has to be fenced first";
+        return "because a node must be fenced first";
       }
       if (past == "stopped" || past == "demoted") {
-        return formatted("because {} has to be {}", reason.resource, past);
+        return formatted("because {} must be {}", reason.resource, past);
       }
       if (!past.empty()) {
-        return formatted("because it needs {} to be {}", reason.resource, past);
+        return formatted("because it requires {} to be {}", reason.resource, past);
       }
       break;
     default:
@@ -100,60 +101,62 @@ std::string phrase(const model::ClusterState& state, const ScoreReason& reason) 
       reason.other < 0 ? "" : state.resources[static_cast<std::size_t>(reason.other)].id;
   switch (reason.cause) {
     case Cause::location:
-      return "by the location constraint " + reason.source;
+      return "from location constraint " + reason.source;
     case Cause::stickiness:
-      return "because it runs there (resource-stickiness)";
+      return "because it is active on this node (resource-stickiness)";
     case Cause::hard_error:
-      return "because it failed there in a way that trying again does not mend";
+      return "because it failed on this node with a hard error (a retry on this node cannot "
+             "succeed)";
     case Cause::fatal_error:
-      return "because it failed in a way that trying elsewhere does not mend";
+      return "because it failed with a fatal error (a retry on any node cannot succeed)";
     case Cause::failure:
-      return "because an operation failed there";
+      return "because an operation failed on this node";
     case Cause::failed_probe:
-      return "because its probe failed there";
+      return "because its probe failed on this node";
     case Cause::failed_stop:
-      return "because it could not be stopped there";
+      return "because it failed to stop on this node";
     case Cause::failed_for_good:
-      return "because an operation failed whose on-fail is stop";
+      return "because an operation with on-fail=stop failed";
     case Cause::ran_on_several:
-      return "because it ran on several nodes (multiple-active)";
+      return "because it was active on multiple nodes (multiple-active)";
     case Cause::removed:
       return "because it is no longer configured";
     case Cause::unmanaged:
-      return "because it runs there and is not managed";
+      return "because it is active on this node and unmanaged";
     case Cause::node_closed:
       return formatted("because {} was offline or shutting down", node);
     case Cause::ticket:
-      return formatted("because its ticket {} is not granted, or in standby", reason.source);
+      return formatted("because its ticket {} is not granted or is in standby", reason.source);
     case Cause::fail_limit:
       return formatted(
-          "because {} failed on {} as often as migration-threshold allows; clean it up to allow it "
-          "again",
+          "because {} reached its migration-threshold on {}; clear the failures with 'mainstay "
+          "resource cleanup'",
           reason.source, node);
     case Cause::discovery:
-      return "because its discovery is exclusive to other nodes";
+      return "because resource-discovery=exclusive restricts it to other nodes";
     case Cause::shutdown_lock:
-      return formatted("because it is locked to {} while that shuts down", reason.source);
+      return formatted("because it is locked to {} during that node's shutdown (shutdown-lock)",
+                       reason.source);
     case Cause::colocation:
       return colocation_phrase(reason, other);
     case Cause::attraction:
       return attraction_phrase(reason, other);
     case Cause::limit:
-      return formatted("because {} has enough instances there",
+      return formatted("because {} has reached its instance limit, in total or on this node",
                        other.empty() ? reason.source : other);
     case Cause::capacity:
-      return formatted("because {} has not enough capacity left", node);
+      return formatted("because {} does not have enough free capacity (utilization)", node);
     case Cause::promotion:
-      return "by the promotion score that its agent set";
+      return "from the promotion score that its agent set";
     case Cause::stopped:
-      return formatted("because it is to be stopped ({})", reason.source);
+      return formatted("because it must be stopped ({})", reason.source);
   }
   return "";
 }
 
 std::string condition(const model::NodeState& node) {
   if (!node.online) {
-    return node.unclean ? "is lost and has to be fenced" : "is offline";
+    return node.unclean ? "is lost and must be fenced" : "is offline";
   }
   if (node.unclean) {
     return "is unclean";
@@ -167,12 +170,12 @@ std::string condition(const model::NodeState& node) {
   if (node.standby || node.standby_on_fail) {
     return "is in standby";
   }
-  return node.maintenance ? "is in maintenance" : "";
+  return node.maintenance ? "is in maintenance mode" : "";
 }
 
 std::string obstacle(const model::ClusterOptions& options) {
   return options.lacks_fencing()
-             ? "because fencing is enabled (stonith-enabled), but no fencing device is configured"
+             ? "because fencing is enabled (stonith-enabled), but no fence device is configured"
              : "";
 }
 
@@ -181,15 +184,16 @@ std::string obstacle(const model::ClusterState& state, const model::Resource& re
     return general;
   }
   if (resource.blocked) {
-    return resource.running_on.size() > 1U ? "because it runs on several nodes (multiple-active)"
+    return resource.running_on.size() > 1U
+               ? "because it is active on multiple nodes (multiple-active)"
            : resource.failed ? "because it failed and is blocked until it is cleaned up"
                              : "because it is blocked";
   }
   if (state.options.maintenance_mode) {
-    return "because the cluster is in maintenance";
+    return "because the cluster is in maintenance mode";
   }
-  return resource.maintenance ? "because it, or its node, is in maintenance"
-                              : "because it is not managed (is-managed)";
+  return resource.maintenance ? "because the resource or its node is in maintenance mode"
+                              : "because it is unmanaged (is-managed)";
 }
 
 int promotable_instance(const model::ClusterState& state, int primitive) {

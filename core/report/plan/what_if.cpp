@@ -53,7 +53,8 @@ Result<pugi::xml_node> state_of(pugi::xml_node cib, const std::string& name) {
   const pugi::xml_node state =
       cib.child("status").find_child_by_attribute("node_state", "uname", name.c_str());
   if (!state) {
-    return fail(Errc::not_found, "node '" + name + "' has no status: it never was in the cluster");
+    return fail(Errc::not_found,
+                "node '" + name + "' has no status: it has never joined the cluster");
   }
   return state;
 }
@@ -100,7 +101,10 @@ Result<Failure> parse_failure(const std::string& text) {
   const auto separator = text.find('@');
   const auto equals = text.find('=', separator == std::string::npos ? 0 : separator);
   if (separator == std::string::npos || separator == 0) {
-    return fail(Errc::invalid_input, "'" + text + "' is no failure such as Web@node2=7");
+    return fail(
+        Errc::invalid_input,
+        "'" + text +
+            "' is not a valid failure. Use RESOURCE@NODE[=EXIT_CODE], for example Web@node2=7");
   }
   failure.resource = text.substr(0, separator);
   failure.node = text.substr(
@@ -111,7 +115,10 @@ Result<Failure> parse_failure(const std::string& text) {
   const bool number = !failure.code.empty() && failure.code.size() < 4 &&
                       failure.code.find_first_not_of("0123456789") == std::string::npos;
   if (!number || failure.node.empty()) {
-    return fail(Errc::invalid_input, "'" + text + "' is no failure such as Web@node2=7");
+    return fail(
+        Errc::invalid_input,
+        "'" + text +
+            "' is not a valid failure. Use RESOURCE@NODE[=EXIT_CODE], for example Web@node2=7");
   }
   return failure;
 }
@@ -146,8 +153,8 @@ Status assume_failure(pugi::xml_node cib, const std::string& text) {
   const pugi::xml_node history =
       histories.find_child_by_attribute("lrm_resource", "id", failure->resource.c_str());
   if (!history) {
-    return fail(Errc::not_found,
-                "resource '" + failure->resource + "' has no history on " + failure->node);
+    return fail(Errc::not_found, "resource '" + failure->resource +
+                                     "' has no operation history on " + failure->node);
   }
   const std::string interval = monitor_interval(history);
   add_failed_monitor(history, *failure, interval);
@@ -160,7 +167,7 @@ Status assume_failure(pugi::xml_node cib, const std::string& text) {
 
 Status assume_quorum(pugi::xml_node cib, const std::string& text) {
   if (text != "yes" && text != "no") {
-    return fail(Errc::invalid_input, "--quorum wants yes or no, not '" + text + "'");
+    return fail(Errc::invalid_input, "--quorum requires yes or no, not '" + text + "'");
   }
   set(cib, "have-quorum", text == "yes" ? "1" : "0");
   return Done{};

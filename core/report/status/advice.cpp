@@ -72,8 +72,10 @@ std::string blocked_text(const model::ClusterState& state, int index) {
     return "";
   }
   const auto node = static_cast<std::size_t>(resource.running_on.front());
-  return formatted("{} has failed on {}{} and is left as it is there; it starts nowhere else",
-                   resource.base, state.nodes[node].name, reason_text(state, resource.base));
+  return formatted(
+      "{} failed on {}{} and is blocked: the cluster does not recover it or start it on another "
+      "node",
+      resource.base, state.nodes[node].name, reason_text(state, resource.base));
 }
 
 std::string closed_text(const model::ClusterState& state, int index) {
@@ -81,8 +83,8 @@ std::string closed_text(const model::ClusterState& state, int index) {
   const Strings closed = closed_nodes(state, index);
   return closed.empty()
              ? ""
-             : formatted("{} {}, since it has failed there: {}{}", base,
-                         runs(state, base) ? "may not go back" : "is stopped and may not start",
+             : formatted("{} {} on {} because of a failure{}", base,
+                         runs(state, base) ? "cannot run" : "is stopped and cannot start",
                          join(closed, ", "), reason_text(state, base));
 }
 
@@ -115,7 +117,7 @@ void add_failures(const model::ClusterState& state, std::vector<Advice>& all) {
       if (!text.empty() && std::none_of(all.begin(), all.end(), [&](const Advice& known) {
             return known.command == cleanup;
           })) {
-        all.push_back({text + ". Once the cause is gone", cleanup});
+        all.push_back({text + ". After fixing the cause, run", cleanup});
       }
     }
   }
@@ -124,10 +126,12 @@ void add_failures(const model::ClusterState& state, std::vector<Advice>& all) {
 /// What somebody has switched off, and may have forgotten.
 void add_switched_off(const model::ClusterState& state, std::vector<Advice>& all) {
   if (state.options.maintenance_mode) {
-    all.push_back({"The cluster is in maintenance, and mends nothing. When the work is done",
-                   {"property", "set", "maintenance-mode=false"}});
+    all.push_back(
+        {"The cluster is in maintenance mode and does not recover failed resources. To end "
+         "maintenance mode, run",
+         {"property", "set", "maintenance-mode=false"}});
   } else if (state.options.stop_all_resources) {
-    all.push_back({"Everything is kept stopped. To have it started",
+    all.push_back({"All resources are kept stopped (stop-all-resources). To start them, run",
                    {"property", "set", "stop-all-resources=false"}});
   }
   const auto members = [&](bool in_standby) {
@@ -136,7 +140,7 @@ void add_switched_off(const model::ClusterState& state, std::vector<Advice>& all
     });
   };
   if (members(true) > 0 && members(false) == 0) {
-    all.push_back({"All nodes that are there are in standby, so nothing runs. To use them again",
+    all.push_back({"All online nodes are in standby, so no resource can run. To end standby, run",
                    {"node", "unstandby", "--all"}});
   }
 }
@@ -144,12 +148,13 @@ void add_switched_off(const model::ClusterState& state, std::vector<Advice>& all
 Advice without_quorum(const StatusView& view) {
   const Strings missing = missing_nodes(view.state, false);
   const std::size_t here = view.state.nodes.size() - missing.size();
-  return {formatted(
-              "There is no quorum, so {}. Missing: {}. If {} off and {} off",
-              view.state.options.quorum_policy == model::QuorumPolicy::freeze ? "nothing new starts"
-                                                                              : "nothing runs",
-              missing.empty() ? "nobody, in a moment this is over" : join(missing, ", "),
-              missing.size() == 1 ? "it is" : "they are", missing.size() == 1 ? "stays" : "stay"),
+  return {formatted("This partition has no quorum, so {}. Offline nodes: {}. Only if {} powered "
+                    "off and will stay off, run",
+                    view.state.options.quorum_policy == model::QuorumPolicy::freeze
+                        ? "no further resources are started"
+                        : "resources cannot run",
+                    missing.empty() ? "none (quorum should return shortly)" : join(missing, ", "),
+                    missing.size() == 1 ? "that node is" : "those nodes are"),
           view.state.nodes.size() == 2 ? Strings{"quorum", "unblock", "--force"}
                                        : Strings{"quorum", "expected-votes", std::to_string(here)}};
 }
@@ -201,13 +206,12 @@ void add_unguarded_tickets(const model::ClusterState& state, std::vector<Advice>
     if (guarded.insert(top_of(state, needs.resource)).second) {
       const std::string& id =
           state.resources[static_cast<std::size_t>(top_of(state, needs.resource))].id;
-      all.push_back(
-          {formatted("{0} needs the ticket {1}, and would run on here if Booth stopped, while "
-                     "another site gets {1}. To have it stop with Booth: mainstay constraint "
-                     "order {2} then {3}{0}",
-                     id, needs.ticket, booth->id,
-                     needs.role == model::Role::promoted ? "promote " : ""),
-           {}});
+      all.push_back({formatted("{0} depends on ticket {1}, but would keep running at this site if "
+                               "Booth stopped and another site acquired {1}. To stop it together "
+                               "with Booth, run: mainstay constraint order {2} then {3}{0}",
+                               id, needs.ticket, booth->id,
+                               needs.role == model::Role::promoted ? "promote " : ""),
+                     {}});
     }
   }
 }
@@ -222,20 +226,23 @@ std::vector<Advice> advice(const StatusView& view) {
   std::vector<Advice> all;
   if (view.state.options.lacks_fencing()) {
     all.push_back(
-        {"No stonith devices and stonith-enabled is not false, so nothing starts. Make a "
-         "device (mainstay help stonith), or, if hosts share no data",
+        {"No stonith devices and stonith-enabled is not false, so no resource can start. Create a "
+         "fence device (see 'mainstay help stonith'). If the nodes share no data, you can disable "
+         "fencing instead",
          {"property", "set", "stonith-enabled=false"}});
   }
   if (!view.cluster.connected) {
     all.push_back(
-        {"mainstayd is not connected to corosync: what is shown may be old. Why: systemctl status "
-         "corosync",
+        {"mainstayd is not connected to corosync, so this status may be out of date. Check "
+         "corosync: systemctl status corosync",
          {}});
     return all;
   }
   if (view.is_joining()) {
     all.push_back(
-        {"this node is joining the cluster: how nodes and resources are is known when it has", {}});
+        {"This node is joining the cluster. The state of nodes and resources is unknown until it "
+         "has joined",
+         {}});
     return all;
   }
   const Strings lost = missing_nodes(view.state, true);
@@ -245,9 +252,9 @@ std::vector<Advice> advice(const StatusView& view) {
     }
   } else if (!lost.empty() && !view.state.options.fencing_enabled) {
     all.push_back(
-        {formatted("{} went away without a word. If it still runs, so does what it ran, "
-                   "here and there: look at the host and at the cluster's network "
-                   "(corosync-cfgtool -s). Fencing would have switched it off (stonith-enabled)",
+        {formatted("{} left the cluster unexpectedly and fencing is disabled (stonith-enabled). If "
+                   "a lost node is still running, its resources may be active on two nodes (split "
+                   "brain). Check the node and the cluster network (corosync-cfgtool -s)",
                    join(lost, ", ")),
          {}});
   }

@@ -12,7 +12,7 @@ struct Advice {
   std::string text;
   Strings command;  ///< that mends it, without "mainstay"; empty: no command alone does
 
-  /// "… Once the cause is gone: mainstay resource cleanup VIP"
+  /// "… After fixing the cause, run: mainstay resource cleanup VIP"
   std::string sentence() const;
 };
 

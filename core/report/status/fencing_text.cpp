@@ -19,11 +19,11 @@ std::string attempt_text(const fencing::Attempt& attempt) {
       formatted("{} by {} from {}", args_for(attempt.action), attempt.device, attempt.executor);
   switch (attempt.outcome) {
     case fencing::Outcome::running:
-      return who + " runs";
+      return who + " is in progress";
     case fencing::Outcome::succeeded:
-      return who + " is done";
+      return who + " succeeded";
     default:
-      return who + " has failed" + (attempt.reason.empty() ? "" : " (" + attempt.reason + ")");
+      return who + " failed" + (attempt.reason.empty() ? "" : " (" + attempt.reason + ")");
   }
 }
 

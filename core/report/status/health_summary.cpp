@@ -71,13 +71,13 @@ std::string services_text(const Services& services) {
     return formatted("{} {} down.", listed(services.down), is_or_are(services.down));
   }
   if (services.wanted == 0) {
-    return services.disabled == 0 ? "There are no services yet." : "Every service is disabled.";
+    return services.disabled == 0 ? "No resources are configured." : "All resources are disabled.";
   }
-  return services.wanted == 1 ? formatted("The one service runs{}.", disabled)
-                              : formatted("All {} services run{}.", services.wanted, disabled);
+  return formatted("{} resource{} running{}.", services.wanted, services.wanted == 1 ? "" : "s",
+                   disabled);
 }
 
-/// "2 of 3 hosts are there: node3 is missing."
+/// "2 of 3 nodes online; node3 is offline."
 std::string hosts_text(const StatusView& view, Strings& missing) {
   Strings fenced;
   for (const fencing::Fencing& fencing : view.cluster.fencings) {
@@ -96,15 +96,15 @@ std::string hosts_text(const StatusView& view, Strings& missing) {
       standby.push_back(node.name);
     }
   }
-  std::string text = formatted("{} of {} hosts {} there", all - missing.size(), all,
-                               all - missing.size() == 1 ? "is" : "are");
+  std::string text =
+      formatted("{} of {} node{} online", all - missing.size(), all, all == 1 ? "" : "s");
   if (!fenced.empty()) {
-    text += formatted(", {} {} being switched off", listed(fenced), is_or_are(fenced));
+    text += formatted("; {} {} being fenced", listed(fenced), is_or_are(fenced));
   } else if (!missing.empty()) {
-    text += formatted(", {} {} missing", listed(missing), is_or_are(missing));
+    text += formatted("; {} {} offline", listed(missing), is_or_are(missing));
   }
   if (!standby.empty()) {
-    text += formatted(", {} {} in standby", listed(standby), is_or_are(standby));
+    text += formatted("; {} {} in standby", listed(standby), is_or_are(standby));
   }
   return text + ".";
 }
@@ -136,16 +136,16 @@ Strings recovered(const ClusterState& state) {
 /// Why the cluster leaves what is down alone, where it does so with all; else what it does.
 std::string doing(const StatusView& view, bool down) {
   if (view.state.options.maintenance_mode) {
-    return " The cluster is in maintenance and leaves everything alone.";
+    return " The cluster is in maintenance mode; all resources are unmanaged.";
   }
   if (!down) {
     return "";
   }
   if (view.state.options.stop_all_resources) {
-    return " The cluster keeps everything stopped (stop-all-resources).";
+    return " All resources are kept stopped (stop-all-resources).";
   }
   if (view.state.options.lacks_fencing()) {
-    return " Nothing starts without a fencing device, unless stonith-enabled is false.";
+    return " No resource can start until a fence device is configured or stonith-enabled is false.";
   }
   return "";
 }
@@ -171,13 +171,13 @@ const char* state_text(HealthSummary::State state) {
 HealthSummary health_summary(const StatusView& view) {
   using State = HealthSummary::State;
   if (!view.cluster.connected || view.is_joining()) {
-    return {State::unknown,
-            formatted("{} {}.", view.cluster.self.name,
-                      view.cluster.connected ? "is joining the cluster"
-                                             : "has no connection to the other hosts")};
+    return {State::unknown, formatted("{} {}.", view.cluster.self.name,
+                                      view.cluster.connected ? "is joining the cluster"
+                                                             : "is not connected to corosync")};
   }
   if (view.cluster.stale) {
-    return {State::unknown, "corosync delivers no messages, so the status may be out of date."};
+    return {State::unknown,
+            "corosync is not delivering messages, so the status may be out of date."};
   }
   Services services;
   for (const int index : view.state.top_level) {
@@ -191,24 +191,23 @@ HealthSummary health_summary(const StatusView& view) {
   const bool no_quorum =
       !view.cluster.view.quorate && view.state.options.quorum_policy != model::QuorumPolicy::ignore;
   if (no_quorum && !missing.empty() && down) {
-    return {State::unknown,
-            formatted("{} does not see {}, nor what runs there. There is no quorum here.",
-                      view.cluster.self.name, listed(missing))};
+    return {State::unknown, formatted("{} has no quorum and cannot reach {}. The state of "
+                                      "resources outside this partition is unknown.",
+                                      view.cluster.self.name, listed(missing))};
   }
   const std::string why = doing(view, down);
   if (!view.cluster.in_flight.empty() || !view.cluster.fencings.empty()) {
     verdict.state = State::busy;
-    verdict.text += down ? " The cluster is at it." : " The cluster is at work.";
+    verdict.text += down ? " Recovery in progress." : " Actions in progress.";
   } else if (down) {
     verdict.state = State::down;
   } else if (no_quorum || !missing.empty() || !why.empty() || !advice(view).empty()) {
     verdict.state = State::noted;
   } else if (const Strings again = recovered(view.state); !again.empty()) {
     verdict.state = State::noted;
-    verdict.text +=
-        formatted(" {} {} failed before.", listed(again), again.size() == 1 ? "has" : "have");
+    verdict.text += formatted(" {} failed earlier.", listed(again));
   }
-  verdict.text += why + (no_quorum ? " There is no quorum: " : " ") + hosts;
+  verdict.text += why + (no_quorum ? " No quorum: " : " ") + hosts;
   return verdict;
 }
 

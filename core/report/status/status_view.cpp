@@ -166,7 +166,7 @@ std::vector<std::string> node_lines(const StatusView& view) {
 
 std::vector<std::string> resource_lines(const StatusView& view, const StatusOptions& options = {}) {
   if (view.is_joining()) {
-    return {"* Not known while this node is joining"};
+    return {"* Unknown while this node is joining the cluster"};
   }
   auto lines = report::resource_lines(view.state, options);
   if (lines.empty()) {

@@ -65,6 +65,27 @@ TEST(Api, APlanChangesNothing) {
   EXPECT_EQ(call->change, "");
 }
 
+TEST(Api, AcceptsArgsAsAnAliasOfWords) {
+  const std::string body = R"({"args":["node","standby","node2"]})";
+  const auto plan = call_for(post("/plan", body));
+  ASSERT_TRUE(plan);
+  EXPECT_EQ(plan->args, (std::vector<std::string>{"--plan=json", "node", "standby", "node2"}));
+  const auto command = call_for(post("/commands", body));
+  ASSERT_TRUE(command);
+  EXPECT_EQ(command->args, (std::vector<std::string>{"node", "standby", "node2"}));
+  EXPECT_EQ(command->change, "node standby node2");
+}
+
+TEST(Api, RejectsInvalidOrAmbiguousArgs) {
+  for (const char* wrong :
+       {R"({"args":[]})", R"({"args":"status"})", R"({"args":["status"],"words":["status"]})"}) {
+    const auto call = call_for(post("/commands", wrong));
+    ASSERT_FALSE(call) << wrong;
+    EXPECT_EQ(http_status(call.error().code), 400U) << wrong;
+    EXPECT_NE(call.error().context.find("'args'"), std::string::npos) << call.error().context;
+  }
+}
+
 TEST(Api, ACommandIsDoneUnderItsConditionsAndLoggedWithoutValues) {
   ApiRequest request =
       post("/commands", R"({"words":["stonith","create","f","fence_ipmilan","password=x"],
