@@ -62,9 +62,10 @@ TEST(ConfNodes, RefusesNodesThatDoNotFit) {
     const auto made = with_node(two, name, addresses);
     return made ? "none" : made.error().context;
   };
-  EXPECT_THAT(refusal("node2", {"172.16.0.3"}), HasSubstr("is in the cluster already"));
-  EXPECT_THAT(refusal("node3", {"172.16.0.1"}), HasSubstr("belongs to node 'node1'"));
-  EXPECT_THAT(refusal("node3", {"172.16.0.3", "10.0.0.3"}), HasSubstr("1 links, and 2 addresses"));
+  EXPECT_THAT(refusal("node2", {"172.16.0.3"}), HasSubstr("is already a member of the cluster"));
+  EXPECT_THAT(refusal("node3", {"172.16.0.1"}), HasSubstr("already used by node 'node1'"));
+  EXPECT_THAT(refusal("node3", {"172.16.0.3", "10.0.0.3"}),
+              HasSubstr("addresses (2) differs from the number of links (1)"));
   EXPECT_THAT(refusal("node 3", {"172.16.0.3"}), HasSubstr("node name 'node 3'"));
   EXPECT_THAT(without_nodes(two, {"node9"}).error().context, HasSubstr("does not appear to exist"));
   EXPECT_THAT(without_nodes(two, {"node1", "node2"}).error().context,

@@ -92,16 +92,18 @@ TEST(CorosyncConf, ErrorsNameTheLine) {
     const auto conf = parse_corosync_conf(text);
     return conf ? "accepted" : conf.error().context;
   };
-  EXPECT_EQ(error("totem {\n}\n}\n"), "corosync.conf line 3: '}' closes no section");
+  EXPECT_EQ(error("totem {\n}\n}\n"), "corosync.conf line 3: unexpected '}': no section is open");
   EXPECT_EQ(error("totem {\n"), "corosync.conf: section 'totem' is not closed");
   EXPECT_EQ(error("nodelist {\nnode {\nnodeid: one\n"),
-            "corosync.conf line 3: nodeid 'one' is no number from 1 to 4294967295");
-  EXPECT_EQ(error("totem {\n  version 2\n"),
-            "corosync.conf line 2: 'version 2' neither opens nor closes a section nor is a 'key: "
-            "value'");
-  EXPECT_THAT(error("totem { version: 2 }\n"), HasSubstr("line 1: 'version: 2 }' stands behind"));
-  EXPECT_THAT(error("totem {\n} # end\n"), HasSubstr("line 2: '} # end' has more than"));
-  EXPECT_THAT(error(" {\n}\n"), HasSubstr("line 1: there is no name before '{'"));
+            "corosync.conf line 3: nodeid 'one' is not an integer from 1 to 4294967295");
+  EXPECT_EQ(
+      error("totem {\n  version 2\n"),
+      "corosync.conf line 2: invalid line 'version 2': expected 'key: value', 'section {' or '}'");
+  EXPECT_THAT(error("totem { version: 2 }\n"),
+              HasSubstr("line 1: unexpected 'version: 2 }' after '{'"));
+  EXPECT_THAT(error("totem {\n} # end\n"),
+              HasSubstr("line 2: invalid line '} # end': the '}' that closes"));
+  EXPECT_THAT(error(" {\n}\n"), HasSubstr("line 1: missing section name before '{'"));
   const std::string longest = "#" + std::string(509, 'x') + "\n";
   EXPECT_EQ(error(longest), "accepted");
   EXPECT_THAT(error(longest + "x" + longest), HasSubstr("line 2: the line is longer"));
@@ -117,20 +119,20 @@ TEST(CorosyncConf, RefusesWhatCorosyncWouldMisread) {
   EXPECT_THAT(error(conf), HasSubstr("cluster name 'two words'"));
   conf = pair_of_nodes();
   conf.nodes[1].name = "node1";
-  EXPECT_EQ(error(conf), "node node1 is given twice");
+  EXPECT_EQ(error(conf), "node node1 is specified twice");
   conf = pair_of_nodes();
   conf.nodes[1].address = "172.16.0.1";
-  EXPECT_EQ(error(conf), "address 172.16.0.1 of node node2 belongs to another node too");
+  EXPECT_EQ(error(conf), "address 172.16.0.1 of node node2 is already used by another node");
   conf = pair_of_nodes();
   conf.nodes[0].address = "1\n}";
-  EXPECT_THAT(error(conf), HasSubstr("neither a host name nor an IP address"));
+  EXPECT_THAT(error(conf), HasSubstr("requires a host name or an IP address"));
   conf = pair_of_nodes();
   conf.nodes[0].name = "-oProxyCommand=x";
   EXPECT_THAT(error(conf), HasSubstr("node name"));
   conf = pair_of_nodes();
   conf.nodes[1].id = 1;
-  EXPECT_EQ(error(conf), "nodeid 1 of node node2 is 0 or taken");
-  EXPECT_THAT(error({"empty", {}}), HasSubstr("0 were given"));
+  EXPECT_EQ(error(conf), "nodeid 1 of node node2 is 0 or already in use");
+  EXPECT_THAT(error({"empty", {}}), HasSubstr("0 were specified"));
 }
 
 TEST(NodeArguments, AddressBelongsToTheNodeBeforeIt) {
@@ -168,8 +170,9 @@ TEST(SettleAddresses, GivenNamesStayAndAreResolvedAlikeEverywhere) {
 
 TEST(SettleAddresses, SaysWhoHasWhatWhenNothingFits) {
   CorosyncConf conf{"c", {{1, "a", ""}, {2, "b", "2001:db8::2"}}};
-  EXPECT_THAT(settle_addresses(conf, {{"192.0.2.1"}, {"2001:db8::2"}}).error().context,
-              HasSubstr("but a has 192.0.2.1, b has 2001:db8::2; give addresses of one kind"));
+  EXPECT_THAT(
+      settle_addresses(conf, {{"192.0.2.1"}, {"2001:db8::2"}}).error().context,
+      HasSubstr("but a has 192.0.2.1, b has 2001:db8::2. Specify addresses of one version"));
 }
 
 TEST(Authkey, IsLongAndNeverTheSame) {
