@@ -56,7 +56,7 @@ def tell(gate, browser, axe_source, pictures):
     browser.type("User", gate.user)
     browser.type("Password", gate.password)
     browser.press("Log in")
-    browser.wait_text("Nothing is configured yet")
+    browser.wait_text("No resources are configured")
     for name, cluster in clusters.ALL.items():
         gate.show(cluster)
         browser.driver.refresh()

@@ -18,15 +18,15 @@ from gate_process import GateProcess  # noqa: E402
 def late_plans(gate, browser):
     """Whoever has turned to another change never sees, or does, the plan of the one before."""
     browser.press("A", ".map a")
-    browser.wait_text("What you can do")
+    browser.wait_text("Actions", "Placement")
     os.kill(gate.daemon.pid, signal.SIGSTOP)
-    for button in ("Enable", "Lift bans"):
+    for button in ("Enable", "Clear bans"):
         browser.press(button)
-        browser.wait_text("Asking what would happen", selector="dialog[open]")
+        browser.wait_text("Dry run in progress", selector="dialog[open]")
         if button == "Enable":
             browser.press("Cancel", "dialog button")
     os.kill(gate.daemon.pid, signal.SIGCONT)
-    browser.wait_text("Nothing would start, stop or move", selector="dialog[open] .plan")
+    browser.wait_text("No resource would start, stop or move", selector="dialog[open] .plan")
     browser.wait_text("resource clear A", selector="dialog[open] code")
     browser.press("Cancel", "dialog button")
 
@@ -54,7 +54,7 @@ def what_stays_keeps_the_focus(browser):
 def odd_addresses(browser):
     for address in ("#%", "#constructor", "#service/%3Cb%3Enone%3C%2Fb%3E"):
         browser.driver.execute_script("location.hash = arguments[0]", address)
-        browser.wait_text("<b>none</b>" if "service" in address else "What runs where")
+        browser.wait_text("<b>none</b>" if "service" in address else "Recent events")
     browser.driver.execute_script("document.querySelector('.skip').click()")
     browser.wait_text("<b>none</b>")
 
@@ -71,28 +71,28 @@ def tell(gate, browser):
     browser.type("User", gate.user)
     browser.type("Password", gate.password)
     browser.press("Log in")
-    browser.wait_text("Nothing is configured yet")
+    browser.wait_text("No resources are configured")
 
-    browser.press("Create a service")
-    browser.type("What kind?", "ocf:heartbeat:Dummy")
+    browser.press("Create a resource")
+    browser.type("Agent", "ocf:heartbeat:Dummy")
     browser.press("Next")
     browser.type("Name", "A")
-    browser.press("Show what it would do…")
+    browser.press("Preview…")
     browser.wait_text("A would be started", selector="dialog[open] .plan")
-    browser.press("Do it")
-    browser.wait_text("runs on node1")
+    browser.press("Apply")
+    browser.wait_text("started on node1")
 
     browser.press("Disable")
     browser.wait_text("A would be stopped", selector="dialog[open] .plan")
     gate.mainstay("property", "set", "batch-limit=7")  # somebody else is faster
-    browser.press("Do it")
-    browser.wait_text("Nothing was done", selector="dialog[open] [role=alert]")
+    browser.press("Apply")
+    browser.wait_text("Your change was not applied", selector="dialog[open] [role=alert]")
     browser.wait_text("A would be stopped", selector="dialog[open] .plan")
-    browser.press("Do it")
+    browser.press("Apply")
     browser.wait_text("disabled")
 
-    browser.press("Now", "nav a")
-    browser.wait_text("Every service is disabled", selector=".verdict")
+    browser.press("Overview", "nav a")
+    browser.wait_text("All resources are disabled", selector=".verdict")
 
     late_plans(gate, browser)
     what_stays_keeps_the_focus(browser)

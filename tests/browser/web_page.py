@@ -41,62 +41,62 @@ class Page:
         browser.type("User", "hacluster")
         browser.type("Password", PASSWORD)
         browser.press("Log in")
-        browser.wait_text("What runs where")
+        browser.wait_text("Recent events")
         self.admin.say(f"it says: {browser.text('.verdict [role=status]')}")
         # Both hosts log the membership. Later events push it out of the list; the recovery is only in the DC's journal.
         browser.wait_text("node1 and node2" if wrong_first else "Web: Recover", selector=".events")
 
     def create(self, browser, name, agent, parameters, shows):
         self.admin.chapter(f"Create {name} from nothing")
-        browser.press("Set up", "nav a")
-        browser.press("Create a service")
-        browser.type("What kind?", agent)
+        browser.press("Setup", "nav a")
+        browser.press("Create a resource")
+        browser.type("Agent", agent)
         browser.press("Next")
         browser.type("Name", name)
         for parameter, value in parameters.items():
             browser.type(parameter, value)
-        browser.type("In the group", "site")
+        browser.type("Group", "site")
         self.check(browser, f"the form of {agent}")
-        browser.press("Show what it would do…")
+        browser.press("Preview…")
         self.do_it(browser, shows)
-        browser.wait_text(name, "runs on")
+        browser.wait_text(name, "started on")
 
     def do_it(self, browser, *expected):
         """Reads the plan, then lets it be done."""
         browser.wait("a plan", lambda: browser.text("dialog[open] .plan"))
         plan = browser.text("dialog[open] .plan")
         self.admin.claim(all(part in plan for part in expected), f"the plan: {plan}")
-        browser.press("Do it")
+        browser.press("Apply")
         browser.wait("done", lambda: browser.text("#told").startswith("Done"))
 
     def failure(self, browser):
         self.admin.chapter("A failure appears")
-        browser.press("Now", "nav a")
-        browser.wait_text("All 4 services run", selector=".verdict")
+        browser.press("Overview", "nav a")
+        browser.wait_text("4 resources running", selector=".verdict")
         begin = time.time()
-        host = self.lab.hosts["node1" if "runs" in browser.text(".map tr:last-child td:nth-child(2)") else "node2"]
+        host = self.lab.hosts["node1" if "started" in browser.text(".map tr:last-child td:nth-child(2)") else "node2"]
         host.run("systemctl kill --signal=SIGKILL apache2")
         seen = browser.wait_text(f"monitor failed on {host.name}")
-        failed, _ = journal_since(host, begin, "an action failed")
+        failed, _ = journal_since(host, begin, "event=action_failed")
         self.admin.say(f"on the page {seen - failed:.2f} s after mainstayd knew of it, {seen - begin:.2f} s after apache was killed")
         self.picture(browser, "failure")
         self.check(browser, "a failure")
         browser.press("resource cleanup Web")
         self.do_it(browser)
-        browser.wait("nothing left to look at", lambda: "What wants a look" not in browser.text())
+        browser.wait("nothing left to look at", lambda: "Problems" not in browser.text())
 
     def standby(self, browser):
         self.admin.chapter("Plan a standby, and do it")
         here = self.active()
         other = "node2" if here == "node1" else "node1"
-        browser.press("Now", "nav a")
+        browser.press("Overview", "nav a")
         browser.press(here, ".map a")
         browser.press("Standby")
         browser.wait("a plan", lambda: browser.text("dialog[open] .plan"))
         self.picture(browser, "plan")
         self.check(browser, "a plan")
         self.do_it(browser, "VIP", f"{here} is in standby")
-        browser.press("Now", "nav a")
+        browser.press("Overview", "nav a")
         # The other host's fence device may run only on the host in standby.
         browser.wait("both to be on the other host",
                      lambda: self.active(browser) == other and f"ipmi-{other} is down." in browser.text(".verdict"))
@@ -107,14 +107,14 @@ class Page:
 
     def keyboard(self, browser):
         self.admin.chapter("The same by keyboard alone, until nearly done")
-        browser.press("Now", "nav a")
+        browser.press("Overview", "nav a")
         browser.tab_to("node1")
         browser.keys(Keys.ENTER)
-        browser.wait_text("You look through this host")
+        browser.wait_text("You are connected to this node")
         browser.tab_to("Standby")
         browser.keys(Keys.ENTER)
         browser.wait("a plan", lambda: browser.text("dialog[open] .plan"))
-        browser.tab_to("Do it")
+        browser.tab_to("Apply")
         browser.keys(Keys.ESCAPE)
         browser.wait("the dialog to be closed", lambda: not browser.text("dialog[open]"))
         self.admin.claim(browser.focused() == "Standby", "the focus is where it was")
@@ -123,43 +123,43 @@ class Page:
         self.admin.chapter("Move it back")
         here = self.active()
         other = "node2" if here == "node1" else "node1"
-        browser.press("Now", "nav a")
+        browser.press("Overview", "nav a")
         browser.press("VIP")
         browser.press(f"Move site to {other}")
         self.do_it(browser, other)
-        browser.press("Now", "nav a")
+        browser.press("Overview", "nav a")
         browser.wait("both to be moved", lambda: self.active(browser) == other)
         self.admin.type_until(other, "ip -brief -4 addr show eth1", expect=ADDRESS.replace(".", r"\."))
 
     def two_people(self, one, two):
         self.admin.chapter("Two people at once")
         for browser, button in ((one, "Disable"), (two, "Ban site from " + self.active())):
-            browser.press("Now", "nav a")
+            browser.press("Overview", "nav a")
             browser.press("Web")
             browser.press(button)
             browser.wait("a plan", lambda browser=browser: browser.text("dialog[open] .plan"))
-        one.press("Do it")
+        one.press("Apply")
         one.wait("done", lambda: one.text("#told").startswith("Done"))
-        two.press("Do it")
-        two.wait_text("Nothing was done", selector="dialog[open] [role=alert]")
+        two.press("Apply")
+        two.wait_text("Your change was not applied", selector="dialog[open] [role=alert]")
         self.admin.say(f"the second one is told: {two.text('dialog[open] [role=alert]')}")
         self.picture(two, "conflict")
         two.wait("a new plan", lambda: two.text("dialog[open] .plan"))
         two.press("Cancel")
         one.press("Enable")
         self.do_it(one)
-        two.press("Now", "nav a")
-        two.wait_text("All 4 services run", selector=".verdict")
+        two.press("Overview", "nav a")
+        two.wait_text("4 resources running", selector=".verdict")
 
     def silence(self, browser):
         self.admin.chapter("The host that is looked through goes silent")
-        browser.press("Now", "nav a")
+        browser.press("Overview", "nav a")
         self.lab.network.set_cables("node1", "down", ("eth1",))
-        browser.wait_text("No answer from node1", "old", selector=".verdict")
+        browser.wait_text("No response from node1", "old", selector=".verdict")
         self.admin.say(f"it says: {browser.text('.verdict')}")
         self.picture(browser, "silence")
         self.lab.network.set_cables("node1", "up", ("eth1",))
-        browser.wait_text("services run", selector=".verdict")
+        browser.wait_text("resources running", selector=".verdict")
 
     def active(self, browser=None):
         """The host that has both services, as the page's table or `mainstay` says."""
@@ -168,7 +168,7 @@ class Page:
             return "node1" if "Started node1" in out else "node2"
         cells = browser.driver.execute_script("return [...document.querySelectorAll('.map tbody tr')]"
                                               ".filter((row) => !/ipmi-/.test(row.innerText))"
-                                              ".map((row) => [...row.cells].findIndex((cell) => /runs/.test(cell.innerText)))")
+                                              ".map((row) => [...row.cells].findIndex((cell) => /started/.test(cell.innerText)))")
         return f"node{cells[0]}" if len(set(cells)) == 1 else None
 
     def check(self, browser, what):

@@ -60,7 +60,7 @@ Result<UniqueFd> connect_to_one(const std::string& address, Deadline due) {
     }
   }
   return fail(failure == ETIMEDOUT ? Errc::timed_out : Errc::unavailable,
-              fail_errno("port " + endpoint->port, failure).context +
+              fail_errno("cannot connect to port " + endpoint->port, failure).context +
                   (failure == ECONNREFUSED
                        ? ". On that host, run: systemctl enable --now mainstay-gate.socket"
                        : ""));

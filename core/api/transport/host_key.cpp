@@ -89,7 +89,7 @@ Status make_file(const std::string& directory, const std::string& path) {
   const bool owned = ::stat(directory.c_str(), &owner) == 0 &&
                      (::geteuid() != 0 || ::chown(fresh.c_str(), owner.st_uid, owner.st_gid) == 0);
   const bool linked = owned && (::link(fresh.c_str(), path.c_str()) == 0 || errno == EEXIST);
-  const Error failure = fail_errno("create " + path);
+  const Error failure = fail_errno("cannot create " + path);
   ::unlink(fresh.c_str());
   return linked ? sync_directory(directory) : Status(failure);
 }

@@ -61,7 +61,7 @@ Result<Invitation> invite(const std::string& directory, const std::string& key, 
   std::error_code failure;
   std::filesystem::create_directories(directory, failure);
   if (::chmod(directory.c_str(), 0700) != 0) {
-    return fail_errno("use " + directory);
+    return fail_errno("cannot set the permissions of " + directory);
   }
   for (const auto& old : std::filesystem::directory_iterator(directory, failure)) {
     if (!is_valid(old.path(), now)) {

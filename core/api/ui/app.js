@@ -28,7 +28,7 @@ const VIEWS = new Map(Object.entries({
   new: (_, agent) => create(agent),
   options,
 }));
-const MENU = { now: 'Overview', timeline: 'Timeline', setup: 'Configure' };
+const MENU = { now: 'Overview', timeline: 'Timeline', setup: 'Setup' };
 
 /** The view and the name that the address has. */
 function place() {

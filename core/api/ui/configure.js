@@ -89,7 +89,7 @@ const split = (line) => [...line.matchAll(/(?:'[^']*'|"[^"]*"|[^\s'"])+/g)]
   .map(([word]) => word.replaceAll(/'([^']*)'|"([^"]*)"/g, (_, single, double) => single ?? double));
 
 export const setUp = () => [
-  h('h1', {}, 'Configure'),
+  h('h1', {}, 'Setup'),
   h('ul', { class: 'plain' },
     h('li', {}, h('a', { class: 'button', href: '#new' }, 'Create a resource')),
     h('li', {}, h('a', { class: 'button', href: '#new/stonith' }, 'Add a fence device')),

@@ -109,7 +109,7 @@ class Login(unittest.TestCase):
         browser = Browser("127.0.0.3")
         status, answer = browser.log_in("wrong")
         self.assertEqual(status, 401)
-        self.assertEqual(answer["error"]["message"], "user or password is wrong, or this account may not log in")
+        self.assertEqual(answer["error"]["message"], "incorrect user name or password, or this account is not permitted to log in")
 
     def test_the_right_password_of_an_outsider_is_answered_like_a_wrong_one(self):
         outsider = Browser(source="127.0.0.77")

@@ -43,13 +43,13 @@ TEST(Advice, IsForWhatIsWrong) {
   EXPECT_THAT(sentences(advised_view(test::kOnline)), IsEmpty());
   EXPECT_THAT(sentences(advised_view(test::kShutDown)), IsEmpty());
   EXPECT_THAT(sentences(advised_view(test::kLost)),
-              ElementsAre(HasSubstr("node2 went away without a word")));
+              ElementsAre(HasSubstr("node2 left the cluster unexpectedly")));
 }
 
 TEST(Advice, NamesWhoIsMissedForQuorum) {
   EXPECT_THAT(sentences(advised_view(test::kLost, test::node_state(1), false)),
-              ElementsAre(HasSubstr("Missing: node2. If it is off and stays off: mainstay quorum "
-                                    "unblock --force")));
+              ElementsAre(HasSubstr("Offline nodes: node2. Only if that node is powered off and "
+                                    "will stay off, run: mainstay quorum unblock --force")));
 }
 
 test::Element never_again() {
@@ -64,17 +64,16 @@ test::Element failed(const std::string& task, const std::string& reason, int cod
 }
 
 TEST(Advice, SaysWhatStandsStillSinceItCouldNotBeStopped) {
-  EXPECT_THAT(
-      sentences(advised_view(test::kOnline, failed("stop", "the disk is full"))),
-      ElementsAre("VIP has failed on node1 (the disk is full) and is left as it is there; it "
-                  "starts nowhere else. Once the cause is gone: mainstay resource cleanup "
-                  "VIP"));
+  EXPECT_THAT(sentences(advised_view(test::kOnline, failed("stop", "the disk is full"))),
+              ElementsAre("VIP failed on node1 (the disk is full) and is blocked: the cluster does "
+                          "not recover it or start it on another node. After fixing the cause, "
+                          "run: mainstay resource cleanup VIP"));
 }
 
 TEST(Advice, SaysWhatStaysStoppedWithWrongParameters) {
   EXPECT_THAT(sentences(advised_view(test::kOnline, failed("monitor", "no such interface", 6))),
-              ElementsAre(HasSubstr("since it has failed there: node1, node2 (no such interface). "
-                                    "Once the cause is gone: mainstay resource cleanup VIP")));
+              ElementsAre(HasSubstr("on node1, node2 because of a failure (no such interface). "
+                                    "After fixing the cause, run: mainstay resource cleanup VIP")));
 }
 
 TEST(Advice, RemindsOfWhatWasSwitchedOff) {
@@ -94,7 +93,7 @@ TEST(Advice, RemindsOfWhatWasSwitchedOff) {
 TEST(Advice, IsGivenOnceForAllInstancesOfAClone) {
   EXPECT_THAT(
       sentences(advised_view(test::kOnline, never_again(), true, test::clone("C", vip()))),
-      ElementsAre(HasSubstr("VIP is stopped and may not start, since it has failed there: node1")));
+      ElementsAre(HasSubstr("VIP is stopped and cannot start on node1 because of a failure")));
 }
 
 TEST(Advice, SaysWhyNothingStartsWithoutFencing) {
@@ -102,17 +101,16 @@ TEST(Advice, SaysWhyNothingStartsWithoutFencing) {
   view.state.options.fencing_enabled = true;
   EXPECT_THAT(
       sentences(view),
-      ElementsAre(HasSubstr("so nothing starts. Make a device (mainstay help stonith), or, if "
-                            "hosts share no data: mainstay property set "
-                            "stonith-enabled=false")));
+      ElementsAre(HasSubstr("so no resource can start. Create a fence device (see 'mainstay help "
+                            "stonith'). If the nodes share no data, you can disable fencing "
+                            "instead: mainstay property set stonith-enabled=false")));
 }
 
 TEST(Advice, NamesTheCleanupThatLetsAResourceComeBack) {
   const StatusView view = advised_view(test::kOnline, never_again());
   EXPECT_THAT(sentences(view),
-              ElementsAre("VIP is stopped and may not start, since it has failed "
-                          "there: node1. Once the cause is gone: mainstay resource "
-                          "cleanup VIP"));
+              ElementsAre("VIP is stopped and cannot start on node1 because of a failure. After "
+                          "fixing the cause, run: mainstay resource cleanup VIP"));
   EXPECT_THAT(status_text(view, false, false), HasSubstr("WARNINGS:\nVIP is stopped"));
 }
 

@@ -48,16 +48,16 @@ HealthSummary health_of(const Cluster& cluster) {
 TEST(Verdict, SaysThatAllIsWell) {
   const HealthSummary output = health_of({});
   EXPECT_EQ(output.state, State::fine);
-  EXPECT_EQ(output.text, "The one service runs. 2 of 2 hosts are there.");
+  EXPECT_EQ(output.text, "1 resource running. 2 of 2 nodes online.");
 }
 
 TEST(Verdict, NamesWhatIsDownAndWhetherTheClusterIsAtIt) {
   Cluster cluster{.runs = false};
   EXPECT_EQ(health_of(cluster).state, State::down);
-  EXPECT_EQ(health_of(cluster).text, "VIP is down. 2 of 2 hosts are there.");
+  EXPECT_EQ(health_of(cluster).text, "VIP is down. 2 of 2 nodes online.");
   cluster.status.in_flight = {"start VIP on node1"};
   EXPECT_EQ(health_of(cluster).state, State::busy);
-  EXPECT_THAT(health_of(cluster).text, HasSubstr("VIP is down. The cluster is at it."));
+  EXPECT_THAT(health_of(cluster).text, HasSubstr("VIP is down. Recovery in progress."));
 }
 
 TEST(Verdict, SaysWhenWhatIsDownHasFailed) {
@@ -69,21 +69,21 @@ TEST(Verdict, SaysWhenWhatIsDownHasFailed) {
 TEST(Verdict, NamesWhoIsMissingWhileAllRuns) {
   const HealthSummary output = health_of({.node2 = test::kShutDown});
   EXPECT_EQ(output.state, State::noted);
-  EXPECT_EQ(output.text, "The one service runs. 1 of 2 hosts is there, node2 is missing.");
+  EXPECT_EQ(output.text, "1 resource running. 1 of 2 nodes online; node2 is offline.");
 }
 
 TEST(Verdict, SaysWhyNothingIsDone) {
   const HealthSummary output =
       health_of({.options = {{"maintenance-mode", "true"}}, .runs = false});
   EXPECT_EQ(output.state, State::down);
-  EXPECT_THAT(output.text, HasSubstr("in maintenance and leaves everything alone"));
+  EXPECT_THAT(output.text, HasSubstr("in maintenance mode; all resources are unmanaged"));
 }
 
 TEST(Verdict, ClaimsNothingWhereThisHostDoesNotKnow) {
   Cluster cluster;
   cluster.status.connected = false;
   EXPECT_EQ(health_of(cluster).state, State::unknown);
-  EXPECT_EQ(health_of(cluster).text, "node1 has no connection to the other hosts.");
+  EXPECT_EQ(health_of(cluster).text, "node1 is not connected to corosync.");
 }
 
 TEST(Verdict, TakesNothingForDownThatMayRunWhereThisHostCannotLook) {
@@ -91,7 +91,8 @@ TEST(Verdict, TakesNothingForDownThatMayRunWhereThisHostCannotLook) {
   cluster.status.view.quorate = false;
   EXPECT_EQ(health_of(cluster).state, State::unknown);
   EXPECT_EQ(health_of(cluster).text,
-            "node1 does not see node2, nor what runs there. There is no quorum here.");
+            "node1 has no quorum and cannot reach node2. The state of resources outside this "
+            "partition is unknown.");
 }
 
 }  // namespace

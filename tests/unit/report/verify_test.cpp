@@ -125,7 +125,7 @@ TEST(Verify, FindsTheClassicMistakesOfFencing) {
   EXPECT_THAT(faults_of({delayed, device_for("node2")}), IsEmpty());
   EXPECT_THAT(faults_of({delayed}), ElementsAre(HasSubstr("warning: no device can fence node2")));
   EXPECT_THAT(faults_of({device_for("node1"), device_for("node2")}),
-              ElementsAre(HasSubstr("node1 and node2 switch each other off")));
+              ElementsAre(HasSubstr("node1 and node2 can fence each other")));
   EXPECT_THAT(faults_of({delayed, device_for("node2", "method", "cycle")}),
               ElementsAre(HasSubstr("ipmi-node2 has method=cycle")));
   EXPECT_THAT(faults_of({delayed, device_for("node2")},
@@ -139,7 +139,7 @@ TEST(Verify, KnowsTheDelaysOfADeviceThatIsAskedForItsTargets) {
         {test::primitive("disk", "stonith:fence_sbd").params({{"pcmk_delay_base", delay}})});
   };
   EXPECT_THAT(faults("node1:5s;node2:0s"), IsEmpty());
-  EXPECT_THAT(faults("5s"), ElementsAre(HasSubstr("node1 and node2 switch each other off")));
+  EXPECT_THAT(faults("5s"), ElementsAre(HasSubstr("node1 and node2 can fence each other")));
 }
 
 TEST(Verify, AsksOnlyAgentsWhoseParametersHaveNotWorkedYet) {

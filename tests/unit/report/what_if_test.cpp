@@ -109,15 +109,16 @@ TEST_F(WhatIf, SaysThatNobodyIsFencedWithoutQuorum) {
   const pugi::xml_node configuration = document_.child("cib").child("configuration");
   configuration.child("crm_config").first_child().first_child().attribute("value") = "true";
   append("//resources", test::primitive("F", "stonith:fence_x"));
-  EXPECT_THAT(plan({.node_down = "node1", .quorum = "no"}),
-              testing::StartsWith("Node node1 should, but cannot, be fenced (reboot): peer is no "
-                                  "longer part of the cluster; there is no quorum.\n"));
+  EXPECT_THAT(
+      plan({.node_down = "node1", .quorum = "no"}),
+      testing::StartsWith("Node node1 should be fenced (reboot): peer is no longer part of the "
+                          "cluster. Fencing is blocked because the partition has no quorum.\n"));
 }
 
 TEST_F(WhatIf, StartsElsewhereWhatANodeLoses) {
   EXPECT_EQ(plan({.node_down = "node1"}),
-            "VIP would be started (node2), because node1, where it runs, is offline.\n"
-            "Web would be started (node2), because node1, where it runs, is offline.\n");
+            "VIP would be started (node2), because its current node node1 is offline.\n"
+            "Web would be started (node2), because its current node node1 is offline.\n");
 }
 
 TEST_F(WhatIf, RecoversAFailedMonitorInPlace) {
@@ -127,24 +128,24 @@ TEST_F(WhatIf, RecoversAFailedMonitorInPlace) {
 
 TEST_F(WhatIf, StopsWithoutQuorumAndSaysWhy) {
   EXPECT_EQ(plan({.quorum = "no"}),
-            "VIP would be stopped (node1), because there is no quorum.\n"
-            "Web would be stopped (node1), because there is no quorum.\n");
+            "VIP would be stopped (node1), because the partition has no quorum.\n"
+            "Web would be stopped (node1), because the partition has no quorum.\n");
 }
 
 TEST_F(WhatIf, NamesTheConstraintThatBansAResourceFromItsNode) {
   constrain(test::location("not-on-node1", "VIP", "node1", "-INFINITY"));
   EXPECT_EQ(plan({}),
-            "VIP would be moved (node1 -> node2), because its score on node1 is -INFINITY (by the "
+            "VIP would be moved (node1 -> node2), because its score on node1 is -INFINITY (from "
             "location constraint not-on-node1).\n"
-            "Web would be moved (node1 -> node2), because its score on node1 is -INFINITY (by the "
-            "colocation web-with-vip with VIP).\n");
+            "Web would be moved (node1 -> node2), because its score on node1 is -INFINITY (from "
+            "colocation constraint web-with-vip with VIP).\n");
 }
 
 TEST_F(WhatIf, NamesTheScoresOfABetterNode) {
   constrain(test::location("loves-node2", "VIP", "node2", "500"));
-  EXPECT_EQ(plan({}).substr(0, plan({}).find('\n')),
-            "VIP would be moved (node1 -> node2), because node2 is better for it (score 520 "
-            "against 100).");
+  EXPECT_EQ(
+      plan({}).substr(0, plan({}).find('\n')),
+      "VIP would be moved (node1 -> node2), because node2 has a higher score (520 versus 100).");
 }
 
 TEST_F(WhatIf, NamesTheRoleThatStopsAResource) {
@@ -154,46 +155,50 @@ TEST_F(WhatIf, NamesTheRoleThatStopsAResource) {
 
 TEST_F(WhatIf, NamesTheConditionThatLeavesNoNode) {
   ASSERT_TRUE(assume(document_.child("cib"), {.standby = "node2"}));
-  EXPECT_EQ(plan({.standby = "node1"}),
-            "VIP would be stopped (node1), because node1 is in standby and no other node is left "
-            "for it.\n"
-            "Web would be stopped (node1), because node1 is in standby and no other node is left "
-            "for it.\n");
+  EXPECT_EQ(
+      plan({.standby = "node1"}),
+      "VIP would be stopped (node1), because node1 is in standby and no other node is eligible.\n"
+      "Web would be stopped (node1), because node1 is in standby and no other node is eligible.\n");
 }
 
 TEST_F(WhatIf, NamesWhatIsWrongWithAnAssumption) {
   EXPECT_EQ(plan({.standby = "node9"}), "Error: node 'node9' does not exist");
   EXPECT_EQ(plan({.node_down = "node9"}),
-            "Error: node 'node9' has no status: it never was in the cluster");
-  EXPECT_EQ(plan({.failure = "Web"}), "Error: 'Web' is no failure such as Web@node2=7");
+            "Error: node 'node9' has no status: it has never joined the cluster");
+  EXPECT_EQ(plan({.failure = "Web"}),
+            "Error: 'Web' is not a valid failure. Use RESOURCE@NODE[=EXIT_CODE], for example "
+            "Web@node2=7");
   EXPECT_EQ(plan({.failure = "Web@node1=x"}),
-            "Error: 'Web@node1=x' is no failure such as Web@node2=7");
-  EXPECT_EQ(plan({.failure = "DB@node1"}), "Error: resource 'DB' has no history on node1");
-  EXPECT_EQ(plan({.quorum = "maybe"}), "Error: --quorum wants yes or no, not 'maybe'");
+            "Error: 'Web@node1=x' is not a valid failure. Use RESOURCE@NODE[=EXIT_CODE], for "
+            "example Web@node2=7");
+  EXPECT_EQ(plan({.failure = "DB@node1"}),
+            "Error: resource 'DB' has no operation history on node1");
+  EXPECT_EQ(plan({.quorum = "maybe"}), "Error: --quorum requires yes or no, not 'maybe'");
 }
 
 TEST_F(WhatIf, ExplainsEachScoreByItsConstraint) {
   EXPECT_EQ(explanation_text(explained("VIP")),
             "VIP runs on node1, which is the best node for it.\n"
             "  node1: score 100\n"
-            "    +50 because it runs there (resource-stickiness).\n"
-            "    +50 by the wishes of Web, which goes with it by the colocation web-with-vip.\n"
+            "    +50 because it is active on this node (resource-stickiness).\n"
+            "    +50 from the preferences of Web, which is colocated with it by constraint "
+            "web-with-vip.\n"
             "  node2: score 20\n"
-            "    +20 by the location constraint likes-node2.\n");
+            "    +20 from location constraint likes-node2.\n");
 }
 
 TEST_F(WhatIf, ExplainsThatALostTicketLeavesNoNode) {
   constrain(test::Element(
       "rsc_ticket", {{"id", "t"}, {"rsc", "VIP"}, {"ticket", "Site"}, {"loss-policy", "stop"}}));
   EXPECT_EQ(explanation_text(explained("VIP")),
-            "VIP runs on node1. VIP would be stopped (node1), because no node is left for it "
-            "(node1 is ruled out because its ticket Site is not granted, or in standby).\n"
+            "VIP runs on node1. VIP would be stopped (node1), because no node is eligible to run "
+            "it (node1 is excluded because its ticket Site is not granted or is in standby).\n"
             "  node1: score -INFINITY\n"
-            "    -INFINITY because its ticket Site is not granted, or in standby.\n"
-            "    +50 because it runs there (resource-stickiness).\n"
+            "    -INFINITY because its ticket Site is not granted or is in standby.\n"
+            "    +50 because it is active on this node (resource-stickiness).\n"
             "  node2: score -INFINITY\n"
-            "    -INFINITY because its ticket Site is not granted, or in standby.\n"
-            "    +20 by the location constraint likes-node2.\n");
+            "    -INFINITY because its ticket Site is not granted or is in standby.\n"
+            "    +20 from location constraint likes-node2.\n");
 }
 
 TEST_F(WhatIf, ExplainsWhatAnOrderHoldsBack) {
@@ -201,9 +206,9 @@ TEST_F(WhatIf, ExplainsWhatAnOrderHoldsBack) {
   append("//resources", sticky("DB"));
   set_meta("Web", "target-role", "Stopped");
   const std::string said = explanation_text(explained("DB"));
-  EXPECT_EQ(said.substr(0, said.find('\n')),
-            "DB is stopped. DB should, but cannot, be started (node2), because Web cannot be "
-            "started.");
+  EXPECT_EQ(
+      said.substr(0, said.find('\n')),
+      "DB is stopped. DB should be started (node2) but is blocked, because Web cannot be started.");
 }
 
 TEST_F(WhatIf, SaysWhyNothingIsDone) {
@@ -213,11 +218,12 @@ TEST_F(WhatIf, SaysWhyNothingIsDone) {
   };
   set_meta("VIP", "is-managed", "false");
   EXPECT_EQ(first_line(),
-            "VIP runs on node1 and is left alone, because it is not managed (is-managed).");
+            "VIP runs on node1. The cluster takes no action on it, because it is unmanaged "
+            "(is-managed).");
   document_.select_node("//nvpair[@name='stonith-enabled']").node().attribute("value") = "true";
   const std::string why =
-      ", because fencing is enabled (stonith-enabled), but no fencing device is configured.";
-  EXPECT_EQ(first_line(), "VIP runs on node1 and is left alone" + why);
+      ", because fencing is enabled (stonith-enabled), but no fence device is configured.";
+  EXPECT_EQ(first_line(), "VIP runs on node1. The cluster takes no action on it" + why);
   EXPECT_EQ(plan({}), "Nothing would happen" + why + "\n");
 }
 
@@ -232,8 +238,9 @@ TEST_F(WhatIf, ExplainsABanByAColocation) {
   ASSERT_EQ(web.size(), 1U);
   ASSERT_EQ(web[0].nodes.size(), 2U);
   EXPECT_EQ(web[0].nodes[1].node, "node2");
-  EXPECT_EQ(web[0].nodes[1].reasons,
-            (std::vector<std::string>{"-INFINITY by the colocation web-with-vip with VIP."}));
+  EXPECT_EQ(
+      web[0].nodes[1].reasons,
+      (std::vector<std::string>{"-INFINITY from colocation constraint web-with-vip with VIP."}));
 }
 
 TEST(WhatIfOfAClone, SaysWhichInstanceIsPromotedAndWhy) {
