@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
-"""README's installation and first cluster, typed word by word, and what docs/administration.md says of the time after; then the
-package goes, comes again, and is purged.
+"""Runs the commands of the README and of the manual's pages on setup and operation. Then removes, reinstalls and purges the package.
 
-Only the access data of the BMCs are those of the lab.
+Only the BMCs' addresses and credentials and the checkpoint number are replaced. The sections that need a third host, a second network or
+the API server are left to the scenarios of those features.
 """
 
 import os
@@ -11,76 +11,143 @@ import shutil
 
 import pytest
 
+from harness.bmc import PASSWORD
 from harness.footprint import Footprint
+from harness.process import poll
 from harness.running import ROOT, built_package
 
+README = "README.md"
+GUIDE = "docs/getting-started.md"
+ADMINISTRATION = "docs/administration.md"
+BACKUP = "docs/backup.md"
+SECURITY = "docs/security.md"
+TROUBLESHOOTING = "docs/troubleshooting.md"
+
 ONLINE = r"\* Online: \[ node1 node2 \]"
-# What corosync, apache and the administrator write.
-OTHERS = r"^/(etc/corosync|var/lib/corosync|run/corosync|run/apache2|root)"
+WEB_FAILED = "Web .* returned"
+# Files of corosync, Apache and the administrator, including secrets.
+OTHERS = r"^/(etc/corosync|var/lib/corosync|run/corosync|run/apache2|root|var/lib/pacemaker(/lrm|$))"
 ADDRESS = r"192\.168\.56\.10/"
 
 
 def section_of(page, heading):
     with open(f"{ROOT}/{page}", encoding="utf-8") as file:
-        return re.search(rf"^## {heading}\n(.*?)^## ", file.read(), re.M | re.S).group(1)
+        found = re.search(rf"^## {re.escape(heading)}\n(.*?)(?=^## |\Z)", file.read(), re.M | re.S)
+    assert found, f"{page} has no section '{heading}'"
+    return found.group(1)
 
 
-def typed_lines(heading, page="README.md"):
-    """The command lines below a heading, without their comments."""
-    section = section_of(page, heading)
+def typed_lines(page, heading):
+    """Returns the commands in a section's indented code blocks, without comments. Fenced blocks contain output."""
+    section = re.sub(r"^```.*?^```$", "", section_of(page, heading), flags=re.M | re.S)
     code = "\n".join(line[4:] for line in section.split("\n") if line.startswith("    "))
     lines = [re.sub(r"\s+#.*$|^#.*$", "", line) for line in code.replace("\\\n", " ").split("\n")]
-    return [re.sub(r"\s{2,}", " ", line) for line in lines if line]
+    commands = [re.sub(r"\s{2,}", " ", line) for line in lines if line]
+    assert commands, f"the section '{heading}' of {page} has no commands"
+    return commands
+
+
+def shown_output(page, heading):
+    """Returns a pattern for each line of a section's output block. The patterns allow resources on either node."""
+    block = re.search(r"^```text\n(.*?)^```$", section_of(page, heading), re.M | re.S).group(1)
+    patterns = [r"\s+".join(map(re.escape, line.split())) for line in block.splitlines() if line]
+    return tuple(re.sub(r"(Started\\s\+node)\d$", r"\1[12]", pattern) for pattern in patterns)
 
 
 def runs_on(node):
     return tuple(rf"\* {name}\s+\(\S+\):\s+Started {node}\s*$" for name in ("VIP", "Web"))
 
 
+def follow(admin, page, heading, *states, node="node1"):
+    """Runs a section's commands. Each `mainstay status` is repeated until it shows the next of `states`, as arguments of type_until()."""
+    pending = list(states)
+    for line in typed_lines(page, heading):
+        if line == "mainstay status" and pending:
+            admin.type_until(node, line, **pending.pop(0))
+        else:
+            admin.type(node, line)
+    assert not pending, f"the section '{heading}' of {page} checks the status less often than this test expects"
+
+
 def install(lab, admin, node):
-    admin.type(node, next(line for line in typed_lines("Install") if line.startswith("apt install")), timeout=300)
+    admin.type(node, next(line for line in typed_lines(README, "Install") if line.startswith("apt install")), timeout=300)
     admin.claim(lab.hosts[node].run("systemctl is-active mainstayd", check=False).code != 0, "nothing was started")
 
 
 def make_the_cluster(lab, admin):
-    lines = typed_lines("A first cluster")
-    for line in lines:
+    """The guide contains the README's commands, so one cluster tests both."""
+    guide = iter([line for heading in ("Create the cluster", "Configure fencing", "Add resources") for line in typed_lines(GUIDE, heading)])
+    admin.claim(all(line in guide for line in typed_lines(README, "A two-node cluster")), "the guide has the README's commands, in order")
+
+    follow(admin, GUIDE, "Create the cluster", {"expect": ONLINE})
+    for line in typed_lines(GUIDE, "Configure fencing"):
         device = re.search(r"pcmk_host_list=(\w+)", line)
         if device:
             line, replaced = re.subn(r"ip=\S+ username=\S+ password=\S+ lanplus=1", lab.bmcs.parameters(device.group(1)), line)
             admin.claim(replaced == 1, "with this BMC's address and password")
         admin.type("node1", line)
-        if line == "mainstay node standby node1":
-            admin.type_until("node1", "mainstay status", expect=runs_on("node2"))
-    admin.type_until("node1", "mainstay status", expect=(ONLINE, *runs_on("node[12]")), reject="Web .* returned")
-    admin.type("node1", "mainstay verify")
+    output = shown_output(README, "A two-node cluster") + shown_output(GUIDE, "Add resources")
+    follow(admin, GUIDE, "Add resources", {"expect": output})
 
 
-def administrate(lab, admin):
-    """Everything is back in the end as it was."""
-    page = "docs/administration.md"
-    for line in typed_lines("A host goes down for a while", page):
-        admin.type("node1", line)
-    for line in re.findall(r"`(mainstay [^`]+)`", section_of(page, "When something failed").split("What the log says")[0]):
+def recover_from_failures(lab, admin):
+    """Ends with both nodes online and the resources on node2."""
+    follow(admin, GUIDE, "Test a planned move", {"expect": runs_on("node2")}, {"expect": (ONLINE, *runs_on("node1")), "reject": WEB_FAILED})
+    follow(admin, GUIDE, "Test a resource failure", {"expect": (WEB_FAILED, *runs_on("node1"))},
+           {"expect": runs_on("node1"), "reject": WEB_FAILED})
+
+    lab.hosts["node1"].power_off()
+    status, history, request = typed_lines(GUIDE, "Test a node failure")
+    admin.type_until("node2", status, expect=runs_on("node2"))
+    admin.type_until("node2", history, expect="reboot of node1 .*successful")
+    admin.type_until("node2", request, expect="comes from node2")
+    poll("fencing to power node1 on", lambda: lab.bmcs.is_on("node1"), 60)
+    lab.bmcs.boot("node1")
+    follow(admin, GUIDE, "Rejoin the fenced node", {"expect": (ONLINE, r"ipmi-node2\s.*Started node1", *runs_on("node2"))})
+
+
+def administer(admin):
+    for heading in ("Checking the cluster", "Previewing a change (dry run)", "Standby", "Maintenance mode", "Moving a resource"):
+        follow(admin, ADMINISTRATION, heading)
+    admin.type_until("node1", "mainstay status", expect=runs_on("node1"))
+    follow(admin, ADMINISTRATION, "Stopping and starting a resource")
+
+    for line in typed_lines(TROUBLESHOOTING, "First steps"):
         admin.type("node1", line, expect=r"\w")
+    for heading in ("No resource starts", "A resource does not start", "Collecting a report"):
+        follow(admin, TROUBLESHOOTING, heading)
+    admin.type("node1", "tar tf incident.tar.bz2", expect="node2")
 
+
+def secure(lab, admin):
+    """Removes the user and the ACLs afterwards. The secret stays, so that the backup contains one."""
     for host in lab.hosts.values():
         host.run("useradd --groups haclient alice")
-    for line in typed_lines("Who may do what, and who did it", page):
-        if line.startswith("journalctl"):
-            admin.type("node1", "runuser -u alice -- mainstay property set maintenance-mode=false")
-            admin.type("node1", "runuser -u alice -- mainstay resource disable Web", code=1)
-            admin.type("node1", line, expect=r"alice.*maintenance-mode")
-        else:
-            admin.type("node1", line)
+    follow(admin, SECURITY, "Access control")
+    for value in ("true", "false"):
+        admin.type("node1", f"runuser -u alice -- mainstay property set maintenance-mode={value}")
+    admin.type("node1", "runuser -u alice -- mainstay resource disable Web", code=1)
+    for line in typed_lines(SECURITY, "Audit log"):
+        admin.type_until("node1", line, expect=r"alice.*maintenance-mode")
     admin.type("node1", "mainstay acl disable && mainstay acl user delete alice && mainstay acl role delete operator")
     for host in lab.hosts.values():
         host.run("userdel alice")
 
-    for line in typed_lines("Backup", page) + re.findall(r"`(mainstay c[^`]+|mainstay plan [^`]+)`", section_of(page, "Backup")):
-        admin.type("node1", line)
-    admin.type("node1", "mainstay cluster report help.tar.bz2")
-    admin.type("node1", "tar tf help.tar.bz2", expect="node2")
+    store, show = typed_lines(SECURITY, "Secrets")
+    admin.type("node1", f"echo {PASSWORD} | {store}")
+    admin.type("node1", show, expect="password=lrm://", reject=PASSWORD)
+
+
+def back_up_and_restore(admin):
+    admin.type("node1", "mainstay property set cluster-recheck-interval=7min")
+    listing, *others = typed_lines(BACKUP, "Checkpoints")
+    newest = re.findall(r"^checkpoint (\d+):", admin.type("node1", listing).out, re.M)[-1]
+    for line in others:
+        admin.type("node1", re.sub(r"\b41\b", newest, line))
+    admin.type("node1", "mainstay property config", reject="7min")
+    for heading in ("Saving and restoring the CIB", "Creating a backup archive", "Restoring a backup archive"):
+        follow(admin, BACKUP, heading)
+    admin.type_until("node1", "mainstay status", expect=(ONLINE, *runs_on("node[12]")))
 
 
 @pytest.mark.hosts("node1", "node2", debs=[])
@@ -92,15 +159,24 @@ def test_first_cluster(lab, admin):
         shutil.copy(built_package("mainstay_*.deb"), host.root + "/root/out/")
         before[name] = Footprint(host, OTHERS)
 
-    admin.chapter("Install, as README says")
+    admin.chapter("Installation")
     for node in lab.hosts:
         install(lab, admin, node)
 
-    admin.chapter("A first cluster, as README says")
+    admin.chapter("The cluster of the README and of Getting started")
     make_the_cluster(lab, admin)
 
-    admin.chapter("The time after, as docs/administration.md says")
-    administrate(lab, admin)
+    admin.chapter("The failover tests of Getting started")
+    recover_from_failures(lab, admin)
+
+    admin.chapter("Administration and troubleshooting")
+    administer(admin)
+
+    admin.chapter("Security")
+    secure(lab, admin)
+
+    admin.chapter("Backup and restore")
+    back_up_and_restore(admin)
 
     admin.chapter("node2 removes the package: its resources move away, the configuration stays")
     admin.type("node1", "mainstay node standby node1")
