@@ -29,7 +29,11 @@ struct Booth {
   std::string unit() const { return "booth@" + name; }
   Result<std::string> conf() const {
     auto text = read_file(path(), kMaxBoothFile);
-    return text ? text : within("first: mainstay booth setup, or pull", text.error());
+    return text ? text
+                : within(
+                      "cannot read the Booth configuration (create it with 'mainstay booth setup' "
+                      "or fetch it with 'mainstay booth pull')",
+                      text.error());
   }
 };
 
@@ -46,7 +50,7 @@ std::string key_file_of(const std::string& conf) {
   const std::string name = std::filesystem::path(path).filename();
   const bool is_there = path == kBoothDirectory + name && check_booth_file(name);
   if (!is_there && !path.empty()) {
-    print_warning("the key " + path + " is not in " + kBoothDirectory + ": it is left alone");
+    print_warning("skipping the Booth key " + path + " because it is not in " + kBoothDirectory);
   }
   return is_there ? name : "";
 }
@@ -123,8 +127,9 @@ int destroy_booth(const Invocation& invocation, const Booth& booth) {
   if (const std::string key = key_file_of(*conf); !key.empty()) {
     ::unlink((kBoothDirectory + key).c_str());
   }
-  return ::unlink(booth.path().c_str()) == 0 ? kDone
-                                             : print_error(fail_errno("remove " + booth.path()));
+  return ::unlink(booth.path().c_str()) == 0
+             ? kDone
+             : print_error(fail_errno("cannot remove " + booth.path()));
 }
 
 int show_booth(const Invocation& invocation, const Booth& booth) {
@@ -142,7 +147,8 @@ int sync_booth(const Invocation& invocation, const Booth& booth) {
 
 int pull_booth(const Invocation& invocation, const Booth& booth) {
   if (invocation.args.size() != 1) {
-    return print_usage_error("booth pull wants the host that has the configuration");
+    return print_usage_error(
+        "'booth pull' requires the name of the host that has the Booth configuration");
   }
   print_notice("Fetching booth config from node '" + invocation.args[0] + "'...");
   const auto files = files_of(invocation.args[0], booth);
@@ -161,7 +167,7 @@ int add_ticket(const Invocation& invocation, const Booth& booth) {
 
 int remove_ticket(const Invocation& invocation, const Booth& booth) {
   if (invocation.args.size() != 1) {
-    return print_usage_error("which ticket?");
+    return print_usage_error("this command requires exactly one ticket name");
   }
   const auto conf = booth.conf();
   return write_conf(booth, conf ? without_booth_ticket(*conf, invocation.args[0]) : conf);
@@ -170,11 +176,14 @@ int remove_ticket(const Invocation& invocation, const Booth& booth) {
 int order_ticket(const Invocation& invocation, const Booth& booth, const char* verb) {
   const Strings& args = invocation.args;
   if (args.empty() || args.size() > 2) {
-    return print_usage_error("wants a ticket and, at choice, the address of a site");
+    return print_usage_error(
+        "this command requires a ticket name, optionally followed by the address of a site");
   }
   const std::string site = args.size() == 2 ? args[1] : site_of(invocation, booth).address;
   if (site.empty()) {
-    return print_usage_error("no cluster here runs a site of Booth: name the address of one");
+    return print_usage_error(
+        "cannot determine the address of the local Booth site from the cluster configuration. "
+        "Specify the site address after the ticket name");
   }
   return run_program({"booth", verb, "-c", booth.name, "-s", site, args[0]});
 }
@@ -221,7 +230,7 @@ Result<CibChange> new_site(const Invocation& invocation, const Booth& booth, cib
 
 int create_site(const Invocation& invocation, const Booth& booth) {
   if (invocation.args.size() != 2 || invocation.args[0] != "ip") {
-    return print_usage_error("booth create wants: ip ADDRESS");
+    return print_usage_error("'booth create' requires the arguments 'ip ADDRESS'");
   }
   const auto snapshot = invocation.cib().load();
   const auto build = [&](const Snapshot& at) { return new_site(invocation, booth, at.cib); };
@@ -253,8 +262,9 @@ int delete_site(const Invocation& invocation, const Booth& booth) {
     if (snapshot && !invocation.force && cib_edit::is_granted(snapshot->cib, ticket)) {
       return print_error(
           fail(Errc::conflict,
-               formatted("ticket '{0}' is granted here, and would stay so while another site gets "
-                         "it; first: mainstay booth ticket revoke {0}, or use --force",
+               formatted("cannot delete the Booth resources: ticket '{0}' is granted to this site "
+                         "and would remain granted here while Booth grants it to another site. Run "
+                         "'mainstay booth ticket revoke {0}' first, or use --force to override",
                          ticket)));
     }
   }
@@ -270,9 +280,9 @@ int booth_status(const Invocation& /*invocation*/, const Booth& booth) {
                                       std::pair("DAEMON STATUS", "status")}) {
     const auto ended = run_captured({"booth", verb, "-c", booth.name});
     if (!ended || (ended->exit_status != 0 && ended->exit_status != kNotRunning)) {
-      return print_error(
-          ended ? fail(Errc::unavailable, formatted("booth {}: {}", verb, last_line(ended->errors)))
-                : ended.error());
+      return print_error(ended ? fail(Errc::unavailable, formatted("'booth {}' failed: {}", verb,
+                                                                   last_line(ended->errors)))
+                               : ended.error());
     }
     print(formatted("{}:\n{}\n", heading, ended->output));
   }
@@ -301,7 +311,7 @@ int disable_arbitrator(const Invocation& /*invocation*/, const Booth& booth) {
 
 Result<CommandResult> one_ticket(const CommandArgs& request, const Options& values) {
   return request.args.size() == 1 ? answer(cib_edit::change_ticket(request.args[0], values))
-                                  : usage_error("which ticket?");
+                                  : usage_error("this command requires exactly one ticket name");
 }
 
 Result<CommandResult> ticket_standby(const Snapshot& /*at*/, const CommandArgs& request) {
@@ -314,81 +324,133 @@ Result<CommandResult> ticket_unstandby(const Snapshot& /*at*/, const CommandArgs
 
 Result<CommandResult> ticket_cleanup(const Snapshot& at, const CommandArgs& request) {
   if (request.args.size() != 1) {
-    return usage_error("which ticket?");
+    return usage_error("this command requires exactly one ticket name");
   }
   return cib_edit::is_granted(at.cib, request.args[0]) && !request.force
              ? fail(Errc::conflict,
-                    "ticket '" + request.args[0] +
-                        "' is granted here, and what needs it would lose it; first: "
-                        "mainstay booth ticket revoke, or use --force")
+                    formatted("cannot clean up ticket '{0}': it is granted to this site, and the "
+                              "resources that depend on it would lose it. Run 'mainstay booth "
+                              "ticket revoke {0}' first, or use --force to override",
+                              request.args[0]))
              : answer(cib_edit::forget_ticket(request.args[0]));
 }
 
-constexpr OptionSpec kBoothName = {"--name",
-                                   "Of this configuration in /etc/booth; booth unless given"};
+constexpr OptionSpec kBoothName = {
+    "--name", "Name of the Booth configuration in /etc/booth (default: booth)"};
 
 constexpr std::array kOfBooth = {kBoothName};
 
 constexpr std::array kBoothSyncOptions = {kBoothName, kSkipOffline};
 
 constexpr auto kBoothTicketCommands = command_table({
-    {"add", "Add one to this host's configuration", "TICKET [NAME=VALUE]…", with_booth<add_ticket>,
+    {"add",
+     "Add a ticket to the Booth configuration on this host\n"
+     "NAME=VALUE sets a Booth ticket option. Distribute the changed configuration with 'booth "
+     "sync' and 'booth pull', then restart Booth.",
+     "TICKET [NAME=VALUE]…", "mainstay booth ticket add web-ticket", with_booth<add_ticket>,
      kOfBooth},
-    {"delete,remove", "Take it out", "TICKET", with_booth<remove_ticket>, kOfBooth},
-    {"grant", "Give it to a site, this one unless named", "TICKET [ADDRESS]",
+    {"delete,remove", "Remove a ticket from the Booth configuration on this host", "TICKET",
+     "mainstay booth ticket delete web-ticket", with_booth<remove_ticket>, kOfBooth},
+    {"grant",
+     "Grant a ticket to a site\n"
+     "ADDRESS is the address of the site. The default is the site of this cluster.",
+     "TICKET [ADDRESS]",
+     "mainstay booth ticket grant web-ticket\n"
+     "mainstay booth ticket grant web-ticket 192.0.2.20",
      with_booth<grant_ticket>, kOfBooth},
-    {"revoke", "Take it from the site that has it", "TICKET [ADDRESS]", with_booth<revoke_ticket>,
+    {"revoke",
+     "Revoke a ticket from the site that holds it\n"
+     "ADDRESS is the address of the site that receives the request. The default is the site of "
+     "this cluster.",
+     "TICKET [ADDRESS]", "mainstay booth ticket revoke web-ticket", with_booth<revoke_ticket>,
      kOfBooth},
     {.names = "standby",
-     .text = "Stop in order what needs it here, before it is revoked",
+     .text = "Gracefully stop the resources that depend on a ticket at this site\n"
+             "Use this command before you revoke the ticket.",
      .args = "TICKET",
+     .example = "mainstay booth ticket standby web-ticket",
      .run = ticket_standby,
      .can_wait = true},
     {.names = "unstandby",
-     .text = "Use it again",
+     .text = "Take a ticket out of standby at this site",
      .args = "TICKET",
+     .example = "mainstay booth ticket unstandby web-ticket",
      .run = ticket_unstandby,
      .can_wait = true},
-    {"cleanup", "Forget what this cluster knows of it", "TICKET", ticket_cleanup},
+    {"cleanup",
+     "Remove the state of a ticket from this cluster's CIB\n"
+     "A ticket that is granted to this site requires --force.",
+     "TICKET", "mainstay booth ticket cleanup web-ticket", ticket_cleanup},
 });
 
 constexpr auto kBoothCommands = command_table({
-    {"setup", "Write a configuration and its key on this host",
-     "sites ADDRESS ADDRESS… [arbitrators ADDRESS…]", with_booth<set_up_booth>, kOfBooth},
-    {"destroy", "Remove both", "", with_booth<destroy_booth>, kOfBooth},
-    {"config", "Show that of this host or another", "[NODE]", with_booth<show_booth>, kOfBooth},
-    {"sync", "Send it to all nodes of this cluster", "", with_booth<sync_booth>, kBoothSyncOptions},
-    {"pull", "Fetch it from a host", "NODE", with_booth<pull_booth>, kOfBooth},
-    {.names = "ticket", .text = "What one site has at a time", .commands = kBoothTicketCommands},
-    {.names = "create",
-     .text = "Let this cluster run Booth, on the address of its site",
-     .args = "ip ADDRESS",
-     .run = with_booth<create_site>,
-     .options = kOfBooth,
-     .can_wait = true},
+    with_heading("Configuration files",
+                 {"setup",
+                  "Create a Booth configuration and its key on this host\n"
+                  "Use --force to overwrite an existing configuration.",
+                  "sites ADDRESS ADDRESS… [arbitrators ADDRESS…]",
+                  "mainstay booth setup sites 192.0.2.10 192.0.2.20 arbitrators 192.0.2.30",
+                  with_booth<set_up_booth>, kOfBooth}),
+    {"destroy",
+     "Remove the Booth configuration and its key from this host\n"
+     "The command fails while a cluster resource or a systemd unit uses the configuration.",
+     "", "mainstay booth destroy", with_booth<destroy_booth>, kOfBooth},
+    {"config", "Show the Booth configuration of this host or of another host", "[NODE]",
+     "mainstay booth config\n"
+     "mainstay booth config node2",
+     with_booth<show_booth>, kOfBooth},
+    {"sync", "Send the Booth configuration and its key to all nodes of this cluster", "",
+     "mainstay booth sync", with_booth<sync_booth>, kBoothSyncOptions},
+    {"pull", "Fetch the Booth configuration and its key from another host", "NODE",
+     "mainstay booth pull node1", with_booth<pull_booth>, kOfBooth},
+    with_heading("Tickets and status",
+                 {.names = "ticket",
+                  .text = "Add, grant and revoke tickets\n"
+                          "Booth grants a ticket to at most one site at a time.",
+                  .commands = kBoothTicketCommands}),
+    {"status", "Show the tickets, the peers and the status of the Booth daemon", "",
+     "mainstay booth status", with_booth<booth_status>, kOfBooth},
+    with_heading("Booth as a cluster resource (on a site)",
+                 {.names = "create",
+                  .text = "Create the resources that run Booth in this cluster\n"
+                          "The command creates a group with the virtual IP address of the site and "
+                          "the Booth daemon.",
+                  .args = "ip ADDRESS",
+                  .example = "mainstay booth create ip 192.0.2.10",
+                  .run = with_booth<create_site>,
+                  .options = kOfBooth,
+                  .can_wait = true}),
     {.names = "delete,remove",
-     .text = "Delete those resources",
+     .text = "Delete the resources that run Booth in this cluster\n"
+             "The command requires --force while a ticket is granted to this site.",
+     .example = "mainstay booth delete",
      .run = with_booth<delete_site>,
      .options = kOfBooth,
      .can_wait = true},
     {.names = "restart",
-     .text = "Restart them, so that they read the configuration",
+     .text = "Restart the Booth resource so that it reads its configuration again",
+     .example = "mainstay booth restart",
      .run = with_booth<restart_site>,
      .options = kOfBooth,
      .can_wait = true},
-    {"status", "Show tickets, peers and this host's daemon", "", with_booth<booth_status>,
-     kOfBooth},
-    {"start", "Start the arbitrator on this host", "", with_booth<start_arbitrator>, kOfBooth},
-    {"stop", "Stop it", "", with_booth<stop_arbitrator>, kOfBooth},
-    {"enable", "Start it at boot", "", with_booth<enable_arbitrator>, kOfBooth},
-    {"disable", "Do not start it at boot", "", with_booth<disable_arbitrator>, kOfBooth},
+    with_heading("Booth as a systemd unit (on an arbitrator)",
+                 {"start", "Start the Booth arbitrator on this host", "", "mainstay booth start",
+                  with_booth<start_arbitrator>, kOfBooth}),
+    {"stop", "Stop the Booth arbitrator on this host", "", "mainstay booth stop",
+     with_booth<stop_arbitrator>, kOfBooth},
+    {"enable", "Start the Booth arbitrator at boot", "", "mainstay booth enable",
+     with_booth<enable_arbitrator>, kOfBooth},
+    {"disable", "Do not start the Booth arbitrator at boot", "", "mainstay booth disable",
+     with_booth<disable_arbitrator>, kOfBooth},
 });
 
 }  // namespace
 
 Command booth_command() {
   return {.names = "booth",
-          .text = "Tickets between sites, by the package booth",
+          .text =
+              "Manage tickets of multi-site clusters with Booth\nThese commands require the booth "
+              "package.",
           .commands = kBoothCommands};
 }
 

@@ -13,42 +13,53 @@ Result<CommandResult> add_guest(const Snapshot& at, const CommandArgs& request) 
   return answer(cib_edit::add_guest_node(at.cib, request.args));
 }
 Result<CommandResult> remove_guest(const Snapshot& at, const CommandArgs& request) {
-  return request.args.size() == 1
-             ? answer(cib_edit::remove_guest_node(at.cib, request.args[0]))
-             : usage_error("wants the name, address or resource of a guest node");
+  return request.args.size() == 1 ? answer(cib_edit::remove_guest_node(at.cib, request.args[0]))
+                                  : usage_error(
+                                        "'cluster node remove-guest' requires the name, address or "
+                                        "resource ID of a guest node");
 }
 Result<CommandResult> remove_remote(const Snapshot& at, const CommandArgs& request) {
-  return request.args.size() == 1 ? answer(cib_edit::remove_remote_node(at.cib, request.args[0]))
-                                  : usage_error("wants the name or address of a remote node");
+  return request.args.size() == 1
+             ? answer(cib_edit::remove_remote_node(at.cib, request.args[0]))
+             : usage_error(
+                   "'cluster node remove-remote' requires the name or address of a remote node");
 }
 Result<CommandResult> clear_node(const Snapshot& at, const CommandArgs& request) {
   if (request.args.size() != 1) {
-    return usage_error("cluster node clear wants the name of a node");
+    return usage_error("'cluster node clear' requires exactly one node name");
   }
   const std::string& name = request.args[0];
   const auto is_it = [&name](const model::Node& node) { return node.name == name; };
   if (at.cluster && std::ranges::any_of(at.cluster->view.configured, is_it)) {
-    return fail(Errc::conflict, "node '" + name +
-                                    "' seems to be still in the cluster; this command is for "
-                                    "nodes that have been removed: mainstay cluster node remove");
+    return fail(Errc::conflict, "cannot clear node '" + name +
+                                    "': it seems to be still in the cluster. Use 'mainstay cluster "
+                                    "node remove' to remove it");
   }
   const Status safe = request.force ? Done{} : cib_edit::check_node_removal(at.cib, name, at.now);
   return safe ? Result<CommandResult>(cib_edit::forget_node(at.cib, name)) : safe.error();
 }
 
 constexpr auto kClusterNodeCommands = command_table({
-    {"clear", "Forget a node that is no longer of the cluster", "NODE", clear_node},
-    {"remove-remote,delete-remote", "Take it out", "NODE|ADDRESS", remove_remote, kOfReached},
+    {"clear",
+     "Remove a former node from the CIB\n"
+     "Use this command for a node that is no longer in corosync.conf. To remove a current node, "
+     "use 'cluster node remove'.",
+     "NODE", "mainstay cluster node clear node3", clear_node},
+    {"remove-remote,delete-remote", "Remove a remote node and its connection resource",
+     "NODE|ADDRESS", "mainstay cluster node remove-remote node3", remove_remote, kOfReached},
     {.names = "add-guest",
-     .text = "Configure a resource as a guest node; nothing runs there yet",
+     .text = "Configure a resource as a guest node\n"
+             "This version stores the configuration but does not run resources on guest nodes.",
      .args =
          "NODE RESOURCE [remote-addr=ADDRESS] [remote-port=PORT] [remote-connect-timeout=DURATION]",
+     .example = "mainstay cluster node add-guest node3 vm1 remote-addr=192.0.2.13",
      .run = add_guest,
      .options = kOfReached,
      .can_wait = true},
     {.names = "remove-guest,delete-guest",
-     .text = "Make it a plain resource again",
+     .text = "Remove a guest node and keep its resource",
      .args = "NODE|ADDRESS|RESOURCE",
+     .example = "mainstay cluster node remove-guest node3",
      .run = remove_guest,
      .options = kOfReached,
      .can_wait = true},
@@ -59,13 +70,14 @@ constexpr auto kClusterNodeCommands = command_table({
 Command cluster_command() {
   static const std::vector<Command> of_nodes =
       joined({cluster_membership_commands(), kClusterNodeCommands, remote_node_commands()});
-  const std::array<Command, 1> node = {
-      {{.names = "node", .text = "Add and remove nodes", .commands = of_nodes}}};
+  const std::array<Command, 1> node = {{with_heading(
+      "Nodes", {.names = "node", .text = "Add and remove nodes", .commands = of_nodes})}};
   static const std::vector<Command> all =
-      joined({cluster_setup_commands(), cluster_corosync_commands(), cluster_service_commands(),
-              node, cluster_status_commands(), cluster_cib_commands(), cluster_report_commands(),
-              cluster_uidgid_commands(), cluster_auth_commands()});
-  return {.names = "cluster", .text = "Set up, start and stop the cluster", .commands = all};
+      joined({cluster_setup_commands(), cluster_auth_commands(), node, cluster_service_commands(),
+              cluster_status_commands(), cluster_corosync_commands(), cluster_uidgid_commands(),
+              cluster_cib_commands(), cluster_report_commands()});
+  return {
+      .names = "cluster", .text = "Set up, start, stop and configure the cluster", .commands = all};
 }
 
 }  // namespace mainstay::cli

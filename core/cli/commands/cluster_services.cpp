@@ -25,10 +25,11 @@ Result<Strings> all_hosts(const Invocation& invocation) {
   const auto snapshot = CibAccess(invocation.socket, "").load();
   Strings members = snapshot ? cib_edit::node_names(snapshot->cib) : Strings();
   if (members.empty()) {
-    return fail(Errc::not_found,
-                std::string("No nodes found in ") + corosync_conf::kCorosyncConfPath +
-                    ", and mainstayd does not run here, which could ask the cluster; name the "
-                    "nodes instead of --all, or add a nodelist");
+    return fail(Errc::not_found, std::string("No nodes found in ") +
+                                     corosync_conf::kCorosyncConfPath +
+                                     ", and mainstayd is not running on this node, so the "
+                                     "cluster's nodes cannot be determined. Name the nodes instead "
+                                     "of using --all, or add a nodelist to corosync.conf");
   }
   return members;
 }
@@ -111,23 +112,48 @@ int kill_daemons(const Invocation& /*invocation*/) {
 }
 
 constexpr auto kAllHosts = std::to_array<OptionSpec>(
-    {{"--all", "All nodes of the cluster", OptionSpec::Kind::flag}, kVia});
+    {{"--all", "Apply to all nodes of the cluster", OptionSpec::Kind::flag}, kVia});
 
 constexpr auto kStopOptions = std::to_array<OptionSpec>({kAllHosts[0], kVia, kYes});
 
 constexpr auto kClusterServiceCommands = command_table({
-    {.names = "start",
-     .text = "Start the cluster on nodes (this one unless named)",
-     .args = "[NODE]…",
-     .run = start,
-     .options = kAllHosts,
-     .can_wait = true},
-    {"stop", "Stop the cluster on nodes (this one unless named)", "[NODE]…", stop, kStopOptions},
-    {"enable", "Start the cluster at boot", "[NODE]…", enable_at_boot, kAllHosts},
-    {"disable", "Do not start the cluster at boot", "[NODE]…", disable_at_boot, kAllHosts},
-    {"destroy", "Stop the cluster and remove its files", "[NODE]…", destroy, kStopOptions},
-    {"kill", "End the cluster's daemons on this host at once; what runs stays up", "",
-     kill_daemons},
+    with_heading("Start and stop",
+                 {.names = "start",
+                  .text = "Start the cluster on nodes\n"
+                          "Without NODE or --all, the command applies to the local node. If the "
+                          "local node has no corosync.conf, mainstayd starts standalone.",
+                  .args = "[NODE]…",
+                  .example = "mainstay cluster start --all\n"
+                             "mainstay cluster start node2",
+                  .run = start,
+                  .options = kAllHosts,
+                  .can_wait = true}),
+    {"stop",
+     "Stop the cluster on nodes\n"
+     "Without NODE or --all, the command applies to the local node. On a terminal, the command "
+     "prompts for confirmation if the remaining nodes would lose quorum.",
+     "[NODE]…",
+     "mainstay cluster stop node2\n"
+     "mainstay cluster stop --all",
+     stop, kStopOptions},
+    {"enable",
+     "Start the cluster at boot\n"
+     "Without NODE or --all, the command applies to the local node.",
+     "[NODE]…", "mainstay cluster enable --all", enable_at_boot, kAllHosts},
+    {"disable",
+     "Do not start the cluster at boot\n"
+     "Without NODE or --all, the command applies to the local node.",
+     "[NODE]…", "mainstay cluster disable node2", disable_at_boot, kAllHosts},
+    {"destroy",
+     "Stop the cluster on nodes and permanently remove its configuration\n"
+     "The command removes the CIB, corosync.conf and the corosync key. Without NODE or --all, the "
+     "command applies to the local node.",
+     "[NODE]…", "mainstay cluster destroy --all", destroy, kStopOptions},
+    {"kill",
+     "Kill mainstayd and corosync on the local node immediately\n"
+     "Resources are not stopped. If fencing is enabled, the other nodes may fence this node. For a "
+     "graceful shutdown, use 'cluster stop'.",
+     "", "mainstay cluster kill", kill_daemons},
 });
 
 }  // namespace

@@ -5,10 +5,15 @@
 #include <algorithm>
 #include <iterator>
 #include <optional>
+#include <set>
+
+#include <pugixml.hpp>
 
 #include "core/api/transport/known_hosts.h"
 #include "core/base/read_file.h"
 #include "core/base/write_file.h"
+#include "core/cib_edit/cib_index.h"
+#include "core/cib_edit/fencing_levels.h"
 #include "core/cib_edit/nodes.h"
 #include "core/cli/commands/groups.h"
 #include "core/cli/context/invocation.h"
@@ -23,6 +28,7 @@
 #include "core/corosync_conf/conf_profile.h"
 #include "core/corosync_conf/corosync_options.h"
 #include "core/corosync_conf/packaged_conf.h"
+#include "core/fencing/device.h"
 
 namespace mainstay::cli {
 namespace {
@@ -82,7 +88,7 @@ Status put_transport(ConfSection& conf, const Strings& args) {
   const std::string transport = args.empty() ? "" : args.front();
   if (transport != "knet" && transport != "udp" && transport != "udpu") {
     return fail(Errc::invalid_input,
-                "'" + transport + "' is not a transport, use 'knet', 'udp', 'udpu'");
+                "'" + transport + "' is not a valid transport. Use 'knet', 'udp' or 'udpu'");
   }
   ConfSection& totem = conf.section("totem");
   totem.set("transport", transport);
@@ -136,7 +142,8 @@ Result<CorosyncConf> requested_cluster(const Invocation& invocation, Strings arg
     args.erase(args.begin());
   }
   if (conf.cluster_name.empty() || args.empty()) {
-    return fail(Errc::invalid_input, "cluster setup wants a cluster name and at least one node");
+    return fail(Errc::invalid_input,
+                "'cluster setup' requires a cluster name and at least one node");
   }
   auto nodes = corosync_conf::parse_node_arguments(args);
   if (!nodes) {
@@ -212,6 +219,24 @@ std::optional<HostFile> known_hosts_file(const Strings& nodes) {
   return HostFile{"known hosts", api::kKnownHostsPath, 0600, api::known_hosts_text(members)};
 }
 
+/// Runs a procedure that may replace the known hosts with the cluster's nodes, and prints how to
+/// restore each host that this removes from the local list.
+int execute_and_report_dropped_hosts(const Procedure& procedure, Way way) {
+  const auto before = api::read_known_hosts(api::kKnownHostsPath).value_or({});
+  const int code = execute(procedure, way);
+  const auto after = api::read_known_hosts(api::kKnownHostsPath).value_or(before);
+  std::set<std::string> reported;  // A host has two entries while its key is being replaced.
+  for (const api::KnownHost& host : before) {
+    if (api::keys_of(after, host.name).empty() && reported.insert(host.name).second) {
+      print_notice(
+          formatted("Host '{0}' is not a node of this cluster and was removed from the known "
+                    "hosts. To restore it, run: mainstay host auth {0}{1}",
+                    host.name, host.address.empty() ? "" : " addr=" + host.address));
+    }
+  }
+  return code;
+}
+
 Afterwards afterwards(const Invocation& invocation) {
   return {.start = invocation.has("start"),
           .enable = invocation.has("enable"),
@@ -274,7 +299,8 @@ int setup(const Invocation& invocation) {
   if (const auto known = known_hosts_file(names_of(*conf))) {
     files.push_back(*known);
   }
-  return execute(set_up_cluster(nodes, files, afterwards(invocation)), *way);
+  return execute_and_report_dropped_hosts(set_up_cluster(nodes, files, afterwards(invocation)),
+                                          *way);
 }
 
 /// The addresses given for the node, or the one that its name has, of the kind that the others use.
@@ -283,8 +309,10 @@ Result<Strings> addresses_of(const ConfNode& node, const Strings& given, Corosyn
   for (const std::string& word : given) {
     const auto option = split_option(word);
     if (!option || option->first != "addr" || option->second.empty()) {
-      return fail(Errc::invalid_input,
-                  "'" + word + "' is not addr=ADDRESS, and one node is added at a time");
+      return fail(
+          Errc::invalid_input,
+          "'" + word +
+              "' is not of the form addr=ADDRESS. 'cluster node add' adds one node at a time");
     }
     addresses.push_back(option->second);
   }
@@ -308,8 +336,9 @@ Status add_device_files(std::vector<HostFile>& files, Afterwards& then,
   const std::size_t line = shown ? shown->output.find('\n') : std::string::npos;
   if (!shown || shown->exit_status != 0 || line == std::string::npos) {
     return fail(Errc::not_found,
-                "this host has no certificates for the quorum device that a new one could use; "
-                "first: mainstay quorum device remove, then add");
+                "cannot add the node: the quorum device certificates that it needs are missing on "
+                "this node. Run 'mainstay quorum device remove' and 'mainstay quorum device add' "
+                "to create them");
   }
   std::string key = shown->output.substr(line + 1);
   std::erase(key, '\n');
@@ -331,7 +360,8 @@ Result<Procedure> take_sbd_steps(const std::string& host, Strings& args) {
   if (!enabled || enabled->exit_status != 0) {
     return of_sbd.empty() ? Result<Procedure>(Procedure{})
                           : fail(Errc::invalid_input,
-                                 "this cluster does not use sbd, so a host has no device for it");
+                                 "cannot use device= or watchdog=: this cluster does not use sbd. "
+                                 "Add the node without them");
   }
   return join_sbd(host, do_here(NodeCommand{"show-sbd-settings"}).output, of_sbd);
 }
@@ -365,6 +395,83 @@ Status check_removal(const Invocation& invocation, const Strings& nodes) {
   return Done{};
 }
 
+bool names_node(const pugi::xml_node& element, const char* attribute, const std::string& node) {
+  return fencing::is_same_node(element.attribute(attribute).value(), node);
+}
+
+Strings devices_for(const cib::Document& cib, const std::string& node) {
+  Strings ids;
+  for (const std::string& id : cib_edit::device_ids(cib)) {
+    const pugi::xml_node resource = cib_edit::find_resource(cib, id);
+    fencing::Device device;
+    for (const char* name : {"pcmk_host_list", "pcmk_host_map"}) {
+      device.parameters[name] = cib_edit::nvpair_value(resource, "instance_attributes", name);
+    }
+    if (fencing::can_fence(device, node)) {
+      ids.push_back(id);
+    }
+  }
+  return ids;
+}
+
+Strings constraints_for(const cib::Document& cib, const std::string& node) {
+  const auto compares_name = [&node](const pugi::xml_node& expression) {
+    return expression.attribute("attribute").value() == std::string_view("#uname") &&
+           names_node(expression, "value", node);
+  };
+  Strings ids;
+  for (const pugi::xml_node location :
+       cib_edit::section(cib, "constraints").children("rsc_location")) {
+    if (names_node(location, "node", node) || !location.find_node(compares_name).empty()) {
+      ids.push_back(cib_edit::id_of(location));
+    }
+  }
+  return ids;
+}
+
+bool has_fencing_level(const cib::Document& cib, const std::string& node) {
+  const auto targets_node = [&node](const pugi::xml_node& level) {
+    return names_node(level, "target", node);
+  };
+  return !cib_edit::section(cib, "fencing-topology").find_child(targets_node).empty();
+}
+
+/// Nothing if no fence device, fencing level or location constraint names the node.
+std::optional<std::string> node_references_warning(const cib::Document& cib,
+                                                   const std::string& node) {
+  Strings parts;
+  if (const Strings ids = devices_for(cib, node); !ids.empty()) {
+    parts.push_back(
+        formatted("Fence devices: {} (use 'mainstay stonith update' or 'mainstay stonith delete')",
+                  quoted_list(ids)));
+  }
+  if (has_fencing_level(cib, node)) {
+    parts.push_back(
+        formatted("Fencing levels (use 'mainstay stonith level clear target {}')", node));
+  }
+  if (const Strings ids = constraints_for(cib, node); !ids.empty()) {
+    parts.push_back(
+        formatted("Location constraints: {} (use 'mainstay constraint delete')", quoted_list(ids)));
+  }
+  if (parts.empty()) {
+    return std::nullopt;
+  }
+  return formatted("the configuration still refers to the removed node '{}'. {}", node,
+                   join(parts, ". "));
+}
+
+void warn_of_references(const Invocation& invocation, const Strings& nodes) {
+  const auto snapshot = CibAccess(invocation.socket, "").load_now();
+  if (!snapshot) {
+    return;
+  }
+  for (const std::string& node : nodes) {
+    if (const auto warning = node_references_warning(snapshot->cib, node)) {
+      print_warning(*warning);
+    }
+  }
+}
+
 int add_node(const Invocation& invocation) {
   auto changed = corosync_sections_here();
   const auto conf = configured_cluster();
@@ -373,7 +480,7 @@ int add_node(const Invocation& invocation) {
   }
   const std::string name = invocation.args.empty() ? "" : invocation.args.front();
   if (name.empty()) {
-    return print_usage_error("cluster node add wants the name of a node");
+    return print_usage_error("'cluster node add' requires a node name");
   }
   Strings given(invocation.args.begin() + 1, invocation.args.end());
   const auto sbd = take_sbd_steps(name, given);
@@ -407,12 +514,14 @@ int add_node(const Invocation& invocation) {
   }
   Procedure procedure = cli::add_node(name, others, files, corosync_conf_file(*changed), then);
   if (known) {
-    procedure.insert(procedure.begin(), {.announced = {},
-                                         .hosts = others,
-                                         .action = *known,
-                                         .failure = "unable to tell the others of '" + name + "'"});
+    procedure.insert(
+        procedure.begin(),
+        {.announced = {},
+         .hosts = others,
+         .action = *known,
+         .failure = "unable to update the known hosts for the new node '" + name + "'"});
   }
-  return execute(procedure);
+  return execute_and_report_dropped_hosts(procedure, Way::automatic);
 }
 
 int remove_nodes(const Invocation& invocation) {
@@ -422,11 +531,12 @@ int remove_nodes(const Invocation& invocation) {
   }
   const Strings& nodes = invocation.args;
   if (nodes.empty()) {
-    return print_usage_error("cluster node remove wants the names of nodes");
+    return print_usage_error("'cluster node remove' requires at least one node name");
   }
   if (std::any_of(nodes.begin(), nodes.end(), is_this_host)) {
-    return print_error(fail(Errc::unsupported,
-                            "this host cannot remove itself; type the command on one that stays"));
+    return print_error(fail(
+        Errc::unsupported,
+        "cannot remove the local node. Run the command on a node that remains in the cluster"));
   }
   if (const Status removed = corosync_conf::remove_nodes(*changed, nodes); !removed) {
     return print_error(removed.error());
@@ -445,8 +555,14 @@ int remove_nodes(const Invocation& invocation) {
   const bool may_be_away = invocation.force || invocation.has("skip-offline");
   const int code =
       execute(cli::remove_nodes(nodes, others, corosync_conf_file(*changed), may_be_away));
+  if (code == kDone) {
+    warn_of_references(invocation, nodes);
+  }
   if (code == kDone && may_be_away) {
-    warn_of_corosync_key("a host that was not reached");
+    print_warning(
+        "a removed node that was unreachable still has the corosync key, so it can join the "
+        "cluster and change anything in it. If the node is not trusted, replace the key with "
+        "'mainstay cluster stop --all' and 'mainstay cluster authkey corosync'");
   }
   return code == kDone ? forget_gates(nodes, others) : code;
 }
@@ -455,33 +571,37 @@ int remove_nodes(const Invocation& invocation) {
 int change_key(const Invocation& invocation) {
   const Strings& args = invocation.args;
   if (args.empty() || args.front() != "corosync" || args.size() > 2) {
-    return print_usage_error("cluster authkey wants: corosync [FILE]");
+    return print_usage_error("'cluster authkey' requires the arguments 'corosync [FILE]'");
   }
   auto key = args.size() == 2 ? read_file(args[1], kLongestKey) : corosync_conf::make_authkey();
   if (!key) {
     return print_error(key.error());
   }
   const Strings hosts = hosts_of_cluster();
-  return execute({where_nothing_runs(hosts, "unable to change the key"),
+  return execute({where_nothing_runs(hosts, "unable to change the corosync key"),
                   send_file(hosts, key_file(std::move(*key)))});
 }
 
 constexpr auto kSetupOptions = std::to_array<OptionSpec>({
-    {"--name", "The cluster's name, if it is not the first word"},
-    {"--profile", "How fast a lost node is detected: default, fast"},
-    {"--local", "Write the files of this host only", OptionSpec::Kind::flag},
-    {"--start", "Start the cluster afterwards", OptionSpec::Kind::flag},
+    {"--name", "Cluster name, instead of the CLUSTER argument"},
+    {"--profile",
+     "Corosync timeouts for detecting a failed node: default or fast (see 'cluster profile')"},
+    {"--local", "Set up only the local node", OptionSpec::Kind::flag},
+    {"--start", "Start the cluster after the setup", OptionSpec::Kind::flag},
     {"--enable", "Start the cluster at boot", OptionSpec::Kind::flag},
-    {"--no-keys-sync", "Send no key: the hosts have been given one", OptionSpec::Kind::flag},
-    {"--no-cluster-uuid", "Give the cluster no id", OptionSpec::Kind::flag},
-    {"--overwrite", "Replace the file of --corosync_conf", OptionSpec::Kind::flag},
+    {"--no-keys-sync",
+     "Keep the corosync key that is already on the nodes instead of sending a new one",
+     OptionSpec::Kind::flag},
+    {"--no-cluster-uuid", "Do not generate a cluster UUID", OptionSpec::Kind::flag},
+    {"--overwrite", "Overwrite the file given with --corosync_conf if it exists",
+     OptionSpec::Kind::flag},
     kOtherConf,
     kVia,
 });
 
 constexpr auto kAddOptions = std::to_array<OptionSpec>({
-    {"--start", "Start the cluster there afterwards", OptionSpec::Kind::flag},
-    {"--enable", "Start the cluster there at boot", OptionSpec::Kind::flag},
+    {"--start", "Start the cluster on the new node", OptionSpec::Kind::flag},
+    {"--enable", "Start the cluster on the new node at boot", OptionSpec::Kind::flag},
     kNoWatchdogValidation,
     kSkipOffline,
 });
@@ -490,26 +610,45 @@ constexpr std::array kRemoveOptions = {kSkipOffline, kYes};
 
 constexpr auto kClusterMembershipCommands = command_table({
     {.names = "add",
-     .text = "Take a host into the cluster",
-     .args = "NODE [addr=ADDRESS]… [device=PATH]… [watchdog=PATH]: the latter two for sbd",
+     .text = "Add a node to the cluster\n"
+             "Give one addr= for each corosync link. device= and watchdog= apply only if the "
+             "cluster uses sbd.",
+     .args = "NODE [addr=ADDRESS]… [device=PATH]… [watchdog=PATH]",
+     .example = "mainstay cluster node add node3 --start --enable\n"
+                "mainstay cluster node add node3 addr=192.0.2.13",
      .run = add_node,
      .options = kAddOptions,
      .can_wait = true},
-    {"remove,delete", "Stop the cluster on nodes and take them out of it", "NODE [NODE]…",
-     remove_nodes, kRemoveOptions},
+    {"remove,delete",
+     "Stop the cluster on nodes and remove them from the cluster\n"
+     "Run the command on a node that remains in the cluster. The removed nodes lose their cluster "
+     "configuration. Fence devices, fencing levels and constraints that refer to them are kept, "
+     "and a warning lists them.",
+     "NODE [NODE]…", "mainstay cluster node remove node3", remove_nodes, kRemoveOptions},
 });
 
 constexpr auto kClusterSetupCommands = command_table({
-    {.names = "setup",
-     .text = "Write corosync.conf and a key, and bring both to the nodes",
-     .args = "CLUSTER NODE [addr=ADDRESS]… [NODE [addr=ADDRESS]…]… [transport knet|udp|udpu "
-             "[NAME=VALUE]… [link NAME=VALUE…]… [compression NAME=VALUE…] [crypto NAME=VALUE…]] "
-             "[totem NAME=VALUE…] [quorum NAME=VALUE…]",
-     .run = setup,
-     .options = kSetupOptions,
-     .can_wait = true},
-    {"authkey", "Give all nodes a new key, while the cluster is stopped", "corosync [FILE]",
-     change_key},
+    with_heading(
+        "Setup",
+        {.names = "setup",
+         .text = "Create a cluster\n"
+                 "The command generates corosync.conf and a corosync key and sends both to the "
+                 "nodes. Each addr= after a node name is the node's address on one corosync link.\n"
+                 "If a node already belongs to a cluster, the command requires --force and "
+                 "destroys the cluster configuration on that node.",
+         .args = "CLUSTER NODE [addr=ADDRESS]… [NODE [addr=ADDRESS]…]… [transport knet|udp|udpu "
+                 "[NAME=VALUE]… [link NAME=VALUE…]… [compression NAME=VALUE…] [crypto "
+                 "NAME=VALUE…]] [totem NAME=VALUE…] [quorum NAME=VALUE…]",
+         .example = "mainstay cluster setup mycluster node1 node2 --start --enable\n"
+                    "mainstay cluster setup mycluster node1 addr=192.0.2.11 node2 addr=192.0.2.12 "
+                    "totem token=5000",
+         .run = setup,
+         .options = kSetupOptions,
+         .can_wait = true}),
+    {"authkey",
+     "Replace the corosync key on all nodes\n"
+     "The cluster must be stopped on all nodes. Without FILE, the command generates a random key.",
+     "corosync [FILE]", "mainstay cluster authkey corosync", change_key},
 });
 
 }  // namespace

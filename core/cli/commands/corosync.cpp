@@ -58,24 +58,25 @@ int quorum_config(const Invocation& invocation) {
 }
 
 int quorum_update(const Invocation& invocation) {
-  return invocation.args.empty() ? print_usage_error("quorum update wants NAME=VALUE")
-                                 : change_conf(invocation, false, [&](ConfSection& conf) {
-                                     return put_options(conf, "quorum", invocation.args);
-                                   });
+  return invocation.args.empty()
+             ? print_usage_error("'quorum update' requires at least one NAME=VALUE")
+             : change_conf(invocation, false, [&](ConfSection& conf) {
+                 return put_options(conf, "quorum", invocation.args);
+               });
 }
 
 int expected_votes(const Invocation& invocation) {
   return invocation.args.size() == 1
              ? run_program({"corosync-quorumtool", "-e", invocation.args[0]})
-             : print_usage_error("quorum expected-votes wants the number of votes");
+             : print_usage_error("'quorum expected-votes' requires the number of votes");
 }
 
 int unblock(const Invocation& invocation) {
   if (!invocation.force) {
-    return print_error(
-        fail(Errc::conflict,
-             "If hosts that have not joined run and reach shared storage, data will be "
-             "damaged. Switch them off, then use --force"));
+    return print_error(fail(
+        Errc::conflict,
+        "cannot unblock quorum without --force: if nodes that have not joined are running and can "
+        "access shared storage, data can be corrupted. Power off those nodes, then use --force"));
   }
   return run_program({"corosync-cmapctl", "-s", "quorum.cancel_wait_for_all", "u8", "1"});
 }
@@ -100,8 +101,8 @@ int cluster_config_update(const Invocation& invocation) {
       corosync_conf::by_keyword(invocation.args, {"transport", "compression", "crypto", "totem"});
   if (parts.size() < 2 || !parts.front().args.empty()) {
     return print_usage_error(
-        "cluster config update wants: [transport NAME=VALUE…] [compression …] [crypto …] [totem "
-        "…]");
+        "'cluster config update' requires 'transport', 'compression', 'crypto' or 'totem', "
+        "followed by NAME=VALUE");
   }
   const bool while_running = std::none_of(parts.begin(), parts.end(), [](const KeywordArgs& part) {
     return corosync_conf::need_a_start(part.keyword, part.args);
@@ -118,7 +119,7 @@ int cluster_config_update(const Invocation& invocation) {
 
 int set_profile(const Invocation& invocation) {
   if (invocation.args.size() != 1) {
-    return print_usage_error("cluster profile requires one name: default or fast");
+    return print_usage_error("'cluster profile' requires one profile name: default or fast");
   }
   return change_conf(invocation, true, [&](ConfSection& conf) {
     return corosync_conf::put_profile(conf, invocation.args.front());
@@ -127,7 +128,7 @@ int set_profile(const Invocation& invocation) {
 
 int generate_uuid(const Invocation& invocation) {
   if (invocation.args != Strings{"generate"}) {
-    return print_usage_error("cluster config uuid wants: generate");
+    return print_usage_error("'cluster config uuid' requires the argument 'generate'");
   }
   const auto uuid = new_cluster_uuid();
   return !uuid ? print_error(uuid.error()) : change_conf(invocation, true, [&](ConfSection& conf) {
@@ -150,7 +151,7 @@ int sync_conf(const Invocation& invocation) {
 int reload(const Invocation& invocation) {
   return invocation.args == Strings{"corosync"}
              ? run_program({"corosync-cfgtool", "-R"})
-             : print_usage_error("cluster reload wants: corosync");
+             : print_usage_error("'cluster reload' requires the argument 'corosync'");
 }
 
 int link_add(const Invocation& invocation) {
@@ -159,20 +160,20 @@ int link_add(const Invocation& invocation) {
 }
 
 int link_remove(const Invocation& invocation) {
-  return invocation.args.empty() ? print_usage_error("cluster link remove wants numbers of links")
-                                 : change_conf(invocation, true, [&](ConfSection& conf) {
-                                     return remove_links(conf, invocation.args);
-                                   });
+  return invocation.args.empty()
+             ? print_usage_error("'cluster link remove' requires at least one link number")
+             : change_conf(invocation, true,
+                           [&](ConfSection& conf) { return remove_links(conf, invocation.args); });
 }
 
 int link_update(const Invocation& invocation) {
   const Strings& args = invocation.args;
-  return args.size() < 2
-             ? print_usage_error(
-                   "cluster link update wants LINK [NODE=ADDRESS…] [options NAME=VALUE…]")
-             : change_conf(invocation, false, [&](ConfSection& conf) {
-                 return update_link(conf, args[0], {args.begin() + 1, args.end()});
-               });
+  return args.size() < 2 ? print_usage_error(
+                               "'cluster link update' requires a link number, followed by "
+                               "NODE=ADDRESS or 'options NAME=VALUE'")
+                         : change_conf(invocation, false, [&](ConfSection& conf) {
+                             return update_link(conf, args[0], {args.begin() + 1, args.end()});
+                           });
 }
 
 constexpr std::array kChangeConfOptions = {kOtherConf, kSkipOffline};
@@ -182,48 +183,80 @@ constexpr std::array kShowConfOptions = {kOutputFormat, kOtherConf};
 constexpr std::array kOfOtherConf = {kOtherConf};
 
 constexpr auto kClusterConfigCommands = command_table({
-    {.names = "show",
-     .text = "Show the cluster's name, nodes and options",
-     .run = remote(cluster_config),
-     .options = kShowConfOptions},
-    {"update", "Change options on all nodes",
-     "[transport NAME=VALUE…] [compression NAME=VALUE…] [crypto NAME=VALUE…] [totem NAME=VALUE…]; "
-     "an empty VALUE removes",
-     cluster_config_update, kChangeConfOptions},
-    {"uuid", "Give the cluster an id that no other has", "generate", generate_uuid,
-     kChangeConfOptions},
+    {"show", "Show the cluster name, nodes and options in corosync.conf", "",
+     "mainstay cluster config show", remote(cluster_config), kShowConfOptions},
+    {"update",
+     "Change options in corosync.conf on all nodes\n"
+     "An empty VALUE removes the option. The transport options ip_version and netmtu require a "
+     "stopped cluster.",
+     "[transport NAME=VALUE…] [compression NAME=VALUE…] [crypto NAME=VALUE…] [totem NAME=VALUE…]",
+     "mainstay cluster config update totem token=5000", cluster_config_update, kChangeConfOptions},
+    {"uuid",
+     "Generate a cluster UUID\n"
+     "Use --force to replace an existing UUID.",
+     "generate", "mainstay cluster config uuid generate", generate_uuid, kChangeConfOptions},
 });
 
 constexpr auto kLinkCommands = command_table({
-    {"add", "Give all nodes another network to reach each other",
-     "NODE=ADDRESS… [options [linknumber=N] NAME=VALUE…]", link_add, kChangeConfOptions},
-    {"remove,delete", "Do without some of them", "LINK…", link_remove, kChangeConfOptions},
-    {"update", "Change addresses or options, while the cluster is stopped",
-     "LINK [NODE=ADDRESS]… [options NAME=VALUE…]; an empty VALUE removes", link_update,
+    {"add",
+     "Add a corosync link\n"
+     "Give one address for every node of the cluster.",
+     "NODE=ADDRESS… [options [linknumber=N] NAME=VALUE…]",
+     "mainstay cluster link add node1=192.0.2.131 node2=192.0.2.132 options linknumber=1", link_add,
      kChangeConfOptions},
+    {"remove,delete",
+     "Remove corosync links\n"
+     "LINK is a link number, as shown by 'cluster config'.",
+     "LINK…", "mainstay cluster link remove 1", link_remove, kChangeConfOptions},
+    {"update",
+     "Change the addresses or options of a corosync link\n"
+     "The cluster must be stopped on all nodes. LINK is a link number. An empty VALUE removes the "
+     "option.",
+     "LINK [NODE=ADDRESS]… [options NAME=VALUE…]",
+     "mainstay cluster link update 1 node2=192.0.2.142", link_update, kChangeConfOptions},
 });
 
 constexpr auto kClusterCorosyncCommands = command_table({
-    {"profile", "Set how fast a lost node is detected, also while the cluster runs", "default|fast",
-     set_profile, kChangeConfOptions},
-    {"sync", "Send this host's corosync.conf to all nodes", "[corosync]", sync_conf, kOfReached},
-    {"reload", "Let corosync read its configuration again, on all nodes", "corosync", reload},
-    {.names = "config",
-     .text = "Show the cluster's name, nodes and options",
-     .run = remote(cluster_config),
-     .options = kShowConfOptions,
-     .commands = kClusterConfigCommands},
-    {.names = "link", .text = "The networks between the nodes", .commands = kLinkCommands},
+    with_heading("Corosync configuration",
+                 {.names = "config",
+                  .text = "Show or change the cluster's settings in corosync.conf",
+                  .example = "mainstay cluster config",
+                  .run = remote(cluster_config),
+                  .options = kShowConfOptions,
+                  .commands = kClusterConfigCommands}),
+    {.names = "link",
+     .text = "Manage corosync links, the network connections between the nodes",
+     .commands = kLinkCommands},
+    {"profile",
+     "Set how quickly corosync detects a failed node\n"
+     "The profile sets corosync's token and consensus timeouts, and can be changed while the "
+     "cluster is running. With 'fast', a node that stalls for about half a second can be fenced. "
+     "Use it only with a dedicated cluster network.",
+     "default|fast", "mainstay cluster profile fast", set_profile, kChangeConfOptions},
+    {"sync", "Send the local corosync.conf to all nodes", "[corosync]", "mainstay cluster sync",
+     sync_conf, kOfReached},
+    {"reload", "Reload corosync.conf on all nodes", "corosync", "mainstay cluster reload corosync",
+     reload},
 });
 
 constexpr auto kQuorumCorosyncCommands = command_table({
-    {"config", "Show what corosync.conf says of quorum", "", remote(quorum_config), kOfOtherConf},
-    {"update", "Change it, while the cluster is stopped",
+    {"config", "Show the quorum settings in corosync.conf", "", "mainstay quorum config",
+     remote(quorum_config), kOfOtherConf},
+    {"update",
+     "Change the quorum options in corosync.conf on all nodes\n"
+     "The cluster must be stopped on all nodes. An empty value removes the option.",
      "[auto_tie_breaker=0|1] [last_man_standing=0|1] [last_man_standing_window=MS] "
      "[wait_for_all=0|1]",
-     quorum_update, kChangeConfOptions},
-    {"expected-votes", "Let the running cluster expect so many votes", "VOTES", expected_votes},
-    {"unblock", "Do not wait for hosts that are off (with --force)", "", unblock},
+     "mainstay quorum update wait_for_all=1", quorum_update, kChangeConfOptions},
+    {"expected-votes",
+     "Set the number of expected votes in the running cluster\n"
+     "The command does not change corosync.conf. A value that is too low can cause split brain.",
+     "VOTES", "mainstay quorum expected-votes 2", expected_votes},
+    {"unblock",
+     "Stop waiting for all nodes before establishing quorum\n"
+     "The command cancels corosync's wait_for_all and requires --force. First make sure that the "
+     "nodes that have not joined are powered off. Otherwise shared data can be corrupted.",
+     "", "mainstay quorum unblock --force", unblock},
 });
 
 }  // namespace

@@ -16,19 +16,22 @@ Result<Sites> sites_here() {
   constexpr std::size_t kMaxSize = 64UL * 1024;
   const auto text = read_file(kRecoverySitesPath, kMaxSize);
   if (!text && text.error().code == std::errc::no_such_file_or_directory) {
-    return fail(Errc::not_found,
-                "Disaster-recovery is not configured; first: mainstay dr set-recovery-site NODE");
+    return fail(
+        Errc::not_found,
+        "Disaster-recovery is not configured. Run 'mainstay dr set-recovery-site NODE' first");
   }
   return text ? parse_sites(*text) : text.error();
 }
 
 int set_recovery_site(const Invocation& invocation) {
   if (invocation.args.size() != 1) {
-    return print_usage_error("dr set-recovery-site wants a host of the other cluster");
+    return print_usage_error(
+        "'dr set-recovery-site' requires the name of one node of the recovery cluster");
   }
   if (sites_here()) {
-    return print_error(fail(Errc::already_exists,
-                            "Disaster-recovery already configured; first: mainstay dr destroy"));
+    return print_error(
+        fail(Errc::already_exists,
+             "Disaster-recovery already configured. Run 'mainstay dr destroy' first"));
   }
   const auto there = do_everywhere(invocation.args, NodeCommand{"show-conf"}).front();
   if (there.error) {
@@ -84,23 +87,28 @@ int destroy_sites(const Invocation& invocation) {
 }
 
 constexpr auto kSitesOptions = std::to_array<OptionSpec>({
-    {"--full", "Fail counts and actions in progress, too", OptionSpec::Kind::flag},
+    {"--full", "Also show fail counts and actions in progress", OptionSpec::Kind::flag},
     kRunningOnly[0],
 });
 
 constexpr auto kRecoveryCommands = command_table({
-    {"set-recovery-site", "Make this cluster the primary site, and that of a host the other",
-     "NODE", set_recovery_site},
-    {"config", "Show the sites", "", show_sites},
-    {"status", "Show the status of each", "", sites_status, kSitesOptions},
-    {"destroy", "Let all hosts of both forget each other's site", "", destroy_sites, kOfReached},
+    {"set-recovery-site",
+     "Make this cluster the primary site and another one the recovery site\n"
+     "NODE is any node of the recovery cluster. The command only records the sites for 'dr config' "
+     "and 'dr status'. It does not set up failover between them.",
+     "NODE", "mainstay dr set-recovery-site node3", set_recovery_site},
+    {"config", "Show the primary site and the recovery site", "", "mainstay dr config", show_sites},
+    {"status", "Show the cluster status of both sites", "", "mainstay dr status", sites_status,
+     kSitesOptions},
+    {"destroy", "Remove the disaster recovery configuration from all nodes of both sites", "",
+     "mainstay dr destroy", destroy_sites, kOfReached},
 });
 
 }  // namespace
 
 Command recovery_command() {
   return {.names = "dr",
-          .text = "See this cluster and the one of a recovery site together",
+          .text = "Show this cluster together with a disaster recovery cluster",
           .commands = kRecoveryCommands};
 }
 

@@ -42,7 +42,7 @@ Result<std::string> password_for(const Invocation& invocation, const std::string
     const auto text = read_file(invocation.value_of("password-file"), kMaxPassword);
     return text ? Result<std::string>(first_line(*text)) : text.error();
   }
-  return read_hidden("Password of " + user);
+  return read_hidden("Password for " + user);
 }
 
 /// Tells what is wrong where; true if nothing is.
@@ -128,7 +128,7 @@ int auth(const Invocation& invocation) {
                              invocation.has("replace") || is_invited)
                  : invitation.error();
   if (!command_args || (is_invited && (invocation.args.empty() || command_args->size() != 1))) {
-    return print_usage_error(command_args ? "a code is for one host"
+    return print_usage_error(command_args ? "--code requires exactly one host name"
                                           : command_args.error().context);
   }
   std::vector<HostRequest>& requests = *command_args;
@@ -137,9 +137,11 @@ int auth(const Invocation& invocation) {
     return kFailed;
   }
   if (!shown.front().key.starts_with(invitation->key)) {
-    return print_error(fail(Errc::conflict, "the code was not made by the host that answers as '" +
-                                                requests.front().host +
-                                                "'; nothing was sent to it"));
+    return print_error(
+        fail(Errc::conflict, "cannot authenticate to '" + requests.front().host +
+                                 "': the invitation code was created by a host with a different "
+                                 "key, so it was not sent. Check the host name and address, or run "
+                                 "'mainstay host invite' on that host again"));
   }
   keep_to(shown, requests);
   const auto login = is_invited ? to_line({{"code", invitation->secret}, {"name", host_name()}})
@@ -156,7 +158,8 @@ int auth(const Invocation& invocation) {
 
 int invite(const Invocation& invocation) {
   if (!invocation.args.empty()) {
-    return print_usage_error("host invite wants no words: it is for the host where it is typed");
+    return print_usage_error(
+        "'host invite' takes no arguments. Run it on the host that you want to manage");
   }
   const auto own = own_key();
   if (!own) {
@@ -172,7 +175,7 @@ int invite(const Invocation& invocation) {
   if (!invitation) {
     return print_error(invitation.error());
   }
-  print_notice("On the host that is to manage this one, within 15 minutes:");
+  print_notice("Run this command within 15 minutes on the host that will manage this host:");
   print(formatted("mainstay host auth {} --code {}\n", host_name(),
                   api::invitation_code(*invitation)));
   return kDone;
@@ -200,12 +203,13 @@ int deauth(const Invocation& invocation) {
     return print_error(known.error());
   }
   if (invocation.args.empty() && !invocation.force) {
-    return print_usage_error("host deauth wants the names of hosts; with --force it forgets all");
+    return print_usage_error(
+        "'host deauth' requires at least one host name, or --force to remove all known hosts");
   }
   Strings hosts = invocation.args;
   for (const std::string& host : hosts) {
     if (api::keys_of(*known, host).empty()) {
-      return print_error(fail(Errc::not_found, "'" + host + "' is not known here"));
+      return print_error(fail(Errc::not_found, "'" + host + "' is not a known host"));
     }
   }
   if (hosts.empty()) {
@@ -229,7 +233,7 @@ int show_to_browsers(const Strings& hosts, const Result<std::string>& pem) {
 /// "CERTIFICATE KEY".
 int use_certificate(const Invocation& invocation) {
   if (invocation.args.size() != 2) {
-    return print_usage_error("pcsd certkey wants the files of a certificate and of its key");
+    return print_usage_error("'pcsd certkey' requires a certificate file and a private key file");
   }
   const auto certificate = read_file(invocation.args[0], kMaxPem);
   const auto key = certificate ? read_file(invocation.args[1], kMaxPem) : certificate;
@@ -240,8 +244,11 @@ int use_certificate(const Invocation& invocation) {
 int send_certificate(const Invocation& /*invocation*/) {
   const auto pem =
       read_file(formatted("{}/{}", api::kGateDirectory, api::kBrowsersCertificate), 2 * kMaxPem);
-  return show_to_browsers(hosts_of_cluster(),
-                          pem ? pem : within("first: mainstay pcsd certkey", pem.error()));
+  return show_to_browsers(
+      hosts_of_cluster(),
+      pem ? pem
+          : within("cannot read the web UI certificate (install one with 'mainstay pcsd certkey')",
+                   pem.error()));
 }
 
 /// For mainstay-session: another host's order on stdin, what became of it on stdout.
@@ -273,57 +280,83 @@ int gate_status(const Invocation& invocation) {
 }
 
 constexpr auto kAuthOptions = std::to_array<OptionSpec>({
-    {"-u", "User of those hosts: hacluster, unless it is root"},
-    {"-p", "The password; without it you are asked for it"},
-    {"--password-file", "The first line is the password; \"-\": of stdin"},
-    {"--code", "What 'mainstay host invite' has printed on that host, instead of a password"},
-    {"--replace", "Accept another key than the known one: they were installed anew",
+    {"-u", "User to authenticate as on the hosts: hacluster (the default) or root"},
+    {"-p", "The user's password (default: prompt for it)"},
+    {"--password-file",
+     "Read the password from the first line of this file; '-' is standard input"},
+    {"--code",
+     "Authenticate with the invitation code that 'mainstay host invite' printed on the host, "
+     "instead of a password"},
+    {"--replace",
+     "Accept a host key that differs from the known one, for example after a reinstallation",
      OptionSpec::Kind::flag},
 });
 
 Result<CommandResult> no_local_login(const Snapshot& /*nothing*/, const CommandArgs& /*asked*/) {
   return fail(Errc::unsupported,
-              "there is nothing to log in to: members of haclient may use the cluster as they are, "
-              "and hosts are started and stopped by root");
+              "'client local-auth' is not supported: members of the haclient group can use the "
+              "cluster without logging in, and only root can start and stop nodes");
 }
 
+constexpr const char* kAuthText =
+    "Authenticate to hosts so that this host can manage them without ssh\n"
+    "The command logs in to the API server of each host with a password or an invitation code, and "
+    "adds the host's key to the known hosts. Without NODE, it authenticates to all nodes of the "
+    "cluster.";
+
 constexpr auto kClusterAuthCommands = command_table({
-    {.names = "auth",
-     .text = "Let this host manage others, by a user's password there",
-     .args = "[NODE [addr=ADDRESS[:PORT]]]…",
-     .run = auth,
-     .options = kAuthOptions},
+    with_heading("Authentication", {"auth", kAuthText, "[NODE [addr=ADDRESS[:PORT]]]…",
+                                    "mainstay cluster auth -u hacluster", auth, kAuthOptions}),
 });
 
 constexpr auto kHostCommands = command_table({
-    {.names = "auth",
-     .text = "Let this host manage others, by a user's password there",
-     .args = "[NODE [addr=ADDRESS[:PORT]]]…",
-     .run = auth,
-     .options = kAuthOptions},
-    {"deauth", "Let hosts no longer manage those of this cluster",
-     "[NODE]…; without: all, with --force", deauth},
-    {"invite", "Print what lets another host manage this one, once and within 15 minutes", "",
-     invite},
-    {"rekey", "Give this host a new key, and tell all that know it", "", rekey},
+    {"auth", kAuthText, "[NODE [addr=ADDRESS[:PORT]]]…",
+     "mainstay host auth node1 node2 -u hacluster\n"
+     "mainstay host auth node3 addr=192.0.2.13",
+     auth, kAuthOptions},
+    {"deauth",
+     "Remove hosts from the known hosts\n"
+     "These hosts can then no longer manage the nodes of this cluster. Without NODE, the command "
+     "removes all known hosts and requires --force.",
+     "[NODE]…", "mainstay host deauth node3", deauth},
+    {"invite",
+     "Print an invitation code that lets another host manage this host\n"
+     "The code replaces the password in 'host auth'. It can be used once, within 15 minutes.",
+     "", "mainstay host invite", invite},
+    {"rekey",
+     "Replace this host's key and send the new key to all known hosts\n"
+     "All known hosts must be reachable. The old key remains in use until all of them have the new "
+     "key.",
+     "", "mainstay host rekey", rekey},
     {.names = "order",
-     .text = "Do what a known host orders on stdin (for mainstay-session)",
+     .text = "Run a known host's request from standard input (for mainstay-session)",
      .run = obey,
      .unlisted = true},
     {.names = "journals",
-     .text = "Tell what all hosts have logged (for mainstay-journals@.service)",
+     .text = "Print the journals of all nodes (for mainstay-journals@.service)",
      .run = serve_journals,
      .unlisted = true},
 });
 
 constexpr auto kPcsdCommands = command_table({
-    {"certkey", "Show browsers this certificate instead of the host's own",
-     "CERTIFICATE-FILE KEY-FILE, in PEM form", use_certificate},
-    {"sync-certificates", "Give it to all nodes", "", send_certificate},
+    {"certkey",
+     "Install a TLS certificate for the web UI on this host\n"
+     "Browsers then receive this certificate instead of the host's own. Both files must be in PEM "
+     "format.",
+     "CERTIFICATE-FILE KEY-FILE", "mainstay pcsd certkey cluster.crt cluster.key", use_certificate},
+    {"sync-certificates", "Send the certificate installed with 'pcsd certkey' to all nodes", "",
+     "mainstay pcsd sync-certificates", send_certificate},
 });
 
 constexpr auto kStatusPcsdCommands = command_table({
-    {"pcsd", "Show whose gates answer, and let this host manage them", "[NODE]…", gate_status},
+    {"pcsd",
+     "Show whether each node's API server is online and accepts this host\n"
+     "Without NODE, the command checks all nodes of the cluster. The exit code is 2 if any of them "
+     "is not shown as Online.",
+     "[NODE]…",
+     "mainstay status pcsd\n"
+     "mainstay status pcsd node2",
+     gate_status},
 });
 
 }  // namespace
@@ -334,18 +367,20 @@ CommandList cluster_auth_commands() {
 
 Command host_command() {
   return {.names = "host",
-          .text = "Hosts that manage each other without ssh",
+          .text = "Authenticate hosts so that they can manage each other without ssh",
           .commands = kHostCommands};
 }
 
 Command pcsd_command() {
-  return {.names = "pcsd", .text = "The certificate of the web page", .commands = kPcsdCommands};
+  return {.names = "pcsd",
+          .text = "Manage the TLS certificate of the web UI",
+          .commands = kPcsdCommands};
 }
 
 Command client_command() {
   static constexpr std::array kLogin = {kAuthOptions[0], kAuthOptions[1]};
   return {.names = "client",
-          .text = "Not needed here",
+          .text = "Not supported: local users do not need to log in",
           .args = "local-auth",
           .run = no_local_login,
           .options = kLogin,

@@ -35,7 +35,7 @@ Result<cib::Document> pacemakers_cib(const Invocation& invocation) {
   }
   const auto request = run_captured({"/usr/sbin/cibadmin", "--query"});
   return request && request->exit_status == 0
-             ? cib::Document::parse(request->output, "the CIB of Pacemaker")
+             ? cib::Document::parse(request->output, "Pacemaker's CIB")
              : read_cib_file(kPacemakersCib);
 }
 
@@ -94,10 +94,12 @@ int end_maintenance(const Invocation& invocation, const std::string& before) {
   if (disturbed->empty()) {
     return execute(invocation, *now, build);
   }
-  print_notice("The cluster stays in maintenance mode, since this would happen without it:");
+  print_notice(
+      "The cluster remains in maintenance mode, because leaving it would cause these actions:");
   print(report::plan_of_change(now->cib, change->edits, now->now).value_or(""));
-  print_notice("To let it happen: mainstay property set maintenance-mode=" +
-               (before.empty() ? std::string("false") : before));
+  print_notice(
+      "To leave maintenance mode and run these actions: mainstay property set maintenance-mode=" +
+      (before.empty() ? std::string("false") : before));
   return kFailed;
 }
 
@@ -135,25 +137,34 @@ int import(const Invocation& invocation) {
   print(report::import_text(*cib, hosts, *findings));
   if (!invocation.has("take-over")) {
     print(
-        "Nothing was changed. With --take-over mainstay takes Pacemaker's place on all hosts, "
-        "and what runs runs on.\n");
+        "Nothing was changed. Use --take-over to replace Pacemaker with mainstay on all nodes "
+        "while the resources keep running.\n");
     return kDone;
   }
   if (!findings->obstacles.empty() && !invocation.force) {
-    return print_error(fail(Errc::unsupported, "not all would run on; use --force to override"));
+    return print_error(fail(Errc::unsupported,
+                            "cannot take over the cluster: not all resources would keep running. "
+                            "Fix the problems listed above, or use --force to override"));
   }
   return take_over(invocation, *cib, hosts);
 }
 
 constexpr auto kImportOptions = std::to_array<OptionSpec>(
-    {{"--take-over", "Put mainstay in the place of Pacemaker on all hosts",
-      OptionSpec::Kind::flag}});
+    {{"--take-over", "Replace Pacemaker with mainstay on all nodes", OptionSpec::Kind::flag}});
 
 }  // namespace
 
 Command import_command() {
   return {.names = "import",
-          .text = "Say what a cluster of Pacemaker would be like here, and take it over",
+          .text =
+              "Check a Pacemaker cluster for migration to mainstay, or migrate it\n"
+              "Without --take-over, the command changes nothing and reports problems and "
+              "differences. With --take-over, it puts the cluster in maintenance mode, stops "
+              "Pacemaker and starts mainstay on all nodes while the resources keep running. The "
+              "cluster remains in maintenance mode if leaving it would disturb a running resource.",
+          .example =
+              "mainstay import\n"
+              "mainstay import --take-over",
           .run = import,
           .options = kImportOptions};
 }

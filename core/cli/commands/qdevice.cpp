@@ -14,7 +14,7 @@ bool names_model(const Strings& args, std::size_t more = 0) {
   return !args.empty() && args[0] == "net" && args.size() <= 1 + more;
 }
 int no_model() {
-  return print_usage_error("the model of a quorum device is 'net'");
+  return print_usage_error("this command requires the quorum device model 'net' as its argument");
 }
 
 int run_and_print(const Strings& args, const char* done) {
@@ -49,7 +49,7 @@ int kill_server(const Invocation& invocation) {
 
 int set_up_server(const Invocation& invocation) {
   if (invocation.args != Strings{"model", "net"}) {
-    return print_usage_error("qdevice setup wants: model net");
+    return print_usage_error("'qdevice setup' requires the arguments 'model net'");
   }
   Invocation server = invocation;
   server.args = {"net"};
@@ -66,8 +66,8 @@ int destroy_server(const Invocation& invocation) {
   if (!invocation.force && clusters && clusters->output.find("Cluster \"") != std::string::npos) {
     return print_error(
         fail(Errc::conflict,
-             "clusters use this quorum device just now (mainstay qdevice status net), "
-             "use --force to override"));
+             "cannot destroy the quorum device: clusters are using it (see 'mainstay qdevice "
+             "status net'). Remove it from those clusters first, or use --force to override"));
   }
   return run_and_print(orders_command("qnetd-destroy"),
                        "Quorum device 'net' configuration files removed");
@@ -87,31 +87,41 @@ int server_status(const Invocation& invocation) {
 }
 
 constexpr auto kServerSetupOptions = std::to_array<OptionSpec>({
-    {"--start", "Start it afterwards", OptionSpec::Kind::flag},
-    {"--enable", "Start it at boot", OptionSpec::Kind::flag},
+    {"--start", "Start corosync-qnetd after the setup", OptionSpec::Kind::flag},
+    {"--enable", "Start corosync-qnetd at boot", OptionSpec::Kind::flag},
 });
 
 constexpr auto kServerStatusOptions =
-    std::to_array<OptionSpec>({{"--full", "With details", OptionSpec::Kind::flag}});
+    std::to_array<OptionSpec>({{"--full", "Show more details", OptionSpec::Kind::flag}});
 
 constexpr auto kServerCommands = command_table({
-    {"setup", "Make its certificates", "model net", set_up_server, kServerSetupOptions},
-    {"status", "Show it, and the clusters that use it", "net [CLUSTER]", server_status,
-     kServerStatusOptions},
-    {"start", "Start it", "net", start_server},
-    {"stop", "Stop it", "net", stop_server},
-    {"kill", "End it at once", "net", kill_server},
-    {"enable", "Start it at boot", "net", enable_server},
-    {"disable", "Do not start it at boot", "net", disable_server},
-    {"destroy", "Stop it and remove its certificates", "net", destroy_server},
+    {"setup", "Create the certificates of the quorum device server", "model net",
+     "mainstay qdevice setup model net --start --enable", set_up_server, kServerSetupOptions},
+    {"status", "Show the status of the server and the clusters that use it", "net [CLUSTER]",
+     "mainstay qdevice status net", server_status, kServerStatusOptions},
+    {"start", "Start the quorum device server", "net", "mainstay qdevice start net", start_server},
+    {"stop", "Stop the quorum device server", "net", "mainstay qdevice stop net", stop_server},
+    {"kill", "Kill the quorum device server immediately", "net", "mainstay qdevice kill net",
+     kill_server},
+    {"enable", "Start the quorum device server at boot", "net", "mainstay qdevice enable net",
+     enable_server},
+    {"disable", "Do not start the quorum device server at boot", "net",
+     "mainstay qdevice disable net", disable_server},
+    {"destroy",
+     "Stop the quorum device server and remove its certificates\n"
+     "The command requires --force while clusters are using the server.",
+     "net", "mainstay qdevice destroy net", destroy_server},
 });
 
 }  // namespace
 
 Command qdevice_command() {
-  return {.names = "qdevice",
-          .text = "Be the quorum device of clusters, on a host outside of them",
-          .commands = kServerCommands};
+  return {
+      .names = "qdevice",
+      .text =
+          "Manage the quorum device server (corosync-qnetd) on this host\nRun these commands on a "
+          "host outside the cluster. To use the server in a cluster, see 'mainstay quorum device'.",
+      .commands = kServerCommands};
 }
 
 }  // namespace mainstay::cli

@@ -32,7 +32,9 @@ Status introduce(const Strings& hosts, const std::string& server, const std::str
   const std::string& first = hosts.front();
   for (const HostFile& file : device_files(*certificate, "")) {
     if (execute(Procedure{send_file({first}, file)}) != kDone) {
-      return fail(Errc::internal, "nothing was changed");
+      return fail(Errc::internal,
+                  "cannot distribute the quorum device certificates. The cluster configuration was "
+                  "not changed");
     }
   }
   const auto request = answer_of(first, {"qdevice-request", {cluster}});
@@ -51,8 +53,11 @@ Status introduce(const Strings& hosts, const std::string& server, const std::str
                    .hosts = {hosts.begin() + 1, hosts.end()},
                    .action = NodeCommand{"qdevice-use-files"},
                    .done = "",
-                   .failure = "unable to use the certificates"});
-  return execute(steps) == kDone ? Status(Done{}) : fail(Errc::internal, "nothing was changed");
+                   .failure = "unable to install the quorum device certificates"});
+  return execute(steps) == kDone ? Status(Done{})
+                                 : fail(Errc::internal,
+                                        "cannot distribute the quorum device certificates. The "
+                                        "cluster configuration was not changed");
 }
 
 /// The new file on all hosts, and then what else there is to do.
@@ -90,7 +95,8 @@ int device_add(const Invocation& invocation) {
   }
   const Strings hosts = hosts_for(invocation);
   const std::string server = quorum_device(*conf).of_model.at("host");
-  print_notice("Setting up certificates of the hosts and of '" + server + "'...");
+  print_notice("Setting up certificates for the nodes and for the quorum device '" + server +
+               "'...");
   if (const Status known = introduce(hosts, server, cluster->cluster_name); !known) {
     return print_error(known.error());
   }
@@ -112,7 +118,7 @@ int change_device(const Invocation& invocation, const std::function<Status(ConfS
 
 int device_update(const Invocation& invocation) {
   return invocation.args.empty()
-             ? print_usage_error("quorum device update wants NAME=VALUE")
+             ? print_usage_error("'quorum device update' requires at least one NAME=VALUE")
              : change_device(
                    invocation,
                    [&](ConfSection& conf) { return update_device(conf, invocation.args); },
@@ -127,26 +133,41 @@ int heuristics_remove(const Invocation& invocation) {
   return change_device(invocation, corosync_conf::remove_heuristics, restart_device);
 }
 
+constexpr auto kDeviceStatusOptions =
+    std::to_array<OptionSpec>({{"--full", "Show more details", OptionSpec::Kind::flag}});
+
 constexpr auto kHeuristicsCommands = command_table({
-    {"remove,delete", "Do without them", "", heuristics_remove, kOfReached},
+    {"remove,delete", "Remove all heuristics of the quorum device", "",
+     "mainstay quorum device heuristics remove", heuristics_remove, kOfReached},
 });
 
 constexpr auto kDeviceCommands = command_table({
-    {"add", "Give a host outside of the cluster a vote, where corosync-qnetd is installed",
+    {"add",
+     "Add a quorum device to the cluster\n"
+     "HOST is a host outside the cluster on which corosync-qnetd is installed. The command sets up "
+     "the certificates and starts corosync-qdevice on the nodes.",
      "[sync_timeout=MS] [timeout=MS] model net host=HOST algorithm=ffsplit|lms [NAME=VALUE]… "
      "[heuristics mode=on|sync|off exec_NAME=COMMAND…]",
-     device_add, kOfReached},
-    {"update", "Change its options", "[NAME=VALUE]… [model NAME=VALUE…] [heuristics NAME=VALUE…]",
-     device_update, kOfReached},
-    {"remove,delete", "Do without it", "", device_remove, kOfReached},
+     "mainstay quorum device add model net host=192.0.2.30 algorithm=ffsplit", device_add,
+     kOfReached},
+    {"update", "Change the options of the quorum device",
+     "[NAME=VALUE]… [model NAME=VALUE…] [heuristics NAME=VALUE…]",
+     "mainstay quorum device update model algorithm=lms", device_update, kOfReached},
+    {"remove,delete", "Remove the quorum device from the cluster", "",
+     "mainstay quorum device remove", device_remove, kOfReached},
     {.names = "heuristics",
-     .text = "Commands by which a host judges itself",
+     .text = "Manage the heuristics of the quorum device\n"
+             "Heuristics are commands that each node runs. The quorum device uses their results to "
+             "choose a partition. Set them with 'quorum device update'.",
      .commands = kHeuristicsCommands},
-    {"status", "Ask this host's corosync-qdevice", "", qdevice_status, kVerifyAll},
+    {"status", "Show the status of corosync-qdevice on the local node", "",
+     "mainstay quorum device status", qdevice_status, kDeviceStatusOptions},
 });
 
 constexpr auto kQuorumDeviceCommands = command_table({
-    {.names = "device", .text = "The quorum device", .commands = kDeviceCommands},
+    {.names = "device",
+     .text = "Manage the quorum device, a server outside the cluster that provides votes",
+     .commands = kDeviceCommands},
 });
 
 }  // namespace

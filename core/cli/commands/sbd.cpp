@@ -63,13 +63,15 @@ int show_sbd_state(const Invocation& invocation) {
       }
     }
   }
-  return all_well(outcomes, "unable to ask") ? kDone : kFailed;
+  return all_well(outcomes, "unable to get the sbd status") ? kDone : kFailed;
 }
 
 int show_sbd_settings(const Invocation& /*invocation*/) {
   const auto settings = sbd_settings_of(hosts_of_cluster());
   if (settings.empty()) {
-    return print_error(fail(Errc::not_found, "no host has settings of sbd"));
+    return print_error(fail(Errc::not_found,
+                            "cannot show the sbd configuration: no reachable node has one. Use "
+                            "'mainstay stonith sbd enable' to configure sbd"));
   }
   for (const auto& [name, value] : settings.begin()->second) {
     if (name != "SBD_DEVICE" && name != "SBD_WATCHDOG_DEV") {
@@ -103,7 +105,8 @@ int set_up_sbd_device(const Invocation& invocation) {
     } else if (known != options.end()) {
       args.insert(args.end(), {known->second, option->second});
     } else {
-      return print_usage_error("'" + word + "' is not understood");
+      return print_usage_error("'" + word +
+                               "' is not a valid argument of 'stonith sbd device setup'");
     }
   }
   if (devices.empty()) {
@@ -121,7 +124,9 @@ int set_up_sbd_device(const Invocation& invocation) {
 int send_sbd_message(const Invocation& invocation) {
   const Strings& args = invocation.args;
   return args.size() == 3 ? run_sbd({"-d", args[0], "message", args[1], args[2]})
-                          : print_usage_error("sbd device message wants DEVICE NODE MESSAGE");
+                          : print_usage_error(
+                                "'stonith sbd device message' requires a device path, a node name "
+                                "and a message");
 }
 
 int list_watchdogs(const Invocation& /*invocation*/) {
@@ -131,48 +136,72 @@ int list_watchdogs(const Invocation& /*invocation*/) {
 int test_watchdog(const Invocation& invocation) {
   if (!invocation.force) {
     return print_error(fail(Errc::conflict,
-                            "a watchdog that works resets this host at once, without stopping "
-                            "anything, use --force to override"));
+                            "a working watchdog resets this node immediately, without stopping its "
+                            "resources. Use --force to run the test"));
   }
   return run_sbd(invocation.args.empty() ? Strings{"test-watchdog"}
                                          : Strings{"-w", invocation.args[0], "test-watchdog"});
 }
 
-constexpr auto kSbdStatusOptions =
-    std::to_array<OptionSpec>({{"--full", "What is on the disks, too", OptionSpec::Kind::flag}});
+constexpr auto kSbdStatusOptions = std::to_array<OptionSpec>(
+    {{"--full", "Also show the sbd header of each device", OptionSpec::Kind::flag}});
 
 constexpr std::array kSbdEnableOptions = {kNoWatchdogValidation, kSkipOffline};
 
 constexpr auto kSbdDeviceCommands = command_table({
-    {"setup", "Make disks ready; what is on them is lost (with --force)",
+    {"setup",
+     "Initialize shared disks for sbd\n"
+     "The command overwrites the content of the disks and requires --force. Timeouts are in "
+     "seconds.",
      "device=PATH… [watchdog-timeout=S] [allocate-timeout=S] [loop-timeout=S] [msgwait-timeout=S]",
+     "mainstay stonith sbd device setup device=/dev/disk/by-id/scsi-sbd1 --force",
      set_up_sbd_device},
-    {"message", "Write a message for a host on a disk",
-     "PATH NODE test|reset|off|crashdump|exit|clear", send_sbd_message},
+    {"message",
+     "Write an sbd message for a node to a shared disk\n"
+     "The messages reset, off and crashdump take the node down immediately.",
+     "PATH NODE test|reset|off|crashdump|exit|clear",
+     "mainstay stonith sbd device message /dev/disk/by-id/scsi-sbd1 node2 test", send_sbd_message},
 });
 
 constexpr auto kSbdWatchdogCommands = command_table({
-    {"list", "List the watchdogs of this host", "", list_watchdogs},
-    {"test", "Let one reset this host (with --force)", "[PATH]", test_watchdog},
+    {"list", "List the watchdog devices of the local node", "",
+     "mainstay stonith sbd watchdog list", list_watchdogs},
+    {"test",
+     "Test a watchdog device by letting it reset the local node\n"
+     "Resources are not stopped first. The command requires --force.",
+     "[PATH]", "mainstay stonith sbd watchdog test /dev/watchdog --force", test_watchdog},
 });
 
 constexpr auto kSbdCommands = command_table({
-    {"enable", "Let all hosts use a shared disk from the next start of the cluster on",
+    {"enable",
+     "Configure and enable sbd on all nodes\n"
+     "Each node requires one to three shared disks. PATH@NODE applies to that node only. The "
+     "change takes effect when the cluster is restarted.",
      "device=PATH[@NODE]… [watchdog=PATH[@NODE]]… [SBD_WATCHDOG_TIMEOUT=S] [SBD_DELAY_START=…] "
      "[SBD_STARTMODE=…] [SBD_TIMEOUT_ACTION=…]",
+     "mainstay stonith sbd enable device=/dev/disk/by-id/scsi-sbd1 watchdog=/dev/watchdog",
      enable_sbd, kSbdEnableOptions},
-    {"disable", "Do without it", "", disable_sbd, kOfReached},
-    {"status", "Show where it runs, and the messages on the disks", "", show_sbd_state,
-     kSbdStatusOptions},
-    {"config", "Show its settings on all hosts", "", show_sbd_settings},
-    {.names = "device", .text = "The shared disks", .commands = kSbdDeviceCommands},
-    {.names = "watchdog", .text = "What resets a host", .commands = kSbdWatchdogCommands},
+    {"disable",
+     "Disable sbd on all nodes\n"
+     "The change takes effect when the cluster is restarted.",
+     "", "mainstay stonith sbd disable", disable_sbd, kOfReached},
+    {"status", "Show the status of sbd on each node and the messages on the disks", "",
+     "mainstay stonith sbd status", show_sbd_state, kSbdStatusOptions},
+    {"config", "Show the sbd configuration of all nodes", "", "mainstay stonith sbd config",
+     show_sbd_settings},
+    {.names = "device",
+     .text = "Initialize shared disks and write sbd messages",
+     .commands = kSbdDeviceCommands},
+    {.names = "watchdog",
+     .text = "List and test watchdog devices",
+     .commands = kSbdWatchdogCommands},
 });
 
 constexpr auto kStonithSbdCommands = command_table({
-    {.names = "sbd",
-     .text = "Hosts that switch each other off by a shared disk",
-     .commands = kSbdCommands},
+    with_heading("Storage-based fencing",
+                 {.names = "sbd",
+                  .text = "Manage sbd, which fences nodes through a shared disk and a watchdog",
+                  .commands = kSbdCommands}),
 });
 
 }  // namespace

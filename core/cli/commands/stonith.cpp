@@ -57,7 +57,9 @@ Result<CommandResult> update_disks(const Snapshot& at, const CommandArgs& reques
   const pugi::xml_node device =
       request.args.empty() ? pugi::xml_node() : cib_edit::find_resource(at.cib, request.args[0]);
   if (request.args.size() < 3 || !cib_edit::is_device(device)) {
-    return usage_error("wants a fencing device, and set, add or remove with paths");
+    return usage_error(
+        "'stonith update-scsi-devices' requires the ID of a fence device, followed by 'set', 'add' "
+        "or 'remove' and at least one path");
   }
   std::set<std::string> disks;
   const std::string now = cib_edit::nvpair_value(device, "instance_attributes", "devices");
@@ -76,8 +78,9 @@ Result<CommandResult> update_disks(const Snapshot& at, const CommandArgs& reques
     }
   }
   return fail(Errc::unsupported,
-              formatted("disks cannot be changed without unfencing all hosts anew, which restarts "
-                        "what needs them. To do that: mainstay stonith update {} devices={}",
+              formatted("cannot change the disks without unfencing all nodes again, which restarts "
+                        "the resources that require unfencing. To accept the restart, run: "
+                        "mainstay stonith update {} devices={}",
                         request.args[0], join(Strings(disks.begin(), disks.end()), ",")));
 }
 
@@ -110,48 +113,75 @@ Result<CommandResult> level_verify(const Snapshot& at, const CommandArgs& /*aske
 }
 
 constexpr auto kLevelCommands = command_table({
-    {"add", "The devices that together fence a node, at this level",
-     "LEVEL TARGET DEVICE…; TARGET: NODE, regexp%PATTERN or attrib%NAME=VALUE", level_add},
-    {"remove,delete", "Remove a level", "LEVEL [target TARGET] [stonith DEVICE…]", level_remove},
-    {"clear", "Remove all levels, or those of a target or of devices",
-     "[target TARGET] [stonith DEVICE…]", level_clear},
-    {"config", "Show the levels", "", level_config, kFormatOptions},
-    {"verify", "Check that the nodes and devices of all levels exist", "", level_verify},
+    {"add",
+     "Add a fencing level\n"
+     "Levels are tried in ascending order. A level succeeds if all of its devices succeed. TARGET "
+     "is a node name, regexp%PATTERN or attrib%NAME=VALUE.",
+     "LEVEL TARGET DEVICE…", "mainstay stonith level add 1 node1 ipmi-node1", level_add},
+    {"remove,delete", "Remove a fencing level", "LEVEL [target TARGET] [stonith DEVICE…]",
+     "mainstay stonith level remove 1 target node1", level_remove},
+    {"clear", "Remove all fencing levels, or those of a target or of devices",
+     "[target TARGET] [stonith DEVICE…]", "mainstay stonith level clear target node1", level_clear},
+    {"config", "Show the fencing levels", "", "mainstay stonith level config", level_config,
+     kFormatOptions},
+    {"verify", "Check that the nodes and devices of all fencing levels exist", "",
+     "mainstay stonith level verify", level_verify},
 });
 
 constexpr std::array kShowDeviceOptions = {kOutputFormat, kVerbose[0]};
 
 constexpr auto kStonithCommands = command_table({
-    {"status", "Show the devices and where they run", "[ID] [node=NODE]", device_status,
-     kRunningOnly},
-    {"update-scsi-devices", "Tell how the disks of fence_scsi or fence_mpath are changed",
-     "ID set PATH… | [add PATH…] [remove PATH…]", update_disks, kOfReached},
-    {.names = "enable",
-     .text = "Use devices again",
-     .args = "ID [ID]…",
-     .run = use_device,
-     .can_wait = true},
+    with_heading("Enable and disable fence devices",
+                 {.names = "enable",
+                  .text = "Enable fence devices",
+                  .args = "ID [ID]…",
+                  .example = "mainstay stonith enable ipmi-node1",
+                  .run = use_device,
+                  .can_wait = true}),
     {.names = "disable",
-     .text = "Do not use devices for fencing",
+     .text = "Disable fence devices so that the cluster does not use them",
      .args = "ID [ID]…",
+     .example = "mainstay stonith disable ipmi-node1",
      .run = leave_device,
      .can_wait = true},
-    {"config", "Show how devices are configured", "[ID]…", show_devices, kShowDeviceOptions},
-    {.names = "level",
-     .text = "Which devices are used first",
-     .run = level_config,
-     .options = kFormatOptions,
-     .commands = kLevelCommands},
+    with_heading(
+        "Show fence devices",
+        {"status", "Show the fence devices and the nodes that they run on", "[ID] [node=NODE]",
+         "mainstay stonith status\n"
+         "mainstay stonith status ipmi-node1",
+         device_status, kRunningOnly}),
+    {"config", "Show the configuration of fence devices", "[ID]…",
+     "mainstay stonith config ipmi-node1", show_devices, kShowDeviceOptions},
+    with_heading("Fencing topology",
+                 {.names = "level",
+                  .text = "Show or change the fencing levels, the order in which devices are tried",
+                  .example = "mainstay stonith level",
+                  .run = level_config,
+                  .options = kFormatOptions,
+                  .commands = kLevelCommands}),
+    with_heading("SCSI fencing",
+                 {"update-scsi-devices",
+                  "Print the command that changes the disks of fence_scsi or fence_mpath\n"
+                  "Unlike pcs, mainstay cannot change the disks without restarting the resources "
+                  "that require unfencing. This command changes nothing: it fails and prints the "
+                  "equivalent 'stonith update' command.",
+                  "ID set PATH…\n"
+                  "ID [add PATH…] [remove PATH…]",
+                  "mainstay stonith update-scsi-devices scsi-fence add /dev/disk/by-id/scsi-data2",
+                  update_disks, kOfReached}),
 });
 
 }  // namespace
 
 Command stonith_command() {
   static const std::vector<Command> all =
-      joined({kStonithCommands, stonith_device_commands(), stonith_sbd_commands(),
+      joined({stonith_device_commands(), kStonithCommands, stonith_sbd_commands(),
               common_resource_commands()});
   return {.names = "stonith",
-          .text = "Manage fencing devices, fence nodes",
+          .text =
+              "Manage fence devices and fence nodes\n"
+              "Without a subcommand, the command shows the status of the fence devices.",
+          .example = "mainstay stonith",
           .run = device_status,
           .options = kRunningOnly,
           .commands = all};

@@ -66,7 +66,9 @@ int list_fence_agents(const Invocation& invocation) {
 
 int describe_fence_agent(const Invocation& invocation) {
   if (invocation.args.size() != 1) {
-    return print_usage_error("which agent? `mainstay stonith list` knows them");
+    return print_usage_error(
+        "'stonith describe' requires the name of one fence agent. Use 'mainstay stonith list' to "
+        "list the agents");
   }
   const auto info = invocation.agents().describe({"stonith", "", invocation.args[0]});
   if (!info) {
@@ -78,7 +80,7 @@ int describe_fence_agent(const Invocation& invocation) {
 
 int fence_node(const Invocation& invocation) {
   if (invocation.args.size() != 1) {
-    return print_usage_error("which node is to be fenced?");
+    return print_usage_error("'stonith fence' requires exactly one node name");
   }
   const std::string& node = invocation.args[0];
   const auto done =
@@ -108,11 +110,13 @@ bool is_confirmed(const std::string& node) {
 
 int confirm_node_off(const Invocation& invocation) {
   if (invocation.args.size() != 1) {
-    return print_usage_error("which node is off?");
+    return print_usage_error("'stonith confirm' requires exactly one node name");
   }
   const std::string& node = invocation.args[0];
   if (!invocation.force && !is_confirmed(node)) {
-    return print_error(fail(Errc::invalid_input, "nothing was confirmed"));
+    return print_error(
+        fail(Errc::invalid_input,
+             "canceled: the node was not confirmed as fenced. Use --force to skip the question"));
   }
   if (const auto done = invocation.cib().confirm_fenced(node); !done) {
     return print_error(done.error());
@@ -129,7 +133,9 @@ int forget_history(const Invocation& invocation) {
 
 Result<CommandResult> show_history(const Snapshot& at, const CommandArgs& request) {
   if (!at.cluster) {
-    return fail(Errc::unsupported, "a file has no history of fencing");
+    return fail(Errc::unsupported,
+                "cannot show the fencing history: a CIB file does not contain it. Run the command "
+                "without -f on a cluster node");
   }
   const std::string node = request.args.empty() ? "" : request.args[0];
   std::string text;
@@ -145,55 +151,90 @@ Result<CommandResult> show_history(const Snapshot& at, const CommandArgs& reques
 }
 
 constexpr auto kCreateDeviceOptions = std::to_array<OptionSpec>({
-    {"--disabled", "Do not use it yet", OptionSpec::Kind::flag},
-    {"--group", "Put it into this group, made if need be"},
-    {"--before", "In the group: in front of this member"},
-    {"--after", "In the group: behind this member"},
+    {"--disabled", "Create the fence device disabled", OptionSpec::Kind::flag},
+    {"--group",
+     "Add the fence device to the group with this ID; the group is created if necessary"},
+    {"--before", "With --group: insert the fence device before the member with this ID"},
+    {"--after", "With --group: insert the fence device after the member with this ID"},
     kAgentValidation,
-    {"--no-default-ops", "Only its monitor: it never has others", OptionSpec::Kind::flag},
+    {"--no-default-ops",
+     "Accepted for compatibility with pcs; a fence device gets only a monitor operation by default",
+     OptionSpec::Kind::flag},
 });
 
 constexpr std::array kUpdateDeviceOptions = {kAgentValidation};
 
 constexpr auto kFenceOptions = std::to_array<OptionSpec>({
-    {"--off", "Switch it off and leave it off", OptionSpec::Kind::flag},
+    {"--off", "Power off the node instead of rebooting it", OptionSpec::Kind::flag},
 });
 
 constexpr auto kHistoryVerbs = command_table({
-    {"show", "Show it", "[NODE]", show_history},
-    {"cleanup", "Forget what is over; failures count anew", "[NODE]", remote(forget_history)},
-    {"update", "Show it: all nodes know the same", "[NODE]", show_history},
+    {"show", "Show the fencing history of all nodes or of one node", "[NODE]",
+     "mainstay stonith history show node2", show_history},
+    {"cleanup", "Clear the fencing history and retry failed fencing operations", "[NODE]",
+     "mainstay stonith history cleanup node2", remote(forget_history)},
+    {"update", "Show the fencing history; it is always synchronized between the nodes", "[NODE]",
+     "mainstay stonith history update", show_history},
 });
 
 constexpr auto kStonithDeviceCommands = command_table({
-    {.names = "create",
-     .text = "Create a fencing device",
-     .args = "ID AGENT [NAME=VALUE]… [op OPERATION [NAME=VALUE]…]… [meta NAME=VALUE…]",
-     .run = remote_with_dry_run(create_device),
-     .options = kCreateDeviceOptions,
-     .can_wait = true},
+    with_heading(
+        "Fence nodes",
+        {"fence",
+         "Fence a node immediately\n"
+         "The node is rebooted, unless --off is given. Its resources are not stopped first.",
+         "NODE",
+         "mainstay stonith fence node2\n"
+         "mainstay stonith fence node2 --off",
+         remote(fence_node), kFenceOptions}),
+    {"confirm",
+     "Confirm that you have powered off a node manually\n"
+     "Warning: run this command only after verifying that the node is powered off. The cluster "
+     "treats the node as fenced and immediately starts its resources elsewhere. If the node is "
+     "still running, shared data can be corrupted. --force skips the confirmation prompt.",
+     "NODE", "mainstay stonith confirm node2", remote(confirm_node_off)},
+    {.names = "history",
+     .text = "Show or clear the history of fencing operations",
+     .args = "[show|cleanup|update] [NODE]",
+     .example = "mainstay stonith history",
+     .run = show_history,
+     .verbs = kHistoryVerbs},
+    with_heading("Fence agents",
+                 {"list",
+                  "List the installed fence agents\n"
+                  "With FILTER, the command lists only agents whose name contains that text.",
+                  "[FILTER]",
+                  "mainstay stonith list\n"
+                  "mainstay stonith list ipmi",
+                  remote(list_fence_agents), kListSwitches}),
+    {"describe", "Show the description and parameters of a fence agent", "AGENT",
+     "mainstay stonith describe fence_ipmilan", remote(describe_fence_agent), kVerbose},
+    with_heading(
+        "Configure fence devices",
+        {.names = "create",
+         .text = "Create a fence device\n"
+                 "NAME=VALUE sets a parameter of the fence agent; 'stonith describe' lists them. "
+                 "pcmk_host_list or pcmk_host_map names the nodes that the device can fence.",
+         .args = "ID AGENT [NAME=VALUE]… [op OPERATION [NAME=VALUE]…]… [meta NAME=VALUE…]",
+         .example = "mainstay stonith create ipmi-node1 fence_ipmilan ip=192.0.2.101 "
+                    "username=admin password=secret lanplus=1 pcmk_host_list=node1",
+         .run = remote_with_dry_run(create_device),
+         .options = kCreateDeviceOptions,
+         .can_wait = true}),
     {.names = "update",
-     .text = "Change a device",
-     .args = "ID [NAME=VALUE]… [meta NAME=VALUE…]; an empty VALUE removes",
+     .text = "Change the parameters or meta attributes of a fence device\n"
+             "An empty VALUE removes the parameter or attribute.",
+     .args = "ID [NAME=VALUE]… [meta NAME=VALUE…]",
+     .example = "mainstay stonith update ipmi-node1 pcmk_delay_base=5s",
      .run = remote_with_dry_run(update_device),
      .options = kUpdateDeviceOptions,
      .can_wait = true},
     {.names = "delete,remove",
-     .text = "Delete devices",
+     .text = "Delete fence devices",
      .args = "ID [ID]…",
+     .example = "mainstay stonith delete ipmi-node1",
      .run = remote_with_dry_run(delete_devices),
      .can_wait = true},
-    {"list", "List the installed fence agents", "[FILTER]", remote(list_fence_agents),
-     kListSwitches},
-    {"describe", "Show what an agent understands", "AGENT", remote(describe_fence_agent), kVerbose},
-    {"fence", "Reboot a node by its device, at once", "NODE", remote(fence_node), kFenceOptions},
-    {"confirm", "Say that a node is off, after you have switched it off by hand", "NODE",
-     remote(confirm_node_off)},
-    {.names = "history",
-     .text = "Show who was fenced, by whom and why not",
-     .args = "[show|cleanup|update] [NODE]",
-     .run = show_history,
-     .verbs = kHistoryVerbs},
 });
 
 }  // namespace

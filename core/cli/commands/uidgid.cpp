@@ -71,7 +71,9 @@ Result<Options> read_uidgid(const Strings& args) {
       return std::isalnum(c) != 0 || c == '_' || c == '-' || c == '.';
     });
     if ((name != "uid" && name != "gid") || value.empty() || !is_name) {
-      return fail(Errc::invalid_input, "write uid=UID gid=GID, or one of them");
+      return fail(Errc::invalid_input,
+                  "this command requires uid=UID, gid=GID or both. A value may contain letters, "
+                  "digits, '_', '-' and '.'");
     }
   }
   return who->empty() ? Result<Options>(fail(Errc::invalid_input, "you must set either uid or gid"))
@@ -117,16 +119,23 @@ int remove_uidgid(const Invocation& invocation) {
 }
 
 constexpr auto kUidgidCommands = command_table({
-    {"add", "Let somebody speak with corosync, from its next start on", "[uid=UID] [gid=GID]",
-     add_uidgid},
-    {"delete,remove", "Do no longer let him", "[uid=UID] [gid=GID]", remove_uidgid},
+    {"add",
+     "Allow a user or group to access corosync on the local node\n"
+     "The change takes effect at the next start of corosync.",
+     "[uid=UID] [gid=GID]", "mainstay cluster uidgid add uid=hacluster gid=haclient", add_uidgid},
+    {"delete,remove", "Remove the corosync access of a user or group on the local node",
+     "[uid=UID] [gid=GID]", "mainstay cluster uidgid delete uid=hacluster gid=haclient",
+     remove_uidgid},
 });
 
 constexpr auto kClusterUidgidCommands = command_table({
-    {.names = "uidgid",
-     .text = "Show who besides root may speak with this host's corosync",
-     .run = show_uidgids,
-     .commands = kUidgidCommands},
+    with_heading("Corosync access",
+                 {.names = "uidgid",
+                  .text = "Show or change the users and groups that may access the local corosync\n"
+                          "The root user always has access.",
+                  .example = "mainstay cluster uidgid",
+                  .run = show_uidgids,
+                  .commands = kUidgidCommands}),
 });
 
 }  // namespace
