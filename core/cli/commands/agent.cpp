@@ -32,7 +32,10 @@ const char* outcome_text(Outcome outcome) {
 }
 
 std::string finding_text(const Finding& finding) {
-  return formatted("{:<8}  {}{}{}\n", outcome_text(finding.verdict.outcome), finding.claim,
+  // The JSON output keeps its released value for a skipped check.
+  const Outcome outcome = finding.verdict.outcome;
+  return formatted("{:<8}  {}{}{}\n",
+                   outcome == Outcome::left_out ? "skipped" : outcome_text(outcome), finding.claim,
                    finding.verdict.detail.empty() ? "" : ": ", finding.verdict.detail);
 }
 
@@ -72,7 +75,7 @@ int report(const Invocation& invocation, const TestedAgent& agent) {
   if (invocation.has("json")) {
     print(findings_json(agent, *findings));
   } else {
-    print(formatted("{} checks: {} ok, {} failed, {} left out\n", findings->size(),
+    print(formatted("{} checks: {} ok, {} failed, {} skipped\n", findings->size(),
                     count(*findings, Outcome::held), failed, count(*findings, Outcome::left_out)));
   }
   return failed == 0 ? kDone : kFailed;
@@ -81,8 +84,7 @@ int report(const Invocation& invocation, const TestedAgent& agent) {
 int test_agent(const Invocation& invocation) {
   const Words& words = invocation.args;
   if (words.empty()) {
-    print_error("agent test wants an agent; see --help");
-    return kBadUsage;
+    return print_usage_error("'agent test' requires an agent name or a plugin file");
   }
   const auto second = std::find(words.begin() + 1, words.end(), "second");
   const auto parameters = parse_options(Words(words.begin() + 1, second));
@@ -110,15 +112,15 @@ Status write_files(const std::string& directory, const std::map<std::string, std
   for (const auto& [name, text] : files) {
     std::error_code ignored;
     if (std::filesystem::exists(std::filesystem::symlink_status(folder / name, ignored))) {
-      return fail(Errc::invalid_input, (folder / name).string() +
-                                           " is there already and is not overwritten; choose "
-                                           "another --directory");
+      return fail(Errc::invalid_input,
+                  "cannot create the project: " + (folder / name).string() +
+                      " already exists. Choose another directory with --directory");
     }
   }
   std::error_code failure;
   std::filesystem::create_directories(folder, failure);
   if (failure) {
-    return Error{failure, "directory " + directory + ": " + failure.message()};
+    return Error{failure, "cannot create directory " + directory + ": " + failure.message()};
   }
   for (const auto& [name, text] : files) {
     std::ofstream out(folder / name);
@@ -132,8 +134,7 @@ Status write_files(const std::string& directory, const std::map<std::string, std
 
 int new_agent(const Invocation& invocation) {
   if (invocation.args.size() != 1) {
-    print_error("agent new wants one name; see --help");
-    return kBadUsage;
+    return print_usage_error("'agent new' requires exactly one agent name");
   }
   const std::string& name = invocation.args.front();
   const std::string provider =
@@ -147,8 +148,8 @@ int new_agent(const Invocation& invocation) {
   if (const Status written = write_files(directory, *files); !written) {
     return print_error(written.error());
   }
-  print(formatted("{}: the agent ocf:{}:{}, ready to build. Go on with:\n\n", directory, provider,
-                  name));
+  print(formatted("Created the project {} for the agent ocf:{}:{}. To build and test it, run:\n\n",
+                  directory, provider, name));
   print(
       formatted("    cd {}\n    cmake -B build && cmake --build build\n"
                 "    ctest --test-dir build --output-on-failure\n",
@@ -157,32 +158,44 @@ int new_agent(const Invocation& invocation) {
 }
 
 constexpr auto kNewSwitches = std::to_array<OptionSpec>({
-    {"--directory", "Where to put it; ./NAME if not given"},
-    {"--provider", "Whose agent it is; local if not given"},
+    {"--directory", "Directory for the project (default: ./NAME)"},
+    {"--provider", "OCF provider name of the agent (default: local)"},
 });
 
 constexpr auto kTestSwitches = std::to_array<OptionSpec>({
-    {"--script", "The script, even if there is a native agent", OptionSpec::Kind::flag},
+    {"--script", "Test the script, even if a native agent is installed", OptionSpec::Kind::flag},
     kJson,
 });
 
 constexpr auto kAgentCommands = command_table({
-    {"new", "Write the project of a new agent: source, build, test, README",
-     "NAME, the agent's type", new_agent, kNewSwitches},
-    {"test",
-     "Test an agent: start, monitor, promote, stop a resource of it many "
-     "times, here and now. "
-     "The cluster does not take part; what runs already is not touched",
-     "FILE.so|CLASS:[PROVIDER:]TYPE [NAME=VALUE]… [second NAME=VALUE…]: "
-     "parameters, and those of "
-     "a second instance that differ",
-     test_agent, kTestSwitches},
+    {.names = "new",
+     .text = "Create a project for a new native resource agent\n"
+             "The project contains source code, a build file, a test and a README. NAME becomes "
+             "the type in ocf:PROVIDER:NAME. Existing files are never overwritten.",
+     .args = "NAME",
+     .example = "mainstay agent new myapp\n"
+                "mainstay agent new myapp --provider acme --directory myapp-agent",
+     .run = new_agent,
+     .options = kNewSwitches},
+    {.names = "test",
+     .text = "Run conformance checks against a resource agent\n"
+             "The checks start, monitor, promote and stop a test resource many times on this host. "
+             "The cluster is not involved, and a resource that is already running is not touched.\n"
+             "AGENT is CLASS:[PROVIDER:]TYPE, and FILE.so is a native agent plugin. NAME=VALUE "
+             "sets a resource parameter. After 'second', give the parameters that differ for a "
+             "second instance.",
+     .args = "AGENT [NAME=VALUE]… [second NAME=VALUE…]\n"
+             "FILE.so [NAME=VALUE]… [second NAME=VALUE…]",
+     .example = "mainstay agent test ocf:heartbeat:Dummy\n"
+                "mainstay agent test ocf:heartbeat:IPaddr2 ip=192.0.2.10 second ip=192.0.2.11",
+     .run = test_agent,
+     .options = kTestSwitches},
 });
 
 }  // namespace
 
 Command agent_command() {
-  return {.names = "agent", .text = "Write and test resource agents", .commands = kAgentCommands};
+  return {.names = "agent", .text = "Create and test resource agents", .commands = kAgentCommands};
 }
 
 }  // namespace mainstay::cli

@@ -26,8 +26,7 @@ std::string language() {
 
 int describe_agent(const Invocation& invocation) {
   if (invocation.args.size() != 1) {
-    print_error("resource describe wants one agent; see --help");
-    return kBadUsage;
+    return print_usage_error("'resource describe' requires exactly one agent name");
   }
   const AgentDescriptions agents = invocation.agents();
   const auto name = agents.complete(invocation.args[0]);
@@ -146,19 +145,43 @@ int providers(const Invocation& invocation) {
   return list_part(invocation, true);
 }
 
-constexpr auto kDescribeAgentSwitches =
-    std::to_array<OptionSpec>({{"--json", "For programs", OptionSpec::Kind::flag},
-                               {"--full", "All is described anyhow", OptionSpec::Kind::flag}});
+constexpr auto kDescribeAgentSwitches = std::to_array<OptionSpec>(
+    {{"--json", "Output JSON", OptionSpec::Kind::flag},
+     {"--full", "Accepted for compatibility with pcs; has no effect", OptionSpec::Kind::flag}});
 
 constexpr auto kAgentsSwitches = std::to_array<OptionSpec>(
-    {{"--json", "For programs, with fence agents", OptionSpec::Kind::flag}});
+    {{"--json", "Output all agents as JSON, including fence agents; FILTER is ignored",
+      OptionSpec::Kind::flag}});
 
 constexpr auto kResourceAgentCommands = command_table({
-    {"list", "List agents", "[FILTER]", remote(list_agents), kListSwitches},
-    {"agents", "List agents", "[CLASS[:PROVIDER]]", remote(list_types)},
-    {"standards", "List the classes of agents", "", remote(standards)},
-    {"providers", "List the providers of OCF agents", "", remote(providers)},
-    {"describe", "Describe an agent", "AGENT", remote(describe_agent), kDescribeAgentSwitches},
+    with_heading("Resource agents",
+                 {.names = "list",
+                  .text = "List the resource agents installed on this node\n"
+                          "With FILTER, only agents whose full name contains that text are listed.",
+                  .args = "[FILTER]",
+                  .example = "mainstay resource list\n"
+                             "mainstay resource list ocf:heartbeat",
+                  .run = remote(list_agents),
+                  .options = kListSwitches}),
+    {.names = "describe",
+     .text = "Show the description and parameters of a resource agent",
+     .args = "AGENT",
+     .example = "mainstay resource describe ocf:heartbeat:IPaddr2",
+     .run = remote(describe_agent),
+     .options = kDescribeAgentSwitches},
+    {.names = "agents",
+     .text = "List resource agent types, without their class and provider",
+     .args = "[CLASS[:PROVIDER]]",
+     .example = "mainstay resource agents ocf:heartbeat",
+     .run = remote(list_types)},
+    {.names = "standards",
+     .text = "List the available agent classes, such as ocf and systemd",
+     .example = "mainstay resource standards",
+     .run = remote(standards)},
+    {.names = "providers",
+     .text = "List the available OCF providers",
+     .example = "mainstay resource providers",
+     .run = remote(providers)},
 });
 
 }  // namespace
@@ -169,8 +192,13 @@ CommandList resource_agent_commands() {
 
 Command agents_command() {
   return {.names = "agents",
-          .text = "List the agents of this host",
+          .text =
+              "List the resource agents installed on this node\n"
+              "With FILTER, only agents whose full name contains that text are listed.",
           .args = "[FILTER]",
+          .example =
+              "mainstay agents\n"
+              "mainstay agents IPaddr",
           .run = remote(list_agents),
           .options = kAgentsSwitches};
 }

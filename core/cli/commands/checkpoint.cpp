@@ -22,7 +22,7 @@ namespace {
 Result<std::vector<cib_store::Generation>> checkpoints() {
   const std::string directory = std::filesystem::path(kStoredCib).parent_path();
   if (::access(directory.c_str(), R_OK | X_OK) != 0 && errno != ENOENT) {
-    return fail_errno("read " + directory);
+    return fail_errno("cannot read the checkpoints in " + directory);
   }
   return cib_store::past_generations(directory);
 }
@@ -39,9 +39,11 @@ Result<cib::Document> checkpoint(const Invocation& invocation, const std::string
   }
   const auto found = std::ranges::find_if(
       *all, [&](const cib_store::Generation& each) { return std::to_string(each.number) == word; });
-  auto loaded = found == all->end() ? fail(Errc::not_found, "there is no checkpoint '" + word +
-                                                                "': mainstay config checkpoint")
-                                    : cib_store::load_generation(found->path);
+  auto loaded = found == all->end()
+                    ? fail(Errc::not_found, "checkpoint '" + word +
+                                                "' does not exist on this node. List the "
+                                                "checkpoints with 'mainstay config checkpoint'")
+                    : cib_store::load_generation(found->path);
   return loaded ? Result<cib::Document>(std::move(loaded->document)) : loaded.error();
 }
 
@@ -73,7 +75,7 @@ int list_checkpoints(const Invocation& /*invocation*/) {
 
 int view_checkpoint(const Invocation& invocation) {
   if (invocation.args.size() != 1) {
-    return print_usage_error("which checkpoint?");
+    return print_usage_error("'config checkpoint view' requires exactly one checkpoint number");
   }
   const auto text = checkpoint_text(invocation, invocation.args[0]);
   print(text.value_or(""));
@@ -83,16 +85,19 @@ int view_checkpoint(const Invocation& invocation) {
 int compare_checkpoints(const Invocation& invocation) {
   const Strings& args = invocation.args;
   if (args.size() != 2) {
-    return print_usage_error("config checkpoint diff wants two: numbers, or live");
+    return print_usage_error(
+        "'config checkpoint diff' requires two arguments, each a checkpoint number or 'live'");
   }
   const TemporaryDirectory directory;
   Strings diff = {"diff", "--unchanged-line-format=  %L", "--old-line-format=- %L",
                   "--new-line-format=+ %L"};
   Strings names;
   for (const std::string& word : args) {
-    const auto text = directory.path().empty()
-                          ? fail(Errc::unavailable, "there is no room for temporary files")
-                          : checkpoint_text(invocation, word);
+    const auto text =
+        directory.path().empty()
+            ? fail(Errc::unavailable,
+                   "cannot compare the checkpoints: cannot create a temporary directory")
+            : checkpoint_text(invocation, word);
     diff.push_back(formatted("{}/{}", directory.path(), names.size()));
     if (const Status written = text ? write_file(diff.back(), *text) : text.error(); !written) {
       return print_error(written.error());
@@ -109,7 +114,7 @@ int compare_checkpoints(const Invocation& invocation) {
 
 int restore_checkpoint(const Invocation& invocation) {
   if (invocation.args.size() != 1) {
-    return print_usage_error("which checkpoint?");
+    return print_usage_error("'config checkpoint restore' requires exactly one checkpoint number");
   }
   auto past = checkpoint(invocation, invocation.args[0]);
   const auto now = past ? invocation.cib().load() : past.error();
@@ -122,18 +127,33 @@ int restore_checkpoint(const Invocation& invocation) {
 }
 
 constexpr auto kCheckpointCommands = command_table({
-    {"view", "Show one as text", "NUMBER", view_checkpoint},
-    {"diff", "Show what differs between two", "NUMBER|live NUMBER|live", compare_checkpoints},
-    {.names = "restore",
-     .text = "Make one the configuration again",
+    {.names = "view",
+     .text = "Show the configuration of a checkpoint",
      .args = "NUMBER",
+     .example = "mainstay config checkpoint view 12",
+     .run = view_checkpoint},
+    {.names = "diff",
+     .text = "Show the differences between two checkpoints\n"
+             "Use 'live' for the current configuration.",
+     .args = "NUMBER|live NUMBER|live",
+     .example = "mainstay config checkpoint diff 12 live",
+     .run = compare_checkpoints},
+    {.names = "restore",
+     .text = "Replace the cluster configuration with a checkpoint\n"
+             "The cluster applies the restored configuration immediately, which can stop or move "
+             "resources.",
+     .args = "NUMBER",
+     .example = "mainstay config checkpoint restore 12",
      .run = restore_checkpoint,
      .can_wait = true},
 });
 
 constexpr auto kConfigCheckpointCommands = command_table({
     {.names = "checkpoint",
-     .text = "List the earlier configurations that this host has kept",
+     .text = "List, compare and restore earlier configurations\n"
+             "A checkpoint is an earlier configuration that this node saved automatically. Without "
+             "a subcommand, the checkpoints are listed.",
+     .example = "mainstay config checkpoint",
      .run = list_checkpoints,
      .commands = kCheckpointCommands},
 });

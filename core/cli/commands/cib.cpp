@@ -39,9 +39,9 @@ Result<FileAndScope> read_scope(const Invocation& invocation) {
         !cib::is_one_of(value, {"acls", "alerts", "configuration", "constraints", "crm_config",
                                 "fencing-topology", "nodes", "op_defaults", "resources",
                                 "rsc_defaults", "tags"})) {
-      return fail(
-          Errc::invalid_input,
-          "invalid CIB scope '" + value + "': configuration, or a section of it such as resources");
+      return fail(Errc::invalid_input,
+                  "invalid CIB scope '" + value +
+                      "'. Use 'configuration' or one of its sections, such as 'resources'");
     }
     if (name == "scope" || name == "diff-against") {
       (name == "scope" ? request.scope : request.original) = value;
@@ -121,10 +121,11 @@ Status push_whole(const Invocation& invocation, cib::Document saved, const std::
     if (!any_version && is_older(saved.version(), present->cib.version())) {
       return fail(
           Errc::conflict,
-          formatted("{} has version {}, the cluster's configuration has {}: it was changed "
-                    "meanwhile. Repeat your change on a fresh copy, or put the file back as it "
-                    "is: mainstay cluster cib-push {} --config",
-                    file, saved.version().text(), present->cib.version().text(), file));
+          formatted(
+              "cannot push {}: the cluster configuration has changed since the file was saved "
+              "(file version {}, cluster version {}). Repeat your change on a fresh copy, or "
+              "overwrite the newer configuration with: mainstay cluster cib-push {} --config",
+              file, saved.version().text(), present->cib.version().text(), file));
     }
   }
   Status replaced = any_version ? invocation.cib().overwrite(std::move(saved))
@@ -157,7 +158,8 @@ int push_file(const Invocation& invocation, const FileAndScope& request) {
 int push(const Invocation& invocation) {
   const auto request = read_scope(invocation);
   if (!request || request->files.size() != 1) {
-    return request ? print_usage_error("push wants one file") : print_error(request.error());
+    return request ? print_usage_error("pushing a CIB requires exactly one file")
+                   : print_error(request.error());
   }
   return push_file(invocation, *request);
 }
@@ -165,7 +167,8 @@ int push(const Invocation& invocation) {
 int save(const Invocation& invocation) {
   const auto request = read_scope(invocation);
   if (!request || request->files.size() > 1) {
-    return request ? print_usage_error("cib wants at most one file") : print_error(request.error());
+    return request ? print_usage_error("'cluster cib' accepts at most one file")
+                   : print_error(request.error());
   }
   const auto snapshot = invocation.cib().load();
   if (!snapshot) {
@@ -175,7 +178,8 @@ int save(const Invocation& invocation) {
                                   ? snapshot->cib.root().child("configuration")
                                   : cib_edit::section(snapshot->cib, request->scope.c_str());
   if (!request->scope.empty() && !part) {
-    return print_error(fail(Errc::not_found, "the configuration has no " + request->scope));
+    return print_error(
+        fail(Errc::not_found, "the configuration has no '" + request->scope + "' section"));
   }
   std::string text = request->scope.empty() ? snapshot->cib.text() : "";
   if (!request->scope.empty()) {
@@ -207,7 +211,7 @@ int edit(const Invocation& invocation) {
   }
   if (*edited != 0 || *before == *after) {
     print_notice(*edited == 0 ? "CIB not updated, no changes detected"
-                              : "Error: the editor has failed");
+                              : "Error: CIB not updated: the editor exited with an error");
     return *edited == 0 ? kDone : kFailed;
   }
   // A section has no version that would reveal the changes that others made during the editing, so
@@ -221,9 +225,9 @@ int edit(const Invocation& invocation) {
   }
   const int pushed = push_file(file, request);
   if (pushed != kDone && write_file(kKept, *after, 0600)) {
-    print_notice(
-        formatted("What you have written is kept: mend {}, then: mainstay cluster cib-push {}",
-                  kKept, kKept));
+    print_notice(formatted(
+        "Your changes were saved in {}. Correct the file, then run: mainstay cluster cib-push {}",
+        kKept, kKept));
   }
   return pushed;
 }
@@ -274,30 +278,69 @@ Result<CommandResult> upgrade_cib(const Snapshot& at, const CommandArgs& /*asked
   return answer(std::move(change));
 }
 
-constexpr auto kConfigOnly = std::to_array<OptionSpec>(
-    {{"--config", "The configuration alone, whatever its version", OptionSpec::Kind::flag}});
+constexpr auto kConfigOnly =
+    std::to_array<OptionSpec>({{"--config",
+                                "Use only the configuration section, like scope=configuration. A "
+                                "push then skips the version check",
+                                OptionSpec::Kind::flag}});
+
+constexpr const char* kVerifyText =
+    "Check the cluster configuration, or a CIB file, for errors\n"
+    "The exit code is 0 if there are no errors and no warnings. It is 78 if there are errors or "
+    "warnings: warnings alone also give exit code 78. It is 1 if the configuration cannot be read.";
 
 constexpr auto kClusterCibCommands = command_table({
-    {"cib", "Show the configuration, or write it to a file", "[FILE] [scope=SECTION]", save,
-     kConfigOnly},
+    with_heading("Cluster configuration (CIB)",
+                 {.names = "cib",
+                  .text = "Print the CIB as XML, or save it to a file\n"
+                          "SECTION is configuration, acls, alerts, constraints, crm_config, "
+                          "fencing-topology, nodes, op_defaults, resources, rsc_defaults or tags.",
+                  .args = "[FILE] [scope=SECTION]",
+                  .example = "mainstay cluster cib cib.xml\n"
+                             "mainstay cluster cib scope=resources",
+                  .run = save,
+                  .options = kConfigOnly}),
     {.names = "cib-push",
-     .text =
-         "Replace the configuration by a file's; with --config also by one that was saved long ago",
-     .args =
-         "FILE [scope=SECTION | diff-against=FILE]: the latter only what differs from that file",
+     .text = "Replace the cluster configuration with the contents of a CIB file\n"
+             "A file that is older than the cluster configuration is rejected, unless you use "
+             "--config or --force.\n"
+             "With scope=SECTION, only that section is replaced. With diff-against=ORIGINAL, only "
+             "the differences between the file ORIGINAL and FILE are applied, so other changes "
+             "made in the meantime are preserved.",
+     .args = "FILE [scope=SECTION]\n"
+             "FILE diff-against=ORIGINAL",
+     .example = "mainstay cluster cib-push cib.xml --config\n"
+                "mainstay cluster cib-push new.xml diff-against=cib.xml",
      .run = push,
      .options = kConfigOnly,
      .can_wait = true},
-    {"cib-upgrade", "Name the newest schema in the configuration", "", upgrade_cib},
-    {"edit", "Change the configuration in $EDITOR", "[scope=SECTION]", edit, kConfigOnly},
-    {"verify", "Check the configuration of the cluster or a file", "[FILE]", verify, kVerifyAll},
+    {.names = "cib-upgrade",
+     .text = "Upgrade the CIB to the latest schema version",
+     .example = "mainstay cluster cib-upgrade",
+     .run = upgrade_cib},
+    {.names = "edit",
+     .text = "Edit the CIB in $EDITOR and push the result\n"
+             "The default editor is vi. If the push fails, your version is saved as cib.edited.xml "
+             "in the current directory.",
+     .args = "[scope=SECTION]",
+     .example = "mainstay cluster edit scope=resources",
+     .run = edit,
+     .options = kConfigOnly},
+    {.names = "verify",
+     .text = kVerifyText,
+     .args = "[FILE]",
+     .example = "mainstay cluster verify",
+     .run = verify,
+     .options = kVerifyAll},
 });
 
 constexpr auto kCibCommands = command_table({
     {.names = "push",
-     .text = "Replace the configuration by a file's; with --force even if it is an "
-             "older one",
+     .text =
+         "Replace the cluster configuration with the contents of a CIB file\n"
+         "A file that is older than the cluster configuration is rejected, unless you use --force.",
      .args = "FILE",
+     .example = "mainstay cib push cib.xml",
      .run = push,
      .can_wait = true},
 });
@@ -310,15 +353,19 @@ CommandList cluster_cib_commands() {
 
 Command cib_command() {
   return {.names = "cib",
-          .text = "Show or replace the configuration",
+          .text = "Print the CIB as XML, or replace the configuration",
+          .example = "mainstay cib",
           .run = show_cib,
           .commands = kCibCommands};
 }
 
 Command verify_command() {
   return {.names = "verify",
-          .text = "Check the configuration of the cluster or a file",
+          .text = kVerifyText,
           .args = "[FILE]",
+          .example =
+              "mainstay verify\n"
+              "mainstay verify cib.xml",
           .run = verify};
 }
 

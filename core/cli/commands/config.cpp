@@ -69,11 +69,11 @@ void add_secrets(Files& files) {
 
 int backup(const Invocation& invocation) {
   if (invocation.args.size() > 1) {
-    return print_usage_error("config backup wants at most one file");
+    return print_usage_error("'config backup' accepts at most one file");
   }
   if (invocation.args.empty() && ::isatty(STDOUT_FILENO) != 0) {
     return print_usage_error(
-        "into which file? Or send the output somewhere else than to the terminal");
+        "cannot write the backup archive to a terminal. Specify a file, or redirect the output");
   }
   auto cib = cib_text(invocation);
   if (!cib) {
@@ -113,7 +113,8 @@ Result<Restored> read_backup(const std::string& path, bool here_only) {
   }
   const auto cib_file = files->find(kCib);
   if (cib_file == files->end()) {
-    return fail(Errc::invalid_input, path + ": no backup of a cluster; it has no cib.xml");
+    return fail(Errc::invalid_input,
+                path + " is not a cluster backup: the archive contains no cib.xml");
   }
   const auto cib = cib_edit::parse_replacement(cib_file->second, path + ": cib.xml");
   if (!cib) {
@@ -148,7 +149,7 @@ Result<Restored> read_backup(const std::string& path, bool here_only) {
 
 int restore(const Invocation& invocation) {
   if (invocation.args.size() > 1) {
-    return print_usage_error("config restore wants at most one file");
+    return print_usage_error("'config restore' accepts at most one file");
   }
   const auto restored =
       read_backup(invocation.args.empty() ? "-" : invocation.args[0], invocation.has("local"));
@@ -172,12 +173,12 @@ void add_configurations(const Invocation& invocation, Files& files) {
 
 int collect_report(const Invocation& invocation) {
   if (invocation.args.size() != 1) {
-    return print_usage_error("cluster report wants the name of the archive");
+    return print_usage_error("'cluster report' requires the file name of the archive");
   }
   const std::string path = archive_name(invocation.args[0]);
   if (fs::exists(path) && !invocation.has("overwrite")) {
     return print_error(
-        fail(Errc::already_exists, path + " is there already; --overwrite replaces it"));
+        fail(Errc::already_exists, path + " already exists. Use --overwrite to replace it"));
   }
   const std::string since = invocation.has("from") ? invocation.value_of("from") : "-1day";
   const LocalTime now = local_now();
@@ -201,7 +202,7 @@ int collect_report(const Invocation& invocation) {
   const auto archive = pack(files);
   const Status written = archive ? write_file(path, *archive, 0600) : archive.error();
   if (written) {
-    print_notice("Written to " + path + "; passwords of the configuration are left out");
+    print_notice("Report written to " + path + ". Passwords in the configuration are masked.");
   }
   return written ? kDone : print_error(written.error());
 }
@@ -228,25 +229,51 @@ Result<CommandResult> show_config(const Snapshot& at, const CommandArgs& /*asked
 }
 
 constexpr auto kRestoreOptions = std::to_array<OptionSpec>(
-    {{"--local", "On this host only, not on all of the cluster", OptionSpec::Kind::flag}});
+    {{"--local", "Restore only this node instead of all nodes", OptionSpec::Kind::flag}});
 
 constexpr auto kReportOptions = std::to_array<OptionSpec>({
-    {"--from", R"(Logs from this moment on: "2026-01-31 14:05"; the last day unless given)"},
-    {"--to", "Logs until this moment"},
-    {"--overwrite", "Replace the archive", OptionSpec::Kind::flag},
+    {"--from",
+     "Include logs from this time on, such as '2026-01-31 14:05' (default: 24 hours ago)"},
+    {"--to", "Include logs up to this time (default: now)"},
+    {"--overwrite", "Replace the archive if it exists", OptionSpec::Kind::flag},
 });
 
 constexpr auto kClusterReportCommands = command_table({
-    {"report", "Collect logs and state of all hosts in an archive, without passwords", "FILE",
-     collect_report, kReportOptions},
+    with_heading(
+        "Troubleshooting",
+        {.names = "report",
+         .text = "Collect the logs and state of all nodes in an archive\n"
+                 "Passwords in the configuration are masked. The suffix .tar.bz2 is added to FILE "
+                 "if it is missing.",
+         .args = "FILE",
+         .example =
+             "mainstay cluster report outage --from '2026-01-31 14:00' --to '2026-01-31 15:00'",
+         .run = collect_report,
+         .options = kReportOptions}),
 });
 
 constexpr auto kConfigCommands = command_table({
-    {"show", "Show the whole configuration as text", "", show_config},
-    {"backup", "Save the configuration, corosync.conf and the keys in an archive", "[FILE]",
-     backup},
-    {"restore", "Bring back what such an archive holds, also one of pcs", "[FILE]", restore,
-     kRestoreOptions},
+    {.names = "show",
+     .text = "Show the whole cluster configuration as text",
+     .example = "mainstay config show",
+     .run = show_config},
+    {.names = "backup",
+     .text = "Save the cluster configuration in an archive\n"
+             "The archive contains the CIB, corosync.conf, the corosync authentication key and "
+             "resource secrets, so store it securely. The suffix .tar.bz2 is added to FILE if it "
+             "is missing. Without FILE, the archive is written to standard output.",
+     .args = "[FILE]",
+     .example = "mainstay config backup cluster-backup.tar.bz2",
+     .run = backup},
+    {.names = "restore",
+     .text = "Restore the cluster configuration from an archive\n"
+             "The archive can come from 'mainstay config backup' or 'pcs config backup'. The "
+             "cluster must be stopped on the nodes that are restored. Their current CIB is saved "
+             "as a backup. Without FILE, the archive is read from standard input.",
+     .args = "[FILE]",
+     .example = "mainstay config restore cluster-backup.tar.bz2",
+     .run = restore,
+     .options = kRestoreOptions},
 });
 
 }  // namespace
@@ -258,7 +285,8 @@ CommandList cluster_report_commands() {
 Command config_command() {
   static const std::vector<Command> all = joined({config_checkpoint_commands(), kConfigCommands});
   return {.names = "config",
-          .text = "Show the whole configuration as text; save it, and bring it back",
+          .text = "Show, back up and restore the cluster configuration",
+          .example = "mainstay config",
           .run = show_config,
           .commands = all};
 }

@@ -31,22 +31,24 @@ Result<CommandResult> show_constraints(const Snapshot& at, const CommandArgs& re
 }
 Result<CommandResult> show_references(const Snapshot& at, const CommandArgs& request) {
   return request.args.empty()
-             ? usage_error("constraint ref wants resource ids")
+             ? usage_error("'constraint ref' requires at least one resource ID")
              : Result<CommandResult>(report::references_text(at.cib, request.args));
 }
 Result<CommandResult> remove_constraints(const Snapshot& at, const CommandArgs& request) {
-  return request.args.empty() ? usage_error("constraint delete wants constraint ids")
-                              : answer(cib_edit::delete_constraints(at.cib, request.args));
+  return request.args.empty()
+             ? usage_error("'constraint delete' requires at least one constraint ID")
+             : answer(cib_edit::delete_constraints(at.cib, request.args));
 }
 Result<CommandResult> remove_locations(const Snapshot& at, const CommandArgs& request) {
   return request.args.empty()
-             ? usage_error("constraint location delete wants constraint ids")
+             ? usage_error("'constraint location delete' requires at least one constraint ID")
              : answer(cib_edit::delete_constraints(at.cib, request.args, "rsc_location"));
 }
 
 Result<CommandResult> remove_rules(const Snapshot& at, const CommandArgs& request) {
-  return request.args.empty() ? usage_error("constraint rule remove wants ids of rules")
-                              : answer(cib_edit::delete_rules(at.cib, request.args));
+  return request.args.empty()
+             ? usage_error("'constraint rule remove' requires at least one rule ID")
+             : answer(cib_edit::delete_rules(at.cib, request.args));
 }
 
 /// "[resources [ID]…]", "nodes [NODE]…".
@@ -86,8 +88,9 @@ Result<CommandResult> make_order_set(const Snapshot& at, const CommandArgs& requ
   return answer(cib_edit::add_resource_sets(at.cib, "rsc_order", request.args, request.force));
 }
 Result<CommandResult> remove_orders(const Snapshot& at, const CommandArgs& request) {
-  return request.args.empty() ? usage_error("constraint order remove wants resource ids")
-                              : answer(cib_edit::delete_orders(at.cib, request.args));
+  return request.args.empty()
+             ? usage_error("'constraint order remove' requires at least one resource ID")
+             : answer(cib_edit::delete_orders(at.cib, request.args));
 }
 
 Result<CommandResult> show_colocations(const Snapshot& at, const CommandArgs& request) {
@@ -105,7 +108,7 @@ Result<CommandResult> make_colocation_set(const Snapshot& at, const CommandArgs&
 }
 Result<CommandResult> remove_colocations(const Snapshot& at, const CommandArgs& request) {
   return request.args.size() != 2
-             ? usage_error("constraint colocation remove wants two resource ids")
+             ? usage_error("'constraint colocation remove' requires two resource IDs")
              : answer(cib_edit::delete_colocations(at.cib, request.args[0], request.args[1]));
 }
 
@@ -121,86 +124,190 @@ Result<CommandResult> make_ticket_set(const Snapshot& at, const CommandArgs& req
 }
 Result<CommandResult> remove_tickets(const Snapshot& at, const CommandArgs& request) {
   return request.args.size() != 2
-             ? usage_error("constraint ticket remove wants TICKET RESOURCE")
+             ? usage_error("'constraint ticket remove' requires a ticket and a resource ID")
              : answer(cib_edit::delete_tickets(at.cib, request.args[0], request.args[1]));
 }
 
 constexpr auto kFull =
-    std::to_array<OptionSpec>({{"--full", "Show constraint ids", OptionSpec::Kind::flag},
-                               {"--all", "Those whose time is over, too", OptionSpec::Kind::flag},
+    std::to_array<OptionSpec>({{"--full", "Show constraint IDs", OptionSpec::Kind::flag},
+                               {"--all", "Also show expired constraints", OptionSpec::Kind::flag},
                                kOutputFormat});
 
 constexpr const char* kSetWords =
     "RESOURCE… [sequential=true|false] [require-all=true|false] [action=ACTION] [role=ROLE] "
     "[set RESOURCE…]… [setoptions NAME=VALUE…]";
 constexpr auto kLocationVerbs = command_table({
-    {"config,show", "Show location constraints", "[resources [ID]…] | nodes [NODE]…",
-     show_locations},
-    {"add", "Create one with an id",
-     "ID RESOURCE NODE SCORE [resource-discovery=always|never|exclusive]", make_named_location},
-    {"remove,delete", "Delete constraints", "ID…", remove_locations},
+    {.names = "config,show",
+     .text = "Show location constraints, by resource or by node",
+     .args = "[resources [ID]…]\n"
+             "nodes [NODE]…",
+     .example = "mainstay constraint location config\n"
+                "mainstay constraint location config nodes node1",
+     .run = show_locations},
+    {.names = "add",
+     .text = "Create a location constraint with a given ID",
+     .args = "ID RESOURCE NODE SCORE [resource-discovery=always|never|exclusive]",
+     .example = "mainstay constraint location add web-on-node1 Web node1 100",
+     .run = make_named_location},
+    {.names = "remove,delete",
+     .text = "Delete location constraints by ID",
+     .args = "ID…",
+     .example = "mainstay constraint location remove web-on-node1",
+     .run = remove_locations},
 });
 constexpr auto kOrderVerbs = command_table({
-    {"config,show", "Show ordering constraints", "", show_orders},
-    {"set", "Order sets of resources", kSetWords, make_order_set},
-    {"remove,delete", "Take resources out of all orderings", "RESOURCE…", remove_orders},
+    {.names = "config,show",
+     .text = "Show ordering constraints",
+     .example = "mainstay constraint order config",
+     .run = show_orders},
+    {.names = "set",
+     .text = "Create an ordering constraint between resource sets\n"
+             "Each further 'set' begins another resource set. Options after 'setoptions' apply to "
+             "the whole constraint.",
+     .args = kSetWords,
+     .example = "mainstay constraint order set VIP db-clone sequential=false set Web",
+     .run = make_order_set},
+    {.names = "remove,delete",
+     .text = "Remove resources from all ordering constraints",
+     .args = "RESOURCE…",
+     .example = "mainstay constraint order remove Web",
+     .run = remove_orders},
 });
 constexpr auto kColocationVerbs = command_table({
-    {"config,show", "Show colocation constraints", "", show_colocations},
-    {"add", "Create one", "[ROLE] RESOURCE with [ROLE] RESOURCE [SCORE] [id=ID]", make_colocation},
-    {"set", "Colocate sets of resources", kSetWords, make_colocation_set},
-    {"remove,delete", "Delete those between two resources", "RESOURCE RESOURCE",
-     remove_colocations},
+    {.names = "config,show",
+     .text = "Show colocation constraints",
+     .example = "mainstay constraint colocation config",
+     .run = show_colocations},
+    {.names = "add",
+     .text = "Create a colocation constraint\n"
+             "The first resource is placed relative to the second. SCORE defaults to INFINITY, "
+             "which makes the colocation mandatory. A negative score keeps the resources apart.",
+     .args = "[ROLE] RESOURCE with [ROLE] RESOURCE [SCORE] [id=ID]",
+     .example = "mainstay constraint colocation add Web with VIP\n"
+                "mainstay constraint colocation add VIP with Promoted db-clone",
+     .run = make_colocation},
+    {.names = "set",
+     .text = "Create a colocation constraint between resource sets\n"
+             "Each further 'set' begins another resource set. Options after 'setoptions' apply to "
+             "the whole constraint.",
+     .args = kSetWords,
+     .example = "mainstay constraint colocation set VIP Web setoptions score=INFINITY",
+     .run = make_colocation_set},
+    {.names = "remove,delete",
+     .text = "Delete the colocation constraints between two resources",
+     .args = "RESOURCE RESOURCE",
+     .example = "mainstay constraint colocation remove Web VIP",
+     .run = remove_colocations},
 });
 constexpr auto kTicketCommands = command_table({
-    {"config,show", "Show ticket constraints", "", show_tickets, kFull},
-    {"add", "Let a resource run only with a ticket",
-     "TICKET [ROLE] RESOURCE [loss-policy=fence|stop|freeze|demote] [id=ID]", make_ticket},
-    {"set", "The same for sets of resources", kSetWords, make_ticket_set},
-    {"remove,delete", "Take a resource off a ticket", "TICKET RESOURCE", remove_tickets},
+    {.names = "config,show",
+     .text = "Show ticket constraints",
+     .example = "mainstay constraint ticket config",
+     .run = show_tickets,
+     .options = kFull},
+    {.names = "add",
+     .text = "Allow a resource to run only while this site holds a ticket\n"
+             "loss-policy sets what happens to the resource when the ticket is revoked.",
+     .args = "TICKET [ROLE] RESOURCE [loss-policy=fence|stop|freeze|demote] [id=ID]",
+     .example = "mainstay constraint ticket add web-ticket Web loss-policy=stop",
+     .run = make_ticket},
+    {.names = "set",
+     .text = "Create a ticket constraint for resource sets\n"
+             "Each further 'set' begins another resource set. Options after 'setoptions' apply to "
+             "the whole constraint and must include ticket=TICKET.",
+     .args = kSetWords,
+     .example = "mainstay constraint ticket set VIP Web setoptions ticket=web-ticket",
+     .run = make_ticket_set},
+    {.names = "remove,delete",
+     .text = "Remove a resource from the constraints of a ticket",
+     .args = "TICKET RESOURCE",
+     .example = "mainstay constraint ticket remove web-ticket Web",
+     .run = remove_tickets},
 });
 constexpr auto kRuleCommands = command_table({
-    {"add", "Add a rule to a location constraint",
-     "CONSTRAINT [id=ID] [role=ROLE] [score=SCORE|score-attribute=ATTRIBUTE] EXPRESSION, which is: "
-     "defined|not_defined ATTRIBUTE | ATTRIBUTE lt|gt|lte|gte|eq|ne "
-     "[string|integer|number|version] VALUE | date gt|lt DATE | date in_range [DATE] to "
-     "DATE|duration PART=N… | date-spec PART=RANGE… | several joined by and, or, ( )",
-     make_rule},
-    {"remove,delete", "Delete rules; a constraint without any goes, too", "ID…", remove_rules},
+    {.names = "add",
+     .text = "Add a rule to a location constraint\n"
+             "EXPRESSION has one of the following forms. Combine expressions with 'and', 'or' and "
+             "parentheses.\n"
+             "defined|not_defined ATTRIBUTE\n"
+             "ATTRIBUTE lt|gt|lte|gte|eq|ne [string|integer|number|version] VALUE\n"
+             "date gt|lt DATE\n"
+             "date in_range [DATE] to DATE\n"
+             "date in_range DATE to duration PART=N…\n"
+             "date-spec PART=RANGE…",
+     .args = "CONSTRAINT [id=ID] [role=ROLE] [score=SCORE|score-attribute=ATTRIBUTE] EXPRESSION",
+     .example = "mainstay constraint rule add web-on-node1 id=web-rack score=100 rack eq 1",
+     .run = make_rule},
+    {.names = "remove,delete",
+     .text = "Delete rules from location constraints\n"
+             "A constraint is deleted together with its last rule.",
+     .args = "ID…",
+     .example = "mainstay constraint rule remove web-rack",
+     .run = remove_rules},
 });
 
 constexpr auto kConstraintCommands = command_table({
-    {"config,show,list", "Show all constraints", "", show_constraints, kFull},
+    {.names = "config,show,list",
+     .text = "Show all constraints",
+     .example = "mainstay constraint config --full",
+     .run = show_constraints,
+     .options = kFull},
     {.names = "location",
-     .text = "Where a resource may run",
-     .args = "RESOURCE prefers|avoids NODE[=SCORE] [NODE[=SCORE]]… | RESOURCE rule [id=ID] "
-             "[constraint-id=ID] [role=ROLE] [resource-discovery=…] "
-             "[score=SCORE|score-attribute=ATTRIBUTE] EXPRESSION. RESOURCE may be regexp%PATTERN",
+     .text = "Manage location constraints: the nodes on which a resource runs\n"
+             "SCORE defaults to INFINITY. RESOURCE can be regexp%PATTERN to match several "
+             "resources. For the syntax of EXPRESSION, see 'mainstay constraint rule add --help'. "
+             "Without arguments, the location constraints are shown.",
+     .args = "RESOURCE prefers|avoids NODE[=SCORE] [NODE[=SCORE]]…\n"
+             "RESOURCE rule [id=ID] [constraint-id=ID] [role=ROLE] "
+             "[resource-discovery=always|never|exclusive] [score=SCORE|score-attribute=ATTRIBUTE] "
+             "EXPRESSION",
+     .example = "mainstay constraint location Web prefers node1=100\n"
+                "mainstay constraint location Web avoids node3\n"
+                "mainstay constraint location Web rule score=-INFINITY not_defined rack",
      .run = make_location,
      .options = kFull,
      .verbs = kLocationVerbs},
     {.names = "order",
-     .text = "Which resource acts first",
+     .text = "Manage ordering constraints: the order in which resources start and stop\n"
+             "ACTION is start (default), stop, promote or demote. Without arguments, the ordering "
+             "constraints are shown.",
      .args = "[ACTION] RESOURCE then [ACTION] RESOURCE [kind=Optional|Mandatory|Serialize] "
-             "[symmetrical=true|false] [require-all=true|false] [id=ID]; ACTION is start, stop, "
-             "promote or demote",
+             "[symmetrical=true|false] [require-all=true|false] [id=ID]",
+     .example = "mainstay constraint order VIP then Web\n"
+                "mainstay constraint order promote db-clone then start Web",
      .run = make_order,
      .options = kFull,
      .verbs = kOrderVerbs},
     {.names = "colocation",
-     .text = "Which resources run together",
+     .text = "Manage colocation constraints: resources that run on the same node\n"
+             "The first resource is placed relative to the second. SCORE defaults to INFINITY, "
+             "which makes the colocation mandatory. A negative score keeps the resources apart. "
+             "Without arguments, the colocation constraints are shown.",
      .args = "[ROLE] RESOURCE with [ROLE] RESOURCE [SCORE] [id=ID]",
+     .example = "mainstay constraint colocation Web with VIP",
      .run = show_or_make_colocation,
      .options = kFull,
      .verbs = kColocationVerbs},
     {.names = "ticket",
-     .text = "Which resources need a ticket of a multi-site cluster",
+     .text = "Manage ticket constraints of a multi-site cluster",
+     .example = "mainstay constraint ticket",
      .run = show_tickets,
      .options = kFull,
      .commands = kTicketCommands},
-    {.names = "rule", .text = "Rules of location constraints", .commands = kRuleCommands},
-    {"ref", "Show which constraints name resources", "RESOURCE…", show_references},
-    {"delete,remove", "Delete constraints", "ID [ID]…", remove_constraints},
+    {.names = "rule",
+     .text = "Manage the rules of location constraints",
+     .commands = kRuleCommands},
+    {.names = "ref",
+     .text = "Show the constraints that refer to resources",
+     .args = "RESOURCE…",
+     .example = "mainstay constraint ref Web",
+     .run = show_references},
+    {.names = "delete,remove",
+     .text = "Delete constraints by ID\n"
+             "'mainstay constraint --full' shows the IDs.",
+     .args = "ID [ID]…",
+     .example = "mainstay constraint delete order-VIP-Web-mandatory",
+     .run = remove_constraints},
 });
 
 }  // namespace
@@ -208,6 +315,7 @@ constexpr auto kConstraintCommands = command_table({
 Command constraint_command() {
   return {.names = "constraint",
           .text = "Manage resource constraints",
+          .example = "mainstay constraint --full",
           .run = show_constraints,
           .options = kFull,
           .commands = kConstraintCommands};

@@ -10,7 +10,8 @@
 namespace mainstay::cli {
 
 inline constexpr OptionSpec kOutputFormat = {
-    "--output-format", "text; json; or cmd: the commands that would make it again"};
+    "--output-format",
+    "Output format: text (default), json, or cmd (the commands that recreate the configuration)"};
 
 /// Where it is the only one.
 inline constexpr std::array kFormatOptions = {kOutputFormat};

@@ -49,7 +49,8 @@ Result<CommandResult> show_or_set(const Snapshot& at, const CommandArgs& request
     return show_or_set_attributes(at, request, section);
   }
   return !request.args.empty()
-             ? usage_error("--output-format=" + format + " tells of all nodes; name none")
+             ? usage_error("--output-format=" + format +
+                           " always shows all nodes and accepts no arguments")
              : in_format(request,
                          {.text = {},
                           .commands = [&] { return report::node_commands_text(at.cib, set_tag); },
@@ -63,32 +64,74 @@ Result<CommandResult> node_capacity(const Snapshot& at, const CommandArgs& reque
 }
 
 constexpr auto kAllNodes =
-    std::to_array<OptionSpec>({{"--all", "All nodes", OptionSpec::Kind::flag}});
-constexpr auto kAttributeOptions =
-    std::to_array<OptionSpec>({kOutputFormat, {"--name", "Show only the attribute of this name"}});
-constexpr const char* kAttributeWords = "[NODE [NAME=VALUE]…]; an empty VALUE removes";
+    std::to_array<OptionSpec>({{"--all", "Apply to all nodes", OptionSpec::Kind::flag}});
+constexpr auto kAttributeOptions = std::to_array<OptionSpec>(
+    {kOutputFormat, {"--name", "Show only the attribute with this name"}});
+constexpr const char* kAttributeWords = "[NODE [NAME=VALUE]…]";
 
 constexpr auto kNodeCommands = command_table({
-    {"standby", "Run no resources on nodes (this one unless named)", "[NODE]…", standby, kAllNodes,
-     true},
-    {"unstandby", "Let nodes run resources again", "[NODE]…", unstandby, kAllNodes, true},
-    {"maintenance", "Leave the resources of nodes alone", "[NODE]…", maintenance, kAllNodes, true},
-    {"unmaintenance", "Manage the resources of nodes again", "[NODE]…", unmaintenance, kAllNodes,
-     true},
+    {.names = "standby",
+     .text = "Put nodes in standby mode\n"
+             "A node in standby runs no resources: the cluster moves them to other nodes, or stops "
+             "them if no other node can run them. The default is the local node.",
+     .args = "[NODE]…",
+     .example = "mainstay node standby node1 --wait",
+     .run = standby,
+     .options = kAllNodes,
+     .can_wait = true},
+    {.names = "unstandby",
+     .text = "Take nodes out of standby mode\n"
+             "The nodes can run resources again. The default is the local node.",
+     .args = "[NODE]…",
+     .example = "mainstay node unstandby node1\n"
+                "mainstay node unstandby --all",
+     .run = unstandby,
+     .options = kAllNodes,
+     .can_wait = true},
+    {.names = "maintenance",
+     .text = "Put nodes in maintenance mode\n"
+             "Resources on these nodes keep running but are unmanaged: the cluster does not start, "
+             "stop or recover them. The default is the local node.",
+     .args = "[NODE]…",
+     .example = "mainstay node maintenance node1",
+     .run = maintenance,
+     .options = kAllNodes,
+     .can_wait = true},
+    {.names = "unmaintenance",
+     .text =
+         "Take nodes out of maintenance mode\n"
+         "The cluster manages the resources on these nodes again. The default is the local node.",
+     .args = "[NODE]…",
+     .example = "mainstay node unmaintenance node1",
+     .run = unmaintenance,
+     .options = kAllNodes,
+     .can_wait = true},
     {.names = "attribute",
-     .text = "Show or set attributes, for rules and locations",
+     .text = "Show or set node attributes\n"
+             "Rules, such as those of location constraints, can refer to node attributes. An empty "
+             "VALUE removes the attribute.",
      .args = kAttributeWords,
+     .example = "mainstay node attribute\n"
+                "mainstay node attribute node1 rack=1",
      .run = node_attributes,
      .options = kAttributeOptions,
      .sets = cib::OptionOwner::node},
-    {"utilization", "Show or set what nodes have to give", kAttributeWords, node_capacity,
-     kAttributeOptions},
+    {.names = "utilization",
+     .text = "Show or set the capacity that nodes provide\n"
+             "Values are integers. They affect placement only if the cluster property "
+             "placement-strategy is not 'default'. An empty VALUE removes the attribute.",
+     .args = kAttributeWords,
+     .example = "mainstay node utilization node1 cpu=8 memory=16384",
+     .run = node_capacity,
+     .options = kAttributeOptions},
 });
 
 }  // namespace
 
 Command node_command() {
-  return {.names = "node", .text = "Manage cluster nodes", .commands = kNodeCommands};
+  return {.names = "node",
+          .text = "Manage standby mode, maintenance mode and attributes of nodes",
+          .commands = kNodeCommands};
 }
 
 }  // namespace mainstay::cli

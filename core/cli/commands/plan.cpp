@@ -73,7 +73,7 @@ int plan(const Invocation& invocation) {
 
 Result<CommandResult> explain_resource(const Snapshot& at, const CommandArgs& request) {
   if (request.args.size() != 1) {
-    return usage_error("explain wants one resource");
+    return usage_error("'explain' requires exactly one resource ID");
   }
   const auto state = scheduler::read_cluster_state(at.cib.root(), cib_edit::moment_of(at));
   if (!state) {
@@ -88,22 +88,26 @@ Result<CommandResult> explain_resource(const Snapshot& at, const CommandArgs& re
 }
 
 constexpr auto kSimulateOptions = std::to_array<OptionSpec>({
-    {"-x,--xml-file", "The CIB", OptionSpec::Kind::required_value},
-    {"-t,--set-datetime", "Pretend that it is this time"},
-    {"-G,--save-graph", "Write the transition graph to a file"},
-    {"-O,--save-output", "Write the CIB to a file as it is afterwards (with -S)"},
-    {"-S,--simulate", "Carry it out and show the result", OptionSpec::Kind::flag},
-    {"-s,--show-scores", "Show every score that decided", OptionSpec::Kind::flag},
-    {"--json", "Decisions and actions for programs", OptionSpec::Kind::flag},
+    {"-x,--xml-file", "CIB file to read", OptionSpec::Kind::required_value},
+    {"-t,--set-datetime",
+     "Simulate at this ISO 8601 time (default: the CIB's execution-date, otherwise now)"},
+    {"-G,--save-graph", "Write the transition graph to this file"},
+    {"-O,--save-output", "With -S, write the resulting CIB to this file"},
+    {"-S,--simulate", "Simulate the execution of the transition and show the resulting status",
+     OptionSpec::Kind::flag},
+    {"-s,--show-scores", "Show the assignment scores", OptionSpec::Kind::flag},
+    {"--json", "Output the decisions and actions as JSON", OptionSpec::Kind::flag},
 });
 
 constexpr auto kPlanOptions = std::to_array<OptionSpec>({
-    {"--standby", "If this node went to standby"},
-    {"--node-down", "If this node were lost"},
-    {"--fail", "If a monitor failed: RESOURCE@NODE[=EXIT CODE], 7 if not given"},
-    {"--quorum", "If there were quorum: yes or no"},
-    {"--cib", "If this file were the configuration"},
-    {"--json", "Decisions and actions for programs", OptionSpec::Kind::flag},
+    {"--standby", "Assume that this node is put in standby"},
+    {"--node-down", "Assume that this node fails"},
+    {"--fail",
+     "Assume that a monitor fails: RESOURCE@NODE[=EXIT_CODE]. The default exit code is 7 (not "
+     "running)"},
+    {"--quorum", "Assume that the cluster has quorum (yes) or has lost it (no)"},
+    {"--cib", "Assume the configuration in this CIB file, with the current cluster status"},
+    {"--json", "Output the decisions and actions as JSON", OptionSpec::Kind::flag},
 });
 
 constexpr std::array kExplainOptions = {kJson};
@@ -112,22 +116,38 @@ constexpr std::array kExplainOptions = {kJson};
 
 Command simulate_command() {
   return {.names = "simulate",
-          .text = "Show what would be done with a CIB file",
+          .text =
+              "Run the scheduler on a CIB file and show the transition\n"
+              "The output has the format of crm_simulate. The running cluster is neither read nor "
+              "changed.",
+          .example =
+              "mainstay simulate -x cib.xml --show-scores\n"
+              "mainstay simulate -x cib.xml -S -O result.xml",
           .run = simulate,
           .options = kSimulateOptions};
 }
 
 Command plan_command() {
   return {.names = "plan",
-          .text = "Show what would happen to the cluster, and why; nothing is changed",
+          .text =
+              "Show what the cluster would do after a failure or change (dry run)\n"
+              "The output lists the actions and their reasons. Nothing is changed. Without "
+              "options, the plan is for the current state of the cluster.",
+          .example =
+              "mainstay plan --standby node1\n"
+              "mainstay plan --node-down node2\n"
+              "mainstay plan --fail Web@node1",
           .run = plan,
           .options = kPlanOptions};
 }
 
 Command explain_command() {
   return {.names = "explain",
-          .text = "Tell why a resource is where it is: every score and what it came from",
+          .text =
+              "Explain the placement of a resource\n"
+              "The output lists every score and its origin.",
           .args = "RESOURCE",
+          .example = "mainstay explain Web",
           .run = explain_resource,
           .options = kExplainOptions};
 }

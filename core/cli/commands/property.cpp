@@ -29,7 +29,7 @@ Result<CommandResult> set_values(const Snapshot& at, const CommandArgs& request)
 
 Result<CommandResult> unset_values(const Snapshot& at, const CommandArgs& request) {
   return request.args.empty()
-             ? usage_error("property unset wants NAME [NAME]…")
+             ? usage_error("'property unset' requires at least one property name")
              : answer(cib_edit::unset_properties(at.cib, request.args, request.force));
 }
 
@@ -43,28 +43,43 @@ Result<CommandResult> describe_properties(const Snapshot& /*at*/, const CommandA
 }
 
 constexpr auto kWithDefaults = std::to_array<OptionSpec>(
-    {{"--all", "The defaults of those that are not set, too", OptionSpec::Kind::flag},
-     {"--defaults", "The defaults alone", OptionSpec::Kind::flag},
+    {{"--all", "Also show the default values of properties that are not set",
+      OptionSpec::Kind::flag},
+     {"--defaults", "Show only the default values", OptionSpec::Kind::flag},
      kOutputFormat});
 constexpr auto kDescribeOptions =
-    std::to_array<OptionSpec>({{"--json", "For programs", OptionSpec::Kind::flag}});
+    std::to_array<OptionSpec>({{"--json", "Output JSON", OptionSpec::Kind::flag}});
 
 constexpr auto kPropertyCommands = command_table({
     {.names = "set",
-     .text = "Set properties",
+     .text = "Set cluster properties\n"
+             "'mainstay property describe' lists the properties and their meaning.",
      .args = "NAME=VALUE [NAME=VALUE]…",
+     .example = "mainstay property set maintenance-mode=true",
      .run = set_values,
      .sets = cib::OptionOwner::cluster},
-    {"unset", "Back to the default", "NAME [NAME]…", unset_values},
-    {"config,list,show", "Show what is set", "[NAME]…", show_properties, kWithDefaults},
-    {.names = "defaults",
-     .text = "Show what counts where nothing is set",
+    {.names = "unset",
+     .text = "Remove cluster properties, so that their defaults apply",
+     .args = "NAME [NAME]…",
+     .example = "mainstay property unset maintenance-mode",
+     .run = unset_values},
+    {.names = "config,list,show",
+     .text = "Show the cluster properties that are set",
      .args = "[NAME]…",
+     .example = "mainstay property config\n"
+                "mainstay property config --all",
+     .run = show_properties,
+     .options = kWithDefaults},
+    {.names = "defaults",
+     .text = "Show the default values of cluster properties",
+     .args = "[NAME]…",
+     .example = "mainstay property defaults no-quorum-policy",
      .run = show_defaults,
      .needs_cib = false},
     {.names = "describe",
-     .text = "Tell what properties mean",
+     .text = "Describe cluster properties",
      .args = "[NAME]…",
+     .example = "mainstay property describe no-quorum-policy",
      .run = describe_properties,
      .options = kDescribeOptions,
      .needs_cib = false},
@@ -75,6 +90,7 @@ constexpr auto kPropertyCommands = command_table({
 Command property_command() {
   return {.names = "property",
           .text = "Manage cluster properties",
+          .example = "mainstay property",
           .run = show_properties,
           .options = kWithDefaults,
           .commands = kPropertyCommands};

@@ -128,7 +128,7 @@ int add_remote_node(const Invocation& invocation) {
 int update_resource(const Invocation& invocation) {
   Strings args = invocation.args;
   if (args.size() < 2) {
-    return print_usage_error("resource update wants a resource id and what is to change");
+    return print_usage_error("'resource update' requires a resource ID and at least one change");
   }
   args.insert(args.begin() + 1, "-");
   auto arguments = cib_edit::parse_create(args);
@@ -136,7 +136,9 @@ int update_resource(const Invocation& invocation) {
     return print_usage_error(arguments.error().context);
   }
   if (arguments->clone) {
-    return print_usage_error("resource update takes parameters, op and meta");
+    return print_usage_error(
+        "'resource update' accepts only parameters, 'op' and 'meta'. To clone a resource, use "
+        "'mainstay resource clone'");
   }
   arguments->force = invocation.force;
   const auto snapshot = invocation.cib().load();
@@ -233,7 +235,8 @@ int master(const Invocation& invocation) {
 template <const char* const& kAction>
 int debug(const Invocation& invocation) {
   if (invocation.args.size() != 1) {
-    return print_usage_error("wants one resource id");
+    return print_usage_error(
+        formatted("'resource debug-{}' requires exactly one resource ID", kAction));
   }
   if (invocation.cib().is_file()) {
     return print_error(
@@ -248,9 +251,10 @@ int debug(const Invocation& invocation) {
     return print_error(answer.error());
   }
   if (answer->timed_out || !answer->fault.empty()) {
-    return print_error(fail(
-        Errc::unavailable,
-        std::string(kAction) + ": " + (answer->timed_out ? "no answer in time" : answer->fault)));
+    return print_error(
+        fail(Errc::unavailable,
+             formatted("the {} action of resource '{}' failed: {}", kAction, invocation.args[0],
+                       answer->timed_out ? "the agent timed out" : answer->fault)));
   }
   print(formatted("Operation {} of {} returned {} ({}){}\n", kAction, invocation.args[0],
                   answer->exit_code, model::exit_code_text(answer->exit_code),
@@ -281,11 +285,12 @@ int resource_status(const Invocation& invocation) {
 }
 
 constexpr auto kCreateOptions = std::to_array<OptionSpec>({
-    {"--group", "Put it into this group, made if need be"},
-    {"--before", "In the group: in front of this member"},
-    {"--after", "In the group: behind this member"},
-    {"--disabled", "Do not start it", OptionSpec::Kind::flag},
-    {"--no-default-ops", "Only monitor operations of the agent's meta-data",
+    {"--group", "Add the resource to this group, which is created if it does not exist"},
+    {"--before", "With --group, insert the resource before this member"},
+    {"--after", "With --group, insert the resource after this member"},
+    {"--disabled", "Create the resource disabled, so that the cluster does not start it",
+     OptionSpec::Kind::flag},
+    {"--no-default-ops", "Of the default operations in the agent's metadata, add only the monitors",
      OptionSpec::Kind::flag},
     kAgentValidation,
 });
@@ -294,61 +299,137 @@ constexpr std::array kUpdateOptions = {kAgentValidation};
 
 constexpr const char* kCloneWords = "RESOURCE|GROUP [CLONE-ID] [meta] [NAME=VALUE]…";
 
-constexpr const char* kDebugText = "Run that action on this host, past the cluster";
+constexpr const char* kStatusText =
+    "Show the state of resources and the nodes on which they run\n"
+    "ID is a resource or a tag. With node=NODE, only the resources on that node are shown.";
 
 constexpr auto kRemoteNodeCommands = command_table({
     {.names = "add-remote",
-     .text = "Configure a remote node; nothing runs there yet",
+     .text = "Add a Pacemaker Remote node to the configuration\n"
+             "mainstay stores the configuration but does not run resources on remote nodes.",
      .args = "NODE [ADDRESS] [NAME=VALUE]… [op OPERATION NAME=VALUE…]… [meta NAME=VALUE…]",
+     .example = "mainstay cluster node add-remote node3 192.0.2.3",
      .run = add_remote_node,
      .options = kOfReached,
      .can_wait = true},
 });
 
 constexpr auto kStatusResourcesCommands = command_table({
-    {"resources", "Show the resources and where they run", "[ID] [node=NODE]",
-     remote(resource_status), kRunningOnly},
+    {.names = "resources",
+     .text = kStatusText,
+     .args = "[ID] [node=NODE]",
+     .example = "mainstay status resources\n"
+                "mainstay status resources node=node1",
+     .run = remote(resource_status),
+     .options = kRunningOnly},
 });
 
 constexpr auto kResourceDefinitionCommands = command_table({
-    {"status", "Show the resources and where they run", "[ID] [node=NODE]", remote(resource_status),
-     kRunningOnly},
-    {.names = "create",
-     .text = "Create a resource",
-     .args = "ID CLASS:[PROVIDER:]TYPE [NAME=VALUE]… [op OPERATION [NAME=VALUE]…]… "
-             "[meta NAME=VALUE…] [clone|promotable [ID] [NAME=VALUE]… | bundle ID]",
-     .run = remote_with_dry_run(create_resource),
-     .options = kCreateOptions,
-     .can_wait = true},
+    with_heading("Status", {.names = "status",
+                            .text = kStatusText,
+                            .args = "[ID] [node=NODE]",
+                            .example = "mainstay resource status\n"
+                                       "mainstay resource status Web",
+                            .run = remote(resource_status),
+                            .options = kRunningOnly}),
+    {.names = "latency",
+     .text = "Show how long the monitor operations on this node take",
+     .args = "[ID]…",
+     .example = "mainstay resource latency",
+     .run = remote(latency)},
+    with_heading(
+        "Create, update and delete",
+        {.names = "create",
+         .text =
+             "Create a resource\n"
+             "AGENT is CLASS:[PROVIDER:]TYPE, such as ocf:heartbeat:IPaddr2 or systemd:nginx, or "
+             "only the type. NAME=VALUE sets a parameter; 'mainstay resource describe AGENT' lists "
+             "the parameters. The cluster starts the resource unless you use --disabled.",
+         .args = "ID AGENT [NAME=VALUE]… [op OPERATION [NAME=VALUE]…]… [meta NAME=VALUE…] "
+                 "[clone|promotable [ID] [NAME=VALUE]… | bundle ID]",
+         .example = "mainstay resource create VIP ocf:heartbeat:IPaddr2 ip=192.0.2.10 "
+                    "cidr_netmask=24 op monitor interval=10s\n"
+                    "mainstay resource create Web ocf:heartbeat:apache --group web-group",
+         .run = remote_with_dry_run(create_resource),
+         .options = kCreateOptions,
+         .can_wait = true}),
     {.names = "update",
-     .text = "Change parameters, operations, meta attributes",
-     .args = "ID [NAME=VALUE]… [op OPERATION NAME=VALUE…]… [meta "
-             "NAME=VALUE…]; an empty VALUE "
-             "removes",
+     .text =
+         "Change the parameters, operations or meta attributes of a resource\n"
+         "An empty VALUE removes the setting. Changing a parameter usually restarts the resource.",
+     .args = "ID [NAME=VALUE]… [op OPERATION NAME=VALUE…]… [meta NAME=VALUE…]",
+     .example = "mainstay resource update VIP ip=192.0.2.11\n"
+                "mainstay resource update Web op monitor interval=30s",
      .run = remote_with_dry_run(update_resource),
      .options = kUpdateOptions,
      .can_wait = true},
-    {"debug-start", kDebugText, "ID", debug<kDebugStart>, kShowOptions},
-    {"debug-stop", kDebugText, "ID", debug<kDebugStop>, kShowOptions},
-    {"debug-monitor", kDebugText, "ID", debug<kDebugMonitor>, kShowOptions},
-    {"debug-promote", kDebugText, "ID", debug<kDebugPromote>, kShowOptions},
-    {"debug-demote", kDebugText, "ID", debug<kDebugDemote>, kShowOptions},
-    {"latency", "Show how long the monitors of this node take", "[ID]…", remote(latency)},
-    {.names = "clone",
-     .text = "Run a resource or group on several nodes",
-     .args = kCloneWords,
-     .run = clone,
-     .can_wait = true},
+});
+
+constexpr auto kCloneCommands = command_table({
+    with_heading("Clones, groups and bundles",
+                 {.names = "clone",
+                  .text = "Clone a resource or group, so that it runs on several nodes\n"
+                          "NAME=VALUE sets a meta attribute of the clone.",
+                  .args = kCloneWords,
+                  .example = "mainstay resource clone Web clone-max=2",
+                  .run = clone,
+                  .can_wait = true}),
     {.names = "promotable",
-     .text = "The same, with instances that can be promoted",
+     .text = "Create a promotable clone of a resource or group\n"
+             "The agent must support the promote action. NAME=VALUE sets a meta attribute of the "
+             "clone.",
      .args = kCloneWords,
+     .example = "mainstay resource promotable db notify=true",
      .run = remote_with_dry_run(promotable),
      .can_wait = true},
     {.names = "master",
-     .text = "The older name of promotable",
+     .text = "Create a promotable clone (older form of 'resource promotable')",
      .args = "[CLONE-ID] RESOURCE|GROUP [NAME=VALUE]…",
+     .example = "mainstay resource master db-clone db",
      .run = remote_with_dry_run(master),
      .can_wait = true},
+});
+
+constexpr auto kDebugCommands = command_table({
+    with_heading("Debugging",
+                 {.names = "debug-start",
+                  .text = "Run the start action of a resource on this node, bypassing the cluster\n"
+                          "Constraints are ignored. Starting a resource that is active on another "
+                          "node can corrupt data.",
+                  .args = "ID",
+                  .example = "mainstay resource debug-start Web",
+                  .run = debug<kDebugStart>,
+                  .options = kShowOptions}),
+    {.names = "debug-stop",
+     .text = "Run the stop action of a resource on this node, bypassing the cluster\n"
+             "Constraints are ignored. If the resource is managed, the cluster can treat the "
+             "change as a failure.",
+     .args = "ID",
+     .example = "mainstay resource debug-stop Web",
+     .run = debug<kDebugStop>,
+     .options = kShowOptions},
+    {.names = "debug-monitor",
+     .text = "Run the monitor action of a resource on this node, bypassing the cluster\n"
+             "The cluster does not record the result.",
+     .args = "ID",
+     .example = "mainstay resource debug-monitor Web",
+     .run = debug<kDebugMonitor>,
+     .options = kShowOptions},
+    {.names = "debug-promote",
+     .text = "Run the promote action of a resource on this node, bypassing the cluster\n"
+             "Constraints are ignored. Promoting a second instance can corrupt data.",
+     .args = "ID",
+     .example = "mainstay resource debug-promote db",
+     .run = debug<kDebugPromote>,
+     .options = kShowOptions},
+    {.names = "debug-demote",
+     .text = "Run the demote action of a resource on this node, bypassing the cluster\n"
+             "Constraints are ignored. If the resource is managed, the cluster can treat the "
+             "change as a failure.",
+     .args = "ID",
+     .example = "mainstay resource debug-demote db",
+     .run = debug<kDebugDemote>,
+     .options = kShowOptions},
 });
 
 }  // namespace
@@ -366,11 +447,13 @@ CommandList resource_definition_commands() {
 }
 
 Command resource_command() {
-  static const std::vector<Command> all = joined(
-      {resource_definition_commands(), resource_relocation_commands(), resource_edit_commands(),
-       resource_secret_commands(), resource_agent_commands(), common_resource_commands()});
+  static const std::vector<Command> all =
+      joined({resource_definition_commands(), resource_relocation_commands(),
+              resource_edit_commands(), kCloneCommands, resource_secret_commands(),
+              common_resource_commands(), resource_agent_commands(), kDebugCommands});
   return {.names = "resource",
           .text = "Manage cluster resources",
+          .example = "mainstay resource",
           .run = remote(resource_status),
           .options = kRunningOnly,
           .commands = all};

@@ -78,7 +78,7 @@ Result<CommandResult> disable_safely(const Snapshot& at, const CommandArgs& requ
 
 Result<CommandResult> meta(const Snapshot& at, const CommandArgs& request) {
   if (request.args.size() < 2) {
-    return usage_error("resource meta wants a resource id and NAME=VALUE");
+    return usage_error("'resource meta' requires a resource ID and at least one NAME=VALUE");
   }
   const auto values = parse_options(after(request.args, 1));
   return values ? answer(cib_edit::set_meta(at.cib, {request.args[0]}, *values))
@@ -121,12 +121,14 @@ Result<CommandResult> place_resource(const Snapshot& at, const CommandArgs& requ
     lifetime.insert(0, !lifetime.empty() && std::isdigit(lifetime[0]) != 0 ? "P" : "");
     const auto length = cib::parse_duration(lifetime);
     if (!length || !lifetime.starts_with('P')) {
-      return usage_error("'" + lifetime + "' is no ISO 8601 duration such as PT5M or P1D");
+      return usage_error("lifetime '" + lifetime +
+                         "' is not a valid ISO 8601 duration. Use a value such as PT5M or P1D");
     }
     until = at.now.utc + *length;
   }
   if (args.empty() || args.size() > 2) {
-    return usage_error(formatted("resource {} wants a resource id and, at choice, a node", verb));
+    return usage_error(
+        formatted("'resource {}' requires a resource ID and accepts an optional node", verb));
   }
   const auto node = args.size() == 2 ? Result<std::string>(args[1])
                                      : where_it_runs(at, args[0], request.has("promoted"));
@@ -151,7 +153,7 @@ Result<CommandResult> prefer_node(const Snapshot& at, const CommandArgs& request
 Result<CommandResult> clear(const Snapshot& at, const CommandArgs& request) {
   const Strings& args = request.args;
   return args.empty() || args.size() > 2
-             ? usage_error("resource clear wants a resource id and, at choice, a node")
+             ? usage_error("'resource clear' requires a resource ID and accepts an optional node")
              : answer(cib_edit::clear_bans(
                    at.cib, args[0], args.size() == 2 ? args[1] : "",
                    request.has("expired") ? std::optional(at.now) : std::nullopt));
@@ -188,12 +190,12 @@ Result<CommandResult> show_resources(const Snapshot& at, const CommandArgs& requ
 Result<CommandResult> show_relations(const Snapshot& at, const CommandArgs& request) {
   return request.args.size() == 1
              ? answer(report::relations_text(at.cib, request.args[0], request.has("full")))
-             : usage_error("resource relations wants a resource id");
+             : usage_error("'resource relations' requires exactly one resource ID");
 }
 
 Result<CommandResult> group_add(const Snapshot& at, const CommandArgs& request) {
   return request.args.size() < 2
-             ? usage_error("resource group add wants a group id and resource ids")
+             ? usage_error("'resource group add' requires a group ID and at least one resource ID")
              : answer(cib_edit::add_to_group(at.cib, request.args[0], after(request.args, 1),
                                              request.value_of("before"),
                                              request.value_of("after")));
@@ -202,16 +204,16 @@ Result<CommandResult> group_add(const Snapshot& at, const CommandArgs& request) 
 Result<CommandResult> group_remove(const Snapshot& at, const CommandArgs& request) {
   return request.args.empty()
              ? usage_error(
-                   "resource group remove wants a group "
-                   "id and, at choice, resource ids")
+                   "removing resources from a group requires a group ID, optionally followed by "
+                   "resource IDs")
              : answer(cib_edit::remove_from_group(at.cib, request.args[0], after(request.args, 1)));
 }
 
 Result<CommandResult> unclone_resource(const Snapshot& at, const CommandArgs& request) {
   return request.args.size() == 1 ? answer(cib_edit::unclone(at.cib, request.args[0]))
                                   : usage_error(
-                                        "resource unclone wants the id of "
-                                        "a clone or of what is in it");
+                                        "'resource unclone' requires the ID of one clone, or of "
+                                        "the resource or group in it");
 }
 
 /// "RESOURCE OPERATION [NAME=VALUE]…".
@@ -222,7 +224,7 @@ struct NamedOperation {
 
 Result<NamedOperation> read_operation(const Strings& args) {
   if (args.size() < 2) {
-    return usage_error("wants a resource id, an operation and NAME=VALUE");
+    return usage_error("'op add' and 'op remove' require a resource ID and an operation name");
   }
   const auto options = parse_options(after(args, 2));
   return options ? Result<NamedOperation>(NamedOperation{args[0], {args[1], *options}})
@@ -273,21 +275,63 @@ struct Defaults {
   }
   static Result<CommandResult> remove(const Snapshot& at, const CommandArgs& request) {
     return request.args.empty()
-               ? usage_error("the ids of which sets?")
+               ? usage_error("'defaults set delete' requires at least one set ID")
                : answer(cib_edit::delete_default_sets(at.cib, kSection, request.args));
   }
 
+  static constexpr bool kIsForResources = std::string_view(kSection) == "rsc_defaults";
   static constexpr auto kSets = command_table({
-      {"create", "Create a set, which may hold for some only",
-       "[id=ID] [score=SCORE] [meta NAME=VALUE…] [rule EXPRESSION]", create},
-      {"update", "Change a set", "ID [meta] NAME=VALUE…; an empty VALUE removes", update},
-      {"delete,remove", "Delete sets", "ID…", remove},
+      {.names = "create",
+       .text = "Create a set of defaults\n"
+               "With a rule, the set applies only to matching resources or operations, or only at "
+               "certain times.",
+       .args = "[id=ID] [score=SCORE] [meta NAME=VALUE…] [rule EXPRESSION]",
+       .example =
+           kIsForResources
+               ? "mainstay resource defaults set create id=sticky meta resource-stickiness=100\n"
+                 "mainstay stonith defaults set create id=sticky meta resource-stickiness=100"
+               : "mainstay resource op defaults set create id=slow meta timeout=120s\n"
+                 "mainstay stonith op defaults set create id=slow meta timeout=120s",
+       .run = create},
+      {.names = "update",
+       .text = "Change a set of defaults\n"
+               "An empty VALUE removes the default.",
+       .args = "ID [meta] NAME=VALUE…",
+       .example =
+           kIsForResources
+               ? "mainstay resource defaults set update sticky meta resource-stickiness=200\n"
+                 "mainstay stonith defaults set update sticky meta resource-stickiness=200"
+               : "mainstay resource op defaults set update slow meta timeout=180s\n"
+                 "mainstay stonith op defaults set update slow meta timeout=180s",
+       .run = update},
+      {.names = "delete,remove",
+       .text = "Delete sets of defaults",
+       .args = "ID…",
+       .example = kIsForResources ? "mainstay resource defaults set delete sticky\n"
+                                    "mainstay stonith defaults set delete sticky"
+                                  : "mainstay resource op defaults set delete slow\n"
+                                    "mainstay stonith op defaults set delete slow",
+       .run = remove},
   });
   static constexpr auto kVerbs = command_table({
-      {"config", "Show them", "", show_or_set},
-      {"update", "Change the first set", "NAME=VALUE…", show_or_set},
+      {.names = "config",
+       .text = "Show the defaults",
+       .example = kIsForResources ? "mainstay resource defaults config\n"
+                                    "mainstay stonith defaults config"
+                                  : "mainstay resource op defaults config\n"
+                                    "mainstay stonith op defaults config",
+       .run = show_or_set},
+      {.names = "update",
+       .text = "Set defaults in the first set of defaults\n"
+               "An empty VALUE removes the default.",
+       .args = "NAME=VALUE…",
+       .example = kIsForResources ? "mainstay resource defaults update resource-stickiness=100\n"
+                                    "mainstay stonith defaults update resource-stickiness=100"
+                                  : "mainstay resource op defaults update timeout=60s\n"
+                                    "mainstay stonith op defaults update timeout=60s",
+       .run = show_or_set},
       {.names = "set",
-       .text = "Sets of defaults",
+       .text = "Manage sets of defaults",
        .args = "create|update|delete …",
        .verbs = kSets},
   });
@@ -309,8 +353,18 @@ Result<CommandResult> show_failcounts(const Snapshot& at, const CommandArgs& req
 }
 constexpr const char* kFailureWords = "[ID] [node=NODE] [operation=NAME [interval=DURATION]]";
 constexpr auto kFailcountVerbs = command_table({
-    {"show", "Show them", kFailureWords, show_failcounts},
-    {"reset", "The older name of cleanup", "ID [NODE]", cleanup},
+    {.names = "show",
+     .text = "Show fail counts",
+     .args = kFailureWords,
+     .example = "mainstay resource failcount show Web\n"
+                "mainstay stonith failcount show ipmi-node1",
+     .run = show_failcounts},
+    {.names = "reset",
+     .text = "Clear fail counts and failed actions (older form of 'cleanup')",
+     .args = "ID [NODE]",
+     .example = "mainstay resource failcount reset Web node1\n"
+                "mainstay stonith failcount reset ipmi-node1",
+     .run = cleanup},
 });
 
 Result<CommandResult> utilization(const Snapshot& at, const CommandArgs& request) {
@@ -318,64 +372,101 @@ Result<CommandResult> utilization(const Snapshot& at, const CommandArgs& request
 }
 
 constexpr auto kGroupOptions = std::to_array<OptionSpec>({
-    {"--before", "In front of this member"},
-    {"--after", "Behind this member"},
+    {"--before", "Insert the resources before this member of the group"},
+    {"--after", "Insert the resources after this member of the group"},
 });
 
-constexpr OptionSpec kSimulate = {"--simulate", "Show what would happen, and do nothing",
-                                  OptionSpec::Kind::flag};
-constexpr OptionSpec kBrief = {"--brief", "With --simulate: only names of resources",
+constexpr OptionSpec kSimulate = {
+    "--simulate", "Show the effects without changing anything (dry run)", OptionSpec::Kind::flag};
+constexpr OptionSpec kBrief = {"--brief",
+                               "With --simulate, list only the IDs of the affected resources",
                                OptionSpec::Kind::flag};
-constexpr OptionSpec kNoStrict = {"--no-strict", "Others may be moved, not stopped",
-                                  OptionSpec::Kind::flag};
+constexpr OptionSpec kNoStrict = {
+    "--no-strict",
+    "In the safety check, allow other resources to move, but not to stop, restart or be demoted",
+    OptionSpec::Kind::flag};
 constexpr std::array kDisableOptions = {
-    OptionSpec{"--safe", "Only if no other resource is disturbed by it", OptionSpec::Kind::flag},
+    OptionSpec{"--safe",
+               "Refuse if any other resource would be stopped, restarted, demoted or moved",
+               OptionSpec::Kind::flag},
     kSimulate, kBrief, kNoStrict};
 constexpr std::array kSafeOptions = {kSimulate, kBrief, kNoStrict};
 constexpr std::array kPromoted = {kPromotedOnly};
 constexpr std::array kClearOptions = {
-    OptionSpec{"--expired", "Only what has outlived its lifetime", OptionSpec::Kind::flag},
-    OptionSpec{"--master,--promoted", "Those of all roles are removed anyhow",
-               OptionSpec::Kind::flag}};
+    OptionSpec{"--expired", "Remove only constraints whose lifetime has expired",
+               OptionSpec::Kind::flag},
+    OptionSpec{
+        "--master,--promoted",
+        "Accepted for compatibility with pcs; the constraints of all roles are always removed",
+        OptionSpec::Kind::flag}};
 constexpr auto kMonitorSwitch = std::to_array<OptionSpec>(
-    {{"--monitor", "Switch their monitors, too", OptionSpec::Kind::flag}});
+    {{"--monitor", "Also disable (unmanage) or enable (manage) the monitor operations",
+      OptionSpec::Kind::flag}});
 constexpr auto kDefaultsOptions = std::to_array<OptionSpec>(
     {kOutputFormat,
-     {"--full", "Show ids of rules", OptionSpec::Kind::flag},
-     {"--all", "Those whose time is over, too", OptionSpec::Kind::flag},
-     {"--no-check-expired,--no-expire-check", "The same, unmarked", OptionSpec::Kind::flag}});
+     {"--full", "Show rule IDs", OptionSpec::Kind::flag},
+     {"--all", "Also show sets whose rule has expired", OptionSpec::Kind::flag},
+     {"--no-check-expired,--no-expire-check", "Same as --all", OptionSpec::Kind::flag}});
 
 constexpr auto kStrict = std::to_array<OptionSpec>(
-    {{"--full,--strict", "Only what is named, not its group or clone", OptionSpec::Kind::flag}});
-constexpr auto kByOperation =
-    std::to_array<OptionSpec>({{"--full", "For each operation", OptionSpec::Kind::flag}});
+    {{"--full,--strict", "Apply only to the specified resource, not to its whole group or clone",
+      OptionSpec::Kind::flag}});
+constexpr auto kByOperation = std::to_array<OptionSpec>(
+    {{"--full", "Show a separate fail count for each operation", OptionSpec::Kind::flag}});
 
 constexpr auto kRelationOptions = std::to_array<OptionSpec>(
-    {{"--full", "With the ids of constraints and the kinds of resources", OptionSpec::Kind::flag}});
+    {{"--full", "Also show constraint IDs and resource types", OptionSpec::Kind::flag}});
 
 constexpr auto kGroupCommands = command_table({
-    {"add", "Put resources into a group", "GROUP RESOURCE [RESOURCE]…", group_add, kGroupOptions,
-     true},
-    {"list", "Show groups and their members", "", list_groups},
-    {"remove,delete",
-     "Take resources (or all) out of a group",
-     "GROUP [RESOURCE]…",
-     group_remove,
-     {},
-     true},
+    {.names = "add",
+     .text =
+         "Add resources to a group\n"
+         "The group is created if it does not exist. Its members run on the same node, start in "
+         "the listed order and stop in reverse order. New members are added at the end by default.",
+     .args = "GROUP RESOURCE [RESOURCE]…",
+     .example = "mainstay resource group add web-group VIP Web",
+     .run = group_add,
+     .options = kGroupOptions,
+     .can_wait = true},
+    {.names = "list",
+     .text = "List groups and their members",
+     .example = "mainstay resource group list",
+     .run = list_groups},
+    {.names = "remove,delete",
+     .text = "Remove resources from a group\n"
+             "The resources stay configured. Without RESOURCE, all members are removed and the "
+             "group is deleted.",
+     .args = "GROUP [RESOURCE]…",
+     .example = "mainstay resource group remove web-group Web",
+     .run = group_remove,
+     .can_wait = true},
 });
 
 constexpr auto kOperationCommands = command_table({
     {.names = "add",
-     .text = "Add an operation",
-     .args = "RESOURCE OPERATION [NAME=VALUE]… (interval=, timeout=, on-fail=, role=)",
+     .text = "Add an operation to a resource\n"
+             "Common options are interval, timeout, on-fail and role.",
+     .args = "RESOURCE OPERATION [NAME=VALUE]…",
+     .example = "mainstay resource op add Web monitor interval=20s timeout=40s\n"
+                "mainstay stonith op add ipmi-node1 monitor interval=120s",
      .run = operation_add,
      .sets = cib::OptionOwner::operation},
-    {"remove,delete", "Remove an operation", "RESOURCE OPERATION [NAME=VALUE]… | ID",
-     operation_remove},
+    {.names = "remove,delete",
+     .text = "Remove an operation from a resource\n"
+             "Without NAME=VALUE, all operations with that name are removed. The second form takes "
+             "the ID of the operation.",
+     .args = "RESOURCE OPERATION [NAME=VALUE]…\n"
+             "ID",
+     .example = "mainstay resource op remove Web monitor interval=20s\n"
+                "mainstay stonith op remove ipmi-node1 monitor interval=120s",
+     .run = operation_remove},
     {.names = "defaults",
-     .text = "Show or set defaults of all operations",
-     .args = "[update] [NAME=VALUE]… | set create|update|delete …",
+     .text = "Show or set the default options of all operations",
+     .args = "[NAME=VALUE]…",
+     .example = "mainstay resource op defaults\n"
+                "mainstay resource op defaults timeout=60s\n"
+                "mainstay stonith op defaults\n"
+                "mainstay stonith op defaults timeout=60s",
      .run = OperationDefaults::show_or_set,
      .options = kDefaultsOptions,
      .sets = cib::OptionOwner::operation,
@@ -394,105 +485,207 @@ Result<CommandResult> restart_bundle(const Snapshot& at, const CommandArgs& requ
       cib_edit::reset_bundle(at.cib, request.args, request.has("disabled"), request.force));
 }
 
-constexpr auto kBundleOptions =
-    std::to_array<OptionSpec>({{"--disabled", "Do not start it", OptionSpec::Kind::flag}});
+constexpr auto kBundleOptions = std::to_array<OptionSpec>(
+    {{"--disabled", "Configure the bundle as disabled", OptionSpec::Kind::flag}});
 constexpr auto kBundleCommands = command_table({
-    {"create", "Configure containers for a resource",
-     "ID container [docker|podman|rkt] image=IMAGE [NAME=VALUE]… [network NAME=VALUE…] "
-     "[port-map NAME=VALUE…]… [storage-map NAME=VALUE…]… [meta NAME=VALUE…]",
-     make_bundle, kBundleOptions, true},
-    {"update",
-     "Change them; an empty VALUE removes",
-     "ID [container NAME=VALUE…] [network NAME=VALUE…] [port-map add NAME=VALUE… | remove MAP…]… "
-     "[storage-map add NAME=VALUE… | remove MAP…]… [meta NAME=VALUE…]",
-     change_bundle,
-     {},
-     true},
-    {"reset", "Configure them anew", "ID container image=IMAGE …, as of create", restart_bundle,
-     kBundleOptions, true},
+    {.names = "create",
+     .text = "Add a bundle to the configuration\n"
+             "mainstay stores the configuration of bundles but does not run them.",
+     .args = "ID container [docker|podman|rkt] image=IMAGE [NAME=VALUE]… [network NAME=VALUE…] "
+             "[port-map NAME=VALUE…]… [storage-map NAME=VALUE…]… [meta NAME=VALUE…]",
+     .example =
+         "mainstay resource bundle create web-bundle container podman image=httpd:2.4 replicas=2",
+     .run = make_bundle,
+     .options = kBundleOptions,
+     .can_wait = true},
+    {.names = "update",
+     .text = "Change the configuration of a bundle\n"
+             "An empty VALUE removes the setting.",
+     .args = "ID [container NAME=VALUE…] [network NAME=VALUE…] [port-map add NAME=VALUE… | remove "
+             "MAP…]… [storage-map add NAME=VALUE… | remove MAP…]… [meta NAME=VALUE…]",
+     .example = "mainstay resource bundle update web-bundle container replicas=3",
+     .run = change_bundle,
+     .can_wait = true},
+    {.names = "reset",
+     .text = "Replace the configuration of a bundle",
+     .args = "ID container image=IMAGE [NAME=VALUE]… [network NAME=VALUE…] [port-map NAME=VALUE…]… "
+             "[storage-map NAME=VALUE…]… [meta NAME=VALUE…]",
+     .example = "mainstay resource bundle reset web-bundle container image=httpd:2.4",
+     .run = restart_bundle,
+     .options = kBundleOptions,
+     .can_wait = true},
 });
 
 constexpr auto kCommonCommands = command_table({
-    {"cleanup", "Forget failures", kFailureWords, cleanup, kStrict},
-    {"refresh", "Forget the history and look again", "[ID] [node=NODE]", refresh, kStrict},
-    {.names = "failcount",
-     .text = "Show how often resources have failed",
-     .args = kFailureWords,
-     .run = show_failcounts,
-     .options = kByOperation,
-     .verbs = kFailcountVerbs},
-    {.names = "meta",
-     .text = "Set meta attributes",
-     .args = "ID NAME=VALUE…; an empty VALUE removes",
-     .run = meta,
-     .can_wait = true,
-     .sets = cib::OptionOwner::resource},
-    {.names = "op", .text = "Operations of a resource", .commands = kOperationCommands},
+    with_heading(
+        "Attributes and operations",
+        {.names = "meta",
+         .text = "Set the meta attributes of a resource\n"
+                 "An empty VALUE removes the attribute.",
+         .args = "ID NAME=VALUE…",
+         .example = "mainstay resource meta Web migration-threshold=3 failure-timeout=10min\n"
+                    "mainstay stonith meta ipmi-node1 failure-timeout=10min",
+         .run = meta,
+         .can_wait = true,
+         .sets = cib::OptionOwner::resource}),
+    {.names = "op",
+     .text = "Manage the operations of resources, such as monitors",
+     .commands = kOperationCommands},
     {.names = "defaults",
-     .text = "Show or set meta attributes of all resources",
-     .args = "[update] [NAME=VALUE]… | set create|update|delete …",
+     .text = "Show or set the default meta attributes of all resources",
+     .args = "[NAME=VALUE]…",
+     .example = "mainstay resource defaults\n"
+                "mainstay resource defaults resource-stickiness=100\n"
+                "mainstay stonith defaults\n"
+                "mainstay stonith defaults resource-stickiness=100",
      .run = ResourceDefaults::show_or_set,
      .options = kDefaultsOptions,
      .sets = cib::OptionOwner::resource,
      .verbs = ResourceDefaults::kVerbs},
+    with_heading("Failures",
+                 {.names = "cleanup",
+                  .text = "Clear the fail counts and failed actions of resources\n"
+                          "The cluster can then start a resource again on a node where it failed. "
+                          "Without arguments, all failures on all nodes are cleared.",
+                  .args = kFailureWords,
+                  .example = "mainstay resource cleanup Web\n"
+                             "mainstay resource cleanup Web node=node1\n"
+                             "mainstay stonith cleanup ipmi-node1",
+                  .run = cleanup,
+                  .options = kStrict}),
+    {.names = "refresh",
+     .text = "Clear the operation history of resources and probe their state again\n"
+             "Without arguments, all resources are probed on all nodes. The history of a resource "
+             "that may be active on an offline node is kept.",
+     .args = "[ID] [node=NODE]",
+     .example = "mainstay resource refresh Web\n"
+                "mainstay stonith refresh ipmi-node1",
+     .run = refresh,
+     .options = kStrict},
+    {.names = "failcount",
+     .text = "Show the fail counts of resources",
+     .args = kFailureWords,
+     .example = "mainstay resource failcount Web\n"
+                "mainstay stonith failcount ipmi-node1",
+     .run = show_failcounts,
+     .options = kByOperation,
+     .verbs = kFailcountVerbs},
 });
 
 constexpr auto kResourceCommands = command_table({
-    {.names = "enable",
-     .text = "Let the cluster start resources",
-     .args = "ID [ID]…",
-     .run = enable,
-     .can_wait = true},
-    {.names = "disable",
-     .text = "Stop resources and keep them stopped",
-     .args = "ID [ID]…",
-     .run = disable,
-     .options = kDisableOptions,
-     .can_wait = true},
-    {.names = "safe-disable",
-     .text = "The same, if no other resource is disturbed by it",
-     .args = "ID [ID]…",
-     .run = disable_safely,
-     .options = kSafeOptions,
-     .can_wait = true},
-    {.names = "move-with-constraint",
-     .text = "Move a resource and leave the constraint that does it",
-     .args = "ID [NODE] [lifetime=DURATION]",
-     .run = prefer_node,
-     .options = kPromoted,
-     .can_wait = true},
+    with_heading("Restart and move",
+                 {.names = "move-with-constraint",
+                  .text = "Move a resource by creating a location constraint\n"
+                          "Without NODE, the resource is banned from its current node. The "
+                          "location constraint applies until you run 'mainstay resource clear' or "
+                          "its lifetime expires. DURATION is an ISO 8601 duration, such as PT30M.",
+                  .args = "ID [NODE] [lifetime=DURATION]",
+                  .example = "mainstay resource move-with-constraint Web node2 lifetime=PT1H",
+                  .run = prefer_node,
+                  .options = kPromoted,
+                  .can_wait = true}),
     {.names = "ban",
-     .text = "Keep a resource off a node",
+     .text = "Prevent a resource from running on a node\n"
+             "The default is the node on which the resource runs. The location constraint applies "
+             "until you run 'mainstay resource clear' or its lifetime expires. DURATION is an ISO "
+             "8601 duration, such as PT30M.",
      .args = "ID [NODE] [lifetime=DURATION]",
+     .example = "mainstay resource ban Web node1\n"
+                "mainstay resource ban Web node1 lifetime=PT30M",
      .run = ban_resource,
      .options = kPromoted,
      .can_wait = true},
     {.names = "clear",
-     .text = "Remove what ban and move left",
+     .text = "Remove the constraints that a ban or move created\n"
+             "Without NODE, the constraints for all nodes are removed.",
      .args = "ID [NODE]",
+     .example = "mainstay resource clear Web",
      .run = clear,
      .options = kClearOptions,
      .can_wait = true},
-    {"config", "Show how resources are configured", "[ID]…", show_resources, kFormatOptions},
-    {"show", "The older name of config", "[ID]…", show_resources, kShowOptions},
-    {"relations", "Show what a resource waits for, and what waits for it", "ID", show_relations,
-     kRelationOptions},
-    {"unmanage", "Leave resources alone, whatever they do", "ID…", unmanage, kMonitorSwitch},
-    {"manage", "Manage resources again", "ID…", manage, kMonitorSwitch},
-    {.names = "group", .text = "Groups of resources", .commands = kGroupCommands},
-    {.names = "bundle", .text = "Resources in containers", .commands = kBundleCommands},
+    with_heading("Start, stop and unmanage", {.names = "enable",
+                                              .text = "Allow the cluster to start resources",
+                                              .args = "ID [ID]…",
+                                              .example = "mainstay resource enable Web --wait",
+                                              .run = enable,
+                                              .can_wait = true}),
+    {.names = "disable",
+     .text = "Stop resources and keep them stopped\n"
+             "This sets target-role to Stopped. Resources that depend on them also stop. Use "
+             "'mainstay resource enable' to undo it.",
+     .args = "ID [ID]…",
+     .example = "mainstay resource disable Web --wait\n"
+                "mainstay resource disable VIP --simulate",
+     .run = disable,
+     .options = kDisableOptions,
+     .can_wait = true},
+    {.names = "safe-disable",
+     .text = "Stop resources only if no other resource is affected\n"
+             "This is the same as 'mainstay resource disable --safe'.",
+     .args = "ID [ID]…",
+     .example = "mainstay resource safe-disable Web",
+     .run = disable_safely,
+     .options = kSafeOptions,
+     .can_wait = true},
+    {.names = "unmanage",
+     .text = "Make resources unmanaged\n"
+             "The cluster does not start, stop or recover an unmanaged resource. Its monitors keep "
+             "running unless you use --monitor.",
+     .args = "ID…",
+     .example = "mainstay resource unmanage Web",
+     .run = unmanage,
+     .options = kMonitorSwitch},
+    {.names = "manage",
+     .text = "Return unmanaged resources to the control of the cluster",
+     .args = "ID…",
+     .example = "mainstay resource manage Web",
+     .run = manage,
+     .options = kMonitorSwitch},
+    with_heading("Configuration", {.names = "config",
+                                   .text = "Show the configuration of resources",
+                                   .args = "[ID]…",
+                                   .example = "mainstay resource config Web\n"
+                                              "mainstay resource config --output-format=cmd",
+                                   .run = show_resources,
+                                   .options = kFormatOptions}),
+    {.names = "show",
+     .text = "Show the configuration of resources (older form of 'resource config')",
+     .args = "[ID]…",
+     .example = "mainstay resource show Web",
+     .run = show_resources,
+     .options = kShowOptions},
+    {.names = "relations",
+     .text = "Show the ordering dependencies of a resource, in both directions",
+     .args = "ID",
+     .example = "mainstay resource relations Web",
+     .run = show_relations,
+     .options = kRelationOptions},
+    {.names = "utilization",
+     .text = "Show or set the node capacity that resources require\n"
+             "Values are integers. An empty VALUE removes the attribute.",
+     .args = "[ID [NAME=VALUE]…]",
+     .example = "mainstay resource utilization Web cpu=2 memory=2048",
+     .run = utilization},
+    with_heading("Clones, groups and bundles",
+                 {.names = "group", .text = "Manage resource groups", .commands = kGroupCommands}),
     {.names = "ungroup",
-     .text = "Take resources (or all) out of a group",
+     .text = "Remove resources from a group\n"
+             "The resources stay configured. Without RESOURCE, all members are removed and the "
+             "group is deleted.",
      .args = "GROUP [RESOURCE]…",
+     .example = "mainstay resource ungroup web-group",
      .run = group_remove,
      .can_wait = true},
+    {.names = "bundle",
+     .text = "Configure bundles (resources in containers)\n"
+             "mainstay stores the configuration of bundles but does not run them.",
+     .commands = kBundleCommands},
     {.names = "unclone",
-     .text = "Run it once again",
+     .text = "Remove the clone and keep the resource or group in it",
      .args = "CLONE|RESOURCE|GROUP",
+     .example = "mainstay resource unclone db-clone",
      .run = unclone_resource,
      .can_wait = true},
-    {"utilization", "Show or set what resources take of their node",
-     "[ID [NAME=VALUE]…]; an empty VALUE removes", utilization},
 });
 
 }  // namespace

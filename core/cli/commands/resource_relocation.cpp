@@ -79,7 +79,7 @@ Result<Strings> await_arrival(const CibAccess& access, const Move& move, Duratio
 Result<Move> wanted_move(const Invocation& invocation, const Snapshot& at) {
   const Strings& args = invocation.args;
   if (args.empty() || args.size() > 2) {
-    return fail(Errc::invalid_input, "must specify a resource to move and, at choice, a node");
+    return fail(Errc::invalid_input, "must specify a resource to move, and optionally a node");
   }
   auto move = report::plan_move(
       at.cib, at.now, {args[0], args.size() == 2 ? args[1] : "", invocation.has("promoted")});
@@ -116,14 +116,15 @@ int move_resource(const Invocation& invocation) {
   const auto removed =
       access.change([&](const Snapshot& at) { return report::without_constraint(at.cib, *move); });
   if (!removed) {
-    return print_error(within("the constraint that moves '" + move->resource +
-                                  "' is still there, remove it with: mainstay resource clear " +
-                                  move->resource,
-                              removed.error()));
+    return print_error(Error{removed.error().code,
+                             formatted("cannot remove the temporary constraint that moves resource "
+                                       "'{0}': {1}. Remove it with: mainstay resource clear {0}",
+                                       move->resource, removed.error().context)});
   }
   print_notice("Location constraint created to move " + name + " has been removed");
   const auto stayed =
-      arrived ? await_arrival(access, *move, limit, signals.fd(), name + " was moved but went back")
+      arrived ? await_arrival(access, *move, limit, signals.fd(),
+                              name + " was moved but did not stay after the constraint was removed")
               : arrived;
   if (!stayed) {
     return print_error(stayed.error());
@@ -242,8 +243,8 @@ Status await_change(const CibAccess& access, const Pause& pause, bool runs, Dura
   }
   return pause.is_among(*active) == runs
              ? Status(Done{})
-             : fail(Errc::conflict, formatted("'{}' {}: mainstay status", pause.id,
-                                              report::whereabouts_text(*active)));
+             : fail(Errc::conflict, formatted("'{}' {}. Check 'mainstay status' for the cause",
+                                              pause.id, report::whereabouts_text(*active)));
 }
 
 int restart_resource(const Invocation& invocation) {
@@ -252,7 +253,8 @@ int restart_resource(const Invocation& invocation) {
     return access.is_file()
                ? print_error(fail(Errc::unsupported,
                                   "Specified option '-f' is not supported in this command"))
-               : print_usage_error("resource restart wants a resource id and, at choice, a node");
+               : print_usage_error(
+                     "'resource restart' requires a resource ID and accepts an optional node");
   }
   const auto snapshot = access.load();
   if (!snapshot) {
@@ -271,14 +273,16 @@ int restart_resource(const Invocation& invocation) {
   const Status stopped = await_change(access, *pause, false, limit, signals.fd());
   const auto freed = access.change([&](const Snapshot& at) { return pause->end(at.cib); });
   if (!freed) {
-    return print_error(
-        within(formatted("'{}' is still kept from running; then: {}", pause->id, pause->way_back()),
-               freed.error()));
+    return print_error(Error{
+        freed.error().code,
+        formatted(
+            "cannot re-enable resource '{}' after stopping it: {}. To allow it to start, run: {}",
+            pause->id, freed.error().context, pause->way_back())});
   }
   const Status started =
       stopped ? await_change(access, *pause, true, limit, signals.fd()) : stopped;
   if (!started) {
-    return print_error(within("restart", started.error()));
+    return print_error(within("cannot restart resource '" + pause->id + "'", started.error()));
   }
   print_notice(pause->id + " successfully restarted");
   return kDone;
@@ -292,7 +296,7 @@ int stop_first(const Invocation& invocation, const Snapshot& read, const std::st
   const auto disabled = access.change(read, [&](const Snapshot& at) -> Result<CibChange> {
     const auto deletion = cib_edit::delete_resource(at.cib, id);
     end = deletion ? look_before(invocation, at, *deletion) : print_error(deletion.error());
-    return end ? fail(Errc::conflict, "the deletion is not to be made")
+    return end ? fail(Errc::conflict, "the resource was not deleted")
                : cib_edit::disable_resources(at.cib, {id});
   });
   if (!disabled) {
@@ -334,11 +338,12 @@ int delete_one(Invocation invocation, const std::string& id) {
 
 int delete_resource(const Invocation& invocation) {
   if (invocation.args.empty()) {
-    print_error("must specify a resource to delete; see --help");
-    return kBadUsage;
+    return print_usage_error("must specify a resource to delete");
   }
   if (is_only_planned(invocation) && invocation.args.size() > 1) {
-    return print_error(fail(Errc::unsupported, "deletions are planned one by one"));
+    return print_error(fail(
+        Errc::unsupported,
+        "cannot show a dry run for deleting several resources. Specify one resource at a time"));
   }
   for (const std::string& id : invocation.args) {
     Invocation removal =
@@ -356,9 +361,12 @@ int delete_resource(const Invocation& invocation) {
 
 constexpr std::array kMoveOptions = {
     kPromotedOnly,
-    OptionSpec{"--strict", "Only if nothing happens when the constraint goes",
-               OptionSpec::Kind::flag},
-    OptionSpec{"--autodelete", "The constraint always goes", OptionSpec::Kind::flag}};
+    OptionSpec{
+        "--strict",
+        "Refuse the move if removing the temporary constraint would cause any further action",
+        OptionSpec::Kind::flag},
+    OptionSpec{"--autodelete", "Accepted for compatibility with pcs; has no effect",
+               OptionSpec::Kind::flag}};
 
 Result<CommandResult> clear_relocations(const Snapshot& at, const CommandArgs& /*asked*/) {
   CibChange change;
@@ -373,35 +381,62 @@ Result<CommandResult> clear_relocations(const Snapshot& at, const CommandArgs& /
 }
 
 constexpr auto kRelocateCommands = command_table({
-    {"clear", "Remove the constraints that pcs has left of it", "", clear_relocations},
-    {"show,dry-run", "Show which would move", "[ID]…", remote(show_relocation)},
-    {.names = "run",
-     .text = "Move them, one after the other",
+    {.names = "show,dry-run",
+     .text = "Show which resources would move, and to which nodes",
      .args = "[ID]…",
+     .example = "mainstay resource relocate show",
+     .run = remote(show_relocation)},
+    {.names = "run",
+     .text = "Move resources to their preferred nodes, one at a time\n"
+             "Without ID, all resources are considered.",
+     .args = "[ID]…",
+     .example = "mainstay resource relocate run\n"
+                "mainstay resource relocate run Web",
      .run = remote(relocate),
      .can_wait = true},
+    {.names = "clear",
+     .text = "Remove the constraints that 'pcs resource relocate run' left behind",
+     .example = "mainstay resource relocate clear",
+     .run = clear_relocations},
 });
 
 constexpr auto kResourceRelocationCommands = command_table({
-    {.names = "delete,remove",
-     .text = "Stop and delete resources and what names them",
-     .args = "ID [ID]…",
-     .run = remote_with_dry_run(delete_resource),
-     .can_wait = true},
+    with_heading(
+        "Create, update and delete",
+        {.names = "delete,remove",
+         .text =
+             "Stop and delete resources\n"
+             "References to the resources, such as constraints, are also removed. With --force, "
+             "the command does not wait for the resources to stop before it deletes them.",
+         .args = "ID [ID]…",
+         .example = "mainstay resource delete Web",
+         .run = remote_with_dry_run(delete_resource),
+         .can_wait = true}),
+    with_heading("Restart and move",
+                 {.names = "restart",
+                  .text = "Stop a resource and start it again\n"
+                          "For a clone, NODE restarts only the instance on that node. Resources "
+                          "that are ordered after this one also restart.",
+                  .args = "ID [NODE]",
+                  .example = "mainstay resource restart Web\n"
+                             "mainstay resource restart db-clone node2",
+                  .run = remote(restart_resource),
+                  .can_wait = true}),
     {.names = "move",
-     .text = "Move a resource to another node; leaves no constraint behind",
+     .text = "Move a resource to another node without leaving a constraint\n"
+             "The command creates a temporary location constraint, waits for the move and removes "
+             "the constraint. Without NODE, the cluster chooses the node. The move is refused if a "
+             "simulation shows that the resource would not move or would move back; --force skips "
+             "this check.",
      .args = "ID [NODE]",
+     .example = "mainstay resource move Web node2\n"
+                "mainstay resource move db-clone node2 --promoted",
      .run = remote_with_dry_run(move_resource),
      .options = kMoveOptions,
      .can_wait = true},
     {.names = "relocate",
-     .text = "Move resources where they would be if they did not stay",
+     .text = "Move resources to their preferred nodes, ignoring stickiness",
      .commands = kRelocateCommands},
-    {.names = "restart",
-     .text = "Stop a resource and start it again",
-     .args = "ID [NODE]; of a clone only the instance there",
-     .run = remote(restart_resource),
-     .can_wait = true},
 });
 
 }  // namespace

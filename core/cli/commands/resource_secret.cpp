@@ -17,10 +17,13 @@ namespace {
 int keep_secret(const Invocation& invocation) {
   if (invocation.args.size() != 2) {
     return print_usage_error(
-        "which parameter of which resource? ID PARAMETER; its value is read from stdin");
+        "'resource secret' requires a resource ID and a parameter name, and reads the value from "
+        "standard input");
   }
   if (invocation.cib().is_file()) {
-    return print_error(fail(Errc::unsupported, "a file has no hosts that could keep a secret"));
+    return print_error(fail(Errc::unsupported,
+                            "cannot store a secret with -f: secrets are stored on the cluster "
+                            "nodes, not in a CIB file"));
   }
   const std::string& id = invocation.args[0];
   const std::string& name = invocation.args[1];
@@ -29,12 +32,13 @@ int keep_secret(const Invocation& invocation) {
     return print_error(snapshot.error());
   }
   if (!cib_edit::find_resource(snapshot->cib, id) || name.find('/') != std::string::npos) {
-    return print_error(
-        fail(Errc::not_found, "there is no resource " + id + " with a parameter " + name));
+    return print_error(fail(Errc::not_found, "cannot store the secret: there is no resource '" +
+                                                 id + "' with a parameter '" + name + "'"));
   }
   const std::string value = read_hidden(name);
   if (value.empty()) {
-    return print_error(fail(Errc::invalid_input, "stdin has no value for " + name));
+    return print_error(fail(Errc::invalid_input, "cannot store the secret: no value for '" + name +
+                                                     "' was read from standard input"));
   }
   if (const int failed = execute(write_secret(id, name, value)); failed != kDone) {
     return failed;
@@ -46,11 +50,14 @@ int keep_secret(const Invocation& invocation) {
 }
 
 constexpr auto kResourceSecretCommands = command_table({
-    {"secret",
-     "Keep the value of a parameter, which is read from stdin, in files of the hosts and out of "
-     "the "
-     "configuration",
-     "ID PARAMETER", keep_secret},
+    with_heading("Attributes and operations",
+                 {.names = "secret",
+                  .text = "Store the value of a parameter on the nodes instead of in the CIB\n"
+                          "The value is read from standard input and written to a file on every "
+                          "node. The CIB contains only the placeholder lrm://.",
+                  .args = "ID PARAMETER",
+                  .example = "mainstay resource secret ipmi-node1 password",
+                  .run = keep_secret}),
 });
 
 }  // namespace

@@ -156,7 +156,7 @@ int carry_out(const SimulateOptions& options, const LocalTime& now,
     err << "Transition failed: terminated\nAn invalid transition was produced\n";
   }
   if (!options.output_file.empty() && !write_to(options.output_file, document.text())) {
-    err << options.output_file << ": cannot be written\n";
+    err << "cannot write " << options.output_file << '\n';
     return EX_CANTCREAT;
   }
   const auto revised = scheduler::read_cluster_state(cib, now, rules_of(options).reading);
@@ -175,7 +175,7 @@ int save_graph(const SimulateOptions& options, const model::TransitionGraph& gra
        {std::pair(options.graph_file, false), std::pair(options.dot_file, true)}) {
     if (!file.empty() && !write_to(file, as_dot ? report::transition_graph_dot(graph)
                                                 : report::transition_graph_xml(graph))) {
-      err << file << ": cannot be written\n";
+      err << "cannot write " << file << '\n';
       return EX_CANTCREAT;
     }
   }
@@ -198,7 +198,8 @@ int simulate(cib::Document document, const SimulateOptions& options, std::ostrea
   const pugi::xml_node cib = document.mutable_root();  // nobody else's: the simulator may write
   const auto moment = effective_time(options, cib);
   if (!moment) {
-    err << options.time << ": is no ISO 8601 time such as 2026-01-31 12:00:00Z\n";
+    err << "'" << options.time
+        << "' is not a valid ISO 8601 time. Use a value such as '2026-01-31 12:00:00Z'\n";
     return EX_USAGE;
   }
   const LocalTime now = moment->now;
@@ -224,13 +225,13 @@ int simulate(cib::Document document, const SimulateOptions& options, std::ostrea
     }
   }
   if (!options.input_file.empty() && !write_to(options.input_file, document.text())) {
-    err << options.input_file << ": cannot be written\n";
+    err << "cannot write " << options.input_file << '\n';
     return EX_CANTCREAT;
   }
   if (!options.plan) {
     const bool is_saved =
         options.output_file.empty() || write_to(options.output_file, document.text());
-    err << (is_saved ? "" : options.output_file + ": cannot be written\n");
+    err << (is_saved ? "" : "cannot write " + options.output_file + "\n");
     return is_saved ? 0 : EX_CANTCREAT;
   }
   scheduler::PlacementTrace trace;

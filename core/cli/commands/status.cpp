@@ -148,7 +148,7 @@ int status(const Invocation& invocation) {
 int status_nodes(const Invocation& invocation) {
   const std::string which = join(invocation.args, " ");
   if (!cib::is_one_of(which, {"", "corosync", "both", "config"})) {
-    return print_usage_error("status nodes takes corosync, both or config");
+    return print_usage_error("'status nodes' accepts only one of 'corosync', 'both' and 'config'");
   }
   const auto view = current_view(invocation);
   if (!view) {
@@ -186,7 +186,7 @@ int show_quorum(const Invocation& invocation, const char* table) {
   }
   const auto view = current_view(invocation);
   if (view && view->cluster.membership == "standalone") {
-    print("This node runs alone (standalone membership): it is always quorate.\n");
+    print("This node runs standalone, without corosync, and is always quorate.\n");
     return kDone;
   }
   print_error("Unable to get quorum status: " + last_line(ended->errors));
@@ -225,14 +225,16 @@ int events(const Invocation& invocation) {
 }
 
 constexpr auto kEventsOptions = std::to_array<OptionSpec>({
-    {"--since", R"("yesterday 22:00", "2026-01-31 14:05"; the last day unless given)"},
-    {"--until", "The same, for the end"},
-    {"--json", "For programs", OptionSpec::Kind::flag},
+    {"--since",
+     "Start time, such as 'yesterday 22:00' or '2026-01-31 14:05' (default: 24 hours ago)"},
+    {"--until", "End time, in the same format as --since (default: now)"},
+    {"--json", "Output JSON", OptionSpec::Kind::flag},
 });
 
 constexpr auto kStatusOptions = std::to_array<OptionSpec>({
-    {"--full", "Fail counts and actions in progress, too", OptionSpec::Kind::flag},
-    {"--json", "Everything, as JSON", OptionSpec::Kind::flag},
+    {"--full", "Show more detail, including fail counts and actions in progress",
+     OptionSpec::Kind::flag},
+    {"--json", "Output the full status as JSON", OptionSpec::Kind::flag},
     kRunningOnly[0],
 });
 
@@ -245,21 +247,50 @@ Result<CommandResult> status_as_xml(const Snapshot& at, const CommandArgs& /*ask
 }
 
 constexpr auto kClusterStatusCommands = command_table({
-    {"status", "Show the cluster's summary", "", remote(cluster_status)},
-    {"corosync", "Show the corosync.conf of this host or another", "[NODE]",
-     remote(show_corosync_conf)},
+    with_heading("Status", {.names = "status",
+                            .text = "Show the cluster summary and the state of the nodes",
+                            .example = "mainstay cluster status",
+                            .run = remote(cluster_status)}),
+    {.names = "corosync",
+     .text = "Show the corosync.conf of a node\n"
+             "The default is the local node.",
+     .args = "[NODE]",
+     .example = "mainstay cluster corosync node2",
+     .run = remote(show_corosync_conf)},
 });
 
 constexpr auto kStatusCommands = command_table({
-    {"cluster", "Show the cluster's summary", "", remote(cluster_status)},
-    {"nodes", "Show the nodes by state", "[corosync|both|config]", remote(status_nodes)},
-    {"xml", "Show all in crm_mon's XML", "", status_as_xml},
-    {"corosync", "Show corosync's members", "", remote(membership_status)},
-    {"quorum", "Show votes and quorum", "", remote(quorum_status)},
+    {.names = "cluster",
+     .text = "Show the cluster summary and the state of the nodes",
+     .example = "mainstay status cluster",
+     .run = remote(cluster_status)},
+    {.names = "nodes",
+     .text = "Show the nodes, grouped by state\n"
+             "'corosync' shows the corosync membership instead, 'both' shows both views, and "
+             "'config' lists the configured nodes.",
+     .args = "[corosync|both|config]",
+     .example = "mainstay status nodes\n"
+                "mainstay status nodes both",
+     .run = remote(status_nodes)},
+    {.names = "xml",
+     .text = "Show the status in the XML format of crm_mon",
+     .example = "mainstay status xml",
+     .run = status_as_xml},
+    {.names = "corosync",
+     .text = "Show the corosync membership",
+     .example = "mainstay status corosync",
+     .run = remote(membership_status)},
+    {.names = "quorum",
+     .text = "Show the quorum state and the votes",
+     .example = "mainstay status quorum",
+     .run = remote(quorum_status)},
 });
 
 constexpr auto kQuorumCommands = command_table({
-    {"status", "Show votes and quorum", "", remote(quorum_status)},
+    {.names = "status",
+     .text = "Show the quorum state and the votes",
+     .example = "mainstay quorum status",
+     .run = remote(quorum_status)},
 });
 
 }  // namespace
@@ -272,7 +303,10 @@ Command status_command() {
   static const std::vector<Command> all =
       joined({kStatusCommands, status_resources_commands(), status_pcsd_commands()});
   return {.names = "status",
-          .text = "Show the cluster, its nodes and resources",
+          .text = "Show the status of the cluster, its nodes and its resources",
+          .example =
+              "mainstay status\n"
+              "mainstay status --full",
           .run = remote(status),
           .options = kStatusOptions,
           .commands = all};
@@ -281,20 +315,33 @@ Command status_command() {
 Command quorum_command() {
   static const std::vector<Command> all =
       joined({kQuorumCommands, quorum_corosync_commands(), quorum_device_commands()});
-  return {.names = "quorum", .text = "Show quorum", .run = remote(quorum_status), .commands = all};
+  return {.names = "quorum",
+          .text = "Show and configure quorum",
+          .example = "mainstay quorum",
+          .run = remote(quorum_status),
+          .commands = all};
 }
 
 Command events_command() {
   return {.names = "events",
-          .text = "Tell what happened in the cluster, from the logs of all its hosts",
-          .args = "[RESOURCE|NODE]…: only what is about them",
+          .text =
+              "Show cluster events from the logs of all nodes\n"
+              "If resources or nodes are specified, only their events are shown.",
+          .args = "[RESOURCE|NODE]…",
+          .example =
+              "mainstay events\n"
+              "mainstay events Web --since 'yesterday 22:00'",
           .run = remote(events),
           .options = kEventsOptions};
 }
 
 Command audit_command() {
   return {.names = "audit",
-          .text = "Tell who has done or tried what, and from where, on all hosts",
+          .text =
+              "Show the audit log of all nodes\n"
+              "Each entry shows the user, the action that was performed or attempted, and where "
+              "the request came from.",
+          .example = "mainstay audit --since '2026-01-31 14:05'",
           .run = remote(audit),
           .options = kEventsOptions};
 }
