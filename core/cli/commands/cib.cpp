@@ -121,11 +121,10 @@ Status push_whole(const Invocation& invocation, cib::Document saved, const std::
     if (!any_version && is_older(saved.version(), present->cib.version())) {
       return fail(
           Errc::conflict,
-          formatted(
-              "cannot push {}: the cluster configuration has changed since the file was saved "
-              "(file version {}, cluster version {}). Repeat your change on a fresh copy, or "
-              "overwrite the newer configuration with: mainstay cluster cib-push {} --config",
-              file, saved.version().text(), present->cib.version().text(), file));
+          formatted("cannot push {}: the cluster's CIB has changed since the file was saved "
+                    "(file version {}, cluster version {}). Repeat your change on a fresh copy, or "
+                    "overwrite the newer configuration with: mainstay cluster cib-push {} --config",
+                    file, saved.version().text(), present->cib.version().text(), file));
     }
   }
   Status replaced = any_version ? invocation.cib().overwrite(std::move(saved))
