@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""A replicated database under its shell agent, unmodified, with Debian's software: a client writes all the time, the primary is
-killed, then its whole host; every write that was acknowledged is on the new primary, and the old one returns as a replica.
+"""Runs the how-tos for replicated databases in docs/howto. While a client writes continuously, the primary is killed, and then its node
+loses power. Every acknowledged write must be on the new primary, and the former primary must rejoin as a replica.
 
 replication_list.py defines the databases.
 """
@@ -9,7 +9,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from harness import files, packages
+from harness import files, how_to, packages
 from harness.process import poll
 from harness.running import ROOT
 from nightly.replication_list import DATABASES
@@ -40,13 +40,11 @@ class Story:
 
     def set_up(self):
         self.admin.chapter("Two hosts, replication, a client that writes all the time")
-        for step in (f"systemctl disable --quiet {self.database.service}", *self.database.prepare):
+        if self.database.complete_installation:
             for node in NODES:
-                self.admin.type(node, step)
-        for node, step in self.database.first_copy:
-            self.admin.type(node, step)
-        for line in self.database.cluster:
-            self.admin.type("node1", line)
+                self.admin.type(node, self.database.complete_installation)
+        for section in ("Prepare the servers", "Create the resources"):
+            how_to.run(self.admin.type, self.database.page, section)
         self.replicates()
         files.write(self.lab.hosts[CLIENT].root, "/root/write", f"n=$1\n{self.database.write}\n")
         files.write(self.lab.hosts[CLIENT].root, "/root/writer", WRITER, 0o755)
@@ -76,18 +74,17 @@ class Story:
         self.return_of(old)
 
     def return_of(self, old):
-        """As the agent's documentation asks of an operator."""
         if self.database.stays_away:
             self.admin.type_until("node1", "mainstay status", timeout=120,
                                   expect=(rf"Stopped: \[ {old} \]", rf"{self.database.stays_away} on {old} returned"))
-        for step in self.database.rejoin:
-            self.admin.type(old, step)
+        how_to.run(self.admin.type, self.database.page, "Rejoin a failed primary", {"the former primary": old})
         self.replicates()
 
     def replicates(self):
-        expected = (r" Promoted: \[ node[12] \]", r"Unpromoted: \[ node[12] \]", *self.database.replicates)
-        self.admin.type_until("node1", "mainstay status --full", expect=expected, reject="Failed Resource Actions", timeout=180)
-        self.admin.type_until(CLIENT, self.database.replica, timeout=120)
+        roles = (r" Promoted: \[ node[12] \]", r"Unpromoted: \[ node[12] \]")
+        self.admin.type_until("node1", "mainstay status", expect=roles, reject="Failed Resource Actions", timeout=180)
+        how_to.run(self.admin.type_until, self.database.page, "Check replication", {"the primary": self.primary()},
+                   expect=(*roles, *self.database.replicates), reject="Failed Resource Actions", timeout=180)
 
     def acknowledged(self):
         return self.lab.hosts[CLIENT].run(f"cat {ACKNOWLEDGED}", check=False).out.splitlines()

@@ -1,16 +1,15 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Runs the how-tos of docs/storage.md on virtual machines, and each stack through five faults of node2 under a writer."""
+"""Runs the how-tos of docs/howto/storage.md on virtual machines, and each stack through five faults of node2 under a writer."""
 
-import re
 import time
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 
 import pytest
 
+from harness import how_to
 from harness.ledger import Ledger
 from harness.process import call, poll
-from harness.running import ROOT
 from harness.virtual_host import VirtualHost
 
 PAIR = ("node1", "node2")
@@ -22,7 +21,7 @@ RACE_DELAY = "30s"
 
 @dataclass(frozen=True)
 class Stack:
-    sections: tuple  # of docs/storage.md
+    sections: tuple  # of docs/howto/storage.md
     group: str = "Service"  # the resource that runs on one node
     directory: str = "/srv/data"
     fencing: str = "power"  # or "disk": the node runs on without its disk; or "reset": the node resets itself
@@ -37,18 +36,11 @@ STACKS = {
     "drbd": Stack(("DRBD and Apache",), directory="/var/www/html", shares_disk=False, page="http://192.168.56.10/data/ledger"),
     "nfs": Stack(("LVM and NFS",), directory="/mnt", others=("client1",), writers=("client1",)),
     "scsi": Stack(("SCSI reservations on iSCSI",), fencing="disk", others=("storage",)),
-    "sbd": Stack(("sbd", "A file system on a shared disk"), fencing="reset"),
-    "watchdog": Stack(("The watchdog", "A file system on a shared disk"), fencing="reset", nodes=(*PAIR, "node3")),
+    "sbd": Stack(("SBD fencing", "File system on a shared disk"), fencing="reset"),
+    "watchdog": Stack(("Watchdog fencing", "File system on a shared disk"), fencing="reset", nodes=(*PAIR, "node3")),
     "gfs2": Stack(("GFS2",), group=""),
 }
 FAULTS = ("move", "power", "network", "hang", "corosync")
-
-
-def how_to(section):
-    """The section's code blocks as (hosts, script). The first line of each block is a comment that names the hosts."""
-    with open(f"{ROOT}/docs/storage.md", encoding="utf-8") as file:
-        text = re.search(rf"^## {re.escape(section)}\n(.*?)(?=^## |\Z)", file.read(), re.M | re.S)[1]
-    return [(re.split(r", | and ", hosts), script) for hosts, script in re.findall(r"^```sh\n# on (.*?)\n(.*?)^```", text, re.M | re.S)]
 
 
 class Trial:
@@ -75,9 +67,9 @@ class Trial:
             self.admin.configure_fencing(self.stack.nodes)
             self.type(SURVIVOR, f"mainstay stonith update ipmi-{SURVIVOR} pcmk_delay_base={RACE_DELAY}")
         for section in self.stack.sections:
-            for hosts, script in how_to(section):
+            for hosts, script in how_to.blocks("storage", section):
                 with ThreadPoolExecutor() as workers:
-                    list(workers.map(lambda host, script=script: self.type(host, f"set -e\n{script}".rstrip()), hosts))
+                    list(workers.map(lambda host, script=script: self.type(host, script), hosts))
         if self.stack.group:
             self.type(SURVIVOR, f"mainstay constraint location {self.stack.group} prefers {VICTIM}=INFINITY {SURVIVOR}=1000")
         self.await_normal()
@@ -123,7 +115,8 @@ class Trial:
         for node in self.stack.nodes:
             self.type(node, "systemctl restart mainstayd")
             self.await_normal()
-        self.type(VICTIM, f"journalctl -u mainstayd --since @{since}", expect="action=monitor", reject="action=(stop|demote)|to be fenced")
+        self.type(VICTIM, f"journalctl -u mainstayd --since @{since}", expect="action=monitor",
+                  reject="action=(stop|demote)|fencing_requested")
         self.await_writers()
 
     def run(self, fault):
@@ -160,7 +153,7 @@ class Trial:
 
     def check_reset(self):
         """Nothing starts before the cluster counts the node as fenced."""
-        entry = self.type(SURVIVOR, "journalctl -u mainstayd -o short-unix | grep 'a node is fenced' | tail -n 1", expect=VICTIM)
+        entry = self.type(SURVIVOR, "journalctl -u mainstayd -o short-unix | grep 'fencing operation succeeded' | tail -n 1", expect=VICTIM)
         asked = time.monotonic()
         age = float(self.type(SURVIVOR, "date +%s.%N").out) - float(entry.out.split()[0])
         margin = asked - age - (self.victim.reset_at or float("inf"))
