@@ -35,6 +35,10 @@ class Story:
         self.set_up()
         self.killed_primary()
         self.lost_host()
+        if self.database.may_diverge:  # The faults cause the error only sometimes, but its recovery must always be tested.
+            self.diverge_replica()
+            self.restore_replica()
+            self.await_writes()
         self.admin.type(CLIENT, "systemctl stop writer")
         self.admin.claim(True, f"longest time without an acknowledged write: {self.longest_gap():.1f} s")
 
@@ -78,7 +82,37 @@ class Story:
             self.admin.type_until("node1", "mainstay status", timeout=120,
                                   expect=(rf"Stopped: \[ {old} \]", rf"{self.database.stays_away} on {old} returned"))
         how_to.run(self.admin.type, self.database.page, "Rejoin a failed primary", {"the former primary": old})
+        if self.database.may_diverge and self.has_diverged():
+            self.restore_replica()
         self.replicates()
+
+    def has_diverged(self):
+        """Waits until replication either works or fails with error 1236."""
+        (_, check), = how_to.blocks(self.database.page, "Check replication")
+        answer = self.admin.type_until(self.primary(), check, expect=r"\(1236\)|_clients\s+1\n.*_status\s+ON", timeout=180)
+        return "(1236)" in answer.out
+
+    def replica(self):
+        return "node2" if self.primary() == "node1" else "node1"
+
+    def diverge_replica(self):
+        replica = self.replica()
+        self.admin.chapter(f"{replica} has a transaction that the primary lacks")
+        self.admin.type(replica, "mariadb -e 'STOP SLAVE; INSERT INTO shop.written VALUES (-1); START SLAVE'")
+        self.admin.type_until(replica, "mainstay status", expect=(rf"Stopped: \[ {replica} \]", r"start on .*\(1236\)"), timeout=120)
+
+    def restore_replica(self):
+        primary, replica = self.primary(), self.replica()
+        self.admin.chapter(f"{replica} is restored from a dump")
+        (_, dump), (_, restore) = how_to.blocks(self.database.page, "Recover from replication error 1236")
+        self.admin.type(primary, dump)
+        self.admin.type(primary, f"ssh {replica} 'cat >dump.sql' <dump.sql")
+        self.admin.type(replica, restore, timeout=240)
+        acknowledged = {line.split()[0] for line in self.acknowledged()}
+        self.replicates()
+        poll("all rows on the restored replica",
+             lambda: acknowledged <= set(self.lab.hosts[replica].run("mariadb -Nse 'SELECT n FROM shop.written'").out.split()), 60)
+        self.admin.type(replica, "mariadb -Nse 'SELECT COUNT(*) FROM shop.written WHERE n < 0'", expect="^0$")
 
     def replicates(self):
         roles = (r" Promoted: \[ node[12] \]", r"Unpromoted: \[ node[12] \]")

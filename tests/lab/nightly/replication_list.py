@@ -16,6 +16,7 @@ class Database:
     kill: str          # on the primary: kills the server
     complete_installation: str = ""  # on each node, before the page's commands
     stays_away: str = ""  # the failed action, if the administrator must rejoin the former primary
+    may_diverge: bool = False  # the former primary may require the section "Recover from replication error 1236"
 
 
 PGDATA = "/var/lib/postgresql/15/main"
@@ -42,7 +43,8 @@ MARIADB = Database(
     create=f"{SQL} 'CREATE TABLE shop.written (n INTEGER PRIMARY KEY)'",
     write=f'{SQL} "INSERT INTO shop.written VALUES ($n)"',
     read=f"{SQL} 'SELECT n FROM shop.written'",
-    kill="kill -KILL $(ps -o ppid= $(cat /run/mysqld/mysqld.pid)) $(cat /run/mysqld/mysqld.pid)")
+    kill="kill -KILL $(ps -o ppid= $(cat /run/mysqld/mysqld.pid)) $(cat /run/mysqld/mysqld.pid)",
+    may_diverge=True)
 
 REDIS_CLIENT = "REDISCLI_AUTH=REDIS_PASSWORD redis-cli -h 192.168.56.30"
 REDIS = Database(
