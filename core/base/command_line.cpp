@@ -19,6 +19,14 @@ const CLI::App& deepest(const CLI::App& app) {
   return chosen.empty() ? app : deepest(*chosen.front());
 }
 
+std::vector<std::string> chosen_path(const CLI::App& app) {
+  std::vector<std::string> path;
+  for (const CLI::App* each = &deepest(app); each != &app; each = each->get_parent()) {
+    path.insert(path.begin(), each->get_name());
+  }
+  return path;
+}
+
 /// The library says "a subcommand is required" where one was given that it does not know.
 std::string describe(const CLI::App& group, const std::vector<std::string>& words,
                      const CLI::ParseError& error) {
@@ -147,10 +155,6 @@ void Grammar::set_help_flag(const char* names) const {
   app_->set_help_flag(names, "Print this help and exit");
 }
 
-void Grammar::leave_out_of_help() const {
-  app_->group("");
-}
-
 Grammar Grammar::add_command(const char* names, const char* text,
                              std::function<void()> when_chosen) const {
   std::string_view rest = names;
@@ -202,6 +206,10 @@ void CommandLine::set_configuration(
       }));
 }
 
+void CommandLine::set_help(std::function<void(const std::vector<std::string>&)> print) {
+  print_help_ = std::move(print);
+}
+
 void CommandLine::require_command() const {
   app_->require_subcommand(1);
 }
@@ -211,12 +219,16 @@ std::optional<CommandLine::Stop> CommandLine::read(std::vector<std::string> argu
   try {
     app_->parse(std::move(arguments));
   } catch (const CLI::Success& success) {
-    app_->exit(success);
+    if (print_help_ && success.get_name() == "CallForHelp") {
+      print_help_(chosen_path(*app_));
+    } else {
+      app_->exit(success);
+    }
     return Stop{.served = true};
   } catch (const CLI::ParseError& error) {
     const CLI::App& group = deepest(*app_);
     return Stop{.fault = describe(group, app_->remaining(true), error),
-                .help = app_->help(),
+                .command = chosen_path(*app_),
                 .code = error.get_exit_code()};
   }
   return std::nullopt;

@@ -74,8 +74,6 @@ class Grammar {
   void add_flag(const char* names, std::string& value, const char* text) const;
   void add_flag(const char* names, std::function<void()> when_given, const char* text) const;
   void set_help_flag(const char* names) const;
-  /// A command that is understood, but not named in the help of what it belongs to.
-  void leave_out_of_help() const;
 
   /// `names`: "delete,remove".
   Grammar add_command(const char* names, const char* text, std::function<void()> when_chosen) const;
@@ -98,8 +96,8 @@ class CommandLine {
   struct Stop {
     bool served = false;     ///< help or the version was asked for, and has been printed
     std::string fault = {};  ///< else: what is wrong, in one line
-    std::string help = {};   ///< of the command or group where it is wrong
-    int code = 0;            ///< the library's own for such a fault
+    std::vector<std::string> command = {};  ///< the command or group that has the fault
+    int code = 0;                           ///< the library's own for such a fault
 
     /// For programs that others start: the fault on stderr, in two lines; the code to exit with.
     int explain() const;
@@ -118,6 +116,8 @@ class CommandLine {
   void set_configuration(
       const char* option, const char* file, const char* text,
       std::function<std::string(const std::string& path, const std::string& content)> filter) const;
+  /// Replaces the library's help. `print` receives the names of the chosen groups and command.
+  void set_help(std::function<void(const std::vector<std::string>&)> print);
   /// One of its commands must be given.
   void require_command() const;
   /// `arguments` without the program's name. Nothing: all values are written.
@@ -126,6 +126,7 @@ class CommandLine {
  private:
   const char* program_;
   std::unique_ptr<CLI::App> app_;
+  std::function<void(const std::vector<std::string>&)> print_help_;
 };
 
 }  // namespace mainstay

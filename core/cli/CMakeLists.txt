@@ -28,7 +28,7 @@ mainstay_library(cli
           commands/agent.cpp commands/agents.cpp commands/attributes.cpp commands/booth.cpp commands/checkpoint.cpp commands/cib.cpp
           commands/cluster.cpp commands/cluster_services.cpp commands/cluster_setup.cpp commands/commands.cpp commands/completion.cpp
           commands/completion_scripts.cpp commands/config.cpp commands/constraint.cpp commands/corosync.cpp commands/corosync_view.cpp
-          commands/dr.cpp commands/formats.cpp commands/host.cpp commands/import.cpp commands/labels.cpp commands/node.cpp
+          commands/dr.cpp commands/formats.cpp commands/help.cpp commands/host.cpp commands/import.cpp commands/labels.cpp commands/node.cpp
           commands/older_syntax.cpp commands/plan.cpp commands/property.cpp commands/qdevice.cpp commands/quorum_device.cpp
           commands/resource_definition.cpp commands/resource_edits.cpp commands/resource_relocation.cpp commands/resource_secret.cpp
           commands/resource_status.cpp commands/sbd.cpp commands/simulate.cpp commands/status.cpp commands/stonith.cpp

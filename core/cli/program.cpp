@@ -10,6 +10,7 @@
 #include "core/base/format.h"
 #include "core/cib/value_kind.h"
 #include "core/cli/commands/commands.h"
+#include "core/cli/commands/help.h"
 #include "core/cli/context/invocation.h"
 #include "core/cli/context/planned.h"
 #include "core/cli/context/remote_session.h"
@@ -42,7 +43,7 @@ void uncover(std::string& word) {
 
 /// As with pcs, the file may be named anywhere on the command line.
 void add_cib_file(Grammar grammar, Invocation& invocation) {
-  grammar.add_option("-f", invocation.cib_file, "Work on this CIB file instead of the cluster");
+  grammar.add_option(kCibFileOption.names, invocation.cib_file, kCibFileOption.text);
 }
 
 /// "xml-file" of "-x,--xml-file".
@@ -66,15 +67,6 @@ void add_options(Grammar grammar, Invocation& invocation, const Command& command
       }
     }
   }
-}
-
-/// What may follow a command, a line for each of its verbs.
-std::string words_of(const Command& command) {
-  std::string text = command.args;
-  for (const Command& verb : command.verbs) {
-    text += formatted("\n| {} {}", join(names_of(verb), ", "), verb.args);
-  }
-  return text;
 }
 
 /// The words that are still to be read.
@@ -117,18 +109,14 @@ void add(Grammar parent, Choice& choice, const Command& command, const std::stri
   }
   MAINSTAY_CHECK(can_run);
   const Grammar added = parent.add_command(command.names, command.text, choose);
-  if (command.unlisted) {
-    added.leave_out_of_help();
-  }
-  if (const std::string args = words_of(command); !args.empty()) {
-    added.add_words(choice.invocation.args, args.c_str());
+  if (*command.args != '\0' || !command.verbs.empty()) {
+    added.add_words(choice.invocation.args, command.args);
   }
   add_cib_file(added, choice.invocation);
-  added.add_flag("--force", choice.invocation.force, "Override checks and errors");
+  added.add_flag(kForceOption.names, choice.invocation.force, kForceOption.text);
   add_options(added, choice.invocation, command);
   if (command.can_wait) {
-    added.add_flag("--wait{3600}", choice.invocation.wait,
-                   "Wait for the cluster to settle, at most N seconds (3600)");
+    added.add_flag("--wait{3600}", choice.invocation.wait, kWaitOption.text);
   }
 }
 
@@ -168,10 +156,12 @@ std::string wait_error(const Invocation& invocation) {
 int run_effectful(const Choice& choice) {
   const Handler& handler = choice.command->run;
   if (!handler.is_set) {
-    return print_usage_error(choice.path + " wants " + choice.command->args);
+    return print_usage_error("'" + choice.path + "' requires a subcommand");
   }
   if (is_only_planned(choice.invocation) && !handler.supports_dry_run) {
-    return print_error(fail(Errc::unsupported, "'" + choice.path + "' cannot be planned"));
+    return print_error(
+        fail(Errc::unsupported,
+             "'" + choice.path + "' does not support a dry run (--plan); nothing was changed"));
   }
   return handler.effectful(choice.invocation);
 }
@@ -181,7 +171,9 @@ int run(const Choice& choice) {
   if (is_remote_session() && !is_allowed_remotely(*choice.command, invocation)) {
     return print_error(
         fail(Errc::permission_denied,
-             "'" + choice.path + "' is for who is at a host: it works on files or hosts"));
+             "'" + choice.path +
+                 "' is not available through the REST API or the web UI, because it accesses local "
+                 "files or other hosts. Run it in a shell on a node"));
   }
   if (const auto end = look_for_repetition(invocation)) {
     return *end;
@@ -211,13 +203,14 @@ int run(const Choice& choice) {
 }  // namespace
 
 int run_command_line(int argc, char** argv) {
-  const CommandLine command_line("mainstay", "Configures, runs and shows a mainstay cluster.");
+  CommandLine command_line("mainstay", "");
+  command_line.set_help([](const Strings& path) { print(help_text(path)); });
   const Grammar app = command_line.grammar();
   Choice choice;
   command_line.require_command();
   command_line.set_version(MAINSTAY_VERSION);
   add_cib_file(app, choice.invocation);
-  app.add_option("--socket", choice.invocation.socket, "Control socket of mainstayd")
+  app.add_option(kSocketOption.names, choice.invocation.socket, kSocketOption.text)
       .from_environment("MAINSTAY_SOCKET");
   add_conditions(app, choice.invocation);
   Strings arguments = in_current_syntax({argv + std::min(argc, 1), argv + argc});
@@ -229,7 +222,9 @@ int run_command_line(int argc, char** argv) {
     if (stop->served) {
       return kDone;
     }
-    print_error(stop->fault + "\n\n" + stop->help.substr(0, stop->help.rfind('\n')));
+    Strings command = stop->command;
+    command.emplace_back("--help");
+    print_error(formatted("{}\nRun 'mainstay {}' for usage.", stop->fault, join(command, " ")));
     return kBadUsage;
   }
   if (choice.command == nullptr) {

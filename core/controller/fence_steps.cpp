@@ -87,8 +87,11 @@ void Controller::State::act(std::uint32_t from, WallTime sent, const FenceEnded&
   }
   if (!replica_.apply(message, sent)) {
     if (message.id.empty()) {
-      answer_fence_clients(result.target,
-                           fail(Errc::conflict, result.target + " is a member of the cluster"));
+      answer_fence_clients(
+          result.target,
+          fail(Errc::conflict,
+               "cannot confirm that " + result.target +
+                   " is powered off: it is a member of the cluster. Check the node name"));
     }
     return;
   }
@@ -222,7 +225,9 @@ std::optional<Error> Controller::State::refusal_of(const RequestFencing& event) 
         event.target + " is being fenced. Try again when the fencing operation has completed");
   }
   if (replica_.fencings().size() >= kMaxOperations) {
-    return fail(Errc::limit_exceeded, "too many fencing operations are in progress");
+    return fail(Errc::limit_exceeded,
+                "too many fencing operations are in progress. Check 'mainstay stonith history' and "
+                "try again when some have completed");
   }
   return std::nullopt;
 }

@@ -366,7 +366,8 @@ Result<Envelope> decode(std::string_view bytes) {
     if (version != kWireVersion) {
       return fail(Errc::unsupported, "the message has wire protocol version " +
                                          std::to_string(version) + ", but this node uses version " +
-                                         std::to_string(kWireVersion));
+                                         std::to_string(kWireVersion) +
+                                         ". Upgrade the node with the older release");
     }
     return Envelope{.session = json.at("s").get<std::string>(),
                     .sent = WallTime{Duration{json.at("w").get<std::int64_t>()}},

@@ -536,7 +536,8 @@ void Replica::apply(const OperationLost& lost, WallTime sent) {
   result.action = found->second;
   result.rc = model::kOcfErrGeneric;
   result.status = model::OperationStatus::timed_out;
-  result.exit_reason = "no response from " + result.action.node;
+  // This text is part of the replica's digest, so all releases must write the same one.
+  result.exit_reason = "no answer from " + result.action.node;
   result.took = result.action.timeout;
   if (result.action.resource.empty() || result.action.task == "cancel") {
     in_flight_.erase(found);

@@ -106,13 +106,14 @@ bool Replica::apply(const FenceStepEnded& ended) {
 }
 
 /// What the device did for a node that is gone nobody knows.
+// The reason is part of the replica's digest, so all releases must write the same text.
 void Replica::lose_executor(const std::string& name) {
   for (auto* records : {&fencings_, &power_ons_}) {
     for (auto& [target, fencing] : *records) {
       for (fencing::Attempt& attempt : fencing.attempts) {
         if (attempt.executor == name && attempt.outcome == fencing::Outcome::running) {
           attempt.outcome = fencing::Outcome::lost;
-          attempt.reason = name + " was lost during the operation";
+          attempt.reason = name + " was lost meanwhile";
         }
       }
     }

@@ -79,7 +79,8 @@ Result<std::optional<std::string>> Transport::receive(std::uint32_t from,
                                                       std::string_view payload) {
   if (payload.size() <= kHeader) {
     return fail(Errc::invalid_input,
-                "a message from node " + std::to_string(from) + " is truncated");
+                "discarded a truncated cluster message from node ID " + std::to_string(from) +
+                    ". If this recurs, restart mainstayd on that node and report a bug");
   }
   const std::uint64_t id = get(payload, 0);
   const std::uint64_t total = get(payload, 8);
@@ -89,9 +90,11 @@ Result<std::optional<std::string>> Transport::receive(std::uint32_t from,
     acknowledge(id, piece.size());
   }
   if (total > kMaxMessage || piece.size() > total || offset > total - piece.size()) {
-    return fail(Errc::limit_exceeded, "a message from node " + std::to_string(from) +
-                                          " has an invalid size (" + std::to_string(total) +
-                                          " bytes, offset " + std::to_string(offset) + ")");
+    return fail(Errc::limit_exceeded,
+                "discarded a cluster message from node ID " + std::to_string(from) +
+                    " because of its invalid size (" + std::to_string(total) + " bytes, offset " +
+                    std::to_string(offset) +
+                    "). If this recurs, restart mainstayd on that node and report a bug");
   }
   if (offset == 0 && piece.size() == total) {
     return std::optional<std::string>(std::string(piece));

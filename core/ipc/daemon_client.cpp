@@ -63,7 +63,8 @@ Status DaemonClient::send_all(std::string_view bytes) {
       continue;
     }
     if (sent <= 0) {
-      return fail(Errc::unavailable, "mainstayd closed the connection");
+      return fail(Errc::unavailable,
+                  "mainstayd closed the connection. Check 'systemctl status mainstayd'");
     }
     bytes.remove_prefix(static_cast<std::size_t>(sent));
   }
@@ -82,7 +83,9 @@ Status DaemonClient::receive(std::string& bytes, std::size_t wanted, std::int64_
     const int ready = ::poll(watched.data(), watched.size(),
                              static_cast<int>(std::min<std::int64_t>(left, 1'000'000'000)));
     if (ready == 0) {
-      return fail(Errc::timed_out, "timed out waiting for a reply from the cluster");
+      return fail(Errc::timed_out,
+                  "timed out waiting for a reply from the cluster. Check 'mainstay status' before "
+                  "you repeat a change");
     }
     if (watched[1].revents != 0) {
       return Error{std::make_error_code(std::errc::interrupted), "interrupted"};

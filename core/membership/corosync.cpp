@@ -59,7 +59,9 @@ class CorosyncMembership::State : public std::enable_shared_from_this<State> {
 
   Status join(Listener& listener) {
     if (listener_ != nullptr) {
-      return fail(Errc::conflict, "the corosync membership was already joined");
+      return fail(Errc::conflict,
+                  "cannot join the cluster: mainstayd has already joined it. This is a bug in "
+                  "mainstay. Restart mainstayd and report the bug");
     }
     listener_ = &listener;
     connect();
@@ -69,10 +71,14 @@ class CorosyncMembership::State : public std::enable_shared_from_this<State> {
   Status broadcast(const std::string& payload) {
     if (payload.size() > kMaxPayload) {
       return fail(Errc::limit_exceeded,
-                  "message of " + std::to_string(payload.size()) + " bytes is too long");
+                  "cannot send a cluster message: its size of " + std::to_string(payload.size()) +
+                      " bytes exceeds the limit of " + std::to_string(kMaxPayload) +
+                      ". This is a bug in mainstay. Report it with 'mainstay cluster report'");
     }
     if (!viewed_ || leaving_) {
-      return fail(Errc::unavailable, "not connected to the cluster");
+      return fail(Errc::unavailable,
+                  "cannot send a cluster message: this node is not connected to the cluster. Check "
+                  "corosync with 'systemctl status corosync'");
     }
     return send(PayloadFrame{payload});
   }

@@ -83,7 +83,8 @@ Result<Ring> read_ring() {
     }
   }
   if (!ring.told) {
-    return fail(Errc::unavailable, "corosync did not report a ring ID");
+    return fail(Errc::unavailable,
+                "corosync did not report a ring ID. Check it with 'corosync-quorumtool'");
   }
   return ring;
 }

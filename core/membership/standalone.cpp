@@ -16,7 +16,9 @@ class StandaloneMembership::State : public std::enable_shared_from_this<State> {
 
   Status join(Listener& listener) {
     if (listener_ != nullptr) {
-      return fail(Errc::conflict, "the standalone membership was already joined");
+      return fail(Errc::conflict,
+                  "cannot join the cluster: mainstayd has already joined it. This is a bug in "
+                  "mainstay. Restart mainstayd and report the bug");
     }
     listener_ = &listener;
     view_due_ = true;
@@ -26,11 +28,14 @@ class StandaloneMembership::State : public std::enable_shared_from_this<State> {
 
   Status broadcast(std::string payload) {
     if (listener_ == nullptr || view_due_) {
-      return fail(Errc::unavailable, "the membership is not established yet");
+      return fail(Errc::unavailable,
+                  "cannot send a cluster message: mainstayd is still starting. Try again");
     }
     if (payload.size() > kMaxPayload) {
       return fail(Errc::limit_exceeded,
-                  "message of " + std::to_string(payload.size()) + " bytes is too long");
+                  "cannot send a cluster message: its size of " + std::to_string(payload.size()) +
+                      " bytes exceeds the limit of " + std::to_string(kMaxPayload) +
+                      ". This is a bug in mainstay. Report it with 'mainstay cluster report'");
     }
     Status queued = queue_.push(std::move(payload));
     wake();

@@ -96,7 +96,8 @@ double to_number(const std::string& text) {
 Status add_corosync(Exposition& to, const std::string& quorumtool, const std::string& cfgtool) {
   const std::string quorate = value_of(quorumtool, "Quorate");
   if (quorate.empty()) {
-    return fail(Errc::unavailable, "corosync did not report the quorum state");
+    return fail(Errc::unavailable,
+                "corosync did not report the quorum state. Check it with 'corosync-quorumtool'");
   }
   const std::vector<MemberVotes> members = members_of(quorumtool);
   std::set<std::string> there;

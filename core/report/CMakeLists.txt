@@ -9,6 +9,7 @@ mainstay_library(report
           plan/graph_xml.cpp plan/moves.cpp plan/places.cpp plan/reason_text.cpp plan/score_text.cpp plan/transition_text.cpp
           plan/what_if.cpp
           config/config_json.cpp config/constraint_commands.cpp config/constraint_text.cpp config/import_text.cpp config/properties.cpp
+          config/node_references.cpp
           config/relations.cpp config/resource_commands.cpp config/resource_text.cpp config/rule_state.cpp config/section_commands.cpp
           config/section_text.cpp config/typed_words.cpp config/verify.cpp
           journal/audit.cpp journal/events.cpp journal/journal.cpp

@@ -51,27 +51,28 @@ Recommends:     fence-agents-all, python3, resource-agents
 Suggests:       booth-site, corosync-qdevice, mainstay-doc
 
 %description
-Keeps services running on a few hosts: starts, monitors, recovers and moves
-them, with Pacemaker's words, configuration and decisions, on corosync or on
-one host alone.
+mainstay starts and monitors resources on a Linux cluster, recovers them after
+a failure, and fails them over when a node is lost. It replaces Pacemaker, pcs
+and pcsd, and uses the same CIB and command syntax. Existing OCF and fence
+agents run unmodified. It runs on corosync, or standalone on a single node.
 
 %package devel
 Summary:        Header and CMake package for writing resource agents for mainstay
 
 %description devel
-One header: derive from ResourceAgent, describe the parameters, build a shared
-object.
+The C++ header and the CMake package for building native resource agents as
+mainstay plugins.
 
 %package doc
 Summary:        Documentation of the mainstay cluster resource manager
 BuildArch:      noarch
 
 %description doc
-The administrator's guide, every option, fencing, monitoring, what differs from
-pcs, and how to write an agent, as text in Markdown.
+The manual in Markdown: guides, concepts, operations, troubleshooting, and the
+reference of commands, options, agents, log messages and the REST API.
 
 %package pacemaker-compat
-Summary:        mainstay where pcs and crmsh look for Pacemaker
+Summary:        Pacemaker compatibility tools for mainstay clusters
 BuildArch:      noarch
 Requires:       mainstay >= %{version}
 # What pcs 0.11 asks for; 0.12 is for Pacemaker 3.
@@ -80,8 +81,9 @@ Provides:       pacemaker = %{pacemaker}, pacemaker-cli = %{pacemaker}
 Conflicts:      pacemaker, pacemaker-cli, pacemaker-remote, pacemaker-schemas
 
 %description pacemaker-compat
-Pacemaker's commands on everybody's path, its unit, its folders: with them pcs,
-crmsh and scripts written for Pacemaker work on a mainstay cluster, unmodified.
+Installs Pacemaker's command-line tools, systemd unit and directories, backed
+by mainstay. With them, pcs, crmsh and scripts that were written for Pacemaker
+work unmodified on a mainstay cluster.
 
 %package pcs
 Summary:        mainstay under the names pcs and pcsd
@@ -91,8 +93,8 @@ Provides:       pcs = 0.11
 Conflicts:      pcs
 
 %description pcs
-For tutorials, habits and scripts that type pcs and start pcsd.service: the
-command is mainstay, and the service its remote management.
+Installs the mainstay command as pcs, and the API server as pcsd.service, so
+that existing tutorials and scripts work.
 
 %prep
 %setup -q

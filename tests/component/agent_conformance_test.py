@@ -41,17 +41,17 @@ class Agents(unittest.TestCase):
     def test_each_broken_rule_is_found(self):
         self.assertEqual(self.ill_mannered("none"), {})
         for fault, check, detail in (
-                ("second_start", "start of what runs already succeeds", "(it runs already) instead of 0"),
-                ("second_stop", "stop of what is stopped succeeds", "(it does not run) instead of 0"),
-                ("forgetful", "an agent host that knows nothing of it finds that it runs", "7 instead of 0"),
-                ("never_promoted", "then monitor says that it runs promoted", "0 instead of 8"),
-                ("shared", "which does not run because the first one does", "0 instead of 7"),
-                ("late", "start succeeds", "had not ended after its timeout of 1000 ms"),
+                ("second_start", "start succeeds when the resource is already running", "(it runs already) instead of 0"),
+                ("second_stop", "stop succeeds when the resource is already stopped", "(it does not run) instead of 0"),
+                ("forgetful", "monitor reports 'running' after a restart of the agent host", "7 instead of 0"),
+                ("never_promoted", "monitor reports 'promoted' after promote", "0 instead of 8"),
+                ("shared", "the second instance is not running while only the first is started", "0 instead of 7"),
+                ("late", "start succeeds", "timed out after 1000 ms"),
                 ("crash", "start succeeds", "signal 11"),
-                ("unawaited", "and no process is left that has ended and is not waited for", "zombies: "),
-                ("descriptor", "many monitors leave no descriptor, thread or memory behind", "open descriptors"),
-                ("thread", "many monitors leave no descriptor, thread or memory behind", "threads"),
-                ("memory", "many monitors leave no descriptor, thread or memory behind", "memory")):
+                ("unawaited", "no zombie processes remain after stop", "zombie processes: "),
+                ("descriptor", "repeated monitors leak no file descriptors, threads or memory", "open descriptors"),
+                ("thread", "repeated monitors leak no file descriptors, threads or memory", "threads"),
+                ("memory", "repeated monitors leak no file descriptors, threads or memory", "memory")):
             with self.subTest(fault=fault):
                 failed = self.ill_mannered(fault)
                 self.assertIn(check, failed)
@@ -70,7 +70,7 @@ class Agents(unittest.TestCase):
         with tempfile.NamedTemporaryFile() as state:
             code, report = self.run_test(BUILD + "/lib/mainstay/agents/dummy.so", "state=" + state.name)
             self.assertEqual(code, 1)
-            self.assertEqual(report["checks"][-1]["detail"], "nothing is done to what may be in use")
+            self.assertEqual(report["checks"][-1]["detail"], "the resource may be in use, so it is not started or stopped")
             self.assertTrue(os.path.exists(state.name))
 
     def test_what_is_no_agent_is_said_so(self):

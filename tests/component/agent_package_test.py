@@ -76,13 +76,13 @@ class OutsideTheTree(unittest.TestCase):
         write(source, "my work")
         again = self.new("mine", "--directory", "here/there")
         self.assertEqual(again.returncode, 1)
-        self.assertIn("is there already and is not overwritten", again.stdout)
+        self.assertIn("already exists. Choose another directory", again.stdout)
         with open(source, encoding="utf-8") as file:
             self.assertEqual(file.read(), "my work")
         for name in ("", "0day", "../up", "two words", "ocf:a:b", "x" * 65, "test"):
             refused = self.new(name)
             self.assertEqual(refused.returncode, 1, name)
-            self.assertIn("cannot be the name of an agent", refused.stdout)
+            self.assertIn("is not a valid name for an agent", refused.stdout)
         self.assertEqual(self.new().returncode, 2)
         self.assertEqual(os.listdir(self.folder.name + "/here"), ["there"])
 

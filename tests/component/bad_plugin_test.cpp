@@ -43,7 +43,7 @@ TEST_P(Crashes, FailTheGuiltyActionAloneAndNameThePlugin) {
   }
   const model::ActionOutcome outcome = outcome_of(guilty);
   EXPECT_EQ(outcome.status, OperationStatus::error);
-  EXPECT_THAT(outcome.exit_reason, HasSubstr("plugin misbehave.so: its agent host ended ("));
+  EXPECT_THAT(outcome.exit_reason, HasSubstr("plugin misbehave.so: the agent host exited ("));
   for (const std::uint64_t id : innocent) {
     EXPECT_EQ(outcome_of(id).exit_code, 0) << outcome_of(id).exit_reason;
   }
@@ -55,7 +55,7 @@ INSTANTIATE_TEST_SUITE_P(Modes, Crashes,
 
 TEST_F(BadPlugin, ThatSendsGarbageIsToldWhatItSent) {
   EXPECT_THAT(perform(misbehaving("guilty", "garbage")).exit_reason,
-              HasSubstr("it sent a malformed frame"));
+              HasSubstr("the agent host sent a malformed frame"));
 }
 
 TEST_F(BadPlugin, ThatSpinsIsEndedAtItsTimeout) {
@@ -118,12 +118,12 @@ TEST_F(BadPlugin, ThatCrashesAgainAndAgainIsSetApartAndThenGivenUpOn) {
   const int shared = host();
   for (std::size_t i = executor::Offenders::kOwnHost; i < executor::Offenders::kGivenUp; ++i) {
     EXPECT_THAT(perform(misbehaving("bad", "exit")).exit_reason,
-                HasSubstr("in a host of its own for bad"));
+                HasSubstr("in a separate agent host for bad"));
   }
   EXPECT_EQ(host(), shared);
   const auto refused = perform(misbehaving("bad", "ok"));
   EXPECT_EQ(refused.status, OperationStatus::error);
-  EXPECT_THAT(refused.exit_reason, HasSubstr("is given up on for bad"));
+  EXPECT_THAT(refused.exit_reason, HasSubstr("is temporarily disabled for bad"));
   model::ActionRequest stop = misbehaving("bad", "ok");
   stop.action = "stop";
   EXPECT_EQ(perform(stop).exit_code, 0);

@@ -50,7 +50,7 @@ TEST_F(InitScript, DeadWithItsPidFileIsNotRunning) {
   ASSERT_EQ(::poll(&ended, 1, -1), 1);
   const model::ActionOutcome seen = perform(request("lsb:beacon", "b", "monitor"));
   EXPECT_EQ(seen.exit_code, 7);
-  EXPECT_EQ(seen.exit_reason, "init script: status ended with exit code 1");
+  EXPECT_EQ(seen.exit_reason, "init script action status returned exit code 1");
 }
 
 TEST_F(InitScript, AnswersWhatItDoesNotKnow) {

@@ -53,7 +53,7 @@ class LabTest(unittest.TestCase):
 class TwoHosts(LabTest):
     def test_waits_for_corosync_and_sees_hosts_before_their_daemons(self):
         first = self.probe(1)
-        first.wait("not in the cluster, trying again")
+        first.wait("event=corosync_connect_failed")
         self.lab.corosync(1)
         first.wait(alone(1))
         self.lab.corosync(2)
@@ -122,7 +122,7 @@ class TwoHosts(LabTest):
     def test_second_daemon_of_a_host_stays_out(self):
         first, second = self.joined_pair()
         intruder = self.probe(2)
-        intruder.wait("^<3>.*another mainstayd of this host")
+        intruder.wait("^<3>.*another mainstayd on this node")
         self.mark(first, first, second)
         self.assertFalse([line for line in intruder.seen if line.startswith("view")])
         second.kill()

@@ -74,7 +74,7 @@ TEST_F(NativeAgent, FallsBackToTheScriptForAParameterThatItDoesNotKnow) {
   wanted.parameters["trace_file"] = "/nowhere";
   const model::ActionOutcome outcome = perform(wanted);
   EXPECT_EQ(outcome.exit_code, 7);
-  EXPECT_THAT(outcome.note, HasSubstr("does not know parameter 'trace_file'"));
+  EXPECT_THAT(outcome.note, HasSubstr("does not support parameter 'trace_file'"));
 }
 
 TEST_F(NativeAgent, SaysWhichAgentIsNotInstalled) {

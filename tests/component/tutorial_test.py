@@ -75,7 +75,7 @@ class Tutorial(unittest.TestCase):
                 report = run(BUILD + "/bin/mainstay", "agent", "test", f"{self.folder}/{agents}/rsyncd.so",
                              f"configfile={self.folder}/one.conf", f"port={one}",
                              "second", f"configfile={self.folder}/two.conf", f"port={two}")
-                self.assertIn(" 0 failed, 0 left out\n", report)
+                self.assertIn(" 0 failed, 0 skipped\n", report)
 
     def mainstay(self, *words):
         return run(BUILD + "/bin/mainstay", "--socket", self.folder + "/run/mainstayd.sock", *words)

@@ -296,7 +296,7 @@ TEST_F(WatchingAddress, HearsThatItsLinkGoesDown) {
   await_hint();
   const auto outcome = perform(address("monitor"));
   EXPECT_EQ(outcome.exit_code, 7);
-  EXPECT_THAT(outcome.exit_reason, HasSubstr("status down"));
+  EXPECT_THAT(outcome.exit_reason, HasSubstr(" is down"));
 }
 
 TEST_F(WatchingAddress, HearsThatItsLinkIsGone) {

@@ -91,6 +91,14 @@ BANNED = [
     ("raw new", r"(?<!operator )(?<!\()\bnew\s+[A-Za-z_:]", ("core/agent/",)),
     ("raw delete", r"(?<!operator )\bdelete\b\s*(\[\s*\])?\s*[A-Za-z_]", ("core/agent/",)),
 ]
+# Terms that users must not see in docs and messages, each with its replacement.
+PRIVATE_TERMS = {
+    r"anew": "again", r"anyhow": "anyway", r"mends": "recovers, fixes", r"kept aside": "saved as a backup",
+    r"stood still": "was stalled", r"wants (a|an|one)": "requires", r"is there(?=:)": "is online, exists",
+    r"small commands?": "Pacemaker's command-line tools", r"folders?": "directory", r"patience": "timeout",
+    r"complain(s|ts?)?": "error, warning", r"cluster engine": "corosync", r"somebody|whoever": "the subject's name",
+    r"without a word": "unexpectedly", r"host by host": "rolling upgrade", r"fencings": "fencing operations",
+}
 MACHINE_PATH = re.compile(r'"[^"\n]*(/work/|/tmp/|/home/)')
 
 
@@ -257,7 +265,56 @@ def check_unused(tree):
             yield path, 1, "included by nobody"
 
 
-CHECKS = [check_layers, check_words, check_first_lines, check_readmes, check_unused]
+def without_code(markdown):
+    """Markdown with code blocks and code spans blanked; line numbers are unchanged."""
+    return re.sub(r"^```.*?^```|`[^`\n]*`", lambda match: re.sub(r"[^\n]", " ", match.group(0)), markdown, flags=re.S | re.M)
+
+
+def texts_for_users(tree):
+    """(path, line, text) of docs, man pages, package descriptions and the product's string literals that have several words."""
+    for path, text in tree.matching(r"\.md(\.in)?$|^docs/man/|^debian/control$").items():
+        for number, line in enumerate(without_code(text).split("\n"), 1):
+            yield path, number, line
+    literal = r'"(?:\\.|[^"\\\n])*"'
+    for path, text in tree.matching(r"\.(h|cpp|js)$").items():
+        if path.startswith(PRODUCT):
+            code = without_comments(text, keep_strings=True)
+            pattern = r"'[^'\n]*'|`[^`]*`" if path.endswith(".js") else rf"'\\?\"'|{literal}(?:\s*{literal})*"
+            for match in re.finditer(pattern, code):
+                if " " in (joined := re.sub(r'"\s*\n\s*"|\$\{[^}]*\}', "", match.group(0))):
+                    yield path, line_of(code, match.start()), joined
+
+
+def check_terms(tree):
+    any_term = re.compile(r"(?<![\w-])(" + "|".join(PRIVATE_TERMS) + r")(?![\w-])", re.I)
+    for path, line, text in texts_for_users(tree):
+        for match in any_term.finditer(text):
+            better = next(better for term, better in PRIVATE_TERMS.items() if re.match(term, text[match.start():], re.I))
+            yield path, line, f'private term "{match.group(0)}"; write: {better}'
+
+
+def anchors_of(markdown):
+    """The anchors that GitHub derives from the headings."""
+    headings = re.findall(r"^#+ (.*)$", re.sub(r"^```.*?^```", "", markdown, flags=re.S | re.M), re.M)
+    return {re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-") for heading in headings}
+
+
+def check_links(tree):
+    """Relative links in Markdown, and the pages of docs/ that any file names. External links are not fetched."""
+    for path, text in tree.matching(r"\.md$").items():
+        for match in re.finditer(r"\]\((?![a-z]+:)([^)#\s]*)(?:#([^)\s]*))?\)", without_code(text)):
+            target = os.path.normpath(os.path.join(os.path.dirname(path), match.group(1))) if match.group(1) else path
+            if not os.path.exists(os.path.join(tree.root, target)):
+                yield path, line_of(text, match.start()), f"broken link: {target} does not exist"
+            elif match.group(2) and match.group(2) not in anchors_of(tree.texts.get(target, "")):
+                yield path, line_of(text, match.start()), f"broken link: {target} has no heading #{match.group(2)}"
+    for path, text in tree.matching(r"^(?!tests/tidy/)").items():
+        for match in re.finditer(r"\bdocs/[\w/-]+\.md\b", text):
+            if match.group(0) not in tree.texts:
+                yield path, line_of(text, match.start()), f"{match.group(0)} does not exist"
+
+
+CHECKS = [check_layers, check_words, check_first_lines, check_readmes, check_unused, check_terms, check_links]
 
 
 def main():

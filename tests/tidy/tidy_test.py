@@ -27,6 +27,18 @@ class Rules(unittest.TestCase):
         files = {"core/base/a.h": SPDX + '#include "core/model/b.h"\n', "core/model/b.h": SPDX}
         self.assertEqual(complaints(tidy.check_layers, files), ["core/base may not include core/model"])
 
+    def test_private_terms_are_rejected_in_docs_and_messages(self):
+        files = {"docs/a.md": "It starts anew.\nThe key is `fencings`.\n",
+                 "core/base/a.cpp": SPDX + '// folder\nf("fencings", "it was kept "\n  "aside");\n',
+                 "core/api/ui/a.js": "show('the daemon stood still');\n"}
+        self.assertEqual([text.split('"')[1] for text in complaints(tidy.check_terms, files)], ["anew", "stood still", "kept aside"])
+
+    def test_links_need_their_file_and_heading(self):
+        files = {"docs/a.md": "# The `DC`, today\n[a](#the-dc-today) [b](b.md) [c](a.md#none) [d](https://example.org/x.md)\n",
+                 "core/base/a.cpp": SPDX + "// See docs/c.md and docs/a.md.\n"}
+        self.assertEqual(complaints(tidy.check_links, files), [
+            "broken link: docs/b.md does not exist", "broken link: docs/a.md has no heading #none", "docs/c.md does not exist"])
+
     def test_a_higher_layer_may_include_a_lower_one(self):
         files = {"core/model/b.h": SPDX + '#include "core/base/a.h"\n', "core/base/a.h": SPDX}
         self.assertEqual(complaints(tidy.check_layers, files), [])

@@ -7,13 +7,9 @@
 #include <optional>
 #include <set>
 
-#include <pugixml.hpp>
-
 #include "core/api/transport/known_hosts.h"
 #include "core/base/read_file.h"
 #include "core/base/write_file.h"
-#include "core/cib_edit/cib_index.h"
-#include "core/cib_edit/fencing_levels.h"
 #include "core/cib_edit/nodes.h"
 #include "core/cli/commands/groups.h"
 #include "core/cli/context/invocation.h"
@@ -28,7 +24,7 @@
 #include "core/corosync_conf/conf_profile.h"
 #include "core/corosync_conf/corosync_options.h"
 #include "core/corosync_conf/packaged_conf.h"
-#include "core/fencing/device.h"
+#include "core/report/config/node_references.h"
 
 namespace mainstay::cli {
 namespace {
@@ -395,78 +391,13 @@ Status check_removal(const Invocation& invocation, const Strings& nodes) {
   return Done{};
 }
 
-bool names_node(const pugi::xml_node& element, const char* attribute, const std::string& node) {
-  return fencing::is_same_node(element.attribute(attribute).value(), node);
-}
-
-Strings devices_for(const cib::Document& cib, const std::string& node) {
-  Strings ids;
-  for (const std::string& id : cib_edit::device_ids(cib)) {
-    const pugi::xml_node resource = cib_edit::find_resource(cib, id);
-    fencing::Device device;
-    for (const char* name : {"pcmk_host_list", "pcmk_host_map"}) {
-      device.parameters[name] = cib_edit::nvpair_value(resource, "instance_attributes", name);
-    }
-    if (fencing::can_fence(device, node)) {
-      ids.push_back(id);
-    }
-  }
-  return ids;
-}
-
-Strings constraints_for(const cib::Document& cib, const std::string& node) {
-  const auto compares_name = [&node](const pugi::xml_node& expression) {
-    return expression.attribute("attribute").value() == std::string_view("#uname") &&
-           names_node(expression, "value", node);
-  };
-  Strings ids;
-  for (const pugi::xml_node location :
-       cib_edit::section(cib, "constraints").children("rsc_location")) {
-    if (names_node(location, "node", node) || !location.find_node(compares_name).empty()) {
-      ids.push_back(cib_edit::id_of(location));
-    }
-  }
-  return ids;
-}
-
-bool has_fencing_level(const cib::Document& cib, const std::string& node) {
-  const auto targets_node = [&node](const pugi::xml_node& level) {
-    return names_node(level, "target", node);
-  };
-  return !cib_edit::section(cib, "fencing-topology").find_child(targets_node).empty();
-}
-
-/// Nothing if no fence device, fencing level or location constraint names the node.
-std::optional<std::string> node_references_warning(const cib::Document& cib,
-                                                   const std::string& node) {
-  Strings parts;
-  if (const Strings ids = devices_for(cib, node); !ids.empty()) {
-    parts.push_back(
-        formatted("Fence devices: {} (use 'mainstay stonith update' or 'mainstay stonith delete')",
-                  quoted_list(ids)));
-  }
-  if (has_fencing_level(cib, node)) {
-    parts.push_back(
-        formatted("Fencing levels (use 'mainstay stonith level clear target {}')", node));
-  }
-  if (const Strings ids = constraints_for(cib, node); !ids.empty()) {
-    parts.push_back(
-        formatted("Location constraints: {} (use 'mainstay constraint delete')", quoted_list(ids)));
-  }
-  if (parts.empty()) {
-    return std::nullopt;
-  }
-  return formatted("the configuration still refers to the removed node '{}'. {}", node,
-                   join(parts, ". "));
-}
-
 void warn_of_references(const Invocation& invocation, const Strings& nodes) {
   const auto snapshot = CibAccess(invocation.socket, "").load_now();
   if (!snapshot) {
     return;
   }
   for (const std::string& node : nodes) {
-    if (const auto warning = node_references_warning(snapshot->cib, node)) {
+    if (const auto warning = report::node_references_warning(snapshot->cib, node)) {
       print_warning(*warning);
     }
   }

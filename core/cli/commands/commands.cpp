@@ -12,47 +12,48 @@
 namespace mainstay::cli {
 namespace {
 
-/// Stands in the list to be found: in_todays_words() makes "--help" of it.
+/// Stands in the list to be found: in_current_syntax() makes "--help" of it.
 Result<CommandResult> help(const Snapshot& /*nothing*/, const CommandArgs& request) {
-  return usage_error("write 'mainstay help " + join(request.args, " ") + "'");
+  return usage_error("run 'mainstay help " + join(request.args, " ") + "'");
 }
 
 }  // namespace
 
 CommandList commands() {
   static const auto all = std::to_array<Command>({
-      status_command(),
-      quorum_command(),
+      with_heading("Status and history", status_command()),
       events_command(),
       audit_command(),
-      simulate_command(),
-      plan_command(),
       explain_command(),
-      cluster_command(),
-      host_command(),
-      resource_command(),
-      stonith_command(),
-      agents_command(),
+      with_heading("Resources and policy", resource_command()),
       constraint_command(),
-      property_command(),
+      stonith_command(),
       node_command(),
+      property_command(),
       tag_command(),
       acl_command(),
       alert_command(),
-      config_command(),
-      cib_command(),
-      import_command(),
-      verify_command(),
-      agent_command(),
-      completion_command(),
+      with_heading("Cluster setup and membership", cluster_command()),
+      host_command(),
+      quorum_command(),
+      qdevice_command(),
       booth_command(),
       recovery_command(),
-      qdevice_command(),
+      import_command(),
       pcsd_command(),
       client_command(),
+      with_heading("Configuration, checks and dry runs", config_command()),
+      cib_command(),
+      verify_command(),
+      plan_command(),
+      simulate_command(),
+      with_heading("Agents", agents_command()),
+      agent_command(),
+      with_heading("Shell", completion_command()),
       {.names = "help",
-       .text = "Tell what a command takes, as its --help does",
-       .args = "[COMMAND]...",
+       .text = "Show the help of a command",
+       .args = "[COMMAND]…",
+       .example = "mainstay help resource create",
        .run = help,
        .needs_cib = false},
   });

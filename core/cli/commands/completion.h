@@ -1,14 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
-// What somebody may go on with who types a command.
+// Shell completion of a partial command line.
 #pragma once
 
+#include <functional>
+
+#include "core/agent/agent_info.h"
 #include "core/cib_edit/snapshot.h"
 #include "core/cib_edit/words.h"
 
 namespace mainstay::cli {
 
-/// `line`: from the program's name to the cursor. Gives what the last word, perhaps an empty one,
-/// may become: commands, switches, resources and nodes of the cluster, options and their values.
-Strings completions(const cib_edit::Snapshot& at, const std::string& line);
+/// Each call starts a process, so completion calls only the function that it needs.
+struct AgentLookup {
+  std::function<Strings()> names;  ///< "ocf:heartbeat:IPaddr2", "stonith:fence_ipmilan"
+  std::function<Result<agent::AgentInfo>(const std::string&)> describe;  ///< by full or short name
+};
+
+/// `line` reaches from the program's name to the cursor. Returns the completions of its last word,
+/// which may be empty: commands, options, resources, nodes, agents, parameters and their values.
+Strings completions(const cib_edit::Snapshot& at, const AgentLookup& agents,
+                    const std::string& line);
 
 }  // namespace mainstay::cli

@@ -46,7 +46,14 @@ int complete(const Invocation& invocation) {
   }
   const auto known =
       invocation.cib().load_now();  // nothing of the cluster where it cannot be asked
-  for (const std::string& word : completions(known ? *known : Snapshot{.cib = {}}, request)) {
+  const AgentDescriptions agents = invocation.agents();
+  const AgentLookup lookup{.names = [&] { return agents.list().value_or({}); },
+                           .describe = [&](const std::string& agent) -> Result<agent::AgentInfo> {
+                             const auto name = agents.complete(agent);
+                             return name ? agents.describe(*name) : name.error();
+                           }};
+  for (const std::string& word :
+       completions(known ? *known : Snapshot{.cib = {}}, lookup, request)) {
     print(word + "\n");
   }
   return kDone;
@@ -56,8 +63,12 @@ int complete(const Invocation& invocation) {
 
 Command completion_command() {
   return {.names = "completion",
-          .text = "Complete words in a shell: source <(mainstay completion bash)",
-          .args = "[bash|zsh|fish], or a line: what its last word may become",
+          .text =
+              "Print a shell completion script\nThe packages install the scripts. To load one by "
+              "hand, run: source <(mainstay completion bash)\nThe scripts call this command with a "
+              "partial command line, and it prints the completions of the last word.",
+          .args = "[bash|zsh|fish]\nLINE",
+          .example = "mainstay completion bash",
           .run = complete};
 }
 

@@ -68,9 +68,10 @@ Strings take_own_options(Strings& typed) {
   Strings rest;
   for (auto word = typed.begin(); word != typed.end(); ++word) {
     const std::string_view name = name_of_option(*word);
-    const bool is_own = *word == "-f" ||
-                        (rest.empty() && cib::is_one_of(name, {"--socket", "--plan", "--if-version",
-                                                               "--if-plan", "--once"}));
+    const bool is_own =
+        *word == "-f" || (name == "--plan" && std::ranges::count(rest, "--") == 0) ||
+        (rest.empty() && cib::is_one_of(name, {"--socket", "--if-version", "--if-plan", "--once",
+                                               "--idempotency-key"}));
     const bool has_value = is_own && name == *word && name != "--plan";
     if (!is_own || (has_value && std::next(word) == typed.end())) {
       rest.push_back(*word);

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <sstream>
 
+#include "core/base/nearest_word.h"
 #include "core/base/process.h"
 #include "core/base/words.h"
 #include "core/cib_edit/fencing_levels.h"
@@ -16,6 +17,16 @@ namespace {
 
 std::string blame(const model::AgentName& name) {
   return "Agent '" + name.text() + "' is not installed or does not provide valid metadata";
+}
+
+/// Empty if no other type is similar.
+std::string agent_suggestion(const std::string& type, const Strings& agents) {
+  Strings types;
+  for (const std::string& agent : agents) {
+    types.push_back(agent.substr(agent.rfind(':') + 1));
+  }
+  const std::string nearest = nearest_word(type, types);
+  return nearest.empty() || nearest == type ? "" : ". Did you mean '" + nearest + "'?";
 }
 
 }  // namespace
@@ -44,7 +55,11 @@ Result<agent::AgentInfo> AgentDescriptions::metadata(const model::AgentName& nam
     return within(blame(name), ended.error());
   }
   if (ended->exit_status != 0) {
-    return fail(Errc::not_found, blame(name) + ": " + last_line(ended->errors));
+    std::string reason = last_line(ended->errors);
+    const std::string_view program = "mainstay-agent-host: ";
+    reason.erase(0, reason.starts_with(program) ? program.size() : 0);
+    return fail(Errc::not_found,
+                blame(name) + ": " + reason + agent_suggestion(name.type, list().value_or({})));
   }
   auto info = ocf::parse_metadata(ended->output);
   return info ? info : within(blame(name), info.error());
@@ -105,7 +120,8 @@ Result<model::AgentName> AgentDescriptions::complete(const std::string& name) co
   if (fitting.empty()) {
     return fail(Errc::not_found, "Unable to find agent '" + name +
                                      "', try specifying its full name (CLASS:[PROVIDER:]TYPE); "
-                                     "mainstay agents lists them");
+                                     "'mainstay agents' lists the installed agents" +
+                                     agent_suggestion(name, *known));
   }
   return fail(Errc::invalid_input, "Multiple agents match '" + name +
                                        "', please specify full name: " + quoted_list(fitting));

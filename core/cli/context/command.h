@@ -91,9 +91,10 @@ constexpr Handler remote_with_dry_run(Handler::Effectful function) {
 
 /// A command, or a group of them.
 struct Command {
-  const char* names;  ///< "delete,remove": the usual one first
-  const char* text;
-  const char* args = "";  ///< what may follow: "ID [ID]…"
+  const char* names;         ///< "delete,remove": the usual one first
+  const char* text;          ///< a one-line summary; further lines describe the command
+  const char* args = "";     ///< the synopsis, one line for each form: "ID [ID]…"
+  const char* example = "";  ///< whole command lines, one on each line
   Handler run = {};
   std::span<const OptionSpec> options = {};
   bool can_wait = false;                      ///< for the cluster to settle
@@ -103,8 +104,15 @@ struct Command {
   /// Commands that the first word may choose, where other words may stand there, too: "constraint
   /// location add …" and "constraint location VIP prefers …". They take no other switches than it.
   std::span<const Command> verbs = {};
-  bool unlisted = false;  ///< only programs type it, or it is not there: help does not name it
+  bool unlisted = false;     ///< only programs type it, or it is not there: help does not name it
+  const char* heading = "";  ///< see with_heading()
 };
+
+/// In the help of its group, the heading stands above this row and those that follow it.
+constexpr Command with_heading(const char* heading, Command row) {
+  row.heading = heading;
+  return row;
+}
 
 using CommandList = std::span<const Command>;
 

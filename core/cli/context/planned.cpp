@@ -20,18 +20,10 @@ void add_conditions(Grammar grammar, Invocation& invocation) {
   const auto keep = [&invocation](const char* key) {
     return [&invocation, key](const std::string& value) { invocation.options[key] = value; };
   };
-  grammar.add_flag(
-      "--plan{text}", invocation.options[kPlanFlag],
-      "Show what the command would lead to (--plan=json: for programs), and do nothing");
-  grammar.add_option(
-      "--if-version", keep(kIfVersion),
-      "Change the configuration only if it has this version (0.42); else exit with 3");
-  grammar.add_option("--if-plan", keep(kIfPlan),
-                     "Do it only if --plan=json has this plan still; else show the new one, and "
-                     "exit with 4");
-  grammar.add_option(
-      "--once", keep(kOnce),
-      "Do nothing if you have made a change with this key lately, on whichever host");
+  grammar.add_flag("--plan{text}", invocation.options[kPlanFlag], kPlanOption.text);
+  grammar.add_option(kIfVersionOption.names, keep(kIfVersion), kIfVersionOption.text);
+  grammar.add_option(kIfPlanOption.names, keep(kIfPlan), kIfPlanOption.text);
+  grammar.add_option(kIdempotencyOption.names, keep(kOnce), kIdempotencyOption.text);
 }
 
 bool is_only_planned(const Invocation& invocation) {
@@ -44,7 +36,7 @@ std::optional<int> look_for_repetition(const Invocation& invocation) {
   }
   const auto done = invocation.cib().has_done(invocation.value_of(kOnce));
   if (done && *done) {
-    print_notice("This was done before; it is not done again");
+    print_notice("A change with this idempotency key was already applied; skipping it");
     return kDone;
   }
   return done ? std::nullopt : std::optional(print_error(done.error()));
@@ -56,7 +48,7 @@ AgreedChange apply_as_agreed(const Invocation& invocation, const Snapshot& read,
   const auto checked = [&](const Snapshot& at) -> Result<CibChange> {
     auto change = build(at);
     end = change ? look_before(invocation, at, *change) : std::nullopt;
-    return end ? fail(Errc::conflict, "the change is not to be made") : std::move(change);
+    return end ? fail(Errc::conflict, "the change was not applied") : std::move(change);
   };
   auto applied = invocation.cib().change(read, checked, invocation.value_of(kOnce));
   if (!applied) {
@@ -67,7 +59,7 @@ AgreedChange apply_as_agreed(const Invocation& invocation, const Snapshot& read,
 
 void record_once(const Invocation& invocation) {
   if (const Status done = invocation.cib().record_done(invocation.value_of(kOnce)); !done) {
-    print_warning("cannot record the key of --once: " + done.error().context);
+    print_warning("cannot record the idempotency key: " + done.error().context);
   }
 }
 
@@ -103,7 +95,9 @@ std::optional<int> look_before(const Invocation& invocation, const Snapshot& at,
     return std::nullopt;
   }
   print(plan->json);
-  print_error(fail(Errc::conflict, "the cluster would now do something else"));
+  print_error(fail(Errc::conflict,
+                   "the change was not applied: the resulting actions differ from the plan given "
+                   "with --if-plan. Review the new plan and retry"));
   return kOtherPlan;
 }
 

@@ -12,6 +12,23 @@ namespace mainstay::cli {
 inline constexpr int kOtherVersion = 3;  ///< exit code: than --if-version wants
 inline constexpr int kOtherPlan = 4;     ///< exit code: than --if-plan wants
 
+inline constexpr OptionSpec kPlanOption{"--plan",
+                                        "Dry run: show the actions that the command would cause, "
+                                        "and change nothing. --plan=json prints JSON",
+                                        OptionSpec::Kind::flag};
+inline constexpr OptionSpec kIfVersionOption{
+    "--if-version",
+    "Apply the change only if the configuration has this version, such as 0.42; otherwise exit "
+    "with 3. Must precede the command"};
+inline constexpr OptionSpec kIfPlanOption{
+    "--if-plan",
+    "Apply the change only if --plan=json still gives the plan with this ID; otherwise print the "
+    "new plan and exit with 4. Must precede the command"};
+inline constexpr OptionSpec kIdempotencyOption{
+    "--idempotency-key,--once",
+    "Skip the change if this user recently made a change with the same key, on any node. Must "
+    "precede the command"};
+
 /// --plan, --if-version, --if-plan and --once, in front of the command.
 void add_conditions(Grammar grammar, Invocation& invocation);
 

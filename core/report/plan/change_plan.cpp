@@ -44,7 +44,7 @@ Result<ChangePlan> plan_change(const cib::Document& cib, const cib_edit::CibChan
   scheduler::PlacementTrace trace;
   model::TransitionGraph graph = scheduler::schedule_possible(*after, &trace);
   Strings all_warnings = apply_fencing_forecast(graph, changed.root(), *after);
-  Strings warnings = change.warnings;
+  Strings warnings = cib_edit::as_sentences(change.warnings);
   const Strings known_risks = fencing_risks(cib, *before);
   for (const std::string& risk : fencing_risks(changed, *after)) {
     if (std::ranges::find(known_risks, risk) == known_risks.end()) {

@@ -81,14 +81,14 @@ TEST_F(Alerts, MayAskTheCluster) {
 TEST_F(Alerts, AreEndedWhenTheirTimeIsOver) {
   type(agent("exec sleep 600") + " meta timeout=100ms");
   type(dummy("D1"));
-  await("log", "an alert agent failed");
-  EXPECT_THAT(await("log", "took longer than 100 ms"), HasSubstr("alert=tell"));
+  await("log", "alert agent failed");
+  EXPECT_THAT(await("log", "timed out after 100 ms"), HasSubstr("alert=tell"));
 }
 
 TEST_F(Alerts, ThatCannotRunAreNamed) {
   type("alert create id=tell path=/no/such/agent");
   type(dummy("D1"));
-  EXPECT_THAT(await("log", "an alert agent failed"), HasSubstr("/no/such/agent"));
+  EXPECT_THAT(await("log", "alert agent failed"), HasSubstr("/no/such/agent"));
 }
 
 }  // namespace

@@ -70,7 +70,7 @@ TEST_F(Writer, SaysWhatCouldNotBeKept) {
     keep_aside();
   }
   ASSERT_EQ(done_.size(), 1U) << "one runs, and so many wait";
-  EXPECT_THAT(done_[0], HasSubstr("the disk has not taken 10 configurations"));
+  EXPECT_THAT(done_[0], HasSubstr("has not finished writing 10 earlier"));
   store(1);
   io_.run();
   ASSERT_EQ(done_.size(), CibWriter::kMaxAsides + 3);

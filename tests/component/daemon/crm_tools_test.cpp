@@ -34,7 +34,8 @@ TEST_F(CrmTools, KeepTransientAttributes) {
   expect_done("attrd_updater -D -n pingd");
   expect("crm_attribute -l reboot -n pingd -G", 105,
          "crm_attribute: Error performing operation: No such device or address\n");
-  expect("attrd_updater -N nobody -n a -U 1", 105, "attrd_updater: there is no node nobody\n");
+  expect("attrd_updater -N nobody -n a -U 1", 105,
+         "attrd_updater: the cluster has no node named nobody\n");
 }
 
 TEST_F(CrmTools, KeepPrivateAttributesOutOfTheCib) {
@@ -155,7 +156,7 @@ TEST_F(CrmTools, ShowPartsOfTheCib) {
 TEST_F(CrmTools, SayWhatNumbersMean) {
   expect("crm_error -X 105 124", 0, "No such object\nTimeout occurred\n");
   expect("crm_error -n 110", 0, "ETIMEDOUT - Connection timed out\n");
-  expect("crm_error -X nothing", 64, "crm_error: 'nothing' is no number\n");
+  expect("crm_error -X nothing", 64, "crm_error: 'nothing' is not a valid number\n");
 }
 
 TEST_F(CrmTools, ChangeTheConfiguration) {

@@ -73,7 +73,7 @@ TEST_F(Operator, BringsAnOlderConfigurationBack) {
   const std::string kept = path("kept.xml");
   type("cib > " + kept);
   type("resource delete D1");
-  refuse("cib push " + kept, 1, "it was changed meanwhile");
+  refuse("cib push " + kept, 1, "the cluster's CIB has changed");
   type("cib push --force " + kept);
   EXPECT_THAT(type("status"), HasSubstr("D1\t(ocf:heartbeat:Dummy):"));
   type("cluster cib " + kept + " --config");
@@ -110,10 +110,12 @@ TEST_F(Operator, SavesAndPushesOneSection) {
 TEST_F(Operator, WhoWaitsHearsThatItDidNotHappen) {
   EXPECT_THAT(type(dummy("D1")), HasSubstr("resource 'D1' is running on node 'node1'"));
   type("resource unmanage D1");
-  EXPECT_THAT(type("resource disable D1 --wait"), HasSubstr("told to leave it so"));
+  EXPECT_THAT(type("resource disable D1 --wait"),
+              HasSubstr("it is unmanaged, in maintenance mode or stopped"));
   EXPECT_THAT(type("resource ban D1 node1 --wait"), HasSubstr("is running on node 'node1'"));
   type("resource manage D1");
-  refuse("resource enable D1 --wait", 1, "any node; why: mainstay status, mainstay explain D1");
+  refuse("resource enable D1 --wait", 1,
+         "any node. For details, see 'mainstay status' and 'mainstay explain D1'");
   EXPECT_THAT(type("resource clear D1 --wait"), HasSubstr("is running on node 'node1'"));
 }
 
@@ -146,7 +148,7 @@ TEST_F(Operator, RestartsAResource) {
 
 TEST_F(Operator, IsToldOfSenselessWordsWhetherOrNotThereIsACluster) {
   const std::string nowhere = "--socket " + path("nowhere.sock") + " ";
-  refuse(nowhere + "resource meta", 2, "resource meta wants a resource id");
+  refuse(nowhere + "resource meta", 2, "'resource meta' requires a resource ID");
   refuse(nowhere + "resource enable D1", 1, "cluster is not currently running on this node");
 }
 
@@ -207,14 +209,16 @@ TEST_F(Operator, LeavesAResourceAlone) {
 }
 
 TEST_F(Operator, SeesHowLongMonitorsTake) {
-  EXPECT_EQ(type("resource latency"), "No monitor has run twice on this node\n");
+  EXPECT_EQ(type("resource latency"),
+            "No latency data: no monitor has run twice on this node yet\n");
   type(dummy("D1", "1h"));
   type(dummy("D2", "100ms"));
   while (type("resource latency D2").find(" runs)") == std::string::npos) {
   }
   EXPECT_THAT(type("resource latency"), StartsWith("D2 monitor every 100 ms: last "));
-  EXPECT_THAT(type("resource latency"), HasSubstr(" ms of 20000 ms ("));
-  EXPECT_EQ(type("resource latency D1"), "No monitor has run twice on this node\n");
+  EXPECT_THAT(type("resource latency"), HasSubstr(" ms, timeout 20000 ms ("));
+  EXPECT_EQ(type("resource latency D1"),
+            "No latency data: no monitor has run twice on this node yet\n");
 }
 
 TEST_F(Operator, ANoticeGoesWithItsResource) {
@@ -253,7 +257,7 @@ TEST_F(Operator, SeesTheNewestEventsOfAJournalThatIsTooLong) {
       " PATH=" + path("") + ":$PATH " MAINSTAY_PROGRAM_DIRECTORY "/mainstay events";
   const test::Answer answer = call("JOURNAL_STATUS=0" + events);
   EXPECT_THAT(answer.text, HasSubstr("the newest entry"));
-  EXPECT_THAT(answer.text, HasSubstr("its oldest entries are left out"));
+  EXPECT_THAT(answer.text, HasSubstr("its oldest entries are omitted"));
   EXPECT_THAT(call("JOURNAL_STATUS=7" + events).text, HasSubstr("exit status 7"));
 }
 

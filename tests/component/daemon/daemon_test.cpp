@@ -129,7 +129,7 @@ TEST(StandaloneDaemon, IsRefusedASecondTimeOnOneHost) {
   DaemonProcess second;
   const auto started = second.start({"--run-dir=" + (first.directory() / "run").string()});
   ASSERT_FALSE(started);
-  EXPECT_THAT(started.error().context, HasSubstr("another mainstayd runs on this host"));
+  EXPECT_THAT(started.error().context, HasSubstr("another mainstayd is running on this node"));
   EXPECT_EQ(second.wait(), 1);
 }
 
@@ -138,7 +138,7 @@ TEST(StandaloneDaemon, SaysWhichPluginDirectoryIsMissing) {
   const auto started = daemon.start({"--agent-dir=/nonexistent/agents"});
   ASSERT_FALSE(started);
   EXPECT_THAT(started.error().context,
-              HasSubstr("plugin directory /nonexistent/agents is missing"));
+              HasSubstr("plugin directory /nonexistent/agents does not exist"));
   EXPECT_EQ(daemon.wait(), 1);
 }
 
@@ -171,7 +171,7 @@ TEST(StandaloneDaemon, TakesAHangupForAWishToReadItsLogLevelAgain) {
   std::ofstream(daemon.config()) << "log-level = loud\n";
   daemon.signal(SIGHUP);
   ASSERT_TRUE(daemon.await_notification("READY=1"));
-  EXPECT_THAT(daemon.log(), HasSubstr("the options are wrong and stay as they were"));
+  EXPECT_THAT(daemon.log(), HasSubstr("event=config_reload_failed"));
   daemon.signal(SIGTERM);
   EXPECT_EQ(daemon.wait(), 0) << daemon.log();
 }

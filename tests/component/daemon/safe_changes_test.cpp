@@ -130,7 +130,7 @@ TEST_F(SafeChanges, AcceptAnInterfaceThatOnlyOtherNodesHave) {
 
 /// No command reaches a host: the node's name is known to no API server, and ssh is ruled out.
 TEST_F(SafeChanges, AskOnATerminalBeforeTheClusterIsDestroyed) {
-  const std::string destroy = "mainstay cluster destroy absent-node --via gate";
+  const std::string destroy = "mainstay cluster destroy absent-node --via api";
   const auto on_terminal = [&](const std::string& reply, const std::string& option) {
     return shell("echo " + reply + " | script -qec '" + destroy + option + "' /dev/null").text;
   };

@@ -18,8 +18,8 @@ controller::ClusterInfo cluster(int level, model::PrivateAttributes reported) {
 TEST(Versions, AreNamedWhileTheyDiffer) {
   EXPECT_EQ(differing_versions(cluster(2, {{"node1", {{kVersionAttribute, "0.3.0"}}},
                                            {"node2", {{kVersionAttribute, "0.2.0"}}}})),
-            "mainstay's versions differ: node1 has 0.3.0, node2 has 0.2.0; what is new begins when "
-            "all are upgraded");
+            "the nodes run different versions of mainstay: node1 runs 0.3.0, node2 runs 0.2.0. "
+            "New features are enabled when all nodes are upgraded");
   EXPECT_EQ(differing_versions(cluster(2, {{"node1", {{kVersionAttribute, "0.2.0"}}},
                                            {"node2", {{kVersionAttribute, "0.2.0"}}}})),
             "");
@@ -28,8 +28,8 @@ TEST(Versions, AreNamedWhileTheyDiffer) {
 TEST(Versions, TheFirstReleaseDoesNotTell) {
   const model::PrivateAttributes reported = {{"node2", {{kVersionAttribute, "0.2.0"}}}};
   EXPECT_EQ(differing_versions(cluster(0, reported)),
-            "mainstay's versions differ: node1 has 0.1.0, node2 has 0.2.0; what is new begins when "
-            "all are upgraded");
+            "the nodes run different versions of mainstay: node1 runs 0.1.0, node2 runs 0.2.0. "
+            "New features are enabled when all nodes are upgraded");
   EXPECT_EQ(differing_versions(cluster(1, reported)), "") << "who has just come will tell";
 }
 

@@ -229,7 +229,7 @@ class Changes(unittest.TestCase):
         gate.mainstay("resource", "delete", "Again")
         self.assertEqual(self.browser.log_in()[0], 200)
         status, answer = self.do(*words, **seen)
-        self.assertEqual((status, answer["messages"]), (200, ["This was done before; it is not done again"]))
+        self.assertEqual((status, answer["messages"]), (200, ["A change with this idempotency key was already applied; skipping it"]))
         self.assertNotIn("Again", gate.mainstay("cib"))
 
     def test_a_repetition_waits_for_what_is_being_done(self):

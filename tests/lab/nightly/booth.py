@@ -33,7 +33,7 @@ def set_up(admin):
         admin.type(host, f"mainstay booth create ip {address} --wait", expect="'booth-booth-service' is running")
         admin.type(host, "mainstay resource create Shop ocf:heartbeat:Dummy --disabled")
         admin.type(host, "mainstay constraint ticket add shop Shop && mainstay resource enable Shop")
-        advice = admin.type(host, "mainstay status", expect="would run on here if Booth stopped").out
+        advice = admin.type(host, "mainstay status", expect="would keep running at this site if Booth stopped").out
         admin.type(host, re.search("mainstay constraint order .*", advice).group())
         admin.type(host, "mainstay status", reject="WARNINGS")
 
@@ -73,7 +73,7 @@ def test_booth(lab, admin):
 
     admin.chapter("Booth goes")
     admin.type("east1", "mainstay booth destroy", code=1, expect="is used in a cluster resource")
-    admin.type("east1", "mainstay booth remove", code=1, expect="ticket 'shop' is granted here")
+    admin.type("east1", "mainstay booth remove", code=1, expect="ticket 'shop' is granted to this site")
     admin.type("east1", "mainstay booth ticket revoke shop", code=None)
     admin.type_until("east1", SHOP, expect="Stopped")
     admin.type("east1", "mainstay booth remove && mainstay booth destroy")

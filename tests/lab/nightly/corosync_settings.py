@@ -23,7 +23,7 @@ def change_links(admin):
     admin.chapter("A second link, while it runs")
     admin.type("node1", "mainstay cluster link add node1=192.168.56.1 node2=192.168.56.2", expect="configuration reloaded")
     admin.type_until("node1", "corosync-cfgtool -s | grep -A4 'LINK ID 1'", expect=r"nodeid:\s+2:\s+connected")
-    admin.type("node1", "mainstay cluster link update 1 options link_priority=7", code=1, expect="the cluster runs here")
+    admin.type("node1", "mainstay cluster link update 1 options link_priority=7", code=1, expect="cluster is running on this node")
     admin.type("node1", "mainstay cluster link remove 1", expect="configuration reloaded")
     admin.type_until("node1", "corosync-cfgtool -s", code=None, reject="LINK ID 1")
 
@@ -40,7 +40,7 @@ def use_device(lab, admin):
     admin.type_until("node1", "mainstay quorum device status", expect=r"State:\s+Connected")
     admin.type("node1", "mainstay cluster config", expect=("Quorum Device: net", "host: arbiter"))
     admin.type("arbiter", "mainstay qdevice status net", expect='Cluster "demo"')
-    admin.type("arbiter", "mainstay qdevice destroy net", code=1, expect="clusters use this quorum device")
+    admin.type("arbiter", "mainstay qdevice destroy net", code=1, expect="clusters are using it")
     admin.chapter("By which one host goes on")
     lab.hosts["node2"].power_off()
     admin.type_until("node1", VOTES, code=None, expect=(r"Total votes:\s+2", r"Quorate:\s+Yes"))

@@ -72,7 +72,7 @@ class Story:
         self.admin.chapter("Each node loses its power; a delay is skipped for a node that is off")
         for node in NODES * 2:
             self.fail_over(node, lambda host: host.power_off(), f"power loss of {node}", 1.0)
-        self.admin.type("node2", "journalctl -u mainstayd -g 'the delay is skipped'", expect="node=node1")
+        self.admin.type("node2", "journalctl -u mainstayd -g event=fence_delay_skipped", expect="node=node1")
         self.admin.type("node1", "journalctl -u mainstayd", reject="shell agent used")
 
     def cut_network(self):
@@ -95,7 +95,7 @@ class Story:
         self.lab.hosts["node2"].power_off()
         self.lab.client.wait_answer(begin, "node1")
         self.figures.add("power loss, and node2 stays off", self.lab.client.longest_gap(begin), 1.0)
-        self.admin.type_until("node1", "mainstay status", expect="node2 is fenced, but still off: ipmi-node2 from node1")
+        self.admin.type_until("node1", "mainstay status", expect="node2 was fenced, .* powered on again: ipmi-node2 from node1")
         self.bmcs.dead_boards.clear()
         self.bmcs.boot("node2")
         self.settle_on("node1")
@@ -104,7 +104,7 @@ class Story:
         self.admin.chapter('The BMC accepts "off" and the power stays on: node2 is not fenced')
         self.admin.type("node1", "mainstay stonith update ipmi-node2 power_timeout=2")
         self.bmcs.ignoring_off.add("node2")
-        self.admin.type("node1", "mainstay stonith fence node2", code=1, expect="did not report the power as off")
+        self.admin.type("node1", "mainstay stonith fence node2", code=1, expect="did not report power state 'off'")
         self.bmcs.ignoring_off.clear()
 
     def stop_during_fencing(self):
@@ -154,7 +154,7 @@ class Story:
         before = len(self.bmcs.switched)
         self.admin.type("node1", "mainstay cluster profile default")
         self.has_timeouts(NODES, 3000, 3600)
-        self.admin.type("node1", "mainstay cluster profile slow", code=1, expect="'slow' is not a profile")
+        self.admin.type("node1", "mainstay cluster profile slow", code=1, expect="'slow' is not a valid profile")
         self.admin.type("node1", "mainstay cluster profile fast")
         self.has_timeouts(NODES, 500, 100)
         self.admin.claim(not self.bmcs.switched[before:], "no node was fenced")

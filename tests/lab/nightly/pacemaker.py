@@ -1,13 +1,15 @@
 # SPDX-License-Identifier: Apache-2.0
 """Pacemaker itself, on two booted hosts, with mainstay's agents as OCF executables: ocf:mainstay:IPaddr2 is started,
 monitored, recovered and moved, ocf:mainstay:ping sets its attribute by way of attrd_updater. Then mainstay takes the cluster
-over, as docs/administration.md tells, while its resources run on.
+over, as docs/migrating-from-pacemaker.md describes, while its resources run on.
 """
 
 import pytest
 
+from harness.manual import typed_lines
 from harness.process import call
 
+GUIDE = "docs/migrating-from-pacemaker.md"
 VIP = "192.168.56.10"
 RESOURCES = f"""<resources>
 <primitive id="VIP" class="ocf" provider="mainstay" type="IPaddr2">
@@ -75,21 +77,24 @@ def take_over(lab, admin):
     for host in lab.hosts.values():
         host.run(f"setsid -f ip monitor address >{changes} 2>&1")
     home = "node1" if f" {VIP}/" in lab.hosts["node1"].run("ip addr show eth1").out else "node2"
-    admin.type("node1", "mainstay import", expect=("hosts: node1 node2; resources: 4", "Nothing was changed"), reject="In the way")
-    admin.type("node1", "mainstay import --take-over", expect="node2: mainstay has taken over", reject="stays in maintenance")
-    admin.type_until("node1", "mainstay status", expect=(rf"VIP\s.*Started {home}$", r"Started: \[ node1 node2 \]"))
+    check = typed_lines(GUIDE, "Check the configuration")[0]
+    switch, status = typed_lines(GUIDE, "Take over the cluster")
+    admin.type("node1", check, expect=("nodes: node1 node2; resources: 4", "Nothing was changed"), reject="block the takeover")
+    admin.type("node1", switch, expect="node2: mainstay has taken over", reject="remains in maintenance")
+    admin.type_until("node1", status, expect=(rf"VIP\s.*Started {home}$", r"Started: \[ node1 node2 \]"))
 
     admin.chapter("And back")
-    admin.type("node1", "mainstay property set maintenance-mode=true")
-    admin.type("node1", "mainstay cib >new.xml")
+    freeze, save, stop, start, load, unfreeze = typed_lines(GUIDE, "Roll back to Pacemaker")
+    admin.type("node1", freeze)
+    admin.type("node1", save)
     for node in lab.hosts:
-        admin.type(node, "systemctl disable --now mainstayd")
+        admin.type(node, stop)
     for node in lab.hosts:
-        admin.type(node, "systemctl enable --now pacemaker")
+        admin.type(node, start)
     admin.type_until("node1", "crm_mon -1", expect=r"Online: \[ node1 node2 \]", timeout=120)
-    admin.type("node1", "cibadmin --replace --xml-file new.xml")
+    admin.type("node1", load)
     admin.type_until("node1", "crm_mon -1", expect=rf"VIP.*Started {home} \(.*(unmanaged|maintenance)")
-    admin.type("node1", "crm_attribute -t crm_config -n maintenance-mode -v false")
+    admin.type("node1", unfreeze)
     admin.type_until("node1", "crm_mon -1", expect=rf"VIP.*Started {home}$")
     admin.type_until(home, f"ip addr add 127.0.0.9/8 dev lo 2>&-; grep 127.0.0.9/ {changes}")
     admin.type(home, f"grep {VIP}/ {changes}", code=1)

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Shell agents of resource-agents, and units, with the real software of Debian, on two booted hosts: each is judged alone by
-`mainstay agent test` and then lives in the cluster. Prints a table; README.md has the last one.
+`mainstay agent test` and then lives in the cluster. Prints a table; docs/ocf-agents.md has the results.
 
 The selected agents share one cluster. A step may fail only if Agent.own_faults lists it.
 """

@@ -44,8 +44,9 @@ def test_take_over(lab, admin):
     admin.chapter("mainstay takes it over")
     begin = time.monotonic()
     admin.type("node1", "cibadmin --query >before.xml")
-    admin.type("node1", "mainstay import", expect=("hosts: node1 node2; resources: 4", "Nothing was changed"), reject="In the way")
-    admin.type("node1", "mainstay import --take-over", expect="node2: mainstay has taken over", reject="stays in maintenance", timeout=300)
+    admin.type("node1", "mainstay import", expect=("nodes: node1 node2; resources: 4", "Nothing was changed"), reject="block the takeover")
+    admin.type("node1", "mainstay import --take-over", expect="node2: mainstay has taken over", reject="remains in maintenance",
+               timeout=300)
     admin.type_until("node1", "mainstay status", expect=(r"ClusterIP\s.*Started node1$", r"WebSite\s.*Started node1$"))
 
     admin.chapter("Looking back")

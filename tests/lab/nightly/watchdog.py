@@ -55,7 +55,7 @@ class Scenario:
         begin = time.monotonic()
         fault()
         self.until("node1", "mainstay status resources", expect="Started node1")
-        entry = self.type("node1", "journalctl -u mainstayd -o short-unix | grep 'a node is fenced' | tail -n 1", expect="node2")
+        entry = self.type("node1", "journalctl -u mainstayd -o short-unix | grep 'fencing operation succeeded' | tail -n 1", expect="node2")
         asked = time.monotonic()
         fenced_at = asked - (float(self.type("node1", "date +%s.%N").out) - float(entry.out.split()[0]))
         reset_at = self.victim.reset_at or float("inf")

@@ -66,7 +66,7 @@ def test_corosync_service(lab, admin):
     admin.type("node1", "systemctl kill --kill-whom=main --signal=SIGKILL corosync")
     admin.type_until("node2", "mainstay status", expect="node1: UNCLEAN")
     admin.type("node1", "ip -brief -4 addr show eth1", reject=r"192\.168\.56\.10/")
-    admin.type("node1", "journalctl -u mainstayd --no-hostname", expect="corosync does not come back")
+    admin.type("node1", "journalctl -u mainstayd --no-hostname", expect="corosync is still down")
     admin.type("node1", "systemctl status mainstayd", expect="Status: .Waiting for corosync")
     admin.type("node1", "systemctl unmask --runtime corosync")
     admin.type_until("node2", "mainstay status", expect=(ONLINE, vip_on("node1")))
@@ -81,14 +81,14 @@ def test_corosync_service(lab, admin):
     admin.chapter("A configuration that calls the nodes otherwise")
     admin.type("node1", "mainstay cib | sed 's/uname=\"node\\(.\\)\"/uname=\"node\\1.example.org\"/' > /tmp/cib.xml")
     admin.type("node1", "mainstay cib push --force /tmp/cib.xml",
-               expect="node 1 is 'node1' in this cluster and 'node1.example.org' in the configuration")
+               expect="node 1 is named 'node1' in this cluster but 'node1.example.org' in the configuration")
     admin.type_until("node1", "mainstay status", expect=(ONLINE, vip_on("node1")))
     admin.type_until("node1", "mainstay cib", expect='uname="node1"', reject="example.org")
 
     admin.chapter("corosync restarted, as an upgrade of its package does: the address leaves first")
     admin.type("node1", "systemctl restart corosync")
     admin.type("node1", "journalctl -u mainstayd --no-hostname",
-               expect="leaving the cluster in order")
+               expect="leaving the cluster gracefully")
     admin.type_until("node1", "mainstay status", expect=(ONLINE, vip_on("node1")))
 
     admin.chapter("corosync stopped: mainstayd is stopped before it")
@@ -104,6 +104,6 @@ def test_corosync_service(lab, admin):
         begin = time.time()
         end()
         admin.type("node2", f"journalctl -u mainstayd --no-hostname --since=@{begin:.6f}",
-                   expect="a node wants to leave node=node1")
+                   expect="node requested shutdown node=node1")
         admin.type("node2", "ip -brief -4 addr show eth1", expect=r"192\.168\.56\.10/")
     admin.claim(not lab.bmcs.switched, "no node was fenced")

@@ -23,7 +23,7 @@ def move_and_restart(admin):
     admin.chapter("What would come back is not moved")
     admin.type("node1", "mainstay constraint location Mail prefers node1")
     admin.type_until("node1", "mainstay resource show", expect=r"Mail\s.*Started node1")
-    admin.type("node1", "mainstay resource move Mail", code=1, expect="nothing was done")
+    admin.type("node1", "mainstay resource move Mail", code=1, expect="nothing was changed")
     admin.type("node1", "mainstay constraint remove location-Mail-node1-INFINITY")
     admin.type("node1", "mainstay resource move Mail --strict", expect="is running on node 'node2'")
 
@@ -45,17 +45,17 @@ def go_back(admin):
     admin.type("node2", f"mainstay config checkpoint diff {before} live", expect=(r"^- +Resource: Mail", r"^  +Clone: Db-clone"))
     admin.type("node2", f"mainstay config checkpoint restore {before} --wait")
     admin.type("node1", "mainstay resource status Mail", expect="Started")
-    admin.type("node2", "mainstay config checkpoint view 9999", code=1, expect="no checkpoint '9999'")
+    admin.type("node2", "mainstay config checkpoint view 9999", code=1, expect="checkpoint '9999' does not exist")
 
 
 def repeat(admin):
     admin.chapter("The answer is lost, and so is the host: the change is repeated through the other")
     admin.type("node1", "mainstay --once 5d0c resource create Once ocf:heartbeat:Dummy")
     admin.type("node1", "mainstay cluster stop")
-    admin.type("node2", "mainstay --once 5d0c resource create Once ocf:heartbeat:Dummy", expect="done before")
+    admin.type("node2", "mainstay --once 5d0c resource create Once ocf:heartbeat:Dummy", expect="already applied")
     admin.type("node2", "mainstay --once 5d0d resource create Once ocf:heartbeat:Dummy", code=1, expect="already exists")
     admin.type("node1", "mainstay cluster start --wait=60")
-    admin.type("node1", "mainstay --once 5d0c resource create Once ocf:heartbeat:Dummy", expect="done before")
+    admin.type("node1", "mainstay --once 5d0c resource create Once ocf:heartbeat:Dummy", expect="already applied")
 
 
 def see_two_sites(lab, admin):
@@ -68,7 +68,7 @@ def see_two_sites(lab, admin):
                expect=r"(?s)Local cluster - Recovery site.*name: recovery.*Remote cluster - Primary.*name: old")
     lab.hosts["far"].power_off()
     admin.type("node2", "mainstay dr status", code=1, expect=("name: old", "Unable to get status of the cluster from any node"))
-    admin.type("node2", "mainstay dr destroy --skip-offline", expect="Warning: far: .*left out")
+    admin.type("node2", "mainstay dr destroy --skip-offline", expect="Warning: far: .*Skipping this node")
     admin.type("node1", "mainstay dr config", code=1, expect="not configured")
 
 

@@ -33,7 +33,7 @@ class Row:
     output: str = ""
     waits: float = 0  # the command takes at least so many seconds
     in_any_order: bool = False
-    pacemaker: dict = None  # the fields that differ there; docs/fencing.md lists what matters
+    pacemaker: dict = None  # the fields that differ there; see docs/reference/compatibility.md
 
 
 TABLE = (
@@ -167,17 +167,18 @@ def protects_the_configuration(cluster, admin):
     admin.chapter("stonith_admin changes only what it has registered")
     tool = f"{MAINSTAY.tools}/stonith_admin"
     admin.type("node1", "mainstay stonith create own fence_table_bmc op start timeout=90s op stop timeout=90s --wait=60")
-    admin.type("node1", "mainstay verify", code=78, expect="own fences no node")
-    admin.type("node1", "mainstay cib >cib.xml && mainstay -f cib.xml import", code=None, expect="own fences no node")
+    admin.type("node1", "mainstay verify", code=78, expect="own cannot fence any node")
+    admin.type("node1", "mainstay cib >cib.xml && mainstay -f cib.xml import", code=None, expect="own cannot fence any node")
     admin.type("node1", "mainstay stonith create old external/ipmi", code=1, expect="use fence_ipmilan")
-    admin.type("node1", "mainstay stonith level add 1 typo own --force && mainstay verify", code=78, expect="typo, which is not a node")
+    admin.type("node1", "mainstay stonith level add 1 typo own --force && mainstay verify", code=78,
+               expect="typo, which is not a cluster node")
     admin.type("node1", "mainstay stonith level add 1 node1 own")
     for arguments in ("-D own", "-R own -a fence_table", "-r node1 -i 1 -v other", "-d node1 -i 1"):
         admin.type("node1", f"{tool} {arguments}", code=1, expect="was not registered by stonith_admin")
     admin.type("node1", "mainstay stonith level clear")
     admin.chapter("Only stonith_admin fences other hosts, and they do not become nodes")
     admin.type("node1", f"{tool} -R any -a fence_table -o label=any -o pcmk_host_check=none")
-    admin.type("node1", "mainstay stonith fence typo", code=1, expect="there is no node typo")
+    admin.type("node1", "mainstay stonith fence typo", code=1, expect="no node named typo")
     admin.type("node1", f"{tool} -F \"$(printf 'vm\\naction=on')\"", code=105)
     admin.type("node1", f"{tool} -F vm --tag backup && {tool} -H vm", expect=r"off of vm .* for stonith_admin\.backup")
     admin.type("node1", "mainstay cib", reject='uname="vm"')

@@ -132,7 +132,7 @@ class Story:
         self.lab.hosts["node1"].power_off()
         poll("node1 to be switched on", lambda: self.bmcs.switched[before:], 90)
         self.all_is_well("node1")
-        self.admin.type("node2", "journalctl -u mainstayd -g 'need not be fenced any more'", expect="node1 is back")
+        self.admin.type("node2", "journalctl -u mainstayd -g 'is no longer needed'", expect="node1 has rejoined")
         self.admin.claim(self.bmcs.switched[before:] == [("node1", "on")], "node1 was switched on once, and not off again")
         self.admin.type("node2", "mainstay stonith update ipmi-node1 power_wait= pcmk_reboot_action=")
 

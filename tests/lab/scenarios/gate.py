@@ -22,7 +22,7 @@ def refuse_strangers(admin):
     admin.type("node1", "cat /proc/$(systemctl show -P MainPID mainstay-gate)/status",
                expect=r"^CapEff:\s+0000000000000000$", reject=r"^Uid:.*\s0\s")
     admin.type("node2", "usermod --expiredate 1 hacluster")
-    admin.type("node1", f"mainstay host auth node2 -p {PASSWORD}", code=1, expect="this account may not log in")
+    admin.type("node1", f"mainstay host auth node2 -p {PASSWORD}", code=1, expect="this account is not permitted to log in")
     admin.type("node2", "usermod --expiredate '' hacluster")
 
 
@@ -42,18 +42,19 @@ def follow_the_daemon(admin):
 
 def renew_trust(admin):
     admin.chapter("A new key for a host, and nobody notices")
-    admin.type("node2", "mainstay host rekey", expect=("node1: knows the new key alone", "node2: knows the new key alone"))
+    admin.type("node2", "mainstay host rekey", expect=("node1: accepts only the new key", "node2: accepts only the new key"))
     admin.type("node1", "mainstay status pcsd", expect=("node1: Online", "node2: Online"))
     admin.type("node2", "mainstay status pcsd", expect=("node1: Online", "node2: Online"))
 
     admin.chapter("Who is let go manages nobody, until he is invited")
-    admin.type("node2", "pcs host deauth node1", expect="with corosync's key node1 can still join")
+    admin.type("node2", "pcs host deauth node1", expect="'node1' still has the corosync key, so it can join")
     admin.type("node1", "pcs cluster stop node2 --via gate", code=1, expect="node2")
     foreign = admin.type("node1", "mainstay host invite", expect="^mainstay host auth node1 --code").out.split()[-1]
-    admin.type("node1", f"mainstay host auth node2 --code {foreign}", code=1, expect="was not made by the host that answers as 'node2'")
+    admin.type("node1", f"mainstay host auth node2 --code {foreign}", code=1,
+               expect="'node2': the invitation code was created by a host with a different key")
     line = admin.type("node2", "mainstay host invite").out.splitlines()[-1]
     admin.type("node1", line, expect="^node2: Authorized$")
-    admin.type("node1", line, code=1, expect="was used already")
+    admin.type("node1", line, code=1, expect="already used")
     admin.type("node1", "mainstay status pcsd", expect="node2: Online")
 
 
@@ -62,7 +63,7 @@ def show_certificate(admin):
     seen = "openssl s_client -connect node2:2224 </dev/null 2>/dev/null | grep ^subject"
     for name in ("ours", "other"):
         admin.type("node1", f"openssl req -x509 -newkey rsa:2048 -nodes -subj /CN={name} -keyout {name}.key -out {name}.crt 2>/dev/null")
-    admin.type("node1", "pcs pcsd certkey ours.crt other.key", code=1, expect="the key is not the certificate's")
+    admin.type("node1", "pcs pcsd certkey ours.crt other.key", code=1, expect="does not match the certificate")
     admin.type("node1", seen, expect="CN = node2")
     admin.type("node1", "pcs pcsd certkey ours.crt ours.key && pcs pcsd sync-certificates", expect="node2: Certificate and key updated")
     admin.type("node1", seen, expect="CN = ours")
@@ -87,7 +88,7 @@ def test_gate(lab, admin):
         admin.type(name, "systemctl status pcsd", expect="PCS GUI and remote configuration interface")
 
     admin.chapter("A password lets node1 manage both")
-    admin.type("node1", "pcs cluster auth node1 node2 -u hacluster -p wrong --force", code=1, expect="password is wrong")
+    admin.type("node1", "pcs cluster auth node1 node2 -u hacluster -p wrong --force", code=1, expect="incorrect user name or password")
     admin.type("node1", f"pcs cluster auth node1 node2 -u hacluster -p {PASSWORD} --force",
                expect=("^node1: Authorized$", "^node2: Authorized$"))
 
@@ -128,10 +129,10 @@ def test_gate(lab, admin):
 
     admin.chapter("Who did what")
     admin.type("node2", "mainstay audit", expect=(
-        "node1 .*hacluster from .*: let the host node1 manage this one: denied: user or password is wrong",
-        "node2 .*hacluster from .*: let the host node1 manage this one: done", "node2 .*host node1: write corosync.conf: done",
+        "node1 .*hacluster from .*: allow host node1 to manage this host: denied: incorrect user name or password",
+        "node2 .*hacluster from .*: allow host node1 to manage this host: done", "node2 .*host node1: write corosync.conf: done",
         "node1 .*root: .*VIP.*: done"), reject=(PASSWORD, "wrong --force"))
 
     admin.chapter("Who leaves the cluster manages it no longer")
     admin.type("node1", "pcs cluster node remove node2")
-    admin.type("node2", "pcs cluster stop node1 --via gate", code=1, expect="does not know the one that asks")
+    admin.type("node2", "pcs cluster stop node1 --via gate", code=1, expect="requesting host is not authorized")

@@ -65,7 +65,7 @@ def rights(lab, admin):
     admin.type("node2", "runuser -u alice -- mainstay property set maintenance-mode=false")
     for user, line in (("alice", "resource delete Web"), ("alice", "property set enable-acl=false"), ("alice", "stonith fence node1"),
                        ("bob", "property set maintenance-mode=true")):
-        admin.type("node2", f"runuser -u {user} -- mainstay {line}", code=1, expect=f"ACLs do not let {user}|does not exist")
+        admin.type("node2", f"runuser -u {user} -- mainstay {line}", code=1, expect=f"ACLs do not allow {user}|does not exist")
     admin.type("node2", "runuser -u bob -- mainstay cib", reject="apache2|Web")
     admin.type("node2", "mainstay audit", expect=(
         "alice: .*maintenance-mode=true.*: done", "alice: .*: denied", "bob: .*: denied"))

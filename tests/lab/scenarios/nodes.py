@@ -28,13 +28,13 @@ def test_nodes(lab, admin):
     twins = "VIP.*Twin|Twin.*VIP"
     admin.type("node1", f"mainstay -f /tmp/cib.xml resource create Twin ocf:heartbeat:IPaddr2 ip={VIP}", expect=twins)
     admin.type("node1", "mainstay verify /tmp/cib.xml", code=78, expect=twins)
-    taken = r"another machine, [0-9a-f:]+, has 192\.168\.56\.20 too"
+    taken = r"another machine \([0-9a-f:]+\) also uses 192\.168\.56\.20"
     admin.type("node1", "mainstay resource create Taken ocf:heartbeat:IPaddr2 ip=192.168.56.20 op monitor interval=1s", expect=taken)
     admin.type_until("node1", "mainstay status", expect=taken)
     admin.type("node1", "mainstay resource delete Taken")
     admin.type("node3", "ip address del 192.168.56.20/24 dev eth1")
 
-    admin.type("node1", "mainstay resource create Typo systemd:apche2", code=1, expect="no such unit.*--force")
+    admin.type("node1", "mainstay resource create Typo systemd:apche2", code=1, expect="unit does not exist.*--force")
 
     admin.chapter("A third comes")
     admin.type("node1", *lab.bmcs.device_commands(["node3"]))
@@ -44,14 +44,15 @@ def test_nodes(lab, admin):
     admin.type_until("node3", "mainstay status", expect=(r"\* Online: \[ node1 node2 node3 \]", vip_on("node.")))
     admin.type("node2", CONF, expect="name: node3", reject="two_node")
     admin.type("node2", "corosync-quorumtool -s", expect="Expected votes: +3", reject="2Node")
-    admin.type("node1", "mainstay cluster node add node3", code=1, expect="is in the cluster already")
+    admin.type("node1", "mainstay cluster node add node3", code=1, expect="is already a member of the cluster")
     admin.type("node1", "mainstay resource move VIP node3")
     admin.type_until("node1", "mainstay status", expect=vip_on("node3"))
 
     admin.chapter("It leaves: what ran there moves first")
-    admin.type("node3", "mainstay cluster node remove node3", code=1, expect="cannot remove itself")
+    admin.type("node3", "mainstay cluster node remove node3", code=1, expect="cannot remove the local node")
     admin.type("node1", "mainstay cluster node remove node3",
-               expect=("node3: Successfully destroyed cluster", "Corosync configuration reloaded"))
+               expect=("node3: Successfully destroyed cluster", "Corosync configuration reloaded",
+                       "still refers to the removed node 'node3'. Fence devices: 'ipmi-node3'"))
     admin.type("node1", "mainstay stonith delete ipmi-node3")
     admin.type_until("node2", "mainstay status", expect=(r"\* Online: \[ node1 node2 \]", vip_on("node[12]")), reject="node3")
     admin.type("node2", CONF, expect="two_node: 1", reject="node3")
@@ -61,7 +62,7 @@ def test_nodes(lab, admin):
     admin.chapter("A backup comes back, on all hosts")
     admin.type("node1", "mainstay config backup /root/before")
     admin.type("node1", "mainstay resource delete VIP")
-    admin.type("node1", "mainstay config restore /root/before.tar.bz2", code=1, expect="the cluster runs here")
+    admin.type("node1", "mainstay config restore /root/before.tar.bz2", code=1, expect="the cluster is running on this node")
     admin.type("node1", "mainstay cluster stop --all")
     admin.type("node1", "mainstay quorum update wait_for_all=0", expect="Succeeded")
     admin.type("node2", "mainstay quorum config", expect="wait_for_all: 0")
@@ -70,7 +71,7 @@ def test_nodes(lab, admin):
 
     admin.chapter("Only one of them starts, and fences the other")
     admin.type("node2", "mainstay cluster start")
-    admin.type_until("node2", "mainstay status", expect=r"Missing: node1\. .*mainstay quorum unblock --force")
+    admin.type_until("node2", "mainstay status", expect=r"Offline nodes: node1\. .*mainstay quorum unblock --force")
     admin.type("node2", "mainstay quorum unblock --force")
     admin.type_until("node2", "mainstay status", expect=vip_on("node2"))
     lab.bmcs.boot("node1")

@@ -135,7 +135,7 @@ def test_standalone(lab, admin):
     steady.check()
 
     admin.chapter("A second daemon, a wrong command, a wrong file")
-    admin.type("alone", "mainstayd", code=1, expect="another mainstayd runs on this host")
+    admin.type("alone", "mainstayd", code=1, expect="another mainstayd is running on this node")
     admin.type("alone", "mainstay resource create Bad ocf:heartbeat:IPaddr2 adress=10.0.0.1", code=1, expect="adress")
     admin.type("alone", "mainstay resource create Bad ocf:heartbeat:IPaddr2 ip=192.168.56.300", code=1, expect="not valid")
     admin.type("alone", "mainstay resource create VIP ocf:heartbeat:Dummy", code=1, expect="VIP")

@@ -158,7 +158,7 @@ class Story:
         self.admin.say("node2 loses power: SIGKILL of its first process, its cables pulled")
         when = self.lab.hosts["node2"].power_off()
         detected, _ = journal_since(self.lab.hosts["node1"], when, r"Members\[1\]", unit="corosync")
-        fenced, _ = journal_since(self.lab.hosts["node1"], when, "a node is fenced", unit="mainstayd")
+        fenced, _ = journal_since(self.lab.hosts["node1"], when, "fencing operation succeeded", unit="mainstayd")
         self.client.wait_answer(begin, "node1")
         gap = self.client.longest_gap(begin)
         self.admin.say(f"downtime: {gap:.2f} s, of which corosync took {detected - when:.2f} s")

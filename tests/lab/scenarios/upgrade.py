@@ -124,7 +124,7 @@ class Upgrade:
         for name in self.nodes:
             self.admin.type_until(name, "mainstay status", expect=(self.online, "with quorum"))
         if node != self.last:
-            self.admin.type(node, "mainstay status", expect=rf"versions differ: .*{self.last} has {re.escape(self.release)}\b")
+            self.admin.type(node, "mainstay status", expect=rf"different versions.*{self.last} runs {re.escape(self.release)}\b")
         self.change(node)
         self.settled(node)
 
@@ -171,7 +171,7 @@ class Upgrade:
         self.admin.chapter("The upgraded cluster")
         active = self.settled(self.nodes[0])
         self.configuration_is_whole()
-        self.admin.type(active, "mainstay status", reject="versions differ")
+        self.admin.type(active, "mainstay status", reject="different versions")
         self.admin.claim(not self.lab.bmcs.switched, "no node was fenced")
         self.admin.say("it speaks the new level: what a killed daemon ran is left alone until it is back")
         begin = time.monotonic()
@@ -204,7 +204,7 @@ class Upgrade:
             self.admin.type_until(node, "mainstay resource enable Db --wait")
         for node in self.nodes:
             self.admin.type(node, f"journalctl -u mainstayd --since=@{since:.6f}",
-                            expect="has the cluster's state", reject="planned action=")
+                            expect="event=sync_done", reject="planned action=")
         self.admin.type(active, "mainstay constraint rule remove uplink")
 
     def kill_daemon(self, node):

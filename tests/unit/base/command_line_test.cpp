@@ -57,17 +57,14 @@ TEST_F(ACommandLine, SaysWhatIsWrong) {
   EXPECT_NE(stop->code, 0);
 }
 
-TEST_F(ACommandLine, HidesCommandsOfPrograms) {
-  bool chosen = false;
-  const auto choose = [&] { chosen = true; };
-  line.grammar().add_command("typed", "", choose);
-  line.grammar().add_command("ordered", "", choose).leave_out_of_help();
-  const auto stop = line.read({"--unknown"});
+TEST_F(ACommandLine, PassesTheChosenCommandToItsOwnHelp) {
+  std::vector<std::string> shown;
+  line.set_help([&](const std::vector<std::string>& path) { shown = path; });
+  line.grammar().add_command("delete,remove", "", [] {});
+  const auto stop = line.read({"remove", "--help"});
   ASSERT_TRUE(stop);
-  EXPECT_NE(stop->help.find("typed"), std::string::npos);
-  EXPECT_EQ(stop->help.find("ordered"), std::string::npos);
-  EXPECT_FALSE(line.read({"ordered"}));
-  EXPECT_TRUE(chosen);
+  EXPECT_TRUE(stop->served);
+  EXPECT_EQ(shown, std::vector<std::string>{"delete"});
 }
 
 }  // namespace

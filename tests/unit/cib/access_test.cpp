@@ -134,7 +134,8 @@ TEST(Access, ToNothingHidesWhatIsThere) {
                           "<primitive id='VIP' class='systemd' type='x'/>")};
   EXPECT_THAT(may_apply(cluster({kReadAll}), taken, kAlice).error().context,
               HasSubstr("do not allow alice to change anything"));
-  EXPECT_THAT(may_apply(cluster(kOperator), taken, kAlice).error().context, HasSubstr("taken"));
+  EXPECT_THAT(may_apply(cluster(kOperator), taken, kAlice).error().context,
+              HasSubstr("already used"));
   EXPECT_TRUE(may_apply(cluster({}), {}, kAlice)) << "a question whether this node has joined";
 }
 

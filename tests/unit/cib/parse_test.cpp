@@ -70,7 +70,7 @@ TEST(Parse, RefusesDoctypesEntitiesAndBytesThatAreNoText) {
   EXPECT_THAT(refusal("<!DOCTYPE cib [<!ENTITY a 'b'>]>\n<cib/>"), HasSubstr("DOCTYPE"));
   EXPECT_THAT(refusal("<cib a='&lol;'/>"), HasSubstr("&amp;"));
   EXPECT_THAT(refusal("<cib a='&#0;'/>"), HasSubstr("&amp;"));
-  EXPECT_THAT(refusal(std::string("<cib\0/>", 7)), HasSubstr("not allowed"));
+  EXPECT_THAT(refusal(std::string("<cib\0/>", 7)), HasSubstr("invalid byte"));
   EXPECT_THAT(refusal("<cib a='\xff'/>"), HasSubstr("UTF-8"));
   EXPECT_THAT(refusal("<cib a='\xc0\x80'/>"), HasSubstr("UTF-8"));
   EXPECT_THAT(refusal("<cib a='<b/>'/>"), HasSubstr("&lt;"));

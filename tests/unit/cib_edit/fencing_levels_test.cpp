@@ -92,7 +92,7 @@ TEST(Fencings, AreToldInPacemakersWords) {
                 .origin = "node1",
                 .attempts = {{.device = "ipmi", .action = "off", .executor = "node3"}}}),
             "reboot of node2 pending: client=mainstayd, origin=node1; turning off by ipmi from "
-            "node3 runs");
+            "node3 is in progress");
 }
 
 }  // namespace

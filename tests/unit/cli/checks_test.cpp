@@ -114,7 +114,7 @@ TEST(Checks, EndWithASecondInstanceWhereTheServiceExistsOnce) {
   EXPECT_EQ(judge(*another, {{.exit_code = 7}}).outcome, Outcome::held);
   const Verdict same = judge(*another, {{.exit_code = 0}});
   EXPECT_EQ(same.outcome, Outcome::left_out);
-  EXPECT_THAT(same.detail, HasSubstr("once on a host"));
+  EXPECT_THAT(same.detail, HasSubstr("only once on a node"));
 }
 
 TEST(Checks, EndAndMeasureTheHostOfAPluginOnly) {
@@ -134,9 +134,8 @@ TEST(Judge, TellsWhatWasFoundInstead) {
   EXPECT_EQ(judge(check, {{.exit_code = 3}}).outcome, Outcome::held);
   EXPECT_EQ(judge(check, {{.exit_code = 1}}).outcome, Outcome::left_out);
   EXPECT_EQ(judge(check, {{.exit_code = 7, .reason = "gone"}}).detail,
-            "start gave exit code 7 (gone) instead of 0 or 3");
-  EXPECT_EQ(judge(check, {{.timed_out = true}}).detail,
-            "start had not ended after its timeout of 20000 ms");
+            "start returned exit code 7 (gone) instead of 0 or 3");
+  EXPECT_EQ(judge(check, {{.timed_out = true}}).detail, "start timed out after 20000 ms");
   EXPECT_EQ(judge(check, {{.fault = "signal 11"}}).detail, "start: signal 11");
 }
 
@@ -144,7 +143,7 @@ TEST(JudgeGrowth, SeesWhatStays) {
   EXPECT_EQ(judge_growth({5, 3, 1000}, {5, 3, 1200}, 100).outcome, Outcome::held);
   EXPECT_EQ(judge_growth({5, 3, 1000}, {4, 2, 900}, 100).outcome, Outcome::held);
   EXPECT_THAT(judge_growth({5, 3, 1000}, {6, 3, 1000}, 100).detail,
-              HasSubstr("100 monitors the agent host grew: open descriptors from 5 to 6"));
+              HasSubstr("grew during 100 monitors: open descriptors from 5 to 6"));
   EXPECT_THAT(judge_growth({5, 3, 1000}, {5, 4, 1000}, 100).detail, HasSubstr("threads"));
   EXPECT_THAT(judge_growth({5, 3, 1000}, {5, 3, 1300}, 100).detail, HasSubstr("memory"));
 }
@@ -152,7 +151,7 @@ TEST(JudgeGrowth, SeesWhatStays) {
 TEST(JudgeRemains, NamesWhatHasEndedUnnoticed) {
   EXPECT_EQ(judge_remains({}).outcome, Outcome::held);
   EXPECT_THAT(judge_remains({.zombies = {"rsync", "helper"}}).detail,
-              HasSubstr("zombies: rsync, helper."));
+              HasSubstr("zombie processes: rsync, helper."));
 }
 
 }  // namespace

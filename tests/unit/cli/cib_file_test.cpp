@@ -49,11 +49,12 @@ TEST(CibFile, ThatIsDamagedIsAnError) {
   const std::string packed = compressed("<cib></cib>");
   const auto half = read(packed.substr(0, packed.size() / 2));
   ASSERT_FALSE(half);
-  EXPECT_NE(half.error().context.find("cib_file_test is compressed by bzip2, and cut off"),
+  EXPECT_NE(half.error().context.find(
+                "cib_file_test cannot be decompressed: the bzip2 data is truncated"),
             std::string::npos);
   const auto trailed = read(packed + "more");
   ASSERT_FALSE(trailed);
-  EXPECT_NE(trailed.error().context.find("damaged"), std::string::npos);
+  EXPECT_NE(trailed.error().context.find("is corrupt"), std::string::npos);
 }
 
 }  // namespace

@@ -80,10 +80,12 @@ TEST_F(Typed, TellsWordsWithoutSenseFromWhatCannotBeDone) {
 TEST_F(Typed, IsToldOfOptionsThatDoNothing) {
   EXPECT_THAT(change("property set stonith-enabled=false").warnings, IsEmpty());
   EXPECT_THAT(change("property set stop-removed-resources=false").warnings, IsEmpty());
-  EXPECT_THAT(change("property set election-timeout=1min").warnings,
-              testing::ElementsAre(HasSubstr("'election-timeout' is accepted and of no effect")));
+  EXPECT_THAT(
+      change("property set election-timeout=1min").warnings,
+      testing::ElementsAre(HasSubstr(
+          "'election-timeout' is accepted for compatibility with Pacemaker but has no effect")));
   EXPECT_THAT(change("resource meta VIP resource-stickyness=1").warnings,
-              testing::ElementsAre(HasSubstr("did you mean 'resource-stickiness'?")));
+              testing::ElementsAre(HasSubstr("Did you mean 'resource-stickiness'?")));
   EXPECT_THAT(answer_to("property set cluster-recheck-interval=1d").error().context,
               HasSubstr("'1d' is not a valid cluster-recheck-interval value"));
 }
@@ -91,7 +93,8 @@ TEST_F(Typed, IsToldOfOptionsThatDoNothing) {
 TEST_F(Typed, DescribesProperties) {
   EXPECT_EQ(text("property describe fencing-action"),
             "fencing-action\n"
-            "  Description: What is done to a node that is fenced\n"
+            "  Description: Action that the fence device performs on a node that must be fenced: "
+            "reboot it or power it off\n"
             "  Allowed values: 'off', 'poweroff', 'reboot'\n"
             "  Default: reboot\n"
             "  Older name: stonith-action\n");
@@ -134,8 +137,20 @@ TEST(Properties, HaveTheDefaultsOfTheScheduler) {
 }
 
 TEST_F(Typed, IsCompleted) {
+  const AgentLookup agents{
+      .names =
+          [] {
+            return Strings{"ocf:heartbeat:IPaddr2", "stonith:fence_ipmilan"};
+          },
+      .describe = [](const std::string& name) -> Result<agent::AgentInfo> {
+        agent::AgentInfo info;
+        info.parameters = {
+            {.name = name.starts_with("stonith:") ? "lanplus" : "lvs_support", .type = "boolean"},
+            {.name = "login", .deprecated = true}};
+        return info;
+      }};
   const auto completed = [&](const std::string& line) {
-    return completions(at_, "mainstay " + line);
+    return completions(at_, agents, "mainstay " + line);
   };
   using testing::ElementsAre;
   EXPECT_THAT(completed(""), testing::Contains("status"));
@@ -154,6 +169,13 @@ TEST_F(Typed, IsCompleted) {
   EXPECT_THAT(completed("help resource group l"), ElementsAre("list"));
   EXPECT_THAT(completed("-f cib.xml resource group l"), ElementsAre("list"));
   EXPECT_THAT(completed("nonsense "), IsEmpty());
+  EXPECT_THAT(completed("--plan resource create X "), ElementsAre("ocf:heartbeat:IPaddr2"));
+  EXPECT_THAT(completed("resource describe IPad"), ElementsAre("IPaddr2"));
+  EXPECT_THAT(completed("resource create X IPaddr2 ip=1 l"), ElementsAre("lvs_support="));
+  EXPECT_THAT(completed("resource create X IPaddr2 op l"), IsEmpty());
+  EXPECT_THAT(completed("resource update VIP lvs_support=t"), ElementsAre("lvs_support=true"));
+  EXPECT_THAT(completed("stonith create X fence_ipm"), ElementsAre("fence_ipmilan"));
+  EXPECT_THAT(completed("stonith create X fence_ipmilan l"), ElementsAre("lanplus="));
 }
 
 TEST(DaemonMetadata, HasEachPropertyByEachOfItsNamesOnce) {

@@ -79,10 +79,11 @@ class Forecast : public testing::Test {
 
 TEST_F(Forecast, PromisesAFailoverOnlyIfADeviceCanFence) {
   add_device("node1");
-  EXPECT_THAT(plan_without_node2(), AllOf(HasSubstr("Node node2 should, but cannot, be fenced"),
-                                          HasSubstr("VIP should, but cannot, be moved"),
-                                          HasSubstr("Warning: no device can fence node2"),
-                                          HasSubstr("mainstay stonith confirm node2")));
+  EXPECT_THAT(
+      plan_without_node2(),
+      AllOf(HasSubstr("Node node2 should be fenced"), HasSubstr("Fencing is blocked"),
+            HasSubstr("VIP should be moved"), HasSubstr("Warning: no device can fence node2"),
+            HasSubstr("mainstay stonith confirm node2")));
   add_device("node2");
   EXPECT_THAT(plan_without_node2(), AllOf(HasSubstr("VIP would be moved"), Not(HasSubstr("Warn"))));
 }

@@ -139,7 +139,7 @@ TEST_F(Formats, SayWhatNoCommandMakes) {
        .xml = "<rsc_location id='c2' rsc='A' node='node1' score='1' role='Promoted'/>"});
   cib_edit::must_apply(at_.cib, change);
   EXPECT_THAT(text("constraint location config --output-format=cmd"),
-              HasSubstr("\n# no command makes c2, which has 'role'\n"));
+              HasSubstr("\n# cannot export constraint c2 as a command: it uses 'role'\n"));
 }
 
 TEST_F(Formats, ConstraintsHaveTheirListsAndRules) {

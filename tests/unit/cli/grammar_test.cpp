@@ -108,16 +108,16 @@ INSTANTIATE_TEST_SUITE_P(
              "hours=\"9-16\" weekdays=\"1-5\""},
         Line{"constraint rule add c1 id=r2 rack eq 2", "</rsc_location><rsc_order id=\"o1\""},
         Line{"constraint colocation add A with B influence=false", "influence=\"false\""},
-        refused("constraint colocation add", "write constraint colocation add")));
+        refused("constraint colocation add", "Usage: constraint colocation add")));
 
 INSTANTIATE_TEST_SUITE_P(
     Groups, Grammar,
-    testing::Values(refused("resource group add g G1", "already present in group 'g'"),
-                    refused("resource group add g A --before=G1 --after=G2", "both --before"),
-                    Line{"resource group add h G1", "<group id=\"h\"><primitive id=\"G1\""},
-                    refused("resource group add h G1 G2", "run resource ungroup g first"),
-                    Line{"resource ungroup g", "<tag id=\"t\"><obj_ref id=\"A\"/></tag>",
-                         "<group"}));
+    testing::Values(
+        refused("resource group add g G1", "already present in group 'g'"),
+        refused("resource group add g A --before=G1 --after=G2", "both --before"),
+        Line{"resource group add h G1", "<group id=\"h\"><primitive id=\"G1\""},
+        refused("resource group add h G1 G2", "Run 'mainstay resource ungroup g' first"),
+        Line{"resource ungroup g", "<tag id=\"t\"><obj_ref id=\"A\"/></tag>", "<group"}));
 
 INSTANTIATE_TEST_SUITE_P(
     FencingLevels, Grammar,
@@ -128,7 +128,7 @@ INSTANTIATE_TEST_SUITE_P(
                     refused("stonith level add 3 rack%node1 f1", "'rack' is not an allowed type"),
                     Line{"stonith level remove 1 target node1 stonith f1 f2", "l2", "l1"},
                     Line{"stonith level remove 1 node1 f1,f2", "l2", "l1"},
-                    refused("stonith level remove 1 stonith f1", "no such fencing level"),
+                    refused("stonith level remove 1 stonith f1", "no matching fencing level"),
                     Line{"stonith level clear stonith f1", "l1", "l2"},
                     Line{"stonith level clear f1", "l1", "l2"},
                     Line{"stonith level clear node1", "", "l1"}));
@@ -139,7 +139,7 @@ INSTANTIATE_TEST_SUITE_P(
                     refused("tag update t", "Specify at least one id"),
                     refused("tag update t remove A --before=g", "without ids to add"),
                     Line{"tag update t add A --after=g", "<obj_ref id=\"g\"/><obj_ref id=\"A\"/>"},
-                    refused("acl user create v r r", "named twice"),
+                    refused("acl user create v r r", "specified more than once"),
                     Line{"acl role unassign r from user u", "<acl_target id=\"u\""},
                     Line{"acl role delete r --autodelete", "", "acl_target"},
                     refused("alert update al path=", "'path' cannot be empty"),
@@ -158,7 +158,7 @@ INSTANTIATE_TEST_SUITE_P(
         refused("cluster node remove-remote far", "remote node 'far' does not exist"),
         Line{"cluster node clear node2", "uname=\"node1\"", "uname=\"node2\""},
         refused("stonith update-scsi-devices f1 add /dev/b /dev/a", "f1 devices=/dev/a,/dev/b"),
-        refused("client local-auth", "nothing to log in to")));
+        refused("client local-auth", "can use the cluster without logging in")));
 
 INSTANTIATE_TEST_SUITE_P(
     RolesAsOptions, Grammar,
@@ -171,7 +171,7 @@ INSTANTIATE_TEST_SUITE_P(
     Tickets, Grammar,
     testing::Values(Line{"booth ticket standby db", R"(<ticket_state id="db" standby="true"/>)"},
                     Line{"booth ticket cleanup db", "", "ticket_state"},
-                    refused("booth ticket standby d'b", "no name of a ticket")));
+                    refused("booth ticket standby d'b", "not a valid ticket name")));
 
 TEST(GrammarOfUpdate, ChangesTheOperationThatIsMeant) {
   const Snapshot at = cluster();

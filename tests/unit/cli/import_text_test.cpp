@@ -27,11 +27,13 @@ TEST(Import, SaysWhatWillBeOtherwise) {
   cib_edit::must_apply(
       cib, cib_edit::create_bundle(cib, cib_edit::args("web container image=i"), false, false));
   const auto more = judge_import(cib, {{"ocf:x:y", "Agent 'ocf:x:y' is missing"}}, LocalTime{});
-  EXPECT_THAT(more->differences, Contains(HasSubstr("'cluster-delay' is accepted and of")));
+  EXPECT_THAT(more->differences,
+              Contains(HasSubstr("'cluster-delay' is accepted for compatibility")));
   EXPECT_THAT(more->obstacles,
               ElementsAre(HasSubstr("'web' is a bundle"), "Agent 'ocf:x:y' is missing"));
-  EXPECT_THAT(import_text(cib, {"a", "b"}, *more),
-              HasSubstr("hosts: a b; resources: 1; constraints: 0\nDifferent here:\n  * "));
+  EXPECT_THAT(
+      import_text(cib, {"a", "b"}, *more),
+      HasSubstr("nodes: a b; resources: 1; constraints: 0\nDifferences from Pacemaker:\n  * "));
 }
 
 TEST(Import, NamesSettingsOutsideTheCib) {

@@ -59,7 +59,8 @@ TEST(Injections, CountAFailedOperation) {
 TEST(Injections, RefuseWhatIsNoOperation) {
   for (const char* text : {"bogus", "VIP_monitor_0@node1", "VIP@node1=7", "_monitor_0@node1=7",
                            "VIP_monitor_x@node1=7", "VIP_monitor_0@node1=x"}) {
-    EXPECT_THAT(after({.operations = {text}}), HasSubstr("is no operation such as")) << text;
+    EXPECT_THAT(after({.operations = {text}}), HasSubstr("is not a valid operation result"))
+        << text;
   }
   EXPECT_EQ(after({.operations = {"Nix_start_0@node1=1"}}), "Invalid resource name: Nix");
 }

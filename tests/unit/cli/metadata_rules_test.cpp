@@ -53,22 +53,23 @@ TEST(MetadataRules, AcceptWhatTheSpecificationShows) {
 
 TEST(MetadataRules, NameWhatIsWrong) {
   EXPECT_THAT(metadata_complaints(kGood, "Other"), ElementsAre(HasSubstr("instead of 'Other'")));
-  EXPECT_THAT(metadata_complaints("", "Sample"), ElementsAre(HasSubstr("no well-formed XML")));
-  EXPECT_THAT(metadata_complaints("<a/>", "Sample"), ElementsAre(HasSubstr("no resource-agent")));
+  EXPECT_THAT(metadata_complaints("", "Sample"), ElementsAre(HasSubstr("XML is not well-formed")));
+  EXPECT_THAT(metadata_complaints("<a/>", "Sample"),
+              ElementsAre(HasSubstr("is not resource-agent")));
   const std::vector<std::tuple<const char*, const char*, const char*>> cases = {
-      {"<version>1.1</version>", "", "version of the API, is missing"},
+      {"<version>1.1</version>", "", "(the OCF API version) is missing"},
       {"<shortdesc lang=\"en\">Does it</shortdesc>", "", "resource-agent has no shortdesc"},
       {"<longdesc lang=\"en\">How many.</longdesc>", "", "parameter count has no longdesc"},
-      {"required=\"1\"", "required=\"maybe\"", "required=\"maybe\" is neither 0 nor 1"},
+      {"required=\"1\"", "required=\"maybe\"", "required=\"maybe\" must be 0 or 1"},
       {"required=\"1\"", "requird=\"1\"", "unknown attribute 'requird'"},
-      {"default=\"5\"", "default=\"five\"", "the default 'five' is no integer"},
-      {"default=\"a\"", "default=\"c\"", "its default is none of them"},
-      {"type=\"integer\" ", "", "parameter count has no content with a type"},
-      {"name=\"mode\"", "name=\"count\"", "parameter count is described twice"},
+      {"default=\"5\"", "default=\"five\"", "the default 'five' is not a valid integer"},
+      {"default=\"a\"", "default=\"c\"", "the default must be one of them"},
+      {"type=\"integer\" ", "", "parameter count has no content element with a type"},
+      {"name=\"mode\"", "name=\"count\"", "parameter count is listed twice"},
       {"<action name=\"stop\" timeout=\"20\"/>", "", "action stop is missing"},
       {"<action name=\"stop\" timeout=\"20\"/>", "<action name=\"stop\"/>", "stop has no timeout"},
-      {"timeout=\"500ms\"", "timeout=\"soon\"", "timeout=\"soon\" is no time"},
-      {"depth=\"10\"", "depth=\"0\"", "action monitor is there twice"},
+      {"timeout=\"500ms\"", "timeout=\"soon\"", "timeout=\"soon\" is not a valid duration"},
+      {"depth=\"10\"", "depth=\"0\"", "action monitor is listed twice"},
       {"<action name=\"start\"", "<action name=\"promote\" timeout=\"9\"/><action name=\"start\"",
        "promote and demote"},
       {"</actions>", "</actions><extra/>", "unknown element 'extra'"},

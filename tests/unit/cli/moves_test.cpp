@@ -61,18 +61,18 @@ TEST_F(Shop, WhatWasToldToStayIsNoFailureOfWaiting) {
   const cib_edit::Expectation stopped{.resource = "Web", .kind = Kind::stopped};
   EXPECT_THAT(outcome(stopped), Not(HasSubstr("met: ")));
   change("property set maintenance-mode=true");
-  EXPECT_THAT(outcome(stopped), HasSubstr("met: resource 'Web' is running on node 'node1': the"));
+  EXPECT_THAT(outcome(stopped), HasSubstr("met: resource 'Web' is running on node 'node1': it"));
   change("property unset maintenance-mode");
   change("resource unmanage Web");
-  EXPECT_THAT(outcome(stopped), HasSubstr("told to leave it so"));
+  EXPECT_THAT(outcome(stopped), HasSubstr("it is unmanaged, in maintenance mode or stopped"));
 }
 
 TEST_F(Shop, WhatCannotBeMovedIsNamed) {
   EXPECT_THAT(objection({"Off", ""}), HasSubstr("is stopped"));
   EXPECT_THAT(objection({"Mail", "node1"}), HasSubstr("already running on node 'node1'"));
   EXPECT_THAT(objection({"Mail", "node3"}), HasSubstr("cannot run resources now"));
-  EXPECT_THAT(objection({"Db", ""}), HasSubstr("--promoted moves the promoted role"));
-  EXPECT_THAT(objection({"Ping", "", true}), HasSubstr("is for promotable clones"));
+  EXPECT_THAT(objection({"Db", ""}), HasSubstr("Use --promoted to move the promoted role"));
+  EXPECT_THAT(objection({"Ping", "", true}), HasSubstr("requires a promotable clone"));
 }
 
 class Free : public Shop {
@@ -88,12 +88,12 @@ class Free : public Shop {
 TEST_F(Free, WhatWouldNotArriveIsNotStopped) {
   EXPECT_EQ(objection({"Shop", "node2"}), "");
   change("constraint location Shop avoids node2");
-  EXPECT_THAT(objection({"Shop", ""}), HasSubstr("then it is not running on any node"));
+  EXPECT_THAT(objection({"Shop", ""}), HasSubstr("of the move, it is not running on any node"));
 }
 
 TEST_F(Free, WhatWouldComeBackIsNotStopped) {
   change("constraint location Shop prefers node1");
-  EXPECT_THAT(objection({"Shop", ""}), HasSubstr("would take it away again"));
+  EXPECT_THAT(objection({"Shop", ""}), HasSubstr("it would move away again"));
 }
 
 TEST_F(Shop, WhoWaitsHearsWhatIsNotAsMeant) {

@@ -45,6 +45,25 @@ TEST_F(Program, ReportsAnErrorWithItsCode) {
   EXPECT_EQ(output.report.error->context, "Stonith resource 'none' does not exist");
 }
 
+TEST_F(Program, SuggestsACommandAndPointsToTheHelp) {
+  EXPECT_EQ(run({"resource", "resart", "Web"}), kBadUsage);
+  ASSERT_TRUE(output.report.error);
+  EXPECT_EQ(output.report.error->context,
+            "unknown command 'resart'; did you mean 'restart'?\nRun 'mainstay resource --help' for "
+            "usage.");
+}
+
+TEST_F(Program, PrintsTheHelpOfAnAlias) {
+  EXPECT_EQ(run({"resource", "remove", "--help"}), kDone);
+  EXPECT_THAT(output.text, testing::StartsWith("Usage: mainstay resource delete "));
+}
+
+TEST_F(Program, AcceptsTheDryRunOptionAfterTheCommand) {
+  ASSERT_EQ(run({"node", "standby", "node2", "--plan"}), kDone);
+  ASSERT_EQ(run({"cluster", "cib", "scope=nodes"}), kDone);
+  EXPECT_THAT(output.text, testing::Not(testing::HasSubstr(R"(name="standby")")));
+}
+
 TEST_F(Program, ReportsAUsageError) {
   EXPECT_EQ(run({"resource", "nonsense"}), kBadUsage);
   EXPECT_TRUE(output.report.error);

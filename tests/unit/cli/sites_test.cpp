@@ -26,7 +26,7 @@ TEST(Booth, HasPeersThatCanVote) {
   EXPECT_THAT(made("sites a b"), HasSubstr("odd number"));
   EXPECT_THAT(made("sites a arbitrators b c"), HasSubstr("lack of sites"));
   EXPECT_THAT(made("sites a b a"), HasSubstr("duplicate address"));
-  EXPECT_THAT(made("a b c"), HasSubstr("'a' is no address behind"));
+  EXPECT_THAT(made("a b c"), HasSubstr("'a' is not a valid address or does not follow 'sites'"));
 }
 
 TEST(Booth, TicketsComeAndGoAndAllElseStays) {

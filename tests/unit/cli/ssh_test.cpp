@@ -57,7 +57,7 @@ TEST(Remote, KilledTransportSaysItsSignal) {
   const auto outcome =
       run_remote({{"a", {"true"}, ""}}, {.ssh = {"sh", "-c", "kill -9 $$"}}).front();
   ASSERT_TRUE(outcome.error);
-  EXPECT_EQ(outcome.error->context, "a: ended by signal 9");
+  EXPECT_EQ(outcome.error->context, "a: terminated by signal 9");
   EXPECT_EQ(outcome.exit_status, -1);
 }
 
@@ -84,7 +84,7 @@ TEST(Remote, WhatTakesTooLongIsKilled) {
   options.timeout = std::chrono::seconds(1);
   const auto outcome = run_remote({{"slow", {"sleep", "100"}, ""}}, options).front();
   ASSERT_TRUE(outcome.error);
-  EXPECT_EQ(outcome.error->context, "slow: no answer within 1 s");
+  EXPECT_EQ(outcome.error->context, "slow: no response within 1 s");
 }
 
 TEST(Remote, ProgramThatIsNotThereIsNamed) {

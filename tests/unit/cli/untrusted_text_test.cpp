@@ -47,7 +47,7 @@ TEST(Journal, ThatWasCutSaysSo) {
   EXPECT_EQ(report::note_truncation("node1", whole), "");
   std::string cut = "800.0 n d[1]: partial\n";
   cut.resize(report::kMaxJournalBytes, '\n');
-  EXPECT_THAT(report::note_truncation("node1", cut), HasSubstr("its oldest entries are left out"));
+  EXPECT_THAT(report::note_truncation("node1", cut), HasSubstr("its oldest entries are omitted"));
   EXPECT_EQ(cut.front(), '\n');
 }
 

@@ -52,7 +52,7 @@ TEST(Verify, NamesOrderingsThatContradictEachOther) {
   const test::Elements orders = {test::order("A", "Clone", "Other"),
                                  test::order("B", "Other", "Clone")};
   EXPECT_THAT(errors(kNoFencing, orders),
-              ElementsAre(HasSubstr("error: Constraint 'B' cannot be heeded: start Other before "
+              ElementsAre(HasSubstr("error: Constraint 'B' cannot be satisfied: start Other before "
                                     "start Clone contradicts constraint 'A'; delete one")));
 }
 
@@ -66,7 +66,7 @@ Strings complaints_about(const test::Elements& resources, const test::Elements& 
 TEST(Verify, SaysWhichAnswerToAFailedStopDoesNotCount) {
   const test::Element web = test::primitive("web");
   EXPECT_THAT(complaints_about({web.op("stop", "0", {{"on-fail", "stop"}})}),
-              ElementsAre(HasSubstr("error: Ignoring on-fail=stop of the stop of web")));
+              ElementsAre(HasSubstr("error: Ignoring on-fail=stop for the stop operation of web")));
   EXPECT_THAT(complaints_about({web.op("stop", "0", {{"on-fail", "block"}})}), IsEmpty());
 }
 
@@ -83,8 +83,9 @@ TEST(Verify, KnowsTheNodesThatResourcesStandFor) {
   };
   EXPECT_THAT(
       complaints_about(resources, {on("oslo"), on("faro"), on("bergen"), on("db-1"), on("riga")}),
-      ElementsAre(HasSubstr("node 'riga' is not known"), HasSubstr("'db' is a bundle"),
-                  HasSubstr("'bergen' is a remote"), HasSubstr("'faro' is a remote")));
+      ElementsAre(HasSubstr("node 'riga' is not a node of this cluster"),
+                  HasSubstr("'db' is a bundle"), HasSubstr("'bergen' is a remote"),
+                  HasSubstr("'faro' is a remote")));
 }
 
 test::Element address(const std::string& id, const std::string& ip) {
@@ -94,7 +95,7 @@ test::Element address(const std::string& id, const std::string& ip) {
 TEST(Verify, NamesResourcesThatHaveOneAddress) {
   EXPECT_THAT(complaints_about({address("one", "2001:db8::10"), address("other", "2001:DB8:0::10"),
                                 address("third", "2001:db8::11")}),
-              ElementsAre(HasSubstr("warning: Resources 'one', 'other' have the same address "
+              ElementsAre(HasSubstr("warning: Resources 'one', 'other' have the same IP address "
                                     "2001:db8::10")));
   const test::Element one = address("one", "10.0.0.1");
   const test::Element spare = address("spare", "10.0.0.1");
@@ -130,7 +131,7 @@ TEST(Verify, FindsTheClassicMistakesOfFencing) {
               ElementsAre(HasSubstr("ipmi-node2 has method=cycle")));
   EXPECT_THAT(faults_of({delayed, device_for("node2")},
                         {test::location("l", "ipmi-node2", "node1", "-INFINITY")}),
-              ElementsAre(HasSubstr("no other node that is online may run ipmi-node2")));
+              ElementsAre(HasSubstr("no other online node is allowed to run ipmi-node2")));
 }
 
 TEST(Verify, KnowsTheDelaysOfADeviceThatIsAskedForItsTargets) {
