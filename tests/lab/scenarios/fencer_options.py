@@ -169,7 +169,7 @@ def protects_the_configuration(cluster, admin):
     admin.type("node1", "mainstay stonith create own fence_table_bmc op start timeout=90s op stop timeout=90s --wait=60")
     admin.type("node1", "mainstay verify", code=78, expect="own cannot fence any node")
     admin.type("node1", "mainstay cib >cib.xml && mainstay -f cib.xml import", code=None, expect="own cannot fence any node")
-    admin.type("node1", "mainstay stonith create old external/ipmi", code=1, expect="use fence_ipmilan")
+    admin.type("node1", "mainstay stonith create old external/ipmi", code=1, expect="Use fence_ipmilan")
     admin.type("node1", "mainstay stonith level add 1 typo own --force && mainstay verify", code=78,
                expect="typo, which is not a cluster node")
     admin.type("node1", "mainstay stonith level add 1 node1 own")
