@@ -138,7 +138,9 @@ ActionResult contained(Work work) {
   } catch (const std::exception& error) {
     return ActionResult::failed(error.what());
   } catch (...) {
-    return ActionResult::failed("the plugin threw an exception that is not a std::exception");
+    return ActionResult::failed(
+        "the plugin threw an exception that is not a std::exception. This is a bug in the agent "
+        "plugin. Report it to its author");
   }
 }
 
@@ -182,7 +184,9 @@ ActionResult PluginInstance::run(const AgentCall& call, const LogSink& log,
     if (make(output.get())) {
       plugin_->run(object_, input.get(), output.get());
     } else if (output.result().reason.empty()) {
-      return ActionResult::failed("the plugin failed to create its agent object");
+      return ActionResult::failed(
+          "the plugin failed to create its agent object. This is a bug in the agent plugin. Report "
+          "it to its author");
     }
     return output.result();
   });

@@ -106,7 +106,7 @@ void check_operations(const pugi::xml_node& operations, Complaints& complaints) 
     if (name.empty() || !op.attribute("interval")) {
       complaints.error(
           op,
-          "name or interval is missing. Specify both, such as name=\"monitor\" interval=\"10s\"");
+          R"(name or interval is missing. Specify both, such as name="monitor" interval="10s")");
       continue;
     }
     const Duration interval = length_of(std::string(value_of(op, "interval")));

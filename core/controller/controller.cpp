@@ -247,7 +247,8 @@ void Controller::State::on(const MessageArrived& event) {
 void Controller::State::deliver(std::uint32_t from, const std::string& payload) {
   Result<std::optional<std::string>> message = transport_.receive(from, payload);
   if (!message) {
-    note(LogLevel::warning, "message_refused", "discarded an invalid cluster message",
+    note(LogLevel::warning, "message_refused",
+         "discarded an invalid cluster message. Check that all nodes run compatible releases",
          {{"reason", message.error().context}});
     return;
   }
@@ -256,7 +257,8 @@ void Controller::State::deliver(std::uint32_t from, const std::string& payload) 
   }
   Result<Envelope> envelope = decode(**message);
   if (!envelope) {
-    note(LogLevel::warning, "message_refused", "discarded an invalid cluster message",
+    note(LogLevel::warning, "message_refused",
+         "discarded an invalid cluster message. Check that all nodes run compatible releases",
          {{"node", name_of(from)}, {"reason", envelope.error().context}});
     return;
   }

@@ -117,7 +117,7 @@ Durability Disks::assess(const cib::Version& version, std::uint32_t self, const 
   if (names.contains(Copy::failed)) {
     return {State::at_risk, join(names[Copy::failed], ", ") + " could not write it to disk"};
   }
-  return {State::at_risk, "it is stored only on " + join(names[Copy::stored], ", ")};
+  return {State::at_risk, "the change is stored only on " + join(names[Copy::stored], ", ")};
 }
 
 std::vector<std::string> Disks::lagging(const cib::Version& version, std::uint32_t self,

@@ -167,7 +167,9 @@ void Controller::State::run_here(const OrderedAction& action) {
     return;
   }
   if (action.resource.empty()) {
-    note(LogLevel::warning, "action_unknown", "this node does not support the requested action",
+    note(LogLevel::warning, "action_unknown",
+         "the DC requested an action that this node does not support; treating it as failed. Check "
+         "that all nodes run the same release",
          {{"action", describe(action)}});
     send(OperationLost{action.key});
     return;
@@ -333,7 +335,9 @@ void Controller::State::act(std::uint32_t, WallTime sent, const Facts& message) 
   }
   const Status done = replica_.apply(message, sent);
   if (!done) {
-    note(LogLevel::warning, "node_not_listed", "cannot add a node to the CIB",
+    note(LogLevel::warning, "node_not_listed",
+         "cannot add a node to the CIB; no resource can run on that node. Compare the nodes in the "
+         "CIB with corosync.conf",
          {{"reason", done.error().context}});
   }
   record_watchdog();

@@ -60,7 +60,8 @@ bool unfences(const model::GraphAction& action) {
 
 std::string failed_fencing_text(const std::string& node, const std::string& reason) {
   return formatted(
-      "fencing failed ({}). Power off the node manually, then run `mainstay stonith confirm {}`",
+      "fencing failed ({}). Repair the fence device, or power off the node manually and then run "
+      "`mainstay stonith confirm {}`",
       reason, node);
 }
 

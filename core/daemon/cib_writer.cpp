@@ -20,7 +20,7 @@ void CibWriter::keep_aside(std::string text, Kept kept) {
   if (asides_.size() >= kMaxAsides) {
     kept(fail(Errc::limit_exceeded, "the disk has not finished writing " +
                                         std::to_string(kMaxAsides) +
-                                        " earlier configuration backups"));
+                                        " earlier configuration backups. Check the disk"));
     return;
   }
   asides_.push_back({std::move(text), "aside", std::move(kept)});

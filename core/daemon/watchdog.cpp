@@ -93,8 +93,8 @@ void Watchdog::write_record() const {
   const UniqueFd file(::open(record_.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0600));
   const std::string text = std::to_string(uptime_ms());  // never shorter than the one before
   if (!file || ::write(file.get(), text.data(), text.size()) < 0) {
-    log(LogLevel::error, "watchdog_record_failed", "cannot write the watchdog state file",
-        {{"file", record_}});
+    log(LogLevel::error, "watchdog_record_failed",
+        "cannot write the watchdog state file. Check the free space in /run", {{"file", record_}});
   }
 }
 

@@ -19,7 +19,9 @@ CatalogReader::CatalogReader(boost::asio::io_context& reactor, TimerService& tim
       done_(std::move(done)),
       process_(reactor),
       timer_(timers.arm(steady_now() + kLimit, [this] {
-        finish(fail(Errc::timed_out, "timed out reading the plugin catalog"));
+        finish(fail(Errc::timed_out,
+                    "timed out listing the agent plugins. Check for a plugin that hangs when it is "
+                    "loaded"));
       })) {
   process_.run({.arguments = arguments,
                 .environment = environment_for_child(),
@@ -28,7 +30,9 @@ CatalogReader::CatalogReader(boost::asio::io_context& reactor, TimerService& tim
                 .max_output = kMaxCatalog + 1},
                [this](const Result<ProcessResult>& result) {
                  if (result && result->output.size() > kMaxCatalog) {
-                   finish(fail(Errc::limit_exceeded, "the plugin catalog is too large"));
+                   finish(fail(Errc::limit_exceeded,
+                               "the metadata of the installed agent plugins exceeds the size "
+                               "limit. Remove unused plugins from the agent directory"));
                  } else {
                    finish(result ? parse_catalog(result->output) : result.error());
                  }

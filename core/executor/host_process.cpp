@@ -178,7 +178,9 @@ Status HostProcess::send(const Frame& frame) {
   } while (sent < 0 && errno == EINTR);
   // A broken socket is told by on_gone; until then the frame is as good as unread.
   if (sent < 0) {
-    return fail(Errc::unavailable, "the agent host is not reading requests");
+    return fail(Errc::unavailable,
+                "the agent host is not reading requests. An agent plugin may be hung: check the "
+                "journal of mainstayd");
   }
   return Done{};
 }

@@ -261,7 +261,9 @@ Result<std::string> encode(const Frame& frame) {
 
 Result<Frame> decode(std::string_view bytes) {
   if (bytes.size() > kMaxFrame) {
-    return fail(Errc::limit_exceeded, "an oversized frame");
+    return fail(Errc::limit_exceeded,
+                "mainstayd and its agent host exchanged a message that exceeds the size limit. "
+                "Check for very large resource parameters");
   }
   Reader in(bytes);
   Result<Frame> frame{Frame()};

@@ -124,7 +124,9 @@ Result<Reply> DaemonClient::call(const Request& request, std::optional<Duration>
   }
   const std::size_t length = frame_length(header);
   if (length > kMaxFrame) {
-    return fail(Errc::limit_exceeded, "the reply from mainstayd exceeds the size limit");
+    return fail(Errc::limit_exceeded,
+                "the reply from mainstayd exceeds the size limit. Check that mainstay and "
+                "mainstayd are of the same release");
   }
   std::string body;
   received = receive(body, length, deadline, interrupt);

@@ -134,7 +134,9 @@ Status Connection::take_group(const GroupChanged& change) {
                 "another mainstayd on this node has already joined the cluster. Stop one of them");
   }
   if (in_group_ && !inside && !leaving_) {
-    return fail(Errc::unavailable, "corosync removed this mainstayd from the process group");
+    return fail(
+        Errc::unavailable,
+        "corosync removed this mainstayd from the process group. Check the journal of corosync");
   }
   in_group_ = inside;
   agreement_.group_is(change.members, change.ring_follows);

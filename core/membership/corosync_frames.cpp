@@ -188,7 +188,9 @@ Result<std::optional<Frame>> FrameReader::next() {
   const std::size_t size = header.number<std::uint32_t>();
   const std::size_t kind = header.number<std::uint8_t>();
   if (size > kMaxFrame || kind >= std::variant_size_v<Frame>) {
-    return fail(Errc::invalid_input, "invalid frame from mainstay-corosync");
+    return fail(Errc::invalid_input,
+                "received invalid data from the helper mainstay-corosync. Restart mainstayd if "
+                "this recurs, and report a bug");
   }
   if (bytes.size() < kHeader + size) {
     return std::optional<Frame>();
@@ -197,7 +199,9 @@ Result<std::optional<Frame>> FrameReader::next() {
   Reader body(bytes.substr(kHeader, size));
   Frame frame = read(kind, body);
   if (!body.good()) {
-    return fail(Errc::invalid_input, "truncated frame from mainstay-corosync");
+    return fail(Errc::invalid_input,
+                "received truncated data from the helper mainstay-corosync. Restart mainstayd if "
+                "this recurs, and report a bug");
   }
   return std::optional<Frame>(std::move(frame));
 }

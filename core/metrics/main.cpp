@@ -50,7 +50,9 @@ Status add_cluster(metrics::Exposition& to) {
   }
   const auto cib = cib::Document::parse(status->cib, "the cluster's CIB");
   if (!cib || !status->status) {
-    return cib ? fail(Errc::corrupt, "mainstayd returned no cluster status") : cib.error();
+    return cib ? fail(Errc::corrupt,
+                      "mainstayd returned no cluster status. Check 'mainstay status'")
+               : cib.error();
   }
   const auto view = report::make_status_view(*cib, *status->status, local_now());
   if (!view) {

@@ -79,7 +79,9 @@ std::string make_pem() {
 Status make_file(const std::string& directory, const std::string& path) {
   const std::string pem = make_pem();
   if (pem.empty()) {
-    return fail(Errc::internal, "cannot generate a key for this host");
+    return fail(Errc::internal,
+                "cannot generate a key for this host. Check the OpenSSL installation and its "
+                "crypto policy");
   }
   const std::string fresh = formatted("{}.{}", path, ::getpid());
   if (Status written = write_new_file(fresh, pem, 0600); !written) {

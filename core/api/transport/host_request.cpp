@@ -36,7 +36,9 @@ Result<std::vector<Value>> decode_records(std::string_view bytes, Value (*value_
     for (std::string& field : record) {
       const auto size = number_in<std::size_t>(take_until(bytes, ':'));
       if (!size || *size > bytes.size()) {
-        return fail(Errc::invalid_input, "the data exchanged with mainstay-tls is truncated");
+        return fail(Errc::invalid_input,
+                    "the data exchanged with mainstay-tls is truncated. Try again, and reinstall "
+                    "the mainstay package if this recurs");
       }
       field = bytes.substr(0, *size);
       bytes.remove_prefix(*size);

@@ -41,7 +41,9 @@ Result<std::vector<HostResponse>> responses_to(const std::vector<HostRequest>& r
   auto responses = answer ? api::decode_responses(*answer) : answer.error();
   return !responses || responses->size() == requests.size()
              ? responses
-             : fail(Errc::internal, "mainstay-tls did not return one response for each host");
+             : fail(Errc::internal,
+                    "mainstay-tls did not return one response for each host. Try again, or use "
+                    "--via ssh");
 }
 
 std::vector<HostRequest> queries_to(const Strings& hosts, const api::KnownHosts& known) {

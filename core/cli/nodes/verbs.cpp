@@ -198,7 +198,9 @@ Result<HostFile> cluster_file(const std::string& label, std::string content) {
   const auto* const place = std::find_if(
       kPlaces.begin(), kPlaces.end(), [&](const FilePlace& each) { return each.label == label; });
   if (place == kPlaces.end()) {
-    return fail(Errc::invalid_input, "'" + label + "' is not a known cluster file");
+    return fail(
+        Errc::invalid_input,
+        "'" + label + "' is not a known cluster file. Check that all hosts run the same release");
   }
   return HostFile{label, place->path, place->mode, std::move(content)};
 }

@@ -59,7 +59,7 @@ Result<Plugin> look_at(const Places& places, const std::string& file, bool with_
     return end.error();
   }
   if (end->timed_out) {
-    return fail(Errc::timed_out, "loading the plugin timed out");
+    return fail(Errc::timed_out, "loading the plugin timed out. Repair or remove the plugin");
   }
   if (end->signal != 0) {
     return fail(Errc::unsupported, "signal " + std::to_string(end->signal) +

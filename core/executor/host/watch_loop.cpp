@@ -100,7 +100,9 @@ void WatchLoop::call(void* registration) {
   try {
     now.ready(now.context);
   } catch (...) {
-    log(LogLevel::error, "watch_threw", "a plugin threw an exception while handling a watch event");
+    log(LogLevel::error, "watch_threw",
+        "a plugin threw an exception while handling a watch event. This is a bug in the agent "
+        "plugin. Report it to its author");
   }
   {
     const std::lock_guard lock(mutex_);

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <iterator>
 #include <sstream>
+#include <utility>
 #include <vector>
 
 #include "core/base/format.h"
@@ -55,8 +56,11 @@ std::string sentence(const LogLine& line) {
     return audit_sentence(*entry);
   }
   std::string text = line.message;
+  const char* separator = ":";
   for (const auto& [name, value] : line.fields) {
-    text += formatted("{} {} {}", name == line.fields.front().first ? ":" : ",", name, value);
+    if (!value.empty()) {
+      text += formatted("{} {} {}", std::exchange(separator, ","), name, value);
+    }
   }
   return text;
 }

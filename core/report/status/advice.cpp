@@ -148,15 +148,17 @@ void add_switched_off(const model::ClusterState& state, std::vector<Advice>& all
 Advice without_quorum(const StatusView& view) {
   const Strings missing = missing_nodes(view.state, false);
   const std::size_t here = view.state.nodes.size() - missing.size();
-  return {formatted("This partition has no quorum, so {}. Offline nodes: {}. Only if {} powered "
-                    "off and will stay off, run",
-                    view.state.options.quorum_policy == model::QuorumPolicy::freeze
-                        ? "no further resources are started"
-                        : "resources cannot run",
-                    missing.empty() ? "none (quorum should return shortly)" : join(missing, ", "),
-                    missing.size() == 1 ? "that node is" : "those nodes are"),
-          view.state.nodes.size() == 2 ? Strings{"quorum", "unblock", "--force"}
-                                       : Strings{"quorum", "expected-votes", std::to_string(here)}};
+  return {
+      formatted("This partition has no quorum, so {}. Check the cluster network (corosync-cfgtool "
+                "-s) and corosync's log. Offline nodes: {}. Only if {} powered "
+                "off and will stay off, run",
+                view.state.options.quorum_policy == model::QuorumPolicy::freeze
+                    ? "no further resources are started"
+                    : "resources cannot run",
+                missing.empty() ? "none (quorum should return shortly)" : join(missing, ", "),
+                missing.size() == 1 ? "that node is" : "those nodes are"),
+      view.state.nodes.size() == 2 ? Strings{"quorum", "unblock", "--force"}
+                                   : Strings{"quorum", "expected-votes", std::to_string(here)}};
 }
 
 int top_of(const model::ClusterState& state, int resource) {
