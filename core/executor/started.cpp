@@ -207,7 +207,8 @@ void StartedResources::read(const std::string& path) {
     }
   } catch (const std::exception& error) {
     log(LogLevel::warning, "started_record_unreadable",
-        "cannot read the saved start parameters of a resource",
+        "cannot read the saved start parameters of a resource; probing it with the configured "
+        "ones. If they changed since it started, check that the old instance is not still active",
         {{"file", path}, {"reason", error.what()}});
   }
 }
