@@ -380,34 +380,7 @@ void add_seconds(const Grammar& app, const char* names, int& seconds, const char
   app.add_option(names, read, text).last_counts();
 }
 
-}  // namespace
-
-int stonith_admin(int argc, char** argv) {
-  Run run("stonith_admin");
-  StonithOptions request;
-  const Grammar app = run.grammar();
-  app.set_help_flag("-?,--help,--help-all");
-  app.add_option("-B,--reboot", request.reboot, "Fence this node by rebooting it");
-  app.add_option("-F,--fence", request.off, "Fence this node by powering it off");
-  app.add_option("-U,--unfence", request.on, "Unfence this node");
-  app.add_option(
-      "-C,--confirm", request.confirm,
-      "Confirm that this node is powered off; verify this first, or shared data can be corrupted");
-  app.add_option("-H,--history", request.history,
-                 "Show the fencing history of this node ('*' for all nodes)");
-  app.add_flag("-c,--cleanup", request.cleanup, "With --history: clear the history");
-  app.add_flag("-b,--broadcast", request.broadcast,
-               "Has no effect: all nodes have the same fencing history");
-  app.add_option("-h,--last", request.last, "Show when this node was last fenced");
-  app.add_flag("-L,--list-registered", request.devices, "List the configured fence devices");
-  app.add_option("-l,--list", request.devices_for, "List the devices that can fence this node");
-  app.add_flag("-I,--list-installed", request.installed,
-               "List the fence agents installed on the local node");
-  app.add_option("-s,--list-targets", request.targets_of,
-                 "List the nodes that this device can fence");
-  app.add_option("-Q,--query", request.query, "Check whether this fence device responds");
-  app.add_flag("-M,--metadata", request.metadata, "Show the metadata of the agent (-a)");
-  app.add_flag("-K,--validate", request.validate, "Validate the options (-o) with the agent (-a)");
+void add_registration_options(const Grammar& app, StonithOptions& request) {
   app.add_option(
          "-o,--option",
          [&](const std::string& pair) {
@@ -440,6 +413,37 @@ int stonith_admin(int argc, char** argv) {
          "-v,--device", [&](const std::string& id) { request.level_devices.push_back(id); },
          "Fence device to add to the level")
       .may_repeat();
+}
+
+}  // namespace
+
+int stonith_admin(int argc, char** argv) {
+  Run run("stonith_admin");
+  StonithOptions request;
+  const Grammar app = run.grammar();
+  app.set_help_flag("-?,--help,--help-all");
+  app.add_option("-B,--reboot", request.reboot, "Fence this node by rebooting it");
+  app.add_option("-F,--fence", request.off, "Fence this node by powering it off");
+  app.add_option("-U,--unfence", request.on, "Unfence this node");
+  app.add_option(
+      "-C,--confirm", request.confirm,
+      "Confirm that this node is powered off; verify this first, or shared data can be corrupted");
+  app.add_option("-H,--history", request.history,
+                 "Show the fencing history of this node ('*' for all nodes)");
+  app.add_flag("-c,--cleanup", request.cleanup, "With --history: clear the history");
+  app.add_flag("-b,--broadcast", request.broadcast,
+               "Has no effect: all nodes have the same fencing history");
+  app.add_option("-h,--last", request.last, "Show when this node was last fenced");
+  app.add_flag("-L,--list-registered", request.devices, "List the configured fence devices");
+  app.add_option("-l,--list", request.devices_for, "List the devices that can fence this node");
+  app.add_flag("-I,--list-installed", request.installed,
+               "List the fence agents installed on the local node");
+  app.add_option("-s,--list-targets", request.targets_of,
+                 "List the nodes that this device can fence");
+  app.add_option("-Q,--query", request.query, "Check whether this fence device responds");
+  app.add_flag("-M,--metadata", request.metadata, "Show the metadata of the agent (-a)");
+  app.add_flag("-K,--validate", request.validate, "Validate the options (-o) with the agent (-a)");
+  add_registration_options(app, request);
   app.add_flag("-n,--as-node-id", request.as_node_id,
                "With --last: interpret the node as a corosync node ID");
   app.add_option("--tolerance", request.tolerance,
