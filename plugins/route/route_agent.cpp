@@ -47,7 +47,7 @@ constexpr auto kParameters = std::to_array<Parameter>({
     {.name = "family",
      .shortdesc = "Address family",
      .longdesc =
-         "The address family: \"ip4\", \"ip6\", or \"detect\" to derive it from the destination.",
+         R"(The address family: "ip4", "ip6", or "detect" to derive it from the destination.)",
      .default_value = "detect"},
 });
 
