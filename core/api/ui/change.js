@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Every change: its plan in sentences first, then "Apply". Somebody else may be faster: then there is a new plan.
+// Shows a dry run of each change before "Apply". If another user changes the cluster first, it shows a new dry run.
 
 import { carryOut, plan, Refusal } from './api.js';
 import { h, show } from './dom.js';
