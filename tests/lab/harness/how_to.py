@@ -4,14 +4,12 @@
 import re
 
 from .errors import LabError
-from .running import ROOT
+from .manual import section_of
 
 
 def blocks(page, section):
     """The section's code blocks as (hosts, script). The first line of each block is a comment that names the hosts."""
-    with open(f"{ROOT}/docs/howto/{page}.md", encoding="utf-8") as file:
-        match = re.search(rf"^## {re.escape(section)}\n(.*?)(?=^## |\Z)", file.read(), re.M | re.S)
-    found = re.findall(r"^```sh\n# on (.*?)\n(.*?)^```", match[1], re.M | re.S) if match else []
+    found = re.findall(r"^```sh\n# on (.*?)\n(.*?)^```", section_of(f"docs/howto/{page}.md", section), re.M | re.S)
     if not found:
         raise LabError(f"docs/howto/{page}.md has no commands under the heading '{section}'")
     return [(re.split(r", | and ", hosts), f"set -e\n{script}".rstrip()) for hosts, script in found]
