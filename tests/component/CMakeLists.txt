@@ -34,11 +34,14 @@ add_test(NAME component_manual
   COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/manual_test.py ${CMAKE_SOURCE_DIR}/docs/man
     $<TARGET_FILE:mainstay> $<TARGET_FILE:mainstayd>)
 add_test(NAME component_log_reference COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/log_reference_test.py)
+add_test(NAME component_message_reference
+  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/message_reference_test.py)
 add_test(NAME component_agent_reference
   COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/agent_reference_test.py ${CMAKE_BINARY_DIR})
 add_test(NAME component_api_reference
   COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/api_reference_test.py ${CMAKE_BINARY_DIR})
-set_tests_properties(component_manual component_log_reference component_agent_reference PROPERTIES LABELS component)
+set_tests_properties(component_manual component_log_reference component_message_reference
+  component_agent_reference PROPERTIES LABELS component)
 set_tests_properties(component_agent_package component_agent_conformance component_ocf_executable
   component_tutorial component_api_reference PROPERTIES LABELS component TIMEOUT 600 SKIP_RETURN_CODE 77)
 

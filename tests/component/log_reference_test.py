@@ -5,48 +5,14 @@
     log_reference_test.py                            checks the page
     MAINSTAY_WRITE_MANUAL=1 log_reference_test.py    regenerates the first three columns and keeps the remedies"""
 import os
-import pathlib
 import re
 import unittest
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
+from cpp_source import ROOT, branches, split, text_of, tokens_of
+
 PAGE = ROOT / "docs/reference/log-messages.md"
 HEADER = "| Event | Level | Message | What to do |\n|---|---|---|---|\n"
 LEVELS = ("error", "warning")
-VARIABLE = "…"
-
-LITERAL = r'"(?:\\.|[^"\\\n])*"'
-TOKEN = re.compile(rf"""R"(\w*)\(.*?\)\1"|//[^\n]*|/\*.*?\*/|{LITERAL}|(?<!\w)'(?:\\.|[^'\\\n])+'|::|\w+|\S""", re.S)
-
-
-def split(tokens, separators):
-    """Splits at the separators outside brackets, and stops at the first bracket that closes the list."""
-    parts, depth = [[]], 0
-    for token in tokens:
-        depth += (token in ("(", "{", "[")) - (token in (")", "}", "]"))
-        if depth < 0:
-            break
-        if depth == 0 and token in separators:
-            parts.append([])
-        else:
-            parts[-1].append(token)
-    return parts
-
-
-def branches(tokens):
-    """The possible values of `a ? b : c ? d : e`, or the expression itself."""
-    return [split(part, ("?",))[-1] for part in split(tokens, (":",))]
-
-
-def text_of(tokens, source):
-    """The constant text of a concatenation, with an ellipsis for each variable part."""
-    text = ""
-    for term in split(tokens, ("+",)):
-        if len(term) == 1 and (constant := re.search(rf"constexpr [^=;]*\b{re.escape(term[0])} =\s*((?:{LITERAL}\s*)+);", source)):
-            term = re.findall(LITERAL, constant.group(1))
-        is_literal = all(token.startswith('"') for token in term)
-        text += re.sub(r"\\(.)", r"\1", "".join(token[1:-1] for token in term)) if is_literal else VARIABLE
-    return text
 
 
 def levels_of(tokens):
@@ -56,7 +22,7 @@ def levels_of(tokens):
 
 def log_calls(source):
     """Yields (level, event, message) for each error and warning in a C++ source text."""
-    tokens = [match.group() for match in TOKEN.finditer(source) if not match.group().startswith(("//", "/*"))]
+    tokens = tokens_of(source)
     for at, token in enumerate(tokens[:-1]):
         if (token, tokens[at + 1]) not in (("log", "("), ("note", "("), ("Note", "{")):
             continue
