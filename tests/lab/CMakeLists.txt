@@ -50,7 +50,7 @@ set_tests_properties(lab_upgrade lab_first_cluster PROPERTIES COST 200)
 set_tests_properties(lab_upgrade PROPERTIES TIMEOUT 1800)
 
 # These download packages into the same directory.
-set_tests_properties(night_clients night_corosync_settings night_drbd night_haproxy night_sbd night_take_over
+set_tests_properties(night_clients night_corosync_settings night_drbd night_haproxy night_manual night_sbd night_take_over
   night_replication_pgsql night_replication_mariadb night_replication_redis PROPERTIES RESOURCE_LOCK packages)
 
 # These are long, and they need both processor cores or depend on timing.

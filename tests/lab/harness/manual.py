@@ -7,10 +7,12 @@ from .running import ROOT
 
 
 def section_of(page, heading):
+    """Returns the text of a section with its subsections. The section of a page's title ends at the first heading."""
     with open(f"{ROOT}/{page}", encoding="utf-8") as file:
-        found = re.search(rf"^## {re.escape(heading)}\n(.*?)(?=^## |\Z)", file.read(), re.M | re.S)
+        found = re.search(rf"^(#+) {re.escape(heading)}\n(.*)", file.read(), re.M | re.S)
     assert found, f"{page} has no section '{heading}'"
-    return found.group(1)
+    level = max(2, len(found.group(1)))
+    return re.split(rf"^#{{2,{level}}} ", found.group(2), maxsplit=1, flags=re.M)[0]
 
 
 def typed_lines(page, heading):
@@ -21,6 +23,13 @@ def typed_lines(page, heading):
     commands = [re.sub(r"\s{2,}", " ", line) for line in lines if line]
     assert commands, f"the section '{heading}' of {page} has no commands"
     return commands
+
+
+def inline_command(page, heading, part):
+    """Returns the first command in a section's text or tables that contains `part`."""
+    found = [span for span in re.findall(r"`([^`]+)`", section_of(page, heading)) if part in span]
+    assert found, f"the section '{heading}' of {page} has no command with '{part}'"
+    return found[0]
 
 
 def shown_output(page, heading):

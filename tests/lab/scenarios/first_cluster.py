@@ -2,7 +2,7 @@
 """Runs the commands of the README and of the manual's pages on setup and operation. Then removes, reinstalls and purges the package.
 
 Only the BMCs' addresses and credentials and the checkpoint number are replaced. The sections that need a third host, a second network or
-the API server are left to the scenarios of those features.
+the API server are left to nightly/manual.py.
 """
 
 import os

@@ -8,6 +8,7 @@ import shutil
 import pytest
 
 from harness.footprint import Footprint
+from harness.manual import typed_lines
 from harness.running import built_package
 
 RPM = "rpm --force-debian --dbpath=/root/rpmdb"
@@ -33,8 +34,10 @@ def test_rpm_package(lab, admin):
     files = {}
     for name in PACKAGES + (COMPAT, PCS):
         package = built_package(f"{name}-[0-9]*.rpm")
-        shutil.copy(package, host.root + "/root/")
-        files[name] = "/root/" + os.path.basename(package)
+        directory = "/root/rpmbuild/RPMS/" + package.split(".")[-2]
+        os.makedirs(host.root + directory, exist_ok=True)
+        shutil.copy(package, host.root + directory)
+        files[name] = f"{directory}/{os.path.basename(package)}"
     names = " ".join(files[name] for name in PACKAGES)
     # As on systems of such packages. Debian's Pacemaker would be overwritten.
     host.run("rpm --dbpath=/root/rpmdb --initdb && mkdir -p /usr/share/licenses")
@@ -42,7 +45,12 @@ def test_rpm_package(lab, admin):
     before = Footprint(host)
 
     admin.chapter("Installed and started")
-    admin.type("node1", f"{RPM} -i --nodeps {names}")
+    install = typed_lines("docs/install.md", "Enterprise Linux and Fedora")[-1]
+    admin.claim(install in typed_lines("README.md", "Install"), "the README has the same installation command")
+    # dnf cannot resolve the dependencies on Debian, so rpm installs the files that the command names.
+    admin.type("node1", install.replace("dnf install", f"{RPM} -i --nodeps"))
+    admin.type("node1", f"{RPM} -qa --queryformat '%{{NAME}} '", expect=r"^mainstay $")
+    admin.type("node1", f"{RPM} -i --nodeps {' '.join(files[name] for name in PACKAGES[1:])}")
     listed = admin.type("node1", f"{RPM} -ql {' '.join(PACKAGES)}", expect=(
         "^/usr/sbin/mainstayd$", "^/usr/bin/mainstay$", "^/usr/libexec/mainstay/mainstay-agent-host$",
         r"^/usr/lib64/mainstay/agents/ipaddr2\.so$", r"^/usr/lib/systemd/system/mainstayd\.service$",

@@ -6,11 +6,11 @@ where they stay. From later releases the package restarts the daemon and nothing
 support it. A client asks for the page every 5 ms: no request is lost but those of the planned move, and none while the
 new release's daemon is killed again and again. The service network tells whether the address is ever on two hosts.
 
+The upgrade commands are read from docs/upgrading.md.
 This module upgrades from 0.2.0, and nightly/upgrade_from_first.py from 0.1.0. Both skip if --released lacks the packages.
 """
 
 import glob
-import os
 import re
 import shutil
 import time
@@ -18,7 +18,9 @@ import time
 import pytest
 
 from harness.events import wait_for_answer
+from harness.manual import typed_lines
 
+PAGE = "docs/upgrading.md"
 VIP = "192.168.56.10"
 FIRST_RELEASE = "0.1.0"
 PREVIOUS_RELEASE = "0.2.0"
@@ -51,11 +53,14 @@ class Upgrade:
         self.nodes = list(lab.hosts)
         self.online = rf"\* Online: \[ {' '.join(self.nodes)} \]"
         self.changes = []
+        self.check, self.back_up, self.install, self.status = typed_lines(PAGE, "Rolling upgrade")
+        self.save_cib, self.restart = typed_lines(PAGE, "Upgrading from 0.1.0")
         self.last = None  # the host that is upgraded last: it serves the page
         self.moved = ()  # from when to when the services moved
 
     def tell(self):
         self.start_the_old_cluster()
+        self.prepare(self.nodes[0])
         begin = time.monotonic()
         if self.in_maintenance:
             self.admin.type(self.nodes[0], "mainstay property set maintenance-mode=true")
@@ -105,6 +110,13 @@ class Upgrade:
         self.lab.client.wait_answer(begin)
         self.settled(first)
 
+    def prepare(self, node):
+        self.admin.type_until(node, self.check, expect=r"Online: \[|: online", reject="OFFLINE")
+        if self.from_first:
+            self.admin.type(node, f"{self.save_cib} && cat before-upgrade.xml", expect='id="VIP"')
+        else:
+            self.admin.type(node, f"{self.back_up} && tar tf before-upgrade.tar.bz2", expect=r"cib\.xml")
+
     def settled(self, node):
         """The address and the web server run on one host, which is returned."""
         active = self.lab.owners.wait_single()
@@ -117,12 +129,12 @@ class Upgrade:
         host = self.lab.hosts[node]
         shutil.copy(self.new, f"{host.root}/root/")
         before = host.run("systemctl show mainstayd -p MainPID --value").out
-        self.admin.type(node, f"dpkg -i /root/{os.path.basename(self.new)}")
+        self.admin.type(node, self.install, timeout=300)
         if self.from_first:
             self.restart_first_release(node, before)
         wait_for_answer(host, "systemctl show mainstayd -p MainPID --value", lambda answer: answer.out not in ("0\n", before))
         for name in self.nodes:
-            self.admin.type_until(name, "mainstay status", expect=(self.online, "with quorum"))
+            self.admin.type_until(name, self.status, expect=(self.online, "with quorum"))
         if node != self.last:
             self.admin.type(node, "mainstay status", expect=rf"different versions.*{self.last} runs {re.escape(self.release)}\b")
         self.change(node)
@@ -136,7 +148,7 @@ class Upgrade:
         resource = f"Dummy{len(self.changes)}"
         self.admin.type(node, f"mainstay resource create {resource} ocf:heartbeat:Dummy --wait")
         self.admin.type(node, "mainstay status", expect=resource, reject="Failed Resource Actions")
-        self.admin.type(node, "systemctl restart mainstayd")
+        self.admin.type(node, self.restart)
 
     def change(self, node):
         """An accepted change of the configuration, to be found at the end."""
@@ -148,7 +160,7 @@ class Upgrade:
         doubles = self.lab.owners.doubles(begin)
         self.admin.claim(not doubles, f"the address never answered from two hosts {doubles or ''}")
         gap = self.lab.client.longest_gap(begin)
-        self.admin.say(f"the longest time without a page: {gap * 1000:.0f} ms")
+        self.admin.say(f"downtime: {gap * 1000:.0f} ms")
         served = [host for _, host in self.lab.client.answers(begin)]
         moves = sum(old != new for old, new in zip(served, served[1:]))
         if self.moving:
