@@ -48,7 +48,7 @@ class Client(Recorder):
                 if stamp >= since and host in (None, name):
                     return stamp
             if not self.is_running():
-                raise LabError("the client has ended")
+                raise LabError("the client has exited")
             return None
 
         return poll(f"client: a page from {host or 'any host'}", look, timeout)
@@ -70,5 +70,5 @@ class Client(Recorder):
         poll("client: the window to end", lambda: time.monotonic() >= end, settle + 5)
         answers = self.answers(since)
         if len(answers) < 2 or end - answers[-1][0] > 0.5:
-            raise LabError("client: the page is not being served")
+            raise LabError("client: the web server does not respond")
         return max(later[0] - earlier[0] for earlier, later in zip(answers, answers[1:]))

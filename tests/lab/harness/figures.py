@@ -32,7 +32,7 @@ class Figures:
         self._figures.append(Figure(what, value, goal, unit, peer, note))
 
     def table(self):
-        rows = [("what", "measured", "goal", "", "Pacemaker", "")]
+        rows = [("measurement", "result", "goal", "", "Pacemaker", "")]
         for figure in self._figures:
             goal = "" if figure.goal is None else f"<= {figure.goal:g} {figure.unit}"
             rows.append((figure.what, f"{figure.value:.{2 if figure.unit == 's' else 1}f} {figure.unit}", goal,
@@ -42,8 +42,8 @@ class Figures:
         missed = sum(figure.verdict == "MISSED" for figure in self._figures)
         judged = sum(figure.goal is not None for figure in self._figures)
         lines.insert(1, "-" * max(len(line) for line in lines))
-        return "\n".join(["", *lines, "", f"{judged - missed} of {judged} goals met; gaps are the longest time in which a "
-                          "client that asks every 5 ms got no page"])
+        return "\n".join(["", *lines, "", f"{judged - missed} of {judged} goals met. Downtime is the longest time "
+                          "without a response to a client that sends a request every 5 ms."])
 
 
 def resident_megabytes(host):

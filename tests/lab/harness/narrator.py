@@ -48,7 +48,7 @@ class Narrator:
             self._show(host, last)
             self._check(host, last, code, expect, reject)
             answer = last
-            self.say(f"(only after more than {timeout} s)")
+            self.say(f"(the expected output appeared only after the timeout of {timeout} s)")
             raise
         if self.shows_commands:
             self._show(host, answer)
@@ -62,7 +62,7 @@ class Narrator:
     def claim(self, true, what):
         """A check that is no command's answer."""
         if not true:
-            raise LabError(f"not so: {what}")
+            raise LabError(f"check failed: {what}")
         self.say(what)
 
     def save_journals(self, folder, shown=SHOWN_LINES):

@@ -37,7 +37,7 @@ def bring_built(host, *parts):
 def script_options(description, add=None):
     """The command line that all scripts have; add(parser) brings more."""
     parser = argparse.ArgumentParser(description=description)
-    parser.add_argument("--keep", action="store_true", help="leave the hosts up and say how to log in")
+    parser.add_argument("--keep", action="store_true", help="leave the hosts running and print how to log in")
     parser.add_argument("--package", help="the mainstay_*.deb to test; by default the one that was built last")
     if add is not None:
         add(parser)
@@ -75,14 +75,14 @@ def run_lab(hosts, tell, debs=None, keep=False, kind=Host):
         print(f"FAILED: {error}")
         return 1
     except KeyboardInterrupt:
-        print("\ninterrupted; everything is removed")
+        print("\ninterrupted; the hosts were removed")
         return 130
 
 
 def say_how_to_log_in(lab):
     log_in, remove = lab.keep()
-    print("\nThe hosts stay up. To log in:")
+    print("\nThe hosts are still running. To log in:")
     for name, command in log_in.items():
         print(f"  {name}: {command}")
-    print(f"To be the client: ip netns exec {lab.network.client} curl http://192.168.56.10/")
-    print(f"To remove it all: {remove}")
+    print(f"To send a request as the client: ip netns exec {lab.network.client} curl http://192.168.56.10/")
+    print(f"To remove the hosts: {remove}")

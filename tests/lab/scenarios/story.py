@@ -42,7 +42,7 @@ class Story:
         print(self.figures.table(), flush=True)
 
     def boot(self):
-        self.admin.chapter("1. Two hosts boot: systemd, D-Bus, corosync, apache2, mainstayd; a client in a third namespace")
+        self.admin.chapter("1. Boot two hosts, and a client that measures downtime")
         self.lab.boot_all()
         for name, host in self.lab.hosts.items():
             self.admin.say(f"{name} has booted in {host.boot_seconds:.1f} s")
@@ -64,14 +64,14 @@ class Story:
         online = watch.result()
         self.admin.type_until("node1", "mainstay status", expect=ONLINE + ("Cluster name: testcluster",))
         self.admin.type_until("node2", "mainstay status", expect=ONLINE)
-        self.figures.add("cluster start --all: both Online and a DC, after corosync's membership", online - formed, 2.0,
-                         note=f"corosync's own: {formed - since:.2f} s")
+        self.figures.add("from corosync membership to both nodes online", online - formed, 2.0,
+                         note=f"corosync startup: {formed - since:.2f} s")
         self.admin.type("node1", "mainstay verify", code=78, expect=(
             r"error: Resource start-up disabled since no STONITH resources have been defined",
             r"error: Either configure some or disable STONITH with the stonith-enabled option",
             r"error: NOTE: Clusters with shared data need STONITH to ensure data integrity",
             r"Errors found during check: config not valid"))
-        self.admin.say("each host has a simulated BMC; the delay lets node1 win a fence race")
+        self.admin.say("each host has a simulated BMC; if both nodes try to fence each other, a delay lets node1 survive")
         for command in self.bmcs.device_commands(["node1", "node2"]):
             self.silent("node1", command)
         self.admin.type_until("node1", "mainstay status", expect=(started("ipmi-node1", "node2"), started("ipmi-node2", "node1")))
@@ -79,7 +79,7 @@ class Story:
         self.silent("node2", "mainstay verify")
 
     def create_resources(self):
-        self.admin.chapter("3. A virtual IP and a web server")
+        self.admin.chapter("3. Add a virtual IP address and a web server")
         self.silent("node1", f"mainstay resource create VIP ocf:heartbeat:IPaddr2 ip={VIP} cidr_netmask=24 "
                              "op monitor interval=10s")
         self.silent("node1", "mainstay resource create Web systemd:apache2 op monitor interval=10s")
@@ -91,7 +91,7 @@ class Story:
         begin = time.monotonic()
         self.client.start(VIP)
         self.client.wait_answer(begin, "node1")
-        self.admin.say("the client gets the page, from node1")
+        self.admin.say("node1 serves the client's requests")
 
     def planned_move(self):
         self.admin.chapter("4. Planned move")
@@ -101,15 +101,15 @@ class Story:
             r"\* Node node1: standby", r"\* Online: \[ node2 \]", started("VIP", "node2"), started("Web", "node2")))
         self.admin.say("node1 leaves standby; without stickiness the resources return to it")
         gap = self.gap_of("node1", "mainstay node unstandby node1", to="node1")
-        self.figures.add("planned move (back by preference)", gap, 0.5, peer="2.5 - 2.8 s")
-        self.admin.say("with a stickiness above the preference for node1, they stay on node2 until they are moved")
+        self.figures.add("planned move (back to the preferred node)", gap, 0.5, peer="2.5 - 2.8 s")
+        self.admin.say("if their stickiness exceeds the preference for node1, the resources stay on node2 until they are moved")
         self.silent("node1", "mainstay resource update VIP meta resource-stickiness=100")
         gap = self.gap_of("node1", "mainstay node standby node1", to="node2")
         self.figures.add("planned move (node standby, again)", gap, 0.5, peer="2.5 - 2.8 s")
         begin = time.monotonic()
         self.admin.type("node1", "mainstay node unstandby node1")
         self.admin.type_until("node1", "mainstay status", expect=ONLINE + (started("VIP", "node2"), started("Web", "node2")))
-        self.admin.claim({host for _, host in self.client.answers(begin)} == {"node2"}, "the page still comes from node2")
+        self.admin.claim({host for _, host in self.client.answers(begin)} == {"node2"}, "node2 still serves all requests")
         gap = self.gap_of("node1", "mainstay resource move VIP node1", to="node1")
         self.figures.add("planned move (resource move)", gap, 0.5, peer="2.5 - 2.8 s")
         self.settled("node1")
@@ -117,23 +117,23 @@ class Story:
                         reject=r"node1 \(score:INFINITY\)")
 
     def stop_a_node(self):
-        self.admin.chapter("5. An orderly stop of the active node")
+        self.admin.chapter("5. Graceful stop of the active node")
         gap = self.gap_of("node1", "mainstay cluster stop node1", to="node2")
-        self.figures.add("orderly stop of the active node", gap, None, peer="2.6 s")
+        self.figures.add("graceful stop of the active node", gap, None, peer="2.6 s")
         self.admin.type_until("node1", "mainstay status", code=1, expect="cluster is not currently running on this node")
         self.admin.type_until("node2", "mainstay status", expect=(
             r"\* Online: \[ node2 \]", r"\* OFFLINE: \[ node1 \]", started("VIP", "node2"), started("Web", "node2")))
         begin = time.monotonic()
         self.admin.type("node1", "mainstay cluster start node1", expect=r"node1: Starting Cluster\.\.\.")
         self.admin.type_until("node1", "mainstay status", expect=ONLINE + (started("VIP", "node2"), started("Web", "node2")))
-        self.admin.claim({host for _, host in self.client.answers(begin)} == {"node2"}, "nothing has moved")
+        self.admin.claim({host for _, host in self.client.answers(begin)} == {"node2"}, "the node rejoined, and no resource moved")
 
     def kill_apache(self):
-        self.admin.chapter("6. apache killed with SIGKILL: systemd tells, nobody waits for the next poll")
+        self.admin.chapter("6. Apache is killed with SIGKILL: systemd reports the failure before the next monitor runs")
         self.admin.type("node1", "mainstay resource config Web",
                         expect=r"Monitoring: events \(on node2\) and polling every 10s")
         gap = self.gap_of("node2", "systemctl kill --signal=SIGKILL apache2", to="node2")
-        self.figures.add("apache killed with SIGKILL", gap, 0.25, peer="3.2 - 11.8 s")
+        self.figures.add("Apache killed with SIGKILL", gap, 0.25, peer="3.2 - 11.8 s")
         self.admin.type_until("node2", "mainstay status --full", expect=(
             started("Web", "node2"), r"fail-count=1\b", r"Web 10s-interval monitor on node2 returned .not running. \(7\) .* at 20"))
         self.admin.type("node2", "mainstay resource cleanup Web", code=0)
@@ -141,11 +141,11 @@ class Story:
                               reject=("fail-count", "Web 10s-interval monitor"))
 
     def remove_the_address(self):
-        self.admin.chapter("7. The address removed behind the cluster's back: the kernel tells")
+        self.admin.chapter("7. The IP address is removed outside the cluster: the kernel reports the change")
         self.admin.type("node1", "mainstay resource config VIP",
                         expect=r"Monitoring: events \(on node2\) and polling every 10s")
         gap = self.gap_of("node2", f"ip addr del {VIP}/24 dev eth1", to="node2")
-        self.figures.add("VIP removed behind its back", gap, None, peer="4.8 - 12.2 s")
+        self.figures.add("IP address removed outside the cluster", gap, None, peer="4.8 - 12.2 s")
         self.admin.type_until("node2", "ip addr show eth1", expect=address_shown())
         self.admin.type_until("node2", "mainstay status --full", expect=(
             started("VIP", "node2"), started("Web", "node2"), r"VIP 10s-interval monitor on node2 returned .not running"))
@@ -155,31 +155,31 @@ class Story:
     def power_failure(self):
         self.admin.chapter("8. Power failure of the active node")
         begin = time.monotonic()
-        self.admin.say("node2 loses power: SIGKILL of its first process, its cables pulled")
+        self.admin.say("node2 loses power: its processes are killed, and its networks are disconnected")
         when = self.lab.hosts["node2"].power_off()
         detected, _ = journal_since(self.lab.hosts["node1"], when, r"Members\[1\]", unit="corosync")
         fenced, _ = journal_since(self.lab.hosts["node1"], when, "fencing operation succeeded", unit="mainstayd")
         self.client.wait_answer(begin, "node1")
         gap = self.client.longest_gap(begin)
-        self.admin.say(f"downtime: {gap:.2f} s, of which corosync took {detected - when:.2f} s")
+        self.admin.say(f"downtime: {gap:.2f} s, including {detected - when:.2f} s for corosync to detect the failure")
         self.figures.add("power failure of the active node", gap, None, peer="13.3 s")
-        self.figures.add("  corosync's own detection", detected - when, None, peer="6.6 s")
-        self.figures.add("  fence_ipmilan", fenced - detected, None)
-        self.figures.add("  above detection and fencing", gap - (fenced - when), 0.5)
+        self.figures.add("  failure detection by corosync", detected - when, None, peer="6.6 s")
+        self.figures.add("  fencing with fence_ipmilan", fenced - detected, None)
+        self.figures.add("  recovery after fencing", gap - (fenced - when), 0.5)
         again = time.monotonic()
         self.admin.type("node1", "mainstay stonith history", expect="reboot of node2 by node1 for mainstayd@node1 successful")
-        self.admin.say("the BMC has switched node2 on again")
+        self.admin.say("the BMC has powered node2 on again")
         self.bmcs.boot("node2")
         self.admin.type_until("node2", "mainstay status",
                               expect=ONLINE + (started("VIP", "node1"), started("Web", "node1")))
         gap = self.client.longest_gap(again)
-        self.figures.add("longest gap while the dead node rejoins", gap, None)
-        self.admin.claim({host for _, host in self.client.answers(again)} == {"node1"}, "nothing has moved")
+        self.figures.add("while the fenced node rejoins", gap, None)
+        self.admin.claim({host for _, host in self.client.answers(again)} == {"node1"}, "the node rejoined, and no resource moved")
         self.admin.type("node2", "ip -brief -4 addr show eth1", reject=VIP.replace(".", r"\."))
         self.admin.type("node2", "systemctl is-active apache2", code=None, expect="^inactive$")
 
     def shell_agents(self):
-        self.admin.chapter("9. Shell agents, unmodified")
+        self.admin.chapter("9. Unmodified OCF scripts")
         self.silent("node1", "mainstay resource create Shell ocf:heartbeat:Dummy op monitor interval=1s "
                              "meta agent-implementation=shell")
         self.silent("node1", "mainstay resource create VIP2 ocf:heartbeat:IPaddr2 ip=192.168.56.11 cidr_netmask=24 "
@@ -189,7 +189,7 @@ class Story:
         both = (started("Shell", "node2"), started("VIP2", "node2"))
         self.admin.type_until("node1", "mainstay status", expect=both)
         self.admin.type("node2", "ip addr show eth1", expect=r"inet 192\.168\.56\.11/24 brd 192\.168\.56\.255 scope global secondary eth1")
-        self.admin.say("a state file and an address are removed; the scripts detect that, and both are recovered")
+        self.admin.say("a state file and an address are removed; the scripts detect the failures, and the cluster recovers both resources")
         self.admin.type("node2", "ls /run/resource-agents/*Shell*")
         self.admin.type("node2", "rm /run/resource-agents/*Shell*; ip addr del 192.168.56.11/24 dev eth1")
         self.admin.type_until("node2", "ip addr show eth1", expect=r"inet 192\.168\.56\.11/24")
@@ -208,39 +208,39 @@ class Story:
         self.admin.type_until("node2", "ip -brief -4 addr show eth1", reject=r"192\.168\.56\.11")
 
     def fencing(self):
-        self.admin.chapter("10. Split brain: the cable between the nodes is pulled")
+        self.admin.chapter("10. Network partition: fencing prevents a split brain")
         self.gap_of("node1", "mainstay resource move VIP node2", to="node2")
-        self.admin.say("node2 serves the page, and its cable to node1 is pulled: both hosts are alive, and each tries to fence the other")
+        self.admin.say("the active node2 is disconnected from node1: both nodes keep running, and each tries to fence the other")
         begin, before = time.monotonic(), len(self.bmcs.switched)
         self.lab.network.set_cables("node2", "down", ("eth0",))
         gone = self.client.wait_outage(begin)
         self.client.wait_answer(gone, "node1")
         gap = self.client.longest_gap(begin)
-        self.admin.claim(self.bmcs.switched[before:][:1] == [("node2", "off")], "node1 fenced node2 before it served the page")
+        self.admin.claim(self.bmcs.switched[before:][:1] == [("node2", "off")], "node1 fenced node2 before it took over the resources")
         self.admin.say(f"downtime: {gap:.2f} s")
-        self.figures.add("pulled cable: without a page", gap, None, peer="7.1 s")
-        self.admin.say("node2 boots again, with its cable, and rejoins")
+        self.figures.add("network partition", gap, None, peer="7.1 s")
+        self.admin.say("node2 reboots, is reconnected and rejoins the cluster")
         self.admin.type_until("node1", "mainstay status", expect=ONLINE, timeout=90)
         self.admin.type("node1", f"journalctl --no-hostname | grep -c {PASSWORD}", code=1, expect="^0$")
 
     def costs(self):
-        self.admin.chapter("What it costs")
+        self.admin.chapter("Memory and CPU usage")
         for name, host in self.lab.hosts.items():
             megabytes, processes = resident_megabytes(host)
             self.figures.add(f"resident memory of the daemons on {name}", megabytes, 40, unit="MB", peer="101 MB",
                              note=processes)
         for command in ("mainstay status", "mainstay resource config", "mainstay verify"):
             milliseconds = cpu_milliseconds(self.lab.hosts["node1"], command)
-            self.figures.add(f"CPU of `{command}`", milliseconds, 20, unit="ms", peer="pcs: 800 ms")
+            self.figures.add(f"CPU time of `{command}`", milliseconds, 20, unit="ms", peer="pcs: 800 ms")
 
     def silent(self, host, command):
-        """A command that succeeds without a word, as its model does."""
+        """Runs a command that must print nothing, like its pcs equivalent."""
         answer = self.admin.type(host, command)
         if answer.out.strip():
-            raise LabError(f"root@{host}# {command}: should have been silent")
+            raise LabError(f"root@{host}# {command}: expected no output")
 
     def gap_of(self, host, command, to):
-        """Types a command; returns the longest time without a page until `to` serves it again and all is Started there."""
+        """Runs a command, waits until the resources run on the node `to`, and returns the downtime."""
         begin = time.monotonic()
         before = self.client.wait_answer(begin), self.client.answers(begin)[-1][1]
         self.admin.type(host, command)
