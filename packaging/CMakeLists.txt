@@ -23,7 +23,10 @@ install(FILES completion/_mainstay DESTINATION ${CMAKE_INSTALL_DATADIR}/zsh/site
 install(FILES completion/mainstay.fish DESTINATION ${CMAKE_INSTALL_DATADIR}/fish/vendor_completions.d)
 install(FILES ${CMAKE_SOURCE_DIR}/docs/man/mainstay.8 ${CMAKE_SOURCE_DIR}/docs/man/mainstayd.8
   DESTINATION ${CMAKE_INSTALL_MANDIR}/man8)
-install(FILES ${CMAKE_SOURCE_DIR}/README.md ${CMAKE_SOURCE_DIR}/ARCHITECTURE.md DESTINATION ${CMAKE_INSTALL_DOCDIR})
+# The manual links to these files.
+install(FILES ${CMAKE_SOURCE_DIR}/README.md ${CMAKE_SOURCE_DIR}/ARCHITECTURE.md ${CMAKE_SOURCE_DIR}/CONTRIBUTING.md
+  ${CMAKE_SOURCE_DIR}/LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR})
+install(FILES README.md DESTINATION ${CMAKE_INSTALL_DOCDIR}/packaging)
 install(DIRECTORY ${CMAKE_SOURCE_DIR}/docs DESTINATION ${CMAKE_INSTALL_DOCDIR} FILES_MATCHING PATTERN *.md PATTERN *.json PATTERN *.png PATTERN man EXCLUDE)
 install(FILES ${CMAKE_SOURCE_DIR}/docs/man/mainstay.conf.5 DESTINATION ${CMAKE_INSTALL_MANDIR}/man5)
 # Who meets the name of a helper or unit finds it in the page of the daemon.
