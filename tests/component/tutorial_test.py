@@ -26,12 +26,6 @@ def run(*command, **environment):
     return done.stdout
 
 
-def free_port():
-    with socket.socket() as one:
-        one.bind(("127.0.0.1", 0))
-        return one.getsockname()[1]
-
-
 def write(path, text):
     with open(path, "w", encoding="utf-8") as file:
         file.write(text)
@@ -68,10 +62,17 @@ class Tutorial(unittest.TestCase):
         run("cmake", "--build", project + "/build")
         run("cmake", "--install", project + "/build")
 
+    def reserve_port(self):
+        """Returns a port that stays bound, so that the kernel gives it to no other test. rsync can still listen on it."""
+        holder = self.enterContext(socket.socket())
+        holder.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+        holder.bind(("0.0.0.0", 0))
+        return holder.getsockname()[1]
+
     def test_the_agent_keeps_all_rules(self):
         for agents in ("agents", "foreground"):
             with self.subTest(agents):
-                one, two = free_port(), free_port()
+                one, two = self.reserve_port(), self.reserve_port()
                 report = run(BUILD + "/bin/mainstay", "agent", "test", f"{self.folder}/{agents}/rsyncd.so",
                              f"configfile={self.folder}/one.conf", f"port={one}",
                              "second", f"configfile={self.folder}/two.conf", f"port={two}")
@@ -103,7 +104,7 @@ class Tutorial(unittest.TestCase):
         self.mainstay("property", "set", "stonith-enabled=false")
         os.environ["MAINSTAY_LIBEXEC"] = BUILD + "/bin"
         self.mainstay("resource", "create", name, "ocf:local:rsyncd", f"configfile={self.folder}/one.conf",
-                      f"port={free_port()}", "op", "monitor", "interval=3600s", "--force")
+                      f"port={self.reserve_port()}", "op", "monitor", "interval=3600s", "--force")
         self.addCleanup(self.mainstay, "resource", "delete", name, "--wait=60")
 
         def server():
