@@ -247,7 +247,8 @@ std::string defect(const abi::Plugin& plugin) {
   const bool actions_fit = plugin.action_count == 0 ||
                            (plugin.actions != nullptr && plugin.action_size >= sizeof(Action));
   // An older plugin's table ends before them.
-  const bool has_translations = plugin.size >= sizeof(abi::Plugin) && plugin.translation_count > 0;
+  const bool has_translations =
+      plugin.size >= offsetof(abi::Plugin, try_list_types) && plugin.translation_count > 0;
   const bool translations_fit =
       !has_translations ||
       (plugin.translations != nullptr && plugin.translation_size >= sizeof(Translation));

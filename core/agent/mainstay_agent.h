@@ -337,17 +337,24 @@ inline void unwatch(void* watch) noexcept {
 }
 
 template <class Agent>
-void list_types(void* context, void (*found)(void*, const char*)) noexcept {
-  try {
+void try_list_types(void* context, void (*found)(void*, const char*),
+                    abi::ActionOutput* output) noexcept {
+  guarded(output, [&] {
     for (const std::string& type : Agent::list_types()) {
       found(context, type.c_str());
     }
-  } catch (...) {  // NOLINT(bugprone-empty-catch): a list that cannot be made is an empty one
-  }
+  });
+}
+
+/// For agent hosts that predate try_list_types.
+template <class Agent>
+void list_types(void* context, void (*found)(void*, const char*)) noexcept {
+  abi::ActionOutput ignored{};
+  try_list_types<Agent>(context, found, &ignored);
 }
 
 /// The table for an agent class. An `static std::vector<std::string> list_types()` of the class is
-/// used when there is one.
+/// used when there is one; it throws if the list cannot be made.
 template <class Agent, const abi::Plugin& Record>
 constexpr abi::Plugin make_record(const Description& text) {
   abi::Plugin record{};
@@ -370,6 +377,7 @@ constexpr abi::Plugin make_record(const Description& text) {
   record.run = &run<Record>;
   if constexpr (requires { Agent::list_types(); }) {
     record.list_types = &list_types<Agent>;
+    record.try_list_types = &try_list_types<Agent>;
   }
   // The type of an overriding member names its class.
   if constexpr (!std::is_same_v<decltype(&Agent::watch), decltype(&ResourceAgent::watch)>) {

@@ -158,6 +158,9 @@ struct Plugin {
   const Translation* translations;
   std::uint64_t translation_count;
   std::uint64_t translation_size;
+  /// May be null. list_types(), with a code and a reason in the output if the list is incomplete.
+  void (*try_list_types)(void* context, void (*found)(void* context, const char* type),
+                         ActionOutput*);
 };
 
 }  // namespace abi

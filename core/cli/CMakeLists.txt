@@ -19,6 +19,7 @@ file(GENERATE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/agent_template.cpp CONTENT "${t
 mainstay_library(cli
   SOURCES context/agent_descriptions.cpp context/cib_access.cpp context/cib_file.cpp context/command.cpp context/conditional_change.cpp
           context/remote_session.cpp context/hidden_input.cpp context/invocation.cpp context/output.cpp context/planned.cpp
+          context/name_suggestion.cpp
           context/temporary_directory.cpp
           nodes/archive.cpp nodes/backup.cpp nodes/booth.cpp nodes/cluster.cpp nodes/cluster_hosts.cpp nodes/confirmation.cpp
           nodes/gates.cpp nodes/import.cpp nodes/journals.cpp nodes/quorum_device.cpp nodes/recovery_sites.cpp nodes/sbd.cpp

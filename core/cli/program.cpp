@@ -12,6 +12,7 @@
 #include "core/cli/commands/commands.h"
 #include "core/cli/commands/help.h"
 #include "core/cli/context/invocation.h"
+#include "core/cli/context/name_suggestion.h"
 #include "core/cli/context/planned.h"
 #include "core/cli/context/remote_session.h"
 
@@ -200,6 +201,19 @@ int run(const Choice& choice) {
                  builder_for(*choice.command, invocation, *snapshot, std::get<CibChange>(*answer)));
 }
 
+/// The suggestion is a line of its own, so that the error keeps the wording of pcs.
+void suggest_name(const Invocation& invocation) {
+  const Strings missing = missing_names(last_printed_error(), invocation.args);
+  if (missing.empty()) {
+    return;
+  }
+  if (const auto snapshot = invocation.cib().load()) {
+    if (const std::string line = name_suggestion(missing, snapshot->cib); !line.empty()) {
+      print_notice(line);
+    }
+  }
+}
+
 }  // namespace
 
 int run_command_line(int argc, char** argv) {
@@ -235,7 +249,11 @@ int run_command_line(int argc, char** argv) {
   if (const std::string wrong = wait_error(choice.invocation); !wrong.empty()) {
     return print_usage_error(wrong);
   }
-  return run(choice);
+  const int exit_code = run(choice);
+  if (exit_code == kFailed) {
+    suggest_name(choice.invocation);
+  }
+  return exit_code;
 }
 
 }  // namespace mainstay::cli

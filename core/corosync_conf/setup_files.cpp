@@ -76,7 +76,7 @@ Result<std::string> make_authkey() {
   std::string key(256, '\0');
   // Up to 256 bytes come whole and uninterrupted (getrandom(2)).
   if (::getrandom(key.data(), key.size(), 0) != static_cast<ssize_t>(key.size())) {
-    return fail_errno("getrandom");
+    return fail_errno("cannot generate the cluster key");
   }
   return key;
 }

@@ -72,7 +72,7 @@ void Audit::answered(std::uint64_t id, const ipc::Reply& reply) {
 }
 
 void Audit::abandoned(std::uint64_t id) {
-  finish(id, "its client did not wait for it");
+  finish(id, "unknown: the client disconnected before the result");
 }
 
 void Audit::finish(std::uint64_t id, const std::string& result, const std::string& reason,

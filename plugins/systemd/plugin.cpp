@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // The class "systemd:": the resource's type is the unit.
+#include <unistd.h>
+
 #include <algorithm>
 #include <array>
+#include <stdexcept>
 #include <string>
 #include <vector>
 
@@ -59,14 +62,14 @@ class SystemdAgent final : public mainstay::agent::ResourceAgent {
 
   static std::vector<std::string> list_types() {
     std::vector<std::string> types;
-    const auto deadline = mainstay::systemd::Clock::now() + std::chrono::seconds(5);
-    auto bus = mainstay::systemd::connect_system_bus();
-    if (!bus) {
-      return types;
+    if (::access("/run/systemd/system", F_OK) != 0) {
+      return types;  // systemd is not the init system, as in sd_booted(3).
     }
-    const auto files = (*bus)->unit_files(deadline);
+    const auto deadline = mainstay::systemd::Clock::now() + std::chrono::seconds(20);
+    auto bus = mainstay::systemd::connect_system_bus();
+    const auto files = bus ? (*bus)->unit_files(deadline) : bus.error();
     if (!files) {
-      return types;
+      throw std::runtime_error(files.error().context);
     }
     for (const std::string& file : *files) {
       if (auto type = mainstay::systemd::type_of_unit_file(file)) {

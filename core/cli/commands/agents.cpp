@@ -45,7 +45,7 @@ int describe_agent(const Invocation& invocation) {
 
 /// Fence agents have commands of their own.
 Result<std::vector<std::string>> agents_of_resources(const Invocation& invocation) {
-  auto names = invocation.agents().list();
+  auto names = invocation.agents().list(invocation.args.empty() ? "" : invocation.args[0]);
   if (names) {
     std::erase_if(*names, [](const std::string& name) { return name.starts_with("stonith:"); });
   }

@@ -5,6 +5,7 @@
 #include "core/cib_edit/cib_index.h"
 #include "core/cli/commands/groups.h"
 #include "core/cli/context/invocation.h"
+#include "core/cli/context/planned.h"
 #include "core/cli/nodes/cluster.h"
 #include "core/cli/nodes/cluster_hosts.h"
 #include "core/cli/nodes/confirmation.h"
@@ -78,6 +79,16 @@ int start(const Invocation& invocation) {
 }
 
 int stop(const Invocation& invocation) {
+  const auto nodes = hosts_of(invocation);
+  if (!nodes) {
+    return print_error(nodes.error());
+  }
+  if (const auto end = look_before(invocation, {.stopped = *nodes})) {
+    if (const auto loss = quorum_loss(*nodes); loss && is_only_planned(invocation)) {
+      print_warning(*loss);
+    }
+    return *end;
+  }
   return on_hosts(invocation, stop_cluster, confirm_quorum_loss);
 }
 
@@ -135,7 +146,7 @@ constexpr auto kClusterServiceCommands = command_table({
      "[NODE]…",
      "mainstay cluster stop node2\n"
      "mainstay cluster stop --all",
-     stop, kStopOptions},
+     with_dry_run(stop), kStopOptions},
     {"enable",
      "Start the cluster at boot\n"
      "Without NODE or --all, the command applies to the local node.",

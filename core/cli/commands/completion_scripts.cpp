@@ -47,7 +47,7 @@ int complete(const Invocation& invocation) {
   const auto known =
       invocation.cib().load_now();  // nothing of the cluster where it cannot be asked
   const AgentDescriptions agents = invocation.agents();
-  const AgentLookup lookup{.names = [&] { return agents.list().value_or({}); },
+  const AgentLookup lookup{.names = [&] { return agents.list("ocf").value_or({}); },
                            .describe = [&](const std::string& agent) -> Result<agent::AgentInfo> {
                              const auto name = agents.complete(agent);
                              return name ? agents.describe(*name) : name.error();

@@ -32,9 +32,10 @@ Status introduce(const Strings& hosts, const std::string& server, const std::str
   const std::string& first = hosts.front();
   for (const HostFile& file : device_files(*certificate, "")) {
     if (execute(Procedure{send_file({first}, file)}) != kDone) {
-      return fail(Errc::internal,
-                  "cannot distribute the quorum device certificates. The cluster configuration was "
-                  "not changed");
+      return fail(
+          Errc::internal,
+          "cannot distribute the quorum device certificates. The cluster configuration was "
+          "not changed. Check that all nodes and the quorum server are reachable, and retry");
     }
   }
   const auto request = answer_of(first, {"qdevice-request", {cluster}});
@@ -57,7 +58,8 @@ Status introduce(const Strings& hosts, const std::string& server, const std::str
   return execute(steps) == kDone ? Status(Done{})
                                  : fail(Errc::internal,
                                         "cannot distribute the quorum device certificates. The "
-                                        "cluster configuration was not changed");
+                                        "cluster configuration was not changed. Check that all "
+                                        "nodes and the quorum server are reachable, and retry");
 }
 
 /// The new file on all hosts, and then what else there is to do.

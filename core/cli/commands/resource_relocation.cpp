@@ -265,7 +265,13 @@ int restart_resource(const Invocation& invocation) {
   Result<Pause> pause = Error{};
   const AgreedChange paused = apply_as_agreed(invocation, *snapshot, [&](const Snapshot& at) {
     pause = pause_for(at, invocation.args);
-    return pause ? pause->begin(at.cib) : pause.error();
+    auto change = pause ? pause->begin(at.cib) : pause.error();
+    if (change && is_only_planned(invocation)) {
+      change->warnings.push_back("the plan shows the first half of the restart. Resource '" +
+                                 pause->id +
+                                 "' and the resources that stop with it then start again");
+    }
+    return change;
   });
   if (paused.exit_code) {
     return *paused.exit_code;
@@ -420,7 +426,7 @@ constexpr auto kResourceRelocationCommands = command_table({
                   .args = "ID [NODE]",
                   .example = "mainstay resource restart Web\n"
                              "mainstay resource restart db-clone node2",
-                  .run = remote(restart_resource),
+                  .run = remote_with_dry_run(restart_resource),
                   .can_wait = true}),
     {.names = "move",
      .text = "Move a resource to another node without leaving a constraint\n"

@@ -51,7 +51,7 @@ int delete_devices(const Invocation& invocation) {
 }
 
 int list_fence_agents(const Invocation& invocation) {
-  const auto names = invocation.agents().list();
+  const auto names = invocation.agents().list(kClass);
   if (!names) {
     return print_error(names.error());
   }
@@ -83,6 +83,9 @@ int fence_node(const Invocation& invocation) {
     return print_usage_error("'stonith fence' requires exactly one node name");
   }
   const std::string& node = invocation.args[0];
+  if (const auto end = look_before(invocation, {.fenced = node})) {
+    return *end;
+  }
   const auto done =
       invocation.cib().fence({node, invocation.has("off") ? "off" : "reboot", CibAccess::kClient});
   if (!done) {
@@ -186,7 +189,7 @@ constexpr auto kStonithDeviceCommands = command_table({
          "NODE",
          "mainstay stonith fence node2\n"
          "mainstay stonith fence node2 --off",
-         remote(fence_node), kFenceOptions}),
+         remote_with_dry_run(fence_node), kFenceOptions}),
     {"confirm",
      "Confirm that you have powered off a node manually\n"
      "Warning: run this command only after verifying that the node is powered off. The cluster "

@@ -19,6 +19,12 @@ std::string blame(const model::AgentName& name) {
   return "Agent '" + name.text() + "' is not installed or does not provide valid metadata";
 }
 
+std::string reason_of(const std::string& errors) {
+  const std::string_view program = "mainstay-agent-host: ";
+  const std::string line = last_line(errors);
+  return line.substr(line.starts_with(program) ? program.size() : 0);
+}
+
 /// Empty if no other type is similar.
 std::string agent_suggestion(const std::string& type, const Strings& agents) {
   Strings types;
@@ -31,13 +37,17 @@ std::string agent_suggestion(const std::string& type, const Strings& agents) {
 
 }  // namespace
 
-Result<std::vector<std::string>> AgentDescriptions::list() const {
+Result<std::vector<std::string>> AgentDescriptions::list(std::string_view wanted) const {
   auto ended = run_captured({program_, "--list"});
   if (!ended) {
     return ended.error();
   }
-  if (ended->exit_status != 0) {
-    return fail(Errc::unavailable, "cannot list the agents: " + last_line(ended->errors));
+  const bool has_wanted =
+      !ended->output.empty() &&
+      (wanted.starts_with("ocf") || wanted.starts_with("lsb") || wanted.starts_with("stonith"));
+  if (ended->exit_status != 0 && !has_wanted) {
+    return fail(Errc::unavailable, "cannot list the agents: " + reason_of(ended->errors) +
+                                       ". Check 'systemctl status' and retry");
   }
   std::vector<std::string> names;
   std::istringstream lines(ended->output);
@@ -55,11 +65,8 @@ Result<agent::AgentInfo> AgentDescriptions::metadata(const model::AgentName& nam
     return within(blame(name), ended.error());
   }
   if (ended->exit_status != 0) {
-    std::string reason = last_line(ended->errors);
-    const std::string_view program = "mainstay-agent-host: ";
-    reason.erase(0, reason.starts_with(program) ? program.size() : 0);
-    return fail(Errc::not_found,
-                blame(name) + ": " + reason + agent_suggestion(name.type, list().value_or({})));
+    return fail(Errc::not_found, blame(name) + ": " + reason_of(ended->errors) +
+                                     agent_suggestion(name.type, list("ocf").value_or({})));
   }
   auto info = ocf::parse_metadata(ended->output);
   return info ? info : within(blame(name), info.error());
@@ -98,7 +105,7 @@ Result<model::AgentName> AgentDescriptions::complete(const std::string& name) co
   if (name.find(':') != std::string::npos) {
     return model::AgentName::parse(name);
   }
-  auto known = list();
+  auto known = list("ocf");
   if (!known) {
     return known.error();
   }

@@ -82,11 +82,14 @@ constexpr Handler remote(Handler::Effectful function) {
   return handler;
 }
 
-/// The same, for a handler whose result is one change of the configuration.
-constexpr Handler remote_with_dry_run(Handler::Effectful function) {
-  Handler handler = remote(function);
+/// For a handler that calls look_before() or apply_as_agreed() before it has any effect.
+constexpr Handler with_dry_run(Handler handler) {
   handler.supports_dry_run = true;
   return handler;
+}
+
+constexpr Handler remote_with_dry_run(Handler::Effectful function) {
+  return with_dry_run(remote(function));
 }
 
 /// A command, or a group of them.

@@ -12,6 +12,7 @@ namespace mainstay::cli {
 namespace {
 
 OutputCapture* g_capture = nullptr;  // NOLINT(*-non-const-global-variables): as stdout itself
+Error g_last_error;                  // NOLINT(*-non-const-global-variables): as stderr itself
 
 }  // namespace
 
@@ -53,7 +54,12 @@ void print_warning(const std::string& text) {
   }
 }
 
+const Error& last_printed_error() {
+  return g_last_error;
+}
+
 int print_error(const Error& error) {
+  g_last_error = error;
   if (g_capture != nullptr && !g_capture->report.error) {
     g_capture->report.error = error;
     return kFailed;

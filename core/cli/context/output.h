@@ -22,6 +22,8 @@ void print_warning(const std::string& text);
 /// Returns kFailed.
 int print_error(const Error& error);
 int print_error(const std::string& text);
+/// Empty if no error has been printed.
+const Error& last_printed_error();
 /// For arguments that make no sense together. Returns kBadUsage.
 int print_usage_error(const std::string& message);
 /// The configuration's version after a change, for the REST API.

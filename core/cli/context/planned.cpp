@@ -70,8 +70,17 @@ Invocation without_conditions(Invocation invocation) {
   return invocation;
 }
 
+std::optional<int> look_before(const Invocation& invocation, const report::Assumptions& events) {
+  if (!is_only_planned(invocation) && invocation.value_of(kIfVersion).empty() &&
+      invocation.value_of(kIfPlan).empty()) {
+    return std::nullopt;
+  }
+  const auto snapshot = invocation.cib().load();
+  return snapshot ? look_before(invocation, *snapshot, {}, events) : print_error(snapshot.error());
+}
+
 std::optional<int> look_before(const Invocation& invocation, const Snapshot& at,
-                               const CibChange& change) {
+                               const CibChange& change, const report::Assumptions& events) {
   const std::string version = invocation.value_of(kIfVersion);
   const std::string digest = invocation.value_of(kIfPlan);
   if (!version.empty() && version != report::configuration_version(at.cib)) {
@@ -83,7 +92,7 @@ std::optional<int> look_before(const Invocation& invocation, const Snapshot& at,
   }
   const Status within_limits = cib_edit::check_instance_limits(at.cib, change.edits);
   const auto plan =
-      within_limits ? report::plan_change(at.cib, change, at.now) : within_limits.error();
+      within_limits ? report::plan_change(at.cib, change, at.now, events) : within_limits.error();
   if (!plan) {
     return print_error(plan.error());
   }

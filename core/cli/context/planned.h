@@ -6,6 +6,7 @@
 
 #include "core/base/command_line.h"
 #include "core/cli/context/invocation.h"
+#include "core/report/plan/what_if.h"
 
 namespace mainstay::cli {
 
@@ -37,7 +38,11 @@ bool is_only_planned(const Invocation& invocation);
 /// The exit code, all being told, if `change`, built from `at`, is not to be made.
 /// apply_as_agreed() checks this; so does a command that changes something else first.
 std::optional<int> look_before(const Invocation& invocation, const Snapshot& at,
-                               const CibChange& change);
+                               const CibChange& change, const report::Assumptions& events = {});
+
+/// look_before() for a command that causes `events` instead of changing the configuration. It reads
+/// the CIB only if the command line has a condition or requests a dry run.
+std::optional<int> look_before(const Invocation& invocation, const report::Assumptions& events);
 
 /// The exit code, all being told, if the key of --once has been used.
 std::optional<int> look_for_repetition(const Invocation& invocation);

@@ -61,7 +61,8 @@ Status write_with_directory(const HostFile& file) {
   const std::filesystem::path directory = std::filesystem::path(file.path).parent_path();
   std::error_code failure;
   std::filesystem::create_directories(directory, failure);
-  return failure ? Status(Error{failure, "cannot create directory " + directory.string()})
+  return failure ? Status(Error{failure, "cannot create directory " + directory.string() + ": " +
+                                             failure.message()})
                  : write_file(file.path, file.content, file.mode);
 }
 

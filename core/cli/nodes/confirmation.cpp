@@ -28,17 +28,24 @@ bool confirm(const Invocation& invocation, const std::string& consequence) {
   return false;
 }
 
-bool confirm_quorum_loss(const Invocation& invocation, const Strings& nodes) {
+std::optional<std::string> quorum_loss(const Strings& nodes) {
   // A corosync that hangs must not keep the administrator from stopping it.
   Strings query = {"timeout", "5", libexec_program("mainstay-quorum"), "without"};
   for (const std::string& node : nodes) {
     query.push_back(is_this_host(node) ? membership::kLocalNode : node);
   }
   const auto ended = run_captured(query);
-  return !ended || ended->exit_status != membership::kExitLosesQuorum ||
-         confirm(invocation, "stopping " + quoted_list(nodes) +
-                                 " causes a loss of quorum: the remaining nodes then follow "
-                                 "no-quorum-policy, which by default stops all resources");
+  if (!ended || ended->exit_status != membership::kExitLosesQuorum) {
+    return std::nullopt;
+  }
+  return "stopping " + quoted_list(nodes) +
+         " causes a loss of quorum: the remaining nodes then follow "
+         "no-quorum-policy, which by default stops all resources";
+}
+
+bool confirm_quorum_loss(const Invocation& invocation, const Strings& nodes) {
+  const auto loss = quorum_loss(nodes);
+  return !loss || confirm(invocation, *loss);
 }
 
 }  // namespace mainstay::cli

@@ -2,6 +2,7 @@
 // Confirmation of commands that take a cluster out of service.
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "core/cli/context/invocation.h"
@@ -12,8 +13,11 @@ namespace mainstay::cli {
 /// given; scripts always proceed. Returns whether to proceed; a refusal has been printed.
 bool confirm(const Invocation& invocation, const std::string& consequence);
 
-/// confirm(), if the local corosync reports that the nodes that remain after `nodes` have stopped
-/// lose quorum. True in every other case, including a local corosync that does not run.
+/// A warning, if the local corosync reports that the nodes that remain after `nodes` have stopped
+/// lose quorum. Nothing in every other case, including a local corosync that does not run.
+std::optional<std::string> quorum_loss(const Strings& nodes);
+
+/// confirm() with that warning, if there is one.
 bool confirm_quorum_loss(const Invocation& invocation, const Strings& nodes);
 
 }  // namespace mainstay::cli

@@ -54,7 +54,8 @@ Json to_json(const Plugin& plugin) {
               {"parameters", Json::array()},
               {"actions", Json::array()},
               {"translations", Json::array()},
-              {"types", plugin.types}};
+              {"types", plugin.types},
+              {"types_failure", plugin.types_failure}};
   for (const agent::ParameterInfo& parameter : plugin.info.parameters) {
     out["parameters"].push_back(to_json(parameter));
   }
@@ -127,6 +128,7 @@ Plugin plugin_of(const std::string& file, const Json& map) {
                                         .longdesc = item.at("longdesc").get<std::string>()});
   }
   plugin.types = map.at("types").get<std::vector<std::string>>();
+  plugin.types_failure = map.value("types_failure", "");
   return plugin;
 }
 

@@ -2,6 +2,7 @@
 #include "core/executor/host/inventory.h"
 
 #include <algorithm>
+#include <array>
 #include <filesystem>
 #include <set>
 
@@ -21,6 +22,7 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr std::chrono::milliseconds kInspectTimeout{5'000};
+constexpr std::chrono::milliseconds kListTimeout{30'000};
 constexpr std::size_t kMaxPlugins = 1'000;
 
 std::string name_of(const agent::AgentInfo& info) {
@@ -52,7 +54,7 @@ Result<Plugin> look_at(const Places& places, const std::string& file, bool with_
     process.arguments.emplace_back("--types");
   }
   process.environment = ocf::inheritable_environment();
-  process.timeout = kInspectTimeout;
+  process.timeout = with_types ? kListTimeout : kInspectTimeout;
   process.max_output = std::size_t{4} << 20U;
   const Result<ProcessResult> end = run_process(process);
   if (!end) {
@@ -72,6 +74,22 @@ Result<Plugin> look_at(const Places& places, const std::string& file, bool with_
   return parse_inspection(file, end->output);
 }
 
+void add_types(Plugin& plugin, const agent::abi::Plugin& table) {
+  const auto found = [](void* context, const char* type) {
+    static_cast<std::vector<std::string>*>(context)->emplace_back(type);
+  };
+  if (table.try_list_types != nullptr) {
+    std::array<char, 512> reason{};
+    agent::abi::ActionOutput output{sizeof output, 0, reason.data(), reason.size()};
+    table.try_list_types(&plugin.types, found, &output);
+    if (output.exit_code != 0) {
+      plugin.types_failure = "class '" + plugin.info.standard + "': " + reason.data();
+    }
+  } else if (table.list_types != nullptr) {
+    table.list_types(&plugin.types, found);
+  }
+}
+
 }  // namespace
 
 std::string inspect(const std::string& file, bool with_types) {
@@ -80,10 +98,8 @@ std::string inspect(const std::string& file, bool with_types) {
     return render_inspection(library.error());
   }
   Plugin plugin{file, agent::describe(library->table()), {}};
-  if (with_types && library->table().list_types != nullptr) {
-    library->table().list_types(&plugin.types, [](void* context, const char* type) {
-      static_cast<std::vector<std::string>*>(context)->emplace_back(type);
-    });
+  if (with_types) {
+    add_types(plugin, library->table());
   }
   return render_inspection(plugin);
 }
@@ -109,13 +125,15 @@ Result<Inventory> take_inventory(const Places& places, bool with_types) {
   return inventory;
 }
 
-Result<std::vector<std::string>> list_agents(const Places& places) {
+Result<AgentNames> list_agents(const Places& places) {
+  std::string failure;
   std::set<std::string> names;
   const Result<Inventory> inventory = take_inventory(places, true);
   if (!inventory) {
     return inventory.error();
   }
   for (const Plugin& plugin : inventory->plugins) {
+    failure = failure.empty() ? plugin.types_failure : failure;
     if (plugin.info.type != "*") {
       names.insert(name_of(plugin.info));
     }
@@ -135,7 +153,7 @@ Result<std::vector<std::string>> list_agents(const Places& places) {
   for (const std::string& type : ocf::list_fence_agents(places.ocf)) {
     names.insert(model::AgentName{"stonith", "", type}.text());
   }
-  return std::vector<std::string>(names.begin(), names.end());
+  return AgentNames{{names.begin(), names.end()}, failure};
 }
 
 namespace {

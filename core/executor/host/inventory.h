@@ -22,6 +22,7 @@ struct Plugin {
   std::string file;
   agent::AgentInfo info;
   std::vector<std::string> types;  ///< of a plugin for a whole class, if asked for
+  std::string types_failure = {};  ///< why `types` is incomplete
 };
 
 struct BadPlugin {
@@ -45,8 +46,12 @@ Result<Inventory> take_inventory(const Places& places, bool with_types);
 /// The JSON of --catalog.
 std::string render_catalog(const Inventory& inventory);
 
-/// Names of all agents, sorted.
-Result<std::vector<std::string>> list_agents(const Places& places);
+struct AgentNames {
+  std::vector<std::string> names;  ///< sorted
+  std::string failure;             ///< why the types of a class are missing
+};
+
+Result<AgentNames> list_agents(const Places& places);
 
 /// The native agent's description with the parameters that only the script knows behind its own
 /// (they select the script); the script's where there is no native one. `script_only` passes over

@@ -141,14 +141,14 @@ int print_catalog(const Places& places) {
 }
 
 int print_list(const Places& places) {
-  const Result<std::vector<std::string>> names = list_agents(places);
-  if (!names) {
-    return complain(names.error());
+  const Result<AgentNames> listed = list_agents(places);
+  if (!listed) {
+    return complain(listed.error());
   }
-  for (const std::string& name : *names) {
+  for (const std::string& name : listed->names) {
     std::cout << name << '\n';
   }
-  return 0;
+  return listed->failure.empty() ? 0 : complain(fail(Errc::unavailable, listed->failure));
 }
 
 int print_description(const Places& places, const Options& options) {

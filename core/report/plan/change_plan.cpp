@@ -31,19 +31,24 @@ Strings fencing_risks(const cib::Document& cib, const model::ClusterState& state
 }  // namespace
 
 Result<ChangePlan> plan_change(const cib::Document& cib, const cib_edit::CibChange& change,
-                               LocalTime now) {
+                               LocalTime now, const Assumptions& events) {
   cib::Document changed = cib;
   if (const Status applied = changed.apply(change.edits, {}, now.utc); !applied) {
     return applied.error();
   }
+  pugi::xml_document copy;
+  const pugi::xml_node root = copy.append_copy(changed.root());
+  if (const Status assumed = assume(root, events); !assumed) {
+    return assumed.error();
+  }
   const auto before = scheduler::read_cluster_state(cib.root(), now);
-  const auto after = scheduler::read_cluster_state(changed.root(), now);
+  const auto after = scheduler::read_cluster_state(root, now);
   if (!before || !after) {
     return before ? after.error() : before.error();
   }
   scheduler::PlacementTrace trace;
   model::TransitionGraph graph = scheduler::schedule_possible(*after, &trace);
-  Strings all_warnings = apply_fencing_forecast(graph, changed.root(), *after);
+  Strings all_warnings = apply_fencing_forecast(graph, root, *after);
   Strings warnings = cib_edit::as_sentences(change.warnings);
   const Strings known_risks = fencing_risks(cib, *before);
   for (const std::string& risk : fencing_risks(changed, *after)) {
@@ -74,7 +79,7 @@ Result<ChangePlan> plan_change(const cib::Document& cib, const cib_edit::CibChan
                            {"sentences", sentences},
                            {"actions", actions},
                            {"warnings", all_warnings}});
-  plan.text = plan_text(*before, changed.root(), now).value_or("");
+  plan.text = plan_text(*before, root, now).value_or("");
   for (const std::string& warning : warnings) {  // plan_text() has those of the forecast.
     plan.text += "Warning: " + warning + "\n";
   }

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "core/cib_edit/cib_change.h"
+#include "core/report/plan/what_if.h"
 
 namespace mainstay::report {
 
@@ -15,8 +16,9 @@ struct ChangePlan {
   std::string json;
 };
 
+/// `events` are the effects of the command that are not changes of the configuration.
 Result<ChangePlan> plan_change(const cib::Document& cib, const cib_edit::CibChange& change,
-                               LocalTime now);
+                               LocalTime now, const Assumptions& events = {});
 
 /// "0.42" of 0.42.7: the status does not count.
 std::string configuration_version(const cib::Document& cib);

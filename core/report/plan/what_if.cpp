@@ -79,6 +79,19 @@ Status assume_down(pugi::xml_node cib, const std::string& name) {
   return Done{};
 }
 
+/// The scheduler reads requests to shut down or fence a node from its transient attributes.
+Status assume_request(pugi::xml_node cib, const std::string& name, const char* request) {
+  if (!node_named(cib, name)) {
+    return cib_edit::no_such_node(name);
+  }
+  auto state = state_of(cib, name);
+  if (!state) {
+    return state.error();
+  }
+  set_pair(child(child(*state, "transient_attributes"), "instance_attributes"), request, "1");
+  return Done{};
+}
+
 /// The interval of the resource's recurring monitor, in milliseconds; 0: it has none.
 std::string monitor_interval(pugi::xml_node history) {
   for (const pugi::xml_node op : history.children("lrm_rsc_op")) {
@@ -188,7 +201,12 @@ Status assume(pugi::xml_node cib, const Assumptions& assumptions) {
       }
     }
   }
-  return Done{};
+  for (const std::string& node : assumptions.stopped) {
+    if (Status done = assume_request(cib, node, "shutdown"); !done) {
+      return done;
+    }
+  }
+  return assumptions.fenced.empty() ? Done{} : assume_request(cib, assumptions.fenced, "terminate");
 }
 
 Result<std::string> plan_text(const model::ClusterState& before, pugi::xml_node cib,

@@ -25,6 +25,8 @@ struct Assumptions {
   std::string node_down{};  ///< a node is lost
   std::string failure{};    ///< RESOURCE@NODE[=EXIT CODE]: a monitor fails
   std::string quorum{};     ///< "yes" or "no"
+  std::string fenced{};     ///< an administrator requests the fencing of a node
+  Words stopped{};          ///< the cluster is stopped on these nodes
 };
 
 /// Changes `cib` (a copy) as assumed. Errors name what does not exist, or what is no value.

@@ -135,6 +135,7 @@ TEST_F(Operator, GivesAndTakesATicket) {
 
 TEST_F(Operator, RestartsAResource) {
   type(dummy("D1"));
+  EXPECT_THAT(type("--plan resource restart D1"), HasSubstr("then start again"));
   EXPECT_THAT(type("resource restart D1"), HasSubstr("D1 successfully restarted"));
   EXPECT_THAT(type("status"), HasSubstr("D1\t(ocf:heartbeat:Dummy):\t Started node1"));
   EXPECT_THAT(type("cib"), Not(HasSubstr("target-role")));

@@ -272,9 +272,10 @@ TEST(Commands, SupportADryRunForTheseEffects) {
   Strings paths;
   add_effectful(commands(), "", &Handler::supports_dry_run, paths);
   std::ranges::sort(paths);
-  EXPECT_EQ(paths, (Strings{"resource create", "resource delete", "resource master",
-                            "resource move", "resource promotable", "resource update",
-                            "stonith create", "stonith delete", "stonith update"}));
+  EXPECT_EQ(paths,
+            (Strings{"cluster stop", "resource create", "resource delete", "resource master",
+                     "resource move", "resource promotable", "resource restart", "resource update",
+                     "stonith create", "stonith delete", "stonith fence", "stonith update"}));
 }
 
 TEST(Commands, HaveNamesOfTheirOwn) {

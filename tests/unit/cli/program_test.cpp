@@ -15,6 +15,23 @@ namespace {
 class Program : public testing::Test {
  protected:
   void SetUp() override { ASSERT_TRUE(write_file(file_, cib_edit::two_nodes().text())); }
+
+  /// Web runs on node2.
+  void use_running_cluster() {
+    const test::Element web = test::primitive("Web");
+    const test::Element bmc = test::primitive("bmc", "stonith:fence_ipmilan");
+    const test::Cib cib{
+        .epoch = 1,
+        .quorate = true,
+        .nodes = test::nodes(2),
+        .resources = {web, bmc},
+        .status = {test::node_state(1)
+                       .history(web, {{.task = "monitor", .rc = 7, .expected_rc = 7}})
+                       .history(bmc, {{.task = "start"}}),
+                   test::node_state(2).history(web, {{.task = "start"}})}};
+    ASSERT_TRUE(write_file(file_, cib.xml()));
+  }
+
   void TearDown() override { std::filesystem::remove(file_); }
 
   int run(Strings arguments) {
@@ -53,6 +70,20 @@ TEST_F(Program, SuggestsACommandAndPointsToTheHelp) {
             "usage.");
 }
 
+TEST_F(Program, SuggestsAResourceAfterTheErrorOfPcs) {
+  use_running_cluster();
+  EXPECT_EQ(run({"resource", "disable", "web"}), kFailed);
+  ASSERT_TRUE(output.report.error);
+  EXPECT_EQ(output.report.error->context,
+            "bundle/clone/group/resource/tag 'web' does not exist\nDid you mean 'Web'?");
+}
+
+TEST_F(Program, SuggestsANode) {
+  EXPECT_EQ(run({"node", "standby", "nod2"}), kFailed);
+  ASSERT_TRUE(output.report.error);
+  EXPECT_THAT(output.report.error->context, testing::EndsWith("\nDid you mean 'node2'?"));
+}
+
 TEST_F(Program, PrintsTheHelpOfAnAlias) {
   EXPECT_EQ(run({"resource", "remove", "--help"}), kDone);
   EXPECT_THAT(output.text, testing::StartsWith("Usage: mainstay resource delete "));
@@ -62,6 +93,26 @@ TEST_F(Program, AcceptsTheDryRunOptionAfterTheCommand) {
   ASSERT_EQ(run({"node", "standby", "node2", "--plan"}), kDone);
   ASSERT_EQ(run({"cluster", "cib", "scope=nodes"}), kDone);
   EXPECT_THAT(output.text, testing::Not(testing::HasSubstr(R"(name="standby")")));
+}
+
+TEST_F(Program, PlansTheFencingOfANode) {
+  use_running_cluster();
+  ASSERT_EQ(run({"--plan", "stonith", "fence", "node2"}), kDone);
+  EXPECT_THAT(output.text, testing::ContainsRegex("node2 .*fenced"));
+  EXPECT_THAT(output.text, testing::ContainsRegex("Web .*node1"));
+  EXPECT_EQ(run({"--plan", "stonith", "fence", "node9"}), kFailed);
+}
+
+TEST_F(Program, DoesNotFenceIfThePlanHasChanged) {
+  use_running_cluster();
+  EXPECT_EQ(run({"--if-plan=other", "stonith", "fence", "node2"}), 4);
+}
+
+TEST_F(Program, PlansTheStopOfANode) {
+  use_running_cluster();
+  ASSERT_EQ(run({"--plan", "cluster", "stop", "node2"}), kDone);
+  EXPECT_THAT(output.text, testing::ContainsRegex("Web .*node1"));
+  EXPECT_THAT(output.text, testing::Not(testing::HasSubstr("fenced")));
 }
 
 TEST_F(Program, ReportsAUsageError) {

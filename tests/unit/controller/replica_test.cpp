@@ -55,5 +55,30 @@ TEST(Replica, KnowsNoKeysBesideAnEarlierRelease) {
   EXPECT_FALSE(replica.apply(creation("A", "key"), {}));  // as that one does
 }
 
+// Members of different releases compare digests of the replica, which include these two texts.
+TEST(Replica, RecordsALostOperationWithTheTextOfEarlierReleases) {
+  Replica replica = at_level(kLevel);
+  ASSERT_TRUE(replica.apply(creation("A", ""), {}));
+  OrderedAction start;
+  start.key = "1:1:0:dc";
+  start.node = "node1";
+  start.resource = "A";
+  start.task = "start";
+  start.agent = {"ocf", "p", "T"};
+  replica.apply(RunActions{{start}}, {});
+  replica.apply(OperationLost{start.key}, {});
+  EXPECT_NE(replica.document().text().find(R"(exit-reason="no answer from node1")"),
+            std::string::npos);
+}
+
+TEST(Replica, RecordsALostFencingExecutorWithTheTextOfEarlierReleases) {
+  Replica replica = at_level(kLevel);
+  replica.apply(FenceAsked{"id", "node2", "reboot", "client", "node1"});
+  ASSERT_TRUE(replica.apply(
+      FenceStep{"id", 0, {.device = "bmc", .action = "reboot", .executor = "node1"}}));
+  replica.depart({1});
+  EXPECT_EQ(replica.fencings().at("node2").attempts.at(0).reason, "node1 was lost meanwhile");
+}
+
 }  // namespace
 }  // namespace mainstay::controller
