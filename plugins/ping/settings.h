@@ -23,9 +23,6 @@ struct Settings {
   std::chrono::milliseconds dampening{5000};
 };
 
-/// "5s", "500ms", "2min", "1h"; a bare number is seconds.
-std::optional<std::chrono::milliseconds> read_interval(std::string_view text);
-
 /// Settings, or a decline of what only the script understands.
 std::variant<Settings, agent::ActionResult> read_settings(const agent::ActionContext& context);
 

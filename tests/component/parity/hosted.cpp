@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include <filesystem>
+#include <utility>
 
 namespace mainstay::parity {
 namespace {
@@ -39,6 +40,16 @@ HostedResource::HostedResource(const std::string& plugin_file, agent::AgentCall 
   executor_->on_attribute([sink = std::move(attributes)](const model::AttributeUpdate& update) {
     sink(update.name, update.value, update.dampening);
   });
+  executor_->on_change([this](const std::string&) { has_changed_ = true; });
+}
+
+bool HostedResource::await_change() {
+  const auto deadline = std::chrono::steady_clock::now() + call_.timeout;
+  while (!has_changed_ && std::chrono::steady_clock::now() < deadline) {
+    reactor_.restart();
+    reactor_.run_one_until(deadline);
+  }
+  return std::exchange(has_changed_, false);
 }
 
 int HostedResource::code(const std::string& action, int check_level) {

@@ -25,6 +25,8 @@ class HostedResource {
   /// "probe" is a monitor that does not recur. The exit code; declined if the agent leaves it to
   /// the script, kTimedOut if it was not done in time.
   int code(const std::string& action, int check_level);
+  /// Waits until the agent's watch has reported a change since the last call. False: timed out.
+  bool await_change();
 
  private:
   agent::AgentCall call_;
@@ -32,6 +34,7 @@ class HostedResource {
   executor::TimerService timers_{reactor_};
   std::optional<executor::AgentExecutor> executor_;
   std::uint64_t last_ = 0;
+  bool has_changed_ = false;
 };
 
 }  // namespace mainstay::parity

@@ -16,6 +16,7 @@
 #include <ostream>
 
 #include "core/base/format.h"
+#include "core/base/own_program.h"
 #include "ocf-compat/shell_agent.h"
 #include "tests/component/parity/hosted.h"
 #include "tests/unit/plugins/plugin_file.h"
@@ -97,7 +98,12 @@ Act native_side(const Agent& agent, const Case& one) {
           std::filesystem::remove(file);
         }
       });
-  return [resource](const Step& step) { return resource->code(step.action, step.check_level); };
+  return [resource](const Step& step) {
+    if (step.action == "event") {
+      return resource->await_change() ? 0 : kTimedOut;
+    }
+    return resource->code(step.action, step.check_level);
+  };
 }
 
 ocf::Installation installation() {
@@ -108,6 +114,9 @@ ocf::Installation installation() {
 
 Act script_side(const Agent& agent, const Case& one) {
   return [call = call_of(agent, one)](const Step& step) {
+    if (step.action == "event") {
+      return 0;
+    }
     agent::AgentCall wanted = call;
     wanted.action = step.action == "probe" ? "monitor" : step.action;
     wanted.interval = std::chrono::seconds(step.action == "monitor" ? 10 : 0);
@@ -202,7 +211,7 @@ bool has_filesystem(const std::string& fstype) {
 }
 
 void build_attribute_tools() {
-  std::ofstream("/run/set-attribute") << R"(#!/bin/sh
+  std::ofstream("/run/set-attribute") << R"sh(#!/bin/sh
 name=master-$OCF_RESOURCE_INSTANCE
 while [ $# -gt 0 ]; do
   case $1 in
@@ -210,16 +219,29 @@ while [ $# -gt 0 ]; do
     -v | -B | -U) value=$2; shift ;;
     -d) shift ;;
     -D) deleted=yes ;;
+    -Q) query=yes ;;
   esac
   shift
 done
+if [ -n "$query" ]; then
+  [ -f "/run/attributes/$name" ] || exit 105
+  exec printf 'name="%s" host="node1" value="%s"\n' "$name" "$(cat "/run/attributes/$name")"
+fi
 if [ -n "$deleted" ]; then rm -f "/run/attributes/$name"; else echo "$value" >"/run/attributes/$name"; fi
-)";
+)sh";
   shell("chmod 755 /run/set-attribute");
-  for (const std::string tool : {"/usr/sbin/attrd_updater", "/usr/sbin/crm_attribute"}) {
-    if (std::filesystem::exists(tool)) {
-      shell(formatted("mount --bind /run/set-attribute {}", tool));
-    }
+  replace_cluster_tool("attrd_updater", "/run/set-attribute");
+  replace_cluster_tool("crm_attribute", "/run/set-attribute");
+}
+
+void replace_cluster_tool(const std::string& name, const std::string& program) {
+  if (std::filesystem::exists("/usr/sbin/" + name)) {
+    shell(formatted("mount --bind {} /usr/sbin/{}", program, name));
+  }
+  // The build's tools are links to one program, so a mount on one of them would replace all.
+  if (const std::string own = tools_directory(); !own.empty()) {
+    shell(formatted("mkdir -p /run/tools && ln -s {} /run/tools/{} && mount --bind /run/tools '{}'",
+                    program, name, own));
   }
 }
 

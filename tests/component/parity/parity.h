@@ -22,7 +22,8 @@ using Parameters = std::map<std::string, std::string>;
 /// What happens, in order: OCF actions, "probe" (a monitor that does not recur), "monitor@20" (of a
 /// depth), "other:stop" (by the script in the native agent's story, and the other way round),
 /// "left:stop" or "left:other:stop" (if it is the native agent's turn it must decline, and the
-/// script has it), and "!command" for what a shell does to the surroundings.
+/// script has it), "event" (the native agent's watch must report a change), and "!command" for
+/// what a shell does to the surroundings.
 using Story = std::vector<std::string>;
 
 /// An agent that exists twice.
@@ -89,6 +90,8 @@ void build_network();
 /// In place of the commands by which scripts set attributes of their node: there is no cluster
 /// here. Natively set ones go to the same place, a file each in /run/attributes.
 void build_attribute_tools();
+/// Makes scripts and native agents run `program` instead of one of Pacemaker's command-line tools.
+void replace_cluster_tool(const std::string& name, const std::string& program);
 /// `ip -j addr`, without what only time tells and the interfaces' own link-local addresses.
 nlohmann::json addresses();
 

@@ -4,13 +4,14 @@
 
 #include "plugins/ping/echo.h"
 #include "plugins/ping/settings.h"
+#include "plugins/shared/pseudo/numbers.h"
 #include "tests/unit/plugins/action_call.h"
 
 namespace {
 
 using mainstay::ping::encode_request;
 using mainstay::ping::is_reply;
-using mainstay::ping::read_interval;
+using mainstay::pseudo::read_interval;
 using std::chrono::milliseconds;
 
 TEST(Echo, RequestsCarryARightChecksum) {

@@ -1,0 +1,201 @@
+// SPDX-License-Identifier: Apache-2.0
+// ocf:pacemaker:ClusterMon: runs crm_mon as a daemon that writes the status to an HTML file.
+#include <paths.h>
+#include <poll.h>
+#include <pwd.h>
+#include <sys/syscall.h>
+
+#include <array>
+#include <charconv>
+#include <csignal>
+#include <string>
+
+#include "core/agent/mainstay_agent.h"
+#include "core/base/read_file.h"
+#include "core/base/shell_quote.h"
+#include "core/base/unique_fd.h"
+#include "plugins/shared/process/cluster_tool.h"
+#include "plugins/shared/process/program.h"
+#include "plugins/shared/pseudo/steps.h"
+
+namespace mainstay::clustermon {
+namespace {
+
+using agent::ActionContext;
+using agent::ActionResult;
+using agent::OcfExitCode;
+using Clock = ActionContext::Clock;
+
+constexpr auto kParameters = std::to_array<agent::Parameter>({
+    {.name = "user",
+     .shortdesc = "User",
+     .longdesc = "The user that runs crm_mon.",
+     .default_value = "root"},
+    {.name = "update",
+     .shortdesc = "Update interval",
+     .longdesc = "The time between updates of the file, in milliseconds. A value below 1000 is in "
+                 "seconds.",
+     .default_value = "15000",
+     .type = agent::ParameterType::integer},
+    {.name = "extra_options",
+     .shortdesc = "Options for crm_mon",
+     .longdesc = "Additional command-line options for crm_mon, in shell syntax.",
+     .default_value = ""},
+    {.name = "pidfile",
+     .shortdesc = "PID file",
+     .longdesc = "The PID file of crm_mon. The default is ClusterMon_RESOURCE.pid in /tmp.",
+     .unique = true},
+    {.name = "htmlfile",
+     .shortdesc = "HTML file",
+     .longdesc = "The file that crm_mon writes. The default is ClusterMon_RESOURCE.html in /tmp.",
+     .unique = true},
+});
+
+constexpr auto kActions = std::to_array<agent::Action>({
+    {.name = "start"},
+    {.name = "stop"},
+    {.name = "monitor", .interval_ms = 10'000},
+    {.name = "meta-data", .timeout_ms = 5'000},
+    {.name = "validate-all", .timeout_ms = 30'000},
+});
+
+// The capabilities are not restricted, because the PAM modules of su can require any of them.
+constexpr agent::Description kDescription{
+    .provider = "pacemaker",
+    .type = "ClusterMon",
+    .version = "1.2",
+    .shortdesc = "Cluster status in an HTML file",
+    .longdesc =
+        "Runs crm_mon as a daemon that periodically writes the cluster status to an HTML "
+        "file.",
+    .parameters = kParameters,
+    .actions = kActions,
+    .leaves_processes = true,
+};
+
+constexpr std::size_t kMaxFile = 64 * 1024;
+
+std::string file_of(const ActionContext& context, const char* parameter, const char* extension) {
+  return pseudo::parameter_or(
+      context, parameter, _PATH_TMP "ClusterMon_" + std::string(context.resource_id()) + extension);
+}
+
+pseudo::StateFile pid_file(const ActionContext& context) {
+  return pseudo::StateFile(file_of(context, "pidfile", ".pid"));
+}
+
+/// Leaves time to report a failure before the agent host is killed.
+Clock::time_point own_deadline(const ActionContext& context) {
+  return context.deadline() - context.timeout() / 10;
+}
+
+/// 0 if the text does not begin with a number.
+int leading_number(const std::string& text) {
+  int number = 0;
+  std::from_chars(text.data(), text.data() + text.size(), number);
+  return number;
+}
+
+/// 0 if the parameter is invalid.
+int update_seconds(const ActionContext& context) {
+  const std::string text = pseudo::parameter_or(context, "update", "15000");
+  const bool is_number = text.find_first_not_of("0123456789") == std::string::npos;
+  const int update = is_number ? leading_number(text) : 0;
+  return update < 1000 ? update : update / 1000;
+}
+
+/// A pidfd of the resource's crm_mon; -1 if it is not running. The PID file alone is not trusted:
+/// it can be stale, and any user can create it in /tmp.
+UniqueFd find_daemon(const ActionContext& context) {
+  const pseudo::StateFile file = pid_file(context);
+  const int pid = file.exists() ? leading_number(read_file(file.path(), kMaxFile).value_or("")) : 0;
+  UniqueFd daemon(static_cast<int>(::syscall(SYS_pidfd_open, pid, 0)));
+  const std::string command =
+      read_file("/proc/" + std::to_string(pid) + "/cmdline", kMaxFile).value_or("");
+  const std::size_t program = command.find(std::string("crm_mon") + '\0');
+  const bool is_ours = command.find(file.path() + '\0', program) != std::string::npos;
+  return is_ours ? std::move(daemon) : UniqueFd();
+}
+
+std::vector<std::string> start_command(const ActionContext& context) {
+  const std::string line =
+      shell_quote(process::cluster_tool(context, "crm_mon")) + " -d -p " +
+      shell_quote(pid_file(context).path()) + " -i " + std::to_string(update_seconds(context)) +
+      " " + std::string(context.parameter("extra_options")) +
+      " --output-as=html --output-to=" + shell_quote(file_of(context, "htmlfile", ".html"));
+  const std::string user(context.configured("user").value_or(""));
+  if (user.empty()) {
+    return {"sh", "-c", line};
+  }
+  return {"su", "--login", "--command", line, "--", user};
+}
+
+bool user_exists(const std::string& name) {
+  passwd entry{};
+  passwd* found = nullptr;
+  std::array<char, 16384> text{};
+  ::getpwnam_r(name.c_str(), &entry, text.data(), text.size(), &found);
+  return found != nullptr;
+}
+
+class ClusterMonAgent final : public agent::ResourceAgent {
+ public:
+  ActionResult start(const ActionContext& context) override {
+    constexpr int kPollMilliseconds = 10;
+    if (find_daemon(context)) {
+      return ActionResult::ok();
+    }
+    if (ActionResult checked = validate_all(context); checked.code != OcfExitCode::success) {
+      return checked;
+    }
+    const auto end = process::run_program(start_command(context), own_deadline(context));
+    if (!end || end->code != 0) {
+      return ActionResult::failed("cannot start crm_mon: " +
+                                  (end ? end->error : end.error().context));
+    }
+    // crm_mon writes its PID file after it has detached, and it has no readiness notification.
+    while (!find_daemon(context)) {
+      if (Clock::now() >= own_deadline(context)) {
+        return ActionResult::failed("crm_mon did not write its PID file " +
+                                    pid_file(context).path());
+      }
+      ::poll(nullptr, 0, kPollMilliseconds);
+    }
+    return ActionResult::ok();
+  }
+
+  ActionResult stop(const ActionContext& context) override {
+    if (const UniqueFd daemon = find_daemon(context)) {
+      ::syscall(SYS_pidfd_send_signal, daemon.get(), SIGKILL, nullptr, 0);
+      pollfd exited{.fd = daemon.get(), .events = POLLIN, .revents = 0};
+      while (::poll(&exited, 1, 100) <= 0) {
+        if (Clock::now() >= own_deadline(context)) {
+          return ActionResult::failed("crm_mon is still running after SIGKILL");
+        }
+      }
+    }
+    // A PID file that remains is harmless, but a failed stop would fence the node.
+    static_cast<void>(pid_file(context).remove());
+    return ActionResult::ok();
+  }
+
+  ActionResult monitor(const ActionContext& context) override {
+    return find_daemon(context) ? ActionResult::ok() : ActionResult::not_running();
+  }
+
+  ActionResult validate_all(const ActionContext& context) override {
+    if (update_seconds(context) == 0) {
+      return {OcfExitCode::err_args, "update must be a positive integer"};
+    }
+    const std::string user = pseudo::parameter_or(context, "user", "root");
+    if (context.check_level() == 10 && !user_exists(user)) {
+      return {OcfExitCode::err_args, "user " + user + " does not exist"};
+    }
+    return ActionResult::ok();
+  }
+};
+
+}  // namespace
+}  // namespace mainstay::clustermon
+
+MAINSTAY_AGENT_PLUGIN(mainstay::clustermon::ClusterMonAgent, mainstay::clustermon::kDescription)

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "plugins/shared/pseudo/numbers.h"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <utility>
+
+namespace mainstay::pseudo {
+
+std::optional<long> read_number(std::string_view text) {
+  long value = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
+  const bool whole = error == std::errc() && end == text.data() + text.size();
+  constexpr long kMost = 1'000'000;  // a score; products of two fit
+  return whole && value >= -kMost && value <= kMost ? std::optional(value) : std::nullopt;
+}
+
+std::optional<std::chrono::milliseconds> read_interval(std::string_view text) {
+  constexpr std::array<std::pair<std::string_view, long>, 8> kUnits = {{{"", 1000},
+                                                                        {"s", 1000},
+                                                                        {"sec", 1000},
+                                                                        {"ms", 1},
+                                                                        {"msec", 1},
+                                                                        {"m", 60'000},
+                                                                        {"min", 60'000},
+                                                                        {"h", 3'600'000}}};
+  const std::size_t digits = std::min(text.find_first_not_of("0123456789"), text.size());
+  const auto number = read_number(text.substr(0, digits));
+  for (const auto& [unit, length] : kUnits) {
+    if (number && text.substr(digits) == unit) {
+      return std::chrono::milliseconds(*number * length);
+    }
+  }
+  return std::nullopt;
+}
+
+}  // namespace mainstay::pseudo
