@@ -41,6 +41,9 @@ bool concerns(const Interest& interest, const Change& change) {
            route->route.table == interest.route->table;
   }
   if (const auto* link = std::get_if<LinkChange>(&change)) {
+    if (!interest.link_name.empty() && interest.link_name == link->link.name) {
+      return true;
+    }
     return interest.link == link->link.index &&
            (link->gone || (interest.check_link_status && is_down(link->link)));
   }

@@ -30,6 +30,7 @@ struct Interest {
   std::optional<RoutePlace> route = {};
   std::optional<int> link = {};    ///< that it goes away
   bool check_link_status = false;  ///< and that it goes down
+  std::string link_name = {};      ///< any change of the link with this name, even a new one
 };
 
 /// Whether a change may matter. Pure. True for everybody when something was missed.

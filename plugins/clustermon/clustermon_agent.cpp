@@ -73,7 +73,7 @@ constexpr agent::Description kDescription{
     .leaves_processes = true,
 };
 
-constexpr std::size_t kMaxFile = 64 * 1024;
+constexpr std::size_t kMaxFile = 65'536;
 
 std::string file_of(const ActionContext& context, const char* parameter, const char* extension) {
   return pseudo::parameter_or(

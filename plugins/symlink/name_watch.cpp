@@ -34,8 +34,8 @@ struct Inotify {
   /// The listener is called again if more events are queued.
   void receive() {
     std::array<char, 4096> buffer{};
-    const std::lock_guard lock(mutex);
     const ssize_t size = ::read(descriptor.get(), buffer.data(), buffer.size());
+    const std::lock_guard lock(mutex);
     for (const char* next = buffer.data(); next - buffer.data() < size;) {
       inotify_event event{};
       std::memcpy(&event, next, sizeof event);
