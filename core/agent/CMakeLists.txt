@@ -8,11 +8,13 @@ target_include_directories(mainstay_agent_header INTERFACE
 mainstay_library(agent SOURCES agent_call.cpp agent_info.cpp fence_call.cpp metadata_xml.cpp
   DEPENDS mainstay_base mainstay_agent_header)
 # Plugins outside of the tree say <mainstay/agent.h>.
-foreach(header agent agent_watch)
+foreach(header agent agent_abi agent_attributes agent_c agent_descriptor agent_process agent_program agent_readiness agent_service
+               agent_tools agent_values agent_watch)
   file(READ mainstay_${header}.h text)
   string(REGEX REPLACE "\"core/agent/mainstay_(agent[a-z_]*.h)\"" "<mainstay/\\1>" text "${text}")
   file(CONFIGURE OUTPUT ${header}.h CONTENT "${text}" @ONLY)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS mainstay_${header}.h)
+  install(FILES ${CMAKE_CURRENT_BINARY_DIR}/${header}.h DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/mainstay COMPONENT development)
 endforeach()
 
 # Component `development`: what libmainstay-dev and mainstay-devel consist of.
@@ -28,6 +30,3 @@ install(EXPORT mainstay NAMESPACE mainstay:: FILE mainstayTargets.cmake DESTINAT
 install(FILES ${CMAKE_CURRENT_BINARY_DIR}/mainstayConfig.cmake ${CMAKE_CURRENT_BINARY_DIR}/mainstayConfigVersion.cmake
               ${CMAKE_SOURCE_DIR}/cmake/MainstayAgent.cmake
         DESTINATION ${package_dir} COMPONENT development)
-install(FILES ${CMAKE_CURRENT_BINARY_DIR}/agent.h ${CMAKE_CURRENT_BINARY_DIR}/agent_watch.h
-        DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/mainstay COMPONENT development)
-install(FILES mainstay_agent_abi.h DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/mainstay RENAME agent_abi.h COMPONENT development)

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // How to write a resource agent for mainstay. This one header is all that a plugin needs.
+// <mainstay/agent_tools.h> adds helpers for programs, services, parameters and node attributes.
 //
 // A plugin is a shared object that exports one symbol, `mainstay_agent_plugin`: a constant table of
 // plain data and function pointers (namespace abi), whose first field is the ABI version. Authors
@@ -31,6 +32,7 @@
 #include <memory>
 #include <optional>
 #include <span>
+#include <stdexcept>
 #include <string>
 #include <string_view>
 #include <type_traits>
@@ -48,6 +50,12 @@ struct ActionResult {
   std::string reason;
 
   static ActionResult ok() { return {}; }
+  /// The result of a monitor that finds the resource running in the promoted role.
+  static ActionResult promoted() { return {OcfExitCode::running_promoted, {}}; }
+  /// The result of a monitor that finds a failure in the promoted role. The cluster demotes first.
+  static ActionResult failed_promoted(std::string why) {
+    return {OcfExitCode::failed_promoted, std::move(why)};
+  }
   static ActionResult not_running(std::string why = {}) {
     return {OcfExitCode::not_running, std::move(why)};
   }
@@ -221,6 +229,9 @@ class ResourceAgent {
   /// Begins to watch the resource. Called before a recurring monitor (the context is its), so that
   /// what changes while it looks is not missed; again when parameters changed or a watch was lost.
   virtual WatchStart watch(const ActionContext&, const Watcher&) { return {}; }
+  /// Runs every action that has no method above. ActionContext::action() is its name. Must return
+  /// unimplemented() for a name that the agent does not define.
+  virtual ActionResult custom_action(const ActionContext&) { return ActionResult::unimplemented(); }
 };
 
 /// The agent as administrators see it. Make it constexpr: all of it ends up in the plugin's
@@ -245,6 +256,11 @@ struct Description {
 };
 
 namespace detail {
+
+/// The typed parameters throw this for an invalid value. The action ends with err_configured.
+struct InvalidParameter : std::runtime_error {
+  using std::runtime_error::runtime_error;
+};
 
 inline void put(abi::ActionOutput* output, OcfExitCode code, std::string_view reason) noexcept {
   output->exit_code = static_cast<std::int32_t>(code);
@@ -282,7 +298,7 @@ inline ActionResult dispatch(ResourceAgent& agent, const ActionContext& context)
       return (agent.*method)(context);
     }
   }
-  return ActionResult::unimplemented();
+  return agent.custom_action(context);
 }
 
 /// Runs `work` and turns whatever it throws into err_generic with a text.
@@ -290,6 +306,8 @@ template <class Work>
 void guarded(abi::ActionOutput* output, Work work) noexcept {
   try {
     work();
+  } catch (const InvalidParameter& error) {
+    put(output, OcfExitCode::err_configured, error.what());
   } catch (const std::exception& error) {
     put(output, OcfExitCode::err_generic, error.what());
   } catch (...) {

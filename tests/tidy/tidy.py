@@ -75,6 +75,7 @@ BANNED = [
      ("core/daemon/", "core/cli/", "core/executor/host/", "core/executor/timer_service", "core/api/server/gate_main.cpp",
       "core/api/session/session_main.cpp", "core/api/transport/connections.cpp", "core/ipc/daemon_client.cpp", "core/metrics/main.cpp",
       "core/base/process.cpp", "core/membership/corosync_main.cpp", "plugins/", "ocf-compat/",
+      "core/agent/mainstay_agent_descriptor.h", "core/agent/mainstay_agent_values.h", "tests/unit/agent/tools_test.cpp",
       "tests/component/", "tests/bench/", "tests/lab/", "tests/unit/plugins/")),
     ("sleeping instead of waiting for an event", r"\b(sleep|usleep|nanosleep|sleep_for|sleep_until)\s*\(",
      # No event exists for a random retry delay, or for a route that returns with its link.
@@ -86,7 +87,9 @@ BANNED = [
     ("threads", r"\bstd::(thread|jthread|async)\b|\bpthread_create\b",
      ("core/executor/host/", "core/api/transport/connections.cpp", "plugins/", "tests/")),
     ("a shell as a helper", r"\b(system|popen)\s*\(", ("tests/",)),
-    ("fork in a large process: posix_spawn", r"(?<![\w.>])v?fork\s*\(", ("tests/",)),
+    ("fork in a large process: posix_spawn", r"(?<![\w.>])v?fork\s*\(",
+     # An agent host is small, and posix_spawn can neither detach a service nor set a parent-death signal.
+     ("core/agent/mainstay_agent_program.h", "core/agent/mainstay_agent_service.h", "tests/")),
     ("using namespace std", r"\busing\s+namespace\s+std\s*;", ()),
     ("raw new", r"(?<!operator )(?<!\()\bnew\s+[A-Za-z_:]", ("core/agent/",)),
     ("raw delete", r"(?<!operator )\bdelete\b\s*(\[\s*\])?\s*[A-Za-z_]", ("core/agent/",)),

@@ -1,0 +1,185 @@
+// SPDX-License-Identifier: Apache-2.0
+// The agent ABI in plain C, installed as <mainstay/agent_c.h>, for plugins in C and for bindgen.
+//
+// A plugin defines the constant `mainstay_agent_plugin`. The structures have the layout of those in
+// <mainstay/agent_abi.h>. They grow only at their end: use MAINSTAY_HAS_FIELD before reading a
+// field that an older agent host may lack. Do not include this header together with
+// <mainstay/agent.h>.
+//
+// Actions of different resources run concurrently on different threads. Actions of one resource
+// never do. The agent host can be terminated at any time, so keep no state in memory.
+#ifndef MAINSTAY_AGENT_C_H
+#define MAINSTAY_AGENT_C_H
+
+// NOLINTBEGIN(modernize-*,readability-identifier-naming): this is C.
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#ifdef __cplusplus
+extern "C" {
+#endif
+
+#define MAINSTAY_ABI_VERSION 1
+
+/// True if the structure that the agent host has passed contains the field.
+#define MAINSTAY_HAS_FIELD(type, pointer, field) \
+  ((pointer)->size >= offsetof(type, field) + sizeof((pointer)->field))
+
+/// The exit codes of the OCF resource agent API 1.1.
+enum mainstay_exit_code {
+  MAINSTAY_DECLINED = -1,  ///< not an OCF code: the script of the same name must run the action
+  MAINSTAY_SUCCESS = 0,
+  MAINSTAY_ERR_GENERIC = 1,
+  MAINSTAY_ERR_ARGS = 2,
+  MAINSTAY_ERR_UNIMPLEMENTED = 3,
+  MAINSTAY_ERR_PERM = 4,
+  MAINSTAY_ERR_INSTALLED = 5,
+  MAINSTAY_ERR_CONFIGURED = 6,
+  MAINSTAY_NOT_RUNNING = 7,
+  MAINSTAY_RUNNING_PROMOTED = 8,
+  MAINSTAY_FAILED_PROMOTED = 9,
+  MAINSTAY_DEGRADED = 190,
+  MAINSTAY_DEGRADED_PROMOTED = 191
+};
+
+enum mainstay_parameter_type {
+  MAINSTAY_TYPE_STRING = 0,
+  MAINSTAY_TYPE_INTEGER = 1,
+  MAINSTAY_TYPE_BOOLEAN = 2,
+  MAINSTAY_TYPE_TIME = 3
+};
+
+enum mainstay_log_severity {
+  MAINSTAY_LOG_ERROR = 3,
+  MAINSTAY_LOG_WARNING = 4,
+  MAINSTAY_LOG_NOTICE = 5,
+  MAINSTAY_LOG_INFO = 6,
+  MAINSTAY_LOG_DEBUG = 7
+};
+
+struct mainstay_parameter {
+  const char* name;
+  const char* shortdesc;
+  const char* longdesc;
+  const char* default_value;  ///< may be NULL; the plugin must apply the default itself
+  const char* replaced_with;  ///< NULL unless the parameter is deprecated
+  int32_t type;               ///< a mainstay_parameter_type
+  bool required;
+  bool unique;
+  bool reloadable;
+};
+
+struct mainstay_action {
+  const char* name;
+  int64_t timeout_ms;
+  int64_t interval_ms;
+  int32_t depth;
+  const char* role;  ///< "Promoted", "Unpromoted" or NULL
+};
+
+struct mainstay_translation {
+  const char* language;
+  const char* parameter;  ///< NULL for the description of the agent
+  const char* shortdesc;
+  const char* longdesc;
+};
+
+struct mainstay_name_value {
+  const char* name;
+  const char* value;
+};
+
+/// The agent host owns this structure. It is valid during the call.
+struct mainstay_action_input {
+  uint32_t size;
+  int32_t probe;  ///< 1 for a monitor that does not recur
+  const char* action;
+  const char* resource;
+  const char* type;
+  const struct mainstay_name_value* parameters;
+  uint64_t parameter_count;
+  const struct mainstay_name_value* meta;  ///< without the prefix CRM_meta_
+  uint64_t meta_count;
+  int64_t timeout_ms;
+  int64_t deadline_ms;  ///< on CLOCK_MONOTONIC
+  int64_t interval_ms;
+  int32_t check_level;
+  int32_t last;                 ///< 1 if the process exits after this action
+  const char* state_directory;  ///< emptied at boot
+  void* host;                   ///< the first argument of the following functions
+  void (*log)(void* host, int32_t severity, const char* message);
+  /// Sets a transient attribute of this node. A NULL value deletes it. The function may be NULL,
+  /// and older agent hosts lack the field.
+  void (*set_attribute)(void* host, const char* name, const char* value, int64_t dampening_ms);
+};
+
+/// The plugin sets the exit code, and may write a NUL-terminated reason of one line.
+struct mainstay_action_output {
+  uint32_t size;
+  int32_t exit_code;  ///< a mainstay_exit_code
+  char* reason;
+  uint64_t reason_capacity;
+};
+
+/// A watch must copy this structure to keep it. Any thread may call its functions.
+struct mainstay_watch_input {
+  uint32_t size;
+  uint32_t reserved;
+  void* watch;  ///< valid until unwatch() returns
+  /// Requests an immediate monitor.
+  void (*changed)(void* watch);
+  /// Reports that the watch no longer works. The agent host replaces it.
+  void (*lost)(void* watch, const char* why);
+  void* loop;
+  /// Calls `ready` on the watching thread while the descriptor is readable. Returns NULL on
+  /// failure.
+  void* (*add_descriptor)(void* loop, int descriptor, void (*ready)(void* context), void* context);
+  void (*remove_descriptor)(void* loop, void* registration);
+};
+
+struct mainstay_plugin {
+  uint32_t abi_version;  ///< MAINSTAY_ABI_VERSION
+  uint32_t size;         ///< sizeof(struct mainstay_plugin)
+  const char* standard;  ///< "ocf"
+  const char* provider;
+  const char* type;
+  const char* version;
+  const char* shortdesc;
+  const char* longdesc;
+  const struct mainstay_parameter* parameters;
+  uint64_t parameter_count;
+  uint64_t parameter_size;  ///< the size of one element
+  const struct mainstay_action* actions;
+  uint64_t action_count;
+  uint64_t action_size;
+  /// Returns the object of one resource, or NULL with a reason in the output.
+  void* (*create)(struct mainstay_action_output*);
+  void (*destroy)(void* agent);
+  void (*run)(void* agent, const struct mainstay_action_input*, struct mainstay_action_output*);
+  // All following fields may be zero.
+  void (*list_types)(void* context, void (*found)(void* context, const char* type));
+  /// Returns the object of a watch. NULL with MAINSTAY_SUCCESS means that nothing can be watched.
+  void* (*watch)(void* agent, const struct mainstay_action_input*,
+                 const struct mainstay_watch_input*, struct mainstay_action_output*);
+  void (*unwatch)(void* watch);
+  /// The required Linux capabilities, separated by spaces. NULL keeps all capabilities.
+  const char* capabilities;
+  /// With capabilities: 1 if the processes that actions start must outlive the agent host.
+  uint32_t leaves_processes;
+  uint32_t reserved;
+  const struct mainstay_translation* translations;
+  uint64_t translation_count;
+  uint64_t translation_size;
+  void (*try_list_types)(void* context, void (*found)(void* context, const char* type),
+                         struct mainstay_action_output*);
+};
+
+__attribute__((visibility("default"))) extern const struct mainstay_plugin mainstay_agent_plugin;
+
+#ifdef __cplusplus
+}
+#endif
+// NOLINTEND(modernize-*,readability-identifier-naming)
+
+#endif
