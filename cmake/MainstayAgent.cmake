@@ -8,7 +8,7 @@ function(mainstay_add_agent name)
   add_library(${name} MODULE ${ARGN})
   target_link_libraries(${name} PRIVATE mainstay::agent)
   set_target_properties(${name} PROPERTIES
-    PREFIX "" CXX_VISIBILITY_PRESET hidden VISIBILITY_INLINES_HIDDEN ON)
+    PREFIX "" C_VISIBILITY_PRESET hidden CXX_VISIBILITY_PRESET hidden VISIBILITY_INLINES_HIDDEN ON)
   install(TARGETS ${name} LIBRARY DESTINATION ${MAINSTAY_AGENT_DIR})
 endfunction()
 

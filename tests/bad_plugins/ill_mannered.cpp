@@ -50,6 +50,9 @@ class IllMannered final : public mainstay::agent::ResourceAgent {
     if (fault == "unawaited" && ::fork() == 0) {
       ::_exit(0);
     }
+    if (fault != "no_score") {
+      context.set_promotion_score("1");
+    }
     remembered_ = true;
     ::close(::open(state(context).c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0644));
     return ActionResult::ok();

@@ -5,12 +5,15 @@
     agent_conformance_test.py BUILD [UNITTEST ARGUMENTS]"""
 import json
 import os
+import pathlib
 import subprocess
 import sys
 import tempfile
 import unittest
+import unittest.mock
 
 BUILD = None
+
 
 class Agents(unittest.TestCase):
     def run_test(self, *arguments):
@@ -38,6 +41,20 @@ class Agents(unittest.TestCase):
             failed = self.failed(BUILD + "/tests/plugins/watching.so", "file=" + file.name + ".absent")
             self.assertIn("start succeeds", failed)
 
+    def test_agents_for_node_attributes_and_links_pass(self):
+        # The tools that the agents run must not reach a cluster on this machine.
+        with tempfile.TemporaryDirectory() as directory, unittest.mock.patch.dict(os.environ, MAINSTAY_SOCKET=directory + "/none"):
+            for plugin, parameters in (("health-cpu", [f"state={directory}/cpu"]),
+                                       ("health-iowait", [f"state={directory}/iowait"]),
+                                       ("sysinfo", [f"pidfile={directory}/sysinfo"]),
+                                       ("attribute", [f"state={directory}/attribute"]),
+                                       ("ifspeed", ["iface=lo"]),
+                                       ("ethmonitor", ["interface=lo", "link_status_only=true", "repeat_count=1"]),
+                                       ("clustermon", [f"pidfile={directory}/pid", f"htmlfile={directory}/html"]),
+                                       ("symlink", [f"link={directory}/link", "target=/etc/passwd"])):
+                with self.subTest(plugin):
+                    self.assertEqual(self.failed(f"{BUILD}/lib/mainstay/agents/{plugin}.so", *parameters), {})
+
     def test_each_broken_rule_is_found(self):
         self.assertEqual(self.ill_mannered("none"), {})
         for fault, check, detail in (
@@ -45,6 +62,7 @@ class Agents(unittest.TestCase):
                 ("second_stop", "stop succeeds when the resource is already stopped", "(it does not run) instead of 0"),
                 ("forgetful", "monitor reports 'running' after a restart of the agent host", "7 instead of 0"),
                 ("never_promoted", "monitor reports 'promoted' after promote", "0 instead of 8"),
+                ("no_score", "a promotion score is set after start and monitor", "set_promotion_score()"),
                 ("shared", "the second instance is not running while only the first is started", "0 instead of 7"),
                 ("late", "start succeeds", "timed out after 1000 ms"),
                 ("crash", "start succeeds", "signal 11"),
@@ -65,6 +83,16 @@ class Agents(unittest.TestCase):
             self.assertEqual((code, report["native"], report["left_out"]), (0, False, 1), report)
             code, report = self.run_test(*arguments, "second", f"state={folder}/two")
             self.assertEqual((code, report["failed"], report["left_out"]), (0, 0, 0), report)
+
+    def test_a_script_is_tested_by_its_path(self):
+        with tempfile.TemporaryDirectory(suffix=" it's") as folder:
+            subprocess.run([BUILD + "/bin/mainstay", "agent", "new", "mine", "--language", "sh", "--promotable", "--directory", folder],
+                           stdout=subprocess.DEVNULL, check=True)
+            script = pathlib.Path(folder, "agent.sh")
+            script.write_text(script.read_text().replace("crm_attribute --promotion --update 100", "true"))
+            self.assertEqual(list(self.failed(str(script))), ["a promotion score is set after start and monitor"])
+            script.chmod(0o644)
+            self.assertIn("the script is not executable", self.run_test(str(script))[1])
 
     def test_nothing_is_done_to_what_runs_already(self):
         with tempfile.NamedTemporaryFile() as state:

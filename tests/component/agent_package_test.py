@@ -5,6 +5,7 @@
     agent_package_test.py BUILD [UNITTEST ARGUMENTS]     BUILD: the build folder whose installation is tested"""
 import os
 import re
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -40,7 +41,7 @@ class OutsideTheTree(unittest.TestCase):
         build = project + "/build"
         run("cmake", "-S", project, "-B", build, "-DCMAKE_PREFIX_PATH=" + self.prefix,
             "-DMAINSTAY_PROGRAM=" + BUILD + "/bin/mainstay", "-DCMAKE_COMPILE_WARNING_AS_ERROR=ON",
-            "-DCMAKE_INSTALL_PREFIX=" + self.folder.name + "/elsewhere")
+            "-DCMAKE_INSTALL_PREFIX=" + self.folder.name + "/elsewhere", "-DOCF_ROOT=" + self.folder.name + "/ocf")
         run("cmake", "--build", build)
         run("cmake", "--install", build)
         return build
@@ -70,6 +71,39 @@ class OutsideTheTree(unittest.TestCase):
         self.assertEqual([name for name in names if name and not name.startswith("stonith:")], ["ocf:acme:web-cache"])
         self.assertIn('<content type="boolean" default="false"/>', run(*host, "--describe", "ocf:acme:web-cache"))
 
+    def check_project(self, language, *options):
+        """Creates, builds, tests and installs a project. Returns its build directory."""
+        name = "My_" + language.replace("+", "x") + ("-clone" if options else "")
+        self.assertEqual(self.new(name, "--language", language, *options).returncode, 0)
+        build = self.build(f"{self.folder.name}/{name}")
+        report = run("ctest", "--test-dir", build, "--verbose")
+        self.assertIn(" 0 failed, 0 skipped", report)
+        self.assertEqual("a promotion score is set" in report, bool(options))
+        return build
+
+    def check_packages(self, build, installed):
+        for generator, tool, listing in (("DEB", "dpkg-shlibdeps", ("dpkg-deb", "--contents")), ("RPM", "rpmbuild", ("rpm", "-qlp"))):
+            if shutil.which(tool):
+                package = re.search(r"package: (\S+) generated", run("cpack", "-G", generator, folder=build))[1]
+                self.assertIn("/mainstay-agent-my-", package)
+                self.assertIn(installed, run(*listing, package))
+
+    def test_a_promotable_cxx_project(self):
+        self.check_project("c++", "--promotable")
+
+    def test_c_projects(self):
+        self.check_project("c", "--promotable")
+        self.check_packages(self.check_project("c"), "/mainstay/agents/My_c.so")
+
+    def test_shell_projects(self):
+        self.check_project("sh", "--promotable")
+        self.check_packages(self.check_project("sh"), "/ocf/resource.d/local/My_sh")
+
+    def test_python_projects(self):
+        self.check_project("python", "--promotable")
+        self.check_project("python")
+        self.assertTrue(os.access(self.folder.name + "/ocf/resource.d/local/My_python", os.X_OK))
+
     def test_nothing_is_overwritten_and_bad_names_are_told(self):
         self.assertEqual(self.new("mine", "--directory", "here/there").returncode, 0)
         source = self.folder.name + "/here/there/agent.cpp"
@@ -84,6 +118,7 @@ class OutsideTheTree(unittest.TestCase):
             self.assertEqual(refused.returncode, 1, name)
             self.assertIn("is not a valid name for an agent", refused.stdout)
         self.assertEqual(self.new().returncode, 2)
+        self.assertIn("'perl' is not a supported language", self.new("other", "--language", "perl").stdout)
         self.assertEqual(os.listdir(self.folder.name + "/here"), ["there"])
 
 

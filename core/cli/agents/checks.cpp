@@ -41,6 +41,7 @@ class Maker {
     refusals();
     if (subject_.native) {
       leaks();
+      watch();
     }
     side_by_side();
     return std::move(checks_);
@@ -57,6 +58,9 @@ class Maker {
     made.interval = interval;
     made.timeout = timeout_of(action);
     made.meta = promotes() ? clone_meta() : Values{};
+    if (promotes() && notifies()) {
+      made.meta["notify"] = "true";
+    }
     made.meta["timeout"] = std::to_string(made.timeout.count());
     if (!subject_.node.empty()) {
       made.meta["on_node"] = subject_.node;
@@ -94,7 +98,41 @@ class Maker {
       add("monitor reports 'running' after a restart of the agent host", monitor()).host =
           Host::fresh;
     }
-    add("notify succeeds or is not implemented", step("notify"), {kOcfOk, kOcfErrUnimplemented});
+    add("notify succeeds or is not implemented", notify("post", "start"),
+        {kOcfOk, kOcfErrUnimplemented});
+  }
+
+  bool notifies() const { return agent::has_action(subject_.info, "notify"); }
+
+  /// The values of a clone whose only instance is on this node. An empty list is one space.
+  Step notify(const std::string& type, const std::string& operation) const {
+    Step made = step("notify");
+    made.meta["notify_type"] = type;
+    made.meta["notify_operation"] = operation;
+    const auto list = [&](const std::string& name, bool has_instance) {
+      made.meta["notify_" + name + "_resource"] = has_instance ? std::string(kFirst) + ":0" : " ";
+      made.meta["notify_" + name + "_uname"] = has_instance ? subject_.node : " ";
+    };
+    for (const char* name : {"start", "stop", "promote", "demote"}) {
+      list(name, name == operation);
+    }
+    // The remaining lists describe the state before the transition.
+    const bool was_active = operation != "start";
+    const bool was_promoted = operation == "demote";
+    list("active", was_active);
+    list("inactive", !was_active);
+    list("promoted", was_promoted);
+    list("master", was_promoted);
+    list("unpromoted", was_active && !was_promoted);
+    list("slave", was_active && !was_promoted);
+    made.meta["notify_all_uname"] = made.meta["notify_available_uname"] = subject_.node;
+    return made;
+  }
+
+  void add_notification(const std::string& type, const std::string& operation) {
+    if (notifies()) {
+      add(formatted("the {}-{} notification succeeds", type, operation), notify(type, operation));
+    }
   }
 
   bool promotes() const {
@@ -106,12 +144,17 @@ class Maker {
     if (!promotes()) {
       return;
     }
+    add("a promotion score is set after start and monitor", monitor()).host = Host::scored;
     add("demote succeeds when the resource is not promoted", step("demote"));
+    add_notification("pre", "promote");
     add("promote succeeds", step("promote"));
+    add_notification("post", "promote");
     add("monitor reports 'promoted' after promote", monitor(), {kOcfRunningPromoted});
     add("promote succeeds when the resource is already promoted", step("promote"));
     add("monitor reports 'promoted' after the repeated promote", monitor(), {kOcfRunningPromoted});
+    add_notification("pre", "demote");
     add("demote succeeds", step("demote"));
+    add_notification("post", "demote");
     add("monitor reports 'running' (unpromoted) after demote", monitor());
     add("a repeated demote succeeds", step("demote"));
   }
@@ -136,6 +179,7 @@ class Maker {
   }
 
   void stopped_again() {
+    add_notification("pre", "stop");
     add("stop succeeds", step("stop"));
     add("monitor reports 'not running' after stop", monitor(), {kOcfNotRunning});
     add("stop succeeds when the resource is already stopped", step("stop"));
@@ -197,6 +241,11 @@ class Maker {
     add("start succeeds before the leak check", step("start"));
     add("repeated monitors leak no file descriptors, threads or memory", monitor()).host =
         Host::measured;
+  }
+
+  /// The resource is still running after the leak check.
+  void watch() {
+    add("the watch reports a stop outside the agent host", monitor()).host = Host::watching;
     add("stop succeeds after the leak check", step("stop"));
   }
 
@@ -219,6 +268,10 @@ class Maker {
 
 std::vector<Check> checks_for(const Subject& subject) {
   return Maker(subject).all();
+}
+
+Step stop_step(const Subject& subject) {
+  return Maker(subject).step("stop");
 }
 
 std::vector<Step> clean_up(const Subject& subject) {

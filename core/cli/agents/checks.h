@@ -29,6 +29,8 @@ enum class Host {
   fresh,     ///< another one: the last was ended, as it may be at any time
   measured,  ///< look whether it grows while the one step is repeated
   examined,  ///< look whether a process that its actions have started ended unnoticed
+  scored,    ///< the agent must have set a promotion score by the end of the step
+  watching,  ///< the step is a monitor; its watch must report a stop by another host
 };
 
 struct Check {
@@ -57,6 +59,9 @@ inline constexpr const char* kSecond = "conformance-2";
 /// In the order in which they are to be run. The first one finds whether the resource runs already:
 /// then nothing may be done to it.
 std::vector<Check> checks_for(const Subject& subject);
+
+/// Stops the first instance.
+Step stop_step(const Subject& subject);
 
 /// Stops both instances: after a check that did not hold.
 std::vector<Step> clean_up(const Subject& subject);

@@ -2,10 +2,12 @@
 #include "core/cli/agents/conformance_run.h"
 
 #include <filesystem>
+#include <fstream>
 
 #include "core/base/format.h"
 #include "core/base/process.h"
 #include "core/cli/agents/metadata_rules.h"
+#include "core/cli/agents/test_environment.h"
 #include "core/cli/agents/test_host.h"
 #include "core/cli/context/agent_descriptions.h"
 #include "core/cli/context/cib_access.h"
@@ -28,6 +30,7 @@ constexpr long kMeasured = 3'000;
 constexpr Duration kWarmUpLimit{1'000};
 constexpr Duration kMeasureLimit{5'000};
 constexpr Duration kReapLimit{500};
+constexpr Duration kHintLimit{5'000};
 constexpr Duration kNativeGrace{200};
 constexpr Duration kShellGrace{3'000};
 
@@ -44,9 +47,9 @@ Result<std::string> output_of(const std::vector<std::string>& command) {
 
 class CheckRun {
  public:
-  CheckRun(const TestedAgent& agent, TestHost& host,
+  CheckRun(const TestedAgent& agent, TestHost& host, std::string directory,
            const std::function<void(const Finding&)>& tell)
-      : agent_(agent), host_(host), tell_(tell) {}
+      : agent_(agent), host_(host), directory_(std::move(directory)), tell_(tell) {}
 
   std::vector<Finding> all() {
     check_metadata();
@@ -79,6 +82,9 @@ class CheckRun {
     bool touched = false;
     bool all_held = true;
     for (const Check& check : conformance::checks_for(agent_.subject)) {
+      if (check.host == conformance::Host::watching && !host_.is_watching()) {
+        continue;  // The previous monitor has shown that the agent has no watch.
+      }
       const Verdict verdict = perform(check);
       all_held = all_held && verdict.outcome != Outcome::failed;
       found(check.claim, verdict);
@@ -111,9 +117,45 @@ class CheckRun {
     for (std::size_t i = 0; i < answers.size(); ++i) {
       remember(check.steps[i], answers[i]);
     }
-    const Verdict verdict = conformance::judge(check, answers);
-    return check.host == conformance::Host::examined && verdict.outcome == Outcome::held ? examine()
-                                                                                         : verdict;
+    if (Verdict verdict = conformance::judge(check, answers); verdict.outcome != Outcome::held) {
+      return verdict;
+    }
+    switch (check.host) {
+      case conformance::Host::examined:
+        return examine();
+      case conformance::Host::scored:
+        return check_score();
+      case conformance::Host::watching:
+        return check_watch();
+      default:
+        return {};
+    }
+  }
+
+  Verdict check_score() const {
+    if (host_.has_attribute(std::string("master-") + conformance::kFirst) ||
+        has_staged_score(directory_, conformance::kFirst)) {
+      return {};
+    }
+    return {Outcome::failed,
+            "the cluster promotes no instance without a score. Set it with set_promotion_score() "
+            "in a plugin, or with 'crm_attribute --promotion' in a script"};
+  }
+
+  /// A missing hint is no failure, because a watch may observe something that stop does not change.
+  Verdict check_watch() {
+    const Check stop{.steps = {conformance::stop_step(agent_.subject)}};
+    if (Verdict stopped = conformance::judge(stop, {host_.run_elsewhere(stop.steps.front())});
+        stopped.outcome != Outcome::held) {
+      return stopped;
+    }
+    if (host_.wait_for_hint(kHintLimit)) {
+      return {};
+    }
+    return {Outcome::left_out,
+            formatted("no event arrived within {} ms. The watch is defective, unless it observes "
+                      "something that stop does not change",
+                      kHintLimit.count())};
   }
 
   /// A process may still be ending, and an agent may wait for it behind its actions: not for long.
@@ -164,6 +206,7 @@ class CheckRun {
 
   const TestedAgent& agent_;
   TestHost& host_;
+  std::string directory_;
   const std::function<void(const Finding&)>& tell_;
   std::vector<Finding> findings_;
   std::string slowest_;
@@ -172,6 +215,59 @@ class CheckRun {
 
 bool is_file(const std::string& agent) {
   return agent.find('/') != std::string::npos || agent.ends_with(".so");
+}
+
+/// A script has an interpreter line. The agent host reports the defects of all other files.
+bool is_script_file(const std::string& path) {
+  std::string begin(2, ' ');
+  std::ifstream(path).read(begin.data(), 2);
+  return begin == "#!";
+}
+
+Result<std::string> metadata_of(const std::string& host_program, const TestedAgent& agent,
+                                const std::string& described) {
+  if (agent.subject.native) {
+    return output_of({host_program, "--describe", described});
+  }
+  if (agent.is_installed) {
+    return ocf::script_metadata({}, agent.name.provider, agent.name.type);
+  }
+  if (!ocf::is_executable_file(agent.file)) {
+    return fail(
+        Errc::invalid_input,
+        formatted("cannot run {}: the script is not executable. Run 'chmod +x' on it", agent.file));
+  }
+  const TemporaryDirectory root;
+  if (root.path().empty()) {
+    return fail_errno("cannot create a temporary state directory for the test");
+  }
+  if (const Status staged = stage_script(root.path(), agent.name, agent.file); !staged) {
+    return staged.error();
+  }
+  ocf::Installation installation;
+  installation.root = root.path();
+  return ocf::script_metadata(installation, agent.name.provider, agent.name.type);
+}
+
+/// The command line of the agent host. Creates the files that it requires in `directory`.
+Result<Words> host_command(const std::string& host_program, const TestedAgent& agent,
+                           const std::string& directory) {
+  if (agent.subject.native) {
+    const auto cib = stage_cib(directory, agent.subject.node);
+    if (!cib) {
+      return cib.error();
+    }
+    return Words{"/usr/bin/env", "CIB_file=" + *cib, host_program, "--plugin",
+                 agent.file,     "--state-dir",      directory};
+  }
+  Words command = {host_program, "--shell", "--state-dir", directory};
+  if (!agent.is_installed || agent::has_action(agent.subject.info, "promote")) {
+    if (const Status staged = stage_script(directory, agent.name, agent.file); !staged) {
+      return staged.error();
+    }
+    command.insert(command.end(), {"--ocf-root", directory});
+  }
+  return command;
 }
 
 }  // namespace
@@ -184,6 +280,10 @@ Result<TestedAgent> find_tested_agent(const std::string& host_program, const std
   if (is_file(agent)) {
     tested.file = std::filesystem::absolute(agent);
     described = tested.file;
+    if (is_script_file(tested.file)) {
+      tested.is_installed = false;
+      tested.name = {"ocf", "local", std::filesystem::path(agent).stem()};
+    }
   } else {
     const auto name = AgentDescriptions(host_program).complete(agent);
     if (!name) {
@@ -198,10 +298,8 @@ Result<TestedAgent> find_tested_agent(const std::string& host_program, const std
     // A plugin for a whole class does not know which type it is asked for.
     described = name->standard == "ocf" ? tested.file : name->text();
   }
-  tested.subject.native = !tested.file.empty();
-  const auto metadata = tested.subject.native
-                            ? output_of({host_program, "--describe", described})
-                            : ocf::script_metadata({}, tested.name.provider, tested.name.type);
+  tested.subject.native = tested.is_installed && !tested.file.empty();
+  const auto metadata = metadata_of(host_program, tested, described);
   if (!metadata) {
     return metadata.error();
   }
@@ -218,7 +316,7 @@ Result<TestedAgent> find_tested_agent(const std::string& host_program, const std
   if (tested.name.type.empty()) {
     tested.name = {"ocf", "", info->type};
   }
-  if (!tested.subject.native) {
+  if (!tested.subject.native && tested.is_installed) {
     tested.file = ocf::script_path({}, tested.name.provider, tested.name.type);
     info->type = tested.name.type;
   }
@@ -236,16 +334,13 @@ Result<std::vector<Finding>> run_conformance(const std::string& host_program,
   if (state.path().empty()) {
     return fail_errno("cannot create a temporary state directory for the test");
   }
-  std::vector<std::string> arguments = {host_program};
-  if (agent.subject.native) {
-    arguments.insert(arguments.end(), {"--plugin", agent.file});
-  } else {
-    arguments.emplace_back("--shell");
+  auto arguments = host_command(host_program, agent, state.path());
+  if (!arguments) {
+    return arguments.error();
   }
-  arguments.insert(arguments.end(), {"--state-dir", state.path()});
-  TestHost host(agent.name, std::move(arguments),
+  TestHost host(agent.name, std::move(*arguments),
                 agent.subject.native ? kNativeGrace : kShellGrace);
-  return CheckRun(agent, host, tell).all();
+  return CheckRun(agent, host, state.path(), tell).all();
 }
 
 }  // namespace mainstay::cli

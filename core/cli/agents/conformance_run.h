@@ -17,14 +17,15 @@ namespace mainstay::cli {
 /// An agent as it is to be tested.
 struct TestedAgent {
   model::AgentName name;
-  std::string file;  ///< the plugin or the script
+  std::string file;          ///< the plugin or the script
+  bool is_installed = true;  ///< false for a script that was given by its path
   std::string metadata;
   conformance::Subject subject;
 };
 
-/// `agent`: a plugin's file (it has a slash or ends in .so), or CLASS:[PROVIDER:]TYPE. A name
-/// stands for what the cluster would run with these parameters; `script`: for the script at any
-/// rate.
+/// `agent`: the file of a plugin or a script (it has a slash or ends in .so), or
+/// CLASS:[PROVIDER:]TYPE. A name stands for what the cluster would run with these parameters;
+/// `script`: for the script at any rate.
 Result<TestedAgent> find_tested_agent(const std::string& host_program, const std::string& agent,
                                       const Options& parameters, const Options& second,
                                       bool script);

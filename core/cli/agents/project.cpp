@@ -2,7 +2,9 @@
 #include "core/cli/agents/project.h"
 
 #include <algorithm>
+#include <array>
 #include <cctype>
+#include <sstream>
 #include <vector>
 
 #include "core/base/format.h"
@@ -11,6 +13,20 @@ namespace mainstay::cli {
 namespace {
 
 constexpr std::size_t kMaxName = 64;
+
+struct TemplateLanguage {
+  std::string_view name;
+  std::string_view source;
+  std::string_view kind;
+  std::string_view dependencies;  ///< The package names are the same for deb and RPM.
+};
+
+constexpr auto kTemplateLanguages = std::to_array<TemplateLanguage>({
+    {"c++", "agent.cpp", "native", "mainstay"},
+    {"c", "agent.c", "native", "mainstay"},
+    {"sh", "agent.sh", "script", "mainstay"},
+    {"python", "agent.py", "script", "mainstay, python3"},
+});
 
 bool is_letter(char c) {
   return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
@@ -49,6 +65,33 @@ std::string class_name(const std::string& name) {
   return out + "Agent";
 }
 
+/// Debian allows neither capital letters nor underscores in a package name.
+std::string package_name(const std::string& name) {
+  std::string out = "mainstay-agent-";
+  for (const char c : name) {
+    out += c == '_' ? '-' : static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+  }
+  return out;
+}
+
+std::string lines_with_tags(std::string_view text, const std::vector<std::string_view>& tags) {
+  constexpr std::string_view kCondition = "@if ";
+  std::istringstream lines{std::string(text)};
+  std::string out;
+  for (std::string line; std::getline(lines, line);) {
+    if (line.starts_with(kCondition)) {
+      const std::size_t end = line.find('@', kCondition.size());
+      const std::string tag = line.substr(kCondition.size(), end - kCondition.size());
+      if (std::find(tags.begin(), tags.end(), tag) == tags.end()) {
+        continue;
+      }
+      line.erase(0, end + 1);
+    }
+    out += line + '\n';
+  }
+  return out;
+}
+
 std::string filled(std::string_view text,
                    const std::vector<std::pair<std::string_view, std::string>>& places) {
   std::string out(text);
@@ -63,8 +106,9 @@ std::string filled(std::string_view text,
 
 }  // namespace
 
-Result<std::map<std::string, std::string>> agent_project(const std::string& name,
-                                                         const std::string& provider) {
+Result<std::map<std::string, std::string>> agent_project(const AgentProject& project) {
+  const std::string& name = project.name;
+  const std::string& provider = project.provider;
   for (const auto& [word, what] :
        {std::pair{name, "an agent"}, std::pair{provider, "a provider"}}) {
     if (const Status fits = check_name(word, what); !fits) {
@@ -76,10 +120,26 @@ Result<std::map<std::string, std::string>> agent_project(const std::string& name
                                                "reserved make target. Choose another name",
                                                name));
   }
+  const auto* const language =
+      std::find_if(kTemplateLanguages.begin(), kTemplateLanguages.end(),
+                   [&](const TemplateLanguage& each) { return each.name == project.language; });
+  if (language == kTemplateLanguages.end()) {
+    return fail(Errc::invalid_input,
+                formatted("'{}' is not a supported language for an agent. Use c++, c, sh or python",
+                          project.language));
+  }
+  const std::vector<std::string_view> tags = {language->name, language->kind,
+                                              project.promotable ? "promotable" : "plain"};
   std::map<std::string, std::string> files;
-  for (const auto& [file, text] : kAgentTemplate) {
-    files[std::string(file)] =
-        filled(text, {{"@NAME@", name}, {"@PROVIDER@", provider}, {"@CLASS@", class_name(name)}});
+  for (const std::string_view file :
+       std::to_array<std::string_view>({language->source, "CMakeLists.txt", "README.md"})) {
+    files[std::string(file)] = filled(lines_with_tags(kAgentTemplate.at(file), tags),
+                                      {{"@NAME@", name},
+                                       {"@PROVIDER@", provider},
+                                       {"@CLASS@", class_name(name)},
+                                       {"@PACKAGE@", package_name(name)},
+                                       {"@SOURCE@", std::string(language->source)},
+                                       {"@DEPENDS@", std::string(language->dependencies)}});
   }
   return files;
 }

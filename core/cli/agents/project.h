@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// `mainstay agent new`: a plugin project that builds, tests and installs as it is.
+// `mainstay agent new`: an agent project that builds, tests, installs and packages without changes.
 #pragma once
 
 #include <map>
@@ -10,12 +10,19 @@
 
 namespace mainstay::cli {
 
-/// The files of core/cli/agents/template by name, with places to fill in.
+/// The files of core/cli/agents/template by name, with places to fill in. A line that begins with
+/// `@if TAG@` belongs only to the projects that have this tag.
 extern const std::map<std::string_view, std::string_view> kAgentTemplate;
 
-/// File names and texts of the project of ocf:PROVIDER:NAME. Pure. Errors: a name that cannot be
-/// one.
-Result<std::map<std::string, std::string>> agent_project(const std::string& name,
-                                                         const std::string& provider);
+struct AgentProject {
+  std::string name;
+  std::string provider;
+  std::string language;  ///< "c++", "c", "sh" or "python"
+  bool promotable = false;
+};
+
+/// File names and texts of the project of ocf:PROVIDER:NAME. Pure. Errors: an invalid name or
+/// language.
+Result<std::map<std::string, std::string>> agent_project(const AgentProject& project);
 
 }  // namespace mainstay::cli

@@ -6,6 +6,7 @@
 #include <filesystem>
 #include <fstream>
 #include <map>
+#include <set>
 
 #include <boost/asio/io_context.hpp>
 
@@ -82,6 +83,8 @@ class TestHost::Reactor {
       return answers;
     }
     running_.clear();
+    watching_ = false;
+    hinted_ = false;
     Duration longest{0};
     const TimePoint begin = executor::steady_now();
     for (std::size_t i = 0; i < steps.size(); ++i) {
@@ -111,6 +114,19 @@ class TestHost::Reactor {
   }
 
   int pid() const { return process_ ? process_->pid() : 0; }
+
+  conformance::Answer run_elsewhere(const conformance::Step& step) const {
+    return Reactor(agent_, arguments_, grace_).run({step}).front();
+  }
+
+  bool is_watching() const { return watching_; }
+
+  bool wait_for_hint(Duration limit) {
+    wait(executor::steady_now() + limit, [this] { return hinted_ || !process_; });
+    return hinted_;
+  }
+
+  bool has_attribute(const std::string& name) const { return attributes_.contains(name); }
 
  private:
   template <class Condition>
@@ -163,11 +179,20 @@ class TestHost::Reactor {
     if (const auto* hello = std::get_if<executor::ReadyFrame>(&frame)) {
       ready_ = hello->failure.empty();
       fault_ = hello->failure;
+    } else if (std::holds_alternative<executor::ChangedFrame>(frame)) {
+      hinted_ = true;
+    } else if (const auto* attribute = std::get_if<executor::AttributeFrame>(&frame)) {
+      if (attribute->update.value) {
+        attributes_.insert(attribute->update.name);
+      } else {
+        attributes_.erase(attribute->update.name);
+      }
     } else if (const auto* ended = std::get_if<executor::EndedFrame>(&frame)) {
       const auto found = running_.find(ended->id);
       if (found == running_.end()) {
         return;
       }
+      watching_ = ended->watched;
       conformance::Answer& answer = *found->second;
       answer.exit_code = ended->exit_code;
       answer.reason = ended->reason;
@@ -188,6 +213,9 @@ class TestHost::Reactor {
   std::optional<executor::HostProcess> process_;
   bool ready_ = false;
   bool gone_ = false;
+  bool watching_ = false;
+  bool hinted_ = false;
+  std::set<std::string> attributes_;
   std::string fault_;
   std::uint64_t last_id_ = 0;
   TimePoint begin_;
@@ -200,6 +228,22 @@ TestHost::~TestHost() = default;
 
 std::vector<conformance::Answer> TestHost::run(const std::vector<conformance::Step>& steps) {
   return reactor_->run(steps);
+}
+
+conformance::Answer TestHost::run_elsewhere(const conformance::Step& step) {
+  return reactor_->run_elsewhere(step);
+}
+
+bool TestHost::is_watching() const {
+  return reactor_->is_watching();
+}
+
+bool TestHost::wait_for_hint(Duration limit) {
+  return reactor_->wait_for_hint(limit);
+}
+
+bool TestHost::has_attribute(const std::string& name) const {
+  return reactor_->has_attribute(name);
 }
 
 void TestHost::end() {

@@ -25,6 +25,15 @@ class TestHost {
 
   /// Runs the steps at the same time, in a new host if there is none. One answer for each.
   std::vector<conformance::Answer> run(const std::vector<conformance::Step>& steps);
+  /// Runs a step in another host, as a change that this host does not cause.
+  conformance::Answer run_elsewhere(const conformance::Step& step);
+  /// Whether the agent has established a watch in the last action.
+  bool is_watching() const;
+  /// Whether a watch has reported a change since the last action began, or does so within the
+  /// limit.
+  bool wait_for_hint(Duration limit);
+  /// Whether a plugin has set this node attribute, and has not deleted it.
+  bool has_attribute(const std::string& name) const;
   /// Kills the host.
   void end();
   /// What the host's process has; nothing if there is no host.

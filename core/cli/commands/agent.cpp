@@ -84,7 +84,7 @@ int report(const Invocation& invocation, const TestedAgent& agent) {
 int test_agent(const Invocation& invocation) {
   const Words& words = invocation.args;
   if (words.empty()) {
-    return print_usage_error("'agent test' requires an agent name or a plugin file");
+    return print_usage_error("'agent test' requires an agent name, a plugin file or a script file");
   }
   const auto second = std::find(words.begin() + 1, words.end(), "second");
   const auto parameters = parse_options(Words(words.begin() + 1, second));
@@ -125,7 +125,12 @@ Status write_files(const std::string& directory, const std::map<std::string, std
   for (const auto& [name, text] : files) {
     std::ofstream out(folder / name);
     out << text << std::flush;
-    if (!out) {
+    if (text.starts_with("#!")) {
+      using enum std::filesystem::perms;
+      std::filesystem::permissions(folder / name, owner_exec | group_exec | others_exec,
+                                   std::filesystem::perm_options::add, failure);
+    }
+    if (!out || failure) {
       return fail(Errc::unavailable, "cannot write " + (folder / name).string());
     }
   }
@@ -139,7 +144,11 @@ int new_agent(const Invocation& invocation) {
   const std::string& name = invocation.args.front();
   const std::string provider =
       invocation.value_of("provider").empty() ? "local" : invocation.value_of("provider");
-  const auto files = agent_project(name, provider);
+  const auto files = agent_project(
+      {.name = name,
+       .provider = provider,
+       .language = invocation.has("language") ? invocation.value_of("language") : "c++",
+       .promotable = invocation.has("promotable")});
   if (!files) {
     return print_error(files.error());
   }
@@ -159,6 +168,8 @@ int new_agent(const Invocation& invocation) {
 
 constexpr auto kNewSwitches = std::to_array<OptionSpec>({
     {"--directory", "Directory for the project (default: ./NAME)"},
+    {"--language", "c++ (default) or c for a native agent, sh or python for a script"},
+    {"--promotable", "Add the actions promote, demote and notify", OptionSpec::Kind::flag},
     {"--provider", "OCF provider name of the agent (default: local)"},
 });
 
@@ -169,11 +180,13 @@ constexpr auto kTestSwitches = std::to_array<OptionSpec>({
 
 constexpr auto kAgentCommands = command_table({
     {.names = "new",
-     .text = "Create a project for a new native resource agent\n"
-             "The project contains source code, a build file, a test and a README. NAME becomes "
+     .text = "Create a project for a new resource agent\n"
+             "The project contains source code, a test, a README and a build file that also "
+             "creates .deb and .rpm packages. NAME becomes "
              "the type in ocf:PROVIDER:NAME. Existing files are never overwritten.",
      .args = "NAME",
      .example = "mainstay agent new myapp\n"
+                "mainstay agent new mydb --language python --promotable\n"
                 "mainstay agent new myapp --provider acme --directory myapp-agent",
      .run = new_agent,
      .options = kNewSwitches},
@@ -181,11 +194,12 @@ constexpr auto kAgentCommands = command_table({
      .text = "Run conformance checks against a resource agent\n"
              "The checks start, monitor, promote and stop a test resource many times on this host. "
              "The cluster is not involved, and a resource that is already running is not touched.\n"
-             "AGENT is CLASS:[PROVIDER:]TYPE, and FILE.so is a native agent plugin. NAME=VALUE "
+             "AGENT is CLASS:[PROVIDER:]TYPE, and FILE is the path of a plugin (.so) or of an OCF "
+             "script, such as ./myapp. NAME=VALUE "
              "sets a resource parameter. After 'second', give the parameters that differ for a "
              "second instance.",
      .args = "AGENT [NAME=VALUE]… [second NAME=VALUE…]\n"
-             "FILE.so [NAME=VALUE]… [second NAME=VALUE…]",
+             "FILE [NAME=VALUE]… [second NAME=VALUE…]",
      .example = "mainstay agent test ocf:heartbeat:Dummy\n"
                 "mainstay agent test ocf:heartbeat:IPaddr2 ip=192.0.2.10 second ip=192.0.2.11",
      .run = test_agent,

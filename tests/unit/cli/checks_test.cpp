@@ -126,7 +126,23 @@ TEST(Checks, EndAndMeasureTheHostOfAPluginOnly) {
   };
   EXPECT_EQ(special(), 0);
   subject.native = true;
-  EXPECT_EQ(special(), 3);
+  EXPECT_EQ(special(), 4);
+}
+
+TEST(Checks, NotifyWithTheValuesOfACluster) {
+  Subject subject = subject_with({"promote", "demote", "notify"});
+  subject.node = "node1";
+  std::vector<std::string> sent;
+  for (const Check& check : checks_for(subject)) {
+    if (const Step& step = check.steps.front(); step.action == "notify") {
+      const std::string& operation = step.meta.at("notify_operation");
+      sent.push_back(step.meta.at("notify_type") + "-" + operation);
+      EXPECT_EQ(step.meta.at("notify_" + operation + "_uname"), "node1");
+      EXPECT_EQ(step.meta.at("notify_promoted_uname"), operation == "demote" ? "node1" : " ");
+    }
+  }
+  EXPECT_THAT(sent, ElementsAre("post-start", "pre-promote", "post-promote", "pre-demote",
+                                "post-demote", "pre-stop"));
 }
 
 TEST(Judge, TellsWhatWasFoundInstead) {
