@@ -37,29 +37,24 @@ class Tutorial(unittest.TestCase):
         cls.folder = tempfile.mkdtemp(prefix="mainstay-tutorial-")
         cls.addClassCleanup(shutil.rmtree, cls.folder, ignore_errors=True)
         with open(PAGE, encoding="utf-8") as file:
-            blocks = re.findall(r"^```(\w+)\n(.*?)^```$", file.read(), re.M | re.S)
+            foreground, daemonizing, promotable = re.findall(r"^```cpp\n(.*?)^```$", file.read(), re.M | re.S)
         for name in ("one.conf", "two.conf"):
-            write(f"{cls.folder}/{name}", "use chroot = no\n")
+            write(f"{cls.folder}/{name}", f"use chroot = no\n[files]\npath = {cls.folder}/files\nuid = {os.getuid()}\n")
+        os.mkdir(cls.folder + "/files")
         run("cmake", "--install", BUILD, "--component", "development", "--prefix", cls.folder + "/prefix")
-        code = "".join(text for kind, text in blocks if kind == "cpp")
-        cmake = "".join(text for kind, text in blocks if kind == "cmake")
-        cls.build("agents", code, cmake)
-        # The line that is another one for a server that stays in the foreground.
-        foreground = next(text for kind, text in blocks if kind == "foreground")
-        code, replaced = re.subn(r"^" + re.escape(foreground.split("{", maxsplit=1)[0]) + ".*\n", foreground, code, flags=re.M)
+        daemonizing, replaced = re.subn(r"^  CommandLine command.*?^  }\n", daemonizing, foreground, flags=re.M | re.S)
         assert replaced == 1
-        cls.build("foreground", code, cmake)
-
-    @classmethod
-    def build(cls, agents, code, cmake):
-        project = f"{cls.folder}/project-{agents}"
+        # One project builds all three agents, so that CMake runs only once.
+        project = cls.folder + "/project"
         run(BUILD + "/bin/mainstay", "agent", "new", "rsyncd", "--directory", project)
-        write(project + "/agent.cpp", code)
-        write(project + "/CMakeLists.txt", cmake)
+        write(project + "/agent.cpp", foreground)
+        with open(project + "/CMakeLists.txt", "a", encoding="utf-8") as file:
+            for name, code in (("daemonizing", daemonizing), ("promotable", promotable)):
+                write(f"{project}/{name}.cpp", code)
+                file.write(f"set(MAINSTAY_AGENT_DIR {cls.folder}/{name})\nmainstay_add_agent({name} {name}.cpp)\n")
         run("cmake", "-S", project, "-B", project + "/build", "-DCMAKE_PREFIX_PATH=" + cls.folder + "/prefix",
-            f"-DMAINSTAY_AGENT_DIR={cls.folder}/{agents}", "-DCMAKE_COMPILE_WARNING_AS_ERROR=ON",
-            "-DCMAKE_CXX_FLAGS=-Wall -Wextra -Wno-missing-field-initializers")
-        run("cmake", "--build", project + "/build")
+            f"-DMAINSTAY_AGENT_DIR={cls.folder}/rsyncd", "-DCMAKE_COMPILE_WARNING_AS_ERROR=ON")
+        run("cmake", "--build", project + "/build", "--parallel", "2")
         run("cmake", "--install", project + "/build")
 
     def reserve_port(self):
@@ -70,16 +65,18 @@ class Tutorial(unittest.TestCase):
         return holder.getsockname()[1]
 
     def test_the_agent_keeps_all_rules(self):
-        for agents in ("agents", "foreground"):
+        for agents in ("rsyncd", "daemonizing", "promotable"):
             with self.subTest(agents):
                 one, two = self.reserve_port(), self.reserve_port()
-                report = run(BUILD + "/bin/mainstay", "agent", "test", f"{self.folder}/{agents}/rsyncd.so",
+                report = run(BUILD + "/bin/mainstay", "agent", "test", f"{self.folder}/{agents}/{agents}.so",
                              f"configfile={self.folder}/one.conf", f"port={one}",
                              "second", f"configfile={self.folder}/two.conf", f"port={two}")
                 self.assertIn(" 0 failed, 0 skipped\n", report)
+                self.assertRegex(report, r"ok +the watch reports a stop")
+                self.assertNotRegex(report, r"(?m)^<[34]>", "an ordinary exit logs no warning")
 
     def mainstay(self, *words):
-        return run(BUILD + "/bin/mainstay", "--socket", self.folder + "/run/mainstayd.sock", *words)
+        return run(BUILD + "/bin/mainstay", "--socket", self.cluster + "/run/mainstayd.sock", *words)
 
     def wait_for(self, what, condition):
         # What is awaited is told by events within milliseconds; without them, by polling after an hour.
@@ -91,33 +88,58 @@ class Tutorial(unittest.TestCase):
             time.sleep(0.02)
         self.fail("in vain: " + what)
 
-    @unittest.skipUnless(os.geteuid() == 0, "needs root: the pid file is in /run/resource-agents")
-    def test_a_death_is_noticed_without_polling(self):
+    def create_resource(self, agents, *options):
+        """Starts a cluster with one resource of the agent. Returns the resource's name."""
+        self.cluster = tempfile.mkdtemp(dir=self.folder)
         daemon = subprocess.Popen([BUILD + "/bin/mainstayd", "--membership=standalone", "--node-name=node1",
-                                   f"--run-dir={self.folder}/run", f"--state-dir={self.folder}/state",
-                                   f"--agent-dir={self.folder}/agents", f"--libexec-dir={BUILD}/bin"],
+                                   f"--run-dir={self.cluster}/run", f"--state-dir={self.cluster}/state",
+                                   f"--agent-dir={self.folder}/{agents}", f"--libexec-dir={BUILD}/bin"],
                                   stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
         self.addCleanup(daemon.wait)
         self.addCleanup(daemon.terminate)
-        self.wait_for("the daemon", lambda: os.path.exists(self.folder + "/run/mainstayd.sock"))
+        self.wait_for("the daemon", lambda: os.path.exists(self.cluster + "/run/mainstayd.sock"))
         name = f"tutorial-{os.getpid()}"
         self.mainstay("property", "set", "stonith-enabled=false")
         os.environ["MAINSTAY_LIBEXEC"] = BUILD + "/bin"
+        self.port = self.reserve_port()
         self.mainstay("resource", "create", name, "ocf:local:rsyncd", f"configfile={self.folder}/one.conf",
-                      f"port={self.reserve_port()}", "op", "monitor", "interval=3600s", "--force")
+                      f"port={self.port}", *options, "--force")
         self.addCleanup(self.mainstay, "resource", "delete", name, "--wait=60")
+        return name
 
+    def crash(self, name):
+        """Kills the server, and waits until the cluster has started another one."""
         def server():
             try:
-                with open(f"/run/resource-agents/rsyncd-{name}.pid", encoding="utf-8") as file:
-                    return int(file.read() or 0)
+                with open(f"/run/resource-agents/rsyncd-{name}.process", encoding="utf-8") as file:
+                    return int(file.read().split()[0])
             except FileNotFoundError:
                 return 0
 
         self.wait_for("the watch", lambda: "Monitoring: events (on node1)" in self.mainstay("resource", "config", name))
-        first = server()
+        first = self.wait_for("the server", server)
         os.kill(first, signal.SIGKILL)
         self.wait_for("another server", lambda: server() not in (0, first))
+
+    def accepts_uploads(self):
+        return subprocess.run(["rsync", PAGE, f"rsync://127.0.0.1:{self.port}/files/"], capture_output=True,
+                              timeout=60, check=False).returncode == 0
+
+    @unittest.skipUnless(os.geteuid() == 0, "needs root: the process is recorded in /run/resource-agents")
+    def test_a_death_is_noticed_without_polling(self):
+        self.crash(self.create_resource("rsyncd", "op", "monitor", "interval=3600s"))
+
+    @unittest.skipUnless(os.geteuid() == 0, "needs root: the process is recorded in /run/resource-agents")
+    def test_the_cluster_promotes_the_promotable_agent(self):
+        name = self.create_resource("promotable", "op", "monitor", "interval=3600s", "role=Promoted",
+                                    "op", "monitor", "interval=3601s", "role=Unpromoted", "promotable", "notify=true")
+        self.wait_for("the promotion", self.accepts_uploads)
+        self.wait_for("the attribute", lambda: f"primary-{name}" in self.mainstay("node", "attribute"))
+        self.wait_for("the score", lambda: re.search(f'name="master-{name}" value="100"', self.mainstay("cluster", "cib")))
+        self.crash(name)
+        self.wait_for("the second promotion", self.accepts_uploads)
+        self.mainstay("resource", "meta", name + "-clone", "target-role=Unpromoted", "--wait=60")
+        self.assertFalse(self.accepts_uploads())
 
 
 if __name__ == "__main__":
