@@ -50,6 +50,10 @@ class Bus {
   /// down, or mainstayd itself is being stopped.
   virtual Result<bool> is_shutting_down(Deadline deadline) = 0;
   virtual Result<LoadedFiles> loaded_files(const std::string& unit, Deadline deadline) = 0;
+  /// systemd unloads an inactive unit after each request, and parses its files again for the next
+  /// one. This prevents that until it is called with `keep` false or the connection closes. Errors
+  /// are ignored, because they only cost time.
+  virtual void keep_loaded(const std::string& unit, bool keep, Deadline deadline) = 0;
   /// Reads all unit files again.
   virtual Status reload(Deadline deadline) = 0;
   /// The same, without waiting longer than until systemd has begun. It answers nobody while it

@@ -167,6 +167,16 @@ class SdbusBus : public Bus {
     });
   }
 
+  void keep_loaded(const std::string& unit, bool keep, Deadline deadline) override {
+    static_cast<void>(attempt("cannot reference " + unit, [&] {
+      limit(deadline);
+      manager_->callMethod(keep ? "RefUnit" : "UnrefUnit")
+          .onInterface(kManager)
+          .withArguments(unit);
+      return Done{};
+    }));
+  }
+
   Status reload(Deadline deadline) override {
     return attempt("cannot reload the systemd configuration", [&] {
       limit(deadline);

@@ -239,11 +239,14 @@ ActionResult UnitControl::start(const ActionContext& context, const std::string&
   }
   const bool must_reload = *written;
   const auto end = with_bus<ActionResult>(deadline, [&](Bus& bus) -> Result<ActionResult> {
+    bus.keep_loaded(unit, true, deadline);  // only now, so that systemd loads the drop-in with it
     auto before = bus.unit_state(unit, deadline);
     if (!before) {
       return before.error();
     }
     if (before->active_state == "failed") {
+      // A failed unit was loaded without the drop-in. The reset unloads it unless it is referenced.
+      bus.keep_loaded(unit, false, deadline);
       forget_failure(context, bus, unit, deadline);  // or systemd's start limit refuses a recovery
     }
     auto job = bus.run_job(Verb::start, unit, deadline);
@@ -254,6 +257,7 @@ ActionResult UnitControl::start(const ActionContext& context, const std::string&
     if (!after) {
       return after.error();
     }
+    bus.keep_loaded(unit, false, deadline);
     if (must_reload) {
       make_effective(context, bus, unit, true);
     }
@@ -295,6 +299,7 @@ ActionResult UnitControl::stop(const ActionContext& context, const std::string& 
       }
       must_reload = *owed;
     }
+    bus.keep_loaded(unit, true, deadline);
     auto job = bus.run_job(Verb::stop, unit, deadline);
     if (!job && job.error().code == make_error_code(Errc::not_found)) {
       return ActionResult::ok();
@@ -309,6 +314,7 @@ ActionResult UnitControl::stop(const ActionContext& context, const std::string& 
     if (const Status empty = await_last_process(bus, unit, *after, deadline); !empty) {
       return empty.error();
     }
+    bus.keep_loaded(unit, false, deadline);  // Unloading makes systemd forget the drop-in.
     if (must_reload) {
       if (after->active_state == "failed") {
         forget_failure(context, bus, unit, deadline);  // or systemd keeps what it has read

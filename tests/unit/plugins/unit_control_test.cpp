@@ -61,11 +61,16 @@ class FakeBus : public Bus {
     return answer("going down", systemd_.going_down);
   }
   Result<LoadedFiles> loaded_files(const std::string&, Deadline) override {
+    EXPECT_FALSE(is_kept_) << "a referenced unit keeps its old files, which forces a reload";
     return answer("files", systemd_.files);
   }
   Status begin_reload(Deadline) override { return answer("begin reload", Done{}); }
   Status reload(Deadline) override { return answer("reload", Done{}); }
-  Status reset_failed(const std::string&, Deadline) override { return answer("reset", Done{}); }
+  void keep_loaded(const std::string&, bool keep, Deadline) override { is_kept_ = keep; }
+  Status reset_failed(const std::string&, Deadline) override {
+    EXPECT_FALSE(is_kept_) << "the reset must unload the unit";
+    return answer("reset", Done{});
+  }
   Result<std::vector<std::string>> unit_files(Deadline) override {
     return answer("list", std::vector<std::string>{});
   }
@@ -92,6 +97,7 @@ class FakeBus : public Bus {
   }
 
   FakeSystemd& systemd_;
+  bool is_kept_ = false;
 };
 
 class UnitAgent : public mainstay::agent::ResourceAgent {
