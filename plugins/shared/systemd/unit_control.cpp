@@ -135,6 +135,29 @@ Result<bool> remove_file(const std::string& file) {
   return errno == ENOENT ? Result<bool>(false) : Result<bool>(fail_errno("cannot remove " + file));
 }
 
+/// Keeps a unit loaded. systemd counts references, so every path must release this one.
+class UnitReference {
+ public:
+  UnitReference(Bus& bus, std::string unit, Deadline deadline)
+      : bus_(&bus), unit_(std::move(unit)), deadline_(deadline) {
+    bus_->keep_loaded(unit_, true, deadline_);
+  }
+  ~UnitReference() { release(); }
+  UnitReference(const UnitReference&) = delete;
+  UnitReference& operator=(const UnitReference&) = delete;
+
+  void release() {
+    if (bus_ != nullptr) {
+      std::exchange(bus_, nullptr)->keep_loaded(unit_, false, deadline_);
+    }
+  }
+
+ private:
+  Bus* bus_;
+  std::string unit_;
+  Deadline deadline_;
+};
+
 }  // namespace
 
 Deadline own_deadline(const ActionContext& context) {
@@ -239,14 +262,14 @@ ActionResult UnitControl::start(const ActionContext& context, const std::string&
   }
   const bool must_reload = *written;
   const auto end = with_bus<ActionResult>(deadline, [&](Bus& bus) -> Result<ActionResult> {
-    bus.keep_loaded(unit, true, deadline);  // only now, so that systemd loads the drop-in with it
+    UnitReference reference(bus, unit, deadline);  // only now, so that the drop-in is loaded too
     auto before = bus.unit_state(unit, deadline);
     if (!before) {
       return before.error();
     }
     if (before->active_state == "failed") {
       // A failed unit was loaded without the drop-in. The reset unloads it unless it is referenced.
-      bus.keep_loaded(unit, false, deadline);
+      reference.release();
       forget_failure(context, bus, unit, deadline);  // or systemd's start limit refuses a recovery
     }
     auto job = bus.run_job(Verb::start, unit, deadline);
@@ -257,7 +280,7 @@ ActionResult UnitControl::start(const ActionContext& context, const std::string&
     if (!after) {
       return after.error();
     }
-    bus.keep_loaded(unit, false, deadline);
+    reference.release();
     if (must_reload) {
       make_effective(context, bus, unit, true);
     }
@@ -299,7 +322,7 @@ ActionResult UnitControl::stop(const ActionContext& context, const std::string& 
       }
       must_reload = *owed;
     }
-    bus.keep_loaded(unit, true, deadline);
+    UnitReference reference(bus, unit, deadline);
     auto job = bus.run_job(Verb::stop, unit, deadline);
     if (!job && job.error().code == make_error_code(Errc::not_found)) {
       return ActionResult::ok();
@@ -314,7 +337,7 @@ ActionResult UnitControl::stop(const ActionContext& context, const std::string& 
     if (const Status empty = await_last_process(bus, unit, *after, deadline); !empty) {
       return empty.error();
     }
-    bus.keep_loaded(unit, false, deadline);  // Unloading makes systemd forget the drop-in.
+    reference.release();  // Unloading makes systemd forget the drop-in.
     if (must_reload) {
       if (after->active_state == "failed") {
         forget_failure(context, bus, unit, deadline);  // or systemd keeps what it has read

@@ -42,6 +42,7 @@ struct FakeSystemd {
 class FakeBus : public Bus {
  public:
   explicit FakeBus(FakeSystemd& systemd) : systemd_(systemd) {}
+  ~FakeBus() override { EXPECT_FALSE(is_kept_) << "a reference to the unit was not released"; }
 
   Result<UnitState> unit_state(const std::string&, Deadline) override {
     return answer("state", systemd_.state);
