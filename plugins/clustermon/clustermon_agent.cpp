@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // ocf:pacemaker:ClusterMon: runs crm_mon as a daemon that writes the status to an HTML file.
-#include <paths.h>
 #include <poll.h>
 #include <pwd.h>
 #include <sys/syscall.h>
@@ -76,8 +75,8 @@ constexpr agent::Description kDescription{
 constexpr std::size_t kMaxFile = 65'536;
 
 std::string file_of(const ActionContext& context, const char* parameter, const char* extension) {
-  return pseudo::parameter_or(
-      context, parameter, _PATH_TMP "ClusterMon_" + std::string(context.resource_id()) + extension);
+  return pseudo::parameter_or(context, parameter,
+                              "/tmp/ClusterMon_" + std::string(context.resource_id()) + extension);
 }
 
 pseudo::StateFile pid_file(const ActionContext& context) {

@@ -78,9 +78,9 @@ BANNED = [
       "core/agent/mainstay_agent_descriptor.h", "core/agent/mainstay_agent_values.h", "tests/unit/agent/tools_test.cpp",
       "tests/component/", "tests/bench/", "tests/lab/", "tests/unit/plugins/")),
     ("sleeping instead of waiting for an event", r"\b(sleep|usleep|nanosleep|sleep_for|sleep_until)\s*\(",
-     # No event exists for a random retry delay, or for a route that returns with its link.
+     # No event exists for a random retry delay, for a route that returns with its link, or for a server's readiness.
      ("core/cli/context/cib_access.cpp", "plugins/shared/network/outage.cpp", "plugins/shared/power/", "plugins/fence_ipmilan/",
-      "plugins/controld/",
+      "plugins/controld/", "core/executor/host/health_checks.cpp",
       "tests/component/", "tests/lab/")),
     ("rand() instead of a seeded generator", r"\b(s?rand|drand48)\s*\(", ()),
     ("coroutines", r"\bco_(await|yield|return)\b", ()),
@@ -198,7 +198,8 @@ def check_words(tree):
                 continue
             for match in re.finditer(pattern, code):
                 yield path, line_of(code, match.start()), f"banned: {what} ({match.group(0).strip()})"
-        if path.startswith(PRODUCT):
+        # ClusterMon has the default paths of Pacemaker's script.
+        if path.startswith(PRODUCT) and not path.startswith("plugins/clustermon/"):
             for match in MACHINE_PATH.finditer(without_comments(text, keep_strings=True)):
                 yield path, line_of(text, match.start()), f"path of one machine: {match.group(0)}"
     for path, text in tree.matching(r"(\.(h|cpp|py|cmake)|CMakeLists\.txt)$").items():
