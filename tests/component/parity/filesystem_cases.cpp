@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <random>
 #include <regex>
 #include <sstream>
 
@@ -12,11 +13,17 @@
 namespace mainstay::parity {
 namespace {
 
+/// Loop devices are visible to all shards, so each process uses its own label.
+const std::string& disk_label() {
+  static const std::string label = "parity" + std::to_string(std::random_device()());
+  return label;
+}
+
 using nlohmann::json;
 
 void build_files() {
   shell("mkdir -p /run/source/below && touch /run/source/file");
-  shell("truncate -s 8M /run/disk.img && mkfs.ext4 -q -L parity /run/disk.img");
+  shell("truncate -s 8M /run/disk.img && mkfs.ext4 -q -L " + disk_label() + " /run/disk.img");
 }
 
 /// The mounts below /run, by what an administrator sees of them, and the files in them.
@@ -246,7 +253,7 @@ TEST(FilesystemOnTheKernel, KnowsItsMountByEveryNameOfTheDevice) {
                        "!mount /run/disk /run/mnt", "probe",
                        "!umount /run/mnt; losetup -d $(readlink /run/disk)"};
   EXPECT_EQ(codes_of(disk({{"device", "/run/disk"}}), probe), std::vector<int>{0});
-  EXPECT_EQ(codes_of(disk({{"device", "LABEL=parity"}}), probe), std::vector<int>{0});
+  EXPECT_EQ(codes_of(disk({{"device", "LABEL=" + disk_label()}}), probe), std::vector<int>{0});
   EXPECT_EQ(codes_of(bind({{"device", "/run/alias/"}}),
                      {made, "!mount --bind /run/source /run/mnt", "probe"}),
             std::vector<int>{0});
@@ -300,7 +307,7 @@ TEST(FilesystemOnTheKernel, EndsNobodyOnWhatCoversTheMount) {
 
 TEST(FilesystemOnTheKernel, FindsADeviceByItsLabel) {
   const json told =
-      tell_natively(kFilesystem, {"", disk({{"device", "LABEL=parity"}}),
+      tell_natively(kFilesystem, {"", disk({{"device", "LABEL=" + disk_label()}}),
                                   on_loop({"start", "monitor", "monitor@10", "stop", "monitor"})});
   ASSERT_TRUE(told.is_array());
   EXPECT_EQ(told[0]["code"], 0) << told[0].dump();
