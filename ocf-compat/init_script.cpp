@@ -82,7 +82,8 @@ OcfExitCode ocf_code_of(std::string_view lsb_action, int lsb_code) {
 }
 
 ShellOutcome run_init_script(const agent::AgentCall& call, const Installation& installation,
-                             const std::function<void(int)>& on_group, const agent::LogSink& log) {
+                             const std::function<void(int)>& on_group, const agent::LogSink& log,
+                             const Adjustment& adjust) {
   if (!init_script_exists(installation, call.type)) {
     return {false,
             agent::ActionResult::not_installed("init script " + call.type + " is not installed")};
@@ -99,6 +100,9 @@ ShellOutcome run_init_script(const agent::AgentCall& call, const Installation& i
       log(agent::LogSeverity::info, std::string(line));
     }
   };
+  if (adjust) {
+    adjust(process);
+  }
   const Result<ProcessResult> end = run_process(process);
   if (!end) {
     return {false, agent::ActionResult::not_installed(end.error().context)};

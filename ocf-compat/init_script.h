@@ -24,7 +24,8 @@ agent::OcfExitCode ocf_code_of(std::string_view lsb_action, int lsb_code);
 
 /// As run_shell_action. Init scripts get no parameters and know no OCF variables.
 ShellOutcome run_init_script(const agent::AgentCall& call, const Installation& installation,
-                             const std::function<void(int)>& on_group, const agent::LogSink& log);
+                             const std::function<void(int)>& on_group, const agent::LogSink& log,
+                             const Adjustment& adjust = {});
 
 /// By the comment "BEGIN INIT INFO" of a script. Pure.
 agent::AgentInfo describe_init_script(const std::string& type, std::string_view script);

@@ -9,6 +9,7 @@
 #include <filesystem>
 #include <system_error>
 
+#include "core/base/format.h"
 #include "ocf-compat/metadata_parser.h"
 #include "ocf-compat/process.h"
 
@@ -117,7 +118,8 @@ std::vector<std::pair<std::string, std::string>> list_scripts(const Installation
 }
 
 ShellOutcome run_shell_action(const agent::AgentCall& call, const Installation& installation,
-                              const std::function<void(int)>& on_group, const agent::LogSink& log) {
+                              const std::function<void(int)>& on_group, const agent::LogSink& log,
+                              const Adjustment& adjust) {
   if (!script_exists(installation, call.provider, call.type)) {
     return {false, agent::ActionResult::not_installed("agent ocf:" + call.provider + ":" +
                                                       call.type + " is not installed")};
@@ -126,6 +128,9 @@ ShellOutcome run_shell_action(const agent::AgentCall& call, const Installation& 
   ProcessRequest process = process_of(call, installation);
   process.on_group = on_group;
   process.on_error_line = [&](std::string_view line) { lines.take(line); };
+  if (adjust) {
+    adjust(process);
+  }
   const Result<ProcessResult> end = run_process(process);
   if (!end) {
     return {false, agent::ActionResult::not_installed(end.error().context)};
@@ -134,6 +139,28 @@ ShellOutcome run_shell_action(const agent::AgentCall& call, const Installation& 
     return {true, agent::ActionResult::failed(lines.reason())};
   }
   return {false, result_of(*end, lines.reason())};
+}
+
+Adjustment showing_output(bool trace) {
+  return [trace](ProcessRequest& script) {
+    script.output = Stream::merged;
+    script.on_error_line = [take = std::move(script.on_error_line)](std::string_view line) {
+      print_to(stderr, "{}\n", line);
+      take(line);
+    };
+    if (!script.environment) {
+      return;
+    }
+    // ocf_log writes to stderr if it has no other destination.
+    std::erase_if(*script.environment, [](const std::string& variable) {
+      return variable.starts_with("HA_LOG") || variable.starts_with("HA_log") ||
+             variable.starts_with("HA_debug=");
+    });
+    if (trace) {
+      script.environment->insert(script.environment->end(),
+                                 {"HA_debug=1", "OCF_TRACE_RA=1", "OCF_TRACE_FILE=/dev/stderr"});
+    }
+  };
 }
 
 Result<std::string> script_metadata(const Installation& installation, const std::string& provider,

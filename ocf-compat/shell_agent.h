@@ -10,6 +10,7 @@
 
 #include "core/agent/agent_call.h"
 #include "core/agent/agent_info.h"
+#include "core/base/process.h"
 #include "core/base/result.h"
 #include "ocf-compat/environment.h"
 
@@ -19,6 +20,9 @@ struct ShellOutcome {
   bool timed_out = false;
   agent::ActionResult result;
 };
+
+/// Changes how a script is run, just before its start. It may be empty.
+using Adjustment = std::function<void(ProcessRequest&)>;
 
 /// A path component, not a path: names come from the CIB.
 bool is_file_name(const std::string& name);
@@ -37,7 +41,12 @@ std::vector<std::pair<std::string, std::string>> list_scripts(const Installation
 /// script's last exit reason; what else it writes to stderr goes to the log, bounded. A script that
 /// cannot be run is err_installed. Threading: any thread.
 ShellOutcome run_shell_action(const agent::AgentCall& call, const Installation& installation,
-                              const std::function<void(int)>& on_group, const agent::LogSink& log);
+                              const std::function<void(int)>& on_group, const agent::LogSink& log,
+                              const Adjustment& adjust = {});
+
+/// For debugging: prints the script's output and its ocf_log messages on stderr. With `trace`, it
+/// also prints debug messages and each command that the script runs.
+Adjustment showing_output(bool trace);
 
 constexpr std::chrono::milliseconds kMetadataTimeout{10'000};
 

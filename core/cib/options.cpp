@@ -176,12 +176,20 @@ constexpr auto kOptions = std::to_array<Option>({
     {kResource, "critical", Kind::boolean, "true", kScheduler,
      "Default 'influence' for colocation constraints in which this resource is the dependent. If "
      "true, the primary resource also moves when this resource reaches its migration-threshold"},
+    {kResource, "event-monitoring", Kind::boolean, "true", kAgents,
+     "Whether an event, such as the exit of a process, triggers a monitor immediately. If false, "
+     "only the recurring monitor detects failures, and leftover processes of a failed script "
+     "resource are not terminated. A running resource uses a new value after 'resource refresh'"},
     {kResource, "failure-timeout", Kind::time, "0s", kScheduler,
      "Time after the most recent failure at which the resource's failures expire and its fail "
      "count is cleared. 0 means that failures never expire"},
     {kResource, "globally-unique", Kind::boolean, "false", kScheduler,
      "For clones: whether each instance performs a distinct function. If false, the instances are "
      "interchangeable"},
+    {kResource, "health-check-url", Kind::text, "", kAgents,
+     "A check that must pass in addition to the agent's start and recurring monitor: "
+     "tcp://ADDRESS:PORT or http://ADDRESS[:PORT][/PATH]. ADDRESS is an IP address or localhost. A "
+     "running resource uses a new value after 'resource refresh'"},
     {kResource, "interleave", Kind::boolean, "false", kScheduler,
      "For clones that are ordered relative to another clone: whether an instance waits only for "
      "the other clone's instance on the same node, instead of for all instances"},

@@ -5,6 +5,7 @@
 
 #include "core/base/format.h"
 #include "core/base/nearest_word.h"
+#include "core/model/health_check.h"
 
 namespace mainstay::cib_edit {
 namespace {
@@ -49,6 +50,10 @@ std::string doubt_about(cib::OptionOwner owner, const std::string& name, const s
   if (option == nullptr) {
     const std::string meant = nearest_word(name, names_of(owner));
     return meant.empty() ? "" : formatted("unknown option '{}'. Did you mean '{}'?", name, meant);
+  }
+  if (name == model::kHealthCheckMeta && !model::parse_health_check(value)) {
+    return formatted("'{}' is not a valid {} value, so the resource cannot start. Use {}", value,
+                     name, model::kHealthCheckSyntax);
   }
   return option->reader == cib::ReadBy::nobody && option->kind != cib::ValueKind::text
              ? formatted(

@@ -25,7 +25,7 @@ mainstay_library(cli
           nodes/gates.cpp nodes/import.cpp nodes/journals.cpp nodes/quorum_device.cpp nodes/recovery_sites.cpp nodes/sbd.cpp
           nodes/secrets.cpp nodes/ssh.cpp nodes/this_host.cpp nodes/unit_state.cpp nodes/verbs.cpp
           agents/agent_verdict.cpp agents/checks.cpp agents/conformance_run.cpp agents/description.cpp agents/metadata_rules.cpp
-          agents/project.cpp agents/test_environment.cpp agents/test_host.cpp agents/verdict.cpp
+          agents/project.cpp agents/test_environment.cpp agents/test_host.cpp agents/unit_activation.cpp agents/verdict.cpp
           commands/agent.cpp commands/agents.cpp commands/attributes.cpp commands/booth.cpp commands/checkpoint.cpp commands/cib.cpp
           commands/cluster.cpp commands/cluster_services.cpp commands/cluster_setup.cpp commands/commands.cpp commands/completion.cpp
           commands/completion_scripts.cpp commands/config.cpp commands/constraint.cpp commands/corosync.cpp commands/corosync_view.cpp

@@ -479,6 +479,9 @@ ipc::ClusterStatus Daemon::status() {
     status.notices.push_back(resource);
     status.notices.back().append(": ").append(note);
   }
+  for (std::string& notice : parts_.executor.notices()) {
+    status.notices.push_back(std::move(notice));
+  }
   if (const std::uint64_t dropped = alert_agents_.dropped(); dropped > 0) {
     status.notices.push_back(formatted(
         "{} alerts were dropped since mainstayd started because alert agents are too slow",

@@ -83,7 +83,8 @@ Result<int> serve(boost::asio::io_context& io, const Options& options,
                                    {.host_program = options.libexec_dir + "/mainstay-agent-host",
                                     .plugin_directory = options.agent_dir,
                                     .cgroup = executor::delegated_cgroup(),
-                                    .started_directory = options.run_dir + "/started"});
+                                    .started_directory = options.run_dir + "/started",
+                                    .processes_directory = options.run_dir + "/processes"});
   Daemon daemon({io, options, membership, executor, timers}, std::move(store), corosync);
   if (auto started = daemon.start(); !started) {
     return started.error();

@@ -13,6 +13,7 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/post.hpp>
 
+#include "core/base/format.h"
 #include "core/base/log.h"
 #include "core/base/while_alive.h"
 #include "core/executor/host_slot.h"
@@ -133,6 +134,9 @@ class AgentExecutor::Engine {
       log(LogLevel::warning, "plugin_unusable", "ignoring a file that is not a usable agent plugin",
           {{"file", bad.file}, {"reason", bad.reason}});
     }
+    if (catalog && installed_->settled()) {
+      use_installed_builds();
+    }
     const bool again = std::exchange(catalog_known_, true);
     std::vector<JobPtr> waiting;
     for (const auto& [resource, queue] : queues_) {
@@ -149,6 +153,16 @@ class AgentExecutor::Engine {
     }
     if (again && on_agents_) {
       on_agents_();
+    }
+  }
+
+  void use_installed_builds() {
+    for (const auto& [name, slot] : slots_) {
+      const auto agent = std::ranges::find(catalog_.agents, slot->plugin(), &NativeAgent::file);
+      if (agent != catalog_.agents.end() && !agent->gone &&
+          std::ranges::count(catalog_.bad, agent->file, &BadPlugin::file) == 0) {
+        slot->use_installed_build();
+      }
     }
   }
 
@@ -295,6 +309,13 @@ class AgentExecutor::Engine {
                          "--ocf-root",          options_.scripts.ocf_root,
                          "--init-dir",          options_.scripts.init_directory(),
                          "--fence-dir",         options_.scripts.fence_directory()};
+      for (const auto& [option, path] :
+           {std::pair("--process-records", options_.processes_directory),
+            std::pair("--resource-cgroups", options_.cgroup)}) {
+        if (!path.empty()) {
+          setup.arguments.insert(setup.arguments.end(), {option, path});
+        }
+      }
     } else {
       setup.name = "plugin " + file_name(host);
       setup.plugin = host;
@@ -460,6 +481,19 @@ void AgentExecutor::unwatch(const std::string& resource) {
 
 std::vector<std::string> AgentExecutor::started() const {
   return engine_->started();
+}
+
+std::vector<std::string> AgentExecutor::notices() const {
+  std::vector<std::string> notices;
+  for (const BadPlugin& bad : catalog().bad) {
+    if (host_pid(bad.file) != 0) {
+      notices.push_back(
+          formatted("agent plugin {} on this node is unusable ({}). The previous build stays in "
+                    "use until mainstayd restarts. Install a working build",
+                    bad.file, bad.reason));
+    }
+  }
+  return notices;
 }
 
 const Catalog& AgentExecutor::catalog() const {

@@ -19,7 +19,8 @@ struct AgentExecutorOptions {
   std::string state_directory = "/run/resource-agents";
   std::size_t parallel = 64;  ///< actions at once in one host
   std::string cgroup = {};    ///< where hosts get cgroups of their own; empty: they get none
-  std::string started_directory = {};  ///< see StartedResources
+  std::string started_directory = {};    ///< see StartedResources
+  std::string processes_directory = {};  ///< see ScriptServices; empty: scripts are only polled
 };
 
 /// Reads the catalog of plugins at once, in a process of its own; what is submitted before waits
@@ -44,6 +45,7 @@ class AgentExecutor final : public Executor {
   void on_agents(AgentsListener listener) override;
   void unwatch(const std::string& resource) override;
   std::vector<std::string> started() const override;
+  std::vector<std::string> notices() const override;
 
   /// Empty until it has been read.
   const Catalog& catalog() const;

@@ -73,7 +73,7 @@ Catalog renewed(const Catalog& known, Catalog found,
                     [&](const NativeAgent& item) { return item.file == agent.file; });
     if (!there && has_host(agent.file)) {
       found.agents.push_back(agent);
-      found.agents.back().gone = true;
+      found.agents.back().gone = std::ranges::count(found.bad, agent.file, &BadPlugin::file) == 0;
     }
   }
   return found;

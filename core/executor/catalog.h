@@ -40,7 +40,8 @@ struct Catalog {
 Result<Catalog> parse_catalog(std::string_view text);
 
 /// `found`, and what of `known` is not there any more while its host runs: nothing is begun with
-/// it, but what it has started can be monitored and stopped.
+/// it, but what it has started can be monitored and stopped. If the file is there but unusable, the
+/// running build serves all actions.
 Catalog renewed(const Catalog& known, Catalog found,
                 const std::function<bool(const std::string& file)>& has_host);
 

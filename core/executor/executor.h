@@ -38,6 +38,8 @@ class Executor {
   virtual void on_attribute(AttributeListener listener) = 0;
   /// What was started here and not stopped, also by an earlier daemon.
   virtual std::vector<std::string> started() const = 0;
+  /// Problems with this node's agents, as sentences for `status`.
+  virtual std::vector<std::string> notices() const { return {}; }
   /// Called from the reactor when agents may have come, changed or gone.
   using AgentsListener = std::function<void()>;
   virtual void on_agents(AgentsListener listener) = 0;

@@ -77,12 +77,15 @@ HostSlot::~HostSlot() {
 }
 
 void HostSlot::submit(JobPtr job) {
-  if (ready_ && job->request.action == "start" && file_version(setup_.plugin) != version_) {
+  waiting_.push_back(std::move(job));
+  pump();
+}
+
+void HostSlot::use_installed_build() {
+  if (process_ && file_version(setup_.plugin) != version_) {
     outdated_ = "a new version of the plugin is installed";
     replace_if_idle();
   }
-  waiting_.push_back(std::move(job));
-  pump();
 }
 
 /// Nothing waits for a slow action of another resource.
@@ -313,7 +316,7 @@ void HostSlot::on_gone(const std::string& fault) {
     }
   } else if (was_ready) {
     after_crash(fault, std::move(others));
-  } else {
+  } else if (outdated_.empty()) {
     ++crashes_;
     not_before_ = steady_now() + backoff(crashes_);
     if (!refusal_.empty() || crashes_ >= kGiveUpAfter) {
@@ -321,6 +324,9 @@ void HostSlot::on_gone(const std::string& fault) {
                                      " times before it was ready: " + fault
                                : refusal_);
     }
+  }
+  if (!outdated_.empty() && !process_) {
+    start_host();  // The file is known to be usable now, which may not last.
   }
   listener_.gone();
   pump();

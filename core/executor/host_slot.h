@@ -33,7 +33,7 @@ class HostSlot {
  public:
   struct Setup {
     std::string name;         ///< for people: "plugin dummy.so", "shell agents"
-    std::string plugin = {};  ///< its file; a start takes a new version of it into use
+    std::string plugin = {};  ///< its file
     std::vector<std::string> arguments;
     std::size_t parallel = 64;
     /// Past the action's timeout, before the host is ended: scripts are ended by their host first.
@@ -59,6 +59,10 @@ class HostSlot {
   HostSlot& operator=(const HostSlot&) = delete;
 
   void submit(JobPtr job);
+  /// The plugin's file is known to be usable. If it has changed, the host is replaced between two
+  /// actions.
+  void use_installed_build();
+  const std::string& plugin() const { return setup_.plugin; }
   /// True: it had not begun and is forgotten.
   bool withdraw(const JobPtr& job);
   /// Ends a running action, which then fails. For a plugin that ends its host; the host's other

@@ -22,8 +22,8 @@ namespace {
 
 /// A package brings many files.
 constexpr Duration kTogether{300};
-constexpr std::uint32_t kChanges =
-    IN_CREATE | IN_CLOSE_WRITE | IN_ATTRIB | IN_MOVED_FROM | IN_MOVED_TO | IN_DELETE | IN_ONLYDIR;
+constexpr std::uint32_t kChanges = IN_CREATE | IN_MODIFY | IN_CLOSE_WRITE | IN_ATTRIB |
+                                   IN_MOVED_FROM | IN_MOVED_TO | IN_DELETE | IN_ONLYDIR;
 
 }  // namespace
 

@@ -42,6 +42,7 @@ class ExecutorTest : public testing::Test {
     options.state_directory = directory_;
     options.cgroup = cgroup;
     options.started_directory = started_directory;
+    options.processes_directory = directory_ + "/processes";
     executor_.emplace(reactor_, timers_, options);
   }
 

@@ -61,17 +61,35 @@ TEST_F(InstalledAgents, AreAlsoUnits) {
   wait_until_reported();
 }
 
-TEST_F(InstalledAgents, AreReplacedByTheNextStart) {
+TEST_F(InstalledAgents, AreReplacedBetweenTwoActionsEvenIfOverwrittenInPlace) {
   install_dummy();
   wait_until_reported();
   ASSERT_EQ(exit_code(kInstalledDummy, "start"), 0);
   const int host = executor_->host_pid(dummy());
+  fs::copy_file(AGENT_PLUGIN_DIR "/dummy.so", dummy(), fs::copy_options::overwrite_existing);
+  EXPECT_EQ(exit_code(kInstalledDummy, "monitor", Duration(10'000)), 0);
+  run_until([&] { return executor_->host_pid(dummy()) != host; });
+  EXPECT_EQ(exit_code(kInstalledDummy, "monitor", Duration(10'000)), 0);
+  EXPECT_THAT(executor_->notices(), testing::IsEmpty());
+}
+
+TEST_F(InstalledAgents, KeepServingIfTheNewBuildIsUnusable) {
   install_dummy();
   wait_until_reported();
+  ASSERT_EQ(exit_code(kInstalledDummy, "start"), 0);
+  const int host = executor_->host_pid(dummy());
+  fs::resize_file(dummy(), 100);
   EXPECT_EQ(exit_code(kInstalledDummy, "monitor", Duration(10'000)), 0);
-  EXPECT_EQ(executor_->host_pid(dummy()), host);
+  run_until([&] { return !executor_->notices().empty(); });
+  EXPECT_THAT(executor_->notices(),
+              testing::ElementsAre(testing::HasSubstr("dummy.so on this node is unusable")));
+  EXPECT_EQ(exit_code(kInstalledDummy, "stop"), 0);
   EXPECT_EQ(exit_code(kInstalledDummy, "start"), 0);
-  EXPECT_NE(executor_->host_pid(dummy()), host);
+  EXPECT_EQ(executor_->host_pid(dummy()), host);
+
+  install_dummy();
+  run_until([&] { return executor_->host_pid(dummy()) != host; });
+  EXPECT_THAT(executor_->notices(), testing::IsEmpty());
   EXPECT_EQ(exit_code(kInstalledDummy, "monitor", Duration(10'000)), 0);
 }
 

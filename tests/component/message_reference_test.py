@@ -56,6 +56,7 @@ WARNING_SOURCES = {
     "report/plan/fencing_faults.cpp": ("unfenceable_nodes", "fencing_faults"),
     "report/plan/fencing_forecast.cpp": ("forecast_fencing",),
     "cli/agents/agent_verdict.cpp": ("device_errors", "devices_without_targets"),
+    "cli/agents/unit_activation.cpp": ("warnings_about_unit",),
     "fencing/choice.cpp": ("why_none",),
     "controller/controller.cpp": ("notices", "condition"),
     "controller/designated_controller.cpp": ("report",),

@@ -59,10 +59,20 @@ std::optional<std::pair<model::AgentName, conformance::Step>> question(const cib
   return std::pair(found->agent, std::move(step));
 }
 
+Strings host_command(Strings arguments, AgentOutput output) {
+  arguments.insert(arguments.begin(), libexec_program("mainstay-agent-host"));
+  arguments.emplace_back(output == AgentOutput::errors ? "--quiet" : "--show-output");
+  if (output == AgentOutput::trace) {
+    arguments.emplace_back("--trace");
+  }
+  return arguments;
+}
+
 /// `fresh`: the cluster does not have the resource yet, so that this host may look around for what
 /// is in its way.
 Result<conformance::Answer> ask(const Invocation& invocation, const model::AgentName& agent,
-                                const conformance::Step& step, bool fresh, bool scripts) {
+                                const conformance::Step& step, bool fresh, bool scripts,
+                                AgentOutput output = AgentOutput::errors) {
   const auto implementation = step.meta.find("agent-implementation");
   const bool script = implementation != step.meta.end() && implementation->second == "shell";
   const auto plugin = agent.standard == "stonith"
@@ -71,19 +81,19 @@ Result<conformance::Answer> ask(const Invocation& invocation, const model::Agent
   if (!plugin) {
     return plugin.error();
   }
-  const std::string program = libexec_program("mainstay-agent-host");
   conformance::Answer answer{.fault = "the agent is a script"};
   if (!plugin->empty()) {
     conformance::Step thorough = step;
     if (fresh && ::geteuid() == 0) {
       thorough.parameters.try_emplace("OCF_CHECK_LEVEL", "10");
     }
-    answer =
-        TestHost(agent, {program, "--quiet", "--plugin", *plugin}, kGrace).run({thorough}).front();
+    answer = TestHost(agent, host_command({"--plugin", *plugin}, output), kGrace)
+                 .run({thorough})
+                 .front();
   }
   // Also where the plugin leaves these parameters to the script.
   if (!answer.fault.empty() && scripts) {
-    answer = TestHost(agent, {program, "--quiet", "--shell"}, kGrace).run({step}).front();
+    answer = TestHost(agent, host_command({"--shell"}, output), kGrace).run({step}).front();
   }
   return answer;
 }
@@ -150,11 +160,13 @@ Strings devices_without_targets(const Invocation& invocation, const cib::Documen
 }
 
 Result<conformance::Answer> act_here(const Invocation& invocation, const cib::Document& cib,
-                                     const std::string& id, const std::string& action) {
+                                     const std::string& id, const std::string& action,
+                                     AgentOutput output) {
   const auto command_args = question(cib, id, action);
-  return command_args ? ask(invocation, command_args->first, command_args->second, false, true)
-                      : Result<conformance::Answer>(
-                            fail(Errc::not_found, "unable to find a primitive resource: " + id));
+  return command_args
+             ? ask(invocation, command_args->first, command_args->second, false, true, output)
+             : Result<conformance::Answer>(
+                   fail(Errc::not_found, "unable to find a primitive resource: " + id));
 }
 
 Result<conformance::Answer> query_device_here(const fencing::Device& device,

@@ -27,9 +27,13 @@ Strings device_errors(const Invocation& invocation, const cib::Document& cib);
 /// none.
 Strings devices_without_targets(const Invocation& invocation, const cib::Document& cib);
 
+/// How much of an agent's output reaches stderr.
+enum class AgentOutput : std::uint8_t { errors, all, trace };
+
 /// Runs an action of a resource on this host, whatever the cluster makes of it.
 Result<conformance::Answer> act_here(const Invocation& invocation, const cib::Document& cib,
-                                     const std::string& id, const std::string& action);
+                                     const std::string& id, const std::string& action,
+                                     AgentOutput output = AgentOutput::errors);
 
 /// Runs a fence device's "monitor", "list" or "status" on this host. The latter two succeed if the
 /// device can fence `target`.

@@ -15,6 +15,7 @@
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/replacement.h"
 #include "core/cli/agents/agent_verdict.h"
+#include "core/cli/agents/unit_activation.h"
 #include "core/cli/commands/groups.h"
 #include "core/cli/context/cib_file.h"
 #include "core/cli/context/invocation.h"
@@ -252,7 +253,12 @@ int verify(const Invocation& invocation) {
       snapshot->cib, invocation.args.empty() ? "cib" : invocation.args[0], local_now(),
       snapshot->cluster ? snapshot->cluster->view.members : std::vector<model::Member>());
   for (const std::string& problem : device_errors(invocation, snapshot->cib)) {
-    report::add_fencing_fault(verdict, problem);
+    report::add_warning(verdict, "fencing", problem);
+  }
+  if (invocation.args.empty() && !invocation.cib().is_file()) {
+    for (const std::string& warning : unit_activation_warnings(snapshot->cib)) {
+      report::add_warning(verdict, "systemd", warning);
+    }
   }
   for (const std::string& line : verdict.lines) {
     print_notice(line);

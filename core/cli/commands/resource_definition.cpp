@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // `mainstay resource create` and `update`, which ask the agent; `status` and `latency`.
 
-#include <iterator>
-#include <sstream>
 #include <string_view>
 #include <utility>
 
@@ -14,8 +12,8 @@
 #include "core/cib_edit/clones.h"
 #include "core/cib_edit/nodes.h"
 #include "core/cib_edit/resources.h"
-#include "core/cib_edit/unit_triggers.h"
 #include "core/cli/agents/agent_verdict.h"
+#include "core/cli/agents/unit_activation.h"
 #include "core/cli/commands/groups.h"
 #include "core/cli/commands/resource_status.h"
 #include "core/cli/context/invocation.h"
@@ -63,17 +61,6 @@ int execute_validated(const Invocation& invocation, const Snapshot& read, const 
   });
 }
 
-/// The units that trigger a systemd resource on this node. Empty if systemd does not answer.
-Strings triggers_of(const Invocation& invocation, const model::AgentName& name) {
-  if (invocation.cib().is_file() || !cib::is_one_of(name.standard, {"systemd", "service"})) {
-    return {};
-  }
-  const auto shown = run_captured(
-      {"timeout", "5", "systemctl", "show", "--property=TriggeredBy", "--value", "--", name.type});
-  std::istringstream units(shown && shown->exit_status == 0 ? shown->output : "");
-  return {std::istream_iterator<std::string>(units), std::istream_iterator<std::string>()};
-}
-
 int create_resource(const Invocation& invocation) {
   auto arguments = cib_edit::parse_create(invocation.args);
   if (!arguments) {
@@ -101,11 +88,11 @@ int create_resource(const Invocation& invocation) {
   if (!info) {
     return print_error(info.error());
   }
-  const Strings triggers = triggers_of(invocation, *name);
+  const Strings warnings =
+      invocation.cib().is_file() ? Strings{} : unit_activation_warnings(snapshot->cib, *name);
   return execute_validated(invocation, *snapshot, arguments->id, *info, [&](const Snapshot& at) {
     auto change = cib_edit::create_resource(at.cib, *arguments, *name, *info);
     if (change) {
-      const Strings warnings = cib_edit::unmanaged_triggers(at.cib, name->type, triggers);
       change->warnings.insert(change->warnings.end(), warnings.begin(), warnings.end());
     }
     return change;
@@ -246,7 +233,8 @@ int debug(const Invocation& invocation) {
   if (!snapshot) {
     return print_error(snapshot.error());
   }
-  const auto answer = act_here(invocation, snapshot->cib, invocation.args[0], kAction);
+  const auto answer = act_here(invocation, snapshot->cib, invocation.args[0], kAction,
+                               invocation.has("full") ? AgentOutput::trace : AgentOutput::all);
   if (!answer) {
     return print_error(answer.error());
   }
@@ -390,6 +378,12 @@ constexpr auto kCloneCommands = command_table({
      .can_wait = true},
 });
 
+constexpr auto kDebugOptions =
+    std::to_array<OptionSpec>({{"--full",
+                                "Also show debug messages, and a trace of the script's commands. "
+                                "The trace can contain secrets",
+                                OptionSpec::Kind::flag}});
+
 constexpr auto kDebugCommands = command_table({
     with_heading("Debugging",
                  {.names = "debug-start",
@@ -399,7 +393,7 @@ constexpr auto kDebugCommands = command_table({
                   .args = "ID",
                   .example = "mainstay resource debug-start Web",
                   .run = debug<kDebugStart>,
-                  .options = kShowOptions}),
+                  .options = kDebugOptions}),
     {.names = "debug-stop",
      .text = "Run the stop action of a resource on this node, bypassing the cluster\n"
              "Constraints are ignored. If the resource is managed, the cluster can treat the "
@@ -407,21 +401,21 @@ constexpr auto kDebugCommands = command_table({
      .args = "ID",
      .example = "mainstay resource debug-stop Web",
      .run = debug<kDebugStop>,
-     .options = kShowOptions},
+     .options = kDebugOptions},
     {.names = "debug-monitor",
      .text = "Run the monitor action of a resource on this node, bypassing the cluster\n"
              "The cluster does not record the result.",
      .args = "ID",
      .example = "mainstay resource debug-monitor Web",
      .run = debug<kDebugMonitor>,
-     .options = kShowOptions},
+     .options = kDebugOptions},
     {.names = "debug-promote",
      .text = "Run the promote action of a resource on this node, bypassing the cluster\n"
              "Constraints are ignored. Promoting a second instance can corrupt data.",
      .args = "ID",
      .example = "mainstay resource debug-promote db",
      .run = debug<kDebugPromote>,
-     .options = kShowOptions},
+     .options = kDebugOptions},
     {.names = "debug-demote",
      .text = "Run the demote action of a resource on this node, bypassing the cluster\n"
              "Constraints are ignored. If the resource is managed, the cluster can treat the "
@@ -429,7 +423,7 @@ constexpr auto kDebugCommands = command_table({
      .args = "ID",
      .example = "mainstay resource debug-demote db",
      .run = debug<kDebugDemote>,
-     .options = kShowOptions},
+     .options = kDebugOptions},
 });
 
 }  // namespace

@@ -242,25 +242,28 @@ int serve_by_body(Run& run, const ResourceRequest& request, const char* command,
   invocation.args = node.empty() ? Strings{request.resource} : Strings{request.resource, node};
   invocation.force = request.force;
   invocation.wait = request.timeout;
+  if (run.verbose()) {
+    invocation.options["full"] = "true";
+  }
   return run_command({"resource", command}, invocation);
 }
 int restart(Run& run, const ResourceRequest& request) {
   return serve_by_body(run, request, "restart", request.node);
 }
 int force_start(Run& run, const ResourceRequest& request) {
-  return serve_by_body(run, request, "resource debug-start");
+  return serve_by_body(run, request, "debug-start");
 }
 int force_stop(Run& run, const ResourceRequest& request) {
-  return serve_by_body(run, request, "resource debug-stop");
+  return serve_by_body(run, request, "debug-stop");
 }
 int force_check(Run& run, const ResourceRequest& request) {
-  return serve_by_body(run, request, "resource debug-monitor");
+  return serve_by_body(run, request, "debug-monitor");
 }
 int force_promote(Run& run, const ResourceRequest& request) {
-  return serve_by_body(run, request, "resource debug-promote");
+  return serve_by_body(run, request, "debug-promote");
 }
 int force_demote(Run& run, const ResourceRequest& request) {
-  return serve_by_body(run, request, "resource debug-demote");
+  return serve_by_body(run, request, "debug-demote");
 }
 
 /// A configuration with nothing but a resource of that agent.

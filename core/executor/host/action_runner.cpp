@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/executor/host/action_runner.h"
 
+#include <algorithm>
 #include <chrono>
 #include <utility>
 
@@ -151,8 +152,12 @@ void NativeRunner::forget(const std::string& key) {
   instances_.erase(key);
 }
 
-ShellRunner::ShellRunner(ocf::Installation installation, std::string state_directory)
-    : installation_(std::move(installation)), state_directory_(std::move(state_directory)) {}
+ShellRunner::ShellRunner(ocf::Installation installation, std::string state_directory,
+                         ScriptServices& services, ocf::Adjustment adjust)
+    : installation_(std::move(installation)),
+      state_directory_(std::move(state_directory)),
+      services_(services),
+      adjust_(std::move(adjust)) {}
 
 executor::EndedFrame ShellRunner::run(executor::RunFrame&& frame,
                                       const std::function<void(int)>& on_group) {
@@ -168,12 +173,25 @@ executor::EndedFrame ShellRunner::run(executor::RunFrame&& frame,
       !agent::has_action(*description, call.action)) {
     call.action = "reload";  // as it was called before OCF 1.1
   }
-  const ocf::ShellOutcome outcome =
-      call.standard == "stonith" ? fence(call, on_group)
-      : call.standard == "lsb"
-          ? ocf::run_init_script(call, installation_, on_group, log_for(call))
-          : ocf::run_shell_action(call, installation_, on_group, log_for(call));
+  const auto script = [&](const ocf::Adjustment& tracking) {
+    const auto run = call.standard == "lsb" ? ocf::run_init_script : ocf::run_shell_action;
+    return run(call, installation_, on_group, log_for(call), [&](ProcessRequest& request) {
+      // The daemon's deadline does not move if leftovers had to be terminated first.
+      const auto left =
+          std::chrono::ceil<Duration>(call.deadline - std::chrono::steady_clock::now());
+      request.timeout = std::min(call.timeout, left + kDescriptionTimeout);
+      for (const ocf::Adjustment* adjust : {&tracking, &std::as_const(adjust_)}) {
+        if (*adjust) {
+          (*adjust)(request);
+        }
+      }
+    });
+  };
+  const auto [outcome, is_watched] = call.standard == "stonith"
+                                         ? ScriptServices::Outcome{fence(call, on_group)}
+                                         : services_.run(call, description.get(), script);
   executor::EndedFrame answer = ended(id, outcome.result);
+  answer.watched = is_watched;
   if (outcome.timed_out) {
     answer.ending = executor::Ending::timed_out;
   }

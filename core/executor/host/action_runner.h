@@ -13,6 +13,7 @@
 #include "core/agent/agent_call.h"
 #include "core/agent/agent_info.h"
 #include "core/executor/host/plugin_library.h"
+#include "core/executor/host/script_services.h"
 #include "core/executor/host/watches.h"
 #include "core/executor/host_protocol.h"
 #include "ocf-compat/shell_agent.h"
@@ -55,11 +56,12 @@ class NativeRunner final : public ActionRunner {
 
 class ShellRunner final : public ActionRunner {
  public:
-  ShellRunner(ocf::Installation installation, std::string state_directory);
+  /// `adjust` applies to every OCF and init script.
+  ShellRunner(ocf::Installation installation, std::string state_directory, ScriptServices& services,
+              ocf::Adjustment adjust);
   executor::EndedFrame run(executor::RunFrame&& frame,
                            const std::function<void(int)>& on_group) override;
-  /// Scripts watch nothing.
-  void unwatch(const std::string&) override {}
+  void unwatch(const std::string& resource) override { services_.unwatch(resource); }
 
  private:
   using Description = std::shared_ptr<const agent::AgentInfo>;
@@ -77,6 +79,8 @@ class ShellRunner final : public ActionRunner {
 
   ocf::Installation installation_;
   std::string state_directory_;
+  ScriptServices& services_;
+  ocf::Adjustment adjust_;
   std::mutex mutex_;
   std::map<std::string, Known> known_;  ///< by the script's path
 };

@@ -17,10 +17,12 @@
 #include "core/base/secrets.h"
 #include "core/executor/host/action_runner.h"
 #include "core/executor/host/confinement.h"
+#include "core/executor/host/health_checks.h"
 #include "core/executor/host/installed.h"
 #include "core/executor/host/inventory.h"
 #include "core/executor/host/secrets.h"
 #include "core/executor/host/server.h"
+#include "core/executor/host/subreaper.h"
 #include "core/executor/scripts.h"
 #include "core/model/operation_codes.h"
 
@@ -30,6 +32,7 @@ namespace {
 struct Options {
   std::string plugin;
   std::string cgroup;
+  ScriptServices::Places services;
   std::string inspect;
   std::optional<std::string> catalog;
   std::string describe;
@@ -46,6 +49,8 @@ struct Options {
   bool types = false;
   bool script = false;
   bool quiet = false;
+  bool show_output = false;
+  bool trace = false;
 };
 
 void prepare_to_serve(const Options& options) {
@@ -108,7 +113,8 @@ int serve_plugin(const Options& options) {
         }
         send_frame(socket, executor::AttributeFrame{update});
       });
-  SecretsRunner with_secrets(runner, options.secrets_directory);
+  HealthCheckRunner with_checks(runner);
+  SecretsRunner with_secrets(with_checks, options.secrets_directory);
   serve(socket, with_secrets);
 }
 
@@ -119,9 +125,14 @@ int serve_scripts(const Options& options) {
   installation.tools = tools_directory();
   installation.init_directory = options.init_directory;
   installation.fence_directory = options.fence_directory;
-  ShellRunner runner(installation, options.state_directory);
-  SecretsRunner with_secrets(runner, options.secrets_directory);
   const UniqueFd socket(options.fd);
+  ScriptServices services(options.services, [&socket](const std::string& resource) {
+    send_frame(socket, executor::ChangedFrame{resource});
+  });
+  ShellRunner runner(installation, options.state_directory, services,
+                     options.show_output ? ocf::showing_output(options.trace) : ocf::Adjustment());
+  HealthCheckRunner with_checks(runner);
+  SecretsRunner with_secrets(with_checks, options.secrets_directory);
   serve(socket, with_secrets);
 }
 
@@ -194,6 +205,9 @@ int run(const Options& options) {
 }
 
 int main_of(int argc, char** argv) {
+  if (argc > 1 && argv[1] == kSubreaperMode) {
+    return run_subreaper({argv + 2, argv + argc});
+  }
   Options options;
   const CommandLine command_line(
       "mainstay-agent-host", "Runs resource agents for mainstayd and lists the installed agents.");
@@ -218,6 +232,14 @@ int main_of(int argc, char** argv) {
   app.add_option("--ocf-root", options.ocf_root, "OCF root directory, which contains resource.d");
   app.add_option("--init-dir", options.init_directory, "Directory of the init scripts");
   app.add_option("--fence-dir", options.fence_directory, "Directory of the fence agents");
+  app.add_option(
+      "--process-records", options.services.records,
+      "With --shell: watch the processes that scripts start, and record them in this directory");
+  app.add_option("--resource-cgroups", options.services.cgroup,
+                 "With --process-records: the cgroup below which each resource gets its own");
+  app.add_flag("--show-output", options.show_output, "Print the output of the agents on stderr");
+  app.add_flag("--trace", options.trace,
+               "With --show-output: also print debug messages and a trace");
   app.add_flag("--quiet", options.quiet, "Log only errors");
   app.add_option("--state-dir", options.state_directory,
                  "Directory for the state files of agents (HA_RSCTMP)");
@@ -228,6 +250,11 @@ int main_of(int argc, char** argv) {
   }
   if (options.quiet) {
     set_log_level(LogLevel::error);
+  } else if (options.show_output) {
+    // A script's output is printed directly; a plugin's output is its log.
+    set_log_level(options.shell   ? LogLevel::error
+                  : options.trace ? LogLevel::debug
+                                  : LogLevel::info);
   }
   return run(options);
 }

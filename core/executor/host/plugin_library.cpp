@@ -8,7 +8,9 @@
 #include <boost/dll/shared_library.hpp>
 
 #include "core/agent/agent_call.h"
+#include "core/base/child_process.h"
 #include "core/base/format.h"
+#include "core/base/read_file.h"
 
 namespace mainstay::executor::host {
 namespace {
@@ -17,10 +19,36 @@ constexpr const char* kSymbol = "mainstay_agent_plugin";
 
 }  // namespace
 
+namespace {
+
+constexpr std::size_t kMaxPluginSize = std::size_t{256} << 20U;
+
+/// A mapped file that is overwritten crashes the process, so a copy in memory is loaded. If that
+/// fails, the file itself is loaded: it may need $ORIGIN, or the system may forbid executable
+/// memory files. Throws if the file cannot be loaded either.
+std::shared_ptr<boost::dll::shared_library> load_private_copy(const std::string& file) {
+  const auto open = [](const std::filesystem::path& path) {
+    return std::make_shared<boost::dll::shared_library>(path, boost::dll::load_mode::rtld_now);
+  };
+  const Result<std::string> bytes = read_file(file, kMaxPluginSize);
+  Result<UniqueFd> copy = bytes ? file_in_memory(*bytes) : bytes.error();
+  if (!copy) {
+    return open(file);
+  }
+  try {
+    auto library = open("/proc/self/fd/" + std::to_string(copy->get()));
+    (void)copy->release();  // The loader identifies the library by this path.
+    return library;
+  } catch (const std::exception&) {
+    return open(file);
+  }
+}
+
+}  // namespace
+
 Result<PluginLibrary> PluginLibrary::load(const std::string& file) {
   try {
-    auto library = std::make_shared<boost::dll::shared_library>(std::filesystem::path(file),
-                                                                boost::dll::load_mode::rtld_now);
+    auto library = load_private_copy(file);
     if (!library->has(kSymbol)) {
       return fail(Errc::unsupported, formatted("the library does not export {}", kSymbol));
     }

@@ -1,11 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/executor/host/watches.h"
 
+#include <strings.h>
+
+#include <algorithm>
+#include <array>
 #include <utility>
 
 #include "core/base/log.h"
 
 namespace mainstay::executor::host {
+
+bool wants_events(const agent::AgentCall& call) {
+  constexpr std::array kFalse = {"false", "no", "n", "off", "0"};
+  const auto found = call.meta.find("event-monitoring");
+  return found == call.meta.end() || std::ranges::none_of(kFalse, [&](const char* word) {
+           return ::strcasecmp(word, found->second.c_str()) == 0;
+         });
+}
 
 struct Watches::Entry {
   Entry(Watches& all, std::string name) : owner(all), resource(std::move(name)) {}
@@ -39,6 +51,10 @@ bool Watches::keep(const agent::AgentCall& call,
   if (!instance->can_watch()) {
     return false;
   }
+  if (!wants_events(call)) {
+    end(call.resource);
+    return false;
+  }
   std::shared_ptr<Entry> entry;
   {
     const std::lock_guard lock(mutex_);
@@ -54,7 +70,8 @@ bool Watches::keep(const agent::AgentCall& call,
   if (entry->ended) {
     return false;
   }
-  const bool same = entry->type == call.type && entry->parameters == call.parameters;
+  const bool same = entry->instance == instance && entry->type == call.type &&
+                    entry->parameters == call.parameters;
   if (!entry->begun || !same || entry->lost || !entry->failure.empty()) {
     stop(*entry);
     begin(*entry, call, instance, log);

@@ -14,6 +14,9 @@
 
 namespace mainstay::executor::host {
 
+/// False if the meta attribute event-monitoring turns watches off for the resource.
+bool wants_events(const agent::AgentCall& call);
+
 /// Threading: any; of one resource keep() is not called twice at once.
 class Watches {
  public:

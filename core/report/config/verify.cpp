@@ -32,8 +32,8 @@ void add(Verdict& verdict, const char* origin, const char* severity, const std::
 
 }  // namespace
 
-void add_fencing_fault(Verdict& verdict, const std::string& fault) {
-  add(verdict, "fencing", "warning", fault);
+void add_warning(Verdict& verdict, const char* topic, const std::string& text) {
+  add(verdict, topic, "warning", text);
 }
 
 Verdict verify_cib(const cib::Document& cib, const std::string& source, LocalTime now,
@@ -59,7 +59,7 @@ Verdict verify_cib(const cib::Document& cib, const std::string& source, LocalTim
     }
   }
   for (const std::string& fault : fencing_faults(cib, *state)) {
-    add_fencing_fault(verdict, fault);
+    add_warning(verdict, "fencing", fault);
   }
   for (const std::string& problem : state->problems) {
     add(verdict, "unpack_constraints", "error", problem);

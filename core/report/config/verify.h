@@ -14,8 +14,8 @@ struct Verdict {
   bool warnings = false;
 };
 
-/// For what only the devices' agents know.
-void add_fencing_fault(Verdict& verdict, const std::string& fault);
+/// For a problem that the CIB alone does not show. `topic` begins the line.
+void add_warning(Verdict& verdict, const char* topic, const std::string& text);
 
 /// `source` names the text in complaints with a line. `hosts`: of the cluster that is to have it,
 /// if there is one.

@@ -265,6 +265,18 @@ TEST_F(CrmTools, PromoteAnUnmodifiedScript) {
   EXPECT_THAT(type("cib"), HasSubstr("name=\"master-S\" value=\"10\""));
 }
 
+TEST_F(CrmTools, ForceActionsAndShowTheScriptsOutput) {
+  type("resource create S ocf:heartbeat:Dummy state=" + path("S.state") +
+       " meta agent-implementation=shell --disabled --wait=60");
+  EXPECT_EQ(tool("crm_resource -r S --force-check").code, 1);
+  const test::Answer started = tool("crm_resource -r S --force-start -VV");
+  EXPECT_EQ(started.code, 0) << started.text;
+  EXPECT_THAT(started.text, HasSubstr("touch " + path("S.state")));
+  EXPECT_THAT(started.text, HasSubstr("DEBUG: S start : 0"));
+  EXPECT_THAT(type("resource debug-monitor S"), testing::Not(HasSubstr("DEBUG")));
+  EXPECT_EQ(tool("crm_resource -r S --force-stop").code, 0);
+}
+
 TEST_F(CrmTools, SetAnUnmodifiedScriptsAttribute) {
   type("resource create P ocf:pacemaker:ping host_list=127.0.0.1 dampen=0s attempts=1 pidfile=" +
        path("P.pid") + " meta agent-implementation=shell --wait=60");

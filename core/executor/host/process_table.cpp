@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/executor/host/process_table.h"
+
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include <array>
+#include <charconv>
+#include <filesystem>
+#include <fstream>
+
+#include "core/base/child_process.h"
+#include "core/base/read_file.h"
+#include "core/base/words.h"
+
+namespace mainstay::executor::host {
+namespace {
+
+constexpr std::size_t kMaxStat = 4096;
+
+template <class Number>
+Number leading_number(std::string_view text) {
+  Number value = 0;
+  std::from_chars(text.data(), text.data() + text.size(), value);
+  return value;
+}
+
+}  // namespace
+
+std::optional<ProcessEntry> parse_process_stat(std::string_view text) {
+  // The second field is the program's name, which may contain spaces and parentheses.
+  const std::size_t name_end = text.rfind(") ");
+  if (name_end == std::string_view::npos) {
+    return std::nullopt;
+  }
+  std::string_view rest = text.substr(name_end + 2);
+  std::array<std::string_view, 23> fields;  // numbered as in proc(5)
+  for (std::size_t number = 3; number < fields.size(); ++number) {
+    fields.at(number) = take_until(rest, ' ');
+  }
+  if (fields[22].empty()) {
+    return std::nullopt;
+  }
+  // A process whose main thread has exited has the state Z while its other threads still run.
+  const bool is_zombie =
+      fields[3] == "X" || (fields[3] == "Z" && leading_number<int>(fields[20]) <= 1);
+  return ProcessEntry{
+      .id = {leading_number<pid_t>(text), leading_number<std::uint64_t>(fields[22])},
+      .parent = leading_number<pid_t>(fields[4]),
+      .is_zombie = is_zombie};
+}
+
+std::optional<ProcessEntry> find_process(pid_t pid) {
+  const auto text = read_file("/proc/" + std::to_string(pid) + "/stat", kMaxStat);
+  return text ? parse_process_stat(*text) : std::nullopt;
+}
+
+std::optional<ProcessEntry> find_process(const ProcessId& id) {
+  const auto found = find_process(id.pid);
+  return found && found->id == id ? found : std::nullopt;
+}
+
+std::vector<ProcessEntry> children_of(pid_t parent) {
+  // Not every kernel has /proc/PID/task/TID/children.
+  std::vector<ProcessEntry> children;
+  std::error_code failure;
+  for (std::filesystem::directory_iterator item("/proc", failure), end; !failure && item != end;
+       item.increment(failure)) {
+    const auto pid = leading_number<pid_t>(item->path().filename().string());
+    const auto found = pid > 0 ? find_process(pid) : std::nullopt;
+    if (found && found->parent == parent && !found->is_zombie) {
+      children.push_back(*found);
+    }
+  }
+  return children;
+}
+
+std::vector<ProcessEntry> members_of(const std::string& cgroup) {
+  std::vector<ProcessEntry> members;
+  std::ifstream list(cgroup + "/cgroup.procs");
+  for (pid_t pid = 0; list >> pid;) {
+    if (const auto found = find_process(pid); found && !found->is_zombie) {
+      members.push_back(*found);
+    }
+  }
+  return members;
+}
+
+std::string cgroup_of(pid_t pid) {
+  std::ifstream lines("/proc/" + std::to_string(pid) + "/cgroup");
+  for (std::string line; std::getline(lines, line);) {
+    if (line.starts_with("0::")) {
+      return line.substr(3);
+    }
+  }
+  return {};
+}
+
+std::optional<ProcessId> process_of_pid_file(const std::string& path) {
+  // The service's user controls the file, and could replace it with a FIFO or a link to a device.
+  const UniqueFd file(
+      ::open(path.c_str(), O_RDONLY | O_NONBLOCK | O_NOFOLLOW | O_NOCTTY | O_CLOEXEC));
+  struct stat status {};
+  std::array<char, 32> bytes{};
+  if (!file || ::fstat(file.get(), &status) != 0 || !S_ISREG(status.st_mode) ||
+      ::read(file.get(), bytes.data(), bytes.size() - 1) <= 0) {
+    return std::nullopt;
+  }
+  std::string_view text(bytes.data());
+  text.remove_prefix(std::min(text.find_first_not_of(" \t"), text.size()));
+  const auto pid = leading_number<pid_t>(text);
+  const auto found = pid > 1 ? find_process(pid) : std::nullopt;
+  return found && !found->is_zombie ? std::optional(found->id) : std::nullopt;
+}
+
+UniqueFd open_process(const ProcessId& id) {
+  Result<UniqueFd> descriptor = watch_child(id.pid);
+  // The check follows the opening, so the descriptor cannot refer to a later process.
+  return descriptor && find_process(id) ? std::move(*descriptor) : UniqueFd();
+}
+
+void signal_process(const ProcessId& id, int signal) {
+  if (const UniqueFd descriptor = open_process(id)) {
+    ::syscall(SYS_pidfd_send_signal, descriptor.get(), signal, nullptr, 0);
+  }
+}
+
+}  // namespace mainstay::executor::host
