@@ -206,7 +206,12 @@ std::optional<OperationResult> LocalOperations::finished(const model::ActionOutc
   if (std::exchange(entry.hinted, false)) {
     follow_hint(entry, now, effects);
   }
-  if (entry.reported && entry.rc == outcome.exit_code && entry.status == outcome.status) {
+  // The history shows whether the resource is watched. A failure is never reported again for that,
+  // because it would be counted twice.
+  const bool watch_changed =
+      std::exchange(entry.watched, outcome.watched) != outcome.watched && !entry.failed;
+  if (entry.reported && entry.rc == outcome.exit_code && entry.status == outcome.status &&
+      !watch_changed) {
     entry.timeouts = 0;
     remark(outcome, entry, effects);
     return std::nullopt;

@@ -93,8 +93,9 @@ class LocalOperations {
     int rc = 0;
     model::OperationStatus status = model::OperationStatus::done;
     bool reported = false;
-    bool failed = false;  ///< in its last report
-    bool hinted = false;  ///< a hint came while it ran
+    bool failed = false;   ///< in its last report
+    bool watched = false;  ///< in its last run
+    bool hinted = false;   ///< a hint came while it ran
   };
   struct Running {
     /// Null: a repetition, which nobody waits for.

@@ -10,7 +10,7 @@ namespace {
 
 OrderedAction ordered(const std::string& task, const std::string& resource, Duration interval) {
   OrderedAction action;
-  action.key = task + resource;
+  action.key = "1:1:0:" + task + resource;  // It expects the exit code 0.
   action.task = task;
   action.resource = resource;
   action.interval = interval;
@@ -66,6 +66,22 @@ TEST(LocalOperations, TellsOnlyChangedResultsOfAMonitor) {
   EXPECT_EQ(failed->rc, 7);
   EXPECT_FALSE(monitored.again(7));
   EXPECT_TRUE(monitored.again(0));
+}
+
+TEST(LocalOperations, ReportsTheBeginningAndEndOfAWatchButNoFailureTwice) {
+  Monitored monitored;
+  const auto run = [&](int rc, bool is_watched) {
+    model::ActionOutcome ended =
+        outcome(call_of(monitored.local.timer_fired(monitored.timer, monitored.now)), rc);
+    ended.watched = is_watched;
+    std::vector<Effect> effects;
+    return monitored.local.finished(ended, monitored.now, effects).has_value();
+  };
+  EXPECT_TRUE(run(0, true));
+  EXPECT_FALSE(run(0, true));
+  EXPECT_TRUE(run(0, false));
+  EXPECT_TRUE(run(7, false));
+  EXPECT_FALSE(run(7, true));
 }
 
 /// Times are recorded in seconds: of two results within one, the call id says which is the later.
