@@ -76,6 +76,11 @@ class OutsideTheTree(unittest.TestCase):
         name = "My_" + language.replace("+", "x") + ("-clone" if options else "")
         self.assertEqual(self.new(name, "--language", language, *options).returncode, 0)
         build = self.build(f"{self.folder.name}/{name}")
+        if language == "sh":
+            run("shellcheck", f"{self.folder.name}/{name}/agent.sh")
+        elif language == "python":
+            run("flake8", "--max-line-length=140", f"{self.folder.name}/{name}/agent.py")
+            run("mypy", "--strict", "--cache-dir", self.folder.name + "/mypy", f"{self.folder.name}/{name}/agent.py")
         report = run("ctest", "--test-dir", build, "--verbose")
         self.assertIn(" 0 failed, 0 skipped", report)
         self.assertEqual("a promotion score is set" in report, bool(options))
