@@ -144,6 +144,18 @@ def test_maintenance_mode_terminates_nothing(admin):
     admin.type("node1", f"ps -p {workers}", code=1)
 
 
+def test_failover_leaves_no_worker_on_the_failed_node(admin):
+    agent = BY_TYPE["nginx"]
+    packages.install(admin.lab.hosts["node2"], agent.packages, PACKAGES)
+    create(admin, agent, "meta migration-threshold=1 resource-stickiness=100")
+    admin.type("node1", "mainstay node unstandby node2 --wait=60")
+    await_watch(admin)
+    admin.type("node1", f"kill -KILL $(cat {agent.pid_file})")
+    admin.type_until("node2", on_port(80), timeout=20)
+    admin.type("node1", "pgrep -f '^nginx: worker'", code=1)
+    admin.type("node1", "mainstay node standby node2")
+
+
 def test_enabled_unit_causes_a_warning(admin):
     admin.type("node1", "systemctl enable nginx")
     admin.type("node1", "mainstay resource create S systemd:nginx --disabled 2>&1", expect="systemctl disable nginx")
