@@ -41,7 +41,7 @@ Termination terminate_leftovers(const ServiceRecord& record, const ProcessId& de
   const auto kill_at = std::min(begin + kTermGrace, begin + (deadline - begin) / 2);
   std::set<ProcessId> signalled;
   bool has_killed = false;
-  // The list is made anew in each round, because a leftover can fork.
+  // Each round lists the leftovers again, because they can fork.
   while (true) {
     const std::vector<ProcessId> left = leftovers_among(members_of(record), record, dead_root);
     const auto now = std::chrono::steady_clock::now();
