@@ -63,6 +63,7 @@ AgentInfo describe(const abi::Plugin& plugin) {
   info.type = text(plugin.type);
   info.version = text(plugin.version);
   info.watches = plugin.watch != nullptr && plugin.unwatch != nullptr;
+  info.partial = plugin.size >= sizeof plugin && plugin.partial != 0;
   info.contained = plugin.capabilities != nullptr && plugin.leaves_processes == 0;
   info.shortdesc = text(plugin.shortdesc);
   info.longdesc = text(plugin.longdesc);

@@ -58,6 +58,7 @@ struct AgentInfo {
   std::string version = {};
   bool watches = false;    ///< it can tell of changes by itself
   bool contained = false;  ///< whatever its processes have started ends with its host
+  bool partial = false;    ///< a plugin that only assists the script of the same name
   std::string shortdesc = {};
   std::string longdesc = {};
   std::vector<ParameterInfo> parameters = {};

@@ -407,6 +407,10 @@ constexpr abi::Plugin make_record(const Description& text) {
   record.translations = text.translations.data();
   record.translation_count = text.translations.size();
   record.translation_size = sizeof(Translation);
+  record.partial = requires {
+    typename Agent::IsPartial;
+  }
+  ? 1 : 0;
   return record;
 }
 

@@ -161,6 +161,8 @@ struct Plugin {
   /// May be null. list_types(), with a code and a reason in the output if the list is incomplete.
   void (*try_list_types)(void* context, void (*found)(void* context, const char* type),
                          ActionOutput*);
+  /// 1: the plugin only assists the script of the same name. See mainstay_agent_partial.h.
+  std::uint64_t partial;
 };
 
 }  // namespace abi

@@ -173,6 +173,9 @@ struct mainstay_plugin {
   uint64_t translation_size;
   void (*try_list_types)(void* context, void (*found)(void* context, const char* type),
                          struct mainstay_action_output*);
+  /// 1 if the plugin only assists the script of the same name. It then receives only recurring
+  /// monitors, and returns MAINSTAY_SUCCESS with the observed state as the reason, or declines.
+  uint64_t partial;
 };
 
 __attribute__((visibility("default"))) extern const struct mainstay_plugin mainstay_agent_plugin;

@@ -223,7 +223,7 @@
               <var-decl name='value' type-id='type-id-18' visibility='default'/>
             </data-member>
           </class-decl>
-          <class-decl name='Plugin' size-in-bits='1600' is-struct='yes' visibility='default' id='type-id-34'>
+          <class-decl name='Plugin' size-in-bits='1664' is-struct='yes' visibility='default' id='type-id-34'>
             <data-member access='public' layout-offset-in-bits='0'>
               <var-decl name='abi_version' type-id='type-id-13' visibility='default'/>
             </data-member>
@@ -304,6 +304,9 @@
             </data-member>
             <data-member access='public' layout-offset-in-bits='1536'>
               <var-decl name='try_list_types' type-id='type-id-55' visibility='default'/>
+            </data-member>
+            <data-member access='public' layout-offset-in-bits='1600'>
+              <var-decl name='partial' type-id='type-id-14' visibility='default'/>
             </data-member>
           </class-decl>
           <class-decl name='WatchInput' size-in-bits='448' is-struct='yes' visibility='default' id='type-id-37'>

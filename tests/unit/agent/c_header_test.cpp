@@ -140,6 +140,7 @@ TEST(CHeader, PluginHasTheSameLayout) {
   SAME_FIELD(translation_count);
   SAME_FIELD(translation_size);
   SAME_FIELD(try_list_types);
+  SAME_FIELD(partial);
 }
 
 // NOLINTEND(bugprone-sizeof-expression)
