@@ -3,10 +3,14 @@
 #pragma once
 
 #include <sys/epoll.h>
+#include <sys/resource.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include <algorithm>
+#include <array>
+#include <charconv>
 #include <chrono>
 #include <csignal>
 #include <cstdint>
@@ -19,6 +23,7 @@
 #include <optional>
 #include <sstream>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -39,24 +44,45 @@ namespace detail {
 
 struct ProcessStatus {
   Process process;
+  pid_t parent = 0;
   pid_t group = 0;
+  bool is_zombie = false;
 };
 
-inline std::optional<ProcessStatus> status_of(pid_t pid) {
-  const auto text = read_small_file("/proc/" + std::to_string(pid) + "/stat");
-  if (!text || text->empty()) {
+/// Returns 0 if the text does not begin with a number.
+template <class Number>
+Number leading_number(std::string_view text) {
+  Number value = 0;
+  std::from_chars(text.data(), text.data() + text.size(), value);
+  return value;
+}
+
+/// Parses /proc/PID/stat. Returns nothing if the text is malformed.
+inline std::optional<ProcessStatus> parse_status(std::string_view text) {
+  // The second field is the name in parentheses, which may contain any character.
+  const std::size_t name_end = text.rfind(") ");
+  if (name_end == std::string_view::npos) {
     return std::nullopt;
   }
-  // The second field is the name in parentheses, which may contain any character.
-  std::istringstream fields(text->substr(text->rfind(')') + 1));
-  ProcessStatus status{.process = {.pid = pid}};
-  std::string skipped;
-  fields >> skipped >> skipped >> status.group;
-  for (int field = 6; field < 22; ++field) {
-    fields >> skipped;
+  std::string_view rest = text.substr(name_end + 2);
+  std::array<std::string_view, 23> fields;  // numbered as in proc(5)
+  for (std::size_t number = 3; number < fields.size(); ++number) {
+    fields.at(number) = rest.substr(0, rest.find(' '));
+    rest.remove_prefix(std::min(fields.at(number).size() + 1, rest.size()));
   }
-  fields >> status.process.start_time;
-  return status;
+  if (fields[22].empty()) {
+    return std::nullopt;
+  }
+  return ProcessStatus{
+      .process = {leading_number<pid_t>(text), leading_number<std::uint64_t>(fields[22])},
+      .parent = leading_number<pid_t>(fields[4]),
+      .group = leading_number<pid_t>(fields[5]),
+      // A process whose main thread has exited has the state Z while its other threads still run.
+      .is_zombie = fields[3] == "X" || (fields[3] == "Z" && leading_number<int>(fields[20]) <= 1)};
+}
+
+inline std::optional<ProcessStatus> status_of(pid_t pid) {
+  return parse_status(read_small_file("/proc/" + std::to_string(pid) + "/stat").value_or(""));
 }
 
 /// Returns a pidfd, or no descriptor if the process no longer exists.
@@ -71,12 +97,22 @@ inline Descriptor open_process(const Process& process) {
   return status && status->process == process ? std::move(pidfd) : Descriptor();
 }
 
+inline std::vector<pid_t> all_pids() {
+  std::vector<pid_t> pids;
+  for (const auto& entry : std::filesystem::directory_iterator("/proc")) {
+    const auto pid = leading_number<pid_t>(entry.path().filename().string());
+    if (pid > 0) {
+      pids.push_back(pid);
+    }
+  }
+  return pids;
+}
+
 /// The other members of the process group that a running process leads.
 inline std::vector<Process> workers_of(const Process& leader) {
   std::vector<Process> workers;
-  for (const auto& entry : std::filesystem::directory_iterator("/proc")) {
-    const auto pid = static_cast<pid_t>(std::strtol(entry.path().filename().c_str(), nullptr, 10));
-    if (pid > 0 && pid != leader.pid && ::getpgid(pid) == leader.pid) {
+  for (const pid_t pid : all_pids()) {
+    if (pid != leader.pid && ::getpgid(pid) == leader.pid) {
       if (const auto status = status_of(pid); status && status->group == leader.pid) {
         workers.push_back(status->process);
       }
@@ -112,6 +148,40 @@ inline std::optional<Process> find_process(pid_t pid) {
   return status && is_running(status->process) ? std::optional(status->process) : std::nullopt;
 }
 
+namespace detail {
+
+inline bool has_mark(pid_t pid, rlim_t mark) {
+  // prlimit() would require CAP_SYS_RESOURCE for the process of another user.
+  const Descriptor file(
+      ::open(("/proc/" + std::to_string(pid) + "/limits").c_str(), O_RDONLY | O_CLOEXEC));
+  std::string limits(4096, '\0');
+  constexpr std::string_view kName = "Max file locks";
+  const std::size_t line = file && ::read(file.get(), limits.data(), limits.size()) > 0
+                               ? limits.find(kName)
+                               : std::string::npos;
+  return line != std::string::npos &&
+         std::strtoull(&limits[line + kName.size()], nullptr, 10) == mark;
+}
+
+/// The running processes that descend from a program that was launched with this mark.
+///
+/// The mark is a random value in the soft limit RLIMIT_LOCKS, which Linux does not enforce. Every
+/// descendant inherits it, even in a new session. A process group ID is not sufficient, because it
+/// can be reused after its leader has exited, and servers overwrite their environment.
+inline std::vector<Process> marked_processes(rlim_t mark) {
+  std::vector<Process> marked;
+  for (const pid_t pid : mark == 0 ? std::vector<pid_t>() : all_pids()) {
+    // The second check excludes a reuse of the PID after the first.
+    if (const auto process = has_mark(pid, mark) ? find_process(pid) : std::nullopt;
+        process && has_mark(pid, mark)) {
+      marked.push_back(*process);
+    }
+  }
+  return marked;
+}
+
+}  // namespace detail
+
 /// The running process that a PID file names. The file is stale, and is ignored, if the process
 /// started after the file was written. A file that root does not own can name only a process of its
 /// owner, so that a service cannot make the agent signal the processes of other users.
@@ -142,12 +212,13 @@ inline void send_signal(const Process& process, int signal) {
   }
 }
 
-/// Sends SIGTERM, and SIGKILL after half of the limit. If the process leads a process group, the
+/// Sends `signal`, and SIGKILL after half of the limit. If the process leads a process group, the
 /// members that outlive it receive SIGKILL. Returns false if a process still runs at the limit.
-inline bool end_process(const Process& process, std::chrono::milliseconds limit) {
+inline bool end_process(const Process& process, std::chrono::milliseconds limit,
+                        int signal = SIGTERM) {
   const detail::Deadline deadline(limit);
   std::vector<Process> all = detail::workers_of(process);
-  send_signal(process, SIGTERM);
+  send_signal(process, signal);
   if (!wait_for_exit(process, limit / 2)) {
     const std::vector<Process> newer = detail::workers_of(process);
     all.insert(all.end(), newer.begin(), newer.end());

@@ -3,7 +3,9 @@
 #pragma once
 
 #include <fcntl.h>
+#include <grp.h>
 #include <sys/prctl.h>
+#include <sys/resource.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
@@ -12,6 +14,7 @@
 #include <array>
 #include <chrono>
 #include <csignal>
+#include <optional>
 #include <stdexcept>
 #include <string>
 #include <system_error>
@@ -25,6 +28,20 @@ namespace mainstay::agent {
 
 /// A program and its arguments. A program name without a slash is searched in PATH.
 using CommandLine = std::vector<std::string>;
+
+struct Credentials {
+  uid_t user = 0;
+  gid_t group = 0;
+  std::vector<gid_t> supplementary_groups = {};
+};
+
+/// How a program runs. An empty member keeps the setting of the agent host.
+struct ProgramOptions {
+  std::optional<Credentials> credentials = {};
+  std::string directory = {};
+  std::vector<std::string> environment = {};  ///< the complete environment, as NAME=VALUE
+  std::string log_file = {};  ///< receives all output; it is opened with the credentials
+};
 
 struct ProgramResult {
   int exit_code = -1;   ///< -1 if the program did not start, timed out or was killed
@@ -79,16 +96,14 @@ inline int reap(pid_t child) {
   return status;
 }
 
-inline std::vector<char*> arguments_of(CommandLine& command) {
-  if (command.empty()) {
-    throw std::invalid_argument("cannot run an empty command line");
+inline std::vector<char*> pointers_to(std::vector<std::string>& words) {
+  std::vector<char*> pointers;
+  pointers.reserve(words.size() + 1);
+  for (std::string& word : words) {
+    pointers.push_back(word.data());
   }
-  std::vector<char*> arguments;
-  for (std::string& word : command) {
-    arguments.push_back(word.data());
-  }
-  arguments.push_back(nullptr);
-  return arguments;
+  pointers.push_back(nullptr);
+  return pointers;
 }
 
 // The agent host has threads, so a child may call only async-signal-safe functions.
@@ -113,38 +128,107 @@ inline void isolate_child(int output, int errors, int control) {
   ::sigprocmask(SIG_SETMASK, &none, nullptr);
 }
 
-[[noreturn]] inline void execute(const std::vector<char*>& arguments) {
-  ::execvp(arguments[0], arguments.data());
-  send_number(kControlSocket, errno);
-  ::_exit(127);
-}
+/// A program with its options. The constructor allocates everything that the child requires.
+class Launch {
+ public:
+  /// `mark`: see marked_processes(); 0 sets none.
+  Launch(CommandLine command, ProgramOptions options, rlim_t mark = 0)
+      : command_(std::move(command)),
+        options_(std::move(options)),
+        mark_(mark),
+        arguments_(pointers_to(command_)),
+        environment_(pointers_to(options_.environment)) {
+    if (command_.empty()) {
+      throw std::invalid_argument("cannot run an empty command line");
+    }
+  }
+  Launch(const Launch&) = delete;
+  Launch& operator=(const Launch&) = delete;
 
-inline ActionResult cannot_execute(const std::string& program, int error) {
-  std::string reason = "cannot run " + program + ": " + std::generic_category().message(error);
-  return error == ENOENT || error == EACCES ? ActionResult::not_installed(std::move(reason))
-                                            : ActionResult::failed(std::move(reason));
-}
+  const std::string& program() const { return command_.front(); }
+
+  /// In the child, after isolate_child(). Exits if an option cannot be applied.
+  void apply_options() {
+    if (rlimit locks{}; mark_ != 0 && ::getrlimit(RLIMIT_LOCKS, &locks) == 0) {
+      locks.rlim_cur = mark_;
+      ::setrlimit(RLIMIT_LOCKS, &locks);
+    }
+    if (const auto& ids = options_.credentials;
+        ids &&
+        (::setgroups(ids->supplementary_groups.size(), ids->supplementary_groups.data()) != 0 ||
+         ::setgid(ids->group) != 0 || ::setuid(ids->user) != 0)) {
+      give_up(kCredentials);
+    }
+    if (!options_.directory.empty() && ::chdir(options_.directory.c_str()) != 0) {
+      give_up(kDirectory);
+    }
+    if (!options_.log_file.empty()) {
+      const int log = ::open(options_.log_file.c_str(),
+                             O_WRONLY | O_CREAT | O_APPEND | O_NOCTTY | O_CLOEXEC, 0640);
+      if (log < 0 || ::dup2(log, STDOUT_FILENO) < 0 || ::dup2(log, STDERR_FILENO) < 0) {
+        give_up(kLogFile);
+      }
+    }
+    if (!options_.environment.empty()) {
+      environ = environment_.data();
+    }
+  }
+
+  /// In the child, after apply_options().
+  [[noreturn]] void execute() const {
+    ::execvp(arguments_[0], arguments_.data());
+    give_up(kExecution);
+  }
+
+  /// In the parent: the result for the number that a child has sent before it gave up.
+  ActionResult failure(int number) const {
+    const std::array<std::string, kSteps> steps = {"", " with the configured user and group",
+                                                   " in the directory " + options_.directory,
+                                                   " with the log file " + options_.log_file};
+    const int error = number / kSteps;
+    std::string reason = "cannot run " + program() +
+                         steps.at(static_cast<std::size_t>(number % kSteps)) + ": " +
+                         std::generic_category().message(error);
+    return error == ENOENT || error == EACCES ? ActionResult::not_installed(std::move(reason))
+                                              : ActionResult::failed(std::move(reason));
+  }
+
+ private:
+  static constexpr int kExecution = 0, kCredentials = 1, kDirectory = 2, kLogFile = 3, kSteps = 4;
+
+  [[noreturn]] static void give_up(int step) {
+    send_number(kControlSocket, errno * kSteps + step);
+    ::_exit(127);
+  }
+
+  CommandLine command_;
+  ProgramOptions options_;
+  rlim_t mark_;
+  std::vector<char*> arguments_;
+  std::vector<char*> environment_;
+};
 
 /// A child in its own process group. The group is killed unless wait() has been called.
 class Child {
  public:
-  Child(CommandLine command, int output, int errors) {
-    const std::vector<char*> arguments = arguments_of(command);
+  Child(Launch& launch, int output, int errors) {
     Channel control = Channel::sockets();
     const pid_t host = ::getpid();
     pid_ = ::fork();  // NOLINT(cppcoreguidelines-prefer-member-initializer): after the setup
     if (pid_ < 0) {
-      throw_errno("cannot run " + command[0]);
+      throw_errno("cannot run " + launch.program());
     }
     if (pid_ == 0) {
+      ::setpgid(0, 0);
+      isolate_child(output, errors, control.theirs.get());
+      launch.apply_options();
       // A program must not continue to change the resource after its action has been aborted.
+      // A change of credentials clears this setting, so it comes last.
       ::prctl(PR_SET_PDEATHSIG, SIGKILL);
       if (::getppid() != host) {
         ::_exit(127);
       }
-      ::setpgid(0, 0);
-      isolate_child(output, errors, control.theirs.get());
-      execute(arguments);
+      launch.execute();
     }
     control.theirs = Descriptor();
     exec_error_ = receive_number(control.ours.get());
@@ -205,18 +289,17 @@ inline void describe_exit(const std::string& program, int status, ProgramResult&
 }
 
 /// Without `capture`, the program writes to the log of the agent host.
-inline ProgramResult run_child(const CommandLine& command, std::chrono::milliseconds limit,
-                               bool capture) {
+inline ProgramResult run_child(Launch& launch, std::chrono::milliseconds limit, bool capture) {
   const Deadline deadline(limit);
   Channel output = capture ? Channel::pipe() : Channel();
   Channel errors = capture ? Channel::pipe() : Channel();
-  Child child(command, capture ? output.theirs.get() : STDERR_FILENO,
+  Child child(launch, capture ? output.theirs.get() : STDERR_FILENO,
               capture ? errors.theirs.get() : STDERR_FILENO);
   output.theirs = Descriptor();
   errors.theirs = Descriptor();
   ProgramResult out;
   if (child.exec_error() != 0) {
-    out.result = cannot_execute(command[0], child.exec_error());
+    out.result = launch.failure(child.exec_error());
     return out;
   }
   // The exit ends the wait, because a background process can keep the pipes open indefinitely.
@@ -228,11 +311,11 @@ inline ProgramResult run_child(const CommandLine& command, std::chrono::millisec
     collect(events[1], out.output);
     collect(events[2], out.errors);
     if (events[0].revents != 0) {
-      describe_exit(command[0], child.wait(), out);
+      describe_exit(launch.program(), child.wait(), out);
       return out;
     }
   } while (!deadline.has_passed());
-  out.result = ActionResult::failed(command[0] + " timed out after " +
+  out.result = ActionResult::failed(launch.program() + " timed out after " +
                                     std::to_string(limit.count()) + " ms");
   return out;
 }
@@ -241,8 +324,10 @@ inline ProgramResult run_child(const CommandLine& command, std::chrono::millisec
 
 /// Runs a program until it exits. At the limit, usually time_left(context), the program and its
 /// process group are killed. Use start_service() for a program that starts a daemon.
-inline ProgramResult run_program(const CommandLine& command, std::chrono::milliseconds limit) {
-  return detail::run_child(command, limit, true);
+inline ProgramResult run_program(const CommandLine& command, std::chrono::milliseconds limit,
+                                 const ProgramOptions& options = {}) {
+  detail::Launch launch(command, options);
+  return detail::run_child(launch, limit, true);
 }
 
 }  // namespace mainstay::agent

@@ -10,6 +10,7 @@
 
 #include <cstdio>
 #include <optional>
+#include <random>
 #include <sstream>
 #include <string>
 #include <vector>
@@ -34,11 +35,12 @@ inline std::string record_path(const ActionContext& context) {
   return state_path(context, ".process");
 }
 
-inline void record_service(const ActionContext& context, const Process& process) {
-  const std::string path = record_path(context);
+inline std::string mark_path(const ActionContext& context) {
+  return state_path(context, ".mark");
+}
+
+inline void replace_file(const std::string& path, const std::string& text) {
   const std::string temporary = path + ".new";
-  const std::string text =
-      std::to_string(process.pid) + " " + std::to_string(process.start_time) + "\n";
   const Descriptor file(
       ::open(temporary.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0600));
   if (!file || ::write(file.get(), text.data(), text.size()) != std::ssize(text) ||
@@ -47,21 +49,61 @@ inline void record_service(const ActionContext& context, const Process& process)
   }
 }
 
+inline void record_service(const ActionContext& context, const Process& process) {
+  replace_file(record_path(context),
+               std::to_string(process.pid) + " " + std::to_string(process.start_time) + "\n");
+}
+
+/// Chooses and records the mark for a start. See marked_processes().
+inline rlim_t record_mark(const ActionContext& context) {
+  constexpr rlim_t kLeast = rlim_t{1} << 30U;
+  const rlim_t mark = kLeast + std::random_device()() % (2 * kLeast);
+  replace_file(mark_path(context), std::to_string(mark) + "\n");
+  return mark;
+}
+
+/// Returns 0 if the service has not been started since its last stop.
+inline rlim_t recorded_mark(const ActionContext& context) {
+  rlim_t mark = 0;
+  std::istringstream(read_small_file(mark_path(context)).value_or("")) >> mark;
+  return mark;
+}
+
+/// Kills every process of the last start, and then removes the records of that start.
+inline ActionResult clear_service(const ActionContext& context) {
+  const rlim_t mark = recorded_mark(context);
+  std::vector<Process> workers;
+  // A worker can fork between the search and the signal, so the search is repeated.
+  if (!wait_until(time_left(context), [&] {
+        workers = marked_processes(mark);
+        for (const Process& worker : workers) {
+          send_signal(worker, SIGKILL);
+        }
+        return workers.empty();
+      })) {
+    return ActionResult::failed("worker process " + std::to_string(workers.front().pid) +
+                                " is still running after SIGKILL");
+  }
+  ::unlink(record_path(context).c_str());
+  ::unlink(mark_path(context).c_str());
+  return ActionResult::ok();
+}
+
 /// The program is executed only after its process has been recorded. If the agent host dies
 /// earlier, the process exits, so no service can run without a record.
-inline ActionResult spawn_foreground(const ActionContext& context, CommandLine command) {
-  const std::vector<char*> arguments = arguments_of(command);
+inline ActionResult spawn_foreground(const ActionContext& context, Launch& launch) {
   Channel control = Channel::sockets();
   const pid_t parent = ::fork();
   if (parent < 0) {
-    throw_errno("cannot run " + command[0]);
+    throw_errno("cannot run " + launch.program());
   }
   if (parent == 0) {
     isolate_child(STDERR_FILENO, STDERR_FILENO, control.theirs.get());
     if (::_Fork() == 0 && ::setsid() > 0 && ::chdir("/") == 0) {
       send_number(kControlSocket, ::getpid());
       if (receive_number(kControlSocket) != 0) {
-        execute(arguments);
+        launch.apply_options();
+        launch.execute();
       }
     }
     ::_exit(0);
@@ -70,12 +112,12 @@ inline ActionResult spawn_foreground(const ActionContext& context, CommandLine c
   reap(parent);
   const auto process = find_process(receive_number(control.ours.get()));
   if (!process) {
-    return ActionResult::failed("cannot create a process for " + command[0]);
+    return ActionResult::failed("cannot create a process for " + launch.program());
   }
   record_service(context, *process);
   send_number(control.ours.get(), 1);
   const int error = receive_number(control.ours.get());
-  return error == 0 ? ActionResult::ok() : cannot_execute(command[0], error);
+  return error == 0 ? ActionResult::ok() : launch.failure(error);
 }
 
 }  // namespace detail
@@ -101,19 +143,29 @@ inline std::optional<Process> find_service(const ActionContext& context,
   return named;
 }
 
-/// Starts the service unless it is running. It may not be ready yet when this returns. The service
-/// writes its output to the log of the agent host.
+/// Whether start_service() has launched the service since the last successful stop_service().
+inline bool was_started(const ActionContext& context) {
+  return detail::recorded_mark(context) != 0;
+}
+
+/// Starts the service unless it is running. It may not be ready yet when this returns. The workers
+/// of a previous main process are killed first. By default, the service writes its output to the
+/// log of the agent host.
 inline ActionResult start_service(const ActionContext& context, const CommandLine& command,
-                                  const std::string& pid_file = {}) {
+                                  const std::string& pid_file = {},
+                                  const ProgramOptions& options = {}) {
   if (find_service(context, pid_file)) {
     return ActionResult::ok();
   }
-  ::unlink(detail::record_path(context).c_str());
+  if (ActionResult cleared = detail::clear_service(context); cleared.code != OcfExitCode::success) {
+    return cleared;
+  }
+  detail::Launch launch(command, options, detail::record_mark(context));
   if (pid_file.empty()) {
-    return detail::spawn_foreground(context, command);
+    return detail::spawn_foreground(context, launch);
   }
   ::unlink(pid_file.c_str());  // Some daemons do not overwrite a stale PID file.
-  if (const ProgramResult launcher = detail::run_child(command, time_left(context), false);
+  if (const ProgramResult launcher = detail::run_child(launch, time_left(context), false);
       !launcher) {
     return launcher.result;
   }
@@ -125,11 +177,13 @@ inline ActionResult start_service(const ActionContext& context, const CommandLin
   return ActionResult::ok();
 }
 
-/// Ends the service with end_process(). Succeeds if the service is not running.
-inline ActionResult stop_service(const ActionContext& context, const std::string& pid_file = {}) {
+/// Ends the service with end_process(), and then kills its remaining descendants, even if the main
+/// process had already exited. Succeeds if the service is not running.
+inline ActionResult stop_service(const ActionContext& context, const std::string& pid_file = {},
+                                 int signal = SIGTERM) {
   // A daemon that has replaced itself is a second process, which the PID file names.
   while (const auto process = find_service(context, pid_file)) {
-    if (!end_process(*process, time_left(context))) {
+    if (!end_process(*process, time_left(context), signal)) {
       return ActionResult::failed("process " + std::to_string(process->pid) +
                                   " or one of its workers is still running after SIGKILL");
     }
@@ -137,8 +191,7 @@ inline ActionResult stop_service(const ActionContext& context, const std::string
   if (!pid_file.empty()) {
     ::unlink(pid_file.c_str());
   }
-  ::unlink(detail::record_path(context).c_str());
-  return ActionResult::ok();
+  return detail::clear_service(context);
 }
 
 /// A complete agent for one server process, with event-driven monitoring. A derived class provides
@@ -150,10 +203,15 @@ class ServiceAgent : public ResourceAgent {
   virtual ActionResult check(const ActionContext&) { return ActionResult::ok(); }
   /// Override this if the command daemonizes. It must not throw, because stop calls it.
   virtual std::string pid_file(const ActionContext&) { return {}; }
+  /// The user, directory, environment and log file of the service.
+  virtual ProgramOptions options(const ActionContext&) { return {}; }
+  /// The signal that ends the main process. It must not throw, because stop calls it.
+  virtual int stop_signal(const ActionContext&) { return SIGTERM; }
 
   /// Returns when check() succeeds, the process exits or the time is used up.
   ActionResult start(const ActionContext& context) override {
-    ActionResult state = start_service(context, command(context), pid_file(context));
+    ActionResult state =
+        start_service(context, command(context), pid_file(context), options(context));
     if (state.code != OcfExitCode::success) {
       return state;
     }
@@ -171,15 +229,19 @@ class ServiceAgent : public ResourceAgent {
   }
 
   ActionResult stop(const ActionContext& context) override {
-    return stop_service(context, pid_file(context));
+    return stop_service(context, pid_file(context), stop_signal(context));
   }
 
   ActionResult monitor(const ActionContext& context) override {
     const auto process = find_service(context, pid_file(context));
-    if (!process || !exits_.follow(context, *process)) {
-      return ActionResult::not_running("the service is not running");
+    if (process && exits_.follow(context, *process)) {
+      return check(context);
     }
-    return check(context);
+    // No stop follows a probe that reports "not running", so the workers would keep running.
+    if (context.is_probe() && !detail::marked_processes(detail::recorded_mark(context)).empty()) {
+      return ActionResult::failed("the main process has exited, but its workers are running");
+    }
+    return ActionResult::not_running("the service is not running");
   }
 
   /// Building the command line validates the typed parameters that it contains.

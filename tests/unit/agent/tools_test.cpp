@@ -159,8 +159,38 @@ TEST_F(AgentTools, EndsTheWorkersOfAService) {
   EXPECT_FALSE(is_running(worker));
 }
 
+TEST_F(AgentTools, EndsTheWorkersOfADeadMainProcess) {
+  for (const bool by_start : {false, true}) {
+    const Process worker = start_script("env -i setsid sh -c 'echo $$ >$0; exec sleep 600' $0 &");
+    ASSERT_TRUE(wait_until(kLong, [&] { return !find_service(context); }));
+    EXPECT_EQ((by_start ? start_service(context, {"true"}) : stop_service(context)).reason, "");
+    EXPECT_FALSE(is_running(worker)) << by_start;
+    send_signal(worker, SIGKILL);
+  }
+}
+
+TEST_F(AgentTools, LeavesTheWorkersOfAnotherResourceAlone) {
+  const Process worker = start_script("sleep 600 & echo $! >$0");
+  input.resource = "two";
+  EXPECT_EQ(start_service(context, {"sleep", "600"}).reason, "");
+  EXPECT_EQ(stop_service(context).reason, "");
+  EXPECT_TRUE(is_running(worker));
+  input.resource = "one";
+}
+
+TEST_F(AgentTools, AppliesProgramOptions) {
+  const CommandLine report = {"/bin/sh", "-c", "echo $PWD $A $HOME"};
+  EXPECT_EQ(run_program(report, kLong, {.directory = "/usr", .environment = {"A=1"}}).output,
+            "/usr 1\n");
+  EXPECT_THAT(run_program(report, kLong, {.directory = directory + "/absent"}).result.reason,
+              HasSubstr("in the directory " + directory + "/absent: No such file"));
+  EXPECT_THAT(start_service(context, report, {}, {.log_file = directory}).reason,
+              HasSubstr("with the log file " + directory + ": Is a directory"));
+}
+
 TEST_F(AgentTools, NeverSignalsAReusedPid) {
   const Process other = start_script("echo $$ >$0; exec sleep 600");
+  std::filesystem::remove(detail::mark_path(context));  // It now belongs to no resource.
   const Process former{other.pid, other.start_time - 1};
   EXPECT_TRUE(end_process(former, kLong));
   detail::record_service(context, former);
