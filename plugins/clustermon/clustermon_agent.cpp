@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // ocf:pacemaker:ClusterMon: runs crm_mon as a daemon that writes the status to an HTML file.
-#include <poll.h>
 #include <pwd.h>
-#include <sys/syscall.h>
 
 #include <array>
-#include <charconv>
 #include <csignal>
+#include <optional>
 #include <string>
 
 #include "core/agent/mainstay_agent.h"
+#include "core/agent/mainstay_agent_process.h"
+#include "core/agent/mainstay_agent_readiness.h"
+#include "core/agent/mainstay_agent_values.h"
 #include "core/base/read_file.h"
 #include "core/base/shell_quote.h"
-#include "core/base/unique_fd.h"
 #include "plugins/shared/process/cluster_tool.h"
 #include "plugins/shared/process/program.h"
 #include "plugins/shared/pseudo/steps.h"
@@ -23,7 +23,7 @@ namespace {
 using agent::ActionContext;
 using agent::ActionResult;
 using agent::OcfExitCode;
-using Clock = ActionContext::Clock;
+using agent::detail::leading_number;
 
 constexpr auto kParameters = std::to_array<agent::Parameter>({
     {.name = "user",
@@ -83,37 +83,26 @@ pseudo::StateFile pid_file(const ActionContext& context) {
   return pseudo::StateFile(file_of(context, "pidfile", ".pid"));
 }
 
-/// Leaves time to report a failure before the agent host is killed.
-Clock::time_point own_deadline(const ActionContext& context) {
-  return context.deadline() - context.timeout() / 10;
-}
-
-/// 0 if the text does not begin with a number.
-int leading_number(const std::string& text) {
-  int number = 0;
-  std::from_chars(text.data(), text.data() + text.size(), number);
-  return number;
-}
-
 /// 0 if the parameter is invalid.
 int update_seconds(const ActionContext& context) {
   const std::string text = pseudo::parameter_or(context, "update", "15000");
   const bool is_number = text.find_first_not_of("0123456789") == std::string::npos;
-  const int update = is_number ? leading_number(text) : 0;
+  const int update = is_number ? leading_number<int>(text) : 0;
   return update < 1000 ? update : update / 1000;
 }
 
-/// A pidfd of the resource's crm_mon; -1 if it is not running. The PID file alone is not trusted:
+/// The resource's crm_mon, if it is running. The PID file alone is not trusted:
 /// it can be stale, and any user can create it in /tmp.
-UniqueFd find_daemon(const ActionContext& context) {
+std::optional<agent::Process> find_daemon(const ActionContext& context) {
   const pseudo::StateFile file = pid_file(context);
-  const int pid = file.exists() ? leading_number(read_file(file.path(), kMaxFile).value_or("")) : 0;
-  UniqueFd daemon(static_cast<int>(::syscall(SYS_pidfd_open, pid, 0)));
+  const int pid =
+      file.exists() ? leading_number<int>(read_file(file.path(), kMaxFile).value_or("")) : 0;
+  const auto daemon = agent::find_process(pid);
   const std::string command =
       read_file("/proc/" + std::to_string(pid) + "/cmdline", kMaxFile).value_or("");
   const std::size_t program = command.find(std::string("crm_mon") + '\0');
   const bool is_ours = command.find(file.path() + '\0', program) != std::string::npos;
-  return is_ours ? std::move(daemon) : UniqueFd();
+  return is_ours ? daemon : std::nullopt;
 }
 
 std::vector<std::string> start_command(const ActionContext& context) {
@@ -140,37 +129,31 @@ bool user_exists(const std::string& name) {
 class ClusterMonAgent final : public agent::ResourceAgent {
  public:
   ActionResult start(const ActionContext& context) override {
-    constexpr int kPollMilliseconds = 10;
     if (find_daemon(context)) {
       return ActionResult::ok();
     }
     if (ActionResult checked = validate_all(context); checked.code != OcfExitCode::success) {
       return checked;
     }
-    const auto end = process::run_program(start_command(context), own_deadline(context));
+    const auto end = process::run_program(start_command(context),
+                                          ActionContext::Clock::now() + agent::time_left(context));
     if (!end || end->code != 0) {
       return ActionResult::failed("cannot start crm_mon: " +
                                   (end ? end->error : end.error().context));
     }
     // crm_mon writes its PID file after it has detached, and it has no readiness notification.
-    while (!find_daemon(context)) {
-      if (Clock::now() >= own_deadline(context)) {
-        return ActionResult::failed("crm_mon did not write its PID file " +
-                                    pid_file(context).path());
-      }
-      ::poll(nullptr, 0, kPollMilliseconds);
+    if (!agent::wait_until(agent::time_left(context),
+                           [&] { return find_daemon(context).has_value(); })) {
+      return ActionResult::failed("crm_mon did not write its PID file " + pid_file(context).path());
     }
     return ActionResult::ok();
   }
 
   ActionResult stop(const ActionContext& context) override {
-    if (const UniqueFd daemon = find_daemon(context)) {
-      ::syscall(SYS_pidfd_send_signal, daemon.get(), SIGKILL, nullptr, 0);
-      pollfd exited{.fd = daemon.get(), .events = POLLIN, .revents = 0};
-      while (::poll(&exited, 1, 100) <= 0) {
-        if (Clock::now() >= own_deadline(context)) {
-          return ActionResult::failed("crm_mon is still running after SIGKILL");
-        }
+    if (const auto daemon = find_daemon(context)) {
+      agent::send_signal(*daemon, SIGKILL);
+      if (!agent::wait_for_exit(*daemon, agent::time_left(context))) {
+        return ActionResult::failed("crm_mon is still running after SIGKILL");
       }
     }
     // A PID file that remains is harmless, but a failed stop would fence the node.

@@ -7,49 +7,30 @@
 #include <unistd.h>
 
 #include <array>
-#include <charconv>
 #include <filesystem>
 #include <fstream>
 
+#include "core/agent/mainstay_agent_process.h"
 #include "core/base/child_process.h"
 #include "core/base/read_file.h"
-#include "core/base/words.h"
 
 namespace mainstay::executor::host {
 namespace {
 
 constexpr std::size_t kMaxStat = 4096;
 
-template <class Number>
-Number leading_number(std::string_view text) {
-  Number value = 0;
-  std::from_chars(text.data(), text.data() + text.size(), value);
-  return value;
-}
+using agent::detail::leading_number;
 
 }  // namespace
 
 std::optional<ProcessEntry> parse_process_stat(std::string_view text) {
-  // The second field is the program's name, which may contain spaces and parentheses.
-  const std::size_t name_end = text.rfind(") ");
-  if (name_end == std::string_view::npos) {
+  const auto status = agent::detail::parse_status(text);
+  if (!status) {
     return std::nullopt;
   }
-  std::string_view rest = text.substr(name_end + 2);
-  std::array<std::string_view, 23> fields;  // numbered as in proc(5)
-  for (std::size_t number = 3; number < fields.size(); ++number) {
-    fields.at(number) = take_until(rest, ' ');
-  }
-  if (fields[22].empty()) {
-    return std::nullopt;
-  }
-  // A process whose main thread has exited has the state Z while its other threads still run.
-  const bool is_zombie =
-      fields[3] == "X" || (fields[3] == "Z" && leading_number<int>(fields[20]) <= 1);
-  return ProcessEntry{
-      .id = {leading_number<pid_t>(text), leading_number<std::uint64_t>(fields[22])},
-      .parent = leading_number<pid_t>(fields[4]),
-      .is_zombie = is_zombie};
+  return ProcessEntry{.id = {status->process.pid, status->process.start_time},
+                      .parent = status->parent,
+                      .is_zombie = status->is_zombie};
 }
 
 std::optional<ProcessEntry> find_process(pid_t pid) {
