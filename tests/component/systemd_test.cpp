@@ -123,7 +123,7 @@ TEST_F(SystemdUnits, LivesUnderTheCluster) {
   EXPECT_CODE(unit.run("stop"), success);
   EXPECT_CODE(unit.run("stop"), success);
   EXPECT_CODE(unit.run("monitor"), not_running);
-  EXPECT_FALSE(std::filesystem::exists(kUnits + "mainstay-test.service.d"));
+  EXPECT_TRUE(std::filesystem::is_empty(kUnits + "mainstay-test.service.d"));
   EXPECT_NE(output_of("systemctl show mainstay-test -p Restart").find("Restart=always"),
             std::string::npos);
 }
@@ -181,7 +181,7 @@ TEST_F(SystemdUnits, AreAdoptedByAMonitorThatFindsThemRunning) {
   kill_service("mainstay-test");
   EXPECT_CODE(unit.run("monitor"), not_running);
   EXPECT_CODE(unit.run("stop"), success);
-  EXPECT_FALSE(std::filesystem::exists(kUnits + "mainstay-test.service.d"));
+  EXPECT_TRUE(std::filesystem::is_empty(kUnits + "mainstay-test.service.d"));
 }
 
 TEST_F(SystemdUnits, AreNotStoppedWhileAnAdministratorRestartsThem) {

@@ -49,6 +49,7 @@ class Bus {
   /// True while a stop job that is ordered after mainstayd's would wait: the host is on its way
   /// down, or mainstayd itself is being stopped.
   virtual Result<bool> is_shutting_down(Deadline deadline) = 0;
+  /// Does not load the unit. Errors: not_found if it is not in systemd's memory.
   virtual Result<LoadedFiles> loaded_files(const std::string& unit, Deadline deadline) = 0;
   /// systemd unloads an inactive unit after each request, and parses its files again for the next
   /// one. This prevents that until it is called with `keep` false or the connection closes. Errors

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <array>
-#include <map>
 #include <optional>
 #include <tuple>
 #include <utility>
@@ -21,6 +20,11 @@ using std::chrono::milliseconds;
 
 constexpr const char* kServiceInterface = "org.freedesktop.systemd1.Service";
 using JobOfUnit = sdbus::Struct<std::uint32_t, sdbus::ObjectPath>;
+/// Name, description, LoadState, ActiveState, SubState, followed unit, path, and the ID, type and
+/// path of the job.
+using UnitListing =
+    sdbus::Struct<std::string, std::string, std::string, std::string, std::string, std::string,
+                  sdbus::ObjectPath, std::uint32_t, std::string, sdbus::ObjectPath>;
 /// A signal can be lost while systemd executes itself anew: after this long without one, its state
 /// is read.
 constexpr std::chrono::seconds kDoubt{5};
@@ -159,8 +163,11 @@ class SdbusBus : public Bus {
 
   Result<LoadedFiles> loaded_files(const std::string& unit, Deadline deadline) override {
     return attempt("cannot query the unit files of " + unit, [&] {
-      const auto proxy = proxy_of(load(unit, deadline));
       limit(deadline);
+      sdbus::ObjectPath path;
+      manager_->callMethod("GetUnit").onInterface(kManager).withArguments(unit).storeResultsTo(
+          path);
+      const auto proxy = proxy_of(path);
       const sdbus::Variant drop_ins = proxy->getProperty("DropInPaths").onInterface(kUnit);
       const sdbus::Variant outdated = proxy->getProperty("NeedDaemonReload").onInterface(kUnit);
       return LoadedFiles{drop_ins.get<std::vector<std::string>>(), outdated.get<bool>()};
@@ -317,32 +324,33 @@ class SdbusBus : public Bus {
 
   UnitState read_state(const std::string& unit, const std::string& path, Deadline deadline) {
     limit(deadline);
+    // One request reads the states and the job, because a restart can end between two requests.
+    // GetAll would also compute UnitFileState, for which systemd searches all unit directories.
+    std::vector<UnitListing> listed;
+    manager_->callMethod("ListUnitsByNames")
+        .onInterface(kManager)
+        .withArguments(std::vector{unit})
+        .storeResultsTo(listed);
+    const UnitListing& row = listed.at(0);
+    UnitState state{.load_state = std::get<2>(row),
+                    .active_state = std::get<3>(row),
+                    .sub_state = std::get<4>(row),
+                    .has_job = std::get<7>(row) != 0};
+    if (state.active_state == "active" || !unit.ends_with(".service")) {
+      return state;
+    }
     const auto proxy = proxy_of(path);
-    const sdbus::Variant active = proxy->getProperty("ActiveState").onInterface(kUnit);
-    UnitState state;
-    state.active_state = active.get<std::string>();
-    if (state.active_state == "active") {
-      return state;  // the monitor of a unit that runs asks for nothing more
-    }
-    // All at one moment: between two questions a restart may end.
-    std::map<std::string, sdbus::Variant> all;
-    proxy->callMethod("GetAll")
-        .onInterface("org.freedesktop.DBus.Properties")
-        .withArguments(std::string(kUnit))
-        .storeResultsTo(all);
-    state.active_state = all.at("ActiveState").get<std::string>();
-    state.load_state = all.at("LoadState").get<std::string>();
-    state.sub_state = all.at("SubState").get<std::string>();
-    state.has_job = std::get<0>(all.at("Job").get<JobOfUnit>()) != 0;
+    const sdbus::Variant result = proxy->getProperty("Result").onInterface(kServiceInterface);
+    state.result = result.get<std::string>();
     const auto time = [&](const char* name) {
-      return microseconds(all.at(name).get<std::uint64_t>());
+      const sdbus::Variant value = proxy->getProperty(name).onInterface(kUnit);
+      return microseconds(value.get<std::uint64_t>());
     };
-    if (time("ActiveEnterTimestamp") >= time("InactiveExitTimestamp")) {
-      state.was_up = time("ActiveExitTimestamp") - time("ActiveEnterTimestamp");
-    }
-    if (unit.ends_with(".service")) {
-      const sdbus::Variant result = proxy->getProperty("Result").onInterface(kServiceInterface);
-      state.result = result.get<std::string>();
+    if (state.result == "exit-code") {
+      if (const auto entered = time("ActiveEnterTimestamp");
+          entered >= time("InactiveExitTimestamp")) {
+        state.was_up = time("ActiveExitTimestamp") - entered;
+      }
     }
     return state;
   }

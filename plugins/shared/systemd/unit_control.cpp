@@ -214,10 +214,16 @@ Result<bool> UnitControl::remove_drop_in(const std::string& unit) const {
   if (!former || !ours) {
     return former ? ours : former;
   }
-  if (*former || *ours) {
-    ::rmdir(drop_in_directory(drop_in_root_, unit).c_str());  // others may have files there
-  }
   return *former || *ours;
+}
+
+/// After a drop-in directory has been created or removed, systemd reads all unit directories before
+/// it loads the next unit. The probe causes that delay, so that a failover does not, and a stop
+/// keeps the empty directory. A failure here only costs time at the start.
+void UnitControl::prepare_directory(Bus& bus, const std::string& unit, Deadline deadline) const {
+  if (::mkdir(drop_in_directory(drop_in_root_, unit).c_str(), 0755) == 0) {
+    static_cast<void>(bus.unit_state(unit, deadline));
+  }
 }
 
 /// A reload keeps systemd busy for a tenth of a second and more, so it is spared where it would
@@ -229,7 +235,8 @@ void UnitControl::make_effective(const ActionContext& context, Bus& bus, const s
                                  bool drop_in_wanted) const {
   const Deadline deadline = own_deadline(context);
   const auto files = bus.loaded_files(unit, deadline);
-  if (files && is_up_to_date(*files, drop_in_file(drop_in_root_, unit), drop_in_wanted)) {
+  if (files ? is_up_to_date(*files, drop_in_file(drop_in_root_, unit), drop_in_wanted)
+            : files.error().code == Errc::not_found) {
     return;
   }
   if (auto begun = bus.begin_reload(deadline); !begun) {
@@ -303,6 +310,7 @@ ActionResult UnitControl::start(const ActionContext& context, const std::string&
     if (auto removed = remove_drop_in(unit); !removed) {
       context.log(agent::LogSeverity::warning, removed.error().context);
     }
+    ::rmdir(drop_in_directory(drop_in_root_, unit).c_str());  // Fails if it has other files.
   }
   return result;
 }
@@ -365,6 +373,9 @@ ActionResult UnitControl::monitor(const ActionContext& context, const std::strin
       case Activity::running:
         return ActionResult::ok();
       case Activity::stopped:
+        if (context.is_probe() && state->load_state == "loaded") {
+          prepare_directory(bus, unit, deadline);
+        }
         return stopped_result(context, bus, unit, *state, deadline);
       case Activity::changing:
         break;

@@ -21,7 +21,7 @@ std::optional<std::string> type_of_unit_file(std::string_view path);
 
 /// systemd's own words: LoadState, ActiveState, SubState, and Result of a service.
 /// `has_job`: something is in systemd's queue for it, as between the two halves of a restart.
-/// `was_up`: for how long, after its last start.
+/// `was_up`: for how long, after its last start; only with the result "exit-code".
 struct UnitState {
   std::string load_state = {};
   std::string active_state = {};

@@ -30,6 +30,7 @@ struct FakeSystemd {
       .load_state = "loaded", .active_state = "inactive", .sub_state = "dead", .result = "success"};
   LoadedFiles files{.drop_ins = {"/etc/systemd/system/a.service.d/mine.conf"}, .outdated = false};
   bool going_down = false;
+  bool is_loaded = true;
   std::string start_result = "done";
   std::string state_after_start = "active";
   std::string state_after_stop = "inactive";
@@ -63,7 +64,8 @@ class FakeBus : public Bus {
   }
   Result<LoadedFiles> loaded_files(const std::string&, Deadline) override {
     EXPECT_FALSE(is_kept_) << "a referenced unit keeps its old files, which forces a reload";
-    return answer("files", systemd_.files);
+    const auto files = answer("files", systemd_.files);
+    return systemd_.is_loaded ? files : fail(Errc::not_found, "Unit a.service not loaded.");
   }
   Status begin_reload(Deadline) override { return answer("begin reload", Done{}); }
   Status reload(Deadline) override { return answer("reload", Done{}); }
@@ -297,7 +299,24 @@ TEST_F(UnitControlTest, WhatAFormerReleaseLeftIsRemoved) {
     run(action);
     EXPECT_FALSE(std::filesystem::exists(former)) << action;
   }
-  EXPECT_FALSE(std::filesystem::exists(drop_in_directory(root_, "a.service")));
+  EXPECT_TRUE(std::filesystem::is_empty(drop_in_directory(root_, "a.service")));
+}
+
+TEST_F(UnitControlTest, AProbePreparesTheDropInDirectoryOfAnInstalledUnit) {
+  systemd_.state.load_state = "not-found";
+  run("probe");
+  EXPECT_TRUE(std::filesystem::is_empty(root_));
+  systemd_.state.load_state = "loaded";
+  EXPECT_EQ(run("probe").code, OcfExitCode::not_running);
+  EXPECT_TRUE(std::filesystem::is_empty(drop_in_directory(root_, "a.service")));
+}
+
+TEST_F(UnitControlTest, AnUnloadedUnitRequiresNoReload) {
+  run("start");
+  systemd_.asked.clear();
+  systemd_.is_loaded = false;
+  EXPECT_EQ(run("stop").code, OcfExitCode::success);
+  EXPECT_EQ(systemd_.asked, (std::vector<std::string>{"going down", "stop", "settled", "files"}));
 }
 
 TEST_F(UnitControlTest, StopOfAMissingUnitSucceeds) {
