@@ -27,7 +27,20 @@ std::vector<abi::NameValue> borrowed(const std::map<std::string, std::string>& v
 struct Sinks {
   const LogSink& log;
   const AttributeSink* attributes;
+  const AgentCall& call;
 };
+
+void forward_progress(void* host, const char* text) {
+  const AgentCall& call = static_cast<const Sinks*>(host)->call;
+  if (call.on_progress && text != nullptr) {
+    call.on_progress(text);
+  }
+}
+
+std::int32_t is_cancelled(void* host) {
+  const AgentCall& call = static_cast<const Sinks*>(host)->call;
+  return call.is_cancelled && call.is_cancelled() ? 1 : 0;
+}
 
 void forward_log(void* host, std::int32_t severity, const char* message) {
   const LogSink& sink = static_cast<const Sinks*>(host)->log;
@@ -81,7 +94,7 @@ namespace {
 class Input {
  public:
   Input(const AgentCall& call, const LogSink& log, const AttributeSink* attributes)
-      : sinks_{log, attributes},
+      : sinks_{log, attributes, call},
         parameters_(borrowed(call.parameters)),
         meta_(borrowed(call.meta)) {
     input_.size = sizeof(abi::ActionInput);
@@ -103,6 +116,8 @@ class Input {
     input_.state_directory = call.state_directory.c_str();
     input_.host = &sinks_;
     input_.log = &forward_log;
+    input_.progress = &forward_progress;
+    input_.is_cancelled = &is_cancelled;
     input_.set_attribute = attributes != nullptr && *attributes ? &forward_attribute : nullptr;
   }
   const abi::ActionInput* get() const { return &input_; }

@@ -34,6 +34,8 @@ struct AgentCall {
   std::chrono::steady_clock::time_point deadline = std::chrono::steady_clock::time_point::max();
   std::string state_directory = "/run/resource-agents";
   bool last = false;  ///< the process ends when this action does
+  std::function<void(const std::string&)> on_progress = {};
+  std::function<bool()> is_cancelled = {};
 
   /// OCF_CHECK_LEVEL, given as a parameter or as a meta value; 0 if it is neither or no number.
   int check_level() const;

@@ -154,6 +154,20 @@ class ActionContext {
     input_.log(input_.host, static_cast<std::int32_t>(severity), message.c_str());
   }
 
+  /// Describes the current step of a slow action. `status --full` shows the text until the action
+  /// ends. Any thread may call this. Never put a secret in it.
+  void progress(const std::string& text) const {
+    if (input_.size > offsetof(abi::ActionInput, progress) && input_.progress != nullptr) {
+      input_.progress(input_.host, text.c_str());
+    }
+  }
+  /// True if a recurring monitor was cancelled, for example because a stop is waiting for it. Its
+  /// result is discarded, so it should return at once. No other action is ever cancelled.
+  bool is_cancelled() const {
+    return input_.size > offsetof(abi::ActionInput, is_cancelled) &&
+           input_.is_cancelled != nullptr && input_.is_cancelled(input_.host) != 0;
+  }
+
   /// Sets an attribute of this node, for rules and locations; it lasts until the node leaves the
   /// cluster. The cluster hears of it when it has not changed again for `dampening`, and only if it
   /// is another value than before. False: this host has no cluster to tell.

@@ -93,6 +93,10 @@ struct ActionInput {
   /// Sets, or with a null value deletes, an attribute of this node that lasts until it leaves the
   /// cluster. Told to the cluster after `dampening_ms` without another change of it.
   void (*set_attribute)(void* host, const char* name, const char* value, std::int64_t dampening_ms);
+  /// Replaces the line that `status` shows for this running action.
+  void (*progress)(void* host, const char* text);
+  /// 1 if the result of this action is no longer needed.
+  std::int32_t (*is_cancelled)(void* host);
 };
 
 /// Memory of the host's; the plugin writes a NUL-terminated reason of at most the capacity.

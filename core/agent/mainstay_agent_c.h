@@ -112,6 +112,11 @@ struct mainstay_action_input {
   /// Sets a transient attribute of this node. A NULL value deletes it. The function may be NULL,
   /// and older agent hosts lack the field.
   void (*set_attribute)(void* host, const char* name, const char* value, int64_t dampening_ms);
+  // Older agent hosts lack the following fields. Check `size`.
+  /// Replaces the line that `status` shows for this running action.
+  void (*progress)(void* host, const char* text);
+  /// 1 if the result of this action is no longer needed.
+  int32_t (*is_cancelled)(void* host);
 };
 
 /// The plugin sets the exit code, and may write a NUL-terminated reason of one line.

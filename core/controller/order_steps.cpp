@@ -7,6 +7,7 @@
 #include "core/cib/history.h"
 #include "core/cib/query.h"
 #include "core/controller/controller_state.h"
+#include "core/model/agent_report.h"
 
 namespace mainstay::controller {
 namespace {
@@ -282,7 +283,7 @@ void Controller::State::act(std::uint32_t from, WallTime, const NodeAttribute& m
     return;
   }
   const auto value = replica_.attribute(message.node, message.name);
-  if (changed) {
+  if (changed && !model::is_agent_report(message.name)) {
     note(LogLevel::info, "attribute_changed", "node attribute changed",
          {{"node", message.node}, {"name", message.name}, {"value", value.value_or("(deleted)")}});
     tell_of_attribute(message.node, message.name);

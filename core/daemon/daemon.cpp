@@ -22,6 +22,7 @@
 #include "core/fencing/device.h"
 #include "core/fencing/watchdog_record.h"
 #include "core/membership/identity.h"
+#include "core/model/agent_report.h"
 
 namespace mainstay::daemon {
 namespace {
@@ -400,7 +401,11 @@ void Daemon::on_request(std::uint64_t id, ipc::Request&& request, const Peer& pe
         using Asked = std::decay_t<decltype(asked)>;
         if constexpr (std::is_same_v<Asked, ipc::QueryStatus>) {
           const cib::Document& cib = controller_ ? controller_->cib() : stored_;
-          answer(id, {.status = status(), .cib = cib::readable_text(cib, user)});
+          ipc::ClusterStatus shown = status();
+          if (cib::is_restricted(cib, user)) {
+            model::remove_agent_text(shown.private_attributes);
+          }
+          answer(id, {.status = std::move(shown), .cib = cib::readable_text(cib, user)});
         } else if constexpr (std::is_same_v<Asked, ipc::QueryTimes>) {
           ipc::Reply reply;
           reply.times = controller_ ? controller_->monitor_times() : reply.times;

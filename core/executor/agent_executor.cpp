@@ -16,9 +16,12 @@
 #include "core/base/format.h"
 #include "core/base/log.h"
 #include "core/base/while_alive.h"
+#include "core/executor/confirmations.h"
+#include "core/executor/host_setup.h"
 #include "core/executor/host_slot.h"
 #include "core/executor/installed_agents.h"
 #include "core/executor/offenders.h"
+#include "core/executor/report_publisher.h"
 #include "core/executor/started.h"
 #include "core/model/operation_codes.h"
 
@@ -27,12 +30,23 @@ namespace {
 
 constexpr std::size_t kMaxJobs = 100'000;
 constexpr std::size_t kMaxAgents = 1'000;
-constexpr Duration kNativeGrace{200};
-// The shell host ends a late action by itself: SIGTERM, a second, SIGKILL.
-constexpr Duration kShellGrace{3'000};
+/// A partial plugin must not delay the script's verdict for long.
+constexpr Duration kObservationTimeout{2'000};
 
-std::string file_name(const std::string& path) {
-  return path.substr(path.rfind('/') + 1);
+using Report = model::AgentReport::Kind;
+
+bool is_recurring_monitor(const model::ActionRequest& request) {
+  return request.action == "monitor" && request.interval > Duration{0};
+}
+
+/// Whether the cluster may show the result as a failed action.
+bool is_failure(const model::ActionRequest& request, const Verdict& verdict) {
+  if (verdict.status != model::OperationStatus::done) {
+    return verdict.status != model::OperationStatus::cancelled;
+  }
+  const bool is_probe = request.action == "monitor" && !is_recurring_monitor(request);
+  return verdict.exit_code != model::kOcfOk && verdict.exit_code != model::kOcfRunningPromoted &&
+         !(is_probe && verdict.exit_code == model::kOcfNotRunning);
 }
 
 }  // namespace
@@ -78,6 +92,9 @@ class AgentExecutor::Engine {
       if (slot == slots_.end() || !slot->second->withdraw(job)) {
         if (slot != slots_.end() && job->request.agent.standard == "stonith") {
           slot->second->abort(job);
+        } else if (slot != slots_.end() && is_plugin(job->host) &&
+                   is_recurring_monitor(job->request)) {
+          slot->second->interrupt(job);
         }
         return false;
       }
@@ -91,6 +108,7 @@ class AgentExecutor::Engine {
   void on_agents(AgentsListener listener) { on_agents_ = std::move(listener); }
 
   void unwatch(const std::string& resource) {
+    confirmations_.forget(resource);
     for (auto& [host, resources] : watched_) {
       const auto slot = slots_.find(host);
       if (resources.erase(resource) > 0 && slot != slots_.end()) {
@@ -209,7 +227,11 @@ class AgentExecutor::Engine {
                {model::OperationStatus::not_installed, model::kOcfErrInstalled, where.missing});
       return;
     }
-    send_to(where.host, job);
+    if (!where.assistant.empty()) {
+      job->script_timeout =
+          std::exchange(job->request.timeout, std::min(job->request.timeout, kObservationTimeout));
+    }
+    send_to(where.assistant.empty() ? where.host : where.assistant, job);
   }
 
   void send_to(const std::string& host, const JobPtr& job) {
@@ -218,15 +240,15 @@ class AgentExecutor::Engine {
     // A script is a process of its own anyway.
     if (is_plugin(host) && !choose_slot(*job)) {
       finished(job, {model::OperationStatus::error, model::kOcfErrGeneric,
-                     setup_of(host).name + " is temporarily disabled for " + job->request.resource +
-                         ": it crashed its agent host process " +
+                     host_setup(options_, catalog_, host).name + " is temporarily disabled for " +
+                         job->request.resource + ": it crashed its agent host process " +
                          std::to_string(Offenders::kGivenUp) + " times within ten minutes"});
       return;
     }
     job->routed = true;
     std::unique_ptr<HostSlot>& slot = slots_[job->slot];
     if (!slot) {
-      HostSlot::Setup setup = setup_of(host);
+      HostSlot::Setup setup = host_setup(options_, catalog_, host);
       setup.cgroup_name = std::to_string(++last_slot_);
       if (job->slot != host) {
         setup.name += " (in a separate agent host for " + job->request.resource + ")";
@@ -262,21 +284,41 @@ class AgentExecutor::Engine {
   }
 
   HostSlot::Listener listener_of(const std::string& host) {
-    return {.finished = [this](const JobPtr& ended,
-                               Verdict&& verdict) { finished(ended, std::move(verdict)); },
-            .changed = [this, host](const std::string& resource) { changed(host, resource); },
-            .attribute =
-                [this](const model::AttributeUpdate& update) {
-                  if (on_attribute_) {
-                    on_attribute_(update);
-                  }
-                },
-            .gone = [this, host] { stop_watching(host); }};
+    return {
+        .finished = [this](const JobPtr& ended,
+                           Verdict&& verdict) { finished(ended, std::move(verdict)); },
+        .changed = [this, host](const std::string& resource) { changed(host, resource); },
+        .attribute = [this](const model::AttributeUpdate& update) { publish(update); },
+        .progress =
+            [this](const Job& job, const std::vector<std::string>& lines) {
+              if (!is_recurring_monitor(job.request)) {
+                reports_.set({Report::progress, job.request.resource, lines});
+              }
+            },
+        .build = [this, host](const std::vector<std::string>& lines) { note_build(host, lines); },
+        .gone =
+            [this, host] {
+              note_build(host, {});
+              stop_watching(host);
+            }};
+  }
+
+  void publish(const model::AttributeUpdate& update) const {
+    if (on_attribute_) {
+      on_attribute_(update);
+    }
+  }
+
+  void note_build(const std::string& slot, const std::vector<std::string>& lines) {
+    if (!own_slots_.contains(slot)) {
+      reports_.set({Report::build, file_name(slot), lines});
+    }
   }
 
   /// A host may only speak of what it watches, or begins to watch in the monitor that runs there: a
   /// change during the first monitor is told before that one's result.
   void changed(const std::string& host, const std::string& resource) {
+    confirmations_.forget(resource);
     const auto watching = watched_.find(host);
     const auto queue = queues_.find(resource);
     const bool watches = watching != watched_.end() && watching->second.contains(resource);
@@ -299,41 +341,56 @@ class AgentExecutor::Engine {
     watched_.erase(host);
   }
 
-  HostSlot::Setup setup_of(const std::string& host) const {
-    HostSlot::Setup setup;
-    setup.parallel = options_.parallel;
-    if (!is_plugin(host)) {
-      setup.name = host.empty() ? "shell agents" : "fence agents";
-      setup.grace = kShellGrace;
-      setup.arguments = {options_.host_program, "--shell",
-                         "--ocf-root",          options_.scripts.ocf_root,
-                         "--init-dir",          options_.scripts.init_directory(),
-                         "--fence-dir",         options_.scripts.fence_directory()};
-      for (const auto& [option, path] :
-           {std::pair("--process-records", options_.processes_directory),
-            std::pair("--resource-cgroups", options_.cgroup)}) {
-        if (!path.empty()) {
-          setup.arguments.insert(setup.arguments.end(), {option, path});
-        }
-      }
-    } else {
-      setup.name = "plugin " + file_name(host);
-      setup.plugin = host;
-      setup.grace = kNativeGrace;
-      setup.arguments = {options_.host_program, "--plugin", host};
-      const auto agent = std::find_if(catalog_.agents.begin(), catalog_.agents.end(),
-                                      [&](const NativeAgent& item) { return item.file == host; });
-      if (agent != catalog_.agents.end() && agent->contained) {
-        setup.cgroup_parent = options_.cgroup;
+  /// Takes the answer of a partial plugin. False: the script runs now. Otherwise the verdict is the
+  /// action's result.
+  bool is_confirmed(const JobPtr& job, Verdict& verdict) {
+    job->request.timeout = *std::exchange(job->script_timeout, std::nullopt);
+    const bool has_answered = verdict.status == model::OperationStatus::done;
+    if (has_answered) {  // Even without a watch, so that unwatch() frees the plugin's object.
+      job->assistant = job->slot;
+      job->assistant_watches = verdict.watched;
+      watched_[job->slot].insert(job->request.resource);
+    }
+    if (job->interrupted || verdict.status == model::OperationStatus::cancelled) {
+      return true;
+    }
+    if (!has_answered || verdict.declined || verdict.exit_code != model::kOcfOk) {
+      confirmations_.doubt(job->request);
+    } else if (auto last = confirmations_.confirm(job->request, verdict.reason, steady_now())) {
+      verdict = {.exit_code = last->exit_code,
+                 .reason = std::move(last->reason),
+                 .watched = last->watched};
+      return true;
+    }
+    job->attempts = 0;
+    job->timed_out = job->suspect = false;
+    job->output.clear();
+    send_to(script_host(job->request.agent), job);
+    return false;
+  }
+
+  /// Records which agent hosts may send hints for the resource.
+  void note_watch(const Job& job) {
+    for (auto& [slot, resources] : watched_) {
+      if (slot != job.slot && slot != job.assistant) {
+        resources.erase(job.request.resource);
       }
     }
-    setup.arguments.insert(setup.arguments.end(),
-                           {"--state-dir", options_.state_directory, "--secrets-dir",
-                            options_.scripts.secrets_directory()});
-    return setup;
+    watched_[job.slot].insert(job.request.resource);
   }
 
   void finished(const JobPtr& job, Verdict&& verdict) {
+    if (verdict.offence && is_plugin(job->host)) {
+      offenders_.record(job->request.resource, *verdict.offence, steady_now());
+    }
+    const bool is_observation = job->script_timeout.has_value();
+    if (is_observation && !is_confirmed(job, verdict)) {
+      return;
+    }
+    if (job->interrupted) {
+      verdict = {
+          .status = model::OperationStatus::cancelled, .reason = {}, .watched = verdict.watched};
+    }
     if (verdict.declined && retry_as_script(job, verdict)) {
       return;
     }
@@ -361,16 +418,19 @@ class AgentExecutor::Engine {
     if (verdict.kinds && (kinds_.size() < kMaxAgents || kinds_.contains(job->agent))) {
       kinds_[job->agent] = std::make_shared<const model::ParameterKinds>(*verdict.kinds);
     }
-    if (verdict.watched) {
-      for (auto& [slot, resources] : watched_) {
-        if (slot != job->slot) {
-          resources.erase(job->request.resource);
-        }
+    if (!is_observation) {
+      confirmations_.script_ended(job->request, verdict.status,
+                                  {verdict.exit_code, verdict.watched, verdict.reason});
+      if (verdict.watched) {
+        note_watch(*job);
       }
-      watched_[job->slot].insert(job->request.resource);
     }
-    if (verdict.offence && is_plugin(job->host)) {
-      offenders_.record(job->request.resource, *verdict.offence, steady_now());
+    verdict.watched = verdict.watched || job->assistant_watches;
+    reports_.set({Report::progress, job->request.resource, {}});
+    if (is_failure(job->request, verdict)) {
+      reports_.set({Report::output,
+                    model::output_subject(job->request.resource, job->request.action),
+                    std::move(job->output)});
     }
     complete(job, std::move(verdict));
     const auto queue = queues_.find(job->request.resource);
@@ -443,6 +503,8 @@ class AgentExecutor::Engine {
   Offenders offenders_;
   std::set<std::string> own_slots_;  // keys of slots for one resource alone
   std::map<std::string, std::unordered_set<std::string>> watched_;  // resources, by Job::slot
+  Confirmations confirmations_;
+  ReportPublisher reports_{timers_, [this](const auto& update) { publish(update); }};
   ChangeListener on_change_;
   AttributeListener on_attribute_;
   AgentsListener on_agents_;

@@ -8,7 +8,8 @@
 namespace mainstay::executor {
 namespace {
 
-const NativeAgent* find_native(const Catalog& catalog, const model::ActionRequest& request) {
+const NativeAgent* find_plugin(const Catalog& catalog, const model::ActionRequest& request,
+                               bool partial) {
   const model::AgentName& name = request.agent;
   // A probe begins something, too: the next action would be a start.
   const auto begins = [&request] {
@@ -17,8 +18,9 @@ const NativeAgent* find_native(const Catalog& catalog, const model::ActionReques
   };
   const auto found =
       std::find_if(catalog.agents.begin(), catalog.agents.end(), [&](const NativeAgent& agent) {
-        return agent.standard == name.standard && agent.provider == name.provider &&
-               (agent.type == name.type || agent.type == "*") && !(agent.gone && begins());
+        return agent.partial == partial && agent.standard == name.standard &&
+               agent.provider == name.provider && (agent.type == name.type || agent.type == "*") &&
+               !(agent.gone && begins());
       });
   return found == catalog.agents.end() ? nullptr : &*found;
 }
@@ -37,6 +39,31 @@ std::string unknown_parameter(const NativeAgent& agent, const model::ActionReque
   return {};
 }
 
+std::string assistant_for(const Catalog& catalog, const model::ActionRequest& request) {
+  if (request.action != "monitor" || request.interval == Duration(0) || request.force_shell ||
+      request.agent.standard == "stonith") {
+    return {};
+  }
+  const NativeAgent* plugin = find_plugin(catalog, request, true);
+  return plugin != nullptr && !plugin->gone && unknown_parameter(*plugin, request).empty()
+             ? plugin->file
+             : std::string();
+}
+
+NativeAgent agent_of(const Json& item) {
+  NativeAgent agent;
+  agent.file = item.at("file").get<std::string>();
+  agent.standard = item.at("class").get<std::string>();
+  agent.provider = item.at("provider").get<std::string>();
+  agent.type = item.at("type").get<std::string>();
+  for (const Json& parameter : item.at("parameters")) {
+    agent.parameters.push_back(parameter.at("name").get<std::string>());
+  }
+  agent.contained = item.value("contained", false);
+  agent.partial = item.value("partial", false);
+  return agent;
+}
+
 }  // namespace
 
 Result<Catalog> parse_catalog(std::string_view text) {
@@ -44,16 +71,10 @@ Result<Catalog> parse_catalog(std::string_view text) {
     const Json document = parse_json(text);
     Catalog catalog;
     for (const Json& item : document.at("agents")) {
-      NativeAgent agent;
-      agent.file = item.at("file").get<std::string>();
-      agent.standard = item.at("class").get<std::string>();
-      agent.provider = item.at("provider").get<std::string>();
-      agent.type = item.at("type").get<std::string>();
-      for (const Json& parameter : item.at("parameters")) {
-        agent.parameters.push_back(parameter.at("name").get<std::string>());
-      }
-      agent.contained = item.value("contained", false);
-      catalog.agents.push_back(std::move(agent));
+      catalog.agents.push_back(agent_of(item));
+    }
+    for (const Json& item : document.value("partial", Json::array())) {
+      catalog.agents.push_back(agent_of(item));
     }
     for (const Json& item : document.at("bad")) {
       catalog.bad.push_back(
@@ -82,7 +103,7 @@ Catalog renewed(const Catalog& known, Catalog found,
 model::AgentName resolved(const Catalog& catalog, const model::AgentName& name) {
   if (name.standard == "ocf" && name.provider == kOwnProvider) {
     for (const NativeAgent& agent : catalog.agents) {
-      if (agent.standard == name.standard && agent.type == name.type) {
+      if (!agent.partial && agent.standard == name.standard && agent.type == name.type) {
         return {agent.standard, agent.provider, agent.type};
       }
     }
@@ -97,11 +118,11 @@ std::string script_host(const model::AgentName& name) {
 Route route(const Catalog& catalog, const model::ActionRequest& request,
             const std::function<bool(const model::AgentName&)>& has_script) {
   const model::AgentName& name = request.agent;
-  const NativeAgent* native = find_native(catalog, request);
+  const NativeAgent* native = find_plugin(catalog, request, false);
   // Looks at the disk: only when it matters.
   const auto script = [&] { return has_script(name); };
   if (native == nullptr) {
-    return script() ? Route{script_host(name), "", ""}
+    return script() ? Route{script_host(name), "", "", assistant_for(catalog, request)}
                     : Route{"", "", "agent " + name.text() + " is not installed"};
   }
   if (request.force_shell) {

@@ -19,6 +19,7 @@ struct NativeAgent {
   std::string type;  ///< "*": every type of the class
   std::vector<std::string> parameters;
   bool contained = false;  ///< whatever its processes have started ends with its host
+  bool partial = false;    ///< it only assists the script of the same name
   bool gone = false;       ///< from the disk; its host still runs
 };
 
@@ -60,8 +61,9 @@ inline bool is_plugin(const std::string& host) {
 /// scripts.
 struct Route {
   std::string host;
-  std::string note;     ///< for the outcome: why not the native agent
-  std::string missing;  ///< not empty: there is no such agent; says what was looked for
+  std::string note;            ///< for the outcome: why not the native agent
+  std::string missing;         ///< not empty: there is no such agent; says what was looked for
+  std::string assistant = {};  ///< a partial plugin's file, which receives the monitor first
 };
 
 /// `has_script` tells whether a script of that name is installed.

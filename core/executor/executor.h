@@ -23,7 +23,8 @@ class Executor {
   virtual ~Executor() = default;
   virtual void run(model::ActionRequest request, Completion done) = 0;
   /// Drops a submission that has not begun (completion with status cancelled). False: it runs or is
-  /// unknown. A fence agent that runs is ended, and its action fails.
+  /// unknown. A fence agent that runs is ended, and its action fails. A plugin
+  /// may end a running recurring monitor early, which then has the status cancelled.
   virtual bool cancel(std::uint64_t call_id) = 0;
 
   /// Takes a resource of which something may have changed since its last recurring monitor began.

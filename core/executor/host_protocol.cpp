@@ -232,6 +232,38 @@ void read(Reader& in, AttributeFrame& frame) {
   }
 }
 
+void write(Writer& out, const CancelFrame& frame) {
+  out.number(frame.id);
+}
+
+void read(Reader& in, CancelFrame& frame) {
+  frame.id = in.number();
+}
+
+void write(Writer& out, const ReportFrame& frame) {
+  out.number(frame.id);
+  out.number(static_cast<std::int64_t>(frame.kind));
+  out.number(static_cast<std::uint64_t>(frame.lines.size()));
+  for (const std::string& line : frame.lines) {
+    out.text(line);
+  }
+}
+
+void read(Reader& in, ReportFrame& frame) {
+  frame.id = in.number();
+  const std::uint64_t kind = in.number();
+  const std::uint64_t count = in.number();
+  if (kind > static_cast<std::uint64_t>(model::AgentReport::Kind::output) ||
+      count > kMaxReportLines) {
+    in.refuse("invalid report");
+    return;
+  }
+  frame.kind = static_cast<model::AgentReport::Kind>(kind);
+  while (frame.lines.size() < count) {
+    frame.lines.push_back(in.text().substr(0, kMaxReason));
+  }
+}
+
 /// `frame` becomes one of the kind that a number stands for.
 template <std::size_t index = 0>
 void read(Reader& in, std::size_t kind, Frame& frame) {

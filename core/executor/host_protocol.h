@@ -4,10 +4,11 @@
 // is as new as its daemon or newer: one that has outlived an upgrade of its package starts new
 // ones.
 //
-//   to the host:    run, unwatch
+//   to the host:    run, unwatch, cancel
 //   from the host:  ready (once), spawned (scripts: the process group of a running action), ended,
 //                   changed (something that the plugin watches for a resource),
-//                   attribute (an action sets one of this node's attributes)
+//                   attribute (an action sets one of this node's attributes),
+//                   report (the plugin's build, and an action's progress and error output)
 #pragma once
 
 #include <cstdint>
@@ -16,9 +17,11 @@
 #include <string>
 #include <string_view>
 #include <variant>
+#include <vector>
 
 #include "core/base/result.h"
 #include "core/base/time.h"
+#include "core/model/agent_report.h"
 #include "core/model/attribute.h"
 #include "core/model/operation.h"
 
@@ -27,10 +30,11 @@ namespace mainstay::executor {
 /// Below the default limit of a packet on a Unix socket (net.core.wmem_default, 208 KiB).
 inline constexpr std::size_t kMaxFrame = 131'072;
 inline constexpr std::size_t kMaxReason = 1024;
+inline constexpr std::size_t kMaxReportLines = 10;
 /// Changes with every change of a frame. The daemon says which it speaks (--protocol), and the host
 /// keeps to it; the first release says nothing.
-/// 6: EndedFrame has kinds.
-inline constexpr std::uint64_t kProtocol = 6;
+/// 6: EndedFrame has kinds. 7: CancelFrame and ReportFrame.
+inline constexpr std::uint64_t kProtocol = 7;
 inline constexpr std::uint64_t kFirstProtocol = 5;
 
 /// Run an action. `id` is the connection's; it comes back in every answer about it.
@@ -45,6 +49,7 @@ struct RunFrame {
   std::map<std::string, std::string> meta;
   Duration timeout{0};
   Duration interval{0};
+  std::vector<std::string> secrets = {};  ///< values that the host has read for lrm://; never sent
   bool operator==(const RunFrame&) const = default;
 };
 
@@ -94,8 +99,22 @@ struct AttributeFrame {
   bool operator==(const AttributeFrame&) const = default;
 };
 
+/// The result of the running action is no longer needed. The action may end early.
+struct CancelFrame {
+  std::uint64_t id = 0;
+  bool operator==(const CancelFrame&) const = default;
+};
+
+/// The lines of an AgentReport. The daemon derives the subject from the action or the host.
+struct ReportFrame {
+  std::uint64_t id = 0;  ///< of a running action; 0 for the build
+  model::AgentReport::Kind kind = model::AgentReport::Kind::build;
+  std::vector<std::string> lines;
+  bool operator==(const ReportFrame&) const = default;
+};
+
 using Frame = std::variant<RunFrame, ReadyFrame, SpawnedFrame, EndedFrame, UnwatchFrame,
-                           ChangedFrame, AttributeFrame>;
+                           ChangedFrame, AttributeFrame, CancelFrame, ReportFrame>;
 
 /// limit_exceeded if it does not fit into a packet.
 Result<std::string> encode(const Frame& frame);

@@ -110,6 +110,15 @@ void HostSlot::abort(const JobPtr& job) {
   }
 }
 
+void HostSlot::interrupt(const JobPtr& job) {
+  for (const auto& [id, running] : running_) {
+    if (running == job && process_) {
+      job->interrupted = true;
+      (void)process_->send(CancelFrame{id});  // If it is lost, the action runs to its end.
+    }
+  }
+}
+
 void HostSlot::unwatch(const std::string& resource) {
   // A host that does not read will have it watched a little longer; hints are cheap.
   if (process_ && ready_) {
@@ -229,6 +238,8 @@ void HostSlot::on_frame(const Frame& frame) {
     listener_.changed(changed->resource);
   } else if (const auto* attribute = std::get_if<AttributeFrame>(&frame)) {
     listener_.attribute(attribute->update);
+  } else if (const auto* report = std::get_if<ReportFrame>(&frame)) {
+    on_report(*report);
   } else if (const auto* hello = std::get_if<ReadyFrame>(&frame)) {
     refusal_ = hello->failure;
     if (hello->protocol != kProtocol) {
@@ -241,6 +252,17 @@ void HostSlot::on_frame(const Frame& frame) {
     }
   } else {
     process_->kill("the agent host sent a frame that only mainstayd may send");
+  }
+}
+
+void HostSlot::on_report(const ReportFrame& frame) {
+  const auto found = running_.find(frame.id);
+  if (frame.kind == model::AgentReport::Kind::build) {
+    listener_.build(frame.lines);
+  } else if (found != running_.end() && frame.kind == model::AgentReport::Kind::progress) {
+    listener_.progress(*found->second, frame.lines);
+  } else if (found != running_.end()) {
+    found->second->output = frame.lines;
   }
 }
 

@@ -49,6 +49,9 @@ class HostSlot {
     std::function<void(const std::string& resource)> changed;
     /// An agent sets an attribute of this node.
     std::function<void(const model::AttributeUpdate& update)> attribute;
+    std::function<void(const Job&, const std::vector<std::string>& lines)> progress;
+    /// The lines of the report about the plugin's build.
+    std::function<void(const std::vector<std::string>& lines)> build;
     /// The host is gone, and with it all that it watched.
     std::function<void()> gone;
   };
@@ -68,6 +71,8 @@ class HostSlot {
   /// Ends a running action, which then fails. For a plugin that ends its host; the host's other
   /// actions begin again.
   void abort(const JobPtr& job);
+  /// Lets a plugin end a running action early.
+  void interrupt(const JobPtr& job);
   /// Does nothing if the host does not run: then it watches nothing.
   void unwatch(const std::string& resource);
   int pid() const;
@@ -81,6 +86,7 @@ class HostSlot {
   void pump_at(TimePoint when);
   void on_frame(const Frame& frame);
   void on_ended(const EndedFrame& frame);
+  void on_report(const ReportFrame& frame);
   void on_gone(const std::string& fault);
   void on_timeout(std::uint64_t id);
   void after_crash(const std::string& fault, std::vector<JobPtr> victims);

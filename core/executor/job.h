@@ -7,6 +7,7 @@
 #include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "core/executor/executor.h"
 #include "core/timer/timer_wheel.h"
@@ -29,6 +30,12 @@ struct Job {
   timer::TimerId timer;
   int attempts = 0;
   int process_group = 0;
+  /// Set while a partial plugin has the monitor, with a shorter timeout.
+  std::optional<Duration> script_timeout;
+  std::optional<std::string> assistant;  ///< the slot of the partial plugin that has answered
+  bool assistant_watches = false;
+  std::vector<std::string> output;  ///< the agent's last error lines
+  bool interrupted = false;         ///< it was cancelled while it ran, so its result is discarded
   bool routed = false;
   bool timed_out = false;
   bool aborted = false;  ///< it must not act any more, so it is not tried again

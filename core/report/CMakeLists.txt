@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 mainstay_library(report
-  SOURCES xml_lines.cpp
+  SOURCES xml_lines.cpp status/agent_reports.cpp
           status/advice.cpp status/crm_codes.cpp status/crm_result.cpp status/fence_history.cpp status/fencing_text.cpp
           status/history_view.cpp status/history_xml.cpp status/interval_text.cpp status/mon_sections.cpp status/mon_text.cpp
           status/mon_xml.cpp status/node_text.cpp status/status_collectives.cpp status/status_json.cpp status/status_text.cpp

@@ -362,6 +362,7 @@ class RealOutputs(unittest.TestCase):
         self.output("Status", "status", "--json")
         self.output("Events", "events", "--json")
         self.output("Audit", "audit", "--json")
+        self.output("AgentBuilds", "agent", "list", "--json")
         self.output("Agents", "agents", "--json")
         self.output("Agent", "resource", "describe", "ocf:heartbeat:Dummy", "--json")
         self.output("Properties", "property", "describe", "--json")

@@ -11,6 +11,7 @@
 #include <pugixml.hpp>
 
 #include "core/agent/fence_call.h"
+#include "core/cib/duration.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/fencing_levels.h"
 #include "core/cib_edit/instance_limits.h"
@@ -48,6 +49,13 @@ std::optional<std::pair<model::AgentName, conformance::Step>> question(const cib
     return std::nullopt;
   }
   conformance::Step step{.action = action, .resource = found->id, .timeout = kTimeout};
+  for (const model::Operation& operation : found->operations) {
+    const auto timeout = operation.meta.find("timeout");
+    if (operation.name == action && timeout != operation.meta.end()) {
+      step.timeout =
+          std::max(step.timeout, cib::parse_duration(timeout->second).value_or(kTimeout));
+    }
+  }
   const model::Values& parameters = found->parameters.on(state->find_node(host_name()));
   step.parameters = {parameters.begin(), parameters.end()};
   const model::Values meta = scheduler::told_meta(*state, *found);

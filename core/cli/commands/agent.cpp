@@ -13,6 +13,7 @@
 #include "core/cli/agents/project.h"
 #include "core/cli/commands/groups.h"
 #include "core/cli/context/invocation.h"
+#include "core/report/status/agent_reports.h"
 
 namespace mainstay::cli {
 namespace {
@@ -166,6 +167,26 @@ int new_agent(const Invocation& invocation) {
   return kDone;
 }
 
+int list_builds(const Invocation& invocation) {
+  if (!invocation.args.empty()) {
+    return print_usage_error("'agent list' takes no arguments");
+  }
+  const auto snapshot = invocation.cib().load();
+  if (!snapshot) {
+    return print_error(snapshot.error());
+  }
+  if (!snapshot->cluster) {
+    return print_error(
+        fail(Errc::unsupported, "Specified option '-f' is not supported in this command"));
+  }
+  const model::PrivateAttributes& reports = snapshot->cluster->private_attributes;
+  print(invocation.has("json") ? report::plugin_builds_json(reports)
+                               : report::plugin_builds_text(reports));
+  return kDone;
+}
+
+constexpr std::array kListSwitches = {kJson};
+
 constexpr auto kNewSwitches = std::to_array<OptionSpec>({
     {"--directory", "Directory for the project (default: ./NAME)"},
     {"--language", "c++ (default) or c for a native agent, sh or python for a script"},
@@ -179,6 +200,13 @@ constexpr auto kTestSwitches = std::to_array<OptionSpec>({
 });
 
 constexpr auto kAgentCommands = command_table({
+    {.names = "list",
+     .text = "Show the build of each agent plugin that the nodes are using\n"
+             "A node loads a plugin for its first action. The SHA-256 column has the first digits "
+             "of the sum of the loaded file. 'mainstay agents' lists all installed agents.",
+     .example = "mainstay agent list",
+     .run = list_builds,
+     .options = kListSwitches},
     {.names = "new",
      .text = "Create a project for a new resource agent\n"
              "The project contains source code, a test, a README and a build file that also "
@@ -209,7 +237,9 @@ constexpr auto kAgentCommands = command_table({
 }  // namespace
 
 Command agent_command() {
-  return {.names = "agent", .text = "Create and test resource agents", .commands = kAgentCommands};
+  return {.names = "agent",
+          .text = "Create, test and inspect resource agents",
+          .commands = kAgentCommands};
 }
 
 }  // namespace mainstay::cli

@@ -79,7 +79,9 @@ Result<CommandResult> explain_resource(const Snapshot& at, const CommandArgs& re
   if (!state) {
     return state.error();
   }
-  const auto explained = report::explain(*state, request.args.front());
+  const auto explained =
+      report::explain(*state, request.args.front(),
+                      at.cluster ? at.cluster->private_attributes : model::PrivateAttributes());
   if (!explained) {
     return explained.error();
   }

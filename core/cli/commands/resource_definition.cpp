@@ -17,6 +17,7 @@
 #include "core/cli/commands/groups.h"
 #include "core/cli/commands/resource_status.h"
 #include "core/cli/context/invocation.h"
+#include "core/model/operation.h"
 #include "core/model/operation_codes.h"
 #include "core/report/config/resource_text.h"
 
@@ -218,13 +219,7 @@ int master(const Invocation& invocation) {
   return make_clone(invocation, args, true);
 }
 
-/// "debug-start" and its like.
-template <const char* const& kAction>
-int debug(const Invocation& invocation) {
-  if (invocation.args.size() != 1) {
-    return print_usage_error(
-        formatted("'resource debug-{}' requires exactly one resource ID", kAction));
-  }
+int run_action_here(const Invocation& invocation, const std::string& action) {
   if (invocation.cib().is_file()) {
     return print_error(
         fail(Errc::unsupported, "Specified option '-f' is not supported in this command"));
@@ -233,7 +228,7 @@ int debug(const Invocation& invocation) {
   if (!snapshot) {
     return print_error(snapshot.error());
   }
-  const auto answer = act_here(invocation, snapshot->cib, invocation.args[0], kAction,
+  const auto answer = act_here(invocation, snapshot->cib, invocation.args[0], action,
                                invocation.has("full") ? AgentOutput::trace : AgentOutput::all);
   if (!answer) {
     return print_error(answer.error());
@@ -241,14 +236,41 @@ int debug(const Invocation& invocation) {
   if (answer->timed_out || !answer->fault.empty()) {
     return print_error(
         fail(Errc::unavailable,
-             formatted("the {} action of resource '{}' failed: {}", kAction, invocation.args[0],
+             formatted("the {} action of resource '{}' failed: {}", action, invocation.args[0],
                        answer->timed_out ? "the agent timed out" : answer->fault)));
   }
-  print(formatted("Operation {} of {} returned {} ({}){}\n", kAction, invocation.args[0],
+  print(formatted("Operation {} of {} returned {} ({}){}\n", action, invocation.args[0],
                   answer->exit_code, model::exit_code_text(answer->exit_code),
                   answer->reason.empty() ? "" : ": " + answer->reason));
   return answer->exit_code == model::kOcfOk ? kDone : kFailed;
 }
+
+/// "debug-start" and its like.
+template <const char* const& kAction>
+int debug(const Invocation& invocation) {
+  if (invocation.args.size() != 1) {
+    return print_usage_error(
+        formatted("'resource debug-{}' requires exactly one resource ID", kAction));
+  }
+  return run_action_here(invocation, kAction);
+}
+
+int custom_action(const Invocation& invocation) {
+  if (invocation.args.size() != 2) {
+    return print_usage_error("'resource action' requires a resource ID and an action");
+  }
+  const std::string& action = invocation.args[1];
+  // These would change the resource's state behind the cluster's back.
+  constexpr auto kFencing = std::to_array<std::string_view>({"on", "off", "reboot"});
+  if (!model::can_recur(action) || action == "notify" || std::ranges::count(kFencing, action) > 0) {
+    return print_error(fail(Errc::invalid_input,
+                            formatted("the action '{}' is reserved for the cluster. For debugging, "
+                                      "see 'mainstay resource debug-start --help'",
+                                      action)));
+  }
+  return run_action_here(invocation, action);
+}
+
 constexpr const char* kDebugStart = "start";
 constexpr const char* kDebugStop = "stop";
 constexpr const char* kDebugMonitor = "monitor";
@@ -423,6 +445,16 @@ constexpr auto kDebugCommands = command_table({
      .args = "ID",
      .example = "mainstay resource debug-demote db",
      .run = debug<kDebugDemote>,
+     .options = kDebugOptions},
+    {.names = "action",
+     .text = "Run a custom action of a resource's agent on this node\n"
+             "The action receives the resource's parameters. Its timeout is that of the "
+             "resource's operation of the same name, but at least 20 seconds. The cluster does not "
+             "record "
+             "the result.",
+     .args = "ID ACTION",
+     .example = "mainstay resource action db checkpoint",
+     .run = custom_action,
      .options = kDebugOptions},
 });
 

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "core/agent/fence_call.h"
-#include "core/base/log.h"
+#include "core/executor/host/action_log.h"
 #include "core/executor/host/parameter_kinds.h"
 #include "ocf-compat/fence_agent.h"
 #include "ocf-compat/init_script.h"
@@ -43,13 +43,6 @@ agent::AgentCall call_of(executor::RunFrame&& frame, const std::string& state_di
   return call;
 }
 
-agent::LogSink log_for(const agent::AgentCall& call) {
-  return [&call](agent::LogSeverity severity, const std::string& line) {
-    log(static_cast<LogLevel>(severity), "agent_output", line.substr(0, 4096),
-        {{"resource", call.resource}, {"action", call.action}});
-  };
-}
-
 executor::EndedFrame ended(std::uint64_t id, agent::ActionResult result) {
   executor::EndedFrame frame;
   frame.id = id;
@@ -68,6 +61,18 @@ executor::EndedFrame ended(std::uint64_t id, agent::ActionResult result) {
   return frame;
 }
 
+/// The same after sending the action's error output, if it may have failed.
+executor::EndedFrame ended(std::uint64_t id, agent::ActionResult result, ActionLog& output,
+                           const ActionLink& link) {
+  if (result.code != agent::OcfExitCode::success) {
+    if (std::vector<std::string> lines = output.last_lines(); !lines.empty()) {
+      link.report(model::AgentReport::Kind::output, std::move(lines));
+    }
+    result.reason = output.without_secrets(std::move(result.reason));
+  }
+  return ended(id, std::move(result));
+}
+
 /// The resource is inactive: its agent object has nothing left to know.
 bool is_over(const agent::AgentCall& call, agent::OcfExitCode code) {
   return (call.action == "stop" && code == agent::OcfExitCode::success) ||
@@ -76,7 +81,7 @@ bool is_over(const agent::AgentCall& call, agent::OcfExitCode code) {
 
 /// A plugin switches and reports the power; all other actions are the script's.
 agent::ActionResult run_fence_plugin(agent::PluginInstance& plugin, const agent::AgentCall& call,
-                                     const agent::AgentInfo& info) {
+                                     const agent::AgentInfo& info, const agent::LogSink& log) {
   if (call.action == "list") {  // Only the script's metadata shows whether it has targets to list.
     return agent::ActionResult::decline("the native agent does not support the action list");
   }
@@ -91,7 +96,7 @@ agent::ActionResult run_fence_plugin(agent::PluginInstance& plugin, const agent:
     return agent::ActionResult::decline("the native agent does not support the action " +
                                         own.action);
   }
-  agent::ActionResult result = plugin.run(own, log_for(own), {});
+  agent::ActionResult result = plugin.run(own, log, {});
   const bool is_off = result.code == agent::OcfExitCode::not_running;
   if (own.action == "status" && (is_off || result.code == agent::OcfExitCode::success)) {
     return agent::result_of_status(call, is_off);
@@ -109,16 +114,21 @@ NativeRunner::NativeRunner(PluginLibrary library, std::string state_directory,
       attributes_(std::move(attributes)),
       watches_(std::move(changed)) {}
 
-executor::EndedFrame NativeRunner::run(executor::RunFrame&& frame,
-                                       const std::function<void(int)>&) {
+executor::EndedFrame NativeRunner::run(executor::RunFrame&& frame, const ActionLink& link) {
   const std::uint64_t id = frame.id;
-  const agent::AgentCall call = call_of(std::move(frame), state_directory_);
+  ActionLog output(frame, agent::LogSeverity::warning);
+  const agent::LogSink log = output.sink();
+  agent::AgentCall call = call_of(std::move(frame), state_directory_);
+  call.is_cancelled = link.is_cancelled;
+  call.on_progress = [&](const std::string& text) {
+    link.report(model::AgentReport::Kind::progress, {output.without_secrets(text)});
+  };
   const std::shared_ptr<agent::PluginInstance> agent = instance(call.resource);
   if (call.standard == "stonith") {
     forget(call.resource);
-    return ended(id, run_fence_plugin(*agent, call, agent::describe(library_.table())));
+    return ended(id, run_fence_plugin(*agent, call, agent::describe(library_.table()), log), output,
+                 link);
   }
-  const agent::LogSink log = log_for(call);
   // Before the monitor looks: what changes between the two must not be missed.
   const bool watched =
       call.action == "monitor" && !call.is_probe() && watches_.keep(call, agent, log);
@@ -126,7 +136,7 @@ executor::EndedFrame NativeRunner::run(executor::RunFrame&& frame,
   if (is_over(call, result.code)) {
     forget(call.resource);
   }
-  executor::EndedFrame answer = ended(id, std::move(result));
+  executor::EndedFrame answer = ended(id, std::move(result), output, link);
   answer.watched = watched;
   if (call.interval.count() == 0 && shows_parameters(call.standard, call.action)) {
     answer.kinds = kinds_;
@@ -136,6 +146,9 @@ executor::EndedFrame NativeRunner::run(executor::RunFrame&& frame,
 
 void NativeRunner::unwatch(const std::string& resource) {
   watches_.end(resource);
+  if (library_.table().partial != 0) {  // It never receives the stop.
+    forget(resource);
+  }
 }
 
 std::shared_ptr<agent::PluginInstance> NativeRunner::instance(const std::string& key) {
@@ -159,9 +172,10 @@ ShellRunner::ShellRunner(ocf::Installation installation, std::string state_direc
       services_(services),
       adjust_(std::move(adjust)) {}
 
-executor::EndedFrame ShellRunner::run(executor::RunFrame&& frame,
-                                      const std::function<void(int)>& on_group) {
+executor::EndedFrame ShellRunner::run(executor::RunFrame&& frame, const ActionLink& link) {
   const std::uint64_t id = frame.id;
+  ActionLog output(frame, agent::LogSeverity::info);
+  const agent::LogSink log = output.sink();
   agent::AgentCall call = call_of(std::move(frame), state_directory_);
   Description description;
   if (call.interval.count() == 0 && shows_parameters(call.standard, call.action)) {
@@ -175,7 +189,7 @@ executor::EndedFrame ShellRunner::run(executor::RunFrame&& frame,
   }
   const auto script = [&](const ocf::Adjustment& tracking) {
     const auto run = call.standard == "lsb" ? ocf::run_init_script : ocf::run_shell_action;
-    return run(call, installation_, on_group, log_for(call), [&](ProcessRequest& request) {
+    return run(call, installation_, link.on_group, log, [&](ProcessRequest& request) {
       // The daemon's deadline does not move if leftovers had to be terminated first.
       const auto left =
           std::chrono::ceil<Duration>(call.deadline - std::chrono::steady_clock::now());
@@ -188,9 +202,9 @@ executor::EndedFrame ShellRunner::run(executor::RunFrame&& frame,
     });
   };
   const auto [outcome, is_watched] = call.standard == "stonith"
-                                         ? ScriptServices::Outcome{fence(call, on_group)}
+                                         ? ScriptServices::Outcome{fence(call, link.on_group, log)}
                                          : services_.run(call, description.get(), script);
-  executor::EndedFrame answer = ended(id, outcome.result);
+  executor::EndedFrame answer = ended(id, outcome.result, output, link);
   answer.watched = is_watched;
   if (outcome.timed_out) {
     answer.ending = executor::Ending::timed_out;
@@ -202,7 +216,8 @@ executor::EndedFrame ShellRunner::run(executor::RunFrame&& frame,
 }
 
 ocf::ShellOutcome ShellRunner::fence(const agent::AgentCall& call,
-                                     const std::function<void(int)>& on_group) {
+                                     const std::function<void(int)>& on_group,
+                                     const agent::LogSink& log) {
   // An overloaded host must still fence, so the metadata may use the action's whole timeout.
   const auto begin = std::chrono::steady_clock::now();
   const Description described = description_of(
@@ -215,7 +230,7 @@ ocf::ShellOutcome ShellRunner::fence(const agent::AgentCall& call,
   agent::AgentCall rest = call;
   rest.timeout -= std::chrono::duration_cast<std::chrono::milliseconds>(
       std::chrono::steady_clock::now() - begin);
-  return ocf::run_fence_agent(rest, *described, installation_, on_group, log_for(call));
+  return ocf::run_fence_agent(rest, *described, installation_, on_group, log);
 }
 
 ShellRunner::Description ShellRunner::description_of(

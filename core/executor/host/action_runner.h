@@ -9,6 +9,7 @@
 #include <memory>
 #include <mutex>
 #include <string>
+#include <vector>
 
 #include "core/agent/agent_call.h"
 #include "core/agent/agent_info.h"
@@ -20,13 +21,19 @@
 
 namespace mainstay::executor::host {
 
+/// Connects one running action to the daemon. Any thread may call its functions.
+struct ActionLink {
+  /// Takes the process group of the action, and 0 when it is over.
+  std::function<void(int)> on_group;
+  std::function<void(model::AgentReport::Kind, std::vector<std::string>)> report;
+  std::function<bool()> is_cancelled;
+};
+
 /// Threading: run() is called from many threads, never for one resource twice at once.
 class ActionRunner {
  public:
   virtual ~ActionRunner() = default;
-  /// `on_group` takes the process group of the action, and 0 when it is over.
-  virtual executor::EndedFrame run(executor::RunFrame&& frame,
-                                   const std::function<void(int)>& on_group) = 0;
+  virtual executor::EndedFrame run(executor::RunFrame&& frame, const ActionLink& link) = 0;
   virtual void unwatch(const std::string& resource) = 0;
 };
 
@@ -37,8 +44,7 @@ class NativeRunner final : public ActionRunner {
   /// `attributes` takes what actions set of the node's attributes; from any thread.
   NativeRunner(PluginLibrary library, std::string state_directory, Watches::Tell changed,
                agent::AttributeSink attributes);
-  executor::EndedFrame run(executor::RunFrame&& frame,
-                           const std::function<void(int)>& on_group) override;
+  executor::EndedFrame run(executor::RunFrame&& frame, const ActionLink& link) override;
   void unwatch(const std::string& resource) override;
 
  private:
@@ -59,8 +65,7 @@ class ShellRunner final : public ActionRunner {
   /// `adjust` applies to every OCF and init script.
   ShellRunner(ocf::Installation installation, std::string state_directory, ScriptServices& services,
               ocf::Adjustment adjust);
-  executor::EndedFrame run(executor::RunFrame&& frame,
-                           const std::function<void(int)>& on_group) override;
+  executor::EndedFrame run(executor::RunFrame&& frame, const ActionLink& link) override;
   void unwatch(const std::string& resource) override { services_.unwatch(resource); }
 
  private:
@@ -70,7 +75,8 @@ class ShellRunner final : public ActionRunner {
   /// nothing in time.
   Description description_of(const std::string& path,
                              const std::function<Result<agent::AgentInfo>()>& read);
-  ocf::ShellOutcome fence(const agent::AgentCall& call, const std::function<void(int)>& on_group);
+  ocf::ShellOutcome fence(const agent::AgentCall& call, const std::function<void(int)>& on_group,
+                          const agent::LogSink& log);
 
   struct Known {
     std::filesystem::file_time_type changed;

@@ -49,6 +49,7 @@ Json to_json(const Plugin& plugin) {
               {"version", plugin.info.version},
               {"watches", plugin.info.watches},
               {"contained", plugin.info.contained},
+              {"partial", plugin.info.partial},
               {"shortdesc", plugin.info.shortdesc},
               {"longdesc", plugin.info.longdesc},
               {"parameters", Json::array()},
@@ -113,6 +114,7 @@ Plugin plugin_of(const std::string& file, const Json& map) {
   plugin.info.version = map.at("version").get<std::string>();
   plugin.info.watches = map.at("watches").get<bool>();
   plugin.info.contained = map.at("contained").get<bool>();
+  plugin.info.partial = map.value("partial", false);
   plugin.info.shortdesc = map.at("shortdesc").get<std::string>();
   plugin.info.longdesc = map.at("longdesc").get<std::string>();
   for (const Json& item : map.at("parameters")) {
@@ -156,9 +158,10 @@ Result<Plugin> parse_inspection(const std::string& file, std::string_view text) 
 }
 
 std::string render_catalog(const Inventory& inventory) {
-  Json out = {{"agents", Json::array()}, {"bad", Json::array()}};
+  Json out = {{"agents", Json::array()}, {"partial", Json::array()}, {"bad", Json::array()}};
   for (const Plugin& plugin : inventory.plugins) {
-    out["agents"].push_back(to_json(plugin));
+    // A daemon of an earlier release would send all actions to an entry of "agents".
+    out[plugin.info.partial ? "partial" : "agents"].push_back(to_json(plugin));
   }
   for (const BadPlugin& bad : inventory.bad) {
     out["bad"].push_back({{"file", bad.file}, {"reason", bad.reason}});

@@ -97,14 +97,13 @@ Status check_once(const model::HealthCheck& check, Deadline deadline) {
 
 }  // namespace
 
-executor::EndedFrame HealthCheckRunner::run(executor::RunFrame&& frame,
-                                            const std::function<void(int)>& on_group) {
+executor::EndedFrame HealthCheckRunner::run(executor::RunFrame&& frame, const ActionLink& link) {
   const auto url = frame.meta.find(model::kHealthCheckMeta);
   const bool is_start = frame.action == "start";
   const bool is_monitor = frame.action == "monitor" && frame.interval > Duration{0};
   if (url == frame.meta.end() || url->second.empty() || frame.standard == "stonith" ||
       (!is_start && !is_monitor)) {
-    return runner_.run(std::move(frame), on_group);
+    return runner_.run(std::move(frame), link);
   }
   const auto check = model::parse_health_check(url->second);
   if (!check && is_start) {
@@ -118,7 +117,7 @@ executor::EndedFrame HealthCheckRunner::run(executor::RunFrame&& frame,
   // The answer must precede the timeout, at which mainstayd terminates the whole agent host.
   const Deadline deadline = std::chrono::steady_clock::now() + frame.timeout -
                             std::min(frame.timeout / 10, Duration{500});
-  executor::EndedFrame answer = runner_.run(std::move(frame), on_group);
+  executor::EndedFrame answer = runner_.run(std::move(frame), link);
   const bool is_promoted = answer.exit_code == model::kOcfRunningPromoted;
   if (!check || answer.ending != executor::Ending::done ||
       (answer.exit_code != model::kOcfOk && !is_promoted)) {

@@ -14,8 +14,7 @@ class HealthCheckRunner final : public ActionRunner {
  public:
   /// `runner` must outlive this.
   explicit HealthCheckRunner(ActionRunner& runner) : runner_(runner) {}
-  executor::EndedFrame run(executor::RunFrame&& frame,
-                           const std::function<void(int)>& on_group) override;
+  executor::EndedFrame run(executor::RunFrame&& frame, const ActionLink& link) override;
   void unwatch(const std::string& resource) override { runner_.unwatch(resource); }
 
  private:

@@ -134,7 +134,7 @@ Result<AgentNames> list_agents(const Places& places) {
   }
   for (const Plugin& plugin : inventory->plugins) {
     failure = failure.empty() ? plugin.types_failure : failure;
-    if (plugin.info.type != "*") {
+    if (plugin.info.type != "*" && !plugin.info.partial) {
       names.insert(name_of(plugin.info));
     }
     for (const std::string& type : plugin.types) {
@@ -163,7 +163,7 @@ std::optional<agent::AgentInfo> native_description(const Inventory& inventory,
   for (const Plugin& plugin : inventory.plugins) {
     const bool same_provider = plugin.info.provider == name.provider ||
                                (name.standard == "ocf" && name.provider == executor::kOwnProvider);
-    if (plugin.info.standard == name.standard && same_provider &&
+    if (!plugin.info.partial && plugin.info.standard == name.standard && same_provider &&
         (plugin.info.type == name.type || plugin.info.type == "*")) {
       agent::AgentInfo info = plugin.info;
       info.type = name.type;
@@ -191,6 +191,10 @@ Result<agent::AgentInfo> describe_agent(const Places& places, const std::string&
                                         bool script_only) {
   if (text.find('/') != std::string::npos && !text.starts_with("stonith:")) {
     Result<Plugin> plugin = look_at(places, text, false);
+    if (plugin && plugin->info.partial) {
+      return fail(Errc::unsupported, "plugin " + text + " only assists a script. Specify " +
+                                         name_of(plugin->info) + " instead");
+    }
     return plugin ? Result<agent::AgentInfo>(std::move(plugin->info))
                   : within("plugin " + text, plugin.error());
   }

@@ -98,6 +98,10 @@ int serve_plugin(const Options& options) {
       return 1;
     }
   }
+  const agent::AgentInfo info = agent::describe(library->table());
+  send_frame(socket, executor::ReportFrame{
+                         .lines = {model::AgentName{info.standard, info.provider, info.type}.text(),
+                                   info.version, library->digest()}});
   NativeRunner runner(
       std::move(*library), options.state_directory,
       [&socket](const std::string& resource) {

@@ -3,6 +3,9 @@
 #define BOOST_DLL_USE_STD_FS
 #include "core/executor/host/plugin_library.h"
 
+#include <nettle/sha2.h>
+
+#include <array>
 #include <cstring>
 
 #include <boost/dll/shared_library.hpp>
@@ -23,14 +26,29 @@ namespace {
 
 constexpr std::size_t kMaxPluginSize = std::size_t{256} << 20U;
 
+std::string digest_of(const std::string& bytes) {
+  constexpr std::size_t kShownBytes = 6;
+  sha256_ctx state{};
+  sha256_init(&state);
+  // NOLINTNEXTLINE(cppcoreguidelines-pro-type-reinterpret-cast): nettle takes unsigned bytes
+  sha256_update(&state, bytes.size(), reinterpret_cast<const std::uint8_t*>(bytes.data()));
+  std::array<std::uint8_t, kShownBytes> sum{};
+  sha256_digest(&state, sum.size(), sum.data());
+  std::string text;
+  for (const std::uint8_t byte : sum) {
+    text += formatted("{:02x}", unsigned{byte});
+  }
+  return text;
+}
+
 /// A mapped file that is overwritten crashes the process, so a copy in memory is loaded. If that
 /// fails, the file itself is loaded: it may need $ORIGIN, or the system may forbid executable
 /// memory files. Throws if the file cannot be loaded either.
-std::shared_ptr<boost::dll::shared_library> load_private_copy(const std::string& file) {
+std::shared_ptr<boost::dll::shared_library> load_private_copy(const std::string& file,
+                                                              const Result<std::string>& bytes) {
   const auto open = [](const std::filesystem::path& path) {
     return std::make_shared<boost::dll::shared_library>(path, boost::dll::load_mode::rtld_now);
   };
-  const Result<std::string> bytes = read_file(file, kMaxPluginSize);
   Result<UniqueFd> copy = bytes ? file_in_memory(*bytes) : bytes.error();
   if (!copy) {
     return open(file);
@@ -48,7 +66,8 @@ std::shared_ptr<boost::dll::shared_library> load_private_copy(const std::string&
 
 Result<PluginLibrary> PluginLibrary::load(const std::string& file) {
   try {
-    auto library = load_private_copy(file);
+    const Result<std::string> bytes = read_file(file, kMaxPluginSize);
+    auto library = load_private_copy(file, bytes);
     if (!library->has(kSymbol)) {
       return fail(Errc::unsupported, formatted("the library does not export {}", kSymbol));
     }
@@ -72,7 +91,7 @@ Result<PluginLibrary> PluginLibrary::load(const std::string& file) {
     std::memcpy(&loaded->table, &table,
                 std::min<std::size_t>(table.size, sizeof(agent::abi::Plugin)));
     const agent::abi::Plugin* copy = &loaded->table;
-    return PluginLibrary(std::move(loaded), copy);
+    return PluginLibrary(std::move(loaded), copy, bytes ? digest_of(*bytes) : "");
   } catch (const std::exception& error) {
     return fail(Errc::unsupported, std::string("cannot load the library: ") + error.what());
   }

@@ -32,8 +32,7 @@ Result<std::string> read_secret_file(const std::string& directory, const std::st
 
 }  // namespace
 
-executor::EndedFrame SecretsRunner::run(executor::RunFrame&& frame,
-                                        const std::function<void(int)>& on_group) {
+executor::EndedFrame SecretsRunner::run(executor::RunFrame&& frame, const ActionLink& link) {
   for (auto& [name, value] : frame.parameters) {
     if (value != kElsewhere) {
       continue;
@@ -42,6 +41,7 @@ executor::EndedFrame SecretsRunner::run(executor::RunFrame&& frame,
     if (secret) {
       secret->erase(secret->find_last_not_of(" \t\r\n") + 1);
       value = std::move(*secret);
+      frame.secrets.push_back(value);
     } else if (frame.action != "stop") {
       executor::EndedFrame ended;
       ended.id = frame.id;
@@ -50,7 +50,7 @@ executor::EndedFrame SecretsRunner::run(executor::RunFrame&& frame,
       return ended;
     }
   }
-  return runner_.run(std::move(frame), on_group);
+  return runner_.run(std::move(frame), link);
 }
 
 }  // namespace mainstay::executor::host

@@ -16,8 +16,7 @@ class SecretsRunner final : public ActionRunner {
   /// Files are DIRECTORY/RESOURCE/PARAMETER. `runner` must outlive this.
   SecretsRunner(ActionRunner& runner, std::string directory)
       : runner_(runner), directory_(std::move(directory)) {}
-  executor::EndedFrame run(executor::RunFrame&& frame,
-                           const std::function<void(int)>& on_group) override;
+  executor::EndedFrame run(executor::RunFrame&& frame, const ActionLink& link) override;
   void unwatch(const std::string& resource) override { runner_.unwatch(resource); }
 
  private:

@@ -44,6 +44,9 @@ void speak(std::uint64_t protocol) {
 }
 
 void send_frame(const UniqueFd& socket, const executor::Frame& frame) {
+  if (spoken < 7 && std::holds_alternative<executor::ReportFrame>(frame)) {
+    return;
+  }
   const Result<std::string> bytes =
       spoken == executor::kProtocol ? executor::encode(frame) : executor::encode(as_spoken(frame));
   if (!bytes) {
@@ -109,6 +112,8 @@ class Workers {
         become_busy();
         runner_.unwatch(unwatch->resource);
         become_idle();
+      } else if (const auto* cancel = std::get_if<executor::CancelFrame>(&*frame)) {
+        note_cancelled(cancel->id);
       }
     }
     leave();
@@ -129,6 +134,16 @@ class Workers {
     ++idle_;
   }
 
+  /// Another thread may not have begun the action yet, or may have ended it. IDs are never reused,
+  /// so it is enough to keep the latest ones.
+  void note_cancelled(std::uint64_t id) {
+    const std::lock_guard lock(mutex_);
+    cancelled_.insert(id);
+    if (cancelled_.size() > kMaxWorkers) {
+      cancelled_.erase(cancelled_.begin());
+    }
+  }
+
   executor::EndedFrame perform(executor::RunFrame&& frame) {
     int current = 0;
     const auto on_group = [this, &current, id = frame.id](int group) {
@@ -144,7 +159,18 @@ class Workers {
         send_frame(socket_, executor::SpawnedFrame{id, group});
       }
     };
-    executor::EndedFrame answer = runner_.run(std::move(frame), on_group);
+    const ActionLink link{
+        .on_group = on_group,
+        .report =
+            [this, id = frame.id](model::AgentReport::Kind kind, std::vector<std::string> lines) {
+              send_frame(socket_, executor::ReportFrame{id, kind, std::move(lines)});
+            },
+        .is_cancelled =
+            [this, id = frame.id] {
+              const std::lock_guard lock(mutex_);
+              return cancelled_.contains(id);
+            }};
+    executor::EndedFrame answer = runner_.run(std::move(frame), link);
     answer.exhausted = has_few_descriptors_left(high_descriptor_);
     return answer;
   }
@@ -166,6 +192,7 @@ class Workers {
   std::size_t idle_ = 1;
   std::size_t threads_ = 1;
   std::set<int> groups_;
+  std::set<std::uint64_t> cancelled_;
 };
 
 }  // namespace

@@ -2,12 +2,14 @@
 #include "core/report/plan/explain.h"
 
 #include <algorithm>
+#include <iterator>
 
 #include "core/base/format.h"
 #include "core/base/json.h"
 #include "core/report/plan/decision_text.h"
 #include "core/report/plan/reason_text.h"
 #include "core/report/plan/score_text.h"
+#include "core/report/status/status_text.h"
 #include "core/scheduler/schedule.h"
 
 namespace mainstay::report {
@@ -135,7 +137,8 @@ Explanation explain_one(const ClusterState& state, int index,
 
 }  // namespace
 
-Result<std::vector<Explanation>> explain(const ClusterState& state, const std::string& id) {
+Result<std::vector<Explanation>> explain(const ClusterState& state, const std::string& id,
+                                         const model::PrivateAttributes& reports) {
   std::vector<int> primitives;
   for (std::size_t i = 0; i < state.resources.size(); ++i) {
     const Resource& resource = state.resources[i];
@@ -159,6 +162,12 @@ Result<std::vector<Explanation>> explain(const ClusterState& state, const std::s
       changes += concerns ? " " + words.sentence(decision) : "";
     }
     out.push_back(explain_one(state, index, trace, changes));
+    for (const model::FailedOperation& failed : state.failed_operations) {
+      if (failed.resource == index) {
+        std::ranges::move(failure_lines(state, failed, reports),
+                          std::back_inserter(out.back().failures));
+      }
+    }
   }
   return out;
 }
@@ -180,6 +189,10 @@ std::string explanation_text(const std::vector<Explanation>& explanations) {
       for (const std::string& reason : node.reasons) {
         text += "    " + reason + "\n";
       }
+    }
+    text += one.failures.empty() ? "" : "  Failed actions:\n";
+    for (const std::string& line : one.failures) {
+      text += "    " + line + "\n";
     }
   }
   return text;
@@ -203,6 +216,7 @@ std::string explanation_json(const std::vector<Explanation>& explanations) {
                     {"role_then", one.role_then},
                     {"promotion_score", one.promotion_score},
                     {"decision", one.decision},
+                    {"failures", one.failures},
                     {"nodes", nodes}});
   }
   return to_document(json);

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/base/result.h"
+#include "core/model/attribute.h"
 #include "core/model/cluster_state.h"
 #include "core/scheduler/place/placement.h"
 
@@ -28,12 +29,14 @@ struct Explanation {
   std::string role_now;  ///< of a promotable clone's instances that have a node; else empty
   std::string role_then;
   std::string promotion_score;
-  std::string decision;            ///< a full sentence
-  std::vector<NodeVerdict> nodes;  ///< the best first
+  std::string decision;                    ///< a full sentence
+  std::vector<NodeVerdict> nodes;          ///< the best first
+  std::vector<std::string> failures = {};  ///< its failed actions with their error output, as lines
 };
 
 /// Every primitive of the resource with this id. Errors: there is no such resource. Pure.
-Result<std::vector<Explanation>> explain(const model::ClusterState& state, const std::string& id);
+Result<std::vector<Explanation>> explain(const model::ClusterState& state, const std::string& id,
+                                         const model::PrivateAttributes& reports = {});
 
 std::string explanation_text(const std::vector<Explanation>& explanations);
 std::string explanation_json(const std::vector<Explanation>& explanations);

@@ -6,6 +6,7 @@
 
 #include "core/base/format.h"
 #include "core/model/operation_codes.h"
+#include "core/report/status/agent_reports.h"
 #include "core/report/status/history_view.h"
 #include "core/report/status/status_printer.h"
 #include "core/report/status/status_text.h"
@@ -116,22 +117,36 @@ std::vector<std::string> node_lines(const ClusterState& state, const StatusOptio
   return lines;
 }
 
-std::vector<std::string> failed_operation_lines(const ClusterState& state) {
+std::vector<std::string> failure_lines(const ClusterState& state,
+                                       const model::FailedOperation& failed,
+                                       const model::PrivateAttributes& reports) {
+  std::vector<std::string> lines;
+  const std::time_t when = failed.last_change;
+  std::tm local{};
+  localtime_r(&when, &local);
+  const std::string date = date_text(local, "%Y-%m-%d %H:%M:%S %z");
+  lines.push_back(formatted(
+      "* {} {} on {} returned '{}' ({}){}{}",
+      state.resources[static_cast<std::size_t>(failed.resource)].id,
+      failed.interval == Duration(0)
+          ? (failed.task == "monitor" ? "probe" : failed.task)
+          : formatted("{}-interval {}", interval_text(failed.interval), failed.task),
+      state.nodes[static_cast<std::size_t>(failed.node)].name, model::exit_code_text(failed.rc),
+      failed.rc, failed.exit_reason.empty() ? "" : formatted(" ({})", failed.exit_reason),
+      failed.last_change > 0 ? formatted(" at {}", date) : ""));
+  for (const std::string& line : error_output(state, failed, reports)) {
+    lines.push_back("  > " + line);
+  }
+  return lines;
+}
+
+std::vector<std::string> failed_operation_lines(const ClusterState& state,
+                                                const model::PrivateAttributes& reports) {
   std::vector<std::string> lines;
   for (const model::FailedOperation& failed : state.failed_operations) {
-    const std::time_t when = failed.last_change;
-    std::tm local{};
-    localtime_r(&when, &local);
-    const std::string date = date_text(local, "%Y-%m-%d %H:%M:%S %z");
-    lines.push_back(formatted(
-        "* {} {} on {} returned '{}' ({}){}{}",
-        state.resources[static_cast<std::size_t>(failed.resource)].id,
-        failed.interval == Duration(0)
-            ? (failed.task == "monitor" ? "probe" : failed.task)
-            : formatted("{}-interval {}", interval_text(failed.interval), failed.task),
-        state.nodes[static_cast<std::size_t>(failed.node)].name, model::exit_code_text(failed.rc),
-        failed.rc, failed.exit_reason.empty() ? "" : formatted(" ({})", failed.exit_reason),
-        failed.last_change > 0 ? formatted(" at {}", date) : ""));
+    for (std::string& line : failure_lines(state, failed, reports)) {
+      lines.push_back(std::move(line));
+    }
   }
   return lines;
 }

@@ -6,6 +6,7 @@
 #include "core/base/json.h"
 #include "core/model/operation_codes.h"
 #include "core/report/status/advice.h"
+#include "core/report/status/agent_reports.h"
 #include "core/report/status/health_summary.h"
 #include "core/report/status/status_view.h"
 
@@ -89,7 +90,7 @@ Json node_json(const model::ClusterState& state, const model::NodeState& node,
           {"fail_counts", fail_counts}};
 }
 
-Json failures_json(const model::ClusterState& state) {
+Json failures_json(const model::ClusterState& state, const model::PrivateAttributes& reports) {
   Json failures = Json::array();
   for (const model::FailedOperation& failed : state.failed_operations) {
     failures.push_back({{"resource", state.resources[static_cast<std::size_t>(failed.resource)].id},
@@ -100,6 +101,7 @@ Json failures_json(const model::ClusterState& state) {
                         {"rc_text", model::exit_code_text(failed.rc)},
                         {"status", model::status_code_text(failed.status)},
                         {"exit_reason", failed.exit_reason},
+                        {"output", error_output(state, failed, reports)},
                         {"call_id", failed.call_id},
                         {"last_rc_change", failed.last_change}});
   }
@@ -167,7 +169,7 @@ std::string status_json(const StatusView& view) {
                  {"maintenance_mode", view.state.options.maintenance_mode}}},
                {"nodes", Json::array()},
                {"resources", Json::array()},
-               {"failures", failures_json(view.state)},
+               {"failures", failures_json(view.state, view.cluster.private_attributes)},
                {"fencings", fencings_json(view.cluster)},
                {"in_flight", view.cluster.in_flight},
                {"blocked", view.cluster.blocked},

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "core/model/attribute.h"
 #include "core/model/cluster_state.h"
 
 namespace mainstay::report {
@@ -60,7 +61,14 @@ std::vector<std::string> resource_lines(const model::ClusterState& state,
 std::string primitive_text(const model::ClusterState& state, int resource);
 
 /// "* Web_monitor_10000 on node1 'not running' (7): call=12, status='complete', …"
-std::vector<std::string> failed_operation_lines(const model::ClusterState& state);
+/// Each is followed by the agent's error output in `reports`.
+std::vector<std::string> failed_operation_lines(const model::ClusterState& state,
+                                                const model::PrivateAttributes& reports = {});
+
+/// The same for one failed action.
+std::vector<std::string> failure_lines(const model::ClusterState& state,
+                                       const model::FailedOperation& failed,
+                                       const model::PrivateAttributes& reports);
 
 /// An interval as Pacemaker's tools show it: "10s", "1m30s", "1.500s", "100ms", "1d2h".
 std::string interval_text(Duration interval);

@@ -13,6 +13,7 @@
 #include "core/cib_edit/shared_addresses.h"
 #include "core/cib_edit/unsupported.h"
 #include "core/report/status/advice.h"
+#include "core/report/status/agent_reports.h"
 #include "core/report/status/fencing_text.h"
 #include "core/report/status/history_view.h"
 #include "core/report/status/status_text.h"
@@ -271,7 +272,10 @@ std::string status_text(const StatusView& view, bool full, bool color, bool inac
     text += heading("Migration Summary", migration_lines(view), color);
     text += heading("Tickets", ticket_lines(view.state), color);
   }
-  text += heading("Failed Resource Actions", failed_operation_lines(view.state), color);
+  text += heading("Failed Resource Actions",
+                  failed_operation_lines(view.state, full ? view.cluster.private_attributes
+                                                          : model::PrivateAttributes()),
+                  color);
   text += heading("Failed Fencing Actions", bullets(failed_fencings(view.cluster.past_fencings)),
                   color);
   text +=
@@ -282,7 +286,7 @@ std::string status_text(const StatusView& view, bool full, bool color, bool inac
   }
   text += heading("Blocked Actions", bullets(view.cluster.blocked), color);
   if (full) {
-    text += heading("Actions In Progress", bullets(view.cluster.in_flight), color);
+    text += heading("Actions In Progress", bullets(actions_with_progress(view.cluster)), color);
   }
   text += view.gates.empty() ? "" : "\nPCSD Status:\n" + gates_text(view.gates);
   return text + daemons_text(view);

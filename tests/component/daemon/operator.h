@@ -10,6 +10,7 @@
 #include <cstdio>
 #include <filesystem>
 #include <string>
+#include <vector>
 
 #include "tests/component/daemon/daemon_process.h"
 
@@ -23,7 +24,7 @@ struct Answer {
 class Operator : public testing::Test {
  protected:
   void SetUp() override {
-    const auto started = daemon_.start();
+    const auto started = daemon_.start(daemon_options_);
     ASSERT_TRUE(started) << started.error().context;
     type("property set stonith-enabled=false");
   }
@@ -67,6 +68,8 @@ class Operator : public testing::Test {
     return "resource create " + id + " ocf:heartbeat:Dummy state=" + path(id + ".state") +
            " op monitor interval=" + interval + " --wait=60";
   }
+
+  std::vector<std::string> daemon_options_;  ///< set them in a constructor
 
  private:
   test::DaemonProcess daemon_;

@@ -83,6 +83,8 @@ TEST(CHeader, ActionInputHasTheSameLayout) {
   SAME_FIELD(host);
   SAME_FIELD(log);
   SAME_FIELD(set_attribute);
+  SAME_FIELD(progress);
+  SAME_FIELD(is_cancelled);
 }
 
 TEST(CHeader, ActionOutputHasTheSameLayout) {

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+// The output of one action: it is logged without secrets, and its last lines are kept.
+#pragma once
+
+#include <mutex>
+#include <string>
+#include <vector>
+
+#include "core/agent/agent_call.h"
+#include "core/executor/host_protocol.h"
+
+namespace mainstay::executor::host {
+
+/// Threading: any.
+class ActionLog {
+ public:
+  /// Lines of the severity `kept` or a higher one are kept.
+  ActionLog(const RunFrame& action, agent::LogSeverity kept);
+
+  /// Valid as long as this object.
+  agent::LogSink sink();
+  /// At most kMaxReportLines.
+  std::vector<std::string> last_lines();
+  /// `text` with stars for the values of the action's secret parameters, cut to a limited size.
+  std::string without_secrets(std::string text) const;
+
+ private:
+  std::string resource_;
+  std::string action_;
+  std::vector<std::string> secrets_;
+  agent::LogSeverity kept_;
+  std::mutex mutex_;
+  std::vector<std::string> lines_;
+};
+
+}  // namespace mainstay::executor::host
