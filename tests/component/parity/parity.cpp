@@ -14,6 +14,7 @@
 #include <filesystem>
 #include <fstream>
 #include <ostream>
+#include <tuple>
 
 #include "core/base/format.h"
 #include "core/base/own_program.h"
@@ -112,8 +113,16 @@ ocf::Installation installation() {
   return scripts;
 }
 
+agent::AgentCall script_call(const Agent& agent, const Case& one) {
+  agent::AgentCall call = call_of(agent, one);
+  if (agent.script) {
+    std::tie(call.provider, call.type) = *agent.script;
+  }
+  return call;
+}
+
 Act script_side(const Agent& agent, const Case& one) {
-  return [call = call_of(agent, one)](const Step& step) {
+  return [call = script_call(agent, one)](const Step& step) {
     if (step.action == "event") {
       return 0;
     }
@@ -131,12 +140,17 @@ Act script_side(const Agent& agent, const Case& one) {
 
 /// Everything that one side answers and leaves behind, step by step.
 json tell(bool natively, const Agent& agent, const Case& one) {
-  const Act by_plugin = native_side(agent, one);
+  Act by_plugin = native_side(agent, one);
   const Act by_script = script_side(agent, one);
   json told = json::array();
   for (const std::string& text : one.story.empty() ? agent.story : one.story) {
     if (text.starts_with("!")) {
       shell(text.substr(1));
+      continue;
+    }
+    if (text == "new-executor") {
+      by_plugin = nullptr;
+      by_plugin = native_side(agent, one);
       continue;
     }
     const Step step = read_step(text);
@@ -333,8 +347,9 @@ std::string name_of(const ::testing::TestParamInfo<Comparison>& info) {
 TEST_P(Parity, AnswersAndActsLikeTheScript) {
   const Agent& agent = *GetParam().agent;
   const Case& one = GetParam().one;
-  if (!ocf::script_exists(installation(), agent.provider, agent.type)) {
-    GTEST_SKIP() << "no script " << agent.provider << ":" << agent.type << " is installed";
+  if (const auto call = script_call(agent, one);
+      !ocf::script_exists(installation(), call.provider, call.type)) {
+    GTEST_SKIP() << "no script " << call.provider << ":" << call.type << " is installed";
   }
   // NOLINTNEXTLINE(concurrency-mt-unsafe)
   if (agent.on_host && std::getenv(kHostMark) == nullptr) {

@@ -10,7 +10,9 @@
 #include <functional>
 #include <iosfwd>
 #include <map>
+#include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include <nlohmann/json.hpp>
@@ -22,8 +24,8 @@ using Parameters = std::map<std::string, std::string>;
 /// What happens, in order: OCF actions, "probe" (a monitor that does not recur), "monitor@20" (of a
 /// depth), "other:stop" (by the script in the native agent's story, and the other way round),
 /// "left:stop" or "left:other:stop" (if it is the native agent's turn it must decline, and the
-/// script has it), "event" (the native agent's watch must report a change), and "!command" for
-/// what a shell does to the surroundings.
+/// script has it), "event" (the native agent's watch must report a change), "new-executor" (as
+/// after a restart of mainstayd), and "!command" for what a shell does to the surroundings.
 using Story = std::vector<std::string>;
 
 /// An agent that exists twice.
@@ -39,6 +41,8 @@ struct Agent {
   bool on_host = false;  ///< no namespaces: for a booted host that may be changed at will
   std::chrono::seconds timeout{20};           ///< of each action
   std::function<std::string()> missing = {};  ///< what its stories lack here; empty: nothing
+  /// The provider and the type of the script, if it has another name.
+  std::optional<std::pair<std::string, std::string>> script = {};
 };
 
 struct Case {

@@ -1,0 +1,2 @@
+# SPDX-License-Identifier: Apache-2.0
+mainstay_agent_plugin(portblock OCF portblock SOURCES portblock_agent.cpp rules.cpp DEPENDS mainstay_base mainstay_shared_pseudo)
