@@ -85,6 +85,8 @@ mainstay_tests_of(plugins/ifspeed TESTS component_parity)
 mainstay_tests_of(plugins/clustermon TESTS component_parity)
 mainstay_tests_of(plugins/symlink TESTS component_parity)
 mainstay_tests_of(plugins/ethmonitor TESTS component_parity)
+mainstay_tests_of(plugins/portblock TESTS component_parity)
+mainstay_tests_of(plugins/process TESTS component_parity)
 mainstay_tests_of(plugins/systemd TESTS unit_plugins_systemd component_systemd)
 mainstay_tests_of(plugins/shared TESTS unit_plugins_systemd unit_plugins_process component_systemd)
 # What a build of the packages on another system runs (%check, dh_auto_test), without root, network or bus: the decisions, and

@@ -51,6 +51,7 @@ class Agents(unittest.TestCase):
                                        ("ifspeed", ["iface=lo"]),
                                        ("ethmonitor", ["interface=lo", "link_status_only=true", "repeat_count=1"]),
                                        ("clustermon", [f"pidfile={directory}/pid", f"htmlfile={directory}/html"]),
+                                       ("process", ["command=/bin/sleep 600", "log_file=/dev/null"]),
                                        ("symlink", [f"link={directory}/link", "target=/etc/passwd"])):
                 with self.subTest(plugin):
                     self.assertEqual(self.failed(f"{BUILD}/lib/mainstay/agents/{plugin}.so", *parameters), {})
