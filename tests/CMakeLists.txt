@@ -88,7 +88,7 @@ mainstay_tests_of(plugins/ethmonitor TESTS component_parity)
 mainstay_tests_of(plugins/portblock TESTS component_parity)
 mainstay_tests_of(plugins/process TESTS component_parity)
 mainstay_tests_of(plugins/systemd TESTS unit_plugins_systemd component_systemd)
-mainstay_tests_of(plugins/shared TESTS unit_plugins_systemd unit_plugins_process component_systemd)
+mainstay_tests_of(plugins/shared TESTS unit_plugins_partial unit_plugins_systemd unit_plugins_process component_systemd)
 # What a build of the packages on another system runs (%check, dh_auto_test), without root, network or bus: the decisions, and
 # whatever another release of a library, a compiler or a kernel may change.
 mainstay_tests_of(package TESTS unit_agent unit_base unit_cib unit_controller unit_executor unit_model unit_netlink

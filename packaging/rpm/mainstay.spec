@@ -38,6 +38,7 @@ Source0:        %{name}-%{version}.tar.gz
 BuildRequires:  cmake >= 3.25, gcc-c++ >= 11, ninja-build, systemd-rpm-macros
 BuildRequires:  boost-devel >= 1.74, cli11-devel, fmt-devel, json-devel, pugixml-devel, sdbus-cpp-devel
 BuildRequires:  bzip2-devel, corosynclib-devel, libcap-ng-devel, libmount-devel, libnl3-devel, nettle-devel, OpenIPMI-devel, openssl-devel >= 3, pam-devel, systemd-devel
+BuildRequires:  libpq-devel, libvirt-devel, mariadb-connector-c-devel
 %if %{with check}
 BuildRequires:  gtest-devel, gmock-devel, google-benchmark-devel, python3
 %endif
@@ -48,13 +49,39 @@ BuildRequires:  gtest-devel, gmock-devel, google-benchmark-devel, python3
 %{?systemd_requires}
 Requires:       bzip2, corosync, dbus, diffutils, iproute, openssh-clients, systemd, tar
 Recommends:     fence-agents-all, python3, resource-agents
-Suggests:       booth-site, corosync-qdevice, mainstay-doc
+Suggests:       booth-site, corosync-qdevice, mainstay-agent-libvirt, mainstay-agent-mariadb, mainstay-agent-postgresql, mainstay-doc
 
 %description
 mainstay starts and monitors resources on a Linux cluster, recovers them after
 a failure, and fails them over when a node is lost. It replaces Pacemaker, pcs
 and pcsd, and uses the same CIB and command syntax. Existing OCF and fence
 agents run unmodified. It runs on corosync, or standalone on a single node.
+
+%package agent-postgresql
+Summary:        PostgreSQL monitoring plugin for mainstay
+Requires:       mainstay%{?_isa} = %{version}-%{release}
+
+%description agent-postgresql
+Runs the recurring monitors of ocf:heartbeat:pgsql with libpq while the server
+is healthy. The OCF script runs all other actions and decides every failure.
+
+%package agent-mariadb
+Summary:        MariaDB and MySQL monitoring plugin for mainstay
+Requires:       mainstay%{?_isa} = %{version}-%{release}
+
+%description agent-mariadb
+Runs the recurring monitors of ocf:heartbeat:mysql with libmariadb while the
+server is healthy. The OCF script runs all other actions and decides every
+failure.
+
+%package agent-libvirt
+Summary:        Libvirt monitoring plugin for mainstay
+Requires:       mainstay%{?_isa} = %{version}-%{release}
+
+%description agent-libvirt
+Watches the virtual machines of ocf:heartbeat:VirtualDomain, and runs their
+recurring monitors while they are healthy. The OCF script runs all other
+actions and decides every failure.
 
 %package devel
 Summary:        Header and CMake package for writing resource agents for mainstay
@@ -193,6 +220,9 @@ fi
 %{_usr}/lib/ocf/resource.d/mainstay
 %dir %{_libdir}/mainstay
 %{_libdir}/mainstay/agents
+%exclude %{_libdir}/mainstay/agents/pgsql.so
+%exclude %{_libdir}/mainstay/agents/mysql.so
+%exclude %{_libdir}/mainstay/agents/virtualdomain.so
 %{_unitdir}/mainstayd.service
 %{_unitdir}/mainstay-gate.service
 %{_unitdir}/mainstay-gate.socket
@@ -221,6 +251,15 @@ fi
 %exclude %{_mandir}/man8/mainstay-pacemaker-compat.8*
 # The cluster's configuration is written here, and stays when the package is removed. Its group is made by %%post.
 %dir %attr(0750, root, root) %verify(not group) /var/lib/mainstay
+
+%files agent-postgresql
+%{_libdir}/mainstay/agents/pgsql.so
+
+%files agent-mariadb
+%{_libdir}/mainstay/agents/mysql.so
+
+%files agent-libvirt
+%{_libdir}/mainstay/agents/virtualdomain.so
 
 %files devel
 %{_includedir}/mainstay

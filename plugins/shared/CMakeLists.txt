@@ -2,6 +2,8 @@
 # What several plugins are made of, by subject.
 mainstay_library(shared_pseudo SOURCES pseudo/numbers.cpp pseudo/pause.cpp pseudo/state_file.cpp pseudo/steps.cpp DEPENDS mainstay_agent_header)
 mainstay_library(shared_process SOURCES process/program.cpp DEPENDS mainstay_base)
+mainstay_library(shared_partial SOURCES partial/account.cpp partial/cluster_value.cpp partial/observation.cpp partial/socket.cpp
+                 DEPENDS mainstay_base mainstay_agent_header)
 mainstay_library(shared_power SOURCES power/power_agent.cpp DEPENDS mainstay_base mainstay_agent_header Threads::Threads)
 mainstay_library(shared_network SOURCES network/interface_choice.cpp network/kernel_watch.cpp network/outage.cpp network/wanted_address.cpp
                  DEPENDS mainstay_base mainstay_agent_header mainstay_netlink Threads::Threads)

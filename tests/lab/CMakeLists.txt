@@ -51,7 +51,7 @@ set_tests_properties(lab_upgrade PROPERTIES TIMEOUT 1800)
 
 # These download packages into the same directory.
 set_tests_properties(night_clients night_corosync_settings night_drbd night_haproxy night_manual night_sbd night_take_over night_script_events
-  night_replication_pgsql night_replication_mariadb night_replication_redis PROPERTIES RESOURCE_LOCK packages)
+  night_partial_agents night_replication_pgsql night_replication_mariadb night_replication_redis PROPERTIES RESOURCE_LOCK packages)
 
 # These are long, and they need both processor cores or depend on timing.
 set_tests_properties(night_fast_failover night_nfs night_shell_agents night_script_events night_watchdog

@@ -27,3 +27,12 @@ def install(host, names, folder):
     for deb in glob.glob(f"{folder}/*.deb"):
         shutil.copy(deb, host.root + "/var/cache/apt/archives/")
     host.run(f"DEBIAN_FRONTEND=noninteractive {' '.join(INSTALL)} --no-download {' '.join(names)}", timeout=1200)
+
+
+def install_before_boot(host, names):
+    """For a virtual machine, whose disk has other packages than the machine's root. Disables the unit of the first package."""
+    folder = f"{host.folder}/packages"
+    fetch(["-o", f"Dir::State::status={host.root}/var/lib/dpkg/status", *names], folder)
+    files.write(host.root, "/usr/sbin/policy-rc.d", "#!/bin/sh\nexit 101\n", 0o755)
+    host.install_debs(glob.glob(f"{folder}/*.deb"))
+    call("systemctl", f"--root={host.root}", "disable", names[0])

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Debian's unmodified OCF scripts with a 30 s monitor: the time from `kill -9` of the main process to the restored service.
 
-Writes a table to out/lab/script_events.md; docs/performance.md has the results.
+Writes a table to out/lab/script_events.md.
 """
 
 import json
@@ -66,13 +66,17 @@ def await_watch(admin):
     admin.type_until("node1", "mainstay resource config S", expect=r"Monitoring: events \(on node1\)")
 
 
-def kill_and_await_service(admin, agent):
-    """Returns the times of the kill and of the first answer of a new process."""
-    script = f"""old=$(head -1 {agent.pid_file}); echo $EPOCHREALTIME; kill -KILL $old
-        until new=$(head -1 {agent.pid_file}) && [ -n "$new" -a "$new" != $old ] && kill -0 $new && {SERVES[agent.type]}; do
+def kill_script(agent, serves):
+    """A bash script that prints the times of the kill and of the first answer of a new process."""
+    return f"""old=$(head -1 {agent.pid_file}); echo $EPOCHREALTIME; kill -KILL $old
+        until new=$(head -1 {agent.pid_file}) && [ -n "$new" -a "$new" != $old ] && kill -0 $new && {serves}; do
           sleep 0.02
         done >/dev/null 2>&1
         echo $EPOCHREALTIME"""
+
+
+def kill_and_await_service(admin, agent):
+    script = kill_script(agent, SERVES[agent.type])
     return [float(word) for word in admin.type("node1", f"timeout 25 bash -c {shlex.quote(script)}").out.split()]
 
 

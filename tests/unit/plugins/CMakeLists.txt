@@ -9,5 +9,6 @@ target_compile_definitions(unit_plugins_dummy PRIVATE AGENT_PLUGIN_DIR="${MAINST
 add_dependencies(unit_plugins_dummy mainstay_plugin_pacemaker-dummy mainstay_plugin_delay)
 mainstay_test(unit_plugins_filesystem LABEL unit SOURCES filesystem_mounts_test.cpp filesystem_settings_test.cpp DEPENDS mainstay_filesystem)
 mainstay_test(unit_plugins_process LABEL unit SOURCES program_test.cpp DEPENDS mainstay_shared_process)
+mainstay_test(unit_plugins_partial LABEL unit SOURCES partial_test.cpp DEPENDS mainstay_shared_partial)
 mainstay_test(unit_plugins_ping LABEL unit SOURCES ping_test.cpp DEPENDS mainstay_ping)
 mainstay_test(unit_plugins_node_facts LABEL unit SOURCES node_facts_test.cpp DEPENDS mainstay_health mainstay_sysinfo)
