@@ -85,7 +85,7 @@ class Firewall {
 
   ActionResult block() const {
     for (const Rule& rule : rules_) {
-      if (const auto inserted = has(rule) ? ActionResult::ok() : iptables("-I", rule).result;
+      if (auto inserted = has(rule) ? ActionResult::ok() : iptables("-I", rule).result;
           inserted.code != OcfExitCode::success) {
         return inserted;
       }
