@@ -154,7 +154,7 @@ void Daemon::on_view(const model::View& view) {
   handle(controller::ViewChanged{view});
   if (first) {
     handle(controller::AttributeSet{
-        {.name = kVersionAttribute, .value = kVersion, .is_private = true}});
+        {.name = model::kVersionAttribute, .value = kVersion, .is_private = true}});
   }
   tell_watchdog(view);
 }

@@ -17,8 +17,9 @@ std::string differing_versions(const controller::ClusterInfo& info) {
   for (const model::Node& member : info.view.members) {
     std::string version = info.level == 0 ? kFirstRelease : "";
     const auto reported = info.private_attributes.find(member.name);
-    if (reported != info.private_attributes.end() && reported->second.contains(kVersionAttribute)) {
-      version = reported->second.at(kVersionAttribute);
+    if (reported != info.private_attributes.end() &&
+        reported->second.contains(model::kVersionAttribute)) {
+      version = reported->second.at(model::kVersionAttribute);
     }
     if (!version.empty()) {  // else it has just come, and will tell
       versions.insert(version);

@@ -8,9 +8,6 @@
 
 namespace mainstay::daemon {
 
-/// The attribute by which each daemon tells the others its version.
-inline constexpr const char* kVersionAttribute = "#mainstay-version";
-
 /// Names the version of each member, for people; empty unless they differ.
 std::string differing_versions(const controller::ClusterInfo& info);
 

@@ -23,6 +23,9 @@ struct AttributeUpdate {
 /// Attributes that are no part of the CIB: by node, by name.
 using PrivateAttributes = std::map<std::string, std::map<std::string, std::string>>;
 
+/// The private attribute in which each daemon reports its version.
+inline constexpr const char* kVersionAttribute = "#mainstay-version";
+
 /// What is wrong with it; empty if nothing is.
 std::string defect(const AttributeUpdate& update);
 

@@ -46,8 +46,7 @@ Result<std::vector<std::string>> plugin_files(const std::string& directory) {
   return files;
 }
 
-/// The Plugin, or the reason why the file is none.
-Result<Plugin> look_at(const Places& places, const std::string& file, bool with_types) {
+ProcessRequest inspection(const Places& places, const std::string& file, bool with_types) {
   ProcessRequest process = ocf::script_request();
   process.arguments = {places.program, "--inspect", file};
   if (with_types) {
@@ -56,22 +55,50 @@ Result<Plugin> look_at(const Places& places, const std::string& file, bool with_
   process.environment = ocf::inheritable_environment();
   process.timeout = with_types ? kListTimeout : kInspectTimeout;
   process.max_output = std::size_t{4} << 20U;
-  const Result<ProcessResult> end = run_process(process);
-  if (!end) {
-    return end.error();
-  }
-  if (end->timed_out) {
+  return process;
+}
+
+/// The Plugin, or the reason why the file is none.
+Result<Plugin> inspected(const std::string& file, const ProcessResult& end) {
+  if (end.timed_out) {
     return fail(Errc::timed_out, "loading the plugin timed out. Repair or remove the plugin");
   }
-  if (end->signal != 0) {
-    return fail(Errc::unsupported, "signal " + std::to_string(end->signal) +
+  if (end.signal != 0) {
+    return fail(Errc::unsupported, "signal " + std::to_string(end.signal) +
                                        " terminated the process that loaded the plugin");
   }
-  if (end->exit_status != 0) {
+  if (end.exit_status != 0) {
     return fail(Errc::unsupported, "the process that loaded the plugin exited with code " +
-                                       std::to_string(end->exit_status));
+                                       std::to_string(end.exit_status));
   }
-  return parse_inspection(file, end->output);
+  return parse_inspection(file, end.output);
+}
+
+/// One result for each file. Several are inspected at a time, because commands wait for all.
+std::vector<Result<Plugin>> look_at(const Places& places, const std::vector<std::string>& files,
+                                    bool with_types) {
+  constexpr std::size_t kAtOnce = 8;
+  std::vector<Result<Plugin>> plugins;
+  while (plugins.size() < files.size()) {
+    std::vector<Process> processes;
+    std::optional<Error> failure;
+    while (!failure && processes.size() < std::min(kAtOnce, files.size() - plugins.size())) {
+      auto started =
+          Process::start(inspection(places, files[plugins.size() + processes.size()], with_types));
+      if (started) {
+        processes.push_back(std::move(*started));
+      } else {
+        failure = started.error();
+      }
+    }
+    for (const ProcessResult& end : Process::wait_all(processes)) {
+      plugins.push_back(inspected(files[plugins.size()], end));
+    }
+    if (failure) {
+      plugins.emplace_back(*failure);
+    }
+  }
+  return plugins;
 }
 
 void add_types(Plugin& plugin, const agent::abi::Plugin& table) {
@@ -111,8 +138,10 @@ Result<Inventory> take_inventory(const Places& places, bool with_types) {
   }
   Inventory inventory;
   std::set<std::string> known;
-  for (const std::string& file : *files) {
-    Result<Plugin> plugin = look_at(places, file, with_types);
+  std::vector<Result<Plugin>> plugins = look_at(places, *files, with_types);
+  for (std::size_t i = 0; i < plugins.size(); ++i) {
+    const std::string& file = (*files)[i];
+    Result<Plugin>& plugin = plugins[i];
     if (!plugin) {
       inventory.bad.push_back({file, plugin.error().context});
     } else if (!known.insert(name_of(plugin->info)).second) {
@@ -190,7 +219,7 @@ void add_parameters_of_script(agent::AgentInfo& native, const agent::AgentInfo& 
 Result<agent::AgentInfo> describe_agent(const Places& places, const std::string& text,
                                         bool script_only) {
   if (text.find('/') != std::string::npos && !text.starts_with("stonith:")) {
-    Result<Plugin> plugin = look_at(places, text, false);
+    Result<Plugin> plugin = look_at(places, {text}, false).front();
     if (plugin && plugin->info.partial) {
       return fail(Errc::unsupported, "plugin " + text + " only assists a script. Specify " +
                                          name_of(plugin->info) + " instead");

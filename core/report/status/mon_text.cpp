@@ -151,7 +151,7 @@ std::string dc_text(const StatusView& view, bool detail) {
     return "NONE";
   }
   return formatted("{}{} (version {}) - partition {} quorum", dc->name,
-                   detail ? formatted(" ({})", dc->id) : "", view.cluster.daemon_version,
+                   detail ? formatted(" ({})", dc->id) : "", view.dc_version(),
                    view.state.options.have_quorum ? "with" : "WITHOUT");
 }
 

@@ -39,7 +39,7 @@ void add_dc(XmlLines& xml, const StatusView& view) {
     return;
   }
   xml.add("current_dc", {{"present", "true"},
-                         {"version", view.cluster.daemon_version},
+                         {"version", view.dc_version()},
                          {"name", dc->name},
                          {"id", dc->id},
                          {"with_quorum", yes_no(view.state.options.have_quorum)},

@@ -219,6 +219,14 @@ Result<StatusView> make_status_view(const cib::Document& cib, const ipc::Cluster
   return view;
 }
 
+std::string StatusView::dc_version() const {
+  const auto reported = cluster.private_attributes.find(cluster.dc);
+  return reported != cluster.private_attributes.end() &&
+                 reported->second.contains(model::kVersionAttribute)
+             ? reported->second.at(model::kVersionAttribute)
+             : cluster.daemon_version;
+}
+
 std::string gates_text(const std::vector<GateState>& gates) {
   std::string text;
   for (const GateState& gate : gates) {
@@ -237,11 +245,10 @@ std::string LastChange::text() const {
 std::string summary_text(const StatusView& view) {
   const bool quorate = view.cluster.view.quorate;
   std::string text = formatted("  * Stack: {}\n", view.cluster.membership);
-  text +=
-      view.cluster.dc.empty()
-          ? std::string("  * Current DC: NONE\n")
-          : formatted("  * Current DC: {} (version {}) - partition {} quorum\n", view.cluster.dc,
-                      view.cluster.daemon_version, quorate ? "with" : "WITHOUT");
+  text += view.cluster.dc.empty()
+              ? std::string("  * Current DC: NONE\n")
+              : formatted("  * Current DC: {} (version {}) - partition {} quorum\n",
+                          view.cluster.dc, view.dc_version(), quorate ? "with" : "WITHOUT");
   text += "  * Last updated: " + cib_edit::local_time(view.now) + "\n";
   if (const std::string change = view.last_change.text(); !change.empty()) {
     text += "  * Last change:  " + change + "\n";

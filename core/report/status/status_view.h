@@ -49,6 +49,8 @@ struct StatusView {
   std::vector<DaemonState> daemons;
   /// How nodes and resources are is not known here yet.
   bool is_joining() const { return cluster.connected && !cluster.synced; }
+  /// The version that the DC reports, or else that of the local daemon.
+  std::string dc_version() const;
 };
 
 /// `now` is shown as "Last updated".

@@ -137,6 +137,8 @@ class Upgrade:
             self.admin.type_until(name, self.status, expect=(self.online, "with quorum"))
         if node != self.last:
             self.admin.type(node, "mainstay status", expect=rf"different versions.*{self.last} runs {re.escape(self.release)}\b")
+        if node != self.last and not self.from_first:  # 0.1.0 does not report its version.
+            self.admin.type_until(node, "mainstay status", expect=r"(?s)(\S+) runs ([\d.]+\d)\b.*Current DC: \1 \(version \2\)")
         self.change(node)
         self.settled(node)
 
