@@ -40,7 +40,7 @@ class Node:
     def create(self, agent, words):
         self.type(f"mainstay resource create S {agent.name} {agent.parameters} {words}")
         self.settle()
-        self.type("mainstay status resources", expect=rf"{agent.type}\):\s+Started|(Unp|P)romoted: \[ node1", reject="FAILED")
+        self.type("mainstay status resources", expect=rf"{agent.type}\):\s+Started|(Unp|P)romoted.*: \[ node1", reject="FAILED")
 
     def script_runs_in_three_intervals(self):
         before, end = script_runs.count(self.host, "S"), script_runs.count(self.host, "Clock") + 4
@@ -58,7 +58,7 @@ class Node:
         """Only the script produces a failure."""
         self.await_skipping()
         self.type(command)
-        self.until("mainstay status", expect=rf"\* S .*monitor on node1.*{verdict}")
+        self.until("mainstay status", expect=rf"\* S\b.*monitor on node1.*{verdict}")
         self.type(repair)
         self.settle()
         self.type("mainstay resource cleanup S")
@@ -191,9 +191,10 @@ def test_virtual_domain_events(node):
     """The interval exceeds the test's patience, so only an event can start a monitor."""
     node.create(VIRTUAL_DOMAIN, "op monitor interval=1h")
     node.type("mainstay resource config S", expect="Monitoring: events")
+    # In a container, libvirtd may end the guest itself when it restarts.
+    node.fails_after("systemctl restart libvirtd; virsh destroy guest || :", "not running")
     node.fails_after("virsh destroy guest", "not running")
     node.fails_after(f"kill -KILL {pid_of(VIRTUAL_DOMAIN)}", "not running")
-    node.fails_after("systemctl restart libvirtd; virsh destroy guest", "not running")
 
 
 @pytest.mark.hosts("node1", kind=VirtualHost)
