@@ -29,8 +29,9 @@ struct DrbdHeader {
 template <class Plain>
 Plain read_as(std::string_view bytes) {
   Plain value{};
-  std::copy_n(bytes.begin(), std::min(bytes.size(), sizeof value),
-              static_cast<char*>(static_cast<void*>(&value)));
+  if (!bytes.empty()) {
+    std::memcpy(&value, bytes.data(), std::min(bytes.size(), sizeof value));
+  }
   return value;
 }
 
