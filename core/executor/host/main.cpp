@@ -80,7 +80,6 @@ int serve_plugin(const Options& options) {
     }
   }
   prepare_to_serve(options);
-  refuse_privileges();
   const UniqueFd socket(options.fd);
   Result<PluginLibrary> library = PluginLibrary::load(options.plugin);
   if (!library) {
@@ -88,6 +87,10 @@ int serve_plugin(const Options& options) {
     return 1;
   }
   end_without_destructors();
+  // A service inherits the restriction, and could then run no setuid program such as sudo.
+  if (library->table().leaves_processes == 0 || library->table().capabilities != nullptr) {
+    refuse_privileges();
+  }
   // What it leaves behind is a service (a FUSE daemon), which the limits of a host would break.
   if (library->table().leaves_processes == 0) {
     limit_process();

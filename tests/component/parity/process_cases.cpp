@@ -109,6 +109,12 @@ TEST(Process, OutlivesItsAgentHost) {
             (std::vector{0, 0, 0, 0}));
 }
 
+TEST(Process, MayGainPrivileges) {
+  const std::string as_here =
+      "!grep -qx \"$(grep NoNewPrivs /proc/self/status)\" /proc/$(pgrep -x server)/status";
+  EXPECT_EQ(process_codes({}, {"start", as_here, "stop"}), (std::vector{0, 0}));
+}
+
 TEST(Process, StartWaitsForThePort) {
   EXPECT_EQ(process_codes({{"command", "/usr/bin/python3 -m http.server -b 127.0.0.1 8080"},
                            {"check_port", "8080"},
