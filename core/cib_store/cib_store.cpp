@@ -20,18 +20,14 @@
 #include "core/cib/accepted.h"
 #include "core/cib/digest.h"
 #include "core/cib/query.h"
+#include "core/cib_store/files.h"
 
 namespace mainstay::cib_store {
 namespace {
 
 namespace fs = std::filesystem;
 
-// The digest is the file's last line and a comment: one file is one rename, and any XML reader
-// takes it.
-constexpr std::string_view kDigestStart = "<!-- digest: ";
 constexpr std::string_view kDigestEnd = " -->\n";
-constexpr mode_t kMode = 0600;  // there are passwords in it
-constexpr const char* kNewest = "cib.xml";
 constexpr const char* kOldPrefix = "cib-";
 constexpr const char* kAsidePrefix = "cib-aside-";
 
@@ -88,6 +84,26 @@ void prune(const std::vector<Generation>& existing, std::size_t keep) {
 
 }  // namespace
 
+bool has_valid_digest(std::string_view stored) {
+  return static_cast<bool>(checked(stored));
+}
+
+std::string next_generation_path(const std::string& directory) {
+  return next_path(directory, kOldPrefix, generations(directory, kOldPrefix));
+}
+
+void write_copy(const std::string& directory, std::string_view stored) {
+  for (auto [name, rest] : {std::pair(kCopy, stored), std::pair(kSignature, std::string_view())}) {
+    const std::string path = directory + "/" + name;
+    ::unlink(path.c_str());
+    const UniqueFd file(::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, kMode));
+    for (ssize_t count = 0;
+         file && !rest.empty() && (count = ::write(file.get(), rest.data(), rest.size())) > 0;) {
+      rest.remove_prefix(static_cast<std::size_t>(count));
+    }
+  }
+}
+
 std::vector<Generation> past_generations(const std::string& directory) {
   return generations(directory, kOldPrefix);
 }
@@ -141,12 +157,11 @@ Result<UniqueFd> lock_directory(const std::string& directory) {
 Status write_generation(const std::string& directory, std::string_view text, int keep) {
   const std::string newest = directory + "/" + kNewest;
   const std::string temporary = directory + "/cib.xml.new";
-  if (auto written = write_new_file(temporary, with_digest(text), kMode); !written) {
+  const std::string stored = with_digest(text);
+  if (auto written = write_new_file(temporary, stored, kMode); !written) {
     return written;
   }
-  const auto old = generations(directory, kOldPrefix);
-  if (::link(newest.c_str(), next_path(directory, kOldPrefix, old).c_str()) != 0 &&
-      errno != ENOENT) {
+  if (::link(newest.c_str(), next_generation_path(directory).c_str()) != 0 && errno != ENOENT) {
     return fail_errno("cannot keep the previous version of " + newest);
   }
   if (::rename(temporary.c_str(), newest.c_str()) != 0) {
@@ -155,6 +170,7 @@ Status write_generation(const std::string& directory, std::string_view text, int
   if (auto synced = sync_directory(directory); !synced) {
     return synced;
   }
+  write_copy(directory, stored);
   prune(generations(directory, kOldPrefix), static_cast<std::size_t>(std::max(keep, 1)));
   return Done{};
 }

@@ -18,6 +18,7 @@
 #include "core/base/secrets.h"
 #include "core/base/unique_fd.h"
 #include "core/cib_store/cib_store.h"
+#include "core/cib_store/external_edit.h"
 #include "core/corosync_conf/corosync_conf.h"
 #include "core/daemon/cluster_engine.h"
 #include "core/daemon/daemon.h"
@@ -111,12 +112,25 @@ Result<Daemon::Store> open_store(const std::string& directory, bool corosync) {
   if (!lock) {
     return lock.error();
   }
+  const auto edit = cib_store::reconcile_external_edit(directory);
+  if (!edit) {
+    return within("cannot load the CIB", edit.error());
+  }
   auto loaded = cib_store::load_newest(directory);
   if (!loaded && corosync && loaded.error().code == Errc::corrupt) {
     return without_configuration(directory, std::move(*lock), loaded.error());
   }
   if (!loaded) {
     return within("cannot load the CIB", loaded.error());
+  }
+  if (edit->outcome == cib_store::Reconciled::Outcome::adopted) {
+    log(LogLevel::notice, "cib_file_adopted", "using a cib.xml that another program has written",
+        {{"version", loaded->document.version().text()}});
+  } else if (edit->outcome == cib_store::Reconciled::Outcome::rejected) {
+    loaded->notices.push_back(formatted(
+        "cib.xml was edited or damaged, and is not used: {}. It was saved as {}. The last "
+        "stored configuration is in use",
+        edit->reason, edit->saved));
   }
   for (const std::string& notice : loaded->notices) {
     log(LogLevel::error, "daemon_notice", notice);

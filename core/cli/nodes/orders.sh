@@ -170,6 +170,7 @@ case $verb in
     "$(readlink -f "$(command -v mainstay)" | sed 's,bin/mainstay$,libexec/mainstay,')/crm/crm_node" --force --remove "$1"
     ;;
   keep-cib-aside) # the store gives such files numbers that grow
+    rm -f /var/lib/mainstay/cib/cib-last.xml
     [ ! -e /var/lib/mainstay/cib/cib.xml ] || mv /var/lib/mainstay/cib/cib.xml "/var/lib/mainstay/cib/cib-aside-$(date +%s).xml"
     ;;
   status)

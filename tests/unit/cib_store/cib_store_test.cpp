@@ -16,6 +16,7 @@
 
 #include "core/base/child_process.h"
 #include "core/cib/accepted.h"
+#include "core/cib_store/external_edit.h"
 
 namespace mainstay::cib_store {
 namespace {
@@ -89,7 +90,7 @@ TEST_F(CibStore, KeepsSoManyOldGenerations) {
   for ([[maybe_unused]] const auto& entry : fs::directory_iterator(directory_)) {
     ++files;
   }
-  EXPECT_EQ(files, 4U);
+  EXPECT_EQ(files, 6U);  // with cib-last.xml and cib.xml.sig
 }
 
 TEST_F(CibStore, FindsEveryTruncationAndSaysSo) {
@@ -211,6 +212,107 @@ TEST_F(CibStore, KeepsACopyOfDamagedFiles) {
   EXPECT_EQ(copy_damaged(directory_).value_or(""), path("damaged"));
   write(2);
   EXPECT_EQ(content("damaged/cib.xml"), "<cib");
+}
+
+class ExternalEdit : public CibStore {
+ protected:
+  using Outcome = Reconciled::Outcome;
+
+  static std::string edited(int epoch) {
+    return "<cib admin_epoch='0' epoch='" + std::to_string(epoch) +
+           "' num_updates='3'><configuration><crm_config/><nodes><node id='1' uname='edited'/>"
+           "</nodes><resources/><constraints/></configuration>"
+           "<status><node_state id='1' uname='stale'/></status></cib>";
+  }
+  void store_accepted() const {
+    cib::Document document;
+    document.set_version(kAccepted.version);
+    ASSERT_TRUE(write_generation(directory_,
+                                 cib::with_accepted(document.configuration_text(), kAccepted), 10));
+  }
+  Loaded start(Outcome expected) {
+    const auto reconciled = reconcile_external_edit(directory_);
+    EXPECT_TRUE(reconciled && reconciled->outcome == expected);
+    result_ = reconciled.value_or(Reconciled{});
+    const auto loaded = load_newest(directory_);
+    EXPECT_TRUE(loaded && loaded->notices.empty());
+    return loaded.value_or(Loaded{});
+  }
+
+  static constexpr cib::Accepted kAccepted{44, {0, 7, 0}};
+  Reconciled result_;
+};
+
+TEST_F(ExternalEdit, IsTheConfigurationOfANewNode) {
+  overwrite("cib.xml", "\xEF\xBB\xBF" + edited(1) + "\r\n");
+  const Loaded loaded = start(Outcome::adopted);
+  EXPECT_THAT(loaded.document.text(), HasSubstr("edited"));
+  EXPECT_THAT(loaded.document.text(), testing::Not(HasSubstr("stale")));
+  EXPECT_EQ(loaded.accepted, cib::Accepted{});
+  start(Outcome::unchanged);
+}
+
+TEST_F(ExternalEdit, IsNewerThanTheStoredOneWhichBecomesACheckpoint) {
+  for (const int epoch : {7, 8}) {
+    store_accepted();
+    overwrite("cib.xml", edited(epoch));
+    const Loaded loaded = start(Outcome::adopted);
+    EXPECT_EQ(loaded.document.version().epoch, 8U);
+    EXPECT_EQ(loaded.accepted, kAccepted);
+    EXPECT_EQ(load_generation(past_generations(directory_).front().path)->document.version().epoch,
+              7U);
+    fs::remove_all(directory_);
+    fs::create_directory(directory_);
+  }
+}
+
+TEST_F(ExternalEdit, NeverReplacesTheLastChangeWithAnOlderOrInvalidFile) {
+  store_accepted();
+  for (const std::string& text :
+       {edited(6), std::string("<cib"), std::string(), std::string("<a/>")}) {
+    overwrite("cib.xml", text);
+    const Loaded loaded = start(Outcome::rejected);
+    EXPECT_EQ(loaded.document.version().epoch, 7U);
+    EXPECT_EQ(loaded.accepted, kAccepted);
+    EXPECT_THAT(content(fs::path(result_.saved).filename()), testing::StartsWith(text));
+  }
+}
+
+TEST_F(ExternalEdit, WithTheOldDigestRequiresTheRemovalOfTheSignature) {
+  store_accepted();
+  std::string text = content("cib.xml");
+  text.replace(text.find("epoch=\"7\""), 9, "epoch=\"9\"");
+  overwrite("cib.xml", text);
+  EXPECT_EQ(start(Outcome::rejected).document.version().epoch, 7U);
+  overwrite("cib.xml", text);
+  fs::remove(path("cib.xml.sig"));
+  EXPECT_EQ(start(Outcome::adopted).document.version().epoch, 9U);
+}
+
+TEST_F(ExternalEdit, NoTruncationChangesTheConfiguration) {
+  store_accepted();
+  const std::string whole = content("cib.xml");
+  for (std::size_t size = 0; size < whole.size(); size += size + 150 < whole.size() ? 50 : 3) {
+    overwrite("cib.xml", whole.substr(0, size));
+    ASSERT_TRUE(reconcile_external_edit(directory_));
+    ASSERT_EQ(content("cib.xml"), whole) << size;
+  }
+}
+
+TEST_F(ExternalEdit, AStoreOfAnEarlierReleaseGetsItsCopyAndTrustsNoWrongDigest) {
+  write(1);
+  store_accepted();
+  const auto as_earlier_release = [&] {
+    fs::remove(path("cib-last.xml"));
+    fs::remove(path("cib.xml.sig"));
+  };
+  as_earlier_release();
+  start(Outcome::unchanged);
+  EXPECT_EQ(content("cib-last.xml"), content("cib.xml"));
+  as_earlier_release();
+  overwrite("cib.xml", " " + content("cib.xml"));
+  EXPECT_EQ(reconcile_external_edit(directory_)->outcome, Outcome::unchanged);
+  EXPECT_THAT(load_newest(directory_)->notices, SizeIs(1));
 }
 
 TEST(Store, BelongsToAClusterUnlessAStandaloneNodeAcceptedIt) {

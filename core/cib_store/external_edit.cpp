@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cib_store/external_edit.h"
+
+#include <filesystem>
+#include <optional>
+#include <utility>
+
+#include "core/base/format.h"
+#include "core/base/read_file.h"
+#include "core/base/write_file.h"
+#include "core/cib_store/cib_store.h"
+#include "core/cib_store/files.h"
+
+namespace mainstay::cib_store {
+namespace {
+
+using Outcome = Reconciled::Outcome;
+
+/// The copy of the last stored configuration. An earlier release may have left an outdated one.
+std::optional<Loaded> last_stored(const std::string& directory) {
+  Result<Loaded> copy = load_generation(directory + "/" + kCopy);
+  if (!copy) {
+    return std::nullopt;
+  }
+  for (const Generation& past : past_generations(directory)) {
+    if (const Result<Loaded> loaded = load_generation(past.path)) {
+      if (loaded->document.version() > copy->document.version()) {
+        return std::nullopt;
+      }
+      break;
+    }
+  }
+  return std::move(*copy);
+}
+
+cib::Version without_updates(cib::Version version) {
+  version.num_updates = 0;
+  return version;
+}
+
+Result<cib::Document> edit_in(const std::string& directory, const std::string& text,
+                              const std::optional<Loaded>& last) {
+  std::error_code ignored;
+  const bool is_released = last && !std::filesystem::exists(directory + "/" + kSignature, ignored);
+  if (text.find(kDigestStart) != std::string::npos && !is_released) {
+    return fail(Errc::corrupt, formatted("its digest does not match, and {} exists", kSignature));
+  }
+  Result<cib::Document> edit = cib::Document::parse(text, kNewest);
+  if (edit && last &&
+      without_updates(edit->version()) < without_updates(last->document.version())) {
+    return fail(Errc::conflict, formatted("its version {} is older than {}", edit->version().text(),
+                                          last->document.version().text()));
+  }
+  return edit;
+}
+
+std::string stored_text(const Loaded& loaded) {
+  return with_digest(cib::with_accepted(loaded.document.configuration_text(), loaded.accepted));
+}
+
+Status replace_newest(const std::string& directory, const Loaded& loaded) {
+  const std::string stored = stored_text(loaded);
+  Status written = write_file(directory + "/" + kNewest, stored, kMode);
+  if (written) {
+    write_copy(directory, stored);
+  }
+  return written;
+}
+
+/// The edit inherits the note on the last accepted configuration. It therefore takes precedence
+/// over the same configuration on other nodes, but never over changes that this node has missed.
+Status adopt(const std::string& directory, cib::Document edit, const std::optional<Loaded>& last) {
+  if (!last) {
+    return replace_newest(directory, {std::move(edit), {}, {}});
+  }
+  if (edit.digest() == last->document.digest()) {
+    return replace_newest(directory, *last);
+  }
+  if (const cib::Version version = without_updates(edit.version());
+      version == without_updates(last->document.version())) {
+    edit.set_version({version.admin_epoch, version.epoch + 1, 0});
+  }
+  if (Status kept = write_file(next_generation_path(directory), stored_text(*last), kMode); !kept) {
+    return kept;
+  }
+  return replace_newest(directory, {std::move(edit), last->accepted, {}});
+}
+
+}  // namespace
+
+Result<Reconciled> reconcile_external_edit(const std::string& directory) {
+  const Result<std::string> text = read_file(directory + "/" + kNewest, cib::Document::kMaxBytes);
+  if (!text) {
+    return Reconciled{};
+  }
+  if (has_valid_digest(*text)) {
+    write_copy(directory, *text);  // An earlier release or a restored backup has none.
+    return Reconciled{};
+  }
+  const std::optional<Loaded> last = last_stored(directory);
+  Result<cib::Document> edit = edit_in(directory, *text, last);
+  if (edit) {
+    const Status adopted = adopt(directory, std::move(*edit), last);
+    return adopted ? Result<Reconciled>(Reconciled{Outcome::adopted}) : adopted.error();
+  }
+  if (!last) {
+    return Reconciled{};
+  }
+  const Result<std::string> saved = keep_aside(directory, *text);
+  if (!saved) {
+    return saved.error();
+  }
+  const Status restored = replace_newest(directory, *last);
+  return restored ? Result<Reconciled>(Reconciled{Outcome::rejected, edit.error().context, *saved})
+                  : restored.error();
+}
+
+}  // namespace mainstay::cib_store

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+// The files of the store. Internal to this directory.
+#pragma once
+
+#include <sys/types.h>
+
+#include <string>
+#include <string_view>
+
+namespace mainstay::cib_store {
+
+// The digest is the file's last line and a comment: one file is one rename, and any XML reader
+// takes it.
+inline constexpr std::string_view kDigestStart = "<!-- digest: ";
+inline constexpr mode_t kMode = 0600;  // there are passwords in it
+inline constexpr const char* kNewest = "cib.xml";
+/// The same content, which survives if another program overwrites kNewest. pcs removes `cib-*` when
+/// it destroys a cluster.
+inline constexpr const char* kCopy = "cib-last.xml";
+/// Empty. Administrators of Pacemaker remove this file to release an edit of kNewest.
+inline constexpr const char* kSignature = "cib.xml.sig";
+
+bool has_valid_digest(std::string_view stored);
+std::string next_generation_path(const std::string& directory);
+
+/// Writes kCopy and kSignature without waiting for the disk. A failure is ignored: kNewest is the
+/// durable file, and each start of the daemon writes them again.
+void write_copy(const std::string& directory, std::string_view stored);
+
+}  // namespace mainstay::cib_store
