@@ -28,9 +28,12 @@ mainstay_install_links(${schemas}/pacemaker-3.9.rng DESTINATION ${schemas} COMPO
 
 set(units ${CMAKE_INSTALL_PREFIX}/lib/systemd/system)
 install(FILES pacemaker.service var-lib-pacemaker-cib.mount DESTINATION ${units} ${compat})
+install(PROGRAMS pacemaker-unit DESTINATION ${CMAKE_INSTALL_PREFIX}/libexec/pacemaker ${compat})
 install(FILES mainstayd-is-pacemaker.conf DESTINATION ${units}/mainstayd.service.d ${compat})
 mainstay_install_links(${units}/var-lib-pacemaker-cib.mount DESTINATION ${units}/multi-user.target.wants
   COMPONENT pacemaker-compat NAMES var-lib-pacemaker-cib.mount)
 foreach(folder cib pengine)
   install(DIRECTORY DESTINATION ${CMAKE_INSTALL_FULL_LOCALSTATEDIR}/lib/pacemaker/${folder} ${compat})
 endforeach()
+# Automation writes the key for remote nodes here.
+install(DIRECTORY DESTINATION ${CMAKE_INSTALL_FULL_SYSCONFDIR}/pacemaker ${compat})
