@@ -12,6 +12,7 @@
 
 #include <boost/asio/io_context.hpp>
 
+#include "core/base/format.h"
 #include "core/base/log.h"
 #include "core/base/log_outlet.h"
 #include "core/base/memory.h"
