@@ -89,7 +89,8 @@ def test_unruly_scripts_affect_only_their_own_resources(admin):
     admin.type("node2", "pgrep -fx 'sleep 600' && pgrep -fx 'yes flood'")  # The recovery did not wait for their timeouts.
     admin.type("node1", SETTLE, timeout=260)
     failures = json.loads(admin.type("node1", "mainstay status --json").out)["failures"]
-    assert sorted((each["resource"], each["operation"]) for each in failures) == [("Good", "monitor"), ("flood", "start"), ("hang", "start")]
+    failed = sorted((each["resource"], each["operation"]) for each in failures)
+    assert failed == [("Good", "monitor"), ("flood", "start"), ("hang", "start")]
     admin.type("node1", "mainstay resource delete Good swarm hang flood")
     admin.type_until("node2", "pgrep -x 'sleep|yes'", code=1)
 
