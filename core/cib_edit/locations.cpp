@@ -177,19 +177,24 @@ Result<CibChange> add_location(const cib::Document& cib, const Strings& args, bo
 }
 
 Result<CibChange> add_location_with_id(const cib::Document& cib, const Strings& args, bool force) {
-  if (args.size() < 4) {
+  const bool has_bare_score = args.size() > 3 && args[3].find('=') == std::string::npos;
+  if (args.size() < 3) {
     return fail(Errc::invalid_input,
                 "invalid location constraint. Usage: constraint location add ID RESOURCE NODE "
-                "SCORE [resource-discovery=…]");
+                "[score=SCORE] [resource-discovery=…]");
   }
   const auto subject = subject_of(cib, args[1], force);
   if (!subject) {
     return subject.error();
   }
-  const auto options = parse_options(Strings(args.begin() + 4, args.end()));
+  auto options = parse_options(Strings(args.begin() + (has_bare_score ? 4 : 3), args.end()));
   if (!options) {
     return options.error();
   }
+  const auto named_score = options->extract("score");
+  const std::string score = named_score      ? named_score.mapped()
+                            : has_bare_score ? args[3]
+                                             : "INFINITY";
   for (const auto& [name, value] : *options) {
     if (name != "resource-discovery" && !force) {
       return fail(Errc::invalid_input, "bad option '" + name + "', use --force to override");
@@ -198,8 +203,8 @@ Result<CibChange> add_location_with_id(const cib::Document& cib, const Strings& 
       return fits.error();
     }
   }
-  for (const Status& fits : {check_id(args[0], "constraint id"), check_node(cib, args[2], force),
-                             check_score(args[3])}) {
+  for (const Status& fits :
+       {check_id(args[0], "constraint id"), check_node(cib, args[2], force), check_score(score)}) {
     if (!fits) {
       return fits.error();
     }
@@ -209,7 +214,7 @@ Result<CibChange> add_location_with_id(const cib::Document& cib, const Strings& 
     return fail(Errc::already_exists, "id '" + args[0] + "' is already in use");
   }
   CibChange change;
-  replace_location(change, cib, *subject, args[2], args[0], args[3], *options);
+  replace_location(change, cib, *subject, args[2], args[0], score, *options);
   return change;
 }
 

@@ -30,7 +30,7 @@ mainstay_library(cli
           commands/cluster.cpp commands/cluster_services.cpp commands/cluster_setup.cpp commands/commands.cpp commands/completion.cpp
           commands/completion_scripts.cpp commands/config.cpp commands/constraint.cpp commands/corosync.cpp commands/corosync_view.cpp
           commands/dr.cpp commands/formats.cpp commands/help.cpp commands/host.cpp commands/import.cpp commands/labels.cpp commands/node.cpp
-          commands/older_syntax.cpp commands/plan.cpp commands/property.cpp commands/qdevice.cpp commands/quorum_device.cpp
+          commands/older_syntax.cpp commands/pcs_version.cpp commands/plan.cpp commands/property.cpp commands/qdevice.cpp commands/quorum_device.cpp
           commands/resource_definition.cpp commands/resource_edits.cpp commands/resource_relocation.cpp commands/resource_secret.cpp
           commands/resource_status.cpp commands/sbd.cpp commands/simulate.cpp commands/status.cpp commands/stonith.cpp
           commands/stonith_devices.cpp commands/uidgid.cpp

@@ -11,6 +11,8 @@
 #include "core/cib/value_kind.h"
 #include "core/cli/commands/commands.h"
 #include "core/cli/commands/help.h"
+#include "core/cli/commands/pcs_version.h"
+#include "core/cli/context/cib_file.h"
 #include "core/cli/context/invocation.h"
 #include "core/cli/context/name_suggestion.h"
 #include "core/cli/context/planned.h"
@@ -25,16 +27,6 @@ struct Choice {
   const Command* command = nullptr;
   std::string path;  ///< "resource create"
 };
-
-/// In front of a word, it keeps the library from taking that for an option.
-constexpr char kShield = '\x1f';
-
-/// "-10" and "-INFINITY" are scores here, never options.
-std::string protect_score(const std::string& argument) {
-  const bool is_score =
-      argument.size() > 1 && argument[0] == '-' && cib::fits(cib::ValueKind::count, argument);
-  return is_score ? kShield + argument : argument;
-}
 
 void uncover(std::string& word) {
   if (word.starts_with(kShield)) {
@@ -189,6 +181,10 @@ int run(const Choice& choice) {
   if (!answer && is_usage_error(answer.error())) {
     return print_usage_error(answer.error().context);
   }
+  if (!(answer && std::holds_alternative<CibChange>(*answer)) && choice.command->needs_cib &&
+      is_blank_file(invocation.cib_file)) {
+    return print_error(read_cib_file(invocation.cib_file).error());  // Only a change begins one.
+  }
   if (!snapshot || !answer) {
     return print_error(snapshot ? answer.error() : snapshot.error());
   }
@@ -217,6 +213,9 @@ void suggest_name(const Invocation& invocation) {
 }  // namespace
 
 int run_command_line(int argc, char** argv) {
+  if (const auto end = answer_as_pcs({argv, argv + argc})) {
+    return *end;
+  }
   CommandLine command_line("mainstay", "");
   command_line.set_help([](const Strings& path) { print(help_text(path)); });
   const Grammar app = command_line.grammar();
@@ -227,8 +226,7 @@ int run_command_line(int argc, char** argv) {
   app.add_option(kSocketOption.names, choice.invocation.socket, kSocketOption.text)
       .from_environment("MAINSTAY_SOCKET");
   add_conditions(app, choice.invocation);
-  Strings arguments = in_current_syntax({argv + std::min(argc, 1), argv + argc});
-  std::transform(arguments.begin(), arguments.end(), arguments.begin(), protect_score);
+  const Strings arguments = in_current_syntax({argv + std::min(argc, 1), argv + argc});
   if (arguments != Strings{"--version"}) {
     add_some(app, choice, commands(), "", command_in(arguments));
   }
@@ -246,6 +244,7 @@ int run_command_line(int argc, char** argv) {
   }
   std::for_each(choice.invocation.args.begin(), choice.invocation.args.end(), uncover);
   choose_verbs(choice);
+  choice.invocation.may_begin_cib_file = choice.command->run.supports_dry_run;
   if (const std::string wrong = wait_error(choice.invocation); !wrong.empty()) {
     return print_usage_error(wrong);
   }

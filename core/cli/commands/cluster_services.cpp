@@ -146,7 +146,7 @@ constexpr auto kClusterServiceCommands = command_table({
      "[NODE]…",
      "mainstay cluster stop node2\n"
      "mainstay cluster stop --all",
-     with_dry_run(stop), kStopOptions},
+     with_dry_run(stop), kStopOptions, /*can_wait=*/true},
     {"enable",
      "Start the cluster at boot\n"
      "Without NODE or --all, the command applies to the local node.",

@@ -9,7 +9,6 @@
 
 #include "core/api/transport/known_hosts.h"
 #include "core/base/read_file.h"
-#include "core/base/write_file.h"
 #include "core/cib_edit/nodes.h"
 #include "core/cli/commands/groups.h"
 #include "core/cli/context/invocation.h"
@@ -241,11 +240,10 @@ Afterwards afterwards(const Invocation& invocation) {
 
 int write_conf_alone(const Invocation& invocation, const ConfSection& conf) {
   const std::string path = invocation.value_of("corosync_conf");
-  const Status written =
-      !invocation.has("overwrite") && ::access(path.c_str(), F_OK) == 0
-          ? fail(Errc::already_exists, path + " already exists, use --overwrite to replace it")
-          : write_file(path, conf.text());
-  return written ? kDone : print_error(written.error());
+  return !invocation.has("overwrite") && ::access(path.c_str(), F_OK) == 0
+             ? print_error(fail(Errc::already_exists,
+                                path + " already exists, use --overwrite to replace it"))
+             : write_other_conf(invocation, conf);
 }
 
 int setup(const Invocation& invocation) {

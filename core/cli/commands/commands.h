@@ -14,7 +14,10 @@ const Command& command_at(const Strings& path);
 int run_command(const Strings& path, const Invocation& invocation);
 
 /// What was typed, in the grammar's words: "cluster standby" of an older pcs is "node standby", and
-/// "help resource" and "resource help" are "resource --help". Options may have stood anywhere.
-Strings in_current_syntax(Strings typed);
+/// "help resource" and "resource help" are "resource --help". Options may have stood anywhere
+/// before "--"; in the result, those of the command follow its arguments.
+Strings in_current_syntax(const Strings& typed);
+/// in_current_syntax() puts this in front of an argument that only looks like an option.
+inline constexpr char kShield = '\x1f';
 
 }  // namespace mainstay::cli

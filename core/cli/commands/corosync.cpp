@@ -5,8 +5,6 @@
 #include <functional>
 
 #include "core/base/format.h"
-#include "core/base/read_file.h"
-#include "core/base/write_file.h"
 #include "core/cli/commands/corosync_view.h"
 #include "core/cli/commands/formats.h"
 #include "core/cli/commands/groups.h"
@@ -23,16 +21,6 @@ namespace {
 using corosync_conf::ConfSection;
 using corosync_conf::KeywordArgs;
 
-/// This host's, or the file of --corosync_conf.
-Result<ConfSection> conf_of(const Invocation& invocation) {
-  if (!invocation.has("corosync_conf")) {
-    return corosync_sections_here();
-  }
-  const auto text =
-      read_file(invocation.value_of("corosync_conf"), corosync_conf::kMaxCorosyncConf);
-  return text ? ConfSection::parse(*text) : text.error();
-}
-
 /// Only where corosync reads the change while it runs may it run.
 int change_conf(const Invocation& invocation, bool while_running,
                 const std::function<Status(ConfSection&)>& change) {
@@ -41,8 +29,7 @@ int change_conf(const Invocation& invocation, bool while_running,
     return print_error(changed.error());
   }
   if (invocation.has("corosync_conf")) {
-    const Status written = write_file(invocation.value_of("corosync_conf"), conf->text());
-    return written ? kDone : print_error(written.error());
+    return write_other_conf(invocation, *conf);
   }
   return execute(change_corosync_conf(hosts_for(invocation), corosync_conf_file(*conf),
                                       while_running || invocation.force));

@@ -4,6 +4,7 @@
 #include <array>
 #include <iterator>
 #include <map>
+#include <optional>
 #include <string_view>
 
 #include "core/cib/value_kind.h"
@@ -62,54 +63,6 @@ std::string_view name_of_option(std::string_view word) {
   return word.substr(0, word.find('='));
 }
 
-/// Takes out what is said to the program and not to a command, with its values.
-Strings take_own_options(Strings& typed) {
-  Strings own;
-  Strings rest;
-  for (auto word = typed.begin(); word != typed.end(); ++word) {
-    const std::string_view name = name_of_option(*word);
-    const bool is_own =
-        *word == "-f" || (name == "--plan" && std::ranges::count(rest, "--") == 0) ||
-        (rest.empty() && cib::is_one_of(name, {"--socket", "--if-version", "--if-plan", "--once",
-                                               "--idempotency-key"}));
-    const bool has_value = is_own && name == *word && name != "--plan";
-    if (!is_own || (has_value && std::next(word) == typed.end())) {
-      rest.push_back(*word);
-      continue;
-    }
-    own.push_back(*word);
-    if (has_value) {
-      own.push_back(*++word);
-    }
-  }
-  typed = std::move(rest);
-  return own;
-}
-
-/// "--group NAME" and its like go to the end from among the two words that name a command.
-void put_values_last(Strings& typed) {
-  for (std::size_t at = 0; at < 2 && at + 2 < typed.size(); ++at) {
-    const std::string_view name = name_of_option(typed[at]);
-    if (cib::is_one_of(name, {"--group", "--name", "--output-format", "--corosync_conf"})) {
-      const auto option = typed.begin() + static_cast<std::ptrdiff_t>(at);
-      std::rotate(option, option + (name == typed[at] ? 2 : 1), typed.end());
-    }
-  }
-}
-
-/// Flags that stand among the words that name a command go behind all others.
-void put_flags_last(Strings& typed) {
-  const auto is_flag = [](const std::string& word) {
-    return cib::is_one_of(
-        name_of_option(word),
-        {"--all", "--brief", "--config", "--disabled", "--enable", "--force", "--full", "--groups",
-         "--hide-inactive", "--local", "--monitor", "--promoted", "--safe", "--simulate",
-         "--skip-offline", "--start", "--strict", "--wait"});
-  };
-  std::stable_partition(typed.begin(), std::find(typed.begin(), typed.end(), "--"),
-                        [&](const std::string& word) { return !is_flag(word); });
-}
-
 /// Where an option of `cluster setup` before pcs 0.10 stands now; empty: it is none of them.
 std::string_view section_of_setup(std::string_view option) {
   if (cib::is_one_of(option, {"--token", "--token_coefficient", "--join", "--consensus",
@@ -164,32 +117,118 @@ void replace_older(Strings& typed) {
       break;
     }
   }
-  if (begins(typed, "resource create")) {
-    std::replace(typed.begin(), typed.end(), std::string("--clone"), std::string("clone"));
-    std::replace(typed.begin(), typed.end(), std::string("--master"), std::string("master"));
-  }
   if (begins(typed, "cluster setup")) {
     typed = setup_in_current_syntax(typed);
   }
 }
 
+/// Whether the option takes a value in the first of the commands, or of those below them, that has
+/// it. Nothing: none of them has it.
+std::optional<bool> takes_value_in(CommandList all, std::string_view option) {
+  for (const Command& command : all) {
+    for (const OptionSpec& spec : command.options) {
+      for (std::string_view names = spec.names; !names.empty();) {
+        if (take_until(names, ',') == option) {
+          return spec.kind != OptionSpec::Kind::flag;
+        }
+      }
+    }
+    if (const auto below = takes_value_in(command.commands, option)) {
+      return below;
+    }
+  }
+  return std::nullopt;
+}
+
+bool is_condition(std::string_view option) {
+  return cib::is_one_of(option,
+                        {"--socket", "--if-version", "--if-plan", "--once", "--idempotency-key"});
+}
+
+/// Whether the argument after `option` is its value. `chosen` has the command that the preceding
+/// words name, or all commands.
+bool needs_next_argument(CommandList chosen, const std::string& option) {
+  const auto takes_value = [chosen](const std::string& name) {
+    if (name == "-f" || name == "--request-timeout" || is_condition(name)) {
+      return true;
+    }
+    const auto known = takes_value_in(chosen, name);
+    return known ? *known
+                 : takes_value_in(commands(), name).value_or(!section_of_setup(name).empty());
+  };
+  if (option.starts_with("--")) {
+    return takes_value(option);
+  }
+  // In "-Sx", the first letter that takes a value ends the options.
+  const auto letter = std::find_if(option.begin() + 1, option.end(), [&](char each) {
+    return takes_value({'-', each});
+  });
+  return option.end() - letter == 1;
+}
+
+/// "-10" and "-INFINITY" are scores.
+bool is_option(const std::string& argument) {
+  return argument.size() > 1 && argument[0] == '-' && !cib::fits(cib::ValueKind::count, argument);
+}
+
+/// The arguments of a command line, each kind in the order in which it was typed.
+struct SortedArguments {
+  Strings of_program;  ///< options of the program, with their values
+  Strings words;       ///< the command and its arguments
+  Strings of_command;  ///< all other options, with their values
+};
+
+SortedArguments sort_arguments(const Strings& typed) {
+  SortedArguments sorted;
+  CommandList chosen = commands();
+  CommandList below = chosen;
+  bool options_ended = false;
+  const auto add_word = [&](const std::string& word) {
+    sorted.words.push_back(word.size() > 1 && word[0] == '-' ? kShield + word : word);
+    const auto named =
+        std::ranges::find_if(below, [&](const Command& each) { return is_called(each, word); });
+    chosen = named == below.end() ? chosen : CommandList(named, 1);
+    below = named == below.end() ? CommandList() : named->commands;
+  };
+  for (auto argument = typed.begin(); argument != typed.end(); ++argument) {
+    const std::string_view name = name_of_option(*argument);
+    if (options_ended || !is_option(*argument)) {
+      add_word(*argument);
+    } else if (*argument == "--") {
+      options_ended = true;
+    } else if (cib::is_one_of(*argument, {"--clone", "--master"}) &&
+               begins(sorted.words, "resource create")) {
+      add_word(argument->substr(2));
+    } else {
+      const bool needs_value = needs_next_argument(chosen, *argument);
+      const bool has_value = needs_value && std::next(argument) != typed.end();
+      const bool is_own =
+          needs_value == has_value &&
+          (name == "-f" || name == "--plan" || (sorted.words.empty() && is_condition(name)));
+      const auto first = argument;
+      argument += has_value ? 1 : 0;
+      // These two control how pcs communicates with pcsd.
+      if (name != "--debug" && name != "--request-timeout") {
+        Strings& options = is_own ? sorted.of_program : sorted.of_command;
+        options.insert(options.end(), first, std::next(argument));
+      }
+    }
+  }
+  return sorted;
+}
+
 }  // namespace
 
-Strings in_current_syntax(Strings typed) {
-  // What pcs tells of its own work and waits for is its daemon's.
-  std::erase_if(typed, [](const std::string& word) {
-    return word == "--debug" || word.starts_with("--request-timeout=");
-  });
-  Strings line = take_own_options(typed);
-  put_flags_last(typed);
-  put_values_last(typed);
-  const auto third = typed.begin() + std::min<std::ptrdiff_t>(2, std::ssize(typed));
-  if (const auto help = std::find(typed.begin(), third, "help"); help != third) {
-    typed.erase(help);
-    typed.emplace_back("--help");
+Strings in_current_syntax(const Strings& typed) {
+  auto [line, words, options] = sort_arguments(typed);
+  const auto third = words.begin() + std::min<std::ptrdiff_t>(2, std::ssize(words));
+  if (const auto help = std::find(words.begin(), third, "help"); help != third) {
+    words.erase(help);
+    options.emplace_back("--help");
   }
-  replace_older(typed);
-  std::ranges::move(typed, std::back_inserter(line));
+  std::ranges::move(options, std::back_inserter(words));
+  replace_older(words);
+  std::ranges::move(words, std::back_inserter(line));
   return line;
 }
 

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // `mainstay qdevice …`: corosync-qnetd on this host, the quorum device of clusters.
+#include <filesystem>
+
 #include "core/cli/commands/groups.h"
 #include "core/cli/context/invocation.h"
+#include "core/cli/nodes/quorum_device.h"
 #include "core/cli/nodes/verbs.h"
 
 namespace mainstay::cli {
@@ -86,6 +89,21 @@ int server_status(const Invocation& invocation) {
   return code == kDone ? run_program(clusters) : code;
 }
 
+int destroy_client(const Invocation& /*invocation*/) {
+  for (const char* path : {kQdeviceDatabase, kQdeviceServerFile, kQdeviceKeyFile}) {
+    std::error_code error;
+    if (std::filesystem::remove_all(path, error); error) {
+      return print_error(formatted("cannot remove {}: {}", path, error.message()));
+    }
+  }
+  return kDone;
+}
+
+constexpr auto kNetClientCommands = command_table({
+    {"destroy", "Remove this node's certificates for the quorum device", "",
+     "mainstay qdevice net-client destroy", destroy_client},
+});
+
 constexpr auto kServerSetupOptions = std::to_array<OptionSpec>({
     {"--start", "Start corosync-qnetd after the setup", OptionSpec::Kind::flag},
     {"--enable", "Start corosync-qnetd at boot", OptionSpec::Kind::flag},
@@ -111,6 +129,10 @@ constexpr auto kServerCommands = command_table({
      "Stop the quorum device server and remove its certificates\n"
      "The command requires --force while clusters are using the server.",
      "net", "mainstay qdevice destroy net", destroy_server},
+    {.names = "net-client",
+     .text = "Manage this node's certificates for the quorum device (for automation)",
+     .commands = kNetClientCommands,
+     .unlisted = true},
 });
 
 }  // namespace

@@ -86,14 +86,20 @@ int qdevice_status(const Invocation& invocation) {
 }
 
 int device_add(const Invocation& invocation) {
-  auto conf = corosync_sections_here();
-  const auto cluster = configured_cluster();
-  if (!conf || !cluster) {
-    return print_error(conf ? cluster.error() : conf.error());
+  auto conf = conf_of(invocation);
+  if (!conf) {
+    return print_error(conf.error());
   }
   const bool while_running = !contradicts_device(*conf);
   if (const Status added = add_device(*conf, invocation.args); !added) {
     return print_error(added.error());
+  }
+  if (invocation.has("corosync_conf")) {
+    return write_other_conf(invocation, *conf);
+  }
+  const auto cluster = configured_cluster();
+  if (!cluster) {
+    return print_error(cluster.error());
   }
   const Strings hosts = hosts_for(invocation);
   const std::string server = quorum_device(*conf).of_model.at("host");
@@ -107,12 +113,15 @@ int device_add(const Invocation& invocation) {
 
 int change_device(const Invocation& invocation, const std::function<Status(ConfSection&)>& change,
                   Procedure (*then)(const Strings&)) {
-  auto conf = corosync_sections_here();
+  auto conf = conf_of(invocation);
   if (!conf) {
     return print_error(conf.error());
   }
   if (const Status changed = change(*conf); !changed) {
     return print_error(changed.error());
+  }
+  if (invocation.has("corosync_conf")) {
+    return write_other_conf(invocation, *conf);
   }
   const Strings hosts = hosts_for(invocation);
   return put_conf(hosts, *conf, true, then(hosts));
@@ -135,12 +144,13 @@ int heuristics_remove(const Invocation& invocation) {
   return change_device(invocation, corosync_conf::remove_heuristics, restart_device);
 }
 
+constexpr std::array kDeviceOptions = {kSkipOffline, kOtherConf};
 constexpr auto kDeviceStatusOptions =
     std::to_array<OptionSpec>({{"--full", "Show more details", OptionSpec::Kind::flag}});
 
 constexpr auto kHeuristicsCommands = command_table({
     {"remove,delete", "Remove all heuristics of the quorum device", "",
-     "mainstay quorum device heuristics remove", heuristics_remove, kOfReached},
+     "mainstay quorum device heuristics remove", heuristics_remove, kDeviceOptions},
 });
 
 constexpr auto kDeviceCommands = command_table({
@@ -151,12 +161,12 @@ constexpr auto kDeviceCommands = command_table({
      "[sync_timeout=MS] [timeout=MS] model net host=HOST algorithm=ffsplit|lms [NAME=VALUE]… "
      "[heuristics mode=on|sync|off exec_NAME=COMMAND…]",
      "mainstay quorum device add model net host=192.0.2.30 algorithm=ffsplit", device_add,
-     kOfReached},
+     kDeviceOptions},
     {"update", "Change the options of the quorum device",
      "[NAME=VALUE]… [model NAME=VALUE…] [heuristics NAME=VALUE…]",
-     "mainstay quorum device update model algorithm=lms", device_update, kOfReached},
+     "mainstay quorum device update model algorithm=lms", device_update, kDeviceOptions},
     {"remove,delete", "Remove the quorum device from the cluster", "",
-     "mainstay quorum device remove", device_remove, kOfReached},
+     "mainstay quorum device remove", device_remove, kDeviceOptions},
     {.names = "heuristics",
      .text = "Manage the heuristics of the quorum device\n"
              "Heuristics are commands that each node runs. The quorum device uses their results to "

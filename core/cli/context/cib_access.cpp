@@ -53,7 +53,7 @@ Result<Snapshot> CibAccess::load() const {
 
 Result<Snapshot> CibAccess::load_now() const {
   if (is_file()) {
-    auto read = read_cib_file(file_);
+    auto read = may_begin_file && is_blank_file(file_) ? cib::Document() : read_cib_file(file_);
     if (!read) {
       return read.error();
     }

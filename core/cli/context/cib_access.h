@@ -28,6 +28,9 @@ class CibAccess {
 
   static constexpr const char* kClient = "mainstay";
 
+  /// If set, a file that is missing or empty is read as an empty CIB.
+  bool may_begin_file = false;
+
   bool is_file() const { return !file_.empty(); }
   /// Of the cluster: while its node is joining, this waits for some seconds.
   Result<Snapshot> load() const;

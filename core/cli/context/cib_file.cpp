@@ -113,6 +113,12 @@ Result<cib::Document> read_cib_file(const std::string& path) {
   return cib::Document::parse(std::move(*text), path);
 }
 
+bool is_blank_file(const std::string& path) {
+  std::error_code error;
+  const std::uintmax_t size = std::filesystem::file_size(path, error);
+  return !path.empty() && (error ? error == std::errc::no_such_file_or_directory : size == 0);
+}
+
 Status overwrite_file(const std::string& path, const std::string& text) {
   std::ofstream file(path);
   file << text;

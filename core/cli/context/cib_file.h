@@ -21,4 +21,7 @@ Result<cib::Document> read_cib_file(const std::string& path);
 /// Into the file as it is, for who holds it open: a failed write leaves a part.
 Status overwrite_file(const std::string& path, const std::string& text);
 
+/// Whether the file does not exist, or is a regular file without content.
+bool is_blank_file(const std::string& path);
+
 }  // namespace mainstay::cli

@@ -20,9 +20,14 @@ using cib_edit::CibChange;
 struct Invocation : CommandArgs {
   std::string socket = ipc::kDefaultSocket;
   std::string cib_file;
-  std::string wait;  ///< seconds; empty: do not wait
+  std::string wait;                 ///< seconds; empty: do not wait
+  bool may_begin_cib_file = false;  ///< see CibAccess::may_begin_file
 
-  CibAccess cib() const { return {socket, cib_file}; }
+  CibAccess cib() const {
+    CibAccess access(socket, cib_file);
+    access.may_begin_file = may_begin_cib_file;
+    return access;
+  }
   AgentDescriptions agents() const {
     return AgentDescriptions(libexec_program("mainstay-agent-host"));
   }

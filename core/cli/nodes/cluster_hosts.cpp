@@ -120,6 +120,20 @@ Result<ConfSection> corosync_sections_here() {
   return text ? ConfSection::parse(*text) : text.error();
 }
 
+Result<ConfSection> conf_of(const Invocation& invocation) {
+  if (!invocation.has("corosync_conf")) {
+    return corosync_sections_here();
+  }
+  const auto text =
+      read_file(invocation.value_of("corosync_conf"), corosync_conf::kMaxCorosyncConf);
+  return text ? ConfSection::parse(*text) : text.error();
+}
+
+int write_other_conf(const Invocation& invocation, const ConfSection& conf) {
+  const Status written = write_file(invocation.value_of("corosync_conf"), conf.text());
+  return written ? kDone : print_error(written.error());
+}
+
 HostFile corosync_conf_file(std::string text) {
   return {"corosync.conf", corosync_conf::kCorosyncConfPath, 0644, std::move(text)};
 }
@@ -185,6 +199,12 @@ Result<Way> way_of(const Invocation& invocation) {
 
 HostOutcome do_here(const HostAction& action) {
   if (const auto* const file = std::get_if<HostFile>(&action)) {
+    if (file->label.starts_with("booth/")) {  // orders.sh also sets the owner of a key
+      const RemoteCommand command = remote_file("", file->path, file->mode, file->content);
+      Result<Process> writing =
+          Process::start({.arguments = command.argv, .search_path = true, .input = command.input});
+      return end_here(writing);
+    }
     const Status written = write_with_directory(*file);
     return {.exit_status = written ? 0 : 1, .complaints = written ? "" : written.error().context};
   }

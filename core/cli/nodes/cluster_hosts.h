@@ -19,6 +19,10 @@ bool is_this_host(const std::string& node);
 Result<std::string> corosync_conf_here();
 Result<corosync_conf::CorosyncConf> configured_cluster();
 Result<corosync_conf::ConfSection> corosync_sections_here();
+/// The file given with --corosync_conf, or else this host's corosync.conf.
+Result<corosync_conf::ConfSection> conf_of(const Invocation& invocation);
+/// Writes the file given with --corosync_conf. Returns the exit code.
+int write_other_conf(const Invocation& invocation, const corosync_conf::ConfSection& conf);
 HostFile corosync_conf_file(std::string text);
 HostFile corosync_conf_file(const corosync_conf::ConfSection& conf);
 Strings names_of(const corosync_conf::CorosyncConf& conf);

@@ -10,6 +10,7 @@ namespace mainstay::cli {
 
 inline constexpr const char* kQdeviceServerFile = "/etc/corosync/qdevice/net/server.base64";
 inline constexpr const char* kQdeviceKeyFile = "/etc/corosync/qdevice/net/key.base64";
+inline constexpr const char* kQdeviceDatabase = "/etc/corosync/qdevice/net/nssdb";
 
 /// What each host has: the server's certificate, and the cluster's with its key.
 std::vector<HostFile> device_files(const std::string& server, const std::string& key);
