@@ -15,17 +15,24 @@ namespace {
 
 /// `systemctl enable sbd` creates this link.
 constexpr const char* kSbdEnabled = "/etc/systemd/system/corosync.service.requires/sbd.service";
+constexpr const char* kSbdUnit = "/usr/lib/systemd/system/sbd.service";
 constexpr const char* kConflict = "[Unit]\nConflicts=mainstayd.service\n";
 
 /// What the units of sbd and Booth declare about pacemaker.service must hold for mainstayd, too.
 std::map<std::string, std::string> drop_ins() {
   std::error_code ignored;
   const bool uses_sbd = std::filesystem::exists(kSbdEnabled, ignored);
-  return {{mainstay::daemon::kEngineDropIn, mainstay::daemon::kEngineDependencies},
-          {"mainstayd.service.d/50-sbd.conf",
-           std::string("[Unit]\nAfter=sbd.service\n") + (uses_sbd ? "Requires=sbd.service\n" : "")},
-          {"booth@.service.d/50-mainstay.conf", kConflict},
-          {"booth-arbitrator.service.d/50-mainstay.conf", kConflict}};
+  std::map<std::string, std::string> files = {
+      {mainstay::daemon::kEngineDropIn, mainstay::daemon::kEngineDependencies},
+      {"booth@.service.d/50-mainstay.conf", kConflict},
+      {"booth-arbitrator.service.d/50-mainstay.conf", kConflict}};
+  // systemd lists every unit that another one names, and playbooks then assume that it is
+  // installed.
+  if (uses_sbd || std::filesystem::exists(kSbdUnit, ignored)) {
+    files["mainstayd.service.d/50-sbd.conf"] =
+        std::string("[Unit]\nAfter=sbd.service\n") + (uses_sbd ? "Requires=sbd.service\n" : "");
+  }
+  return files;
 }
 
 }  // namespace

@@ -55,3 +55,18 @@ def test_take_over(lab, admin):
     admin.claim(not lost, f"no request was lost {lost[:3] or ''}")
     admin.say("the configuration is the same; resources are heard of sooner")
     admin.type("node1", "diff <(mainstay -f before.xml config | grep -v Monitoring:) <(mainstay config | grep -v Monitoring:)")
+
+    admin.chapter("Pacemaker takes it back, as docs/migrating-from-pacemaker.md describes")
+    begin = time.monotonic()
+    admin.type("node1", "mainstay resource create Added ocf:pacemaker:Dummy --wait=60")
+    admin.type("node1", "mainstay property set maintenance-mode=true && mainstay cib >new.xml")
+    for command in ("systemctl disable --now mainstayd", "systemctl enable --now pacemaker"):
+        for node in lab.hosts:
+            admin.type(node, command)
+    admin.type_until("node1", "crm_mon -1", expect=r"Online: \[ node1 node2 \]", timeout=120)
+    admin.type("node1", "cibadmin --replace --xml-file new.xml")
+    started = (r"ClusterIP\s.*Started node1", r"WebSite\s.*Started node1", r"Added\s.*Started")
+    admin.type_until("node1", "crm_mon -1", expect=started, timeout=120)
+    admin.type("node1", "crm_attribute -t crm_config -n maintenance-mode -v false && crm_resource --wait")
+    admin.type("node1", "crm_mon -1", expect=started, reject=("unmanaged", "maintenance", "Failed"))
+    admin.claim(not lab.client.lost(begin), "no request was lost")
