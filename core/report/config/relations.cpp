@@ -18,11 +18,11 @@ namespace mainstay::report {
 namespace {
 
 /// In the order in which those of one resource are shown.
-enum class Kind { inner, outer, order, order_set };
+enum class RelationKind { inner, outer, order, order_set };
 
 /// Between resources, by an element: an ordering, or what is around some of them.
 struct Relation {
-  Kind kind;
+  RelationKind kind;
   pugi::xml_node element;
   Strings members;
 };
@@ -37,7 +37,9 @@ struct Branch {
 
   std::string id() const { return cib_edit::id_of(resource ? resource : relation.element); }
   /// Distinct among all branches: something around others is a resource, and two relations.
-  auto key() const { return std::tuple(!resource, resource ? Kind::inner : relation.kind, id()); }
+  auto key() const {
+    return std::tuple(!resource, resource ? RelationKind::inner : relation.kind, id());
+  }
 };
 
 Strings inner_resources(const pugi::xml_node& around) {
@@ -68,23 +70,23 @@ std::vector<Relation> relations_of(const cib::Document& cib, const pugi::xml_nod
     if (order.child("resource_set")) {
       Strings members = members_of_sets(order);
       if (std::find(members.begin(), members.end(), id) != members.end()) {
-        sets.push_back({Kind::order_set, order, std::move(members)});
+        sets.push_back({RelationKind::order_set, order, std::move(members)});
       }
       continue;
     }
     const std::string first = order.attribute("first").value();
     const std::string then = order.attribute("then").value();
     if (id == first || id == then) {
-      orders.push_back({Kind::order, order, {first, then}});
+      orders.push_back({RelationKind::order, order, {first, then}});
     }
   }
   std::vector<Relation> all = std::move(orders);
   all.insert(all.end(), sets.begin(), sets.end());
   if (Strings inner = inner_resources(resource); !inner.empty()) {
-    all.push_back({Kind::inner, resource, std::move(inner)});
+    all.push_back({RelationKind::inner, resource, std::move(inner)});
   }
   if (const pugi::xml_node around = resource.parent(); cib_edit::is_resource(around)) {
-    all.push_back({Kind::outer, around, {cib_edit::id_of(around)}});
+    all.push_back({RelationKind::outer, around, {cib_edit::id_of(around)}});
   }
   return all;
 }
@@ -92,8 +94,9 @@ std::vector<Relation> relations_of(const cib::Document& cib, const pugi::xml_nod
 /// Whether the way down to `branch` has been at `next` before, or comes from where it leads: from a
 /// group to a lone member, and from that back to the group.
 bool leads_back(const Branch& branch, const Branch& next) {
-  const bool around = !next.resource && next.relation.kind <= Kind::outer;
-  const Kind opposite = next.relation.kind == Kind::inner ? Kind::outer : Kind::inner;
+  const bool around = !next.resource && next.relation.kind <= RelationKind::outer;
+  const RelationKind opposite =
+      next.relation.kind == RelationKind::inner ? RelationKind::outer : RelationKind::inner;
   for (const Branch* above = branch.parent; above != nullptr; above = above->parent) {
     const bool turns = around && next.relation.members.size() < 2 &&
                        above->key() == std::tuple(true, opposite, next.id());
@@ -158,22 +161,23 @@ std::string title(const Branch& branch, bool full) {
   if (branch.resource) {
     return branch.id() + (full ? " (resource: " + kind_text(branch.resource) + ")" : "");
   }
-  static constexpr std::array kNames = {"inner resource(s)", "outer resource", "order",
-                                        "order set"};
-  const char* const name = kNames.at(static_cast<std::size_t>(branch.relation.kind));
+  static constexpr std::array kRelationNames = {"inner resource(s)", "outer resource", "order",
+                                                "order set"};
+  const char* const name = kRelationNames.at(static_cast<std::size_t>(branch.relation.kind));
   return full ? formatted("{} ({})", name, branch.id()) : name;
 }
 
 Strings details(const Branch& branch) {
   const auto& [kind, element, members] = branch.relation;
-  if (branch.resource || kind == Kind::outer || (kind == Kind::inner && members.size() < 2)) {
+  if (branch.resource || kind == RelationKind::outer ||
+      (kind == RelationKind::inner && members.size() < 2)) {
     return {};
   }
-  if (kind == Kind::inner) {
+  if (kind == RelationKind::inner) {
     return {"members: " + join(members, " ")};
   }
   Strings lines;
-  if (kind == Kind::order) {
+  if (kind == RelationKind::order) {
     const std::string first = element.attribute("first-action").as_string("start");
     lines.push_back(formatted("{} {} then {} {}", first, members[0],
                               element.attribute("then-action").as_string(first.c_str()),
