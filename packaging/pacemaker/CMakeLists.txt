@@ -21,10 +21,11 @@ mainstay_install_links(${man}/mainstay-pacemaker-compat.8 DESTINATION ${man} COM
 
 set(schemas ${CMAKE_INSTALL_FULL_DATADIR}/pacemaker)
 install(FILES pacemaker-3.9.rng DESTINATION ${schemas} ${compat})
+set(others pacemaker-3.10.rng pacemaker-4.0.rng pacemaker-4.1.rng)
 foreach(minor RANGE 8)
-  list(APPEND earlier pacemaker-3.${minor}.rng)
+  list(APPEND others pacemaker-3.${minor}.rng)
 endforeach()
-mainstay_install_links(${schemas}/pacemaker-3.9.rng DESTINATION ${schemas} COMPONENT pacemaker-compat NAMES ${earlier})
+mainstay_install_links(${schemas}/pacemaker-3.9.rng DESTINATION ${schemas} COMPONENT pacemaker-compat NAMES ${others})
 
 set(units ${CMAKE_INSTALL_PREFIX}/lib/systemd/system)
 install(FILES pacemaker.service var-lib-pacemaker-cib.mount DESTINATION ${units} ${compat})

@@ -27,6 +27,9 @@
 %define systemd_postun_with_restart() if [ -d /run/systemd/system ]; then systemctl daemon-reload; [ "$1" = 0 ] || systemctl try-restart %* || :; fi
 %endif
 
+%global selinux_module %{_datadir}/selinux/packages/targeted/mainstay.cil
+%global selinux_relabel if selinuxenabled; then load_policy && restorecon -iR %{_sbindir}/mainstayd %{_unitdir}/mainstayd.service /var/lib/mainstay /run/mainstay; fi
+
 Name:           mainstay
 Version:        0.3.0
 Release:        1%{?dist}
@@ -49,6 +52,7 @@ BuildRequires:  gtest-devel, gmock-devel, google-benchmark-devel, python3
 %{?systemd_requires}
 Requires:       bzip2, corosync, dbus, diffutils, iproute, openssh-clients, systemd, tar
 Recommends:     fence-agents-all, python3, resource-agents
+Recommends:     (mainstay-selinux if selinux-policy-targeted)
 Suggests:       booth-site, corosync-qdevice, mainstay-agent-libvirt, mainstay-agent-mariadb, mainstay-agent-postgresql, mainstay-doc
 
 %description
@@ -83,6 +87,17 @@ Watches the virtual machines of ocf:heartbeat:VirtualDomain, and runs their
 recurring monitors while they are healthy. The OCF script runs all other
 actions and decides every failure.
 
+%package selinux
+Summary:        SELinux file contexts for mainstay
+BuildArch:      noarch
+Requires:       selinux-policy-targeted
+Requires(post): libselinux-utils, policycoreutils, selinux-policy-targeted
+Requires(postun): libselinux-utils, policycoreutils
+
+%description selinux
+Runs mainstayd in the SELinux domain of cluster managers, so that the services
+that resource agents start enter their own confined domains.
+
 %package devel
 Summary:        Header and CMake package for writing resource agents for mainstay
 
@@ -102,10 +117,19 @@ reference of commands, options, agents, log messages and the REST API.
 Summary:        Pacemaker compatibility tools for mainstay clusters
 BuildArch:      noarch
 Requires:       mainstay >= %{version}
-# What pcs 0.11 asks for; 0.12 is for Pacemaker 3.
+# mainstay creates the group haclient.
+Requires(pre):  mainstay >= %{version}
+# crmsh looks up names in the schemas. This package cannot contain them, because sbd and DLM require the original package.
+Requires:       (pacemaker-schemas if crmsh)
+# pcs 0.12 requires Pacemaker 3, and the pcs 0.11 of Enterprise Linux 9 refuses it.
+%if 0%{?rhel} >= 10 || 0%{?fedora} >= 42
+%global pacemaker 3.0.0
+%else
 %global pacemaker 2.1.5
-Provides:       pacemaker = %{pacemaker}, pacemaker-cli = %{pacemaker}
-Conflicts:      pacemaker, pacemaker-cli, pacemaker-remote, pacemaker-schemas
+%endif
+Provides:       pacemaker = %{pacemaker}, pacemaker-cli = %{pacemaker}, pcmk-cluster-manager = %{pacemaker}
+Provides:       pacemaker-ticket-support = 2.0
+Conflicts:      pacemaker, pacemaker-cli, pacemaker-remote
 
 %description pacemaker-compat
 Installs Pacemaker's command-line tools, systemd unit and directories, backed
@@ -116,6 +140,8 @@ work unmodified on a mainstay cluster.
 Summary:        mainstay under the names pcs and pcsd
 BuildArch:      noarch
 Requires:       mainstay >= %{version}
+# Tutorials also use crm_verify and pacemaker.service. This is a weak dependency, because a node may keep Pacemaker.
+Recommends:     mainstay-pacemaker-compat
 Provides:       pcs = 0.11
 Conflicts:      pcs
 
@@ -127,14 +153,20 @@ that existing tutorials and scripts work.
 %setup -q
 
 %build
-%cmake -DCMAKE_BUILD_TYPE=Release -DCMAKE_INSTALL_LIBDIR=%{_lib}
+# Fedora has merged /usr/sbin into /usr/bin.
+%cmake -DCMAKE_BUILD_TYPE=Release -DCMAKE_INSTALL_LIBDIR=%{_lib} -DCMAKE_INSTALL_SBINDIR=%{basename:%{_sbindir}}
 %cmake_build --target product
 
 %install
 %cmake_install
 DESTDIR=%{buildroot} cmake --install %{__cmake_builddir} --component pacemaker-compat >/dev/null
+rm -r %{buildroot}%{_datadir}/pacemaker
+echo %{pacemaker} >%{buildroot}%{_libexecdir}/mainstay/pacemaker-version
+install -d %{buildroot}%{_usr}/lib/ocf/resource.d/pacemaker
+install -D -p -m 644 packaging/selinux/mainstay.cil %{buildroot}%{selinux_module}
 install -p -m 644 packaging/pcs/pcsd.service %{buildroot}%{_unitdir}
 ln -s ../bin/mainstay %{buildroot}%{_sbindir}/pcs
+ln -s ../bin/mainstay %{buildroot}%{_sbindir}/pcsd
 ln -s mainstay.8 %{buildroot}%{_mandir}/man8/pcs.8
 ln -s mainstayd.8 %{buildroot}%{_mandir}/man8/pcsd.8
 
@@ -169,17 +201,35 @@ fi
 # Resources run on.
 %systemd_postun_with_restart mainstayd.service mainstay-gate.service
 
-%post pacemaker-compat
+%post selinux
+semodule --noreload --store targeted --priority 200 --install %{selinux_module} || exit
+%{selinux_relabel}
+
+%postun selinux
+if [ "$1" = 0 ]; then
+  semodule --noreload --store targeted --priority 200 --remove mainstay || :
+  %{selinux_relabel} || :
+fi
+
+%triggerun pacemaker-compat -- pacemaker
+# In `dnf swap`, the script of Pacemaker's package disables and stops pacemaker.service after this package has replaced the unit.
+# That would also disable mainstayd, which is prevented by the mask. $1 is 0 if this package is the one that is removed.
+if [ "$1" != 0 ] && [ -d /run/systemd/system ]; then
+  systemctl --quiet mask --runtime pacemaker.service || :
+fi
+
+%posttrans pacemaker-compat
 if [ -d /run/systemd/system ]; then
+  systemctl --quiet --no-reload unmask --runtime pacemaker.service
   systemctl daemon-reload
   systemctl start var-lib-pacemaker-cib.mount || :
   # Either of the two enables the other.
   if systemctl --quiet is-enabled mainstayd.service pacemaker.service; then
     systemctl --quiet enable pacemaker.service || :
   fi
-  # It is active where mainstayd is.
+  # It is active where mainstayd is. Its restart does not affect mainstayd.
   if systemctl --quiet is-active mainstayd.service; then
-    systemctl --no-block start pacemaker.service
+    systemctl --no-block restart pacemaker.service
   fi
 fi
 
@@ -191,6 +241,7 @@ if [ "$1" = 0 ] && [ -d /run/systemd/system ]; then
     systemctl --quiet --no-reload disable pacemaker.service
     systemctl --quiet --no-reload add-wants multi-user.target mainstayd.service
   fi
+  systemctl kill pacemaker.service 2>/dev/null || :
   systemctl stop var-lib-pacemaker-cib.mount || :
 fi
 
@@ -215,6 +266,7 @@ fi
 %{_sbindir}/mainstayd
 %{_bindir}/mainstay
 %{_libexecdir}/mainstay
+%exclude %{_libexecdir}/mainstay/pacemaker-version
 %dir %{_usr}/lib/ocf
 %dir %{_usr}/lib/ocf/resource.d
 %{_usr}/lib/ocf/resource.d/mainstay
@@ -236,6 +288,9 @@ fi
 %{_systemdgeneratordir}/mainstay-generator
 %{_sysusersdir}/mainstay.conf
 %{_tmpfilesdir}/mainstay.conf
+%dir %{_usr}/lib/firewalld
+%dir %{_usr}/lib/firewalld/services
+%{_usr}/lib/firewalld/services/mainstay*.xml
 # A host without these shells does not have their folders.
 %dir %{_datadir}/bash-completion
 %dir %{_datadir}/bash-completion/completions
@@ -261,6 +316,10 @@ fi
 %files agent-libvirt
 %{_libdir}/mainstay/agents/virtualdomain.so
 
+%files selinux
+%dir %{_datadir}/selinux/packages/targeted
+%{selinux_module}
+
 %files devel
 %{_includedir}/mainstay
 %dir %{_libdir}/cmake
@@ -279,7 +338,10 @@ fi
 %{_sbindir}/stonith_admin
 %{_usr}/lib/pacemaker
 %{_libexecdir}/pacemaker
-%{_datadir}/pacemaker
+%dir %{_libexecdir}/mainstay
+%{_libexecdir}/mainstay/pacemaker-version
+# Booth installs its agent here.
+%dir %{_usr}/lib/ocf/resource.d/pacemaker
 %{_unitdir}/mainstayd.service.d
 %{_unitdir}/multi-user.target.wants/var-lib-pacemaker-cib.mount
 %{_unitdir}/pacemaker.service
@@ -293,13 +355,16 @@ fi
 %{_mandir}/man8/pacemaker*.8*
 %{_mandir}/man8/stonith_admin.8*
 %{_mandir}/man8/var-lib-pacemaker-cib.8*
-%dir /var/lib/pacemaker
-%dir /var/lib/pacemaker/pengine
-# Covered by a mount of the cluster's configuration.
-%dir %verify(not mode user group) /var/lib/pacemaker/cib
+# These directories can contain keys and passwords that Pacemaker has left.
+%dir %attr(0750, root, haclient) %{_sysconfdir}/pacemaker
+%dir %attr(0750, root, haclient) /var/lib/pacemaker
+%dir %attr(0750, root, haclient) /var/lib/pacemaker/pengine
+# Covered by a mount of the cluster's configuration, to which an upgrade applies these attributes.
+%dir %attr(0750, root, haclient) %verify(not mode user group) /var/lib/pacemaker/cib
 
 %files pcs
 %{_sbindir}/pcs
+%{_sbindir}/pcsd
 %{_unitdir}/pcsd.service
 %{_mandir}/man8/pcs*.8*
 
