@@ -48,11 +48,14 @@ reload_corosync() {
 # write_file PATH MODE SIZE: from stdin. A broken connection ends the input too, so the size is compared.
 write_file() {
   directory=$(dirname "$1")
+  # boothd runs as hacluster, and reads its key again when the file changes.
+  case $1 in /etc/booth/*) [ -d /etc/booth ] || install -d /etc/booth ;; esac
+  case $1:$2 in /etc/booth/*:0600) owner=hacluster:haclient ;; *) owner= ;; esac
   umask 077
   mkdir -p "$directory" && temporary=$(mktemp "$1.XXXXXX") || return 1
   trap 'rm -f "$temporary"' EXIT
   cat >"$temporary" && [ "$(wc -c <"$temporary")" -eq "$3" ] && chmod "$2" "$temporary" &&
-    sync "$temporary" && mv -f "$temporary" "$1" && sync "$directory"
+    { [ -z "$owner" ] || chown "$owner" "$temporary"; } && sync "$temporary" && mv -f "$temporary" "$1" && sync "$directory"
 }
 
 # edit_known_hosts AWK-ARGUMENT...: awk reads the file twice. Readers always see a whole file.
@@ -212,7 +215,11 @@ case $verb in
   show-sbd-settings) cat "$SBD_FILE" ;;
 
   qnetd-prepare) prepare_qnetd ;;
-  qnetd-destroy) systemctl disable --now --quiet corosync-qnetd && rm -rf /etc/corosync/qnetd/nssdb ;;
+  qnetd-destroy)
+    # Playbooks run this on every node, also without corosync-qnetd.
+    [ "$(systemctl show -P LoadState corosync-qnetd)" = not-found ] || systemctl disable --now --quiet corosync-qnetd || exit
+    rm -rf /etc/corosync/qnetd/nssdb
+    ;;
   qdevice-serve) prepare_qnetd && systemctl enable --now --quiet corosync-qnetd && base64 -w0 nssdb/qnetd-cacert.crt ;;
   qdevice-sign) sign_request "$@" ;;
   qdevice-request)

@@ -61,6 +61,7 @@ def test_unit_follows_the_daemon(lab, admin):
     admin.type("alone", "systemctl is-active mainstayd")
     admin.type("alone", state, expect="^running$")
     admin.type("alone", "systemctl list-units --all --state=not-found", reject="sbd")
+    admin.type("alone", "pcs --force -- qdevice destroy net")
 
     admin.chapter("Neither a restart of the unit nor the end of its process affects the daemon")
     pid = admin.type("alone", "systemctl show -P MainPID mainstayd").out.strip()
