@@ -35,9 +35,10 @@ std::string path_of(const pugi::xml_node& permission) {
   if (const pugi::xml_attribute path = permission.attribute("xpath")) {
     return path.value();
   }
-  const std::string_view type = value(permission, "object-type");
+  const bool is_legacy = std::string_view(permission.name()) != "acl_permission";
+  const std::string_view type = value(permission, is_legacy ? "tag" : "object-type");
   std::string path = "//" + std::string(type.empty() ? "*" : type);
-  if (const pugi::xml_attribute id = permission.attribute("reference")) {
+  if (const pugi::xml_attribute id = permission.attribute(is_legacy ? "ref" : "reference")) {
     path += formatted("[@id='{}']", id.value());
   }
   if (const pugi::xml_attribute name = permission.attribute("attribute")) {
@@ -46,9 +47,14 @@ std::string path_of(const pugi::xml_node& permission) {
   return path;
 }
 
+/// Before schema 2.0, the name of the element was the kind of the permission.
 void add_permissions(const pugi::xml_node& from, std::vector<Permission>& all) {
-  for (const pugi::xml_node& permission : from.children("acl_permission")) {
-    const std::string_view kind = value(permission, "kind");
+  for (const pugi::xml_node& permission : from.children()) {
+    const std::string_view tag = permission.name();
+    if (!is_one_of(tag, {"acl_permission", "read", "write", "deny"})) {
+      continue;
+    }
+    const std::string_view kind = tag == "acl_permission" ? value(permission, "kind") : tag;
     all.push_back({path_of(permission), kind == "write"  ? Right::write
                                         : kind == "read" ? Right::read
                                                          : Right::none});
@@ -62,14 +68,14 @@ std::vector<Permission> permissions_of(const Document& document, const User& use
   for (const pugi::xml_node& holder : acls.children()) {
     const std::string_view tag = holder.name();
     const std::string name = holder.attribute(holder.attribute("name") ? "name" : "id").value();
-    const bool is_his = (tag == "acl_target" && name == user.name) ||
+    const bool is_his = (is_one_of(tag, {"acl_target", "acl_user"}) && name == user.name) ||
                         (tag == "acl_group" && std::find(user.groups.begin(), user.groups.end(),
                                                          name) != user.groups.end());
     if (!is_his) {
       continue;
     }
     add_permissions(holder, all);
-    for (const pugi::xml_node& role : holder.children("role")) {
+    for (const pugi::xml_node& role : holder.children(tag == "acl_user" ? "role_ref" : "role")) {
       add_permissions(acls.find_child_by_attribute("acl_role", "id", role.attribute("id").value()),
                       all);
     }

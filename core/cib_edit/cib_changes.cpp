@@ -3,11 +3,13 @@
 
 #include <algorithm>
 #include <charconv>
+#include <optional>
 #include <string_view>
 #include <utility>
 
 #include <pugixml.hpp>
 
+#include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
 
 namespace mainstay::cib_edit {
@@ -111,6 +113,34 @@ Result<cib::Edit> changed_place(const cib::Document& cib, const CibTask& task,
   }
 }
 
+/// The input is the section itself, or belongs into a section that does not exist yet. Nothing if
+/// the task is of another kind.
+std::optional<CibChange> change_of_section(const cib::Document& cib, const CibTask& task,
+                                           const pugi::xml_node& given) {
+  const bool creates = task.kind == CibTask::Kind::create;
+  if (!task.xpath.empty() || (!creates && task.kind != CibTask::Kind::modify) ||
+      !cib::is_one_of(task.scope,
+                      {"crm_config", "nodes", "resources", "constraints", "acls", "alerts", "tags",
+                       "fencing-topology", "rsc_defaults", "op_defaults"})) {
+    return std::nullopt;
+  }
+  const pugi::xml_node section = scope_of(cib, task.scope);
+  const bool is_section = task.scope == given.name();
+  CibChange change;
+  if (!section && is_section) {
+    change.edits.push_back({.path = "/cib/configuration", .xml = xml_text(given)});
+  } else if (!section && (creates || task.allow_create)) {
+    append_to_section(change.edits, cib, task.scope.c_str(), given);
+  } else if (is_section && creates) {
+    for (const pugi::xml_node& child : given.children()) {
+      change.edits.push_back({.path = path_of(section), .xml = xml_text(child)});
+    }
+  } else {
+    return std::nullopt;
+  }
+  return change;
+}
+
 Result<CibChange> remove_all(const cib::Document& cib, const CibTask& task) {
   const auto found = find_by_xpath(cib, task.xpath);
   if (!found) {
@@ -191,6 +221,9 @@ Result<CibChange> change_for(const cib::Document& cib, const CibTask& task) {
   const bool needs_xml = task.kind != CibTask::Kind::remove || task.xpath.empty();
   if (needs_xml && !given.load_string(task.xml.c_str())) {
     return fail(Errc::invalid_input, "Couldn't parse input");
+  }
+  if (auto change = change_of_section(cib, task, given.document_element())) {
+    return std::move(*change);
   }
   auto edit = changed_place(cib, task, given.document_element());
   CibChange change;

@@ -2,6 +2,8 @@
 #include "core/cib_edit/cib_index.h"
 
 #include <algorithm>
+#include <cctype>
+#include <functional>
 #include <sstream>
 #include <string_view>
 
@@ -42,13 +44,22 @@ pugi::xml_node find_nvpair(const pugi::xml_node& set, const std::string& name) {
   return set.find_child_by_attribute("nvpair", "name", name.c_str());
 }
 
+/// A name may contain characters that an id may not: "#health-disk" becomes ".health-disk".
+std::string name_in_id(std::string name) {
+  const auto is_allowed = [](unsigned char c) {
+    return std::isalnum(c) != 0 || c == '_' || c == '-' || c >= 0x80;
+  };
+  std::ranges::replace_if(name, std::not_fn(is_allowed), '.');
+  return name;
+}
+
 /// In options of the cluster and in defaults pcs cuts names that are long.
 std::string pair_id(const pugi::xml_node& owner, const std::string& set_id,
                     const std::string& name) {
   constexpr std::size_t kLongest = 20;
   const std::string_view kind = owner.name();
   const bool is_cut = kind == "crm_config" || kind == "rsc_defaults" || kind == "op_defaults";
-  return set_id + "-" + (is_cut ? name.substr(0, kLongest) : name);
+  return set_id + "-" + name_in_id(is_cut ? name.substr(0, kLongest) : name);
 }
 
 cib::Edit removal(const pugi::xml_node& element) {
@@ -195,7 +206,7 @@ void append_nvpairs(pugi::xml_node parent, const char* set_tag, const std::strin
       set.append_attribute("id") = set_id.c_str();
     }
     pugi::xml_node pair = set.append_child("nvpair");
-    pair.append_attribute("id") = formatted("{}-{}", set_id, name).c_str();
+    pair.append_attribute("id") = formatted("{}-{}", set_id, name_in_id(name)).c_str();
     pair.append_attribute("name") = name.c_str();
     pair.append_attribute("value") = value.c_str();
   }
@@ -218,6 +229,7 @@ void set_nvpairs(cib::Change& change, const cib::Document& cib, const pugi::xml_
   }
   auto left = std::distance(set.begin(), set.end());
   cib::Change edits;
+  FreshIds ids(cib);
   for (const auto& [name, value] : values) {
     const pugi::xml_node pair = find_nvpair(set, name);
     cib::Edit edit;
@@ -231,7 +243,7 @@ void set_nvpairs(cib::Change& change, const cib::Document& cib, const pugi::xml_
     } else if (!value.empty()) {
       pugi::xml_document scratch;
       pugi::xml_node fresh = scratch.append_child("nvpair");
-      fresh.append_attribute("id") = free_id(cib, pair_id(owner, id_of(set), name)).c_str();
+      fresh.append_attribute("id") = ids.next(pair_id(owner, id_of(set), name)).c_str();
       fresh.append_attribute("name") = name.c_str();
       fresh.append_attribute("value") = value.c_str();
       edit.path = path_of(set);

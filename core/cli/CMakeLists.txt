@@ -19,7 +19,7 @@ file(GENERATE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/agent_template.cpp CONTENT "${t
 mainstay_library(cli
   SOURCES context/agent_descriptions.cpp context/cib_access.cpp context/cib_file.cpp context/command.cpp context/conditional_change.cpp
           context/remote_session.cpp context/hidden_input.cpp context/invocation.cpp context/output.cpp context/planned.cpp
-          context/name_suggestion.cpp
+          context/acting_user.cpp context/name_suggestion.cpp
           context/temporary_directory.cpp
           nodes/archive.cpp nodes/backup.cpp nodes/booth.cpp nodes/cluster.cpp nodes/cluster_hosts.cpp nodes/confirmation.cpp
           nodes/gates.cpp nodes/import.cpp nodes/journals.cpp nodes/quorum_device.cpp nodes/recovery_sites.cpp nodes/sbd.cpp
@@ -38,6 +38,7 @@ mainstay_library(cli
           crm/crm_mon.cpp crm/crm_node.cpp crm/crm_report.cpp crm/crm_resource.cpp crm/crm_rule.cpp crm/crm_shadow.cpp crm/crm_simulate.cpp
           crm/crm_standby.cpp crm/crm_ticket.cpp crm/crm_verify.cpp crm/crmadmin.cpp crm/daemon_metadata.cpp crm/dates.cpp
           crm/dlm_stonith.cpp crm/injections.cpp crm/iso8601.cpp crm/pacemaker_daemons.cpp crm/resource_agents.cpp crm/resource_changes.cpp
+          crm/name_pattern.cpp crm/resource_attributes.cpp crm/resource_failure.cpp crm/option_lists.cpp crm/pacemaker_version.cpp
           crm/resource_queries.cpp crm/resource_text.cpp crm/simulation_xml.cpp crm/stonith_admin.cpp crm/tool.cpp
           program.cpp ${CMAKE_CURRENT_BINARY_DIR}/agent_template.cpp
   DEPENDS mainstay_report mainstay_cib_store mainstay_corosync_conf mainstay_membership mainstay_executor mainstay_ocf_compat

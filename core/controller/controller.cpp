@@ -7,9 +7,11 @@
 #include <utility>
 
 #include "core/base/format.h"
+#include "core/cib/duration.h"
 #include "core/cib/history.h"
 #include "core/cib/query.h"
 #include "core/controller/controller_state.h"
+#include "core/model/attribute_delay.h"
 #include "core/model/operation_codes.h"
 
 namespace mainstay::controller {
@@ -466,6 +468,38 @@ void Controller::State::on(const ReplaceCib& event) {
   }
 }
 
+namespace {
+
+/// The update's own delay, or else the longest one that a node has set for the attribute.
+Duration dampening_of(const model::AttributeUpdate& update, const Replica& replica) {
+  Duration delay = update.dampening;
+  if (delay > Duration{0}) {
+    return delay;
+  }
+  for (const auto& [node, attributes] : replica.private_attributes()) {
+    if (const auto set = attributes.find(model::delay_attribute(update.name));
+        set != attributes.end()) {
+      delay = std::max(delay, cib::parse_duration(set->second).value_or(Duration{0}));
+    }
+  }
+  return delay;
+}
+
+/// The private attributes, and the values that wait for their dampening to end.
+model::PrivateAttributes attributes_outside_cib(const Replica& replica) {
+  model::PrivateAttributes attributes = replica.private_attributes();
+  for (const auto& [name, held] : replica.dampened()) {
+    for (const auto& [node, value] : held.values) {
+      if (value) {
+        attributes[node][name] = cib::counted_value(*value, replica.attribute(node, name));
+      }
+    }
+  }
+  return attributes;
+}
+
+}  // namespace
+
 void Controller::State::on(const ChangeAttribute& event) {
   if (!accept(event)) {
     return;
@@ -473,17 +507,30 @@ void Controller::State::on(const ChangeAttribute& event) {
   const std::string& node = event.node.empty() ? self_.name : event.node;
   if (!cib::lists_node(cib(), node)) {
     emit(Reply{event.request, fail(Errc::not_found, "the cluster has no node named " + node), {}});
-  } else if (!permitted(event.request,
-                        cib::may_set_attribute(cib(), node, event.update.name, event.user))) {
     return;
-  } else if (node == self_.name && event.update.dampening > Duration{0}) {
-    on(AttributeSet{event.update});
-    emit(Reply{event.request, std::nullopt, "the value is written after the dampening delay"});
-  } else {
-    clients_.sent(event.request);
-    send(NodeAttribute{node, event.update.name, event.update.value, event.request,
-                       event.update.is_private});
   }
+  if (!permitted(event.request,
+                 cib::may_set_attribute(cib(), node, event.update.name, event.user))) {
+    return;
+  }
+  model::AttributeUpdate update = event.update;
+  update.dampening = std::min(dampening_of(update, replica_), kLongestDampening);
+  const bool is_dampened = update.dampening > Duration{0};
+  const bool cluster_dampens = replica_.supports(Feature::shared_dampening) && !update.is_private &&
+                               !replica_.is_private(update.name);
+  // An agent repeats its value in every monitor, which must not restart the delay.
+  const bool is_repeated = replica_.latest_attribute(node, update.name) == update.value;
+  const bool is_own = node == self_.name;
+  if (is_dampened && (is_repeated || (is_own && !cluster_dampens))) {
+    if (is_own) {
+      on(AttributeSet{update});
+    }
+    emit(Reply{event.request, std::nullopt, "the value is written after the dampening delay"});
+    return;
+  }
+  clients_.sent(event.request);
+  send(NodeAttribute{node, update.name, update.value, event.request, update.is_private,
+                     cluster_dampens ? update.dampening : Duration{0}});
 }
 
 void Controller::State::on(const AwaitIdle& event) {
@@ -585,7 +632,7 @@ ClusterInfo Controller::State::info() const {
   }
   info.notices = notices();
   info.stale = stale_;
-  info.private_attributes = replica_.private_attributes();
+  info.private_attributes = attributes_outside_cib(replica_);
   return info;
 }
 

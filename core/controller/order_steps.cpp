@@ -279,10 +279,8 @@ void Controller::State::act(std::uint32_t, WallTime sent, const OperationLost& m
 void Controller::State::act(std::uint32_t from, WallTime, const NodeAttribute& message) {
   const std::uint64_t before = replica_.position();
   const bool changed = replica_.apply(message);
-  if (!changed && message.dampening > Duration{0}) {
-    return;
-  }
-  const auto value = replica_.attribute(message.node, message.name);
+  const bool is_held = !changed && message.dampening > Duration{0};
+  const auto value = is_held ? message.value : replica_.attribute(message.node, message.name);
   if (changed && !model::is_agent_report(message.name)) {
     note(LogLevel::info, "attribute_changed", "node attribute changed",
          {{"node", message.node}, {"name", message.name}, {"value", value.value_or("(deleted)")}});

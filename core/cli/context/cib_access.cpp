@@ -11,13 +11,17 @@
 #include <thread>
 #include <utility>
 
+#include <pugixml.hpp>
+
 #include "core/base/format.h"
 #include "core/base/write_file.h"
+#include "core/cib/history.h"
 #include "core/cib/patch.h"
 #include "core/cib_edit/attributes.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/instance_limits.h"
 #include "core/cib_edit/replacement.h"
+#include "core/cli/context/acting_user.h"
 #include "core/cli/context/cib_file.h"
 #include "core/cli/context/invocation.h"
 #include "core/ipc/daemon_client.h"
@@ -52,6 +56,34 @@ Result<Snapshot> CibAccess::load() const {
 }
 
 Result<Snapshot> CibAccess::load_now() const {
+  Result<Snapshot> snapshot = load_whole();
+  if (!snapshot || on_behalf_of.empty()) {
+    return snapshot;
+  }
+  auto readable = readable_part(std::move(snapshot->cib), acting_user(on_behalf_of));
+  if (!readable) {
+    return readable.error();
+  }
+  snapshot->cib = std::move(*readable);
+  return snapshot;
+}
+
+/// A change must keep what the user cannot read.
+Result<Snapshot> CibAccess::whole_of(const Snapshot& readable) const {
+  return on_behalf_of.empty() ? Result<Snapshot>(readable) : load_whole();
+}
+
+Status CibAccess::check_acls(
+    const std::function<Status(const cib::Document&, const cib::User&)>& is_allowed) const {
+  const cib::User user = acting_user(on_behalf_of);
+  if (user.privileged) {
+    return Done{};
+  }
+  const auto whole = load_whole();
+  return whole ? is_allowed(whole->cib, user) : whole.error();
+}
+
+Result<Snapshot> CibAccess::load_whole() const {
   if (is_file()) {
     auto read = may_begin_file && is_blank_file(file_) ? cib::Document() : read_cib_file(file_);
     if (!read) {
@@ -130,10 +162,20 @@ Status CibAccess::apply(const Snapshot& read, const cib::Change& edits,
   if (Status within_limits = cib_edit::check_instance_limits(read.cib, edits); !within_limits) {
     return within_limits;
   }
+  if (Status allowed = check_acls([&](const cib::Document& cib, const cib::User& user) {
+        return cib::may_apply(cib, edits, user);
+      });
+      !allowed) {
+    return allowed;
+  }
   if (!is_file()) {
     return send_request(ipc::ChangeCib{conditional_on(read.cib, edits), origin(), once});
   }
-  cib::Document changed = read.cib;
+  auto whole = whole_of(read);
+  if (!whole) {
+    return whole.error();
+  }
+  cib::Document& changed = whole->cib;
   const Status applied = changed.apply(edits, origin(), wall_now());
   return applied ? write(changed.text()) : applied;
 }
@@ -172,17 +214,29 @@ Status CibAccess::replace(const std::string& xml) const {
   if (!is_file()) {
     return read ? replace_with(*read, *replacement) : read.error();
   }
+  if (Status allowed = check_replacement_acls(xml); !allowed) {
+    return allowed;
+  }
   // The file may be new or damaged.
   const Status within_limits =
       cib_edit::check_instance_limits(read ? read->cib : cib::Document(), *replacement);
   return within_limits ? write(xml) : within_limits;
 }
 
+Status CibAccess::check_replacement_acls(const std::string& xml) const {
+  return check_acls([&](const cib::Document& cib, const cib::User& user) {
+    return cib::may_replace(cib, xml, user);
+  });
+}
+
 /// The daemon refuses a replacement that is older than its configuration.
 Status CibAccess::replace_with(const Snapshot& read, const cib::Document& replacement) const {
+  const std::string xml = replacement.configuration_text();
+  if (Status allowed = check_replacement_acls(xml); !allowed) {
+    return allowed;
+  }
   const Status within_limits = cib_edit::check_instance_limits(read.cib, replacement);
-  return within_limits ? send_request(ipc::ReplaceCib{replacement.configuration_text(), origin()})
-                       : within_limits;
+  return within_limits ? send_request(ipc::ReplaceCib{xml, origin()}) : within_limits;
 }
 
 Status CibAccess::overwrite(cib::Document replacement) const {
@@ -261,10 +315,14 @@ Status CibAccess::patch(const std::string& diff) const {
   }
   cib::Document before;
   Result<cib::Document> after = cib::Document();
-  Status done = retry_if_overtaken(*read, [&](const Snapshot& at) {
-    before = at.cib;
-    after = cib::patched(at.cib, diff);
-    return after ? apply_patch(at, *after) : after.error();
+  Status done = retry_if_overtaken(*read, [&](const Snapshot& readable) {
+    const auto at = whole_of(readable);
+    if (!at) {
+      return Status(at.error());
+    }
+    before = at->cib;
+    after = cib::patched(at->cib, diff);
+    return after ? apply_patch(*at, *after) : after.error();
   });
   if (!done || is_file()) {
     return done;
@@ -277,7 +335,31 @@ Status CibAccess::patch(const std::string& diff) const {
 
 Status CibAccess::set_attribute(const std::string& node,
                                 const model::AttributeUpdate& update) const {
-  return send_request(ipc::ChangeAttribute{node, update});
+  if (!is_file() && on_behalf_of.empty()) {
+    return send_request(ipc::ChangeAttribute{node, update});
+  }
+  auto whole = load_whole();
+  if (!whole) {
+    return whole.error();
+  }
+  cib::Document& cib = whole->cib;
+  const std::string owner = node.empty() ? cib_edit::local_node(*whole) : node;
+  if (Status allowed = cib::may_set_attribute(cib, owner, update.name, acting_user(on_behalf_of));
+      !allowed) {
+    return allowed;
+  }
+  if (!is_file()) {
+    return send_request(ipc::ChangeAttribute{node, update});
+  }
+  if (!cib_edit::find_node(cib, owner)) {
+    return cib_edit::no_such_node(owner);
+  }
+  std::optional<std::string> value = update.value;
+  if (value) {
+    value = cib::counted_value(*value, cib::transient_attribute(cib, owner, update.name));
+  }
+  cib::set_transient_attribute(cib, owner, update.name, value);
+  return write(cib.text());
 }
 
 Status CibAccess::fence(const ipc::FenceNode& request) const {

@@ -12,6 +12,10 @@
 #include "core/cli/context/conditional_change.h"
 #include "core/ipc/protocol.h"
 
+namespace mainstay::cib {
+struct User;
+}
+
 namespace mainstay::cli {
 
 using cib_edit::Snapshot;
@@ -30,6 +34,9 @@ class CibAccess {
 
   /// If set, a file that is missing or empty is read as an empty CIB.
   bool may_begin_file = false;
+
+  /// If set, the ACLs of this user also restrict reads and changes (acting_user.h).
+  std::string on_behalf_of;
 
   bool is_file() const { return !file_.empty(); }
   /// Of the cluster: while its node is joining, this waits for some seconds.
@@ -58,7 +65,7 @@ class CibAccess {
   /// Of the configuration and of attributes of nodes, by a patch in Pacemaker's form
   /// (core/cib/patch.h).
   Status patch(const std::string& diff) const;
-  /// A transient attribute of a node of the cluster; empty: of this one.
+  /// A transient attribute of a node of the cluster or the file; empty: of this one.
   Status set_attribute(const std::string& node, const model::AttributeUpdate& update) const;
   /// Returns when the operation has succeeded or failed.
   Status fence(const ipc::FenceNode& request) const;
@@ -71,6 +78,11 @@ class CibAccess {
   Result<std::string> await_idle(std::optional<Duration> timeout, int interrupt = -1) const;
 
  private:
+  Result<Snapshot> load_whole() const;
+  Result<Snapshot> whole_of(const Snapshot& readable) const;
+  Status check_acls(
+      const std::function<Status(const cib::Document&, const cib::User&)>& is_allowed) const;
+  Status check_replacement_acls(const std::string& xml) const;
   Result<ipc::Reply> ask(const ipc::Request& request, std::optional<Duration> timeout = {},
                          int interrupt = -1) const;
   Status send_request(const ipc::Request& request) const;

@@ -8,6 +8,7 @@
 #include "core/base/format.h"
 #include "core/base/write_file.h"
 #include "core/cli/commands/commands.h"
+#include "core/cli/crm/pacemaker_version.h"
 #include "core/report/status/crm_result.h"
 #include "core/scheduler/read/reader.h"
 
@@ -37,6 +38,14 @@ void Run::offer_forms(std::initializer_list<const char*> forms) {
   grammar().add_option("--output-to", page_, "Write the output to this file ('-' for stdout)");
   grammar().add_flag(
       "--text-fancy", [] {}, "Accepted for compatibility; has no effect");
+}
+
+void Run::offer_wait() const {
+  grammar()
+      .add_option(
+          "-W,--wait", [](const std::string& /*until*/) {},
+          "Has no effect: an update returns when all nodes are certain to apply it")
+      .one_of({"no", "local", "cluster"});
 }
 
 void Run::print(std::string_view text) {
@@ -88,18 +97,19 @@ std::optional<int> Run::parse(int argc, char** argv) {
   // Clients read these two to know what they may expect.
   const std::string_view first = argc > 1 ? argv[1] : "";  // NOLINT(*-pointer-arithmetic)
   if (first == "-$" || first == "--version") {
-    print_to(stdout, "Pacemaker {}\n", kPacemakerVersion);
+    print_to(stdout, "Pacemaker {}\n", pacemaker_version().release);
     return kOk;
   }
-  if (first == "-!") {
-    print_to(stdout, "Pacemaker {} (Build: mainstay): corosync-ge-2 systemd\n", kPacemakerVersion);
+  if (first == "-!" || first == "--extended-version") {
+    print_to(stdout, "Pacemaker {} (Build: mainstay): {}\n", pacemaker_version().release,
+             join(pacemaker_features(), " "));
     return kOk;
   }
   request_ = join({argv, argv + argc}, " ");
   const auto stop = command_line_.read({argv + 1, argv + argc});
   if (!stop) {
     if (as_xml()) {
-      report::begin_result(xml_, request_);
+      report::begin_result(xml_, request_, pacemaker_version().api);
     }
     return std::nullopt;
   }
@@ -110,12 +120,21 @@ std::optional<int> Run::parse(int argc, char** argv) {
   return kUsage;
 }
 
+std::string Run::cib_file() {
+  const std::string shadow = environment("CIB_shadow");
+  return shadow.empty() ? environment("CIB_file") : shadow_file(shadow);
+}
+
 CibAccess Run::cib() const {
-  std::string file = environment("CIB_file");
-  if (const std::string shadow = environment("CIB_shadow"); !shadow.empty()) {
-    file = shadow_file(shadow);
-  }
-  return {socket, file, CibAccess::Writing::in_place};
+  CibAccess access(socket, cib_file(), CibAccess::Writing::in_place);
+  access.on_behalf_of = user;
+  return access;
+}
+
+CibAccess Run::cluster() const {
+  CibAccess access(socket, "");
+  access.on_behalf_of = user;
+  return access;
 }
 
 Result<KnownState> Run::state() const {
@@ -127,15 +146,20 @@ Result<KnownState> Run::state() const {
   if (!state) {
     return state.error();
   }
+  adapt_to_version(*state);
   return KnownState{std::move(*snapshot), std::move(*state)};
 }
 
-int Run::print_error(int code, const std::string& sentence) {
+void Run::print_diagnostic(const std::string& line) {
   if (as_xml()) {
-    errors_.push_back(formatted("{}: {}", program(), sentence));
+    errors_.push_back(line);
   } else {
-    print_to(stderr, "{}: {}\n", program(), sentence);
+    print_to(stderr, "{}\n", line);
   }
+}
+
+int Run::print_error(int code, const std::string& sentence) {
+  print_diagnostic(formatted("{}: {}", program(), sentence));
   return code;
 }
 
@@ -156,6 +180,9 @@ int code_of(const Error& error) {
   }
   if (error.code == make_error_code(Errc::timed_out)) {
     return kTimedOut;
+  }
+  if (error.code == make_error_code(Errc::permission_denied)) {
+    return kNotAllowed;
   }
   const bool is_usage = error.code == make_error_code(Errc::invalid_input) || is_usage_error(error);
   return is_usage ? kUsage : kError;
@@ -207,7 +234,7 @@ int Run::set_transient(const std::string& node, const model::AttributeUpdate& up
   if (const std::string wrong = model::defect(update); !wrong.empty()) {
     return print_error(fail(Errc::invalid_input, wrong));
   }
-  const Status done = cluster().set_attribute(node, update);
+  const Status done = cib().set_attribute(node, update);
   return done ? kOk : print_error(done.error());
 }
 

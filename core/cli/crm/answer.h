@@ -20,6 +20,8 @@ using cib_edit::local_node;
 // Pacemaker's crm_exit_t (include/crm/common/results.h).
 inline constexpr int kOk = 0;
 inline constexpr int kError = 1;
+inline constexpr int kInvalidParameter = 2;
+inline constexpr int kNotAllowed = 4;
 inline constexpr int kUsage = 64;
 inline constexpr int kDataError = 65;
 inline constexpr int kDisconnected = 102;
@@ -29,13 +31,11 @@ inline constexpr int kConfig = 78;
 inline constexpr int kNoSuch = 105;
 inline constexpr int kUnsafe = 107;
 inline constexpr int kExists = 108;
+inline constexpr int kMultiple = 109;
 inline constexpr int kExpired = 110;
 inline constexpr int kNotYetInEffect = 111;
 inline constexpr int kIndeterminate = 112;
 inline constexpr int kTimedOut = 124;
-
-/// Whose words and options these tools have.
-inline constexpr const char* kPacemakerVersion = "2.1.5";
 
 int code_of(const Error& error);
 
@@ -62,6 +62,8 @@ struct Run {
   /// Of tools that answer as XML, too: --output-as, --output-to.
   void offer_xml() { offer_forms({"text", "xml"}); }
   void offer_forms(std::initializer_list<const char*> forms);
+  /// Adds --wait. It has no effect, because every update returns when the cluster has ordered it.
+  void offer_wait() const;
   const std::string& form() const { return form_; }
   bool as_xml() const { return form_ == "xml"; }
   /// The file that the answer is for; empty: stdout.
@@ -82,17 +84,21 @@ struct Run {
   /// Nothing: go on. Else the exit code; what is to be said has been said.
   std::optional<int> parse(int argc, char** argv);
 
-  /// The cluster's, or the file that the environment names by CIB_file or CIB_shadow.
+  /// The file that the environment names by CIB_shadow or CIB_file; empty if it names none.
+  static std::string cib_file();
+  /// That file, or else the cluster's CIB.
   CibAccess cib() const;
   /// What no file knows.
-  CibAccess cluster() const { return {socket, ""}; }
-  /// What cib() means.
+  CibAccess cluster() const;
+  /// What cib() means, for display.
   Result<KnownState> state() const;
   /// "crm_node: …" on stderr, or among the errors of an answer as XML; the code that fits the
   /// error.
   int print_error(const Error& error);
   /// The same with another code.
   int print_error(int code, const std::string& sentence);
+  /// A line on stderr, or among the errors of an XML result, without the name of the tool.
+  void print_diagnostic(const std::string& line);
   /// The same for what is not there, in Pacemaker's words.
   int nothing_there();
   /// Without a word: warnings of a change are for operators.
@@ -102,6 +108,8 @@ struct Run {
   int set_transient(const std::string& node, const model::AttributeUpdate& update);
 
   std::string socket = ipc::kDefaultSocket;
+  /// The user whose ACLs apply in addition to the caller's; empty: none.
+  std::string user = environment("CIB_user");
   bool quiet = false;
 
  private:

@@ -79,9 +79,10 @@ void add_options(Run& run, CibadminOptions& request) {
   app.add_flag("-e,--node-path", request.paths,
                "With --xpath: show the path of each match instead of its XML");
   app.add_flag("-f,--force", request.force, "Confirm a destructive command");
-  app.add_flag("-l,--local,-s,--sync-call", request.of_no_effect,
+  app.add_flag("-l,--local,-s,--sync-call,--score", request.of_no_effect,
                "Accepted for compatibility; has no effect");
-  app.add_option("-t,--timeout,-N,--node,-U,--user", request.ignored,
+  app.add_option("-U,--user", run.user, "Apply the ACLs of this user");
+  app.add_option("-t,--timeout,-N,--node", request.ignored,
                  "Accepted for compatibility; has no effect");
 }
 
@@ -239,8 +240,12 @@ bool is_older(const Run& run, const std::string& xml) {
 bool is_taken(const cib::Document& cib, const std::string& xml) {
   pugi::xml_document given;
   given.load_string(xml.c_str());
-  const std::string id = given.document_element().attribute("id").value();
-  return !id.empty() && cib_edit::find_by_id(cib, id);
+  const auto exists = [&cib](const pugi::xml_node& element) {
+    const std::string id = cib_edit::id_of(element);
+    return !id.empty() && cib_edit::find_by_id(cib, id);
+  };
+  const pugi::xml_node root = given.document_element();
+  return root.attribute("id") ? exists(root) : static_cast<bool>(root.find_child(exists));
 }
 
 /// A whole CIB that is given with the scope of one section stands for that section alone.
@@ -270,6 +275,24 @@ std::optional<int> replace_configuration(Run& run, cib_edit::CibTask& task) {
   return std::nullopt;
 }
 
+/// Only for a file: the status of a cluster is the record of what runs.
+int replace_status(Run& run, const std::string& xml) {
+  pugi::xml_document given;
+  given.load_string(xml.c_str());
+  const pugi::xml_node status = given.select_node("/status | /cib/status").node();
+  if (!status) {
+    return run.print_error(kUsage, "cannot replace the status: the input has no <status> element");
+  }
+  const auto done = run.cib().change([&status](const Snapshot& /*at*/) {
+    CibChange change;
+    change.edits.push_back({.kind = cib::Edit::Kind::replace,
+                            .path = "/cib/status",
+                            .xml = cib_edit::xml_text(status)});
+    return change;
+  });
+  return done ? kOk : answer_to(run, done.error());
+}
+
 int change(Run& run, CibadminOptions& request) {
   if (request.patch) {
     return answer_to(run, run.cib().patch(request.task.xml));
@@ -280,6 +303,10 @@ int change(Run& run, CibadminOptions& request) {
              "The supplied command is considered dangerous.  To prevent accidental destruction of "
              "the cluster, the --force flag is required in order to proceed.\n");
     return kUnsafe;
+  }
+  if (request.task.kind == cib_edit::CibTask::Kind::replace && request.task.scope == "status" &&
+      run.cib().is_file()) {
+    return replace_status(run, request.task.xml);
   }
   if (request.task.kind == cib_edit::CibTask::Kind::replace) {
     if (const auto end = replace_configuration(run, request.task)) {

@@ -108,19 +108,19 @@ int sync(Run& run, const Secret& /*secret*/) {
   return kOk;
 }
 
-struct Verb {
+struct SecretVerb {
   const char* name;
   int (*run)(Run&, const Secret&);
   bool is_of_all = false;
 };
 
-constexpr auto kVerbs = std::to_array<Verb>({{"set", set},
-                                             {"get", get},
-                                             {"check", check},
-                                             {"stash", stash},
-                                             {"unstash", unstash},
-                                             {"delete", remove},
-                                             {"sync", sync, true}});
+constexpr auto kVerbs = std::to_array<SecretVerb>({{"set", set},
+                                                   {"get", get},
+                                                   {"check", check},
+                                                   {"stash", stash},
+                                                   {"unstash", unstash},
+                                                   {"delete", remove},
+                                                   {"sync", sync, true}});
 
 }  // namespace
 
@@ -139,7 +139,7 @@ int cibsecret(int argc, char** argv) {
   secret.parameter = args[2];
   secret.value = args[3];
   const bool is_path = (secret.resource + secret.parameter).find('/') != std::string::npos;
-  for (const Verb& verb : kVerbs) {
+  for (const SecretVerb& verb : kVerbs) {
     if (args[0] == verb.name && !is_path && (verb.is_of_all || !secret.parameter.empty())) {
       return verb.run(run, secret);
     }

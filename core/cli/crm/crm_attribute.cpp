@@ -3,12 +3,13 @@
 
 #include <cstdlib>
 #include <optional>
-#include <regex>
 #include <string>
 
 #include "core/base/format.h"
 #include "core/cib_edit/attributes.h"
 #include "core/cli/crm/answer.h"
+#include "core/cli/crm/name_pattern.h"
+#include "core/cli/crm/option_lists.h"
 #include "core/cli/crm/tool.h"
 
 namespace mainstay::cli::crm {
@@ -39,12 +40,13 @@ void add_options(Run& run, AttributeOptions& asked) {
   app.add_flag("-D,--delete,--delete-attr", asked.remove, "Delete the attribute");
   app.add_flag("-G,--query,--get-value", asked.query, "Show the attribute's value");
   app.add_flag("-q,-Q,--quiet", run.quiet, "Print only the value");
-  app.add_option("-N,-U,--node,--uname", asked.node, "Node that the attribute belongs to");
+  app.add_option("-N,-U,--node,--uname,--node-uname", asked.node,
+                 "Node that the attribute belongs to");
   app.add_option("-l,--lifetime", asked.lifetime,
                  "Lifetime of the node attribute: reboot or forever");
   app.add_option("-d,--default", asked.fallback, "Value to show if the attribute is not set");
   app.add_option("-s,--set-name", asked.set_id, "ID of the attribute set");
-  app.add_option("-i,--id", asked.id, "ID of the attribute (nvpair)");
+  app.add_option("-i,--id,--attr-id", asked.id, "ID of the attribute (nvpair)");
 }
 
 /// The one of this agent's resource; empty: there is none.
@@ -104,13 +106,11 @@ Result<std::vector<cib_edit::StoredAttribute>> find(const AttributeOptions& aske
   if (asked.pattern.empty()) {
     return found;
   }
-  try {
-    const std::regex pattern(asked.pattern, std::regex::extended);
-    std::erase_if(found, [&](const auto& each) { return !std::regex_search(each.name, pattern); });
-  } catch (const std::regex_error&) {
-    return fail(Errc::invalid_input,
-                "invalid --pattern: '" + asked.pattern + "' is not a valid regular expression");
+  const auto matches = name_pattern(asked.pattern);
+  if (!matches) {
+    return matches.error();
   }
+  std::erase_if(found, [&](const auto& each) { return !(*matches)(each.name); });
   return found;
 }
 
@@ -144,8 +144,19 @@ int change_transient(Run& run, const AttributeOptions& asked, const Words& names
   return kOk;
 }
 
+int refuse_ambiguous(Run& run, const std::vector<cib_edit::StoredAttribute>& found) {
+  Words ids;
+  for (const auto& each : found) {
+    ids.push_back(each.id);
+  }
+  return run.print_error(
+      kMultiple,
+      formatted("cannot change '{}': it is set more than once ({}). Select one with --id",
+                found.front().name, join(ids, ", ")));
+}
+
 int change(Run& run, const AttributeOptions& asked, const Snapshot& snapshot,
-           const cib_edit::AttributePlace& place) {
+           cib_edit::AttributePlace place) {
   const auto found = find(asked, snapshot, place);
   if (!found) {
     return run.print_error(found.error());
@@ -160,6 +171,12 @@ int change(Run& run, const AttributeOptions& asked, const Snapshot& snapshot,
   }
   if (place.section == Section::status) {
     return change_transient(run, asked, names, place.owner);
+  }
+  if (asked.pattern.empty() && !found->empty()) {
+    if (found->size() > 1) {
+      return refuse_ambiguous(run, *found);
+    }
+    place.set_id = found->front().set_id;
   }
   for (const std::string& name : names) {
     values[name] = asked.remove ? "" : *asked.value;
@@ -221,6 +238,14 @@ int crm_attribute(int argc, char** argv) {
                          "Operate on a utilization attribute of the node");
   run.grammar().add_option("-P,--pattern", asked.pattern,
                            "Operate on all attributes whose names match this regular expression");
+  std::string listed;
+  bool of_no_effect = false;
+  run.grammar()
+      .add_option("-L,--list-options", listed, "List the options of this type: cluster")
+      .one_of({"cluster"});
+  run.grammar().add_flag("-a,--all,--score", of_no_effect,
+                         "Accepted for compatibility; has no effect");
+  run.offer_wait();
   run.offer_xml();
   const OptionRule promotion =
       run.grammar()
@@ -230,6 +255,10 @@ int crm_attribute(int argc, char** argv) {
           .value_is_optional();
   if (const auto ended = run.parse(argc, argv)) {
     return *ended;
+  }
+  if (!listed.empty()) {
+    print_options(run, OptionList::cluster);
+    return run.end(kOk);
   }
   if (promotion.was_given() && !asked.promotion) {
     asked.promotion.emplace();

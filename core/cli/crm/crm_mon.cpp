@@ -12,6 +12,7 @@
 #include "core/base/write_file.h"
 #include "core/cib/duration.h"
 #include "core/cli/crm/answer.h"
+#include "core/cli/crm/pacemaker_version.h"
 #include "core/cli/crm/tool.h"
 #include "core/report/status/mon_view.h"
 
@@ -99,17 +100,18 @@ void add_options(Run& run, MonArguments& command_args) {
   app.add_option("--html-stylesheet", command_args.page.stylesheet, "Stylesheet for the HTML page");
   app.add_flag("-w,--web-cgi,--html-cgi", command_args.for_cgi, "Output HTML with a CGI header");
   app.add_flag("-X,--as-xml", command_args.old_xml, "Output XML in the legacy format");
-  app.add_flag(
-      "-s,--simple-status", command_args.verdict,
-      "Print a one-line status for Nagios; exit with 1 if a node is offline or there is no DC");
+  app.add_flag("-s,--simple-status", command_args.verdict,
+               "Print a one-line status for Nagios; exit with 1 if a node is offline or there is "
+               "no DC, and with 2 if the cluster is down");
   app.add_option("-h,--as-html", command_args.old_page, "Write the status as HTML to this file");
   app.add_flag("-d,--daemonize", command_args.daemon,
                "Run in the background and update the output file periodically");
   app.add_option("-p,--pid-file", command_args.pid_file,
                  "With --daemonize: write the process ID to this file");
   app.add_option("-i,--interval", command_args.interval, "With --daemonize: time between updates");
-  app.add_flag("-1,--one-shot,-N,--disable-ncurses,-j,--pending", command_args.of_no_effect,
-               "Accepted for compatibility; has no effect");
+  app.add_flag(
+      "-1,--one-shot,-N,--disable-ncurses,-j,--pending,-W,--watch-fencing,--show-description",
+      command_args.of_no_effect, "Accepted for compatibility; has no effect");
   app.add_flag("-Q,--quiet", run.quiet, "Omit timestamps");
 }
 
@@ -142,13 +144,20 @@ Status choose_sections(const Run& run, MonArguments& command_args) {
                    as_xml);
 }
 
+/// Monitoring checks recognize a cluster that is down by these words.
+std::string connection_failure(const Error& error) {
+  return "Connection to cluster failed: " + error.context;
+}
+
 int print_check_result(Run& run) {
   const auto snapshot = run.cib().load_now();
   const auto view =
       snapshot ? report::make_status_view(snapshot->cib, cluster_of(*snapshot), local_now())
                : snapshot.error();
   if (!view) {
-    return run.print_error(view.error());
+    constexpr int kNagiosCritical = 2;
+    print_to(stdout, "CLUSTER CRIT: {}\n", connection_failure(view.error()));
+    return kNagiosCritical;
   }
   const report::MonVerdict verdict = report::mon_verdict(*view);
   print_to(stdout, "{}", verdict.text);
@@ -160,11 +169,13 @@ Result<std::string> render(const Run& run, const MonArguments& command_args) {
   if (!snapshot) {
     return snapshot.error();
   }
-  const auto view = report::make_status_view(snapshot->cib, cluster_of(*snapshot), local_now());
+  auto view = report::make_status_view(snapshot->cib, cluster_of(*snapshot), local_now());
   if (!view) {
     return view.error();
   }
+  adapt_to_version(view->state);
   auto shown = command_args.show;
+  shown.api_version = pacemaker_version().api;
   shown.only = report::selection(view->state, command_args.resource, command_args.node);
   if (!snapshot->cluster) {
     static_cast<void>(shown.sections.exclude("fencing"));  // a file does not know of it
@@ -185,7 +196,9 @@ Result<std::string> render(const Run& run, const MonArguments& command_args) {
 int show(Run& run, const MonArguments& command_args) {
   const auto text = render(run, command_args);
   if (!text) {
-    return run.end(run.print_error(text.error()));
+    const Error& error = text.error();
+    return run.end(run.print_error(
+        code_of(error), run.cib().is_file() ? error.context : connection_failure(error)));
   }
   const std::string& page = command_args.old_page.empty() ? run.page() : command_args.old_page;
   if (page.empty() || page == "-") {

@@ -11,6 +11,7 @@
 #include "core/base/format.h"
 #include "core/cib_edit/nodes.h"
 #include "core/cli/crm/answer.h"
+#include "core/cli/crm/pacemaker_version.h"
 #include "core/cli/crm/tool.h"
 
 namespace mainstay::cli::crm {
@@ -111,6 +112,24 @@ int remove(Run& run, const std::string& name) {
           " is still in the corosync nodelist. Remove it from corosync.conf on all nodes first"));
 }
 
+int print_features(Run& run) {
+  const PacemakerVersion& version = pacemaker_version();
+  run.print(formatted("Pacemaker {} (Build: mainstay)\n Supporting v{}: {}\n", version.release,
+                      version.feature_set, join(pacemaker_features(), " ")));
+  if (run.as_xml()) {
+    run.xml().open("pacemakerd", {{"version", version.release},
+                                  {"build", "mainstay"},
+                                  {"feature_set", version.feature_set}});
+    run.xml().open("features");
+    for (const std::string& feature : pacemaker_features()) {
+      run.xml().add_text("feature", feature);
+    }
+    run.xml().close();
+    run.xml().close();
+  }
+  return kOk;
+}
+
 }  // namespace
 
 int crm_node(int argc, char** argv) {
@@ -158,11 +177,18 @@ int crm_node(int argc, char** argv) {
 
 int pacemakerd(int argc, char** argv) {
   Run run("pacemakerd");
+  bool features = false;
+  run.grammar().add_flag("-F,--features", features, "Show the version and the supported features");
+  run.offer_xml();
   if (const auto ended = run.parse(argc, argv)) {
     return *ended;
   }
+  if (features) {
+    return run.end(print_features(run));
+  }
   print_to(stderr,
-           "pacemakerd: mainstayd replaces this daemon; this command only supports --version\n");
+           "pacemakerd: mainstayd replaces this daemon; this command only supports --version and "
+           "--features\n");
   return kUsage;
 }
 

@@ -36,6 +36,8 @@ void add_details(Run& run, ResourceRequest& request) {
   app.add_flag("-m,--meta", request.meta, "Operate on a meta attribute instead of a parameter");
   app.add_flag("-z,--utilization", request.utilization,
                "Operate on a utilization attribute instead of a parameter");
+  app.add_flag("--element", request.on_element,
+               "Operate on an XML attribute of the resource instead of a parameter");
   app.add_option("-u,--lifetime", request.lifetime,
                  "With --move or --ban: lifetime of the constraint, for example PT5M or P1D");
   app.add_flag("--promoted,--master", request.promoted,
@@ -65,7 +67,24 @@ void add_details(Run& run, ResourceRequest& request) {
          "With --validate: a parameter as NAME=VALUE")
       .may_repeat();
   app.add_words(request.args, "With --digests: NAME=VALUE overrides a configured parameter");
+  app.add_flag(
+      "--all", [] {}, "Accepted for compatibility; has no effect");
   app.add_flag("-Q,--quiet", run.quiet, "Print only the value");
+}
+
+/// Empty if the options fit the action.
+std::string usage_fault(const ResourceAction& action, const ResourceRequest& request) {
+  if (action.of_resource && request.resource.empty()) {
+    return "Must supply a resource id with -r";
+  }
+  const model::AgentName& agent = request.agent;
+  if (!request.resource.empty() && !(agent.standard + agent.provider + agent.type).empty()) {
+    return "--resource cannot be used with --class, --agent and --provider";
+  }
+  const bool is_listing = &action == query_actions().data();
+  return is_listing && !request.args.empty() ? "unexpected arguments: " + join(request.args, " ") +
+                                                   ". Use --help for usage information"
+                                             : "";
 }
 
 }  // namespace
@@ -74,7 +93,8 @@ int crm_resource(int argc, char** argv) {
   Run run("crm_resource");
   ResourceRequest request;
   const ResourceAction* chosen = nullptr;
-  for (const auto topic : {query_actions(), change_actions(), agent_actions()}) {
+  for (const auto topic :
+       {query_actions(), attribute_actions(), change_actions(), agent_actions()}) {
     for (const ResourceAction& action : topic) {
       add_action(run.grammar(), action, chosen, request.subject);
     }
@@ -87,9 +107,8 @@ int crm_resource(int argc, char** argv) {
   if (chosen == nullptr) {
     chosen = query_actions().data();  // the list
   }
-  return run.end(chosen->of_resource && request.resource.empty()
-                     ? run.print_error(kUsage, "Must supply a resource id with -r")
-                     : chosen->run(run, request));
+  const std::string fault = usage_fault(*chosen, request);
+  return run.end(fault.empty() ? chosen->run(run, request) : run.print_error(kUsage, fault));
 }
 
 }  // namespace mainstay::cli::crm

@@ -26,6 +26,7 @@ struct ResourceRequest {
   Strings args;  ///< NAME=VALUE, of --digests
   bool meta = false;
   bool utilization = false;
+  bool on_element = false;  ///< the parameter is an XML attribute of the resource
   bool promoted = false;
   bool expired = false;
   bool force = false;
@@ -45,7 +46,13 @@ struct ResourceAction {
 std::span<const ResourceAction> agent_actions();
 /// What is known of resources.
 std::span<const ResourceAction> query_actions();
-/// Where resources run, and what is set for them.
+/// Where resources run.
 std::span<const ResourceAction> change_actions();
+/// The parameters, meta attributes and utilization of resources.
+std::span<const ResourceAction> attribute_actions();
+
+/// Records a failure of an active resource in its history and fail count, without calling its
+/// agent.
+int fail_resource(Run& run, const ResourceRequest& request);
 
 }  // namespace mainstay::cli::crm

@@ -83,7 +83,8 @@ int crm_rule(int argc, char** argv) {
   }
   const auto cib = given_cib(run, xml);
   if (!cib) {
-    return run.end(run.print_error(cib.error()));
+    return run.end(
+        run.print_error(xml.empty() ? code_of(cib.error()) : kDataError, cib.error().context));
   }
   int code = kOk;
   for (const std::string& rule : rules) {

@@ -19,6 +19,7 @@ constexpr mode_t kShadowMode = 0600;  // there are passwords in it
 
 struct ShadowRequest {
   std::string name;
+  std::string schema;  ///< of an empty copy
   bool force = false;
 };
 
@@ -49,7 +50,11 @@ int create_shadow(Run& run, const ShadowRequest& request) {
   return create_shadow_of(run, request, run.cluster().load());
 }
 int create_empty_shadow(Run& run, const ShadowRequest& request) {
-  return create_shadow_of(run, request, Snapshot{.cib = {}});
+  Snapshot empty{.cib = {}};
+  if (!request.schema.empty()) {
+    empty.cib.set_attribute("validate-with", request.schema);
+  }
+  return create_shadow_of(run, request, empty);
 }
 int reset_shadow(Run& run, const ShadowRequest& request) {
   return keep_shadow(run, request, run.cluster().load());
@@ -151,6 +156,7 @@ int crm_shadow(int argc, char** argv) {
   on_active("-d,--diff", show_shadow_difference,
             "Show the differences between the cluster's CIB and the active shadow copy");
   bool of_no_effect = false;
+  app.add_option("-v,--validate-with", request.schema, "With --create-empty: name of the schema");
   app.add_flag("-f,--force", request.force,
                "Confirm --commit, --delete or the overwriting of a shadow copy");
   app.add_flag("-b,--batch,-a,--all", of_no_effect, "Has no effect: no shell is started");

@@ -13,6 +13,7 @@
 #include "core/cli/context/cib_file.h"
 #include "core/cli/crm/answer.h"
 #include "core/cli/crm/injections.h"
+#include "core/cli/crm/pacemaker_version.h"
 #include "core/cli/crm/simulation_xml.h"
 #include "core/cli/crm/tool.h"
 #include "core/report/plan/score_text.h"
@@ -52,7 +53,8 @@ class XmlPrinter : public SimulationPrinter {
   }
 
  private:
-  void add_status(const char* name, const model::ClusterState& state) {
+  void add_status(const char* name, model::ClusterState state) {
+    adapt_to_version(state);
     add_cluster_status(run_.xml(), name, state, request_.attributes, request_.fail_counts);
   }
 
@@ -233,7 +235,14 @@ int crm_simulate(int argc, char** argv) {
   }
   if (request.in_place) {
     request.how.execute = true;
-    request.how.output_file = request.how.file;
+    request.how.output_file = request.how.file.empty() ? Run::cib_file() : request.how.file;
+  } else if (request.how.execute && request.how.file.empty() && request.how.output_file.empty() &&
+             !environment("CIB_shadow").empty()) {
+    // A shadow copy keeps the result, so that one simulation can follow another.
+    request.how.output_file = Run::cib_file();
+  }
+  if (!request.how.output_file.empty() && request.how.output_file == Run::cib_file()) {
+    run.user.clear();  // The file must keep what the user cannot read.
   }
   request.how.plan = request.run || request.how.execute || request.how.scores ||
                      request.utilization || !request.how.graph_file.empty() ||

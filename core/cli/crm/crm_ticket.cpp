@@ -119,7 +119,6 @@ int show_constraints(Run& run, const TicketOptions& request, const Snapshot& sna
 
 /// Who gives a ticket by hand is not asked whether another site has it.
 int refuse_without_force(Run& run, const std::string& ticket, bool grants) {
-  constexpr int kNotAllowed = 4;
   run.print(grants
                 ? formatted("This command cannot check whether '{0}' is already granted to another "
                             "site. Use --force to grant it anyway.\n",

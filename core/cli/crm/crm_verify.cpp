@@ -28,12 +28,23 @@ Result<Snapshot> given_cib(const Run& run, const VerifyOptions& request) {
   return parsed ? Result<Snapshot>(Snapshot{.cib = std::move(*parsed)}) : parsed.error();
 }
 
+void print_findings(Run& run, const report::Verdict& verdict) {
+  for (const std::string& line : verdict.lines) {
+    run.print_diagnostic(line);
+  }
+  if (verdict.errors) {
+    run.print_diagnostic("Errors found during check: config not valid");
+  } else if (verdict.warnings) {
+    run.print_diagnostic("Warnings found during check: config may not be valid");
+  }
+}
+
 /// Lines on stderr; the exit code.
 int verify(Run& run, const VerifyOptions& request) {
   const auto snapshot = given_cib(run, request);
   if (!snapshot) {
     const int code = code_of(snapshot.error());
-    print_to(stderr, "crm_verify: {}\n", snapshot.error().context);
+    run.print_error(snapshot.error());
     return request.live ? code : (code == kUsage ? kConfig : kError);
   }
   if (!request.saved.empty()) {
@@ -45,13 +56,8 @@ int verify(Run& run, const VerifyOptions& request) {
   const report::Verdict verdict = report::verify_cib(
       snapshot->cib, "cib", local_now(),
       snapshot->cluster ? snapshot->cluster->view.members : std::vector<model::Member>());
-  for (const std::string& line : verdict.lines) {
-    print_to(stderr, "{}\n", line);
-  }
-  if (verdict.errors) {
-    print_to(stderr, "Errors found during check: config not valid\n");
-  } else if (verdict.warnings) {
-    print_to(stderr, "Warnings found during check: config may not be valid\n");
+  if (!run.quiet) {
+    print_findings(run, verdict);
   }
   return verdict.errors || verdict.warnings ? kConfig : kOk;
 }
@@ -69,6 +75,7 @@ int crm_verify(int argc, char** argv) {
   app.add_flag("-p,--xml-pipe", piped, "Check the configuration read from stdin");
   app.add_option("-X,--xml-text", request.xml, "Check the configuration in this XML string");
   app.add_option("-S,--save-xml", request.saved, "Write the checked CIB to this file");
+  app.add_flag("-q,--quiet", run.quiet, "Report the result only through the exit code");
   if (const auto ended = run.parse(argc, argv)) {
     return *ended;
   }

@@ -29,6 +29,13 @@ const char* kind_of(const model::ClusterState& state, const model::NodeState& no
   return is_guest ? "guest" : "remote";
 }
 
+/// The nodes of a bundle are not configured as nodes.
+bool is_of_bundle(const model::ClusterState& state, const model::NodeState& node) {
+  return node.remote_resource >= 0 && state.resource(node.remote_resource).parent >= 0 &&
+         state.resource(state.resource(node.remote_resource).parent).variant ==
+             model::Variant::bundle;
+}
+
 int list_nodes(Run& run, const AdminOptions& request) {
   const auto known = run.state();
   if (!known) {
@@ -40,6 +47,9 @@ int list_nodes(Run& run, const AdminOptions& request) {
   bool any = false;
   for (const model::NodeState& node : known->state.nodes) {
     const std::string kind = kind_of(known->state, node);
+    if (is_of_bundle(known->state, node)) {
+      continue;
+    }
     if (!request.kinds.empty() && request.kinds != "all" &&
         ("," + request.kinds + ",").find("," + kind + ",") == std::string::npos) {
       continue;

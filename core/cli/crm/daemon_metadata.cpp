@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/cli/crm/daemon_metadata.h"
 
-#include "core/agent/agent_info.h"
-#include "core/cib/options.h"
 #include "core/cib_edit/fencing_levels.h"
 
 namespace mainstay::cli::crm {
@@ -23,17 +21,29 @@ agent::ParameterInfo parameter(const cib::Option& option, std::string_view name)
 
 }  // namespace
 
+std::vector<agent::ParameterInfo> parameters_for(const cib::Option& option) {
+  std::vector<agent::ParameterInfo> parameters = {parameter(option, option.name)};
+  if (!option.older.empty()) {
+    parameters.push_back(parameter(option, option.older));
+  }
+  return parameters;
+}
+
+agent::AgentInfo fencing_parameters(const std::string& name) {
+  agent::AgentInfo info = cib_edit::as_device(
+      {.type = name,
+       .version = "1.0",
+       .shortdesc = "Parameters of all fencing devices",
+       .longdesc = "Parameters that mainstayd accepts for all fencing devices"});
+  for (agent::ParameterInfo& parameter : info.parameters) {
+    parameter.type = "string";
+  }
+  return info;
+}
+
 std::string daemon_metadata(const std::string& daemon) {
   if (daemon == "pacemaker-fenced") {
-    agent::AgentInfo info = cib_edit::as_device(
-        {.type = daemon,
-         .version = "1.0",
-         .shortdesc = "Parameters of all fencing devices",
-         .longdesc = "Parameters that mainstayd accepts for all fencing devices"});
-    for (agent::ParameterInfo& parameter : info.parameters) {
-      parameter.type = "string";
-    }
-    return agent::metadata_xml(info);
+    return agent::metadata_xml(fencing_parameters(daemon));
   }
   const cib::ReadBy reader = daemon == "pacemaker-schedulerd" ? cib::ReadBy::scheduler
                              : daemon == "pacemaker-controld" ? cib::ReadBy::controller
@@ -46,11 +56,8 @@ std::string daemon_metadata(const std::string& daemon) {
     if (option.reader != reader) {
       continue;
     }
-    for (const std::string_view name : {option.name, option.older}) {
-      if (!name.empty()) {
-        info.parameters.push_back(parameter(option, name));
-      }
-    }
+    const auto parameters = parameters_for(option);
+    info.parameters.insert(info.parameters.end(), parameters.begin(), parameters.end());
   }
   return agent::metadata_xml(info);
 }

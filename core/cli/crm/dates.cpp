@@ -72,7 +72,7 @@ namespace {
 
 /// False: there is no such unit on that side of the "T".
 bool add_unit(IsoDuration& duration, int count, char unit, bool of_day) {
-  if (of_day && (unit == 'H' || unit == 'M' || unit == 'S')) {
+  if (unit == 'H' || unit == 'S' || (of_day && unit == 'M')) {
     duration.seconds += count * (unit == 'H' ? 3600 : unit == 'M' ? 60 : 1);
   } else if (!of_day && unit == 'Y') {
     duration.years = count;
@@ -95,7 +95,7 @@ std::optional<IsoDuration> IsoDuration::parse(const std::string& text) {
   }
   IsoDuration duration;
   for (const auto& [count, unit, after_t] : *parts) {
-    if (count < 0 || count > 1'000'000 ||
+    if (count < -1'000'000 || count > 1'000'000 ||
         !add_unit(duration, static_cast<int>(count), unit, after_t)) {
       return std::nullopt;
     }

@@ -50,6 +50,11 @@ Result<pugi::xml_node> state_of(pugi::xml_node cib, const model::ClusterState& s
                                 const std::string& name) {
   const int known = state.find_node(name);
   if (known < 0) {
+    const pugi::xml_node added =
+        cib.child("status").find_child_by_attribute("node_state", "id", name.c_str());
+    if (added.attribute("uname").value() == name) {
+      return added;
+    }
     return fail(Errc::not_found, "Node '" + name + "' not found");
   }
   const std::string& id = state.nodes[static_cast<std::size_t>(known)].id;
@@ -58,9 +63,20 @@ Result<pugi::xml_node> state_of(pugi::xml_node cib, const model::ClusterState& s
   return found;
 }
 
+/// Adds a node to the configuration, with its name as its id. Returns its state.
+pugi::xml_node add_new_node(pugi::xml_node cib, const std::string& name) {
+  set(child_with_id(child(child(cib, "configuration"), "nodes"), "node", name), "uname", name);
+  const pugi::xml_node state = child_with_id(child(cib, "status"), "node_state", name);
+  set(state, "uname", name);
+  return state;
+}
+
 Status change_node(pugi::xml_node cib, const model::ClusterState& state, const std::string& name,
                    Fate fate) {
   auto node = state_of(cib, state, name);
+  if (!node && fate == Fate::up) {
+    node = add_new_node(cib, name);
+  }
   if (!node) {
     return node.error();
   }

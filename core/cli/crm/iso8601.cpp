@@ -16,14 +16,13 @@ namespace {
 struct DateOptions {
   std::string date;
   std::string duration;
-  std::string period;
+  std::optional<std::string> period;
   std::string expected;
   DateForm form = DateForm::utc;
   bool now = false;
 };
 
 int is_none(Run& run, const char* kind, const std::string& text) {
-  constexpr int kInvalidParameter = 2;
   return run.print_error(kInvalidParameter, formatted("Invalid {} specified: {}", kind, text));
 }
 
@@ -52,10 +51,10 @@ int write_output(Run& run, const DateOptions& request) {
       run.print(formatted("Duration ends at: {}\n", date_text(*moment, request.form)));
     }
   }
-  if (!request.period.empty()) {
-    const auto period = parse_period(request.period, now);
+  if (request.period) {
+    const auto period = parse_period(*request.period, now);
     if (!period) {
-      return is_none(run, "interval", request.period);
+      return is_none(run, "interval", *request.period);
     }
     run.print(formatted("Period: {} to {}\n", date_text(period->first, request.form),
                         date_text(period->second, request.form)));

@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // pacemaker-based, -controld, -fenced, -schedulerd: what other tools ask them for, the
 // description of the cluster's options.
+#include <unistd.h>
+
 #include <string>
 #include <string_view>
 
 #include "core/base/format.h"
 #include "core/cli/crm/answer.h"
 #include "core/cli/crm/daemon_metadata.h"
+#include "core/cli/crm/pacemaker_version.h"
 #include "core/cli/crm/tool.h"
 
 namespace mainstay::cli::crm {
@@ -20,7 +23,12 @@ int pacemaker_daemon(int argc, char** argv) {
     return kOk;
   }
   if (word == "version") {
-    print_to(stdout, "CRM Version: {}\n", kPacemakerVersion);
+    print_to(stdout, "CRM Version: {}\n", pacemaker_version().release);
+    return kOk;
+  }
+  if (word == "placeholder") {
+    // The process of pacemaker.service. Checkmk's agent runs crm_mon only if this name is in use.
+    ::pause();
     return kOk;
   }
   print_to(

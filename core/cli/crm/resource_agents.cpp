@@ -7,8 +7,11 @@
 #include "core/base/format.h"
 #include "core/base/own_program.h"
 #include "core/base/process.h"
+#include "core/cib/value_kind.h"
+#include "core/cib_edit/fencing_levels.h"
 #include "core/cli/context/agent_descriptions.h"
 #include "core/cli/crm/crm_resource.h"
+#include "core/cli/crm/option_lists.h"
 
 namespace mainstay::cli::crm {
 namespace {
@@ -122,6 +125,22 @@ std::string known_type(const std::string& type) {
   return type == "second" ? "time" : "string";
 }
 
+/// The cluster supplies the action and the target, and starts and stops the device.
+void adapt_fence_agent(agent::AgentInfo& info) {
+  info.actions = cib_edit::as_device(info).actions;
+  for (agent::ParameterInfo& parameter : info.parameters) {
+    parameter.required &= !cib::is_one_of(parameter.name, {"action", "plug", "port"});
+  }
+}
+
+int list_options(Run& run, const ResourceRequest& request) {
+  if (request.subject != "primitive" && request.subject != "fencing") {
+    return run.print_error(kUsage, "--list-options must be primitive or fencing");
+  }
+  print_options(run, request.subject == "fencing" ? OptionList::fencing : OptionList::primitive);
+  return kOk;
+}
+
 int show_metadata(Run& run, const ResourceRequest& request) {
   const auto name = model::AgentName::parse(request.subject);
   auto info = name ? agents_here().metadata(*name) : name.error();
@@ -130,6 +149,9 @@ int show_metadata(Run& run, const ResourceRequest& request) {
   }
   for (agent::ParameterInfo& parameter : info->parameters) {
     parameter.type = known_type(parameter.type);
+  }
+  if (name->standard == "stonith") {
+    adapt_fence_agent(*info);
   }
   const std::string xml = agent::metadata_xml(*info);
   if (run.as_xml()) {
@@ -148,6 +170,8 @@ std::span<const ResourceAction> agent_actions() {
        {"--list-ocf-alternatives", "List the providers of this OCF agent", list_ocf_alternatives,
         true},
        {"--list-agents", "List the agents of CLASS[:PROVIDER]", list_agents_of, true},
+       {"--list-options", "List the options of this type: primitive or fencing", list_options,
+        true},
        {"--show-metadata", "Show the metadata of CLASS[:PROVIDER]:AGENT", show_metadata, true}});
   return kActions;
 }

@@ -3,13 +3,14 @@
 #include <algorithm>
 #include <array>
 #include <optional>
+#include <set>
 
 #include <pugixml.hpp>
 
 #include "core/base/clock.h"
 #include "core/base/format.h"
 #include "core/cib/duration.h"
-#include "core/cib_edit/attributes.h"
+#include "core/cib_edit/bans.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cli/agents/agent_verdict.h"
 #include "core/cli/commands/commands.h"
@@ -23,115 +24,8 @@
 namespace mainstay::cli::crm {
 namespace {
 
-using Section = cib_edit::AttributePlace::Section;
-
 constexpr Duration kMaxWait = std::chrono::hours(1);
 constexpr const char* kExample = "example";
-
-cib_edit::AttributePlace place_of(const ResourceRequest& request) {
-  return {request.utilization ? Section::capacity
-                              : (request.meta ? Section::meta : Section::parameters),
-          request.resource, ""};
-}
-
-/// Of a meta attribute what counts: its own value, its group's, or the default.
-std::optional<std::string> value_that_counts(const KnownState& known,
-                                             const ResourceRequest& request) {
-  if (!request.meta) {
-    const auto found =
-        cib_edit::attributes_at(known.snapshot.cib, place_of(request), request.subject);
-    return found.empty() ? std::nullopt : std::optional(found.front().second);
-  }
-  for (const model::Resource& resource : known.state.resources) {
-    if (resource.id == request.resource || resource.base == request.resource) {
-      const auto found = resource.meta.find(request.subject);
-      return found == resource.meta.end() ? std::nullopt : std::optional(found->second);
-    }
-  }
-  return std::nullopt;
-}
-
-int get_parameter(Run& run, const ResourceRequest& request) {
-  const auto known = run.state();
-  if (!known) {
-    return run.print_error(known.error());
-  }
-  const auto value = value_that_counts(*known, request);
-  if (!value) {
-    return run.print_error(fail(Errc::not_found, "Attribute '" + request.subject +
-                                                     "' not found for '" + request.resource + "'"));
-  }
-  if (run.as_xml()) {
-    run.xml().open("list", {{"name", "attributes"}, {"count", "1"}});
-    run.xml().add_text("item", *value, {{"name", request.subject}});
-    run.xml().close();
-  }
-  run.print(*value + "\n");
-  return kOk;
-}
-
-/// Meta attributes of what a clone consists of are the clone's, unless it has them itself.
-cib_edit::AttributePlace place_to_change(Run& run, const ResourceRequest& request,
-                                         const cib::Document& cib) {
-  cib_edit::AttributePlace place = place_of(request);
-  place.set_id = request.set_id;
-  place.pair_id = request.pair_id;
-  const pugi::xml_node clone = cib_edit::find_resource(cib, request.resource).parent();
-  if (place.section != Section::meta || request.force ||
-      std::string_view(clone.name()) != "clone" ||
-      !cib_edit::attributes_at(cib, place, request.subject).empty()) {
-    return place;
-  }
-  place.owner = cib_edit::id_of(clone);
-  run.print(formatted("Performing update of '{}' on '{}', the parent of '{}'\n", request.subject,
-                      place.owner, request.resource));
-  return place;
-}
-
-int set_parameter(Run& run, const ResourceRequest& request) {
-  if (request.value.empty()) {
-    return run.print_error(kUsage, "You need to supply a value with the -v option");
-  }
-  const auto snapshot = run.cib().load();
-  if (!snapshot) {
-    return run.print_error(snapshot.error());
-  }
-  const cib_edit::AttributePlace place = place_to_change(run, request, snapshot->cib);
-  cib::Document changed;
-  bool is_told = false;
-  const int code = run.carry_out(*snapshot, [&](const Snapshot& at) {
-    auto change = cib_edit::set_attributes(at.cib, place, {{request.subject, request.value}});
-    changed = at.cib;
-    is_told = change && changed.apply(change->edits, {}, at.now.utc);
-    return change;
-  });
-  const auto stored = cib_edit::stored_attributes(changed, place, request.subject);
-  if (code == kOk && is_told && !stored.empty()) {
-    const bool is_new = cib_edit::attributes_at(snapshot->cib, place, request.subject).empty();
-    run.print(formatted("Set '{}' option: id={}{} name={} value={}\n", place.owner,
-                        stored.front().id, is_new ? " set=" + stored.front().set_id : "",
-                        request.subject, request.value));
-  }
-  return code;
-}
-
-int delete_parameter(Run& run, const ResourceRequest& request) {
-  const auto snapshot = run.cib().load();
-  if (!snapshot) {
-    return run.print_error(snapshot.error());
-  }
-  cib_edit::AttributePlace place = place_of(request);
-  place.set_id = request.set_id;
-  const auto stored = cib_edit::stored_attributes(snapshot->cib, place, request.subject);
-  const int code = run.carry_out(*snapshot, [&](const Snapshot& at) {
-    return cib_edit::set_attributes(at.cib, place, {{request.subject, ""}});
-  });
-  if (code == kOk && !stored.empty()) {
-    run.print(formatted("Deleted '{}' option: id={} name={}\n", place.owner, stored.front().id,
-                        request.subject));
-  }
-  return code;
-}
 
 /// From the configuration, whatever runs: constraints on it must be gone.
 int delete_resource(Run& run, const ResourceRequest& request) {
@@ -173,12 +67,17 @@ CommandArgs placement(const ResourceRequest& request) {
 }
 
 int ban(Run& run, const ResourceRequest& request) {
+  if (request.resource.find(':') != std::string::npos) {
+    return run.print_error(
+        kInvalidParameter,
+        "cannot move the clone instance '" + request.resource + "'. Specify the clone instead");
+  }
   return run.serve({"resource", "ban"}, placement(request));
 }
 
 /// To a node, or away from where it is.
 int move(Run& run, const ResourceRequest& request) {
-  if (request.node.empty()) {
+  if (request.node.empty() || request.resource.find(':') != std::string::npos) {
     return ban(run, request);
   }
   const auto known = run.state();
@@ -193,8 +92,33 @@ int move(Run& run, const ResourceRequest& request) {
   }
   return run.serve({"resource", "move-with-constraint"}, placement(request));
 }
+
+Result<CibChange> clear_all_expired(const Snapshot& at, const std::string& node) {
+  CibChange all;
+  std::set<std::string> resources;
+  for (const pugi::xml_node each :
+       cib_edit::section(at.cib, "constraints").children("rsc_location")) {
+    resources.insert(each.attribute("rsc").value());
+  }
+  for (const std::string& resource : resources) {
+    // A constraint may also name a tag, a template or no resource.
+    if (const auto change = cib_edit::clear_bans(at.cib, resource, node, at.now)) {
+      all.edits.insert(all.edits.end(), change->edits.begin(), change->edits.end());
+    }
+  }
+  return all;
+}
+
 int clear(Run& run, const ResourceRequest& request) {
-  return run.serve({"resource", "clear"}, placement(request));
+  if (!request.resource.empty()) {
+    return run.serve({"resource", "clear"}, placement(request));
+  }
+  if (!request.expired) {
+    return run.print_error(kUsage, "Must supply a resource id with -r");
+  }
+  const auto done =
+      run.cib().change([&](const Snapshot& at) { return clear_all_expired(at, request.node); });
+  return done ? kOk : run.print_error(done.error());
 }
 
 CommandArgs history_of(const ResourceRequest& request) {
@@ -363,10 +287,7 @@ std::span<const ResourceAction> change_actions() {
   constexpr const char* kPastTheCluster =
       "Run this action directly on the local node, bypassing the cluster";
   static constexpr auto kActions = std::to_array<ResourceAction>(
-      {{"-g,--get-parameter", "Show the value of this parameter", get_parameter, true, true},
-       {"-p,--set-parameter", "Set this parameter to --parameter-value", set_parameter, true, true},
-       {"-d,--delete-parameter", "Delete this parameter", delete_parameter, true, true},
-       {"-D,--delete", "Delete the resource from the configuration; requires --resource-type",
+      {{"-D,--delete", "Delete the resource from the configuration; requires --resource-type",
         delete_resource, false, true},
        {"--validate", "Validate the parameters with the agent's validate-all action", validate,
         true, false, true},
@@ -376,7 +297,9 @@ std::span<const ResourceAction> change_actions() {
        {"-B,--ban",
         "Create a constraint that bans the resource from --node, or from its current node", ban,
         false, true},
-       {"-U,--clear", "Remove the constraints created by --move and --ban", clear, false, true},
+       {"-U,--clear", "Remove the constraints created by --move and --ban", clear},
+       {"-F,--fail", "Report a failure of the resource on --node, so that the cluster recovers it",
+        fail_resource, false, true},
        {"-C,--cleanup", "Clear failures, optionally only for --resource or --node", cleanup},
        {"-R,--refresh", "Clear the operation history and probe the resources again", refresh},
        {"--wait", "Wait until the cluster has no pending actions", wait},

@@ -64,6 +64,47 @@ int list_instances(Run& run, const ResourceRequest& /*asked*/) {
   return kOk;
 }
 
+/// The bits of Pacemaker's resource flags that its test suite reads.
+int cts_flags(const model::Resource& resource) {
+  return (resource.removed ? 0x1 : 0) | (resource.managed ? 0x2 : 0) |
+         (resource.blocked ? 0x4 : 0) | (resource.unique ? 0x20 : 0);
+}
+
+std::string cts_line(const ClusterState& state, const model::Resource& resource) {
+  const auto or_none = [](const std::string& word) { return word.empty() ? "NA" : word; };
+  const char* kind = resource.variant == model::Variant::group    ? "group"
+                     : resource.variant == model::Variant::clone  ? "clone"
+                     : resource.variant == model::Variant::bundle ? "bundle"
+                                                                  : "primitive";
+  const auto places = whereabouts(state, primitives_in(state, resource.id));
+  const model::AgentName& agent = resource.agent;
+  return formatted(
+      "Resource: {0} {1} {2} {3} {4} {5} {6} {7} {8:d} {9} {9:#018x}\n", kind, resource.id,
+      resource.unique || resource.base.empty() ? resource.id : resource.base,
+      resource.parent < 0 ? "NA" : state.resource(resource.parent).id, or_none(agent.provider),
+      or_none(agent.standard), or_none(agent.type), places.empty() ? "NA" : places.front().node,
+      agent.standard != "stonith", cts_flags(resource));
+}
+
+int list_for_cts(Run& run, const ResourceRequest& /*asked*/) {
+  const auto known = run.state();
+  if (!known) {
+    return run.print_error(known.error());
+  }
+  for (const model::Resource& resource : known->state.resources) {
+    run.print(cts_line(known->state, resource));
+  }
+  for (const pugi::xml_node each :
+       cib_edit::section(known->snapshot.cib, "constraints").children("rsc_colocation")) {
+    std::string line = "Constraint rsc_colocation";
+    for (const char* name : {"id", "rsc", "with-rsc", "score", "rsc-role", "with-rsc-role"}) {
+      line += formatted(" {}", each.attribute(name).as_string("NA"));
+    }
+    run.print(line + "\n");
+  }
+  return kOk;
+}
+
 int locate(Run& run, const ResourceRequest& request) {
   const auto known = run.state();
   if (!known) {
@@ -391,6 +432,8 @@ std::span<const ResourceAction> query_actions() {
   static constexpr auto kActions = std::to_array<ResourceAction>(
       {{"-L,--list", "List all resources with their status", list_resources},
        {"-l,--list-raw", "List the IDs of all resource instances", list_instances},
+       {"-c,--list-cts", "List the resources and colocations in a form for test scripts",
+        list_for_cts},
        {"-O,-o,--list-operations,--list-all-operations",
         "List completed and pending operations, optionally only for --resource or --node",
         list_operations},

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/report/config/rule_state.h"
 
+#include <chrono>
 #include <string_view>
 
 #include <pugixml.hpp>
@@ -9,6 +10,22 @@
 #include "core/scheduler/read/date.h"
 
 namespace mainstay::report {
+namespace {
+
+/// Of a date_spec that does not match now. Only its years can tell that it will not match again.
+RuleState state_by_years(const pugi::xml_node& spec, LocalTime now) {
+  pugi::xml_document scratch;
+  pugi::xml_node years = scratch.append_child("date_spec");
+  const pugi::xml_attribute range = years.append_copy(spec.attribute("years"));
+  if (!range || scheduler::matches_date_spec(years, now)) {
+    return RuleState::not_in_effect;
+  }
+  const std::chrono::year_month_day today(
+      std::chrono::floor<std::chrono::days>(now.utc + now.offset));
+  return range.as_int() > static_cast<int>(today.year()) ? RuleState::not_yet : RuleState::expired;
+}
+
+}  // namespace
 
 RuleState rule_state(const pugi::xml_node& rule, LocalTime now) {
   if (std::string_view(rule.name()) != "rule") {
@@ -21,7 +38,7 @@ RuleState rule_state(const pugi::xml_node& rule, LocalTime now) {
   const pugi::xml_node expression = dates.first().node();
   if (const pugi::xml_node spec = expression.child("date_spec")) {
     return scheduler::matches_date_spec(spec, now) ? RuleState::in_effect
-                                                   : RuleState::not_in_effect;
+                                                   : state_by_years(spec, now);
   }
   const auto start = scheduler::parse_date(expression.attribute("start").value(), now);
   auto end = scheduler::parse_date(expression.attribute("end").value(), now);

@@ -4,15 +4,9 @@
 #include "core/report/status/crm_codes.h"
 
 namespace mainstay::report {
-namespace {
 
-/// Of the form of the result, not of the program: what Pacemaker 2.1.5 says.
-constexpr const char* kApiVersion = "2.25";
-
-}  // namespace
-
-void begin_result(XmlLines& xml, const std::string& request) {
-  xml.open("pacemaker-result", {{"api-version", kApiVersion}, {"request", request}});
+void begin_result(XmlLines& xml, const std::string& request, const char* api_version) {
+  xml.open("pacemaker-result", {{"api-version", api_version}, {"request", request}});
 }
 
 void end_result(XmlLines& xml, int status, const std::vector<std::string>& errors) {

@@ -4,6 +4,7 @@
 
 #include <string>
 
+#include "core/report/status/crm_result.h"
 #include "core/report/status/mon_sections.h"
 #include "core/report/status/status_view.h"
 
@@ -17,6 +18,7 @@ struct MonOptions {
   bool brief = false;     ///< text: how many resources of a kind are active
   bool timing = false;    ///< text: of operations, when and how long
   Selection only{};
+  const char* api_version = kDefaultApiVersion;  ///< XML
 };
 
 /// What the names mean, which may be those of tags; an unknown one stands for nothing.

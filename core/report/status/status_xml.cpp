@@ -62,6 +62,14 @@ std::string name_of(const Resource& resource) {
                                                                          : resource.base;
 }
 
+/// The attribute is optional, and the schema of Pacemaker 2.1.5 does not have it.
+XmlLines::Attributes with_maintenance(const Resource& resource, XmlLines::Attributes attributes) {
+  if (resource.maintenance) {
+    attributes.emplace_back("maintenance", "true");
+  }
+  return attributes;
+}
+
 void ResourceXml::add_primitive(int index) {
   const Resource& r = state_.resource(index);
   const std::string pending = printer_.pending_text(r);
@@ -86,7 +94,7 @@ void ResourceXml::add_primitive(int index) {
   if (r.lock_node >= 0) {
     attributes.emplace_back("locked_to", node_at(state_, r.lock_node).name);
   }
-  xml_.open("resource", attributes);
+  xml_.open("resource", with_maintenance(r, attributes));
   for (const int n : r.running_on) {
     const NodeState& node = node_at(state_, n);
     xml_.add("node", {{"name", node.name}, {"id", node.id}, {"cached", yes_no(node.online)}});
@@ -96,10 +104,10 @@ void ResourceXml::add_primitive(int index) {
 
 void ResourceXml::add_group(int index) {
   const Resource& r = state_.resource(index);
-  xml_.open("group", {{"id", r.id},
-                      {"number_resources", std::to_string(r.children.size())},
-                      {"managed", yes_no(r.managed)},
-                      {"disabled", yes_no(is_disabled(r))}});
+  xml_.open("group", with_maintenance(r, {{"id", r.id},
+                                          {"number_resources", std::to_string(r.children.size())},
+                                          {"managed", yes_no(r.managed)},
+                                          {"disabled", yes_no(is_disabled(r))}}));
   for (const int child : r.children) {
     add(child);
   }
@@ -122,7 +130,7 @@ void ResourceXml::add_clone(int index) {
   if (!target.empty()) {
     attributes.emplace_back("target_role", target);
   }
-  xml_.open("clone", attributes);
+  xml_.open("clone", with_maintenance(r, attributes));
   for (const int child : r.children) {
     add(child);
   }
