@@ -50,7 +50,7 @@ set_tests_properties(lab_upgrade lab_first_cluster PROPERTIES COST 200)
 set_tests_properties(lab_upgrade PROPERTIES TIMEOUT 1800)
 
 # These download packages into the same directory.
-set_tests_properties(night_clients night_corosync_settings night_drbd night_haproxy night_manual night_sbd night_take_over night_script_events
+set_tests_properties(night_automation night_clients night_corosync_settings night_drbd night_haproxy night_manual night_sbd night_take_over night_script_events
   night_partial_agents night_replication_pgsql night_replication_mariadb night_replication_redis PROPERTIES RESOURCE_LOCK packages)
 
 # These are long, and they need both processor cores or depend on timing.
@@ -59,3 +59,13 @@ set_tests_properties(night_fast_failover night_nfs night_shell_agents night_scri
   night_generated_parity_2 night_generated_parity_3
   night_storage_drbd night_storage_nfs night_storage_scsi night_storage_sbd night_storage_watchdog night_storage_gfs2
   PROPERTIES RUN_SERIAL ON TIMEOUT 7200)
+
+# Debian 13 has Pacemaker 3.0, pcs 0.12 and crmsh 5. The later tests use the packages that ./test has built there.
+set(in_debian13 ${CMAKE_CURRENT_SOURCE_DIR}/in-debian13)
+add_test(NAME night_debian13_demo COMMAND ${in_debian13} ./demo)
+add_test(NAME night_debian13_test COMMAND ${in_debian13} ./test)
+add_test(NAME night_debian13_clients
+  COMMAND ${in_debian13} ctest --test-dir build/release --output-on-failure -R "^night_(automation|clients|take_over)$")
+set_tests_properties(night_debian13_demo night_debian13_test night_debian13_clients
+  PROPERTIES LABELS "night;hosts" RUN_SERIAL ON TIMEOUT 7200 SKIP_RETURN_CODE 77)
+set_tests_properties(night_debian13_clients PROPERTIES DEPENDS night_debian13_test)
