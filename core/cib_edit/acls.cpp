@@ -31,8 +31,8 @@ Status append_permissions(const cib::Document& cib, pugi::xml_node role, const s
   }
   FreshIds ids(cib);
   for (auto word = args.begin(); word != args.end(); word += 3) {
-    const std::string& kind = word[0];
-    const std::string& scope = word[1];
+    const std::string kind = lower_case(word[0]);
+    const std::string scope = lower_case(word[1]);
     if (!cib::is_one_of(kind, {"read", "write", "deny"}) ||
         !cib::is_one_of(scope, {"xpath", "id"})) {
       return fail(

@@ -114,6 +114,13 @@ class BundleWriter {
 
   /// `changes`: maps are added and removed by a word of their own.
   Status write(const std::vector<Part>& parts, bool changes) {
+    for (const Part& part : parts) {  // A generated ID must not be one that a later map specifies.
+      for (const std::string& word : part.args) {
+        if (word.starts_with("id=")) {
+          ids_.next(word.substr(3));
+        }
+      }
+    }
     for (const Part& part : parts) {
       if (Status written = write(part, changes); !written) {
         return written;

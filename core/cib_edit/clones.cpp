@@ -6,9 +6,10 @@
 
 #include <pugixml.hpp>
 
+#include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/option_check.h"
-#include "core/cib_edit/resource_sets.h"
+#include "core/cib_edit/tags.h"
 
 namespace mainstay::cib_edit {
 namespace {
@@ -96,14 +97,17 @@ Result<CloneArguments> parse_clone(const Words& words, bool promotable) {
     arguments.clone_id = rest[0];
     rest.erase(rest.begin());
   }
-  if (!rest.empty() && rest[0] == "meta") {
-    rest.erase(rest.begin());
-  }
+  std::erase(rest, "meta");
   auto options = parse_options(rest);
   if (!options) {
     return options.error();
   }
   arguments.meta = std::move(*options);
+  if (const auto given = arguments.meta.find("promotable");
+      promotable && given != arguments.meta.end() && cib::parse_boolean(given->second) != true) {
+    return fail(Errc::invalid_input,
+                "you cannot specify both promotable option and promotable keyword");
+  }
   for (const auto& [older, name] : {std::pair("master-max", "promoted-max"),
                                     std::pair("master-node-max", "promoted-node-max")}) {
     if (auto said = arguments.meta.extract(older)) {
@@ -158,7 +162,7 @@ Result<CibChange> unclone(const cib::Document& cib, const std::string& id) {
     return fail(Errc::invalid_input, "'" + id + "' is not a clone resource");
   }
   CibChange change;
-  release_constraints(change, cib, {id_of(clone)});
+  release_references(change, cib, {id_of(clone)});
   remove_element(change.edits, clone);
   for (const pugi::xml_node child : clone.children()) {
     if (is_resource(child)) {

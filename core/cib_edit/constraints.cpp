@@ -190,6 +190,13 @@ Result<CibChange> add_order(const cib::Document& cib, const Strings& args, bool 
   if (!change.warnings.empty() && !force) {
     return fail(Errc::conflict, join(change.warnings, "\nError: ") + ", use --force to override");
   }
+  if (const pugi::xml_node group = find_resource(cib, pair->left.id).parent();
+      change.warnings.empty() && group.name() == std::string_view("group") &&
+      group == find_resource(cib, pair->right.id).parent()) {
+    change.warnings.push_back(formatted(
+        "'{}' and '{}' are members of the group '{}', which already determines their order",
+        pair->left.id, pair->right.id, id_of(group)));
+  }
   change.messages.push_back("Adding " + pair->left.id + " " + pair->right.id + " (" + strength +
                             ": " + (given.empty() ? "Mandatory" : given) +
                             ") (Options: " + reported + ")");

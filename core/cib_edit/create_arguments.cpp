@@ -53,6 +53,14 @@ Status read_into(Options& target, const Words& words) {
   return Done{};
 }
 
+Status read_clone_meta(CreateArguments& arguments, const Words& words) {
+  Status read = read_into(arguments.clone_meta, words);
+  return read && arguments.promotable && arguments.clone_meta.contains("promotable")
+             ? fail(Errc::invalid_input,
+                    "you cannot specify both promotable option and promotable keyword")
+             : read;
+}
+
 Status read_clone(CreateArguments& arguments, Words words, bool promotable) {
   arguments.clone = true;
   arguments.promotable = promotable;
@@ -60,14 +68,37 @@ Status read_clone(CreateArguments& arguments, Words words, bool promotable) {
     arguments.clone_id = words[0];
     words.erase(words.begin());
   }
-  Status read = read_into(arguments.clone_meta, words);
-  return read && promotable && arguments.clone_meta.contains("promotable")
-             ? fail(Errc::invalid_input,
-                    "you cannot specify both promotable option and promotable keyword")
-             : read;
+  return read_clone_meta(arguments, words);
 }
 
-Status read_part(CreateArguments& arguments, const std::string& keyword, const Words& words) {
+/// "GROUP [before|after RESOURCE]".
+Status read_group(CreateArguments& arguments, const Words& words) {
+  const bool has_place = words.size() == 3 && (words[1] == "before" || words[1] == "after");
+  if (!arguments.group.empty() || (words.size() != 1 && !has_place)) {
+    return fail(Errc::invalid_input,
+                "'group' requires one group ID, optionally followed by 'before' or 'after' and a "
+                "resource ID");
+  }
+  arguments.group = words[0];
+  if (has_place) {
+    (words[1] == "before" ? arguments.before : arguments.after) = words[2];
+  }
+  return Done{};
+}
+
+Status read_part(CreateArguments& arguments, const std::string& keyword, const Words& words,
+                 bool future) {
+  const bool is_placed = arguments.clone || !arguments.group.empty() || !arguments.bundle.empty();
+  if (future && is_placed && !(arguments.clone && keyword == "meta")) {
+    return fail(Errc::invalid_input,
+                "'" + keyword + "' cannot follow 'clone', 'promotable', 'group' or 'bundle'");
+  }
+  if (future && is_placed) {
+    return read_clone_meta(arguments, words);
+  }
+  if (keyword == "group") {
+    return read_group(arguments, words);
+  }
   if (keyword.empty()) {
     return read_into(arguments.parameters, words);
   }
@@ -89,7 +120,7 @@ Status read_part(CreateArguments& arguments, const std::string& keyword, const W
 
 }  // namespace
 
-Result<CreateArguments> parse_create(const Words& words) {
+Result<CreateArguments> parse_create(const Words& words, bool future) {
   if (words.size() < 2) {
     return fail(Errc::invalid_input,
                 "'resource create' requires a resource ID and an agent. Usage: resource create ID "
@@ -100,8 +131,10 @@ Result<CreateArguments> parse_create(const Words& words) {
   arguments.agent = words[1];
   std::string keyword;
   for (auto word = words.begin() + 2;;) {
-    const auto end = std::find_if(word, words.end(), is_keyword);
-    const auto status = read_part(arguments, keyword, Words(word, end));
+    const auto end = std::find_if(word, words.end(), [future](const std::string& each) {
+      return is_keyword(each) || (future && each == "group");
+    });
+    const auto status = read_part(arguments, keyword, Words(word, end), future);
     if (!status) {
       return status.error();
     }

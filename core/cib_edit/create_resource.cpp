@@ -336,8 +336,40 @@ Result<cib::Edit> creation(const cib::Document& cib, const CreateArguments& argu
 
 }  // namespace
 
-Words parameter_complaints(const agent::AgentInfo& metadata, const Options& parameters,
-                           bool complete) {
+model::AgentName agent_of(const pugi::xml_node& primitive) {
+  return {primitive.attribute("class").value(), primitive.attribute("provider").value(),
+          primitive.attribute("type").value()};
+}
+
+/// Agents mark parameters as unique that are unique only in combination, such as a host and a port.
+Words repeated_unique_values(const cib::Document& cib, const std::string& id,
+                             const model::AgentName& agent, const agent::AgentInfo& metadata,
+                             const Options& parameters) {
+  Words names;
+  for (const agent::ParameterInfo& parameter : metadata.parameters) {
+    if (parameter.unique && parameters.contains(parameter.name)) {
+      names.push_back(parameter.name);
+    }
+  }
+  Words others;
+  for (const pugi::xml_node other : primitives_of(section(cib, "resources"))) {
+    const auto is_same = [&](const std::string& name) {
+      return nvpair_value(other, "instance_attributes", name) == parameters.at(name);
+    };
+    if (!names.empty() && id_of(other) != id && agent_of(other).text() == agent.text() &&
+        std::ranges::all_of(names, is_same)) {
+      others.push_back(id_of(other));
+    }
+  }
+  // A shared address has a warning of its own.
+  if (others.empty() || std::ranges::count(names, "ip") > 0) {
+    return {};
+  }
+  return {formatted("the agent '{}' requires a unique value of {}, but {} has the same value",
+                    agent.text(), quoted_list(names), quoted_list(others))};
+}
+
+Words missing_parameters(const agent::AgentInfo& metadata, const Options& parameters) {
   const auto is_given = [&](const std::string& name) {
     const auto found = parameters.find(name);
     return found != parameters.end() && !found->second.empty();
@@ -350,13 +382,21 @@ Words parameter_complaints(const agent::AgentInfo& metadata, const Options& para
                          return older.replaced_with == wanted.name && is_given(older.name);
                        });
   };
-  Words known;
   Words missing;
   for (const agent::ParameterInfo& parameter : metadata.parameters) {
-    known.push_back(parameter.name);
-    if (complete && parameter.required && !parameter.deprecated && !has_value(parameter)) {
+    if (parameter.required && !parameter.deprecated && !has_value(parameter)) {
       missing.push_back(parameter.name);
     }
+  }
+  return missing;
+}
+
+Words parameter_complaints(const agent::AgentInfo& metadata, const Options& parameters,
+                           bool complete) {
+  const Words missing = complete ? missing_parameters(metadata, parameters) : Words();
+  Words known;
+  for (const agent::ParameterInfo& parameter : metadata.parameters) {
+    known.push_back(parameter.name);
   }
   std::sort(known.begin(), known.end());
   Words unknown;
@@ -401,6 +441,9 @@ Result<CibChange> create_resource(const cib::Document& cib, const CreateArgument
                                            ", use --force to override");
     }
     change.warnings = findings;
+    const Words repeated =
+        repeated_unique_values(cib, arguments.id, agent, *metadata, arguments.parameters);
+    change.warnings.insert(change.warnings.end(), repeated.begin(), repeated.end());
   }
   for (const Options* meta : {&arguments.meta, &arguments.clone_meta}) {
     const Words doubts = doubts_about(cib::OptionOwner::resource, *meta);

@@ -11,6 +11,10 @@
 #include "core/cib_edit/operations.h"
 #include "core/model/agent_name.h"
 
+namespace pugi {
+class xml_node;
+}
+
 namespace mainstay::cib_edit {
 
 struct CreateArguments {
@@ -33,8 +37,9 @@ struct CreateArguments {
 };
 
 /// The words after "create": ID AGENT [k=v…] [op NAME k=v…]… [meta k=v…] [clone [ID] k=v… | bundle
-/// ID].
-Result<CreateArguments> parse_create(const Words& words);
+/// ID]. With `future`, as with pcs's --future, "group ID [before|after ID]" is accepted, and a
+/// "meta" after "clone" belongs to the clone.
+Result<CreateArguments> parse_create(const Words& words, bool future = false);
 
 /// `metadata` is nothing when the agent could not be described and --force was given.
 Result<CibChange> create_resource(const cib::Document& cib, const CreateArguments& arguments,
@@ -44,5 +49,15 @@ Result<CibChange> create_resource(const cib::Document& cib, const CreateArgument
 /// Unknown and missing parameters: one message for each kind, as pcs words them.
 Words parameter_complaints(const agent::AgentInfo& metadata, const Options& parameters,
                            bool complete);
+/// Required parameters that have no value under their current name or an older one.
+Words missing_parameters(const agent::AgentInfo& metadata, const Options& parameters);
+
+/// A warning if another resource of the agent has the same values for all unique parameters in
+/// `parameters` as the resource `id`.
+Words repeated_unique_values(const cib::Document& cib, const std::string& id,
+                             const model::AgentName& agent, const agent::AgentInfo& metadata,
+                             const Options& parameters);
+
+model::AgentName agent_of(const pugi::xml_node& primitive);
 
 }  // namespace mainstay::cib_edit

@@ -8,6 +8,8 @@
 
 #include <pugixml.hpp>
 
+#include "core/cib/duration.h"
+#include "core/cib/query.h"
 #include "core/cib_edit/cib_index.h"
 
 namespace mainstay::cib_edit {
@@ -93,7 +95,7 @@ struct Chosen {
 
 /// "[target TARGET] [stonith DEVICE…]". Without these words, as older releases had it, a word alone
 /// may be either, and several are a target and its devices, or devices.
-Result<std::vector<Chosen>> chosen_levels(const Strings& args) {
+Result<std::vector<Chosen>> chosen_levels(Strings args) {
   if (args.empty()) {
     return std::vector<Chosen>{{}};
   }
@@ -107,6 +109,9 @@ Result<std::vector<Chosen>> chosen_levels(const Strings& args) {
         {{}, device_list(args)}};
   }
   Chosen chosen;
+  if (args[0] == "stonith") {  // The keywords may come in either order.
+    std::rotate(args.begin(), std::find(args.begin(), args.end(), "target"), args.end());
+  }
   const auto devices = std::find(args.begin(), args.end(), "stonith");
   if (args[0] == "target") {
     const auto target = target_of(args.size() > 1 ? args[1] : "");
@@ -184,7 +189,19 @@ agent::AgentInfo as_device(agent::AgentInfo info) {
   return info;
 }
 
-Result<CibChange> add_fencing_level(const cib::Document& cib, const Strings& args, bool force) {
+Result<CibChange> add_fencing_level(const cib::Document& cib, const Strings& typed, bool force) {
+  Strings args = typed;
+  std::string id;
+  if (!args.empty() && args.back().starts_with("id=")) {
+    id = args.back().substr(3);
+    args.pop_back();
+    if (const Status usable = check_id(id, "fencing level ID"); !usable) {
+      return usable.error();
+    }
+    if (find_by_id(cib, id)) {
+      return fail(Errc::already_exists, "'" + id + "' already exists");
+    }
+  }
   if (args.size() < 3) {
     return fail(Errc::invalid_input,
                 "a fencing level requires a level number, a target and at least one fence device");
@@ -222,7 +239,7 @@ Result<CibChange> add_fencing_level(const cib::Document& cib, const Strings& arg
   pugi::xml_node topology = scratch.append_child("fencing-topology");
   pugi::xml_node added = topology.append_child("fencing-level");
   added.append_attribute("id") =
-      free_id(cib, formatted("fl-{}-{}", as_id(target->name), *level)).c_str();
+      free_id(cib, id.empty() ? formatted("fl-{}-{}", as_id(target->name), *level) : id).c_str();
   added.append_attribute("index") = *level;
   for (const auto& [name, value] : target->attributes) {
     added.append_attribute(name.c_str()) = value.c_str();
@@ -336,6 +353,30 @@ bool is_in_fencing_level(const cib::Document& cib, const std::string& device) {
   CibChange without;
   release_fencing_levels(without, cib, {device});
   return !without.edits.empty();
+}
+
+Strings loss_of_fencing(const cib::Document& cib, const Strings& resources) {
+  bool loses_one = false;
+  for (const std::string& id : device_ids(cib)) {
+    bool is_named = false;
+    bool is_disabled = false;
+    for (pugi::xml_node each = find_resource(cib, id); is_resource(each); each = each.parent()) {
+      is_named = is_named || std::ranges::count(resources, id_of(each)) > 0;
+      is_disabled = is_disabled ||
+                    lower_case(nvpair_value(each, "meta_attributes", "target-role")) == "stopped";
+    }
+    if (!is_named && !is_disabled) {
+      return {};
+    }
+    loses_one = loses_one || !is_disabled;
+  }
+  const auto watchdog = cib::parse_duration(cib::cluster_option(cib, "fencing-watchdog-timeout"));
+  if (!loses_one || watchdog != Duration(0) || !cib::is_fencing_enabled(cib)) {
+    return {};
+  }
+  return {
+      "no enabled fence device remains, so the cluster cannot recover from a node failure. Create "
+      "or enable a fence device"};
 }
 
 Strings device_ids(const cib::Document& cib) {

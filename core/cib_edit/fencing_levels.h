@@ -11,7 +11,7 @@ namespace mainstay::cib_edit {
 agent::AgentInfo as_device(agent::AgentInfo info);
 
 /// LEVEL TARGET DEVICE…; a target is [node%]NODE, regexp%PATTERN or attrib%NAME=VALUE.
-Result<CibChange> add_fencing_level(const cib::Document& cib, const Strings& args, bool force);
+Result<CibChange> add_fencing_level(const cib::Document& cib, const Strings& typed, bool force);
 /// LEVEL [target TARGET] [stonith DEVICE…].
 Result<CibChange> remove_fencing_level(const cib::Document& cib, const Strings& args);
 /// [target TARGET] [stonith DEVICE…]; without them, every level.
@@ -29,5 +29,9 @@ bool is_in_fencing_level(const cib::Document& cib, const std::string& device);
 
 /// Ids of all devices, in the CIB's order.
 Strings device_ids(const cib::Document& cib);
+
+/// A warning if fencing is enabled and `resources` include the last enabled fence device, unless
+/// the cluster uses watchdog fencing.
+Strings loss_of_fencing(const cib::Document& cib, const Strings& resources);
 
 }  // namespace mainstay::cib_edit

@@ -164,6 +164,15 @@ Result<CibChange> remove_from_group(const cib::Document& cib, const std::string&
     }
   }
   const auto members = existing.children("primitive");
+  const bool leaves_none =
+      leaving.size() == static_cast<std::size_t>(std::distance(members.begin(), members.end()));
+  const bool stays_cloned = leaves_none && is_resource(existing.parent());
+  if (stays_cloned && leaving.size() > 1) {
+    return fail(Errc::conflict,
+                formatted("cannot remove all resources from the group '{0}': it is cloned. Run "
+                          "'mainstay resource unclone {0}' first",
+                          group));
+  }
   CibChange change;
   for (const std::string& id : leaving) {
     const pugi::xml_node member = existing.find_child_by_attribute("primitive", "id", id.c_str());
@@ -173,22 +182,12 @@ Result<CibChange> remove_from_group(const cib::Document& cib, const std::string&
     }
     remove_element(change.edits, member);
     cib::Edit edit;
-    edit.path = "/cib/configuration/resources";
+    edit.path = stays_cloned ? path_of(existing.parent()) : "/cib/configuration/resources";
     edit.xml = xml_text(member);
     change.edits.push_back(edit);
   }
-  if (leaving.size() == static_cast<std::size_t>(std::distance(members.begin(), members.end()))) {
-    for (const pugi::xml_node constraint : constraints_on(cib, {group})) {
-      change.messages.push_back("Removing Constraint - " + id_of(constraint));
-      remove_element(change.edits, constraint);
-    }
-    for (const pugi::xml_node tag : tags_of(cib, group)) {
-      const bool is_last = tag.first_child() == tag.last_child();
-      cib::Edit edit;
-      edit.kind = cib::Edit::Kind::remove;
-      edit.path = path_of(tag) + (is_last ? "" : "/obj_ref[@id='" + group + "']");
-      change.edits.push_back(edit);
-    }
+  if (leaves_none) {
+    release_references(change, cib, {group});
     remove_element(change.edits, existing);
   }
   return change;

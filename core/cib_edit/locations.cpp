@@ -69,8 +69,9 @@ Status check_discovery(const std::string& value) {
                                              "', allowed values are: always, exclusive, never");
 }
 
+/// A CIB without nodes is a file that no cluster has used yet.
 Status check_node(const cib::Document& cib, const std::string& node, bool force) {
-  return force || find_node(cib, node)
+  return force || find_node(cib, node) || node_names(cib).empty()
              ? Status(Done{})
              : fail(Errc::not_found, no_such_node(node).context + ", use --force to override");
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/cib_edit/nodes.h"
 
+#include <algorithm>
 #include <string_view>
 
 #include <pugixml.hpp>
@@ -57,7 +58,58 @@ Strings unmanaged_on(const cib::Document& cib, const std::string& name, LocalTim
   return ids;
 }
 
+/// "a,b c" or "a:1;b:2,3". In a map, only the names before a ':' or '=' are nodes.
+std::string renamed_in_list(const std::string& list, bool is_map, const std::string& before,
+                            const std::string& after) {
+  std::string renamed;
+  for (std::size_t begin = 0; begin < list.size();) {
+    const std::size_t end = std::min(list.find_first_of(" \t,;:=", begin), list.size());
+    const std::string word = list.substr(begin, end - begin);
+    const std::string separator = list.substr(end, 1);
+    const bool is_node = !is_map || separator == ":" || separator == "=";
+    renamed += (is_node && word == before ? after : word) + separator;
+    begin = end + 1;
+  }
+  return renamed;
+}
+
 }  // namespace
+
+CibChange rename_node_references(const cib::Document& cib, const std::string& before,
+                                 const std::string& after) {
+  CibChange change;
+  const auto rename = [&](const char* query, const char* attribute, bool is_map) {
+    for (const pugi::xpath_node& found : cib.root().child("configuration").select_nodes(query)) {
+      const std::string value = found.node().attribute(attribute).value();
+      const std::string renamed = renamed_in_list(value, is_map, before, after);
+      if (renamed != value) {
+        change.edits.push_back({.kind = cib::Edit::Kind::set_attributes,
+                                .path = path_of(found.node()),
+                                .attributes = {{attribute, renamed}}});
+        change.messages.push_back(
+            formatted("Updated '{}': {}={}", id_of(found.node()), attribute, renamed));
+      }
+    }
+  };
+  rename("constraints/rsc_location", "node", false);
+  rename(".//expression[@attribute='#uname']", "value", false);
+  rename("fencing-topology/fencing-level", "target", false);
+  rename(".//primitive[@class='stonith']//nvpair[@name='pcmk_host_list']", "value", false);
+  rename(".//primitive[@class='stonith']//nvpair[@name='pcmk_host_map' or @name='pcmk_delay_base']",
+         "value", true);
+  if (change.edits.empty()) {
+    change.messages.emplace_back("No CIB configuration changes needed for node rename");
+  }
+  for (const pugi::xpath_node& found :
+       cib.root()
+           .child("configuration")
+           .select_nodes(
+               "fencing-topology/fencing-level[@target-pattern] | acls//acl_permission[@xpath]")) {
+    change.warnings.push_back(
+        formatted("'{}' has a pattern that may match the old name. Check it", id_of(found.node())));
+  }
+  return change;
+}
 
 CibChange forget_node(const cib::Document& cib, const std::string& name) {
   CibChange change;

@@ -25,4 +25,9 @@ Result<CibChange> add_guest_node(const cib::Document& cib, const Strings& args);
 /// By its name, address or resource.
 Result<CibChange> remove_guest_node(const cib::Document& cib, const std::string& which);
 
+/// Replaces a node's name in location constraints, rules on #uname, fencing levels and the
+/// parameters of fence devices. Warns of the references that it cannot update.
+CibChange rename_node_references(const cib::Document& cib, const std::string& before,
+                                 const std::string& after);
+
 }  // namespace mainstay::cib_edit

@@ -63,14 +63,14 @@ Result<Set> read_set(const cib::Document& cib, const Strings& args, bool force) 
 /// Of a whole constraint.
 Status check_set_options(std::string_view tag, const Options& options) {
   const std::string known = tag == "rsc_order"        ? "'id', 'kind', 'symmetrical'"
-                            : tag == "rsc_colocation" ? "'id', 'score'"
+                            : tag == "rsc_colocation" ? "'id', 'influence', 'score'"
                                                       : "'id', 'loss-policy', 'ticket'";
   for (const auto& [name, value] : options) {
     if (known.find("'" + name + "'") == std::string::npos) {
       return unknown_option(name, known);
     }
     if ((name == "kind" && !fits(ValueKind::order_kind, value)) ||
-        (name == "symmetrical" && !fits(ValueKind::boolean, value)) ||
+        (cib::is_one_of(name, {"symmetrical", "influence"}) && !fits(ValueKind::boolean, value)) ||
         (name == "loss-policy" && !cib::is_one_of(value, {"fence", "stop", "freeze", "demote"}))) {
       return fail(Errc::invalid_input, formatted("'{}' is not a valid {} value", value, name));
     }

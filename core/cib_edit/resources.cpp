@@ -7,12 +7,11 @@
 #include <pugixml.hpp>
 
 #include "core/base/format.h"
-#include "core/cib_edit/acls.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/fencing_levels.h"
 #include "core/cib_edit/new_problems.h"
 #include "core/cib_edit/option_check.h"
-#include "core/cib_edit/resource_sets.h"
+#include "core/cib_edit/tags.h"
 
 namespace mainstay::cib_edit {
 namespace {
@@ -144,10 +143,17 @@ Result<CibChange> update_resource(const cib::Document& cib, const CreateArgument
   std::erase_if(given, [](const auto& pair) { return pair.second.empty(); });
   if (metadata) {
     Strings findings = parameter_complaints(*metadata, given, false);
+    Options values;
     for (const agent::ParameterInfo& parameter : metadata->parameters) {
-      const auto emptied = arguments.parameters.find(parameter.name);
-      if (parameter.required && emptied != arguments.parameters.end() && emptied->second.empty()) {
-        findings.push_back("required resource option '" + parameter.name + "' is missing");
+      values[parameter.name] = nvpair_value(primitive, "instance_attributes", parameter.name);
+    }
+    const Strings missing_before = missing_parameters(*metadata, values);
+    for (const auto& [name, value] : arguments.parameters) {
+      values[name] = value;
+    }
+    for (const std::string& name : missing_parameters(*metadata, values)) {
+      if (std::ranges::count(missing_before, name) == 0) {
+        findings.push_back("required resource option '" + name + "' is missing");
       }
     }
     if (!findings.empty() && !arguments.force) {
@@ -155,6 +161,9 @@ Result<CibChange> update_resource(const cib::Document& cib, const CreateArgument
                                            ", use --force to override");
     }
     change.warnings = findings;
+    const Strings repeated =
+        repeated_unique_values(cib, arguments.id, agent_of(primitive), *metadata, given);
+    change.warnings.insert(change.warnings.end(), repeated.begin(), repeated.end());
   }
   const Strings doubts = doubts_about(cib::OptionOwner::resource, arguments.meta);
   change.warnings.insert(change.warnings.end(), doubts.begin(), doubts.end());
@@ -221,10 +230,13 @@ Result<CibChange> disable_resources(const cib::Document& cib, const Strings& ids
     return resources.error();
   }
   CibChange change;
+  Strings disabled;
   for (const pugi::xml_node resource : *resources) {
     set_first_meta(change, cib, resource, "target-role", "Stopped");
     change.expected.push_back({id_of(resource), Expectation::Kind::stopped});
+    disabled.push_back(id_of(resource));
   }
+  change.warnings = loss_of_fencing(cib, disabled);
   return change;
 }
 
@@ -286,26 +298,39 @@ Result<CibChange> delete_resource(const cib::Document& cib, const std::string& i
     }
     resource = parent;
   }
-  const Strings leaving = ids_below(resource);
-  for (const pugi::xml_node tag : section(cib, "tags").children("tag")) {
-    for (const pugi::xml_node reference : tag.children("obj_ref")) {
-      if (std::find(leaving.begin(), leaving.end(), id_of(reference)) != leaving.end()) {
-        return fail(
-            Errc::conflict,
-            formatted("Unable to remove resource '{}' because it is referenced in the tag: '{}'. "
-                      "Remove it from the tag first: mainstay tag update {} remove {}",
-                      id_of(reference), id_of(tag), id_of(tag), id_of(reference)));
-      }
-    }
-  }
   CibChange change;
-  release_constraints(change, cib, leaving);
-  release_fencing_levels(change, cib, leaving);
-  release_acl_permissions(change, cib, leaving);
+  release_references(change, cib, ids_below(resource));
   change.messages.push_back(id_of(resource) == id ? "Deleting Resource - " + id
                                                   : "Deleting Resource (and " +
                                                         std::string(resource.name()) + ") - " + id);
   remove_element(change.edits, resource);
+  return change;
+}
+
+Result<CibChange> delete_resources(const cib::Document& cib, const Strings& ids) {
+  for (const std::string& id : ids) {
+    if (!find_resource(cib, id)) {
+      return delete_resource(cib, id);
+    }
+  }
+  CibChange change;
+  change.warnings = loss_of_fencing(cib, ids);
+  std::optional<cib::Document> rest;  // what the earlier deletions have left
+  for (const std::string& id : ids) {
+    const auto one = delete_resource(rest ? *rest : cib, id);
+    if (!one) {
+      continue;  // An earlier deletion included it.
+    }
+    change.edits.insert(change.edits.end(), one->edits.begin(), one->edits.end());
+    change.messages.insert(change.messages.end(), one->messages.begin(), one->messages.end());
+    if (&id == &ids.back()) {
+      break;
+    }
+    if (const Status applied = (rest ? *rest : rest.emplace(cib)).apply(one->edits, {}, {});
+        !applied) {
+      return applied.error();
+    }
+  }
   return change;
 }
 

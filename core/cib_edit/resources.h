@@ -22,8 +22,9 @@ Result<CibChange> disable_resources(const cib::Document& cib, const Strings& ids
 Result<CibChange> manage_resources(const cib::Document& cib, const Strings& ids, bool monitors);
 Result<CibChange> unmanage_resources(const cib::Document& cib, const Strings& ids, bool monitors);
 
-/// The element, what is left empty around it, and what constraints say of it. Not one that has a
-/// tag.
+/// The element, what is left empty around it, and all references to them.
 Result<CibChange> delete_resource(const cib::Document& cib, const std::string& id);
+/// All of them in one change. Errors: Errc::not_found if one does not exist.
+Result<CibChange> delete_resources(const cib::Document& cib, const Strings& ids);
 
 }  // namespace mainstay::cib_edit

@@ -7,6 +7,7 @@
 #include <pugixml.hpp>
 
 #include "core/base/format.h"
+#include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/option_check.h"
 
@@ -59,6 +60,32 @@ Result<CibChange> unset_properties(const cib::Document& cib, const Strings& name
     return CibChange{};
   }
   return set_properties(cib, values, true);
+}
+
+Result<std::string> description_of(const cib::Document& cib, const std::string& id) {
+  const pugi::xml_node element = find_by_id(cib, id);
+  if (id.empty() || !element) {
+    return fail(Errc::not_found, "'" + id + "' does not exist");
+  }
+  if (!is_resource(element) && !cib::is_one_of(element.name(), {"acl_permission", "acl_role",
+                                                                "alert", "node", "recipient"})) {
+    return fail(Errc::invalid_input,
+                formatted("'{}' is a {}, which cannot have a description", id, element.name()));
+  }
+  return std::string(element.attribute("description").value());
+}
+
+Result<CibChange> set_description(const cib::Document& cib, const std::string& id,
+                                  const std::string& text) {
+  if (const auto present = description_of(cib, id); !present) {
+    return present.error();
+  }
+  CibChange change;
+  change.edits.push_back(
+      {.kind = text.empty() ? cib::Edit::Kind::unset_attributes : cib::Edit::Kind::set_attributes,
+       .path = path_of(find_by_id(cib, id)),
+       .attributes = {{"description", text}}});
+  return change;
 }
 
 Result<CibChange> set_node_attribute(const cib::Document& cib, const Strings& nodes,

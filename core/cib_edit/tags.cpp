@@ -5,7 +5,10 @@
 
 #include <pugixml.hpp>
 
+#include "core/cib_edit/acls.h"
 #include "core/cib_edit/cib_index.h"
+#include "core/cib_edit/fencing_levels.h"
+#include "core/cib_edit/resource_sets.h"
 
 namespace mainstay::cib_edit {
 namespace {
@@ -154,6 +157,31 @@ std::vector<pugi::xml_node> tags_of(const cib::Document& cib, const std::string&
     }
   }
   return found;
+}
+
+void release_references(CibChange& change, const cib::Document& cib, Strings resources) {
+  const auto leaves = [&resources](const pugi::xml_node& reference) {
+    return std::ranges::count(resources, id_of(reference)) > 0;
+  };
+  for (const pugi::xml_node tag : section(cib, "tags").children("tag")) {
+    const auto references = tag.children("obj_ref");
+    if (tag.child("obj_ref") && std::all_of(references.begin(), references.end(), leaves)) {
+      change.messages.push_back("Removing tag " + id_of(tag));
+      remove_element(change.edits, tag);
+      resources.push_back(id_of(tag));
+      continue;
+    }
+    for (const pugi::xml_node reference : references) {
+      if (leaves(reference)) {
+        change.messages.push_back("Removing " + id_of(reference) + " from tag " + id_of(tag));
+        change.edits.push_back({.kind = cib::Edit::Kind::remove,
+                                .path = path_of(tag) + "/obj_ref[@id='" + id_of(reference) + "']"});
+      }
+    }
+  }
+  release_constraints(change, cib, resources);
+  release_fencing_levels(change, cib, resources);
+  release_acl_permissions(change, cib, resources);
 }
 
 Result<CibChange> delete_tags(const cib::Document& cib, const Strings& ids) {

@@ -21,6 +21,10 @@ Result<CibChange> update_tag(const cib::Document& cib, const Strings& args,
 /// Not those that constraints name.
 Result<CibChange> delete_tags(const cib::Document& cib, const Strings& ids);
 
+/// Adds the edits that remove all references to resources that are about to be deleted: from tags,
+/// constraints, fencing levels and ACLs. A tag that becomes empty is deleted in the same way.
+void release_references(CibChange& change, const cib::Document& cib, Strings resources);
+
 /// Tags that a resource has.
 std::vector<pugi::xml_node> tags_of(const cib::Document& cib, const std::string& resource);
 

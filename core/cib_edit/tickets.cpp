@@ -17,6 +17,15 @@ Result<std::string> path_of_ticket(const std::string& ticket) {
 
 }  // namespace
 
+Strings ticket_names(const cib::Document& cib) {
+  Strings names;
+  for (const pugi::xml_node state :
+       cib.root().child("status").child("tickets").children("ticket_state")) {
+    names.push_back(id_of(state));
+  }
+  return names;
+}
+
 bool is_granted(const cib::Document& cib, const std::string& ticket) {
   const pugi::xml_node state = cib.root().child("status").child("tickets").find_child_by_attribute(
       "ticket_state", "id", ticket.c_str());

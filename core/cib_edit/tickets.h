@@ -6,6 +6,7 @@
 
 namespace mainstay::cib_edit {
 
+Strings ticket_names(const cib::Document& cib);
 bool is_granted(const cib::Document& cib, const std::string& ticket);
 
 /// Sets attributes ("granted", "standby", …) and removes those whose value is empty, all at once.

@@ -40,7 +40,7 @@ mainstay_library(cli
           crm/dlm_stonith.cpp crm/injections.cpp crm/iso8601.cpp crm/pacemaker_daemons.cpp crm/resource_agents.cpp crm/resource_changes.cpp
           crm/name_pattern.cpp crm/resource_attributes.cpp crm/resource_failure.cpp crm/option_lists.cpp crm/pacemaker_version.cpp
           crm/resource_queries.cpp crm/resource_text.cpp crm/simulation_xml.cpp crm/stonith_admin.cpp crm/tool.cpp
-          program.cpp ${CMAKE_CURRENT_BINARY_DIR}/agent_template.cpp
+          program.cpp commands/status_query.cpp ${CMAKE_CURRENT_BINARY_DIR}/agent_template.cpp
   DEPENDS mainstay_report mainstay_cib_store mainstay_corosync_conf mainstay_membership mainstay_executor mainstay_ocf_compat
           mainstay_api_transport)
 mainstay_embed_script(mainstay_cli nodes/orders.sh mainstay::cli orders_script)

@@ -17,6 +17,7 @@
 #include "core/cli/context/name_suggestion.h"
 #include "core/cli/context/planned.h"
 #include "core/cli/context/remote_session.h"
+#include "core/cli/nodes/secrets.h"
 
 namespace mainstay::cli {
 namespace {
@@ -174,7 +175,12 @@ int run(const Choice& choice) {
   if (choice.command->run.pure == nullptr) {
     return run_effectful(choice);
   }
-  const auto snapshot = choice.command->needs_cib ? invocation.cib().load() : Snapshot{.cib = {}};
+  auto snapshot = choice.command->needs_cib ? invocation.cib().load() : Snapshot{.cib = {}};
+  if (snapshot && invocation.has("show-secrets")) {
+    if (const Status revealed = reveal_secrets(snapshot->cib); !revealed) {
+      return print_error(revealed.error());
+    }
+  }
   // Words that make no sense are named first, whether or not there is a cluster.
   const auto answer =
       choice.command->run.pure(snapshot ? *snapshot : Snapshot{.cib = {}}, invocation);
@@ -237,7 +243,7 @@ int run_command_line(int argc, char** argv) {
     Strings command = stop->command;
     command.emplace_back("--help");
     print_error(formatted("{}\nRun 'mainstay {}' for usage.", stop->fault, join(command, " ")));
-    return kBadUsage;
+    return stop->command == Strings{"status", "query"} ? kFailed : kBadUsage;  // There, 2 is "no".
   }
   if (choice.command == nullptr) {
     return kBadUsage;

@@ -52,6 +52,14 @@ ConfSection* node_called(ConfSection& conf, const std::string& name) {
   return found == nodes.end() ? nullptr : *found;
 }
 
+Status check_new_name(const std::string& name) {
+  return !name.empty() && name.find_first_of("{}#: \t\r\n") == std::string::npos
+             ? Status(Done{})
+             : fail(Errc::invalid_input, "'" + name +
+                                             "' is not a valid name. Use a name without spaces, "
+                                             "braces, ':' and '#'");
+}
+
 Error no_nodelist() {
   return fail(
       Errc::unsupported,
@@ -345,6 +353,30 @@ Status add_node(ConfSection& conf, const std::string& name, const Strings& addre
   settle_two_node(conf);
   settle_consensus(conf);
   return Done{};
+}
+
+Status rename_node(ConfSection& conf, const std::string& before, const std::string& after) {
+  ConfSection* const node = node_called(conf, before);
+  if (node == nullptr) {
+    return fail(Errc::not_found, "Node '" + before + "' does not appear to exist in configuration");
+  }
+  if (node_called(conf, after) != nullptr) {
+    return fail(Errc::already_exists,
+                "Node name '" + after + "' is already used by existing nodes");
+  }
+  Status valid = check_new_name(after);
+  if (valid) {
+    node->set("name", after);
+  }
+  return valid;
+}
+
+Status rename_cluster(ConfSection& conf, const std::string& name) {
+  Status valid = check_new_name(name);
+  if (valid) {
+    conf.section("totem").set("cluster_name", name);
+  }
+  return valid;
 }
 
 Status remove_nodes(ConfSection& conf, const Strings& names) {

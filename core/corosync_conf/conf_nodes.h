@@ -15,6 +15,11 @@ Status add_node(ConfSection& conf, const std::string& name, const Strings& addre
 /// Errors: there is no such node, or would be none.
 Status remove_nodes(ConfSection& conf, const Strings& names);
 
+/// Its ID and addresses stay. Errors: there is no such node; the new name is invalid or taken.
+Status rename_node(ConfSection& conf, const std::string& before, const std::string& after);
+/// Errors: the name is invalid.
+Status rename_cluster(ConfSection& conf, const std::string& name);
+
 /// The links that nodes have addresses for, by their number, and the nodes' addresses there.
 std::vector<int> links_of(const ConfSection& conf);
 Options addresses_at(const ConfSection& conf, int link);

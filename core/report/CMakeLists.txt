@@ -12,5 +12,5 @@ mainstay_library(report
           config/node_references.cpp
           config/relations.cpp config/resource_commands.cpp config/resource_text.cpp config/rule_state.cpp config/section_commands.cpp
           config/section_text.cpp config/typed_words.cpp config/verify.cpp
-          journal/audit.cpp journal/events.cpp journal/journal.cpp
+          journal/audit.cpp journal/events.cpp journal/journal.cpp status/resource_query.cpp
   DEPENDS mainstay_cib_edit mainstay_fencing mainstay_scheduler PkgConfig::pugixml)

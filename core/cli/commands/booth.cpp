@@ -7,6 +7,7 @@
 #include <filesystem>
 
 #include "core/base/read_file.h"
+#include "core/base/write_file.h"
 #include "core/cib_edit/create_resource.h"
 #include "core/cib_edit/tickets.h"
 #include "core/cli/commands/commands.h"
@@ -23,12 +24,13 @@ constexpr std::size_t kBoothKeyBytes = 64;  // it takes no more
 /// The configuration that a command is about.
 struct Booth {
   std::string name;
+  std::string other_conf;  ///< given with --booth-conf
 
   std::string file() const { return name + ".conf"; }
   std::string path() const { return kBoothDirectory + file(); }
   std::string unit() const { return "booth@" + name; }
   Result<std::string> conf() const {
-    auto text = read_file(path(), kMaxBoothFile);
+    auto text = read_file(other_conf.empty() ? path() : other_conf, kMaxBoothFile);
     return text ? text
                 : within(
                       "cannot read the Booth configuration (create it with 'mainstay booth setup' "
@@ -39,7 +41,13 @@ struct Booth {
 
 template <int (*kBody)(const Invocation&, const Booth&)>
 int with_booth(const Invocation& invocation) {
-  const Booth booth{invocation.has("name") ? invocation.value_of("name") : "booth"};
+  const Booth booth{invocation.has("name") ? invocation.value_of("name") : "booth",
+                    invocation.value_of("booth-conf")};
+  if (invocation.has("booth-conf") != invocation.has("booth-key") ||
+      invocation.has("booth-conf") == booth.other_conf.empty()) {
+    return print_usage_error(
+        "--booth-conf and --booth-key must be used together, each with a file");
+  }
   const Status plain = check_booth_file(booth.name);
   return plain ? kBody(invocation, booth) : print_usage_error(plain.error().context);
 }
@@ -55,6 +63,20 @@ std::string key_file_of(const std::string& conf) {
   return is_there ? name : "";
 }
 
+/// Booth's version does not show whether a distribution has added the option.
+bool booth_has_key_option() {
+  constexpr std::size_t kMaxProgram = 16UL * 1024 * 1024;
+  const auto program = read_file("/usr/sbin/boothd", kMaxProgram);
+  return program && program->find(kBoothKeyOption) != std::string::npos;
+}
+
+void warn_of_booth_key(const Booth& booth) {
+  const std::string warning = booth_key_warning(booth.conf().value_or(""), booth_has_key_option());
+  if (!warning.empty()) {
+    print_warning(warning);
+  }
+}
+
 int write_here(const Options& files) {
   for (const auto& [name, content] : files) {
     const auto written = do_here(*cluster_file("booth/" + name, content));
@@ -66,7 +88,11 @@ int write_here(const Options& files) {
 }
 
 int write_conf(const Booth& booth, const Result<std::string>& conf) {
-  return conf ? write_here({{booth.file(), *conf}}) : print_error(conf.error());
+  if (conf && booth.other_conf.empty()) {
+    return write_here({{booth.file(), *conf}});
+  }
+  const Status written = conf ? write_file(booth.other_conf, *conf) : conf.error();
+  return written ? kDone : print_error(written.error());
 }
 
 Result<std::string> file_of(const std::string& host, const std::string& name) {
@@ -89,16 +115,24 @@ Result<Options> files_of(const std::string& host, const Booth& booth) {
 
 int set_up_booth(const Invocation& invocation, const Booth& booth) {
   const std::string key_file = booth.name + ".key";
-  const auto conf = new_booth_conf(kBoothDirectory + key_file, invocation.args);
+  const bool is_elsewhere = !booth.other_conf.empty();
+  const std::string key_path =
+      is_elsewhere ? invocation.value_of("booth-key") : kBoothDirectory + key_file;
+  const auto conf = new_booth_conf(key_path, invocation.args);
   const auto key = conf ? corosync_conf::make_authkey() : conf;
   if (!key) {
     return print_error(key.error());
+  }
+  if (is_elsewhere) {  // As with pcs, the given files are overwritten.
+    const Status written = write_file(key_path, key->substr(0, kBoothKeyBytes), 0600);
+    return write_conf(booth, written ? conf : written.error());
   }
   if (!invocation.force && ::access(booth.path().c_str(), F_OK) == 0) {
     return print_error(
         fail(Errc::already_exists, booth.path() + " already exists, use --force to override"));
   }
-  return write_here({{booth.file(), *conf}, {key_file, key->substr(0, kBoothKeyBytes)}});
+  const std::string option = booth_has_key_option() ? formatted("{} = yes\n", kBoothKeyOption) : "";
+  return write_here({{booth.file(), option + *conf}, {key_file, key->substr(0, kBoothKeyBytes)}});
 }
 
 BoothSite site_of(const Invocation& invocation, const Booth& booth) {
@@ -155,6 +189,7 @@ int pull_booth(const Invocation& invocation, const Booth& booth) {
   const int code = files ? write_here(*files) : print_error(files.error());
   if (code == kDone) {
     print_notice("Booth config saved");
+    warn_of_booth_key(booth);
   }
   return code;
 }
@@ -171,6 +206,12 @@ int remove_ticket(const Invocation& invocation, const Booth& booth) {
   }
   const auto conf = booth.conf();
   return write_conf(booth, conf ? without_booth_ticket(*conf, invocation.args[0]) : conf);
+}
+
+template <bool kIsEnabled>
+int set_key_option(const Invocation& /*invocation*/, const Booth& booth) {
+  const auto conf = booth.conf();
+  return write_conf(booth, conf ? with_booth_key_option(*conf, kIsEnabled) : conf);
 }
 
 int order_ticket(const Invocation& invocation, const Booth& booth, const char* verb) {
@@ -276,6 +317,7 @@ int restart_site(const Invocation& invocation, const Booth& booth) {
 
 int booth_status(const Invocation& /*invocation*/, const Booth& booth) {
   constexpr int kNotRunning = 7;  // `booth status` on a host that has no daemon just now
+  warn_of_booth_key(booth);
   for (const auto& [heading, verb] : {std::pair("TICKETS", "list"), std::pair("PEERS", "peers"),
                                       std::pair("DAEMON STATUS", "status")}) {
     const auto ended = run_captured({"booth", verb, "-c", booth.name});
@@ -322,23 +364,55 @@ Result<CommandResult> ticket_unstandby(const Snapshot& /*at*/, const CommandArgs
   return one_ticket(request, {{"standby", "false"}});
 }
 
-Result<CommandResult> ticket_cleanup(const Snapshot& at, const CommandArgs& request) {
-  if (request.args.size() != 1) {
-    return usage_error("this command requires exactly one ticket name");
+Result<CibChange> forget_tickets(const cib::Document& cib, const Strings& tickets, bool force) {
+  CibChange change;
+  for (const std::string& ticket : tickets) {
+    const auto one =
+        cib_edit::is_granted(cib, ticket) && !force
+            ? fail(Errc::conflict,
+                   formatted("cannot clean up ticket '{0}': it is granted to this site, and the "
+                             "resources that depend on it would lose it. Run 'mainstay booth "
+                             "ticket revoke {0}' first, or use --force to override",
+                             ticket))
+            : cib_edit::forget_ticket(ticket);
+    if (!one) {
+      return one.error();
+    }
+    change.edits.insert(change.edits.end(), one->edits.begin(), one->edits.end());
+    change.messages.insert(change.messages.end(), one->messages.begin(), one->messages.end());
   }
-  return cib_edit::is_granted(at.cib, request.args[0]) && !request.force
-             ? fail(Errc::conflict,
-                    formatted("cannot clean up ticket '{0}': it is granted to this site, and the "
-                              "resources that depend on it would lose it. Run 'mainstay booth "
-                              "ticket revoke {0}' first, or use --force to override",
-                              request.args[0]))
-             : answer(cib_edit::forget_ticket(request.args[0]));
+  return change;
+}
+
+int ticket_cleanup(const Invocation& invocation, const Booth& booth) {
+  if (invocation.args.size() > 1) {
+    return print_usage_error("'booth ticket cleanup' accepts at most one ticket name");
+  }
+  const auto conf = invocation.args.empty() ? booth.conf() : std::string();
+  const auto snapshot = conf ? invocation.cib().load() : conf.error();
+  if (!snapshot) {
+    return print_error(snapshot.error());
+  }
+  return execute(invocation, *snapshot, [&](const Snapshot& at) {
+    Strings unknown = cib_edit::ticket_names(at.cib);
+    for (const std::string& ticket : booth_tickets(*conf)) {
+      std::erase(unknown, ticket);
+    }
+    return forget_tickets(at.cib, invocation.args.empty() ? unknown : invocation.args,
+                          invocation.force);
+  });
 }
 
 constexpr OptionSpec kBoothName = {
     "--name", "Name of the Booth configuration in /etc/booth (default: booth)"};
 
 constexpr std::array kOfBooth = {kBoothName};
+
+constexpr std::array kBoothFileOptions = {
+    kBoothName, OptionSpec{"--booth-conf", "Use this file instead of the one in /etc/booth"},
+    OptionSpec{"--booth-key", "With --booth-conf: the key file"}};
+
+constexpr std::array kBoothDeleteOptions = {kBoothName, kNoStop, kStopIfForced};
 
 constexpr std::array kBoothSyncOptions = {kBoothName, kSkipOffline};
 
@@ -348,9 +422,9 @@ constexpr auto kBoothTicketCommands = command_table({
      "NAME=VALUE sets a Booth ticket option. Distribute the changed configuration with 'booth "
      "sync' and 'booth pull', then restart Booth.",
      "TICKET [NAME=VALUE]…", "mainstay booth ticket add web-ticket", with_booth<add_ticket>,
-     kOfBooth},
+     kBoothFileOptions},
     {"delete,remove", "Remove a ticket from the Booth configuration on this host", "TICKET",
-     "mainstay booth ticket delete web-ticket", with_booth<remove_ticket>, kOfBooth},
+     "mainstay booth ticket delete web-ticket", with_booth<remove_ticket>, kBoothFileOptions},
     {"grant",
      "Grant a ticket to a site\n"
      "ADDRESS is the address of the site. The default is the site of this cluster.",
@@ -379,8 +453,10 @@ constexpr auto kBoothTicketCommands = command_table({
      .can_wait = true},
     {"cleanup",
      "Remove the state of a ticket from this cluster's CIB\n"
+     "Without TICKET, the command removes all tickets that the Booth configuration does not have. "
      "A ticket that is granted to this site requires --force.",
-     "TICKET", "mainstay booth ticket cleanup web-ticket", ticket_cleanup},
+     "[TICKET]", "mainstay booth ticket cleanup web-ticket",
+     remote_with_dry_run(with_booth<ticket_cleanup>), kOfBooth},
 });
 
 constexpr auto kBoothCommands = command_table({
@@ -390,7 +466,7 @@ constexpr auto kBoothCommands = command_table({
                   "Use --force to overwrite an existing configuration.",
                   "sites ADDRESS ADDRESS… [arbitrators ADDRESS…]",
                   "mainstay booth setup sites 192.0.2.10 192.0.2.20 arbitrators 192.0.2.30",
-                  with_booth<set_up_booth>, kOfBooth}),
+                  with_booth<set_up_booth>, kBoothFileOptions}),
     {"destroy",
      "Remove the Booth configuration and its key from this host\n"
      "The command fails while a cluster resource or a systemd unit uses the configuration.",
@@ -398,7 +474,16 @@ constexpr auto kBoothCommands = command_table({
     {"config", "Show the Booth configuration of this host or of another host", "[NODE]",
      "mainstay booth config\n"
      "mainstay booth config node2",
-     with_booth<show_booth>, kOfBooth},
+     with_booth<show_booth>, kBoothFileOptions},
+    {"enable-authfile",
+     "Add the option enable-authfile to the Booth configuration on this host\n"
+     "The Booth of Enterprise Linux 8 and 9 ignores its key without this option.",
+     "", "mainstay booth enable-authfile", with_booth<set_key_option<true>>, kBoothFileOptions},
+    {"clean-enable-authfile",
+     "Remove the option enable-authfile from the Booth configuration on this host\n"
+     "Other versions of Booth reject this option.",
+     "", "mainstay booth clean-enable-authfile", with_booth<set_key_option<false>>,
+     kBoothFileOptions},
     {"sync", "Send the Booth configuration and its key to all nodes of this cluster", "",
      "mainstay booth sync", with_booth<sync_booth>, kBoothSyncOptions},
     {"pull", "Fetch the Booth configuration and its key from another host", "NODE",
@@ -418,14 +503,14 @@ constexpr auto kBoothCommands = command_table({
                   .args = "ip ADDRESS",
                   .example = "mainstay booth create ip 192.0.2.10",
                   .run = with_booth<create_site>,
-                  .options = kOfBooth,
+                  .options = kBoothFileOptions,
                   .can_wait = true}),
     {.names = "delete,remove",
      .text = "Delete the resources that run Booth in this cluster\n"
              "The command requires --force while a ticket is granted to this site.",
      .example = "mainstay booth delete",
      .run = with_booth<delete_site>,
-     .options = kOfBooth,
+     .options = kBoothDeleteOptions,
      .can_wait = true},
     {.names = "restart",
      .text = "Restart the Booth resource so that it reads its configuration again",

@@ -14,6 +14,7 @@
 #include "core/cib_edit/cib_changes.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/replacement.h"
+#include "core/cib_edit/settings.h"
 #include "core/cli/agents/agent_verdict.h"
 #include "core/cli/agents/unit_activation.h"
 #include "core/cli/commands/groups.h"
@@ -283,6 +284,31 @@ Result<CommandResult> upgrade_cib(const Snapshot& at, const CommandArgs& /*asked
   return answer(std::move(change));
 }
 
+/// "ID [TEXT]".
+Result<CommandResult> describe_element(const Snapshot& at, const CommandArgs& request) {
+  const Strings& args = request.args;
+  if (args.size() == 2) {
+    return answer(cib_edit::set_description(at.cib, args[0], args[1]));
+  }
+  if (args.size() != 1) {
+    return usage_error("'description' requires an ID, and accepts a text as one argument");
+  }
+  const auto text = cib_edit::description_of(at.cib, args[0]);
+  return text && !text->empty() ? CommandResult(*text + "\n") : answer(text);
+}
+
+constexpr auto kDescriptionCommands = command_table({
+    {"description",
+     "Show or set the description of an element\n"
+     "ID is a resource, a fence device, a node's ID, an alert, a recipient, an ACL role or an ACL "
+     "permission. An empty TEXT removes the description.",
+     "ID [TEXT]",
+     "mainstay resource description Web 'Public web server'\n"
+     "mainstay stonith description ipmi-node1\n"
+     "mainstay cib element description Web",
+     describe_element},
+});
+
 constexpr auto kConfigOnly =
     std::to_array<OptionSpec>({{"--config",
                                 "Use only the configuration section, like scope=configuration. A "
@@ -348,12 +374,17 @@ constexpr auto kCibCommands = command_table({
      .example = "mainstay cib push cib.xml",
      .run = push,
      .can_wait = true},
+    {.names = "element", .text = "Manage any element by its ID", .commands = kDescriptionCommands},
 });
 
 }  // namespace
 
 CommandList cluster_cib_commands() {
   return kClusterCibCommands;
+}
+
+CommandList description_commands() {
+  return kDescriptionCommands;
 }
 
 Command cib_command() {

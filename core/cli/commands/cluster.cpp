@@ -39,14 +39,42 @@ Result<CommandResult> clear_node(const Snapshot& at, const CommandArgs& request)
   return safe ? Result<CommandResult>(cib_edit::forget_node(at.cib, name)) : safe.error();
 }
 
+Result<CommandResult> rename_in_cib(const Snapshot& at, const CommandArgs& request) {
+  const Strings& args = request.args;
+  if (args.size() != 2 || args[0] == args[1] || args[0].empty() || args[1].empty()) {
+    return usage_error("renaming a node requires its old name and its new name");
+  }
+  const auto is_configured = [&at](const std::string& name) {
+    return std::ranges::count(at.cluster->view.configured, name, &model::Node::name) > 0;
+  };
+  if (at.cluster && !request.force && (is_configured(args[0]) || !is_configured(args[1]))) {
+    return fail(Errc::conflict,
+                formatted("cannot rename node '{}' in the CIB: it is not named '{}' in "
+                          "corosync.conf. Run 'mainstay cluster node rename-corosync' first, or "
+                          "use --force to override",
+                          args[0], args[1]));
+  }
+  return CommandResult(cib_edit::rename_node_references(at.cib, args[0], args[1]));
+}
+
+constexpr std::array kGuestOptions = {kSkipOffline, kUnusedConf};
+constexpr std::array kRemoteOptions = {
+    kSkipOffline, kUnusedConf, kFuture,
+    OptionSpec{"--no-stop", kFuture.text, OptionSpec::Kind::flag}};
+constexpr std::array kRenameOptions = {kUnusedConf};
+
 constexpr auto kClusterNodeCommands = command_table({
     {"clear",
      "Remove a former node from the CIB\n"
      "Use this command for a node that is no longer in corosync.conf. To remove a current node, "
      "use 'cluster node remove'.",
      "NODE", "mainstay cluster node clear node3", clear_node},
+    {"rename-cib",
+     "Replace the name of a node in constraints, rules, fencing levels and fence devices\n"
+     "Run this command after 'cluster node rename-corosync'.",
+     "OLD NEW", "mainstay cluster node rename-cib node3 db3", rename_in_cib, kRenameOptions},
     {"remove-remote,delete-remote", "Remove a remote node and its connection resource",
-     "NODE|ADDRESS", "mainstay cluster node remove-remote node3", remove_remote, kOfReached},
+     "NODE|ADDRESS", "mainstay cluster node remove-remote node3", remove_remote, kRemoteOptions},
     {.names = "add-guest",
      .text = "Configure a resource as a guest node\n"
              "This version stores the configuration but does not run resources on guest nodes.",
@@ -54,14 +82,14 @@ constexpr auto kClusterNodeCommands = command_table({
          "NODE RESOURCE [remote-addr=ADDRESS] [remote-port=PORT] [remote-connect-timeout=DURATION]",
      .example = "mainstay cluster node add-guest node3 vm1 remote-addr=192.0.2.13",
      .run = add_guest,
-     .options = kOfReached,
+     .options = kGuestOptions,
      .can_wait = true},
     {.names = "remove-guest,delete-guest",
      .text = "Remove a guest node and keep its resource",
      .args = "NODE|ADDRESS|RESOURCE",
      .example = "mainstay cluster node remove-guest node3",
      .run = remove_guest,
-     .options = kOfReached,
+     .options = kGuestOptions,
      .can_wait = true},
 });
 
@@ -69,7 +97,8 @@ constexpr auto kClusterNodeCommands = command_table({
 
 Command cluster_command() {
   static const std::vector<Command> of_nodes =
-      joined({cluster_membership_commands(), kClusterNodeCommands, remote_node_commands()});
+      joined({cluster_membership_commands(), node_corosync_commands(), kClusterNodeCommands,
+              remote_node_commands()});
   const std::array<Command, 1> node = {{with_heading(
       "Nodes", {.names = "node", .text = "Add and remove nodes", .commands = of_nodes})}};
   static const std::vector<Command> all =

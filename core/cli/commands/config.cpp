@@ -228,6 +228,8 @@ Result<CommandResult> show_config(const Snapshot& at, const CommandArgs& /*asked
       report::indented(report::tag_text(at.cib, {}).value_or(""), " ")));
 }
 
+constexpr std::array kShowConfigOptions = {kShowSecrets, kUnusedConf};
+
 constexpr auto kRestoreOptions = std::to_array<OptionSpec>(
     {{"--local", "Restore only this node instead of all nodes", OptionSpec::Kind::flag}});
 
@@ -256,7 +258,8 @@ constexpr auto kConfigCommands = command_table({
     {.names = "show",
      .text = "Show the whole cluster configuration as text",
      .example = "mainstay config show",
-     .run = show_config},
+     .run = show_config,
+     .options = kShowConfigOptions},
     {.names = "backup",
      .text = "Save the cluster configuration in an archive\n"
              "The archive contains the CIB, corosync.conf, the corosync authentication key and "
@@ -288,6 +291,7 @@ Command config_command() {
           .text = "Show, back up and restore the cluster configuration",
           .example = "mainstay config",
           .run = show_config,
+          .options = kShowConfigOptions,
           .commands = all};
 }
 

@@ -146,7 +146,7 @@ constexpr auto kLocationVerbs = command_table({
      .run = show_locations},
     {.names = "add",
      .text = "Create a location constraint with a given ID",
-     .args = "ID RESOURCE NODE SCORE [resource-discovery=always|never|exclusive]",
+     .args = "ID RESOURCE NODE [[score=]SCORE] [resource-discovery=always|never|exclusive]",
      .example = "mainstay constraint location add web-on-node1 Web node1 100",
      .run = make_named_location},
     {.names = "remove,delete",

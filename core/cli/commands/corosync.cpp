@@ -59,7 +59,7 @@ int expected_votes(const Invocation& invocation) {
 }
 
 int unblock(const Invocation& invocation) {
-  if (!invocation.force) {
+  if (!invocation.force && !invocation.has("yes")) {
     return print_error(fail(
         Errc::conflict,
         "cannot unblock quorum without --force: if nodes that have not joined are running and can "
@@ -163,6 +163,39 @@ int link_update(const Invocation& invocation) {
                            });
 }
 
+int rename_cluster(const Invocation& invocation) {
+  if (invocation.args.size() != 1) {
+    return print_usage_error("'cluster rename' requires the new name of the cluster");
+  }
+  const int code = change_conf(invocation, false, [&](ConfSection& conf) {
+    return corosync_conf::rename_cluster(conf, invocation.args[0]);
+  });
+  if (code == kDone) {
+    print_warning(
+        "GFS2 lock tables, shared volume groups, quorum device certificates and the property "
+        "cluster-name contain the cluster's name. Update those that this cluster uses");
+  }
+  return code;
+}
+
+int rename_corosync_node(const Invocation& invocation) {
+  const Strings& args = invocation.args;
+  if (args.size() != 2) {
+    return print_usage_error("renaming a node requires its old name and its new name");
+  }
+  auto conf = conf_of(invocation);
+  if (const Status renamed = conf ? rename_node(*conf, args[0], args[1]) : conf.error(); !renamed) {
+    return print_error(renamed.error());
+  }
+  if (invocation.has("corosync_conf")) {
+    return write_other_conf(invocation, *conf);
+  }
+  Strings hosts = hosts_of_cluster();
+  std::ranges::replace(hosts, args[0], args[1]);
+  return execute(
+      change_corosync_conf(those_reached(invocation, hosts), corosync_conf_file(*conf), false));
+}
+
 constexpr std::array kChangeConfOptions = {kOtherConf, kSkipOffline};
 
 constexpr std::array kShowConfOptions = {kOutputFormat, kOtherConf};
@@ -220,6 +253,10 @@ constexpr auto kClusterCorosyncCommands = command_table({
      "cluster is running. With 'fast', a node that stalls for about half a second can be fenced. "
      "Use it only with a dedicated cluster network.",
      "default|fast", "mainstay cluster profile fast", set_profile, kChangeConfOptions},
+    {"rename",
+     "Change the name of the cluster in corosync.conf on all nodes\n"
+     "The cluster must be stopped on all nodes.",
+     "NAME", "mainstay cluster rename production", rename_cluster, kChangeConfOptions},
     {"sync", "Send the local corosync.conf to all nodes", "[corosync]", "mainstay cluster sync",
      sync_conf, kOfReached},
     {"reload", "Reload corosync.conf on all nodes", "corosync", "mainstay cluster reload corosync",
@@ -243,10 +280,25 @@ constexpr auto kQuorumCorosyncCommands = command_table({
      "Stop waiting for all nodes before establishing quorum\n"
      "The command cancels corosync's wait_for_all and requires --force. First make sure that the "
      "nodes that have not joined are powered off. Otherwise shared data can be corrupted.",
-     "", "mainstay quorum unblock --force", unblock},
+     "", "mainstay quorum unblock --force", unblock, kYesAsForce},
+});
+
+constexpr auto kNodeCorosyncCommands = command_table({
+    {"rename-corosync",
+     "Change the name of a node in corosync.conf on all nodes\n"
+     "The cluster must be stopped on all nodes, and the node must be reachable under its new name. "
+     "Put all nodes in standby before you stop the cluster. After the next start, run 'cluster "
+     "node "
+     "rename-cib' and end the standby.",
+     "OLD NEW", "mainstay cluster node rename-corosync node3 db3", rename_corosync_node,
+     kChangeConfOptions},
 });
 
 }  // namespace
+
+CommandList node_corosync_commands() {
+  return kNodeCorosyncCommands;
+}
 
 CommandList cluster_corosync_commands() {
   return kClusterCorosyncCommands;

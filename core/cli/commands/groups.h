@@ -22,6 +22,7 @@ Command booth_command();
 CommandList config_checkpoint_commands();
 // cib.cpp
 CommandList cluster_cib_commands();
+CommandList description_commands();  ///< of resources and fence devices
 Command cib_command();
 Command verify_command();
 // cluster.cpp
@@ -40,6 +41,7 @@ Command config_command();
 Command constraint_command();
 // corosync.cpp
 CommandList cluster_corosync_commands();
+CommandList node_corosync_commands();
 CommandList quorum_corosync_commands();
 // dr.cpp
 Command recovery_command();
@@ -87,6 +89,8 @@ Command status_command();
 Command quorum_command();
 Command events_command();
 Command audit_command();
+// status_query.cpp
+CommandList status_query_commands();
 // stonith.cpp
 Command stonith_command();
 // stonith_devices.cpp

@@ -35,7 +35,7 @@ constexpr const char* kPcsCapabilities =
     "pcmk.resource.group pcmk.resource.promotable pcmk.resource.promotable.custom-id "
     "pcmk.resource.update pcmk.resource.utilization pcmk.stonith.create pcmk.stonith.delete "
     "pcmk.stonith.levels pcmk.stonith.update pcmk.tag pcs.cfg-in-file.cib sbd "
-    "sbd.shared-block-device status.pcmk.xml";
+    "sbd.shared-block-device status.pcmk.query.resource status.pcmk.wait status.pcmk.xml";
 
 }  // namespace
 

@@ -2,24 +2,57 @@
 // `mainstay property …`.
 #include <array>
 
+#include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/settings.h"
 #include "core/cli/commands/formats.h"
 #include "core/cli/commands/groups.h"
+#include "core/cli/context/invocation.h"
+#include "core/cli/nodes/cluster_hosts.h"
 #include "core/report/config/config_json.h"
 #include "core/report/config/properties.h"
 #include "core/report/config/section_commands.h"
+#include "core/report/status/status_view.h"
 
 namespace mainstay::cli {
 namespace {
 
-Result<CommandResult> show_properties(const Snapshot& at, const CommandArgs& request) {
+/// Pacemaker writes these three into the CIB. mainstay only shows them.
+Options cluster_facts(const Snapshot& at, const Invocation& invocation) {
+  if (!at.cluster) {
+    return {};
+  }
+  const auto view = report::make_status_view(at.cib, *at.cluster, at.now);
+  const bool has_corosync = at.cluster->membership == "corosync";
+  Options facts = {
+      {"cluster-infrastructure", at.cluster->membership},
+      {"cluster-name", has_corosync && cib_edit::property(at.cib, "cluster-name").empty()
+                           ? configured_cluster_name(invocation)
+                           : ""},
+      {"dc-version", view ? view->dc_version() : ""}};
+  std::erase_if(facts, [](const auto& fact) { return fact.second.empty(); });
+  return facts;
+}
+
+int show_properties(const Invocation& request) {
+  const auto at = request.cib().load();
+  if (!at) {
+    return print_error(at.error());
+  }
   const report::DefaultValues defaults = request.has("defaults") ? report::DefaultValues::alone
                                          : request.has("all")    ? report::DefaultValues::too
                                                                  : report::DefaultValues::no;
-  return in_format(request,
-                   {.text = [&] { return report::property_text(at.cib, request.args, defaults); },
-                    .commands = [&] { return report::property_commands_text(at.cib); },
-                    .json = [&] { return report::properties_json(at); }});
+  const auto text = [&] {
+    return report::property_text(at->cib, request.args, defaults, cluster_facts(*at, request));
+  };
+  const auto shown =
+      in_format(request, {.text = text,
+                          .commands = [&] { return report::property_commands_text(at->cib); },
+                          .json = [&] { return report::properties_json(*at); }});
+  if (!shown) {
+    return print_usage_error(shown.error().context);
+  }
+  print(std::get<std::string>(*shown));
+  return kDone;
 }
 
 Result<CommandResult> set_values(const Snapshot& at, const CommandArgs& request) {
@@ -38,6 +71,13 @@ Result<CommandResult> show_defaults(const Snapshot& /*at*/, const CommandArgs& r
 }
 
 Result<CommandResult> describe_properties(const Snapshot& /*at*/, const CommandArgs& request) {
+  const std::string format = request.value_of("output-format");
+  if (format == "json") {
+    return answer(report::property_metadata_json(request.args));
+  }
+  if (!format.empty() && format != "text") {
+    return usage_error("'property describe' accepts only the output formats 'text' and 'json'");
+  }
   return answer(request.has("json") ? report::property_descriptions_json(request.args)
                                     : report::property_descriptions_text(request.args));
 }
@@ -47,8 +87,10 @@ constexpr auto kWithDefaults = std::to_array<OptionSpec>(
       OptionSpec::Kind::flag},
      {"--defaults", "Show only the default values", OptionSpec::Kind::flag},
      kOutputFormat});
-constexpr auto kDescribeOptions =
-    std::to_array<OptionSpec>({{"--json", "Output JSON", OptionSpec::Kind::flag}});
+constexpr auto kDescribeOptions = std::to_array<OptionSpec>(
+    {kJson,
+     {"--output-format", "Output format: text (default), or json with the keys of pcs"},
+     kVerbose[0]});
 
 constexpr auto kPropertyCommands = command_table({
     {.names = "set",
@@ -68,13 +110,14 @@ constexpr auto kPropertyCommands = command_table({
      .args = "[NAME]…",
      .example = "mainstay property config\n"
                 "mainstay property config --all",
-     .run = show_properties,
+     .run = remote(show_properties),
      .options = kWithDefaults},
     {.names = "defaults",
      .text = "Show the default values of cluster properties",
      .args = "[NAME]…",
      .example = "mainstay property defaults no-quorum-policy",
      .run = show_defaults,
+     .options = kVerbose,
      .needs_cib = false},
     {.names = "describe",
      .text = "Describe cluster properties",
@@ -91,7 +134,7 @@ Command property_command() {
   return {.names = "property",
           .text = "Manage cluster properties",
           .example = "mainstay property",
-          .run = show_properties,
+          .run = remote(show_properties),
           .options = kWithDefaults,
           .commands = kPropertyCommands};
 }

@@ -40,6 +40,13 @@ Result<std::optional<agent::AgentInfo>> described(const Invocation& invocation,
   return std::optional<agent::AgentInfo>();
 }
 
+Result<CibChange> with_warnings(Result<CibChange> change, const Strings& warnings) {
+  if (change) {
+    change->warnings.insert(change->warnings.end(), warnings.begin(), warnings.end());
+  }
+  return change;
+}
+
 /// carry_out() for a change of the resource `id`, which its agent validates. The agent runs once:
 /// a slow validation on every rebuild would lose every race against other writers.
 int execute_validated(const Invocation& invocation, const Snapshot& read, const std::string& id,
@@ -54,22 +61,22 @@ int execute_validated(const Invocation& invocation, const Snapshot& read, const 
       validation = judged_by_agent(invocation, at.cib, change->edits, id);
     }
     const Result<Strings>& warnings = *validation;
-    if (!warnings) {
-      return warnings.error();
-    }
-    change->warnings.insert(change->warnings.end(), warnings->begin(), warnings->end());
-    return change;
+    return warnings ? with_warnings(std::move(change), *warnings) : warnings.error();
   });
 }
 
 int create_resource(const Invocation& invocation) {
-  auto arguments = cib_edit::parse_create(invocation.args);
+  auto arguments = cib_edit::parse_create(invocation.args, invocation.has("future"));
   if (!arguments) {
     return print_usage_error(arguments.error().context);
   }
-  arguments->group = invocation.value_of("group");
-  arguments->before = invocation.value_of("before");
-  arguments->after = invocation.value_of("after");
+  if (arguments->group.empty()) {
+    arguments->group = invocation.value_of("group");
+    arguments->before = invocation.value_of("before");
+    arguments->after = invocation.value_of("after");
+  } else if (invocation.has("group") || invocation.has("before") || invocation.has("after")) {
+    return print_usage_error("'group' cannot be combined with --group, --before or --after");
+  }
   arguments->disabled = invocation.has("disabled");
   arguments->no_default_ops = invocation.has("no-default-ops");
   arguments->force = invocation.force;
@@ -92,11 +99,7 @@ int create_resource(const Invocation& invocation) {
   const Strings warnings =
       invocation.cib().is_file() ? Strings{} : unit_activation_warnings(snapshot->cib, *name);
   return execute_validated(invocation, *snapshot, arguments->id, *info, [&](const Snapshot& at) {
-    auto change = cib_edit::create_resource(at.cib, *arguments, *name, *info);
-    if (change) {
-      change->warnings.insert(change->warnings.end(), warnings.begin(), warnings.end());
-    }
-    return change;
+    return with_warnings(cib_edit::create_resource(at.cib, *arguments, *name, *info), warnings);
   });
 }
 
@@ -111,6 +114,25 @@ int add_remote_node(const Invocation& invocation) {
   Invocation connection = invocation;
   connection.args = *args;
   return create_resource(connection);
+}
+
+bool is_true(const Options& meta, const char* name) {
+  return meta.contains(name) && cib::parse_boolean(meta.at(name)).value_or(false);
+}
+
+/// A sentence for each primitive in `id` whose agent cannot promote. Only OCF agents can. One that
+/// is not installed on this node may be able to.
+Strings promotion_problems(const Invocation& invocation, const cib::Document& cib,
+                           const std::string& id) {
+  Strings problems;
+  for (const pugi::xml_node primitive : cib_edit::primitives_of(cib_edit::find_resource(cib, id))) {
+    const model::AgentName name = cib_edit::agent_of(primitive);
+    const auto info = invocation.agents().describe(name);
+    if (info ? !agent::has_action(*info, "promote") : name.standard != "ocf") {
+      problems.push_back(cib_edit::cannot_promote(name.text(), cib_edit::id_of(primitive)));
+    }
+  }
+  return problems;
 }
 
 int update_resource(const Invocation& invocation) {
@@ -141,14 +163,15 @@ int update_resource(const Invocation& invocation) {
     }
     Options meta = arguments->meta;  // a clone has no parameters
     meta.merge(arguments->parameters);
+    const Strings problems = is_true(meta, "promotable")
+                                 ? promotion_problems(invocation, snapshot->cib, arguments->id)
+                                 : Strings();
     return execute(invocation, *snapshot, [&](const Snapshot& at) {
-      return cib_edit::set_meta(at.cib, {arguments->id}, meta);
+      return with_warnings(cib_edit::set_meta(at.cib, {arguments->id}, meta), problems);
     });
   }
   if (primitive && !arguments->parameters.empty()) {
-    auto found = described(
-        invocation, {primitive.attribute("class").value(), primitive.attribute("provider").value(),
-                     primitive.attribute("type").value()});
+    auto found = described(invocation, cib_edit::agent_of(primitive));
     if (!found) {
       return print_error(found.error());
     }
@@ -157,23 +180,6 @@ int update_resource(const Invocation& invocation) {
   return execute_validated(invocation, *snapshot, arguments->id, info, [&](const Snapshot& at) {
     return cib_edit::update_resource(at.cib, *arguments, info);
   });
-}
-
-/// Nothing, or what is wrong with instances of it that could be promoted.
-std::string promotion_error(const Invocation& invocation, const cib::Document& cib,
-                            const std::string& id) {
-  std::string problem;
-  for (const pugi::xml_node primitive : cib_edit::primitives_of(cib_edit::find_resource(cib, id))) {
-    const model::AgentName name{primitive.attribute("class").value(),
-                                primitive.attribute("provider").value(),
-                                primitive.attribute("type").value()};
-    const auto info = invocation.agents().describe(name);
-    if (!info || agent::has_action(*info, "promote")) {
-      return {};
-    }
-    problem = cib_edit::cannot_promote(name.text(), cib_edit::id_of(primitive));
-  }
-  return problem;
 }
 
 int make_clone(const Invocation& invocation, const Strings& args, bool promotable) {
@@ -185,21 +191,18 @@ int make_clone(const Invocation& invocation, const Strings& args, bool promotabl
   if (!snapshot) {
     return print_error(snapshot.error());
   }
-  const auto message = arguments->meta.find("promotable");
-  const bool promotes = promotable || (message != arguments->meta.end() &&
-                                       cib::parse_boolean(message->second).value_or(false));
-  const std::string problem =
-      promotes ? promotion_error(invocation, snapshot->cib, arguments->resource) : "";
+  const std::string& id = arguments->resource;
+  const Strings problems = promotable || is_true(arguments->meta, "promotable")
+                               ? promotion_problems(invocation, snapshot->cib, id)
+                               : Strings();
+  const bool none_promotes =
+      problems.size() == cib_edit::primitives_of(cib_edit::find_resource(snapshot->cib, id)).size();
   return execute(invocation, *snapshot, [&](const Snapshot& at) -> Result<CibChange> {
     auto change = cib_edit::clone_resource(at.cib, *arguments);
-    if (!change || problem.empty()) {
-      return change;
+    if (change && !problems.empty() && none_promotes && !invocation.force) {
+      return fail(Errc::invalid_input, problems.back() + ", use --force to override");
     }
-    if (!invocation.force) {
-      return fail(Errc::invalid_input, problem + ", use --force to override");
-    }
-    change->warnings.push_back(problem);
-    return change;
+    return with_warnings(std::move(change), problems);
   });
 }
 
@@ -303,7 +306,14 @@ constexpr auto kCreateOptions = std::to_array<OptionSpec>({
     {"--no-default-ops", "Of the default operations in the agent's metadata, add only the monitors",
      OptionSpec::Kind::flag},
     kAgentValidation,
+    {"--future",
+     "Accept 'group ID [before|after ID]' instead of --group, and apply a 'meta' after 'clone' or "
+     "'promotable' to the clone",
+     OptionSpec::Kind::flag},
 });
+
+constexpr std::array kAddRemoteOptions = {kSkipOffline, kCreateOptions[4], kUnusedConf};
+constexpr std::array kCloneOptions = {kFuture};
 
 constexpr std::array kUpdateOptions = {kAgentValidation};
 
@@ -320,7 +330,7 @@ constexpr auto kRemoteNodeCommands = command_table({
      .args = "NODE [ADDRESS] [NAME=VALUE]… [op OPERATION NAME=VALUE…]… [meta NAME=VALUE…]",
      .example = "mainstay cluster node add-remote node3 192.0.2.3",
      .run = add_remote_node,
-     .options = kOfReached,
+     .options = kAddRemoteOptions,
      .can_wait = true},
 });
 
@@ -383,6 +393,7 @@ constexpr auto kCloneCommands = command_table({
                   .args = kCloneWords,
                   .example = "mainstay resource clone Web clone-max=2",
                   .run = clone,
+                  .options = kCloneOptions,
                   .can_wait = true}),
     {.names = "promotable",
      .text = "Create a promotable clone of a resource or group\n"
@@ -391,6 +402,7 @@ constexpr auto kCloneCommands = command_table({
      .args = kCloneWords,
      .example = "mainstay resource promotable db notify=true",
      .run = remote_with_dry_run(promotable),
+     .options = kCloneOptions,
      .can_wait = true},
     {.names = "master",
      .text = "Create a promotable clone (older form of 'resource promotable')",
@@ -473,10 +485,10 @@ CommandList resource_definition_commands() {
 }
 
 Command resource_command() {
-  static const std::vector<Command> all =
-      joined({resource_definition_commands(), resource_relocation_commands(),
-              resource_edit_commands(), kCloneCommands, resource_secret_commands(),
-              common_resource_commands(), resource_agent_commands(), kDebugCommands});
+  static const std::vector<Command> all = joined(
+      {resource_definition_commands(), resource_relocation_commands(), resource_edit_commands(),
+       kCloneCommands, resource_secret_commands(), common_resource_commands(),
+       description_commands(), resource_agent_commands(), kDebugCommands});
   return {.names = "resource",
           .text = "Manage cluster resources",
           .example = "mainstay resource",

@@ -72,7 +72,9 @@ Result<CommandResult> disable(const Snapshot& at, const CommandArgs& request) {
 }
 Result<CommandResult> disable_safely(const Snapshot& at, const CommandArgs& request) {
   CommandArgs safe = request;
-  safe.options["safe"] = "true";
+  if (!request.force) {
+    safe.options["safe"] = "true";
+  }
   return disable(at, safe);
 }
 
@@ -391,6 +393,7 @@ constexpr std::array kDisableOptions = {
                OptionSpec::Kind::flag},
     kSimulate, kBrief, kNoStrict};
 constexpr std::array kSafeOptions = {kSimulate, kBrief, kNoStrict};
+constexpr std::array kResourceConfigOptions = {kOutputFormat, kShowSecrets};
 constexpr std::array kPromoted = {kPromotedOnly};
 constexpr std::array kClearOptions = {
     OptionSpec{"--expired", "Remove only constraints whose lifetime has expired",
@@ -621,7 +624,7 @@ constexpr auto kResourceCommands = command_table({
      .can_wait = true},
     {.names = "safe-disable",
      .text = "Stop resources only if no other resource is affected\n"
-             "This is the same as 'mainstay resource disable --safe'.",
+             "This is the same as 'mainstay resource disable --safe'. --force skips the check.",
      .args = "ID [ID]…",
      .example = "mainstay resource safe-disable Web",
      .run = disable_safely,
@@ -647,7 +650,7 @@ constexpr auto kResourceCommands = command_table({
                                    .example = "mainstay resource config Web\n"
                                               "mainstay resource config --output-format=cmd",
                                    .run = show_resources,
-                                   .options = kFormatOptions}),
+                                   .options = kResourceConfigOptions}),
     {.names = "show",
      .text = "Show the configuration of resources (older form of 'resource config')",
      .args = "[ID]…",

@@ -294,75 +294,76 @@ int restart_resource(const Invocation& invocation) {
   return kDone;
 }
 
-/// Disables the resource and waits until it has stopped. Returns the exit code. The conditions of
-/// the command line are about the deletion, and the disabling is the change that they guard.
-int stop_first(const Invocation& invocation, const Snapshot& read, const std::string& id) {
+/// Those of the resources that are active on any node.
+Result<Strings> active_among(const Snapshot& at, const Strings& ids) {
+  Strings active;
+  for (const std::string& id : ids) {
+    const auto nodes =
+        cib_edit::find_resource(at.cib, id) ? report::active_nodes(at.cib, at.now, id) : Strings();
+    if (!nodes) {
+      return nodes.error();
+    }
+    if (!nodes->empty()) {
+      active.push_back(id);
+    }
+  }
+  return active;
+}
+
+/// Disables the resources and waits until they have stopped. Returns the exit code. The conditions
+/// of the command line are about the deletion, and the disabling is the change that they guard.
+int stop_first(const Invocation& invocation, const Snapshot& read, const Strings& active) {
   const CibAccess access = invocation.cib();
   std::optional<int> end;
   const auto disabled = access.change(read, [&](const Snapshot& at) -> Result<CibChange> {
-    const auto deletion = cib_edit::delete_resource(at.cib, id);
+    const auto deletion = cib_edit::delete_resources(at.cib, invocation.args);
     end = deletion ? look_before(invocation, at, *deletion) : print_error(deletion.error());
     return end ? fail(Errc::conflict, "the resource was not deleted")
-               : cib_edit::disable_resources(at.cib, {id});
+               : cib_edit::disable_resources(at.cib, active);
   });
   if (!disabled) {
     return end ? *end : print_error(disabled.error());
   }
-  print_notice("Attempting to stop: " + id + "...");
+  std::ranges::for_each(disabled->warnings, print_warning);
+  print_notice("Attempting to stop: " + join(active, ", ") + "...");
   const auto settled = access.await_idle(wait_timeout(invocation).value_or(kRelocationTimeout));
-  const auto left = active_nodes(access, id);
-  return settled && left && left->empty()
+  const auto snapshot = access.load();
+  const Strings left = snapshot ? active_among(*snapshot, active).value_or(active) : active;
+  return settled && left.empty()
              ? kDone
              : print_error(fail(Errc::conflict,
-                                "Unable to stop: " + id +
+                                "Unable to stop: " + join(left.empty() ? active : left, ", ") +
                                     " before deleting (re-run with --force to force deletion)"));
-}
-
-int delete_one(Invocation invocation, const std::string& id) {
-  const CibAccess access = invocation.cib();
-  auto snapshot = access.load();
-  if (!snapshot) {
-    return print_error(snapshot.error());
-  }
-  const bool must_stop = !access.is_file() && !invocation.force && !is_only_planned(invocation) &&
-                         cib_edit::find_resource(snapshot->cib, id);
-  const auto active =
-      must_stop ? report::active_nodes(snapshot->cib, snapshot->now, id) : Strings{};
-  if (!active) {
-    return print_error(active.error());
-  }
-  if (!active->empty()) {
-    if (const int code = stop_first(invocation, *snapshot, id); code != kDone) {
-      return code;
-    }
-    invocation = without_conditions(invocation);  // what follows is our own doing
-    snapshot = access.load();
-  }
-  const auto build = [&id](const Snapshot& at) { return cib_edit::delete_resource(at.cib, id); };
-  return snapshot ? execute(invocation, *snapshot, build) : print_error(snapshot.error());
 }
 
 int delete_resource(const Invocation& invocation) {
   if (invocation.args.empty()) {
     return print_usage_error("must specify a resource to delete");
   }
-  if (is_only_planned(invocation) && invocation.args.size() > 1) {
-    return print_error(fail(
-        Errc::unsupported,
-        "cannot show a dry run for deleting several resources. Specify one resource at a time"));
+  const CibAccess access = invocation.cib();
+  auto snapshot = access.load();
+  if (!snapshot) {
+    return print_error(snapshot.error());
   }
-  for (const std::string& id : invocation.args) {
-    Invocation removal =
-        &id == &invocation.args.front() ? invocation : without_conditions(invocation);
-    if (&id != &invocation.args.back()) {
-      removal.options.erase("once");  // the key stands for all of them
-    }
-    const int code = delete_one(removal, id);
-    if (code != kDone) {
+  const bool skips_stop = access.is_file() || is_only_planned(invocation) ||
+                          invocation.has("no-stop") ||
+                          (invocation.force && !invocation.has("future"));
+  const auto active = skips_stop ? Strings() : active_among(*snapshot, invocation.args);
+  if (!active) {
+    return print_error(active.error());
+  }
+  Invocation deletion = invocation;
+  if (!active->empty()) {
+    if (const int code = stop_first(invocation, *snapshot, *active); code != kDone) {
       return code;
     }
+    deletion = without_conditions(invocation);  // what follows is our own doing
+    snapshot = access.load();
   }
-  return kDone;
+  const auto build = [&](const Snapshot& at) {
+    return cib_edit::delete_resources(at.cib, invocation.args);
+  };
+  return snapshot ? execute(deletion, *snapshot, build) : print_error(snapshot.error());
 }
 
 constexpr std::array kMoveOptions = {
@@ -410,13 +411,14 @@ constexpr auto kResourceRelocationCommands = command_table({
     with_heading(
         "Create, update and delete",
         {.names = "delete,remove",
-         .text =
-             "Stop and delete resources\n"
-             "References to the resources, such as constraints, are also removed. With --force, "
-             "the command does not wait for the resources to stop before it deletes them.",
+         .text = "Stop and delete resources\n"
+                 "References to the resources, such as constraints and tags, are also removed. "
+                 "With --force, "
+                 "the command does not wait for the resources to stop before it deletes them.",
          .args = "ID [ID]…",
          .example = "mainstay resource delete Web",
          .run = remote_with_dry_run(delete_resource),
+         .options = kDeleteOptions,
          .can_wait = true}),
     with_heading("Restart and move",
                  {.names = "restart",

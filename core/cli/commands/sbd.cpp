@@ -112,7 +112,7 @@ int set_up_sbd_device(const Invocation& invocation) {
   if (devices.empty()) {
     return print_usage_error("No device defined");
   }
-  if (!invocation.force) {
+  if (!invocation.force && !invocation.has("yes")) {
     return print_error(fail(Errc::conflict, "All current content on device(s) " +
                                                 quoted_list(devices) +
                                                 " will be overwritten, use --force to override"));
@@ -134,7 +134,7 @@ int list_watchdogs(const Invocation& /*invocation*/) {
 }
 
 int test_watchdog(const Invocation& invocation) {
-  if (!invocation.force) {
+  if (!invocation.force && !invocation.has("yes")) {
     return print_error(fail(Errc::conflict,
                             "a working watchdog resets this node immediately, without stopping its "
                             "resources. Use --force to run the test"));
@@ -155,7 +155,7 @@ constexpr auto kSbdDeviceCommands = command_table({
      "seconds.",
      "device=PATH… [watchdog-timeout=S] [allocate-timeout=S] [loop-timeout=S] [msgwait-timeout=S]",
      "mainstay stonith sbd device setup device=/dev/disk/by-id/scsi-sbd1 --force",
-     set_up_sbd_device},
+     set_up_sbd_device, kYesAsForce},
     {"message",
      "Write an sbd message for a node to a shared disk\n"
      "The messages reset, off and crashdump take the node down immediately.",
@@ -169,7 +169,8 @@ constexpr auto kSbdWatchdogCommands = command_table({
     {"test",
      "Test a watchdog device by letting it reset the local node\n"
      "Resources are not stopped first. The command requires --force.",
-     "[PATH]", "mainstay stonith sbd watchdog test /dev/watchdog --force", test_watchdog},
+     "[PATH]", "mainstay stonith sbd watchdog test /dev/watchdog --force", test_watchdog,
+     kYesAsForce},
 });
 
 constexpr auto kSbdCommands = command_table({

@@ -44,6 +44,21 @@ inline constexpr OptionSpec kOtherConf = {
     "--corosync_conf", "Use this file instead of the corosync.conf of the nodes"};
 inline constexpr OptionSpec kYes = {"--yes", "Do not prompt for confirmation on a terminal",
                                     OptionSpec::Kind::flag};
+inline constexpr auto kYesAsForce = std::to_array<OptionSpec>(
+    {{"--yes", "Confirm the command, like --force", OptionSpec::Kind::flag}});
+inline constexpr OptionSpec kFuture = {
+    "--future", "Accepted for compatibility with pcs; has no effect", OptionSpec::Kind::flag};
+inline constexpr OptionSpec kNoStop = {"--no-stop",
+                                       "Do not wait for the resources to stop before deleting them",
+                                       OptionSpec::Kind::flag};
+inline constexpr OptionSpec kStopIfForced = {
+    "--future", "Wait for the resources to stop even with --force", OptionSpec::Kind::flag};
+inline constexpr std::array kDeleteOptions = {kNoStop, kStopIfForced};
+inline constexpr OptionSpec kShowSecrets = {
+    "--show-secrets", "Show the secrets that this node stores instead of their placeholders",
+    OptionSpec::Kind::flag};
+inline constexpr OptionSpec kUnusedConf = {"--corosync_conf",
+                                           "Accepted for compatibility with pcs; has no effect"};
 inline constexpr auto kVerifyAll = std::to_array<OptionSpec>(
     {{"--full", "Accepted for compatibility with pcs; has no effect", OptionSpec::Kind::flag}});
 

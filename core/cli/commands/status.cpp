@@ -95,13 +95,6 @@ int show_corosync_conf(const Invocation& invocation) {
   return kDone;
 }
 
-std::string configured_cluster_name() {
-  const auto text = read_file(corosync_conf::kCorosyncConfPath, corosync_conf::kMaxCorosyncConf);
-  const auto conf = text ? corosync_conf::parse_corosync_conf(*text)
-                         : Result<corosync_conf::CorosyncConf>(text.error());
-  return conf ? conf->cluster_name : "";
-}
-
 Result<report::StatusView> current_view(const Invocation& invocation) {
   const auto snapshot = invocation.cib().load_now();
   if (!snapshot) {
@@ -116,8 +109,8 @@ Result<report::StatusView> current_view(const Invocation& invocation) {
     cluster.view.quorate = snapshot->cib.attribute("have-quorum") != "0";
   }
   auto view = report::make_status_view(snapshot->cib, cluster, local_now());
-  if (view && snapshot->cluster && cluster.membership == "corosync") {
-    const std::string name = configured_cluster_name();
+  if (view && (cluster.membership == "corosync" || invocation.has("corosync_conf"))) {
+    const std::string name = configured_cluster_name(invocation);
     view->cluster_name = name.empty() ? view->cluster_name : name;
   }
   return view;
@@ -236,6 +229,7 @@ constexpr auto kStatusOptions = std::to_array<OptionSpec>({
      OptionSpec::Kind::flag},
     {"--json", "Output the full status as JSON", OptionSpec::Kind::flag},
     kRunningOnly[0],
+    {"--corosync_conf", "Read the cluster name from this file instead of corosync.conf"},
 });
 
 Result<CommandResult> status_as_xml(const Snapshot& at, const CommandArgs& /*asked*/) {
@@ -300,8 +294,8 @@ CommandList cluster_status_commands() {
 }
 
 Command status_command() {
-  static const std::vector<Command> all =
-      joined({kStatusCommands, status_resources_commands(), status_pcsd_commands()});
+  static const std::vector<Command> all = joined({kStatusCommands, status_resources_commands(),
+                                                  status_query_commands(), status_pcsd_commands()});
   return {.names = "status",
           .text = "Show the status of the cluster, its nodes and its resources",
           .example =

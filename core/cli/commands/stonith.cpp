@@ -117,7 +117,7 @@ constexpr auto kLevelCommands = command_table({
      "Add a fencing level\n"
      "Levels are tried in ascending order. A level succeeds if all of its devices succeed. TARGET "
      "is a node name, regexp%PATTERN or attrib%NAME=VALUE.",
-     "LEVEL TARGET DEVICE…", "mainstay stonith level add 1 node1 ipmi-node1", level_add},
+     "LEVEL TARGET DEVICE… [id=ID]", "mainstay stonith level add 1 node1 ipmi-node1", level_add},
     {"remove,delete", "Remove a fencing level", "LEVEL [target TARGET] [stonith DEVICE…]",
      "mainstay stonith level remove 1 target node1", level_remove},
     {"clear", "Remove all fencing levels, or those of a target or of devices",
@@ -128,7 +128,7 @@ constexpr auto kLevelCommands = command_table({
      "mainstay stonith level verify", level_verify},
 });
 
-constexpr std::array kShowDeviceOptions = {kOutputFormat, kVerbose[0]};
+constexpr std::array kShowDeviceOptions = {kOutputFormat, kVerbose[0], kShowSecrets};
 
 constexpr auto kStonithCommands = command_table({
     with_heading("Enable and disable fence devices",
@@ -176,7 +176,7 @@ constexpr auto kStonithCommands = command_table({
 Command stonith_command() {
   static const std::vector<Command> all =
       joined({stonith_device_commands(), kStonithCommands, stonith_sbd_commands(),
-              common_resource_commands()});
+              common_resource_commands(), description_commands()});
   return {.names = "stonith",
           .text =
               "Manage fence devices and fence nodes\n"

@@ -116,7 +116,7 @@ int confirm_node_off(const Invocation& invocation) {
     return print_usage_error("'stonith confirm' requires exactly one node name");
   }
   const std::string& node = invocation.args[0];
-  if (!invocation.force && !is_confirmed(node)) {
+  if (!invocation.force && !invocation.has("yes") && !is_confirmed(node)) {
     return print_error(
         fail(Errc::invalid_input,
              "canceled: the node was not confirmed as fenced. Use --force to skip the question"));
@@ -160,6 +160,7 @@ constexpr auto kCreateDeviceOptions = std::to_array<OptionSpec>({
     {"--before", "With --group: insert the fence device before the member with this ID"},
     {"--after", "With --group: insert the fence device after the member with this ID"},
     kAgentValidation,
+    {"--future", "Accept 'group ID [before|after ID]' instead of --group", OptionSpec::Kind::flag},
     {"--no-default-ops",
      "Accepted for compatibility with pcs; a fence device gets only a monitor operation by default",
      OptionSpec::Kind::flag},
@@ -195,7 +196,7 @@ constexpr auto kStonithDeviceCommands = command_table({
      "Warning: run this command only after verifying that the node is powered off. The cluster "
      "treats the node as fenced and immediately starts its resources elsewhere. If the node is "
      "still running, shared data can be corrupted. --force skips the confirmation prompt.",
-     "NODE", "mainstay stonith confirm node2", remote(confirm_node_off)},
+     "NODE", "mainstay stonith confirm node2", remote(confirm_node_off), kYesAsForce},
     {.names = "history",
      .text = "Show or clear the history of fencing operations",
      .args = "[show|cleanup|update] [NODE]",
@@ -237,6 +238,7 @@ constexpr auto kStonithDeviceCommands = command_table({
      .args = "ID [ID]…",
      .example = "mainstay stonith delete ipmi-node1",
      .run = remote_with_dry_run(delete_devices),
+     .options = kDeleteOptions,
      .can_wait = true},
 });
 

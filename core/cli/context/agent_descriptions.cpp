@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <sstream>
 
+#include "core/base/format.h"
 #include "core/base/nearest_word.h"
 #include "core/base/process.h"
 #include "core/base/words.h"
@@ -114,12 +115,13 @@ Result<model::AgentName> AgentDescriptions::complete(const std::string& name) co
       return model::AgentName::parse(prefix + name);
     }
   }
-  std::vector<std::string> fitting;
-  for (const std::string& candidate : *known) {
-    const std::size_t colon = candidate.rfind(':');
-    if (colon != std::string::npos && candidate.substr(colon + 1) == name) {
-      fitting.push_back(candidate);
-    }
+  const auto type_of = [](const std::string& agent) { return agent.substr(agent.rfind(':') + 1); };
+  Strings fitting = *known;
+  std::erase_if(fitting, [&](const std::string& agent) {
+    return lower_case(type_of(agent)) != lower_case(name);
+  });
+  if (std::ranges::count(fitting, name, type_of) > 0) {
+    std::erase_if(fitting, [&](const std::string& agent) { return type_of(agent) != name; });
   }
   if (fitting.size() == 1) {
     return model::AgentName::parse(fitting[0]);

@@ -19,6 +19,7 @@ bool is_remote_session() {
 
 bool is_allowed_remotely(const Command& command, const Invocation& invocation) {
   const bool here_only = !invocation.cib_file.empty() || invocation.has("corosync_conf") ||
+                         invocation.has("show-secrets") || invocation.has("booth-conf") ||
                          invocation.socket != usual_socket();
   return !here_only && command.run.allowed_remotely;
 }

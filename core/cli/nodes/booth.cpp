@@ -46,9 +46,17 @@ std::vector<BoothLine> booth_lines(std::string_view conf) {
   return lines;
 }
 
+std::string last_booth_value(std::string_view conf, std::string_view name) {
+  std::string_view value;
+  for (const BoothLine& line : booth_lines(conf)) {
+    value = line.name == name ? line.value : value;
+  }
+  return std::string(value);
+}
+
 /// Of the whole, and not of the ticket above it.
 bool is_of_all_tickets(std::string_view name) {
-  return cib::is_one_of(name, {"transport", "port", "name", "authfile", "enable-authfile",
+  return cib::is_one_of(name, {"transport", "port", "name", "authfile", kBoothKeyOption,
                                "maxtimeskew", "site", "arbitrator", "site-user", "site-group",
                                "arbitrator-user", "arbitrator-group", "debug", "ticket"});
 }
@@ -112,11 +120,28 @@ Result<std::string> new_booth_conf(const std::string& key_path, const Strings& a
 }
 
 std::string booth_key_path(const std::string& conf) {
-  std::string path;
-  for (const BoothLine& line : booth_lines(conf)) {
-    path = line.name == "authfile" ? std::string(line.value) : path;
+  return last_booth_value(conf, "authfile");
+}
+
+std::string booth_key_warning(const std::string& conf, bool has_key_option) {
+  const std::string value = last_booth_value(conf, kBoothKeyOption);
+  if (!has_key_option && !value.empty()) {
+    return "the Booth of this host does not support the option 'enable-authfile'. Remove that line "
+           "from the configuration on this host";
   }
-  return path;
+  if (has_key_option && value.empty() && !booth_key_path(conf).empty()) {
+    return "the Booth of this host ignores its key and accepts unauthenticated messages. Add "
+           "'enable-authfile = yes' to the configuration on all hosts, then restart Booth";
+  }
+  return "";
+}
+
+std::string with_booth_key_option(const std::string& conf, bool is_enabled) {
+  std::string text = is_enabled ? formatted("{} = yes\n", kBoothKeyOption) : "";
+  for (const BoothLine& line : booth_lines(conf)) {
+    text += line.name == kBoothKeyOption ? "" : formatted("{}\n", line.text);
+  }
+  return text;
 }
 
 Strings booth_tickets(const std::string& conf) {

@@ -21,6 +21,16 @@ Result<std::string> new_booth_conf(const std::string& key_path, const Strings& a
 
 /// The file of its key; empty: it has none.
 std::string booth_key_path(const std::string& conf);
+
+/// The Booth of Enterprise Linux 8 and 9 ignores the key unless this option is set. All other
+/// builds reject the option.
+inline constexpr const char* kBoothKeyOption = "enable-authfile";
+/// A warning if `conf` does not suit a Booth with or without kBoothKeyOption; otherwise empty.
+std::string booth_key_warning(const std::string& conf, bool has_key_option);
+
+/// `conf` with kBoothKeyOption set, or without it. All other lines stay.
+std::string with_booth_key_option(const std::string& conf, bool is_enabled);
+
 Strings booth_tickets(const std::string& conf);
 
 /// "TICKET [NAME=VALUE]…"; `force`: with options that are not known here. All other lines stay.

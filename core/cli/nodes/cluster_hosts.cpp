@@ -129,6 +129,11 @@ Result<ConfSection> conf_of(const Invocation& invocation) {
   return text ? ConfSection::parse(*text) : text.error();
 }
 
+std::string configured_cluster_name(const Invocation& invocation) {
+  auto conf = conf_of(invocation);
+  return conf ? conf->section("totem").value_of("cluster_name") : "";
+}
+
 int write_other_conf(const Invocation& invocation, const ConfSection& conf) {
   const Status written = write_file(invocation.value_of("corosync_conf"), conf.text());
   return written ? kDone : print_error(written.error());

@@ -21,6 +21,8 @@ Result<corosync_conf::CorosyncConf> configured_cluster();
 Result<corosync_conf::ConfSection> corosync_sections_here();
 /// The file given with --corosync_conf, or else this host's corosync.conf.
 Result<corosync_conf::ConfSection> conf_of(const Invocation& invocation);
+/// The cluster name in that file; empty if it cannot be read.
+std::string configured_cluster_name(const Invocation& invocation);
 /// Writes the file given with --corosync_conf. Returns the exit code.
 int write_other_conf(const Invocation& invocation, const corosync_conf::ConfSection& conf);
 HostFile corosync_conf_file(std::string text);

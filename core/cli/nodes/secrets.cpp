@@ -3,8 +3,12 @@
 
 #include <filesystem>
 
+#include <pugixml.hpp>
+
 #include "core/base/read_file.h"
 #include "core/cib/digest.h"
+#include "core/cib_edit/cib_index.h"
+#include "core/cli/context/output.h"
 #include "core/cli/nodes/cluster_hosts.h"
 #include "core/executor/scripts.h"
 
@@ -59,6 +63,28 @@ Result<std::string> read_secret(const std::string& resource, const std::string& 
                 path + " does not match its checksum (.sign file). Set the secret again");
   }
   return secret;
+}
+
+Status reveal_secrets(cib::Document& cib) {
+  cib::Change edits;
+  const std::string query = formatted(".//instance_attributes/nvpair[@value='{}']", kSecretMark);
+  for (const pugi::xpath_node& found :
+       cib_edit::section(cib, "resources").select_nodes(query.c_str())) {
+    const pugi::xml_node pair = found.node();
+    const std::string name = pair.attribute("name").value();
+    // The name becomes part of a path.
+    const auto secret = cib_edit::check_id(name, "")
+                            ? read_secret(cib_edit::id_of(pair.parent().parent()), name)
+                            : fail(Errc::invalid_input, "'" + name + "' cannot have a secret");
+    if (secret) {
+      edits.push_back({.kind = cib::Edit::Kind::set_attributes,
+                       .path = cib_edit::path_of(pair),
+                       .attributes = {{"value", *secret}}});
+    } else {
+      print_warning(secret.error().context);
+    }
+  }
+  return edits.empty() ? Status(Done{}) : cib.apply(edits, {}, {});
 }
 
 std::vector<std::pair<std::string, std::string>> known_secrets() {

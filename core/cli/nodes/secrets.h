@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/base/result.h"
+#include "core/cib/document.h"
 #include "core/cli/nodes/procedure.h"
 
 namespace mainstay::cli {
@@ -20,6 +21,10 @@ Procedure write_secret(const std::string& resource, const std::string& parameter
 
 /// What this host has. Errors: not_found; corrupt where it is not what was written.
 Result<std::string> read_secret(const std::string& resource, const std::string& parameter);
+
+/// Replaces the placeholders in a copy of the CIB with this host's secrets, for display. Prints a
+/// warning for each secret that it cannot read. Errors: those of Document::apply().
+Status reveal_secrets(cib::Document& cib);
 
 /// Resource and parameter of each that this host has.
 std::vector<std::pair<std::string, std::string>> known_secrets();

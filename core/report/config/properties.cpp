@@ -55,8 +55,9 @@ std::string description(const cib::Option& option) {
 
 }  // namespace
 
-std::string property_text(const cib::Document& cib, const Strings& names, DefaultValues defaults) {
-  Options shown;
+std::string property_text(const cib::Document& cib, const Strings& names, DefaultValues defaults,
+                          const Options& facts) {
+  Options shown = defaults == DefaultValues::alone ? Options() : facts;
   for (const pugi::xml_node group :
        cib_edit::section(cib, "crm_config").children("cluster_property_set")) {
     for (const pugi::xml_node pair : defaults == DefaultValues::alone
@@ -101,6 +102,32 @@ Result<std::string> property_descriptions_text(const Strings& names) {
     text += description(*option);
   }
   return text;
+}
+
+Result<std::string> property_metadata_json(const Strings& names) {
+  const auto properties = named_properties(names, "description");
+  if (!properties) {
+    return properties.error();
+  }
+  OrderedJson all = OrderedJson::array();
+  for (const cib::Option* option : *properties) {
+    const Strings words = words_of(*option);
+    all.push_back(
+        {{"name", option->name},
+         {"shortdesc", option->text},
+         {"longdesc", nullptr},
+         {"type", words.empty() ? std::string(cib::name_of(option->kind)) : "select"},
+         {"default", option->fallback.empty() ? OrderedJson() : OrderedJson(option->fallback)},
+         {"enum_values", words.empty() ? OrderedJson() : OrderedJson(words)},
+         {"required", false},
+         {"advanced", false},
+         {"deprecated", false},
+         {"deprecated_by", OrderedJson::array()},
+         {"deprecated_desc", nullptr},
+         {"unique_group", nullptr},
+         {"reloadable", false}});
+  }
+  return to_document({{"properties_metadata", all}, {"readonly_properties", OrderedJson::array()}});
 }
 
 Result<std::string> property_descriptions_json(const Strings& names) {

@@ -37,15 +37,13 @@ TEST(Tags, StandForTheirResources) {
               HasSubstr("mainstay tag delete day"));
 }
 
-TEST(Tags, KeepTheirResourcesFromBeingDeleted) {
+TEST(Tags, LoseADeletedResource) {
   auto cib = three_services();
-  must_apply(cib, create_tag(cib, args("day A")));
-  EXPECT_THAT(
-      delete_resource(cib, "A").error().context,
-      HasSubstr(
-          "referenced in the tag: 'day'. Remove it from the tag first: mainstay tag update day"));
-  must_apply(cib, delete_tags(cib, {"day"}));
+  must_apply(cib, create_tag(cib, args("day A B")));
   must_apply(cib, delete_resource(cib, "A"));
+  EXPECT_THAT(cib.compact_text(), HasSubstr(R"(<tag id="day"><obj_ref id="B"/></tag>)"));
+  must_apply(cib, delete_resource(cib, "B"));
+  EXPECT_THAT(cib.compact_text(), testing::Not(HasSubstr("day")));
 }
 
 TEST(Acls, AreKept) {

@@ -14,6 +14,7 @@
 #include "core/cib_edit/settings.h"
 #include "core/cli/commands/completion.h"
 #include "core/cli/crm/daemon_metadata.h"
+#include "core/report/config/properties.h"
 #include "core/scheduler/read/reader.h"
 #include "tests/unit/cib_edit/small_cluster.h"
 #include "tests/unit/cli/typed.h"
@@ -100,7 +101,7 @@ TEST_F(Typed, DescribesProperties) {
             "  Older name: stonith-action\n");
   EXPECT_EQ(text("property defaults stonith-action"), "fencing-action=reboot\n");
   change("property set stonith-action=off");
-  const std::string all = text("property config --all");
+  const std::string all = report::property_text(at_.cib, {}, report::DefaultValues::too);
   EXPECT_THAT(all, HasSubstr(" stonith-action: off\n"));
   EXPECT_THAT(all, HasSubstr(" no-quorum-policy: stop\n"));
   EXPECT_THAT(all, Not(HasSubstr(" fencing-action:")));

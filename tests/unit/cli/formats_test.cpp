@@ -186,7 +186,6 @@ TEST_F(Formats, OtherPartsHaveTheirs) {
   EXPECT_EQ(json("tag config"), Json({{"tags", {{{"id", "web"}, {"idref_list", {"B", "A"}}}}}}));
   EXPECT_EQ(json("alert config")["alerts"][0]["recipients"][0]["value"], "a b");
   EXPECT_EQ(json("node attribute")["nodes"][1]["uname"], "node2");
-  EXPECT_TRUE(json("property config")["nvsets"].empty());
   EXPECT_TRUE(json("stonith level config")["target_node"].empty());
   EXPECT_TRUE(
       is_usage_error(answer_to(at_, cib_edit::args("tag config --output-format=xml")).error()));

@@ -170,7 +170,6 @@ INSTANTIATE_TEST_SUITE_P(
 INSTANTIATE_TEST_SUITE_P(
     Tickets, Grammar,
     testing::Values(Line{"booth ticket standby db", R"(<ticket_state id="db" standby="true"/>)"},
-                    Line{"booth ticket cleanup db", "", "ticket_state"},
                     refused("booth ticket standby d'b", "not a valid ticket name")));
 
 TEST(GrammarOfUpdate, ChangesTheOperationThatIsMeant) {

@@ -34,8 +34,8 @@ TEST(OlderSyntax, AreTodays) {
 TEST(OlderSyntax, OfSetupBecomeItsSections) {
   expect_today(
       {{"cluster setup --start --name c a b --token 9000 --transport=udpu --wait_for_all=1",
-        "cluster setup --name c a b --start quorum wait_for_all=1 totem token=9000 transport udpu"},
-       {"cluster setup --name c a,a2", "cluster setup --name c a addr=a addr=a2"}});
+        "cluster setup a b --start --name c quorum wait_for_all=1 totem token=9000 transport udpu"},
+       {"cluster setup --name c a,a2", "cluster setup a addr=a addr=a2 --name c"}});
 }
 
 TEST(OlderSyntax, OfHelpAreItsOption) {
@@ -51,6 +51,24 @@ TEST(Options, MayStandAnywhere) {
                 {"resource -f x.xml show", "-f x.xml resource status"},
                 {"--plan=json --once k cluster standby", "--plan=json --once k node standby"},
                 {"resource config -f", "resource config -f"}});
+}
+
+TEST(Options, EndAtTwoDashes) {
+  const std::string shield(1, kShield);
+  expect_today({{"-f x.xml --no-default-ops -- resource create A Dummy",
+                 "-f x.xml resource create A Dummy --no-default-ops"},
+                {"host auth -u hacluster -- node1", "host auth node1 -u hacluster"},
+                {"--force -- tag create t --plan -f",
+                 "tag create t " + shield + "--plan " + shield + "-f --force"}});
+}
+
+TEST(Options, AreNotReadFromTheValueOfAnother) {
+  expect_today(
+      {{"resource create A Dummy --group --plan", "resource create A Dummy --group --plan"},
+       {"host auth -p -- node1", "host auth node1 -p --"},
+       {"host auth -p --debug node1", "host auth node1 -p --debug"},
+       {"simulate -Sx cib.xml", "simulate -Sx cib.xml"},
+       {"--request-timeout 5 cluster stop", "cluster stop"}});
 }
 
 }  // namespace

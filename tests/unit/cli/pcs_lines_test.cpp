@@ -1,0 +1,242 @@
+// SPDX-License-Identifier: Apache-2.0
+// Command lines that automation and users of pcs 0.12 write, run on files.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <filesystem>
+
+#include "core/base/read_file.h"
+#include "core/base/write_file.h"
+#include "core/cib_edit/resources.h"
+#include "core/cli/context/invocation.h"
+#include "core/cli/context/temporary_directory.h"
+#include "tests/unit/cib_edit/small_cluster.h"
+
+namespace mainstay::cli {
+namespace {
+
+using testing::HasSubstr;
+using testing::Not;
+
+class PcsLines : public testing::Test {
+ protected:
+  /// In the group g, A runs on node1 and B is stopped. One instance of C-clone runs on node2.
+  void SetUp() override {
+    const test::Element first = test::primitive("A");
+    const test::Element cloned = test::primitive("C");
+    const test::Cib cib{
+        .epoch = 1,
+        .quorate = true,
+        .nodes = test::nodes(2),
+        .resources = {test::group("g",
+                                  {first, test::primitive("B").meta({{"target-role", "Stopped"}})}),
+                      test::clone("C-clone", cloned),
+                      test::clone("one-clone", test::group("one", {test::primitive("D")})),
+                      test::primitive("U", "systemd:u"),
+                      test::primitive("f", "stonith:fence_ipmilan")
+                          .params({{"pcmk_host_map", "node1:node1;node11:2"}})},
+        .constraints = {test::location("at", "U", "node1", "5"),
+                        test::location("tagged", "t", "node2", "5")},
+        .sections = {test::Element("tags", {}, {test::tag("t", {"one"})})},
+        .status = {test::node_state(1).history(first, {{.task = "start"}}),
+                   test::node_state(2).history(cloned, {{.task = "start"}})}};
+    ASSERT_TRUE(write_file(path("cib.xml"), cib.xml()));
+  }
+
+  std::string path(const std::string& name) const { return directory_.path() + "/" + name; }
+  std::string content(const std::string& name = "cib.xml") const {
+    return read_file(path(name), 1U << 20U).value_or("");
+  }
+
+  /// Begins with the program's name.
+  int run_as(const std::string& line) {
+    const OutputCapture capture(true);
+    Strings arguments = cib_edit::args(line);
+    std::vector<char*> pointers;
+    for (std::string& argument : arguments) {
+      pointers.push_back(argument.data());
+    }
+    const int code = run_command_line(static_cast<int>(pointers.size()), pointers.data());
+    text = capture.text;
+    warnings = join(capture.report.warnings, "\n");
+    return code;
+  }
+  int run(const std::string& line) { return run_as("pcs -f " + path("cib.xml") + " " + line); }
+
+  std::string text;
+  std::string warnings;
+
+ private:
+  TemporaryDirectory directory_;
+};
+
+TEST_F(PcsLines, ReportTheVersionOfPcs) {
+  ASSERT_EQ(run_as("/usr/sbin/pcs --version"), kDone);
+  EXPECT_EQ(text, "0.11.5\n");
+  ASSERT_EQ(run_as("pcs --version --full"), kDone);
+  EXPECT_THAT(text, testing::MatchesRegex("0.11.5\n[^\n]*cluster.config.uuid[^\n]*\n"));
+  ASSERT_EQ(run_as("pcsd --full --version"), kDone);
+  EXPECT_EQ(text, "0.11.5\n\n");
+  EXPECT_EQ(run_as("pcsd"), kBadUsage);
+}
+
+TEST_F(PcsLines, BeginAMissingOrEmptyFileOnlyWithAChange) {
+  const std::string pcs = "pcs -f " + path("new.xml");
+  EXPECT_EQ(run_as(pcs + " resource config"), kFailed);
+  EXPECT_EQ(run_as(pcs + " status"), kFailed);
+  EXPECT_FALSE(std::filesystem::exists(path("new.xml")));
+  ASSERT_EQ(run_as(pcs + " --force -- property set fencing-watchdog-timeout=0"), kDone);
+  EXPECT_THAT(content("new.xml"), HasSubstr("fencing-watchdog-timeout"));
+  ASSERT_TRUE(write_file(path("new.xml"), ""));
+  ASSERT_EQ(run_as(pcs + " constraint location regexp%a prefers node9"), kDone);
+  ASSERT_EQ(run_as(pcs + " property config --output-format=json"), kDone);
+  EXPECT_THAT(text, HasSubstr("nvsets"));
+  ASSERT_TRUE(write_file(path("new.xml"), "damaged"));
+  EXPECT_EQ(run_as(pcs + " property set maintenance-mode=true"), kFailed);
+  EXPECT_EQ(content("new.xml"), "damaged");
+}
+
+TEST_F(PcsLines, WriteWhatPcsWrites) {
+  for (const auto& [line, written] : std::vector<std::pair<std::string, std::string>>{
+           {"constraint location add -- l1 g node1 -INFINITY", R"(score="-INFINITY")"},
+           {"constraint location add l2 g node2 score=20", R"(node="node2" score="20")"},
+           {"constraint colocation set g U setoptions influence=false", R"(influence="false")"},
+           {"stonith level add 1 node1 f id=mine", R"(<fencing-level id="mine")"},
+           {"acl role create r READ XPATH /cib", R"(kind="read" xpath="/cib")"},
+           {"resource description A text", R"(description="text")"},
+           {"resource meta U #x=1", R"(name="#x")"},
+           {"resource clone g meta interleave=true meta clone-max=1", R"(name="clone-max")"},
+           {"cluster node rename-cib node1 new", R"(value="new:node1;node11:2")"}}) {
+    ASSERT_EQ(run(line), kDone) << line;
+    EXPECT_THAT(content(), HasSubstr(written)) << line;
+  }
+  EXPECT_THAT(content(), Not(HasSubstr(R"( node="node1")")));
+  ASSERT_EQ(run("cib element description A"), kDone);
+  EXPECT_EQ(text, "text\n");
+  EXPECT_EQ(run("cib element description at text"), kFailed);
+  ASSERT_EQ(run("stonith level delete 1 stonith f target new"), kDone);
+  EXPECT_THAT(content(), Not(HasSubstr("mine")));
+}
+
+TEST_F(PcsLines, DeleteAllResourcesOrNone) {
+  const std::string before = content();
+  EXPECT_EQ(run("resource delete U nope"), kFailed);
+  EXPECT_EQ(content(), before);
+  ASSERT_EQ(run("resource delete A B g D --no-stop"), kDone);
+  for (const char* id : {"\"g\"", "one-clone", "\"t\"", "tagged"}) {
+    EXPECT_THAT(content(), Not(HasSubstr(id)));
+  }
+}
+
+TEST_F(PcsLines, UngroupTheOnlyMemberOfAClonedGroup) {
+  ASSERT_EQ(run("resource ungroup one"), kDone);
+  ASSERT_EQ(run("status query resource one-clone get-members"), kDone);
+  EXPECT_EQ(text, "D\n");
+  EXPECT_THAT(content(), Not(HasSubstr("tagged")));
+  ASSERT_EQ(run("resource clone g"), kDone);
+  EXPECT_EQ(run("resource ungroup g"), kFailed);
+}
+
+TEST_F(PcsLines, WarnWherePcsRequiresForce) {
+  ASSERT_EQ(run("constraint order A then B"), kDone);
+  EXPECT_THAT(warnings, HasSubstr("members of the group 'g'"));
+  ASSERT_EQ(run("resource clone U"), kDone);
+  ASSERT_EQ(run("resource update U-clone promotable=true"), kDone);
+  EXPECT_THAT(warnings, HasSubstr("'promotable' is not compatible"));
+  ASSERT_EQ(run("stonith disable f"), kDone);
+  EXPECT_THAT(warnings, HasSubstr("no enabled fence device"));
+  ASSERT_EQ(run("stonith enable f"), kDone);
+  ASSERT_EQ(run("property set stonith-enabled=false"), kDone);
+  ASSERT_EQ(run("stonith delete f"), kDone);
+  EXPECT_EQ(warnings, "");
+}
+
+TEST_F(PcsLines, AnswerQueriesByExitCode) {
+  constexpr int kFalse = 2;
+  for (const auto& [query, code, printed] : std::vector<std::tuple<std::string, int, std::string>>{
+           {"A exists", kDone, "True\n"},
+           {"nope exists", kFalse, "False\n"},
+           {"nope is-state started", kFailed, ""},
+           {"A is-state started on-node node1 --quiet", kDone, ""},
+           {"A is-state started on-node node2", kFalse, "False\n"},
+           {"B is-state disabled", kDone, "True\n"},
+           {"g is-state started", kFalse, "False\n"},
+           {"g is-state started members any", kDone, "True\n"},
+           {"C-clone is-state started", kDone, "True\n"},
+           {"C is-state started instances all", kFalse, "False\n"},
+           {"A is-state started instances all", kFailed, ""},
+           {"A is-state dancing", kFailed, ""},
+           {"A exists --nonsense", kFailed, ""},
+           {"C-clone is-type clone promotable", kFalse, "False\n"},
+           {"C-clone get-type", kDone, "clone\n"},
+           {"f is-stonith", kDone, "True\n"},
+           {"B is-in-group other", kFalse, "False\ng\n"},
+           {"D is-in-clone", kDone, "True\none-clone\n"},
+           {"g get-members", kDone, "A\nB\n"},
+           {"C-clone get-nodes", kDone, "node2\n"},
+           {"B get-index-in-group", kDone, "1\n"}}) {
+    EXPECT_EQ(run("status query resource " + query), code) << query;
+    EXPECT_EQ(text, printed) << query;
+  }
+}
+
+TEST_F(PcsLines, EditACorosyncConfFile) {
+  const std::string pcs = "pcs --corosync_conf " + path("conf") + " ";
+  ASSERT_TRUE(write_file(path("conf"), ""));
+  ASSERT_EQ(run_as(pcs + "cluster setup --overwrite --no-cluster-uuid -- c n1 addr=192.0.2.1 n2 "
+                         "addr=192.0.2.2"),
+            kDone);
+  ASSERT_EQ(run_as(pcs + "quorum device add -- model net host=q algorithm=lms"), kDone);
+  ASSERT_EQ(run_as(pcs + "cluster rename other"), kDone);
+  EXPECT_EQ(run_as(pcs + "cluster rename a{b"), kFailed);
+  EXPECT_EQ(run_as(pcs + "cluster node rename-corosync n1 n2"), kFailed);
+  ASSERT_EQ(run_as(pcs + "cluster node rename-corosync n1 n3"), kDone);
+  for (const char* line : {"host: q", "cluster_name: other", "name: n3"}) {
+    EXPECT_THAT(content("conf"), HasSubstr(line));
+  }
+}
+
+TEST_F(PcsLines, EditABoothFile) {
+  const std::string pcs =
+      "pcs --booth-conf=" + path("booth") + " --booth-key=" + path("key") + " booth ";
+  ASSERT_EQ(run_as(pcs + "setup sites 192.0.2.1 192.0.2.2 arbitrators 192.0.2.3"), kDone);
+  ASSERT_EQ(run_as(pcs + "ticket add db"), kDone);
+  const std::string before = content("booth");
+  ASSERT_EQ(run_as(pcs + "enable-authfile"), kDone);
+  EXPECT_EQ(content("booth"), "enable-authfile = yes\n" + before);
+  ASSERT_EQ(run_as(pcs + "clean-enable-authfile"), kDone);
+  EXPECT_EQ(content("booth"), before);
+  ASSERT_EQ(run("booth ticket standby db"), kDone);
+  ASSERT_EQ(run("booth ticket cleanup db"), kDone);
+  EXPECT_THAT(content(), Not(HasSubstr("ticket_state")));
+}
+
+TEST(FutureCreate, PlacesTheGroupAndTheMetaAttributesOfTheClone) {
+  using cib_edit::args;
+  const auto grouped = cib_edit::parse_create(args("b Dummy group g before a"), true);
+  ASSERT_TRUE(grouped);
+  EXPECT_EQ(grouped->group + " " + grouped->before, "g a");
+  const Strings cloned = args("b Dummy meta x=1 clone meta y=2");
+  EXPECT_EQ(cib_edit::parse_create(cloned, true)->clone_meta, (Options{{"y", "2"}}));
+  EXPECT_EQ(cib_edit::parse_create(cloned)->clone_meta, Options());
+  EXPECT_FALSE(cib_edit::parse_create(args("b Dummy group g clone"), true));
+}
+
+TEST(AgentParameters, MayChangeTheirNameAndShouldBeUnique) {
+  agent::AgentInfo info;
+  info.parameters = {{.name = "host", .required = true, .unique = true},
+                     {.name = "old", .deprecated = true, .replaced_with = "host"}};
+  const cib::Document cib = test::Cib{.resources = {test::primitive("a").params({{"host", "x"}}),
+                                                    test::primitive("b").params({{"host", "y"}})}}
+                                .document();
+  const auto update = [&](const std::string& line) {
+    return cib_edit::update_resource(cib, *cib_edit::parse_create(cib_edit::args(line)), info);
+  };
+  EXPECT_TRUE(update("b - host= old=z"));
+  EXPECT_FALSE(update("b - host="));
+  EXPECT_THAT(update("b - host=x")->warnings, testing::ElementsAre(HasSubstr("unique")));
+  EXPECT_THAT(update("b - host=y")->warnings, testing::IsEmpty());
+}
+
+}  // namespace
+}  // namespace mainstay::cli
