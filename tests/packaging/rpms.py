@@ -95,8 +95,8 @@ class System:
         (self.root / f"etc/yum.repos.d/{name}.repo").write_text(f"[{name}]\nname={name}\nbaseurl=file://{directory}\ngpgcheck=0\n")
 
     def dnf(self, arguments, check=True):
-        return call("dnf", "--assumeyes", "--noplugins", f"--config={self.root}/etc/dnf.conf", f"--installroot={self.root}", "--releasever=1",
-                    *arguments.split(), check=check, timeout=300, env=dict(os.environ, LC_ALL="C.UTF-8"))
+        return call("dnf", "--assumeyes", "--noplugins", f"--config={self.root}/etc/dnf.conf", f"--installroot={self.root}",
+                    "--releasever=1", *arguments.split(), check=check, timeout=300, env=dict(os.environ, LC_ALL="C.UTF-8"))
 
     def installed(self):
         """Maps names to versions."""

@@ -49,7 +49,7 @@ def test_labels_of_the_packaged_files(file_contexts, mainstay, distribution):
 
 def test_labels_of_the_files_created_at_run_time(file_contexts, distribution):
     run = "/var/run" if distribution == EL9 else "/run"  # the policy translates the other name
-    paths = (f"{run}/mainstay/mainstayd.sock", "/var/lib/mainstay/cib/cib.xml", f"{run}/mainstay-gate", "/var/lib/mainstay-gate/browser.pem")
+    paths = (f"{run}/mainstay/mainstayd.sock", "/var/lib/mainstay/cib/cib.xml", f"{run}/mainstay-gate", "/var/lib/mainstay-gate/key.pem")
     assert cluster_labels(file_contexts, paths) == {paths[0]: "cluster_var_run_t", paths[1]: "cluster_var_lib_t"}
 
 

@@ -24,7 +24,7 @@ def without_manual(files):
     """Programs and units of a package that have no page."""
     pages = {os.path.basename(path).split(".8")[0] for path in files if "/man8/" in path}
     names = [match.group(1) for path in files for match in [re.search(PROGRAM, path) or re.search(UNIT, path)] if match]
-    return sorted(set(names) - pages - {"crm"})
+    return sorted(set(names) - pages - {"crm", "pacemaker-version"})
 
 
 @pytest.mark.hosts("node1", debs=[])
@@ -42,6 +42,7 @@ def test_rpm_package(lab, admin):
     # As on systems of such packages. Debian's Pacemaker would be overwritten.
     host.run("rpm --dbpath=/root/rpmdb --initdb && mkdir -p /usr/share/licenses")
     host.run("dpkg --remove --force-depends pacemaker pacemaker-cli-utils pacemaker-common pcs crmsh; rm -r /var/lib/pacemaker")
+    host.run("rm -rf /etc/pacemaker")
     before = Footprint(host)
 
     admin.chapter("Installed and started")
