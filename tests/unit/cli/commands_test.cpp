@@ -228,11 +228,14 @@ TEST(Commands, AllowOnlyTheseEffectsRemotely) {
   std::ranges::sort(paths);
   EXPECT_EQ(paths, (Strings{"agents",
                             "audit",
+                            "booth ticket cleanup",
                             "cluster config",
                             "cluster config show",
                             "cluster corosync",
                             "cluster status",
                             "events",
+                            "property",
+                            "property config",
                             "quorum",
                             "quorum config",
                             "quorum status",
@@ -257,8 +260,10 @@ TEST(Commands, AllowOnlyTheseEffectsRemotely) {
                             "status cluster",
                             "status corosync",
                             "status nodes",
+                            "status query",
                             "status quorum",
                             "status resources",
+                            "status wait",
                             "stonith confirm",
                             "stonith create",
                             "stonith delete",
@@ -274,9 +279,10 @@ TEST(Commands, SupportADryRunForTheseEffects) {
   add_effectful(commands(), "", &Handler::supports_dry_run, paths);
   std::ranges::sort(paths);
   EXPECT_EQ(paths,
-            (Strings{"cluster stop", "resource create", "resource delete", "resource master",
-                     "resource move", "resource promotable", "resource restart", "resource update",
-                     "stonith create", "stonith delete", "stonith fence", "stonith update"}));
+            (Strings{"booth ticket cleanup", "cluster stop", "resource create", "resource delete",
+                     "resource master", "resource move", "resource promotable", "resource restart",
+                     "resource update", "stonith create", "stonith delete", "stonith fence",
+                     "stonith update"}));
 }
 
 TEST(Commands, HaveNamesOfTheirOwn) {
