@@ -7,6 +7,8 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
+#include <optional>
 #include <random>
 #include <thread>
 #include <utility>
@@ -38,6 +40,26 @@ void pause_before_retry(int attempt) {
   std::random_device random;
   std::uniform_int_distribution<Duration::rep> delay(0, max_retry_delay(attempt).count());
   std::this_thread::sleep_for(Duration(delay(random)));
+}
+
+/// Only a cluster records who changed its CIB and when. Playbooks rebuild the configuration in a
+/// file, and push it if crm_diff finds any difference to the original.
+template <class Change>
+Status with_same_author(cib::Document& file, Change change) {
+  std::map<std::string, std::optional<std::string>> before;
+  for (const char* name : {"cib-last-written", "update-origin", "update-client", "update-user"}) {
+    const pugi::xml_attribute attribute = file.root().attribute(name);
+    before[name] = attribute ? std::optional<std::string>(attribute.value()) : std::nullopt;
+  }
+  Status changed = change();
+  for (const auto& [name, value] : before) {
+    if (value) {
+      file.set_attribute(name, *value);
+    } else {
+      file.mutable_root().remove_attribute(name.c_str());
+    }
+  }
+  return changed;
 }
 
 }  // namespace
@@ -176,7 +198,8 @@ Status CibAccess::apply(const Snapshot& read, const cib::Change& edits,
     return whole.error();
   }
   cib::Document& changed = whole->cib;
-  const Status applied = changed.apply(edits, origin(), wall_now());
+  const Status applied =
+      with_same_author(changed, [&] { return changed.apply(edits, origin(), wall_now()); });
   return applied ? write(changed.text()) : applied;
 }
 
@@ -285,7 +308,8 @@ Status CibAccess::set_transient_attributes(const cib::Document& before,
 Status CibAccess::apply_patch(const Snapshot& read, cib::Document result) const {
   if (is_file()) {
     cib::Document changed = read.cib;
-    const Status replaced = changed.replace_configuration(result, origin(), wall_now());
+    const Status replaced = with_same_author(
+        changed, [&] { return changed.replace_configuration(result, origin(), wall_now()); });
     return replaced ? replace(changed.text()) : replaced;
   }
   result.set_version(read.cib.version());
