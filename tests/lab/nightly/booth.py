@@ -26,6 +26,8 @@ def set_up(admin):
     admin.type("east1", "mainstay booth sync", expect="east2: successful distribution of the file 'booth/booth.key'")
     for host in ("west", "arbiter"):
         admin.type(host, "mainstay booth pull east1", expect="Booth config saved")
+    for host in ("east1", "east2", "west", "arbiter"):
+        admin.type(host, "stat -c '%U %a' /etc/booth/booth.conf /etc/booth/booth.key", expect=r"\Aroot 644\nhacluster 600$")
     admin.type("west", "mainstay booth config east2", expect='ticket = "shop"')
     admin.type("arbiter", "mainstay booth start && mainstay booth enable && systemctl is-enabled booth@booth")
     for host, address in SITES.items():
@@ -79,3 +81,16 @@ def test_booth(lab, admin):
     admin.type("east1", "mainstay booth remove && mainstay booth destroy")
     admin.type("east1", "mainstay resource status; ls /etc/booth", reject="booth")
     admin.type("arbiter", "mainstay booth stop && mainstay booth disable && mainstay booth destroy")
+
+
+@pytest.mark.hosts("node1")
+def test_key_option_of_enterprise_linux(lab, admin):
+    """Debian has no such build of Booth. mainstay recognizes one by the option's name in the program."""
+    lab.boot_all()
+    setup = "mainstay booth setup sites 10.0.0.1 10.0.0.2 arbitrators 10.0.0.3 --force && mainstay booth config"
+    admin.type("node1", setup, expect="^authfile = ", reject="enable-authfile")
+    admin.type("node1", "runuser -u hacluster -- wc -c /etc/booth/booth.key", expect="^64 ")
+    admin.type("node1", r"printf 'authfile\0enable-authfile\0' >/usr/sbin/boothd")
+    admin.type("node1", "mainstay booth pull node1", expect="ignores its key")
+    admin.type("node1", setup, expect="^enable-authfile = yes$")
+    admin.type("node1", "mainstay booth pull node1", reject="Warning")

@@ -29,6 +29,16 @@ TEST(Booth, HasPeersThatCanVote) {
   EXPECT_THAT(made("a b c"), HasSubstr("'a' is not a valid address or does not follow 'sites'"));
 }
 
+TEST(Booth, WarnsIfTheKeyOptionDoesNotSuitTheInstalledBooth) {
+  const std::string plain = "authfile = /k\n# enable-authfile = yes\n";
+  const std::string enabled = plain + "enable-authfile = yes\n";
+  EXPECT_EQ(booth_key_warning(plain, false), "");
+  EXPECT_EQ(booth_key_warning(enabled, true), "");
+  EXPECT_EQ(booth_key_warning("site = a\n", true), "");
+  EXPECT_THAT(booth_key_warning(plain, true), HasSubstr("ignores its key"));
+  EXPECT_THAT(booth_key_warning(enabled, false), HasSubstr("does not support"));
+}
+
 TEST(Booth, TicketsComeAndGoAndAllElseStays) {
   const std::string conf =
       "# ours\r\nauthfile=\"/etc/booth/k\" # new\r\n\r\nticket=\"a\"\r\n expire = 9\r\nport = 1";
