@@ -82,6 +82,8 @@ void append(std::string& out, const ActionInfo& action) {
   if (action.start_delay) {
     out += formatted(" start-delay=\"{}\"", interval_text(*action.start_delay));
   }
+  out += action.on_target ? " on_target=\"1\"" : "";
+  out += action.automatic ? " automatic=\"1\"" : "";
   out += "/>\n";
 }
 

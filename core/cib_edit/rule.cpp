@@ -85,7 +85,14 @@ Strings split_expression(const std::string& text) {
   Strings args;
   std::istringstream in(text);
   for (std::string word; in >> std::quoted(word);) {
-    args.push_back(word);
+    const auto has_shape = [](const std::string& part, char separator, std::size_t digits) {
+      return part.find_first_not_of("0123456789") == digits && part[digits] == separator;
+    };
+    if (!args.empty() && has_shape(args.back(), '-', 4) && has_shape(word, ':', 2)) {
+      args.back() += " " + word;  // "2026-01-31 14:05" is one date.
+    } else {
+      args.push_back(word);
+    }
   }
   return args;
 }

@@ -15,8 +15,14 @@ namespace {
 using Names = std::span<const std::string_view>;
 
 constexpr std::array<std::string_view, 2> kDevice = {"sync_timeout", "timeout"};
-constexpr std::array<std::string_view, 6> kNetDevice = {
-    "algorithm", "connect_timeout", "force_ip_version", "host", "port", "tie_breaker"};
+constexpr std::array<std::string_view, 8> kNetDevice = {"algorithm",
+                                                        "connect_timeout",
+                                                        "force_ip_version",
+                                                        "host",
+                                                        "keep_active_partition_tie_breaker",
+                                                        "port",
+                                                        "tie_breaker",
+                                                        "tls"};
 constexpr std::array<std::string_view, 4> kHeuristics = {"interval", "mode", "sync_timeout",
                                                          "timeout"};
 

@@ -55,6 +55,8 @@ constexpr auto kValueRules = std::to_array<ValueRule>({
     {"quorum device model", "connect_timeout", "", IntegerRange{1'000, 120'000}},
     {"quorum device model", "force_ip_version", "0 4 6"},
     {"quorum device model", "host"},
+    {"quorum device model", "keep_active_partition_tie_breaker", "on off"},
+    {"quorum device model", "tls", "on off required"},
     {"quorum device model", "port", "", kPortRange},
     {"quorum device model", "tie_breaker", "lowest highest", IntegerRange{.min = 1}},
     {"heuristics", "mode", "off on sync"},

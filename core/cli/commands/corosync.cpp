@@ -163,12 +163,18 @@ int link_update(const Invocation& invocation) {
                            });
 }
 
+/// With -f, nobody expects a change of the real cluster.
+Error no_cib_file() {
+  return fail(Errc::unsupported, "Specified option '-f' is not supported in this command");
+}
+
 int rename_cluster(const Invocation& invocation) {
   if (invocation.args.size() != 1) {
     return print_usage_error("'cluster rename' requires the new name of the cluster");
   }
   const int code = change_conf(invocation, false, [&](ConfSection& conf) {
-    return corosync_conf::rename_cluster(conf, invocation.args[0]);
+    return invocation.cib().is_file() ? no_cib_file()
+                                      : corosync_conf::rename_cluster(conf, invocation.args[0]);
   });
   if (code == kDone) {
     print_warning(
@@ -183,7 +189,7 @@ int rename_corosync_node(const Invocation& invocation) {
   if (args.size() != 2) {
     return print_usage_error("renaming a node requires its old name and its new name");
   }
-  auto conf = conf_of(invocation);
+  auto conf = invocation.cib().is_file() ? no_cib_file() : conf_of(invocation);
   if (const Status renamed = conf ? rename_node(*conf, args[0], args[1]) : conf.error(); !renamed) {
     return print_error(renamed.error());
   }

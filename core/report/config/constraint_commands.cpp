@@ -113,7 +113,7 @@ std::string constraint_command(const pugi::xml_node& constraint) {
 std::string constraint_commands_text(const cib::Document& cib, std::string_view tag) {
   std::string text;
   for (const pugi::xml_node constraint : cib_edit::section(cib, "constraints").children()) {
-    if (tag.empty() || tag == constraint.name()) {
+    if (constraint.type() == pugi::node_element && (tag.empty() || tag == constraint.name())) {
       text += constraint_command(constraint);
     }
   }

@@ -65,7 +65,7 @@ std::string primitive_commands(const pugi::xml_node& primitive) {
       capacity.empty() ? "" : formatted("mainstay resource utilization {}{}\n", id, capacity));
 }
 
-std::string commands_for(const pugi::xml_node& resource) {
+std::string creating_commands(const pugi::xml_node& resource) {
   const std::string_view kind = resource.name();
   if (kind == "primitive" || kind == "bundle") {
     return kind == "bundle" ? bundle_commands(resource) : primitive_commands(resource);
@@ -84,8 +84,17 @@ std::string commands_for(const pugi::xml_node& resource) {
     return formatted("{}mainstay resource group add {}{}\n{}", text, id, members,
                      meta.empty() ? "" : formatted("mainstay resource meta {}{}\n", id, meta));
   }
-  return formatted("{}mainstay resource clone{} {}{}\n", text, members, id,
+  return formatted("{}mainstay resource {}{} {}{}\n", text,
+                   kind == "master" ? "promotable --force" : "clone", members, id,
                    typed_part("meta", meta));
+}
+
+std::string commands_for(const pugi::xml_node& resource) {
+  const std::string description = resource.attribute("description").value();
+  return creating_commands(resource) +
+         (description.empty() ? ""
+                              : formatted("mainstay cib element description -- {} {}\n",
+                                          typed(cib_edit::id_of(resource)), typed(description)));
 }
 
 }  // namespace

@@ -8,6 +8,7 @@
 #include "core/base/read_file.h"
 #include "core/base/write_file.h"
 #include "core/cib_edit/resources.h"
+#include "core/cib_edit/rule.h"
 #include "core/cli/context/invocation.h"
 #include "core/cli/context/temporary_directory.h"
 #include "tests/unit/cib_edit/small_cluster.h"
@@ -70,6 +71,15 @@ class PcsLines : public testing::Test {
   TemporaryDirectory directory_;
 };
 
+TEST_F(PcsLines, LeaveTheAuthorOfAFileUnchanged) {
+  std::string xml = content();
+  xml.insert(xml.find("<cib") + 4, " cib-last-written=\"yesterday\"");
+  ASSERT_TRUE(write_file(path("cib.xml"), xml));
+  ASSERT_EQ(run("property set batch-limit=3"), kDone);
+  EXPECT_THAT(content(), HasSubstr("cib-last-written=\"yesterday\""));
+  EXPECT_THAT(content(), Not(HasSubstr("update-client")));
+}
+
 TEST_F(PcsLines, ReportTheVersionOfPcs) {
   ASSERT_EQ(run_as("/usr/sbin/pcs --version"), kDone);
   EXPECT_EQ(text, "0.11.5\n");
@@ -116,6 +126,30 @@ TEST_F(PcsLines, WriteWhatPcsWrites) {
   EXPECT_EQ(run("cib element description at text"), kFailed);
   ASSERT_EQ(run("stonith level delete 1 stonith f target new"), kDone);
   EXPECT_THAT(content(), Not(HasSubstr("mine")));
+}
+
+TEST_F(PcsLines, ExportDescriptionsOldClonesAndNoComments) {
+  ASSERT_TRUE(write_file(path("cib.xml"), R"(<cib><configuration><resources><master id="m">
+    <primitive id="P" class="ocf" provider="p" type="t" description="my db"/></master></resources>
+    <constraints><!-- none --></constraints></configuration></cib>)"));
+  ASSERT_EQ(run("resource config --output-format=cmd"), kDone);
+  EXPECT_THAT(text, HasSubstr("element description -- P 'my db'\n"));
+  EXPECT_THAT(text, HasSubstr("resource promotable --force P m\n"));
+  ASSERT_EQ(run("constraint config --output-format=cmd"), kDone);
+  EXPECT_EQ(text, "");
+}
+
+TEST(RuleAsOneArgument, MayHaveASpaceInADate) {
+  const auto rule =
+      cib_edit::parse_rule({"date gt 2026-01-31 14:05 and rack eq 1"}, {.nodes = true});
+  ASSERT_TRUE(rule) << rule.error().context;
+  EXPECT_EQ(rule->parts.size(), 2U);
+}
+
+TEST(AgentMetadata, KeepsTheMarksOfUnfencingOnItsWayFromTheAgentHost) {
+  agent::AgentInfo info;
+  info.actions = {{.name = "on", .automatic = true, .on_target = true}};
+  EXPECT_THAT(agent::metadata_xml(info), HasSubstr(R"("on" on_target="1" automatic="1"/>)"));
 }
 
 TEST_F(PcsLines, DeleteAllResourcesOrNone) {
@@ -186,9 +220,11 @@ TEST_F(PcsLines, EditACorosyncConfFile) {
   ASSERT_EQ(run_as(pcs + "cluster setup --overwrite --no-cluster-uuid -- c n1 addr=192.0.2.1 n2 "
                          "addr=192.0.2.2"),
             kDone);
-  ASSERT_EQ(run_as(pcs + "quorum device add -- model net host=q algorithm=lms"), kDone);
+  ASSERT_EQ(run_as(pcs + "quorum device add -- model net host=q algorithm=lms tls=required"),
+            kDone);
   ASSERT_EQ(run_as(pcs + "cluster rename other"), kDone);
   EXPECT_EQ(run_as(pcs + "cluster rename a{b"), kFailed);
+  EXPECT_EQ(run_as(pcs + "-f x.xml cluster rename third"), kFailed);
   EXPECT_EQ(run_as(pcs + "cluster node rename-corosync n1 n2"), kFailed);
   ASSERT_EQ(run_as(pcs + "cluster node rename-corosync n1 n3"), kDone);
   for (const char* line : {"host: q", "cluster_name: other", "name: n3"}) {
