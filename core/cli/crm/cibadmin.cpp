@@ -16,6 +16,7 @@
 #include "core/cib_edit/replacement.h"
 #include "core/cli/context/cib_file.h"
 #include "core/cli/crm/answer.h"
+#include "core/cli/crm/name_pattern.h"
 #include "core/cli/crm/tool.h"
 
 namespace mainstay::cli::crm {
@@ -293,6 +294,15 @@ int replace_status(Run& run, const std::string& xml) {
   return done ? kOk : answer_to(run, done.error());
 }
 
+/// The schema that a <cib> names, if no Pacemaker release has it. Clients fail on such a CIB.
+std::string unknown_schema(const std::string& xml) {
+  pugi::xml_document given;
+  given.load_string(xml.c_str());
+  const std::string name = given.child("cib").attribute("validate-with").value();
+  const auto is_known = name_pattern("^(none|pacemaker-(next|[0-4][.][0-9]{1,2}))$");
+  return (*is_known)(name) ? "" : name;
+}
+
 int change(Run& run, CibadminOptions& request) {
   if (request.patch) {
     return answer_to(run, run.cib().patch(request.task.xml));
@@ -303,6 +313,13 @@ int change(Run& run, CibadminOptions& request) {
              "The supplied command is considered dangerous.  To prevent accidental destruction of "
              "the cluster, the --force flag is required in order to proceed.\n");
     return kUnsafe;
+  }
+  if (request.task.kind == cib_edit::CibTask::Kind::modify) {
+    if (const std::string schema = unknown_schema(request.task.xml); !schema.empty()) {
+      return run.print_error(kConfig,
+                             "cannot set validate-with: '" + schema +
+                                 "' is not a known schema. Use --upgrade to select the newest");
+    }
   }
   if (request.task.kind == cib_edit::CibTask::Kind::replace && request.task.scope == "status" &&
       run.cib().is_file()) {

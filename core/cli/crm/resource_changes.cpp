@@ -104,6 +104,7 @@ Result<CibChange> clear_all_expired(const Snapshot& at, const std::string& node)
     // A constraint may also name a tag, a template or no resource.
     if (const auto change = cib_edit::clear_bans(at.cib, resource, node, at.now)) {
       all.edits.insert(all.edits.end(), change->edits.begin(), change->edits.end());
+      all.messages.insert(all.messages.end(), change->messages.begin(), change->messages.end());
     }
   }
   return all;
@@ -118,7 +119,13 @@ int clear(Run& run, const ResourceRequest& request) {
   }
   const auto done =
       run.cib().change([&](const Snapshot& at) { return clear_all_expired(at, request.node); });
-  return done ? kOk : run.print_error(done.error());
+  if (!done) {
+    return run.print_error(done.error());
+  }
+  for (const std::string& message : done->messages) {
+    run.print(message + "\n");
+  }
+  return kOk;
 }
 
 CommandArgs history_of(const ResourceRequest& request) {

@@ -198,11 +198,23 @@ std::vector<std::string> attribute_lines(const ClusterState& state, const Status
   return lines;
 }
 
+namespace {
+
+/// A probe found that the resource cannot run on the node. The resource's own line shows that, and
+/// monitoring checks must not count it as a failure.
+bool is_unavailable_here(const model::FailedOperation& failed) {
+  return failed.task == "monitor" && failed.interval == Duration(0) &&
+         (failed.rc == model::kOcfErrInstalled || failed.rc == model::kOcfErrArgs);
+}
+
+}  // namespace
+
 std::vector<model::FailedOperation> failures(const ClusterState& state, const Selection& only) {
   std::vector<model::FailedOperation> wanted;
   std::copy_if(state.failed_operations.begin(), state.failed_operations.end(),
                std::back_inserter(wanted), [&](const model::FailedOperation& failed) {
-                 return only.has_node(state.nodes[static_cast<std::size_t>(failed.node)].name) &&
+                 return !is_unavailable_here(failed) &&
+                        only.has_node(state.nodes[static_cast<std::size_t>(failed.node)].name) &&
                         is_selected(state, failed.resource, only);
                });
   return wanted;
