@@ -169,13 +169,22 @@ TEST_F(AttributesInACluster, AClientSetsThemForAnyNode) {
   EXPECT_EQ(known(2, "master-A"), "5");
 }
 
-TEST_F(AttributesInACluster, AClientIsAnsweredAtOnceAboutADampenedOne) {
-  const auto request = cluster_.change_attribute(1, "", {"ping", "100", Duration{5'000}});
-  ASSERT_NE(cluster_.reply(request), nullptr);
-  EXPECT_FALSE(cluster_.reply(request)->error);
-  EXPECT_EQ(known(1, "ping"), std::nullopt);
-  cluster_.run_for(Duration{6'000});
-  EXPECT_EQ(known(2, "ping"), "100");
+TEST_F(AttributesInACluster, AClientIsAnsweredBeforeTheDampeningEnds) {
+  const std::string node = cluster_.controller(1).info().self.name;
+  for (const auto& [sender, name] : {std::pair(1U, "own"), std::pair(2U, "foreign")}) {
+    const auto request = cluster_.change_attribute(sender, node, {name, "100", Duration{5'000}});
+    cluster_.run_for(Duration{1'000});
+    ASSERT_NE(cluster_.reply(request), nullptr);
+    EXPECT_FALSE(cluster_.reply(request)->error);
+    EXPECT_EQ(privately_known(2, name), "100");
+    cluster_.run_for(Duration{3'000});
+    EXPECT_EQ(known(1, name), std::nullopt);
+    // Repeating the value does not restart the delay.
+    cluster_.change_attribute(sender, node, {name, "100", Duration{5'000}});
+    cluster_.run_for(Duration{2'000});
+    EXPECT_EQ(known(2, name), "100");
+    EXPECT_EQ(privately_known(2, name), std::nullopt);
+  }
 }
 
 TEST_F(AttributesInACluster, PrivateOnesAreKnownToAllAndToNoCib) {
