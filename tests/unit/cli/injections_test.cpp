@@ -43,7 +43,8 @@ TEST(Injections, ChangeNodes) {
   EXPECT_THAT(after({.nodes_up = {"node2"}}), HasSubstr("uname=\"node2\" in_ccm=\"true\""));
   EXPECT_THAT(after({.nodes_failed = {"node1"}}),
               HasSubstr("in_ccm=\"false\" crmd=\"online\" join=\"member\""));
-  EXPECT_EQ(after({.nodes_up = {"node9"}}), "Node 'node9' not found");
+  EXPECT_THAT(after({.nodes_up = {"node9"}}), HasSubstr("uname=\"node9\" in_ccm=\"true\""));
+  EXPECT_EQ(after({.nodes_down = {"node9"}}), "Node 'node9' not found");
 }
 
 TEST(Injections, CountAFailedOperation) {
