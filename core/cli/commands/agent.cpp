@@ -185,7 +185,7 @@ int list_builds(const Invocation& invocation) {
   return kDone;
 }
 
-constexpr std::array kListSwitches = {kJson};
+constexpr std::array kAgentListOptions = {kJson};
 
 constexpr auto kNewSwitches = std::to_array<OptionSpec>({
     {"--directory", "Directory for the project (default: ./NAME)"},
@@ -206,7 +206,7 @@ constexpr auto kAgentCommands = command_table({
              "of the sum of the loaded file. 'mainstay agents' lists all installed agents.",
      .example = "mainstay agent list",
      .run = list_builds,
-     .options = kListSwitches},
+     .options = kAgentListOptions},
     {.names = "new",
      .text = "Create a project for a new resource agent\n"
              "The project contains source code, a test, a README and a build file that also "

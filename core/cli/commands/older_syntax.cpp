@@ -178,6 +178,23 @@ struct SortedArguments {
   Strings of_command;  ///< all other options, with their values
 };
 
+/// Adds the option at `first`, with its value. Returns the last argument that it took.
+Strings::const_iterator take_option(SortedArguments& sorted, CommandList chosen,
+                                    Strings::const_iterator first, Strings::const_iterator end) {
+  const std::string_view name = name_of_option(*first);
+  const bool needs_value = needs_next_argument(chosen, *first);
+  const bool has_value = needs_value && std::next(first) != end;
+  const bool is_own = needs_value == has_value && (name == "-f" || name == "--plan" ||
+                                                   (sorted.words.empty() && is_condition(name)));
+  const auto last = has_value ? std::next(first) : first;
+  // These two control how pcs communicates with pcsd.
+  if (name != "--debug" && name != "--request-timeout") {
+    Strings& options = is_own ? sorted.of_program : sorted.of_command;
+    options.insert(options.end(), first, std::next(last));
+  }
+  return last;
+}
+
 SortedArguments sort_arguments(const Strings& typed) {
   SortedArguments sorted;
   CommandList chosen = commands();
@@ -191,7 +208,6 @@ SortedArguments sort_arguments(const Strings& typed) {
     below = named == below.end() ? CommandList() : named->commands;
   };
   for (auto argument = typed.begin(); argument != typed.end(); ++argument) {
-    const std::string_view name = name_of_option(*argument);
     if (options_ended || !is_option(*argument)) {
       add_word(*argument);
     } else if (*argument == "--") {
@@ -200,18 +216,7 @@ SortedArguments sort_arguments(const Strings& typed) {
                begins(sorted.words, "resource create")) {
       add_word(argument->substr(2));
     } else {
-      const bool needs_value = needs_next_argument(chosen, *argument);
-      const bool has_value = needs_value && std::next(argument) != typed.end();
-      const bool is_own =
-          needs_value == has_value &&
-          (name == "-f" || name == "--plan" || (sorted.words.empty() && is_condition(name)));
-      const auto first = argument;
-      argument += has_value ? 1 : 0;
-      // These two control how pcs communicates with pcsd.
-      if (name != "--debug" && name != "--request-timeout") {
-        Strings& options = is_own ? sorted.of_program : sorted.of_command;
-        options.insert(options.end(), first, std::next(argument));
-      }
+      argument = take_option(sorted, chosen, argument, typed.end());
     }
   }
   return sorted;

@@ -152,6 +152,15 @@ TEST(AgentMetadata, KeepsTheMarksOfUnfencingOnItsWayFromTheAgentHost) {
   EXPECT_THAT(agent::metadata_xml(info), HasSubstr(R"("on" on_target="1" automatic="1"/>)"));
 }
 
+TEST_F(PcsLines, MayHaveTheOptionsOfPcs) {
+  for (const auto& [command, option] :
+       {std::pair("resource list", "--nodesc"), std::pair("stonith confirm", "--yes"),
+        std::pair("quorum unblock", "--yes"), std::pair("cluster stop", "--wait")}) {
+    ASSERT_EQ(run(std::string(command) + " --help"), kDone);
+    EXPECT_THAT(text, HasSubstr(option)) << command;
+  }
+}
+
 TEST_F(PcsLines, DeleteAllResourcesOrNone) {
   const std::string before = content();
   EXPECT_EQ(run("resource delete U nope"), kFailed);
