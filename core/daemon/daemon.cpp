@@ -381,6 +381,14 @@ void Daemon::notice_agent_note(const std::string& resource, const std::string& n
 
 namespace {
 
+ipc::Reply status_reply(ipc::ClusterStatus status, const cib::Document& cib,
+                        const cib::User& user) {
+  if (cib::is_restricted(cib, user)) {
+    model::remove_agent_text(status.private_attributes);
+  }
+  return {.status = std::move(status), .cib = cib::readable_text(cib, user)};
+}
+
 /// No user's keys count for another.
 std::string key_of(const cib::User& user, const std::string& key) {
   return key.empty() ? key : user.name + " " + key;
@@ -401,11 +409,7 @@ void Daemon::on_request(std::uint64_t id, ipc::Request&& request, const Peer& pe
         using Asked = std::decay_t<decltype(asked)>;
         if constexpr (std::is_same_v<Asked, ipc::QueryStatus>) {
           const cib::Document& cib = controller_ ? controller_->cib() : stored_;
-          ipc::ClusterStatus shown = status();
-          if (cib::is_restricted(cib, user)) {
-            model::remove_agent_text(shown.private_attributes);
-          }
-          answer(id, {.status = std::move(shown), .cib = cib::readable_text(cib, user)});
+          answer(id, status_reply(status(), cib, user));
         } else if constexpr (std::is_same_v<Asked, ipc::QueryTimes>) {
           ipc::Reply reply;
           reply.times = controller_ ? controller_->monitor_times() : reply.times;

@@ -369,6 +369,14 @@ class AgentExecutor::Engine {
     return false;
   }
 
+  void report_end(Job& job, const Verdict& verdict) {
+    reports_.set({Report::progress, job.request.resource, {}});
+    if (is_failure(job.request, verdict)) {
+      reports_.set({Report::output, model::output_subject(job.request.resource, job.request.action),
+                    std::move(job.output)});
+    }
+  }
+
   /// Records which agent hosts may send hints for the resource.
   void note_watch(const Job& job) {
     for (auto& [slot, resources] : watched_) {
@@ -426,12 +434,7 @@ class AgentExecutor::Engine {
       }
     }
     verdict.watched = verdict.watched || job->assistant_watches;
-    reports_.set({Report::progress, job->request.resource, {}});
-    if (is_failure(job->request, verdict)) {
-      reports_.set({Report::output,
-                    model::output_subject(job->request.resource, job->request.action),
-                    std::move(job->output)});
-    }
+    report_end(*job, verdict);
     complete(job, std::move(verdict));
     const auto queue = queues_.find(job->request.resource);
     if (queue == queues_.end()) {

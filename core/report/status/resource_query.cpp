@@ -272,7 +272,7 @@ class ResourceQuery {
     }
     if (const auto own = has_own_state(resource, asked->state);
         own && is_multiple && asked->instances.empty() && asked->node.empty()) {
-      return QueryAnswer{*own};
+      return QueryAnswer{own};
     }
     return QueryAnswer{
         have_state(instances, asked->instances.empty() ? "any" : asked->instances, *asked)};

@@ -6,6 +6,8 @@
 #include <filesystem>
 #include <utility>
 
+#include "core/model/agent_report.h"
+
 namespace mainstay::parity {
 namespace {
 
@@ -38,7 +40,9 @@ HostedResource::HostedResource(const std::string& plugin_file, agent::AgentCall 
   options.state_directory = call_.state_directory;
   executor_.emplace(reactor_, timers_, options);
   executor_->on_attribute([sink = std::move(attributes)](const model::AttributeUpdate& update) {
-    sink(update.name, update.value, update.dampening);
+    if (!model::is_agent_report(update.name)) {
+      sink(update.name, update.value, update.dampening);
+    }
   });
   executor_->on_change([this](const std::string&) { has_changed_ = true; });
 }
