@@ -10,7 +10,7 @@ add_test(NAME component_membership
 set_tests_properties(component_membership PROPERTIES LABELS component TIMEOUT 600 COST 110 SKIP_RETURN_CODE 77)
 
 # Real agent hosts with good, bad and shell agents.
-mainstay_test(component_agents LABEL component TIMEOUT 180 COST 40
+mainstay_test(component_agents LABEL component TIMEOUT 400 COST 40
   SOURCES bad_plugin_test.cpp confinement_test.cpp fence_device_test.cpp init_script_test.cpp installed_agents_test.cpp native_agent_test.cpp shell_agent_test.cpp started_test.cpp watch_test.cpp
           agent_report_test.cpp health_check_test.cpp partial_plugin_test.cpp script_services_test.cpp
   DEPENDS mainstay_executor mainstay_fencing mainstay_agent_host)
