@@ -80,7 +80,8 @@ class Executables(unittest.TestCase):
 
     def test_mainstay_offers_each_agent_once(self):
         host = (BUILD + "/bin/mainstay-agent-host", "--ocf-root", BUILD + "/lib/ocf")
-        self.assertNotIn("ocf:mainstay:", run(*host, "--list").stdout)
+        own = [name for name in run(*host, "--list").stdout.split() if name.startswith("ocf:mainstay:")]
+        self.assertEqual(own, ["ocf:mainstay:process"])  # It has no other provider.
         self.assertEqual(run(*host, "--describe", "ocf:mainstay:Dummy").stdout,
                          run(*host, "--describe", "ocf:heartbeat:Dummy").stdout)
 
