@@ -4,6 +4,8 @@
 import os
 import re
 
+from .lab import LABS
+
 # The host itself writes here while it runs, and so do the tools that install packages.
 BUSY = (r"^/(proc|sys|dev|tmp|root/rpmdb|var/log|var/tmp|var/lib/systemd|var/cache|var/lib/(dpkg|apt|PackageKit)"
         r"|run/(systemd|log|udev|user|host|lock))(/|$)")
@@ -30,7 +32,9 @@ class Footprint:
 
     def _files(self):
         """{path: type, mode, size and time of change of content} of the whole host."""
-        listed = self._host.run(r"find / -xdev -printf '%p\t%y %m %s %T@\n'; find /run -printf '%p\t%y %m\n'", timeout=120).out
+        # The lab's directory may contain whole Debian installations.
+        command = rf"find / -xdev -path '{LABS}' -prune -o -printf '%p\t%y %m %s %T@\n'; find /run -printf '%p\t%y %m\n'"
+        listed = self._host.run(command, timeout=300).out
         found = {}
         for line in listed.splitlines():
             path, _, what = line.partition("\t")
