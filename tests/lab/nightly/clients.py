@@ -97,7 +97,7 @@ def use_pcs(pcs):
     for line in pcs.admin.lab.bmcs.device_commands(["node1", "node2"], "pcs"):
         pcs.type(line)
     pcs.type("pcs property set no-quorum-policy=stop cluster-recheck-interval=5min")
-    pcs.type("pcs property config", "cluster-recheck-interval: 5min")
+    pcs.type("pcs property config", "cluster-recheck-interval(: |=)5min")
     pcs.type("pcs property unset cluster-recheck-interval")
     pcs.type("pcs resource standards", "^ocf$")
     pcs.type("pcs resource providers", "^heartbeat$")
@@ -109,7 +109,7 @@ def use_pcs(pcs):
     pcs.type("pcs constraint colocation add Website with ClusterIP INFINITY")
     pcs.type("pcs constraint order ClusterIP then Website")
     pcs.type("pcs constraint location Website prefers node1=50")
-    pcs.type("pcs constraint", "start ClusterIP then start Website")
+    pcs.type("pcs constraint", "start (resource .)?ClusterIP.? then start (resource .)?Website")
     pcs.status((runs("ClusterIP", "node."), runs("Website", "node.")))
     pcs.type("pcs resource config ClusterIP", "ip=192.168.56.10")
     pcs.type("pcs resource update ClusterIP op monitor interval=15s")
