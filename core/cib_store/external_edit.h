@@ -22,7 +22,7 @@ struct Reconciled {
 /// Must run before load_newest(), with the directory locked. An edit is a valid CIB that has no
 /// digest, or whose cib.xml.sig was removed. It is adopted unless its version is older than the
 /// last stored one. Neither file is lost: the replaced configuration becomes a checkpoint, and a
-/// rejected file is kept aside. Errors: those of writing. Blocks: not for the reactor.
+/// rejected file is kept aside. Fails if a file cannot be written. Must not run on the event loop.
 Result<Reconciled> reconcile_external_edit(const std::string& directory);
 
 }  // namespace mainstay::cib_store
