@@ -114,9 +114,6 @@ Result<Daemon::Store> open_store(const std::string& directory, bool corosync) {
     return lock.error();
   }
   const auto edit = cib_store::reconcile_external_edit(directory);
-  if (!edit) {
-    return within("cannot load the CIB", edit.error());
-  }
   auto loaded = cib_store::load_newest(directory);
   if (!loaded && corosync && loaded.error().code == Errc::corrupt) {
     return without_configuration(directory, std::move(*lock), loaded.error());
@@ -124,7 +121,9 @@ Result<Daemon::Store> open_store(const std::string& directory, bool corosync) {
   if (!loaded) {
     return within("cannot load the CIB", loaded.error());
   }
-  if (edit->outcome == cib_store::Reconciled::Outcome::adopted) {
+  if (!edit) {  // A full or read-only disk must not keep the node out of the cluster.
+    loaded->notices.push_back(edit.error().context);
+  } else if (edit->outcome == cib_store::Reconciled::Outcome::adopted) {
     log(LogLevel::notice, "cib_file_adopted", "using a cib.xml that another program has written",
         {{"version", loaded->document.version().text()}});
   } else if (edit->outcome == cib_store::Reconciled::Outcome::rejected) {
