@@ -23,7 +23,7 @@ mainstay_library(cli
           context/temporary_directory.cpp
           nodes/archive.cpp nodes/backup.cpp nodes/booth.cpp nodes/cluster.cpp nodes/cluster_hosts.cpp nodes/confirmation.cpp
           nodes/gates.cpp nodes/import.cpp nodes/journals.cpp nodes/quorum_device.cpp nodes/recovery_sites.cpp nodes/sbd.cpp
-          nodes/secrets.cpp nodes/ssh.cpp nodes/this_host.cpp nodes/unit_state.cpp nodes/verbs.cpp
+          nodes/pcsd_files.cpp nodes/secrets.cpp nodes/ssh.cpp nodes/this_host.cpp nodes/unit_state.cpp nodes/verbs.cpp
           agents/agent_verdict.cpp agents/checks.cpp agents/conformance_run.cpp agents/description.cpp agents/metadata_rules.cpp
           agents/project.cpp agents/test_environment.cpp agents/test_host.cpp agents/unit_activation.cpp agents/verdict.cpp
           commands/agent.cpp commands/agents.cpp commands/attributes.cpp commands/booth.cpp commands/checkpoint.cpp commands/cib.cpp

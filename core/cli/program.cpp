@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // The command line: made of the commands as values, read, and carried out.
 #include <algorithm>
+#include <array>
+#include <filesystem>
 #include <iterator>
 #include <span>
 #include <string_view>
@@ -17,6 +19,7 @@
 #include "core/cli/context/name_suggestion.h"
 #include "core/cli/context/planned.h"
 #include "core/cli/context/remote_session.h"
+#include "core/cli/nodes/pcsd_files.h"
 #include "core/cli/nodes/secrets.h"
 
 namespace mainstay::cli {
@@ -216,6 +219,23 @@ void suggest_name(const Invocation& invocation) {
   }
 }
 
+/// Only root can read the known hosts, and only these commands change them.
+void update_pcsd_files(const Choice& choice) {
+  const bool may_change =
+      std::ranges::any_of(std::array{"host ", "cluster auth", "cluster setup", "cluster node "},
+                          [&](const char* prefix) { return choice.path.starts_with(prefix); });
+  if (!choice.invocation.is_pcs || !may_change) {
+    return;
+  }
+  const auto hosts = api::read_known_hosts(api::kKnownHostsPath);
+  if (!hosts || (hosts->empty() && !std::filesystem::exists(api::kKnownHostsPath))) {
+    return;
+  }
+  if (const Status written = mirror_known_hosts(*hosts, kPcsdKnownHostsPath); !written) {
+    print_warning(written.error().context);
+  }
+}
+
 }  // namespace
 
 int run_command_line(int argc, char** argv) {
@@ -226,6 +246,7 @@ int run_command_line(int argc, char** argv) {
   command_line.set_help([](const Strings& path) { print(help_text(path)); });
   const Grammar app = command_line.grammar();
   Choice choice;
+  choice.invocation.is_pcs = argc > 0 && std::filesystem::path(argv[0]).filename() == "pcs";
   command_line.require_command();
   command_line.set_version(MAINSTAY_VERSION);
   add_cib_file(app, choice.invocation);
@@ -255,6 +276,7 @@ int run_command_line(int argc, char** argv) {
     return print_usage_error(wrong);
   }
   const int exit_code = run(choice);
+  update_pcsd_files(choice);
   if (exit_code == kFailed) {
     suggest_name(choice.invocation);
   }

@@ -38,7 +38,15 @@ HostFile key_file(std::string key) {
   return {"corosync authkey", corosync_conf::kAuthkeyPath, 0400, std::move(key)};
 }
 
-Status resolve(CorosyncConf& conf, bool force) {
+/// Automation for pcs reads ring0_addr as the node's name, because pcs writes the name there. The
+/// name is safe only if every node resolves it to this one address.
+bool can_stand_for_address(const ConfNode& node, const Strings& members, Way way) {
+  return std::ranges::all_of(
+      do_everywhere(members, NodeCommand{"resolve", {node.name}}, {}, way),
+      [&](const RemoteOutcome& outcome) { return outcome.output == node.address + "\n"; });
+}
+
+Status resolve(const Invocation& invocation, CorosyncConf& conf, bool force) {
   const std::vector<ConfNode> given = conf.nodes;
   const auto known = api::read_known_hosts(api::kKnownHostsPath).value_or({});
   for (ConfNode& node : conf.nodes) {
@@ -48,8 +56,14 @@ Status resolve(CorosyncConf& conf, bool force) {
   if (Status found = corosync_conf::find_addresses(conf, force); !found) {
     return found;
   }
+  const bool prefers_names =
+      invocation.is_pcs && !invocation.has("local") && !invocation.has("corosync_conf");
+  const Way way = way_of(invocation).value_or(Way::automatic);
   for (std::size_t i = 0; i < given.size(); ++i) {
     if (given[i].address.empty()) {
+      if (prefers_names && can_stand_for_address(conf.nodes[i], names_of(conf), way)) {
+        conf.nodes[i].address = conf.nodes[i].name;
+      }
       print_notice("No addresses specified for host '" + given[i].name + "', using '" +
                    conf.nodes[i].address + "'");
     }
@@ -145,7 +159,7 @@ Result<CorosyncConf> requested_cluster(const Invocation& invocation, Strings arg
     return nodes.error();
   }
   conf.nodes = *nodes;
-  if (const Status resolved = resolve(conf, invocation.force); !resolved) {
+  if (const Status resolved = resolve(invocation, conf, invocation.force); !resolved) {
     return resolved.error();
   }
   return conf;
@@ -298,7 +312,8 @@ int setup(const Invocation& invocation) {
 }
 
 /// The addresses given for the node, or the one that its name has, of the kind that the others use.
-Result<Strings> addresses_of(const ConfNode& node, const Strings& given, CorosyncConf cluster) {
+Result<Strings> addresses_of(const Invocation& invocation, const ConfNode& node,
+                             const Strings& given, CorosyncConf cluster) {
   Strings addresses;
   for (const std::string& word : given) {
     const auto option = split_option(word);
@@ -312,7 +327,7 @@ Result<Strings> addresses_of(const ConfNode& node, const Strings& given, Corosyn
   }
   if (addresses.empty()) {
     cluster.nodes.push_back(node);
-    if (const Status found = resolve(cluster, true); !found) {
+    if (const Status found = resolve(invocation, cluster, true); !found) {
       return found.error();
     }
     addresses.push_back(cluster.nodes.back().address);
@@ -414,7 +429,8 @@ int add_node(const Invocation& invocation) {
   Strings given(invocation.args.begin() + 1, invocation.args.end());
   const auto sbd = take_sbd_steps(name, given);
   const auto addresses =
-      sbd ? addresses_of({.id = 0, .name = name, .address = {}}, given, *conf) : sbd.error();
+      sbd ? addresses_of(invocation, {.id = 0, .name = name, .address = {}}, given, *conf)
+          : sbd.error();
   if (!addresses) {
     return print_error(addresses.error());
   }

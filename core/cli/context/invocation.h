@@ -21,6 +21,7 @@ struct Invocation : CommandArgs {
   std::string socket = ipc::kDefaultSocket;
   std::string cib_file;
   std::string wait;                 ///< seconds; empty: do not wait
+  bool is_pcs = false;              ///< the program runs under the name pcs
   bool may_begin_cib_file = false;  ///< see CibAccess::may_begin_file
 
   CibAccess cib() const {

@@ -155,6 +155,7 @@ shift
 case $verb in
   write-file) write_file "$@" ;;
   show-conf) cat /etc/corosync/corosync.conf 2>/dev/null || true ;;
+  resolve) getent ahosts -- "$1" | awk '!seen[$1]++ { print $1 }' ;;
   start | enable | disable) for_services "$verb" ;;
   await-start) timeout "$1" sh -c 'until mainstay node attribute >/dev/null 2>&1; do sleep 0.3; done' ;;
   start-alone) systemctl start mainstayd ;;

@@ -25,6 +25,7 @@ struct HostVerb {
 
 constexpr auto kVerbs = std::to_array<HostVerb>({
     {"show-conf", 0, true},
+    {"resolve", 1, true},
     {"start"},
     {"await-start", 1, true},
     {"start-alone"},
