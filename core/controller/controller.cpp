@@ -485,9 +485,9 @@ Duration dampening_of(const model::AttributeUpdate& update, const Replica& repli
   return delay;
 }
 
-/// The private attributes, and the values that wait for their dampening to end.
-model::PrivateAttributes attributes_outside_cib(const Replica& replica) {
-  model::PrivateAttributes attributes = replica.private_attributes();
+/// The values that wait for their dampening to end.
+model::PrivateAttributes dampened_attributes(const Replica& replica) {
+  model::PrivateAttributes attributes;
   for (const auto& [name, held] : replica.dampened()) {
     for (const auto& [node, value] : held.values) {
       if (value) {
@@ -632,7 +632,8 @@ ClusterInfo Controller::State::info() const {
   }
   info.notices = notices();
   info.stale = stale_;
-  info.private_attributes = attributes_outside_cib(replica_);
+  info.private_attributes = replica_.private_attributes();
+  info.dampened_attributes = dampened_attributes(replica_);
   return info;
 }
 

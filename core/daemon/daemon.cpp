@@ -381,12 +381,20 @@ void Daemon::notice_agent_note(const std::string& resource, const std::string& n
 
 namespace {
 
-ipc::Reply status_reply(ipc::ClusterStatus status, const cib::Document& cib,
-                        const cib::User& user) {
-  if (cib::is_restricted(cib, user)) {
-    model::remove_agent_text(status.private_attributes);
+/// ACLs protect the CIB. A restricted user therefore receives no value that is on its way there.
+model::PrivateAttributes attributes_outside_cib(const controller::ClusterInfo& info,
+                                                bool is_restricted) {
+  model::PrivateAttributes attributes = info.private_attributes;
+  if (is_restricted) {
+    model::remove_agent_text(attributes);
+    return attributes;
   }
-  return {.status = std::move(status), .cib = cib::readable_text(cib, user)};
+  for (const auto& [node, values] : info.dampened_attributes) {
+    for (const auto& [name, value] : values) {
+      attributes[node][name] = value;
+    }
+  }
+  return attributes;
 }
 
 /// No user's keys count for another.
@@ -409,7 +417,8 @@ void Daemon::on_request(std::uint64_t id, ipc::Request&& request, const Peer& pe
         using Asked = std::decay_t<decltype(asked)>;
         if constexpr (std::is_same_v<Asked, ipc::QueryStatus>) {
           const cib::Document& cib = controller_ ? controller_->cib() : stored_;
-          answer(id, status_reply(status(), cib, user));
+          answer(id, {.status = status(cib::is_restricted(cib, user)),
+                      .cib = cib::readable_text(cib, user)});
         } else if constexpr (std::is_same_v<Asked, ipc::QueryTimes>) {
           ipc::Reply reply;
           reply.times = controller_ ? controller_->monitor_times() : reply.times;
@@ -452,7 +461,7 @@ void Daemon::answer(std::uint64_t id, const ipc::Reply& reply) {
   socket_.answer(id, reply);
 }
 
-ipc::ClusterStatus Daemon::status() {
+ipc::ClusterStatus Daemon::status(bool is_restricted) {
   controller::ClusterInfo info;
   if (controller_) {
     info = controller_->info();
@@ -465,6 +474,7 @@ ipc::ClusterStatus Daemon::status() {
   }
   ipc::ClusterStatus status;
   static_cast<model::ClusterStatus&>(status) = static_cast<const model::ClusterStatus&>(info);
+  status.private_attributes = attributes_outside_cib(info, is_restricted);
   status.membership = corosync_ || awaits_corosync_conf_ ? "corosync" : "standalone";
   status.notices = notices_;
   status.notices.insert(status.notices.end(), info.notices.begin(), info.notices.end());

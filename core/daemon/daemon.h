@@ -88,7 +88,7 @@ class Daemon final : public membership::Listener {
   bool stood_still();
   void notice(std::string text);
   void leave();
-  ipc::ClusterStatus status();
+  ipc::ClusterStatus status(bool is_restricted = false);
   void tell_onlookers();
   void notice_agent_note(const std::string& resource, const std::string& note);
 
