@@ -1,11 +1,15 @@
 # SPDX-License-Identifier: Apache-2.0
 """What playbooks do to Pacemaker: they write cib.xml on stopped nodes, control pacemaker.service and install its package."""
 
+import shutil
+
 import pytest
 
 from harness import packages
 from harness.errors import LabError
-from harness.running import ROOT
+from harness.narrator import Narrator
+from harness.running import ROOT, built_package
+from scenarios.upgrade import PREVIOUS_RELEASE, released_debs
 
 CIB = "/var/lib/pacemaker/cib/cib.xml"
 COMPAT = ["mainstay", "mainstay-pacemaker-compat", "mainstay-pcs"]
@@ -53,6 +57,82 @@ def test_offline_edits_lose_no_acknowledged_change(lab, admin):
     admin.type("node2", "mainstay status", expect=("cib.xml was edited or damaged.*is older than", "First", "Second"))
 
 
+def test_offline_edit_of_a_released_store(open_lab, request, package):
+    old = released_debs(f"{request.config.option.released}/{PREVIOUS_RELEASE}")
+    with open_lab(request.node, ["alone"], old) as lab:
+        admin = Narrator(lab)
+        lab.boot_all()
+        admin.type("alone", "systemctl start mainstayd")
+        admin.type_until("alone", "mainstay property set stonith-enabled=false")
+        admin.type("alone", "mainstay cib >old.xml && mainstay resource create Last ocf:heartbeat:Dummy && systemctl stop mainstayd")
+        for deb in (package, built_package("libmainstay-dev_*.deb")):
+            shutil.copy(deb, lab.hosts["alone"].root + "/root/")
+        admin.type("alone", "dpkg -i *.deb && cp old.xml /var/lib/mainstay/cib/cib.xml && systemctl start mainstayd")
+        admin.type_until("alone", "mainstay status", expect=("is older than", "Last"))
+
+
+@pytest.mark.hosts("node1", "node2", "node3", debs=COMPAT)
+def test_files_that_modules_read(lab, admin):
+    lab.boot_all()
+    for node in lab.hosts:
+        admin.type(node, "echo hacluster:secret | chpasswd && systemctl start pcsd")
+    known = "python3 -c 'import json; print(*json.load(open(\"/var/lib/pcsd/known-hosts\"))[\"known_hosts\"])'"
+    addresses = "grep ring0_addr /etc/corosync/corosync.conf"
+    admin.type("node1", f"pcs host auth node1 node2 node3 -u hacluster -p secret && {known}", expect="^node1 node2 node3$")
+    admin.type("node1", f"pcs host deauth node3 && {known}", expect="^node1 node2$")
+
+    admin.chapter("A name stands for the address only if all nodes agree on it")
+    admin.type("node2", "echo '127.0.1.1 node2' >>/etc/hosts && grep -q '^multi on' /etc/host.conf")
+    admin.type("node1", f"pcs cluster setup named node1 node2 --start --wait && {addresses}",
+               expect=("addr: node1$", r"addr: [\d.]+$"), reject="addr: node2")
+    admin.type("node1", f"pcs cluster node add node3 --start --wait && {addresses}", expect="addr: node3$")
+    admin.type_until("node1", "pcs status", expect=r"Online: \[ node1 node2 node3 \]")
+
+    admin.chapter("The tokens of pcsd are kept")
+    admin.type("node1", """echo '{"known_hosts": {"old": {"token": "t"}}}' >/var/lib/pcsd/known-hosts""")
+    admin.type("node1", f"pcs host auth node3 -u hacluster -p secret && {known}", expect="^old$")
+
+
+@pytest.mark.hosts("node1", "node2", debs=COMPAT)
+def test_clusters_from_scratch(lab, admin):
+    """The commands of Pacemaker's tutorial, up to the chapter on DRBD, and the agent that the chapter on GFS2 requires."""
+    lab.boot_all()
+    for node in lab.hosts:
+        admin.type(node, "systemctl start pcsd.service && systemctl enable pcsd.service && echo hacluster:secret | chpasswd")
+    admin.type("node1", "pcs host auth node1 node2 -u hacluster -p secret && pcs cluster setup mycluster node1 node2")
+    admin.type("node1", "pcs status help && pacemakerd --features", expect="Supporting v3")
+    start(admin, list(lab.hosts))
+    admin.type("node1", "pgrep '^pacemaker-contr$'")
+    admin.type("node1", "pcs stonith list && pcs stonith describe fence_ipmilan && pcs cluster cib stonith_cfg")
+    admin.configure_fencing(list(lab.hosts), "pcs -f stonith_cfg")
+    for line in ("pcs -f stonith_cfg stonith", "pcs -f stonith_cfg property set stonith-enabled=true", "pcs -f stonith_cfg property",
+                 "pcs cluster cib-push stonith_cfg --config", "pcs cluster verify --full", "pcs status corosync",
+                 "pcs resource create ClusterIP ocf:heartbeat:IPaddr2 ip=192.168.56.10 cidr_netmask=24 op monitor interval=30s",
+                 "pcs resource standards", "pcs resource providers", "pcs resource agents ocf:heartbeat",
+                 "pcs resource defaults update resource-stickiness=100", "pcs resource defaults",
+                 "pcs resource create WebSite ocf:heartbeat:apache configfile=/etc/apache2/apache2.conf op monitor interval=1min",
+                 "pcs resource op defaults update timeout=240s", "pcs resource op defaults",
+                 "pcs constraint colocation add WebSite with ClusterIP INFINITY", "pcs constraint order ClusterIP then WebSite",
+                 "pcs constraint location WebSite prefers node2=50", "pcs constraint", "crm_simulate -sL", "pcs status wait 60",
+                 "pcs resource move WebSite node2", "pcs node standby node2 --wait", "pcs node unstandby node2"):
+        admin.type("node1", line)
+    admin.type("node1", "pcs property", expect=("cluster-name", "dc-version", "cluster-infrastructure"))
+    admin.type_until("node1", "pcs status", expect=("ClusterIP.*Started node1", "WebSite.*Started node1"))
+    admin.type("node1", "pcs cluster cib dlm_cfg && pcs -f dlm_cfg resource create dlm ocf:pacemaker:controld op monitor interval=60s")
+    admin.type("node1", "pcs -f dlm_cfg resource clone dlm clone-max=2 clone-node-max=1 && pcs -f dlm_cfg resource status",
+               expect="dlm-clone")
+
+
+@pytest.mark.hosts("alone", debs=COMPAT)
+def test_dampened_values_obey_acls(lab, admin):
+    lab.boot_all()
+    admin.type("alone", "systemctl start mainstayd && useradd -G haclient bob")
+    admin.type_until("alone", "mainstay acl role create r read xpath //resources")
+    admin.type("alone", "mainstay acl user create bob r && mainstay acl enable && attrd_updater -n held -U hidden -d 1h")
+    admin.type("alone", "attrd_updater -n held -Q", expect="hidden")
+    admin.type("alone", "runuser -u bob -- attrd_updater -n held -Q", code=None, reject="hidden")
+
+
 @pytest.mark.hosts("alone", debs=COMPAT)
 def test_unit_follows_the_daemon(lab, admin):
     lab.boot_all()
@@ -81,6 +161,11 @@ def test_unit_follows_the_daemon(lab, admin):
     admin.type("alone", "chmod -x /usr/sbin/mainstayd && systemctl start pacemaker", code=1)
     admin.type("alone", "chmod +x /usr/sbin/mainstayd")
     admin.type_until("alone", "systemctl is-active mainstayd pacemaker", expect=r"\Aactive\nactive$")
+
+    admin.chapter("A stop ends the retries")
+    admin.type("alone", "chmod -x /usr/sbin/mainstayd && systemctl kill --kill-whom=main --signal=KILL mainstayd")
+    admin.type_until("alone", "systemctl show -P NRestarts mainstayd", expect="^([3-9]|[1-9][0-9]+)$")
+    admin.type("alone", "systemctl stop pacemaker; systemctl is-active mainstayd", code=3, expect="^(inactive|failed)$")
 
 
 @pytest.mark.hosts("alone", debs=COMPAT)
