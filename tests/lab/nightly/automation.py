@@ -114,10 +114,10 @@ def test_clusters_from_scratch(lab, admin):
                  "pcs resource op defaults update timeout=240s", "pcs resource op defaults",
                  "pcs constraint colocation add WebSite with ClusterIP INFINITY", "pcs constraint order ClusterIP then WebSite",
                  "pcs constraint location WebSite prefers node2=50", "pcs constraint", "crm_simulate -sL", "pcs status wait 60",
-                 "pcs resource move WebSite node2", "pcs node standby node2 --wait", "pcs node unstandby node2"):
+                 "pcs node standby node2 --wait", "pcs node unstandby node2 --wait", "pcs resource move WebSite node2"):
         admin.type("node1", line)
     admin.type("node1", "pcs property", expect=("cluster-name", "dc-version", "cluster-infrastructure"))
-    admin.type_until("node1", "pcs status", expect=("ClusterIP.*Started node1", "WebSite.*Started node1"))
+    admin.type_until("node1", "pcs status", expect=("ClusterIP.*Started node2", "WebSite.*Started node2"))
     admin.type("node1", "pcs cluster cib dlm_cfg && pcs -f dlm_cfg resource create dlm ocf:pacemaker:controld op monitor interval=60s")
     admin.type("node1", "pcs -f dlm_cfg resource clone dlm clone-max=2 clone-node-max=1 && pcs -f dlm_cfg resource status",
                expect="dlm-clone")
