@@ -212,22 +212,6 @@ bool are_free(const Strings& nodes, bool force, Way way) {
   return busy->empty() || force;
 }
 
-/// Nothing where the gate of one is not known: then they are reached over ssh.
-std::optional<HostFile> known_hosts_file(const Strings& nodes) {
-  const auto known = api::read_known_hosts(api::kKnownHostsPath);
-  api::KnownHosts members;
-  for (const std::string& node : nodes) {
-    const Strings keys = known ? api::keys_of(*known, node) : Strings{};
-    if (keys.empty()) {
-      return std::nullopt;
-    }
-    for (const std::string& key : keys) {
-      members.push_back({node, key, api::address_of(*known, node)});
-    }
-  }
-  return HostFile{"known hosts", api::kKnownHostsPath, 0600, api::known_hosts_text(members)};
-}
-
 /// Runs a procedure that may replace the known hosts with the cluster's nodes, and prints how to
 /// restore each host that this removes from the local list.
 int execute_and_report_dropped_hosts(const Procedure& procedure, Way way) {

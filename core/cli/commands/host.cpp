@@ -153,7 +153,15 @@ int auth(const Invocation& invocation) {
     request.path = "/api/v1/hosts";
     request.body = *login;
   }
-  return log_in_everywhere(requests, *known);
+  const int code = log_in_everywhere(requests, *known);
+  // Only a login on every node entitles the user to make the nodes trust each other.
+  const Strings nodes = hosts_of_cluster();
+  if (code == kDone && std::ranges::all_of(nodes, [&requests](const std::string& node) {
+        return std::ranges::find(requests, node, &HostRequest::host) != requests.end();
+      })) {
+    share_known_hosts(nodes);
+  }
+  return code;
 }
 
 int invite(const Invocation& invocation) {

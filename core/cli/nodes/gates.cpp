@@ -80,6 +80,38 @@ std::vector<HostResponse> ask_gates(const std::vector<HostRequest>& requests,
                    : std::vector(requests.size(), HostResponse{.error = responses.error()});
 }
 
+std::optional<HostFile> known_hosts_file(const Strings& nodes) {
+  const auto known = api::read_known_hosts(api::kKnownHostsPath);
+  api::KnownHosts members;
+  for (const std::string& node : nodes) {
+    const Strings keys = known ? api::keys_of(*known, node) : Strings{};
+    if (keys.empty()) {
+      return std::nullopt;
+    }
+    for (const std::string& key : keys) {
+      members.push_back({node, key, api::address_of(*known, node)});
+    }
+  }
+  return HostFile{"known hosts", api::kKnownHostsPath, 0600, api::known_hosts_text(members)};
+}
+
+void share_known_hosts(const Strings& nodes) {
+  const auto file = known_hosts_file(nodes);
+  if (!file) {
+    return;
+  }
+  Strings others = nodes;
+  std::erase_if(others, is_this_host);
+  for (const RemoteOutcome& outcome :
+       do_everywhere(others, NodeCommand{"add-known-hosts", {file->content}})) {
+    if (outcome.error) {
+      print_warning("node '" + outcome.host +
+                    "' did not receive the keys of the other nodes. To manage them from there, run "
+                    "'mainstay host auth' on that node");
+    }
+  }
+}
+
 int forget_gates(const Strings& hosts, const Strings& cluster) {
   auto known = api::read_known_hosts(api::kKnownHostsPath);
   if (!known) {

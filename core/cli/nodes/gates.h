@@ -6,6 +6,7 @@
 
 #include "core/api/transport/host_request.h"
 #include "core/base/words.h"
+#include "core/cli/nodes/procedure.h"
 #include "core/report/status/status_view.h"
 
 namespace mainstay::cli {
@@ -24,6 +25,12 @@ std::vector<api::HostResponse> ask_gates(const std::vector<api::HostRequest>& re
 /// They no longer manage this host, nor those of `cluster` that it reaches by their gates. The
 /// program's exit code.
 int forget_gates(const Strings& hosts, const Strings& cluster);
+
+/// The known hosts, reduced to `nodes`. Nothing if a node is unknown: then they are reached by ssh.
+std::optional<HostFile> known_hosts_file(const Strings& nodes);
+
+/// Adds the nodes to each other's known hosts. No existing entry changes. Failures are warnings.
+void share_known_hosts(const Strings& nodes);
 
 /// For a host that is let go and may have kept it.
 void warn_of_corosync_key(const std::string& host);

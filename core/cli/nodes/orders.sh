@@ -198,6 +198,14 @@ case $verb in
     ;;
   stop-pacemaker) mkdir -p /var/lib/mainstay/cib && systemctl disable --now pacemaker ;;
 
+  add-known-hosts) # entries whose names are already known are ignored
+    export entries="$1"
+    edit_known_hosts 'NR == FNR { known[$1] = 1; next } { print }
+      END {
+        count = split(ENVIRON["entries"], lines, "\n")
+        for (i = 1; i <= count; i++) if (split(lines[i], fields) > 1 && !(fields[1] in known)) print lines[i]
+      }'
+    ;;
   accept-second-key) # the host with the first key also has the second one
     edit_known_hosts -v old="$1" -v new="$2" 'NR == FNR || $2 == new { next } { print } $2 == old { $2 = new; print }'
     ;;

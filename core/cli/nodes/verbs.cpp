@@ -46,6 +46,7 @@ constexpr auto kVerbs = std::to_array<HostVerb>({
     {"calm-pacemaker"},
     {"stop-pacemaker"},
     {"start-for-good"},
+    {"add-known-hosts", 1},
     {"accept-second-key", 2},
     {"accept-only-key", 1},
     {"show-booth-file", 1, true},

@@ -93,6 +93,21 @@ def test_files_that_modules_read(lab, admin):
     admin.type("node1", f"pcs host auth node3 -u hacluster -p secret && {known}", expect="^old$")
 
 
+@pytest.mark.hosts("node1", "node2", "node3", debs=COMPAT)
+def test_one_auth_authorizes_an_existing_cluster(lab, admin):
+    """The role ha_cluster distributes corosync.conf first, and then runs `pcs host auth` on one node."""
+    lab.boot_all()
+    admin.type("node1", "mainstay cluster setup role node1 node2 node3")
+    for node in lab.hosts:
+        admin.type(node, "echo hacluster:secret | chpasswd && systemctl start pcsd")
+    admin.type("node2", f"echo desk {'1' * 64} >/var/lib/mainstay/known-hosts")
+    admin.type("node1", "pcs host auth node1 node2 node3 -u hacluster -p secret", reject="Warning")
+    for node in lab.hosts:
+        admin.type(node, "pcs status pcsd -- node1 node2 node3", reject="Unable|Offline")
+    admin.type("node1", "pcs host auth node1 node2 node3 -u hacluster -p secret")
+    admin.type("node2", "grep -v '^#' /var/lib/mainstay/known-hosts | cut -d' ' -f1 | sort | xargs", expect="^desk node1 node2 node3$")
+
+
 @pytest.mark.hosts("node1", "node2", debs=COMPAT)
 def test_clusters_from_scratch(lab, admin):
     """The commands of Pacemaker's tutorial, up to the chapter on DRBD, and the agent that the chapter on GFS2 requires."""

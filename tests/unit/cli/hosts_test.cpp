@@ -140,6 +140,13 @@ TEST(Hosts, OneGetsANewKeyWithoutAGap) {
   EXPECT_EQ(list_after({"accept-only-key", {"new"}}, both), "# Hosts\nnode1 new\nnode2 other\n");
 }
 
+TEST(Hosts, AddedHostsReplaceNoKey) {
+  const NodeCommand add{"add-known-hosts", {"# Hosts\nnode1 new\nnode2 a [::1]:2225\nnode2 b\n"}};
+  const std::string all = "# Hosts\nnode1 old\nnode2 a [::1]:2225\nnode2 b\n";
+  EXPECT_EQ(list_after(add, "# Hosts\nnode1 old\n"), all);
+  EXPECT_EQ(list_after(add, all), all);
+}
+
 TEST(Hosts, PassATimeAsOneArgumentAndExitAsJournalctlDid) {
   std::string directory = (std::filesystem::temp_directory_path() / "hosts-XXXXXX").string();
   ASSERT_NE(::mkdtemp(directory.data()), nullptr);
