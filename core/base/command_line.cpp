@@ -45,17 +45,23 @@ std::string describe(const CLI::App& group, const std::vector<std::string>& word
 /// The library's parser of configuration files, behind a filter of their content.
 class FilteredConfig : public CLI::ConfigTOML {
  public:
-  explicit FilteredConfig(std::function<std::string(const std::string&)> filter)
-      : filter_(std::move(filter)) {}
+  FilteredConfig(const CLI::App& app, std::function<std::string(const std::string&)> filter)
+      : app_(app), filter_(std::move(filter)) {}
 
   std::vector<CLI::ConfigItem> from_config(std::istream& input) const override {
     std::ostringstream content;
     content << input.rdbuf();
     std::istringstream filtered(filter_(content.str()));
-    return CLI::ConfigTOML::from_config(filtered);
+    std::vector<CLI::ConfigItem> items = CLI::ConfigTOML::from_config(filtered);
+    // CLI11 2.4 would reject the values of unknown settings as extra arguments.
+    std::erase_if(items, [this](const CLI::ConfigItem& item) {
+      return app_.get_option_no_throw("--" + item.name) == nullptr;
+    });
+    return items;
   }
 
  private:
+  const CLI::App& app_;
   std::function<std::string(const std::string&)> filter_;
 };
 
@@ -201,7 +207,7 @@ void CommandLine::set_configuration(
     std::function<std::string(const std::string& path, const std::string& content)> filter) const {
   const CLI::Option* const path = app_->set_config(option, file, text);
   app_->config_formatter(std::make_shared<FilteredConfig>(
-      [path, filter = std::move(filter)](const std::string& content) {
+      *app_, [path, filter = std::move(filter)](const std::string& content) {
         return filter(path->as<std::string>(), content);
       }));
 }
