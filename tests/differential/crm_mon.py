@@ -96,8 +96,8 @@ def main():
     parser.add_argument("--features", nargs="*")
     options = parser.parse_args()
     theirs = shutil.which("crm_mon", path="/usr/sbin:/usr/bin")
-    if theirs is None:
-        print("skipped: there is no crm_mon here")
+    if theirs is None or not subprocess.check_output([theirs, "--version"]).startswith(b"Pacemaker 2."):
+        print("skipped: the tools follow the output of Pacemaker 2.1, which is not installed")
         return 77
     compared = failed = 0
     with tempfile.TemporaryDirectory() as folder:

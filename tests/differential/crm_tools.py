@@ -145,8 +145,8 @@ def main():
     parser.add_argument("--all", action="store_true", help="show what is known to differ, too")
     options = parser.parse_args()
     theirs = shutil.which("crm_mon", path="/usr/sbin:/usr/bin")
-    if theirs is None:
-        print("skipped: there is no crm_mon here")
+    if theirs is None or not subprocess.check_output([theirs, "--version"]).startswith(b"Pacemaker 2."):
+        print("skipped: the tools follow the output of Pacemaker 2.1, which is not installed")
         return 77
     with open(os.path.join(HERE, "lines.txt"), encoding="utf-8") as file:
         lines = [line.strip() for line in file if line.strip() and line[0] != "#" and re.search(options.only, line)]

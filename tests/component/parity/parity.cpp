@@ -344,6 +344,24 @@ std::string name_of(const ::testing::TestParamInfo<Comparison>& info) {
   return info.param.one.name;
 }
 
+/// Whether the installed script is known to differ from Debian 12's, which the native agent
+/// follows. An empty `case_name` stands for the metadata. docs/reference/agents.md has the changes.
+bool has_newer_script(const Agent& agent, std::string_view case_name) {
+  constexpr auto kChangedCases =
+      std::to_array<std::pair<std::string_view, std::string_view>>({{"IPaddr2", "Ipv6"},
+                                                                    {"symlink", "LoopInTheWay"},
+                                                                    {"IPsrcaddr", ""},
+                                                                    {"HealthCPU", ""},
+                                                                    {"HealthIOWait", ""}});
+  int release = 0;
+  std::ifstream("/etc/debian_version") >> release;
+  const bool has_other_metadata = case_name.empty() && is_listed({"Delay", "ifspeed"}, agent.type);
+  return release > 12 &&
+         (has_other_metadata || std::ranges::any_of(kChangedCases, [&](const auto& changed) {
+            return changed.first == agent.type && case_name.starts_with(changed.second);
+          }));
+}
+
 TEST_P(Parity, AnswersAndActsLikeTheScript) {
   const Agent& agent = *GetParam().agent;
   const Case& one = GetParam().one;
@@ -373,6 +391,9 @@ TEST_P(Parity, AnswersAndActsLikeTheScript) {
   if constexpr (kIsSanitized) {
     return;
   }
+  if (has_newer_script(agent, one.name)) {
+    GTEST_SKIP() << "the installed script differs from that of Debian 12";
+  }
   const json script = apart(agent, [&] { return tell(false, agent, one); });
   ASSERT_EQ(native.size(), script.size());
   for (std::size_t i = 0; i < native.size(); ++i) {
@@ -390,6 +411,9 @@ TEST_P(MetaData, NamesEveryParameterAndActionOfTheScript) {
   const Agent& agent = *GetParam();
   if (!ocf::script_exists(installation(), agent.provider, agent.type)) {
     GTEST_SKIP() << "no script " << agent.provider << ":" << agent.type << " is installed";
+  }
+  if (has_newer_script(agent, "")) {
+    GTEST_SKIP() << "the installed script differs from that of Debian 12";
   }
   const auto script = ocf::describe_script(installation(), agent.provider, agent.type);
   ASSERT_TRUE(script) << script.error().context;

@@ -176,7 +176,8 @@ TEST_F(AttributesInACluster, AClientIsAnsweredBeforeTheDampeningEnds) {
     cluster_.run_for(Duration{1'000});
     ASSERT_NE(cluster_.reply(request), nullptr);
     EXPECT_FALSE(cluster_.reply(request)->error);
-    EXPECT_EQ(privately_known(2, name), "100");
+    EXPECT_EQ(cluster_.controller(2).info().dampened_attributes[node][name], "100");
+    EXPECT_EQ(privately_known(2, name), std::nullopt);
     cluster_.run_for(Duration{3'000});
     EXPECT_EQ(known(1, name), std::nullopt);
     // Repeating the value does not restart the delay.
