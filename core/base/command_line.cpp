@@ -52,12 +52,12 @@ class FilteredConfig : public CLI::ConfigTOML {
     std::ostringstream content;
     content << input.rdbuf();
     std::istringstream filtered(filter_(content.str()));
-    std::vector<CLI::ConfigItem> items = CLI::ConfigTOML::from_config(filtered);
+    std::vector<CLI::ConfigItem> known = CLI::ConfigTOML::from_config(filtered);
     // CLI11 2.4 would reject the values of unknown settings as extra arguments.
-    std::erase_if(items, [this](const CLI::ConfigItem& item) {
+    std::erase_if(known, [this](const CLI::ConfigItem& item) {
       return app_.get_option_no_throw("--" + item.name) == nullptr;
     });
-    return items;
+    return known;
   }
 
  private:

@@ -11,6 +11,7 @@ import concurrent.futures
 import functools
 import os
 import shutil
+import subprocess
 import sys
 import xml.etree.ElementTree as ET
 
@@ -161,6 +162,9 @@ def main():
         return 0
     if shutil.which("crm_simulate") is None:
         print("skipped: no crm_simulate here (Debian: pacemaker-cli-utils)")
+        return 77
+    if options.change and not subprocess.check_output(["crm_simulate", "--version"]).startswith(b"Pacemaker 2."):
+        print("skipped: --change accepts only the known differences of Pacemaker 2.1, which is not installed")
         return 77
     if options.one:
         found = compare(programs.ours, oracle, ET.parse(options.one).getroot())
