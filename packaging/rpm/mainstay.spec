@@ -13,7 +13,8 @@
 %if %{undefined cmake}
 %global debug_package %{nil}
 %global __cmake_builddir %{?mainstay_build}%{!?mainstay_build:build/rpm}
-%global cmake cmake --preset release -B %{__cmake_builddir}
+# With --build-in-place, rpm 4.20 enters the tree through a symbolic link, which CMake must not record.
+%global cmake cd -P . && cmake --preset release -B %{__cmake_builddir}
 %global cmake_build cmake --build %{__cmake_builddir} %{?_smp_mflags}
 %global cmake_install DESTDIR=%{buildroot} cmake --install %{__cmake_builddir} --strip >/dev/null
 %endif

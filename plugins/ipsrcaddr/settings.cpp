@@ -17,6 +17,11 @@ using netlink::IpAddress;
 
 constexpr std::string_view kDefault = "0.0.0.0/0";
 
+ActionResult decline(const ActionContext& context, std::string_view name) {
+  return ActionResult::decline(std::string(name) + "=" + std::string(context.parameter(name)) +
+                               " requires the OCF script");
+}
+
 /// In the script's order; none: the address and the destination are sound.
 std::optional<ActionResult> judge(const ActionContext& context) {
   const std::string_view text = context.parameter("ipaddress");
@@ -27,8 +32,11 @@ std::optional<ActionResult> judge(const ActionContext& context) {
     return context.refuse("parameter destination must include a prefix length");
   }
   const auto address = IpAddress::parse(text);
-  if (!address || address->family() != Family::inet) {
+  if (!address) {
     return context.refuse("Invalid IP address [" + std::string(text) + "]");
+  }
+  if (address->family() != Family::inet) {
+    return decline(context, "ipaddress");  // The script of resource-agents 4.16 supports IPv6.
   }
   if (address->is_loopback()) {
     return context.refuse("IP address [" + std::string(text) +
@@ -36,11 +44,6 @@ std::optional<ActionResult> judge(const ActionContext& context) {
                           "address");
   }
   return std::nullopt;
-}
-
-ActionResult decline(const ActionContext& context, std::string_view name) {
-  return ActionResult::decline(std::string(name) + "=" + std::string(context.parameter(name)) +
-                               " requires the OCF script");
 }
 
 /// The mask as it helps to find the interface: what is none is told from none configured.

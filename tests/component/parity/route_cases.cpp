@@ -248,6 +248,7 @@ const std::vector<Case> kIpsrcaddrCases = {
      {"start", "other:monitor", "other:stop", "monitor", "other:start", "start", "stop"}},
     {.name = "LocalTable", .parameters = of("10.1.0.50", {{"table", "local"}}), .declined = true},
     {.name = "OtherTable", .parameters = of("10.1.0.50", {{"table", "77"}}), .declined = true},
+    {.name = "Ipv6", .parameters = of("fd00::50", {}), .declined = true},
 };
 
 INSTANTIATE_TEST_SUITE_P(Ipsrcaddr, Parity,
