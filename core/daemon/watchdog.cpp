@@ -13,6 +13,7 @@
 #include <cerrno>
 #include <charconv>
 #include <string_view>
+#include <tuple>
 #include <utility>
 
 #include "core/base/log.h"
@@ -59,7 +60,7 @@ Status Watchdog::open(const std::string& device, std::chrono::seconds timeout) {
   int seconds = static_cast<int>(timeout.count());
   if (::ioctl(opened.get(), WDIOC_SETTIMEOUT, &seconds) != 0) {
     Error error = fail_errno("cannot set the timeout of the watchdog device " + device);
-    static_cast<void>(::write(opened.get(), "V", 1));  // it lets the host live
+    std::ignore = ::write(opened.get(), "V", 1);  // it lets the host live
     return error;
   }
   watchdog_info info{};
@@ -147,7 +148,7 @@ void Watchdog::release() {
 Error reset_host() {
   if (is_whole_machine()) {
     const UniqueFd trigger(::open("/proc/sysrq-trigger", O_WRONLY | O_CLOEXEC));
-    static_cast<void>(::write(trigger.get(), "b", 1));  // at once, while disks may not answer
+    std::ignore = ::write(trigger.get(), "b", 1);  // at once, while disks may not answer
   }
   ::reboot(RB_AUTOBOOT);
   return fail_errno("reboot");

@@ -9,6 +9,7 @@
 #include <csignal>
 #include <string>
 #include <thread>
+#include <tuple>
 #include <vector>
 
 #include "core/agent/mainstay_agent.h"
@@ -94,7 +95,7 @@ class IllMannered final : public mainstay::agent::ResourceAgent {
   }
   static void leak(std::string_view fault) {
     if (fault == "descriptor") {
-      (void)::dup(0);
+      std::ignore = ::dup(0);
     } else if (fault == "memory") {
       static std::vector<std::string> kept;
       kept.emplace_back(400, 'x');
