@@ -346,7 +346,7 @@ def replace_keys(admin):
     admin.type("node1", "openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=site -keyout site.key -out site.crt 2>/dev/null")
     check(admin, SECURITY, "TLS certificates", None, None)
     for node in ("node1", "node2"):
-        admin.type("node1", f"openssl s_client -connect {node}:2224 </dev/null 2>/dev/null | grep ^subject", expect="CN = site")
+        admin.type("node1", f"openssl s_client -connect {node}:2224 </dev/null 2>/dev/null | grep ^subject", expect="CN ?= ?site")
 
     admin.chapter("Node keys")
     digest = "sha256sum /var/lib/mainstay-gate/host.pem"

@@ -64,9 +64,9 @@ def show_certificate(admin):
     for name in ("ours", "other"):
         admin.type("node1", f"openssl req -x509 -newkey rsa:2048 -nodes -subj /CN={name} -keyout {name}.key -out {name}.crt 2>/dev/null")
     admin.type("node1", "pcs pcsd certkey ours.crt other.key", code=1, expect="does not match the certificate")
-    admin.type("node1", seen, expect="CN = node2")
+    admin.type("node1", seen, expect="CN ?= ?node2")
     admin.type("node1", "pcs pcsd certkey ours.crt ours.key && pcs pcsd sync-certificates", expect="node2: Certificate and key updated")
-    admin.type("node1", seen, expect="CN = ours")
+    admin.type("node1", seen, expect="CN ?= ?ours")
     admin.type("node1", "pcs status pcsd", expect=("node1: Online", "node2: Online"))
 
     admin.chapter("A host by another address than its name's")

@@ -11,6 +11,7 @@ This module upgrades from 0.2.0, and nightly/upgrade_from_first.py from 0.1.0. B
 """
 
 import glob
+import platform
 import re
 import shutil
 import time
@@ -242,6 +243,8 @@ def released_debs(directory):
     debs = glob.glob(f"{directory}/mainstay_*.deb") + glob.glob(f"{directory}/libmainstay-dev_*.deb")
     if not debs:
         pytest.skip(f"no packages of an earlier release in {directory}")
+    if platform.freedesktop_os_release().get("VERSION_CODENAME") != "bookworm":
+        pytest.skip("the packages of earlier releases require the libraries of Debian 12")
     return debs
 
 
