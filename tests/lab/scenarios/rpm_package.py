@@ -11,7 +11,8 @@ from harness.footprint import Footprint
 from harness.manual import typed_lines
 from harness.running import built_package
 
-RPM = "rpm --force-debian --dbpath=/root/rpmdb"
+# Debian 12's rpm installs packages only with --force-debian, and Debian 13's rejects that option.
+RPM = "rpm $(grep -q ^12 /etc/debian_version && echo --force-debian) --dbpath=/root/rpmdb"
 PACKAGES = ("mainstay", "mainstay-devel", "mainstay-doc")
 COMPAT = "mainstay-pacemaker-compat"
 AT_BOOT = "systemctl is-enabled mainstayd pacemaker"
