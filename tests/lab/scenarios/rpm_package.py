@@ -89,6 +89,7 @@ def test_rpm_package(lab, admin):
     admin.type("node1", "systemctl enable --now pcsd && systemctl is-active mainstay-gate.socket")
     admin.type("node1", "curl -sk https://localhost:2224/", expect="<title>mainstay</title>")
     admin.type("node1", "systemctl restart pcsd && systemctl is-active mainstay-gate.socket")
+    admin.type("node1", "curl -sk https://localhost:2224/ >/dev/null && systemctl is-active mainstay-gate.service")
     admin.type("node1", f"{RPM} -e {PCS}", timeout=30)
     admin.type("node1", "systemctl is-active mainstay-gate.socket mainstay-gate.service", code=None, reject="^active")
     admin.type("node1", "ip -brief -4 addr show eth1", expect=r"192\.168\.56\.10/24")
