@@ -12,6 +12,7 @@
 #include "core/base/format.h"
 #include "core/base/json.h"
 #include "core/base/secrets.h"
+#include "core/base/words.h"
 #include "core/ipc/json_fields.h"
 
 namespace mainstay::api {
@@ -85,13 +86,10 @@ std::string unescaped(std::string_view text) {
 Strings options_of(std::string_view query, std::span<const std::string_view> names) {
   Strings options;
   while (!query.empty()) {
-    const std::size_t end = std::min(query.find('&'), query.size());
-    const std::string_view part = query.substr(0, end);
-    const std::size_t equals = std::min(part.find('='), part.size());
-    query.remove_prefix(std::min(end + 1, query.size()));
-    if (std::find(names.begin(), names.end(), part.substr(0, equals)) != names.end()) {
-      options.push_back("--" + std::string(part.substr(0, equals)) + "=" +
-                        unescaped(part.substr(std::min(equals + 1, part.size()))));
+    std::string_view value = take_until(query, '&');
+    const std::string_view name = take_until(value, '=');
+    if (std::find(names.begin(), names.end(), name) != names.end()) {
+      options.push_back("--" + std::string(name) + "=" + unescaped(value));
     }
   }
   return options;
