@@ -3,7 +3,7 @@ add_subdirectory(bench)
 
 # To optimize a test takes longer than to run it. The product's libraries keep their own flags.
 if(CMAKE_BUILD_TYPE STREQUAL "Release")
-  add_compile_options(-O0)
+  add_compile_options(-O0 -fno-lto) # GCC 15 loses inline functions of unoptimized LTO objects
 endif()
 
 # GoogleTest's headers cost more than most tests; lint compiles each test without this.

@@ -74,10 +74,10 @@ std::string cib_of(const TimedCase& timed) {
   test::Elements status = {test::node_state(1).transient(counts), timed.state_of_node2};
   test::Element& owner = status[timed.lock.empty() ? 0 : 1];
   owner = owner.history(a, history, {{"shutdown-lock", timed.lock}});
+  const test::NvPairs without_fencing = {{"stonith-enabled", "false"}};
   return test::Cib{.quorate = true,
                    .attributes = {{"dc-uuid", "1"}},
-                   .properties = timed.options.empty() ? test::NvPairs{{"stonith-enabled", "false"}}
-                                                       : timed.options,
+                   .properties = timed.options.empty() ? without_fencing : timed.options,
                    .nodes = test::nodes(2),
                    .resources = {a, test::primitive("F", "stonith:fence_x")},
                    .constraints = timed.constraints,
