@@ -5,7 +5,7 @@ mainstay_library(report
           status/history_view.cpp status/history_xml.cpp status/interval_text.cpp status/mon_sections.cpp status/mon_text.cpp
           status/mon_xml.cpp status/node_text.cpp status/status_collectives.cpp status/status_json.cpp status/status_text.cpp
           status/status_view.cpp status/status_xml.cpp status/health_summary.cpp
-          plan/change_plan.cpp plan/decision_text.cpp plan/explain.cpp plan/fencing_faults.cpp plan/fencing_forecast.cpp plan/graph_dot.cpp
+          config/change_plan.cpp plan/decision_text.cpp plan/explain.cpp plan/fencing_faults.cpp plan/fencing_forecast.cpp plan/graph_dot.cpp
           plan/graph_xml.cpp plan/moves.cpp plan/places.cpp plan/reason_text.cpp plan/score_text.cpp plan/transition_text.cpp
           plan/what_if.cpp
           config/config_json.cpp config/constraint_commands.cpp config/constraint_text.cpp config/import_text.cpp config/properties.cpp
@@ -13,4 +13,5 @@ mainstay_library(report
           config/relations.cpp config/resource_commands.cpp config/resource_text.cpp config/rule_state.cpp config/section_commands.cpp
           config/section_text.cpp config/typed_words.cpp config/verify.cpp
           journal/audit.cpp journal/events.cpp journal/journal.cpp status/resource_query.cpp
+          name_list.cpp plan/outline.cpp
   DEPENDS mainstay_cib_edit mainstay_fencing mainstay_scheduler PkgConfig::pugixml)

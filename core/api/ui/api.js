@@ -71,7 +71,7 @@ export const logOut = () => request('DELETE', '/session').then(over);
 const NO_PLAN = { version: '', plan: '', sentences: ['This command does not support a dry run. Apply runs it immediately.'], warnings: [] };
 
 /**
- * @typedef {{version: string, plan: string, sentences: string[], warnings: string[]}} Plan
+ * @typedef {{version: string, plan: string, sentences: string[], warnings: string[], summary?: string, steps?: {text: string}[]}} Plan
  * @param {string[]} words of a command of `mainstay`
  * @returns {Promise<Plan>} what it would do
  */

@@ -148,10 +148,12 @@ function reasonOf(error) {
 }
 
 /** @param {import('./api.js').Plan} planned */
-function planView({ sentences, warnings }) {
+function planView({ sentences, warnings, summary, steps }) {
+  const lines = steps ? steps.map((step) => step.text) : sentences;
   return [
+    summary && lines.length > 1 ? h('p', {}, summary) : [],
     warnings.map((text) => h('p', { class: 'notice' }, text)),
-    h('ul', { class: 'plan' }, (sentences.length ? sentences : ['No resource would start, stop or move.']).map((text) => h('li', {}, text))),
+    h('ul', { class: 'plan' }, (lines.length ? lines : ['No resource would start, stop or move.']).map((text) => h('li', {}, text))),
   ];
 }
 

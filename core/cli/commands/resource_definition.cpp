@@ -392,7 +392,7 @@ constexpr auto kCloneCommands = command_table({
                           "NAME=VALUE sets a meta attribute of the clone.",
                   .args = kCloneWords,
                   .example = "mainstay resource clone Web clone-max=2",
-                  .run = clone,
+                  .run = remote_with_dry_run(clone),
                   .options = kCloneOptions,
                   .can_wait = true}),
     {.names = "promotable",

@@ -12,10 +12,11 @@ namespace mainstay::report {
 struct ChangePlan {
   std::string digest;  ///< equal for equal decisions, whatever their scores
   std::string text;    ///< for people
-  /// {"version","plan","sentences","actions","warnings"}, `plan` being the digest.
+  /// {"version","plan","sentences","actions","warnings","summary","steps"}; `plan` is the digest.
   std::string json;
 };
 
+/// The warnings include the findings of `verify` that the change adds.
 /// `events` are the effects of the command that are not changes of the configuration.
 Result<ChangePlan> plan_change(const cib::Document& cib, const cib_edit::CibChange& change,
                                LocalTime now, const Assumptions& events = {});

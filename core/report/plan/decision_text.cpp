@@ -3,6 +3,7 @@
 
 #include "core/base/format.h"
 #include "core/model/operation_codes.h"
+#include "core/report/name_list.h"
 #include "core/report/plan/reason_text.h"
 #include "core/report/plan/score_text.h"
 #include "core/report/status/status_text.h"
@@ -47,9 +48,74 @@ const char* past_participle(Verb verb) {
   return "";
 }
 
+std::unordered_map<std::string_view, int> index_by_id(const model::ClusterState& state) {
+  std::unordered_map<std::string_view, int> ids;
+  ids.reserve(state.resources.size());
+  for (std::size_t i = 0; i < state.resources.size(); ++i) {
+    ids.emplace(state.resources[i].id, static_cast<int>(i));
+  }
+  return ids;
+}
+
+std::string active_on_several(const model::ClusterState& state, const Resource& resource) {
+  Strings nodes;
+  for (const int node : resource.running_on) {
+    nodes.push_back(state.nodes[at(node)].name);
+  }
+  return "because it is active on " + listed_names(nodes);
+}
+
 }  // namespace
 
+DecisionText::DecisionText(const model::ClusterState& before, const model::ClusterState& state,
+                           const scheduler::PlacementTrace& trace)
+    : before_(before),
+      state_(state),
+      placement_(trace.placement),
+      ids_before_(index_by_id(before)),
+      ids_(index_by_id(state)),
+      scores_(state.resources.size()),
+      first_failure_(state.resources.size()) {
+  for (const ScoreReason& score : trace.reasons) {
+    if (score.resource >= 0) {
+      scores_[at(score.resource)].push_back(&score);
+    }
+  }
+  for (const model::FailedOperation& failed : state.failed_operations) {
+    if (failed.resource >= 0 && first_failure_[at(failed.resource)] == nullptr) {
+      first_failure_[at(failed.resource)] = &failed;
+    }
+  }
+}
+
+int DecisionText::resource_of(const Decision& decision) const {
+  const auto found = ids_.find(decision.subject);
+  return decision.is_about_node() || found == ids_.end() ? -1 : found->second;
+}
+
+bool DecisionText::was_active(const Decision& decision) const {
+  const auto found = ids_before_.find(decision.subject);
+  return found != ids_before_.end() && !before_.resource(found->second).running_on.empty();
+}
+
+std::string DecisionText::reason(const Decision& decision) const {
+  using Kind = model::Reason::Kind;
+  const int resource = resource_of(decision);
+  const Kind kind = decision.reason.kind;
+  // "No node" and "multiply active" name neither the cause nor the nodes.
+  if (resource >= 0 && kind == Kind::multiply_active &&
+      state_.resource(resource).running_on.size() > 1U) {
+    return active_on_several(state_, state_.resource(resource));
+  }
+  const std::string found = kind == Kind::none || kind == Kind::no_node ? why(decision) : "";
+  return found.empty() && decision.reason ? cause(decision.reason) : found;
+}
+
 std::string DecisionText::sentence(const Decision& decision) const {
+  return sentence(decision, decision.subject);
+}
+
+std::string DecisionText::sentence(const Decision& decision, const std::string& subject) const {
   if (decision.verb == Verb::fence) {
     const char* const blocked = state_.options.have_quorum
                                     ? " Fencing is blocked."
@@ -62,21 +128,18 @@ std::string DecisionText::sentence(const Decision& decision) const {
     return formatted("Node {} would shut down.", decision.subject);
   }
   const std::string text =
-      formatted("{} {} be {} ({})", decision.subject, decision.blocked ? "should" : "would",
+      formatted("{} {} be {} ({})", subject, decision.blocked ? "should" : "would",
                 past_participle(decision.verb), details_text(decision));
-  std::string reason;
-  if (!decision.reason || decision.reason.kind == model::Reason::Kind::no_node) {
-    reason = why(decision);  // that it has no node says nothing
-  }
-  if (!reason.empty()) {
-    return text + ", " + reason + (decision.blocked ? ". The action is blocked." : ".");
+  const std::string because = reason(decision);
+  if (decision.blocked && !because.empty() && because == why(decision)) {
+    return text + ", " + because + ". The action is blocked.";  // The reason is not the obstacle.
   }
   return text + (decision.blocked ? " but is blocked" : "") +
-         (decision.reason ? ", " + cause(decision.reason) : "") + ".";
+         (because.empty() ? "" : ", " + because) + ".";
 }
 
 std::string DecisionText::why(const Decision& decision) const {
-  const int resource = state_.find_resource(decision.subject);
+  const int resource = resource_of(decision);
   if (resource < 0) {
     return "";
   }
@@ -103,7 +166,8 @@ std::string DecisionText::why(const Decision& decision) const {
 }
 
 std::string DecisionText::why_started(const std::string& id) const {
-  const int known = before_.find_resource(id);
+  const auto found = ids_before_.find(id);
+  const int known = found == ids_before_.end() ? -1 : found->second;
   if (known >= 0 && !before_.resources[at(known)].running_on.empty()) {
     const std::string& name =
         before_.nodes[at(before_.resources[at(known)].running_on.front())].name;
@@ -119,9 +183,9 @@ std::string DecisionText::why_started(const std::string& id) const {
 
 std::string DecisionText::worst_reason(int resource, int node) const {
   const ScoreReason* worst = nullptr;
-  for (const ScoreReason& reason : trace_.reasons) {
-    const bool concerns = reason.resource == resource && reason.node == node;
-    worst = concerns && (worst == nullptr || reason.score < worst->score) ? &reason : worst;
+  for (const ScoreReason* score : scores_[at(resource)]) {
+    worst =
+        score->node == node && (worst == nullptr || score->score < worst->score) ? score : worst;
   }
   return worst == nullptr || worst->score >= 0 ? "" : phrase(state_, *worst);
 }
@@ -157,8 +221,14 @@ std::string DecisionText::why_moved(int resource) const {
 
 std::string DecisionText::why_stopped(int resource) const {
   const Resource& r = state_.resources[at(resource)];
+  if (r.removed) {
+    return "because it is no longer configured";
+  }
   if (r.target_role == Role::stopped) {
     return "because its target-role is Stopped";
+  }
+  if (state_.options.stop_all_resources) {
+    return "because stop-all-resources is true";
   }
   if (placement_.node[at(resource)] >= 0) {
     return "";
@@ -178,18 +248,17 @@ std::string DecisionText::why_stopped(int resource) const {
 }
 
 std::string DecisionText::why_recovered(int resource) const {
-  for (const model::FailedOperation& failed : state_.failed_operations) {
-    if (failed.resource == resource) {
-      return formatted(
-          "because its {} failed on {} ({})", failed.task, state_.nodes[at(failed.node)].name,
-          failed.status == 0 || failed.status == 4 ? model::exit_code_text(failed.rc)
-                                                   : model::status_code_text(failed.status));
-    }
-  }
   const Resource& r = state_.resources[at(resource)];
-  return r.failed                   ? "because it has failed"
-         : r.running_on.size() > 1U ? "because it is active on multiple nodes"
-                                    : "";
+  if (r.running_on.size() > 1U) {
+    return active_on_several(state_, r);
+  }
+  if (const model::FailedOperation* failed = first_failure_[at(resource)]) {
+    return formatted(
+        "because its {} failed on {} ({})", failed->task, state_.nodes[at(failed->node)].name,
+        failed->status == 0 || failed->status == 4 ? model::exit_code_text(failed->rc)
+                                                   : model::status_code_text(failed->status));
+  }
+  return r.failed ? "because it has failed" : "";
 }
 
 std::string DecisionText::why_role(int resource) const {

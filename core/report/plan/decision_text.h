@@ -3,6 +3,9 @@
 #pragma once
 
 #include <string>
+#include <string_view>
+#include <unordered_map>
+#include <vector>
 
 #include "core/model/cluster_state.h"
 #include "core/model/transition_graph.h"
@@ -18,13 +21,23 @@ class DecisionText {
   /// `before` is the cluster as it is, `state` the one that was decided for: the same, unless
   /// something is assumed; `trace` is what schedule() left of that. All must outlive this.
   DecisionText(const model::ClusterState& before, const model::ClusterState& state,
-               const scheduler::PlacementTrace& trace)
-      : before_(before), state_(state), trace_(trace), placement_(trace.placement) {}
+               const scheduler::PlacementTrace& trace);
 
   /// "VIP would be moved (node1 -> node2), because node1 is in standby."
   std::string sentence(const model::Decision& decision) const;
+  /// The same with another subject, such as "Group web".
+  std::string sentence(const model::Decision& decision, const std::string& subject) const;
+  /// "because node1 is in standby"; empty if no reason is known.
+  std::string reason(const model::Decision& decision) const;
+
+  /// The index of the decision's resource in the state; -1 for a node.
+  int resource_of(const model::Decision& decision) const;
+  /// Whether the decision's resource is active in `before`.
+  bool was_active(const model::Decision& decision) const;
 
  private:
+  using ResourceIndex = std::unordered_map<std::string_view, int>;
+
   std::string why(const model::Decision& decision) const;
   std::string why_started(const std::string& id) const;
   std::string why_moved(int resource) const;
@@ -36,8 +49,12 @@ class DecisionText {
 
   const model::ClusterState& before_;
   const model::ClusterState& state_;
-  const scheduler::PlacementTrace& trace_;
   const scheduler::Placement& placement_;
+  // A plan may have a decision for each of 10,000 resources, so no lookup may scan them all.
+  ResourceIndex ids_before_;
+  ResourceIndex ids_;
+  std::vector<std::vector<const scheduler::ScoreReason*>> scores_;  ///< by resource
+  std::vector<const model::FailedOperation*> first_failure_;        ///< by resource
 };
 
 }  // namespace mainstay::report

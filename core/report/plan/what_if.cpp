@@ -10,7 +10,7 @@
 #include "core/cib_edit/cib_index.h"
 #include "core/report/plan/decision_text.h"
 #include "core/report/plan/fencing_forecast.h"
-#include "core/report/plan/reason_text.h"
+#include "core/report/plan/outline.h"
 #include "core/report/plan/score_text.h"
 #include "core/scheduler/read/reader.h"
 #include "core/scheduler/schedule.h"
@@ -218,19 +218,7 @@ Result<std::string> plan_text(const model::ClusterState& before, pugi::xml_node 
   scheduler::PlacementTrace trace;
   model::TransitionGraph graph = scheduler::schedule_possible(*state, &trace);
   const Words warnings = apply_fencing_forecast(graph, cib, *state);
-  const DecisionText words(before, *state, trace);
-  std::string text;
-  for (const model::Decision& decision : graph.decisions) {
-    text += words.sentence(decision) + "\n";
-  }
-  for (const std::string& warning : warnings) {
-    text += "Warning: " + warning + "\n";
-  }
-  if (!text.empty()) {
-    return text;
-  }
-  const std::string why = obstacle(state->options);
-  return "Nothing would happen" + (why.empty() ? "" : ", " + why) + ".\n";
+  return outline_text(outline_of(*state, graph, DecisionText(before, *state, trace)), warnings);
 }
 
 Result<std::string> plan_json(const model::ClusterState& before, pugi::xml_node cib,
@@ -323,6 +311,7 @@ std::string graph_json(const model::ClusterState& before, const model::ClusterSt
                        {"inputs", action.inputs}});
   }
   Json json = {{"decisions", decisions}, {"actions", actions}, {"warnings", graph.warnings}};
+  add_outline(json, outline_of(state, graph, words));
   if (with_scores) {
     Json& scores = json["scores"] = Json::array();
     for (const scheduler::ScoreLine& line : trace.lines) {

@@ -32,8 +32,8 @@ struct Assumptions {
 /// Changes `cib` (a copy) as assumed. Errors name what does not exist, or what is no value.
 Status assume(pugi::xml_node cib, const Assumptions& assumptions);
 
-/// The decisions for that CIB as full sentences that say why, one per line; `before` is the cluster
-/// without what is assumed.
+/// The decisions for that CIB with their reasons, as outline_text() prints them; `before` is the
+/// cluster without what is assumed.
 Result<std::string> plan_text(const model::ClusterState& before, pugi::xml_node cib, LocalTime now);
 Result<std::string> plan_json(const model::ClusterState& before, pugi::xml_node cib, LocalTime now);
 

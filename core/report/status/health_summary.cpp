@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "core/base/format.h"
+#include "core/report/name_list.h"
 #include "core/report/status/advice.h"
 
 namespace mainstay::report {
@@ -15,15 +16,8 @@ using model::Variant;
 
 constexpr std::size_t kNamed = 3;
 
-/// "VIP", "VIP and Web", "VIP, Web, DB and 4 more"
 std::string listed(const Strings& names) {
-  const std::size_t shown = std::min(names.size(), kNamed);
-  std::string text;
-  for (std::size_t i = 0; i < shown; ++i) {
-    const bool last = i + 1 == names.size();
-    text += (i == 0 ? "" : last ? " and " : ", ") + names[i];
-  }
-  return names.size() <= kNamed ? text : formatted("{} and {} more", text, names.size() - shown);
+  return listed_names(names, kNamed);
 }
 
 const char* is_or_are(const Strings& names) {

@@ -241,6 +241,7 @@ TEST(Commands, AllowOnlyTheseEffectsRemotely) {
                             "quorum status",
                             "resource",
                             "resource agents",
+                            "resource clone",
                             "resource create",
                             "resource delete",
                             "resource describe",
@@ -279,10 +280,10 @@ TEST(Commands, SupportADryRunForTheseEffects) {
   add_effectful(commands(), "", &Handler::supports_dry_run, paths);
   std::ranges::sort(paths);
   EXPECT_EQ(paths,
-            (Strings{"booth ticket cleanup", "cluster stop", "resource create", "resource delete",
-                     "resource master", "resource move", "resource promotable", "resource restart",
-                     "resource update", "stonith create", "stonith delete", "stonith fence",
-                     "stonith update"}));
+            (Strings{"booth ticket cleanup", "cluster stop", "resource clone", "resource create",
+                     "resource delete", "resource master", "resource move", "resource promotable",
+                     "resource restart", "resource update", "stonith create", "stonith delete",
+                     "stonith fence", "stonith update"}));
 }
 
 TEST(Commands, HaveNamesOfTheirOwn) {

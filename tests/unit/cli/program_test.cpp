@@ -95,6 +95,14 @@ TEST_F(Program, AcceptsTheDryRunOptionAfterTheCommand) {
   EXPECT_THAT(output.text, testing::Not(testing::HasSubstr(R"(name="standby")")));
 }
 
+TEST_F(Program, PlansTheCloningOfAResource) {
+  use_running_cluster();
+  ASSERT_EQ(run({"resource", "clone", "Web", "--plan"}), kDone);
+  EXPECT_THAT(output.text, testing::ContainsRegex("Web:. would be started"));
+  ASSERT_EQ(run({"cluster", "cib", "scope=resources"}), kDone);
+  EXPECT_THAT(output.text, testing::Not(testing::HasSubstr("<clone")));
+}
+
 TEST_F(Program, PlansTheFencingOfANode) {
   use_running_cluster();
   ASSERT_EQ(run({"--plan", "stonith", "fence", "node2"}), kDone);

@@ -5,6 +5,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <sstream>
+
 #include <pugixml.hpp>
 
 #include "core/report/plan/explain.h"
@@ -25,6 +27,18 @@ test::HistoryOp as_expected(const std::string& task, int rc) {
 
 test::Element sticky(const std::string& id) {
   return test::primitive(id).meta({{"resource-stickiness", "50"}});
+}
+
+/// The steps of a plan without its summary, headings and indentation. outline_test.cpp tests those.
+std::string steps_of(const std::string& plan) {
+  std::istringstream lines(plan);
+  std::string steps;
+  for (std::string line; std::getline(lines, line);) {
+    if (!line.starts_with("Summary: ") && !line.ends_with(':')) {
+      steps += line.substr(line.find_first_not_of(' ')) + "\n";
+    }
+  }
+  return steps;
 }
 
 class WhatIf : public testing::Test {
@@ -55,7 +69,7 @@ class WhatIf : public testing::Test {
       return "Error: " + assumed.error().context;
     }
     const auto text = plan_text(*before, cib, LocalTime{});
-    return text ? *text : text.error().context;
+    return text ? steps_of(*text) : text.error().context;
   }
 
   std::vector<Explanation> explained(const std::string& resource) {
@@ -261,7 +275,7 @@ TEST(WhatIfOfAClone, SaysWhichInstanceIsPromotedAndWhy) {
   ASSERT_TRUE(state);
   const auto planned = plan_text(*state, document.child("cib"), LocalTime{});
   ASSERT_TRUE(planned);
-  EXPECT_EQ(*planned,
+  EXPECT_EQ(steps_of(*planned),
             "DB:1 would be promoted (Unpromoted -> Promoted node2), because its promotion score is "
             "10.\n");
   const auto explained = explain(*state, "Databases");
@@ -271,7 +285,7 @@ TEST(WhatIfOfAClone, SaysWhichInstanceIsPromotedAndWhy) {
                       "  It stays unpromoted. Its promotion score is 5.\n"),
             std::string::npos)
       << said;
-  EXPECT_NE(said.find("DB:1 runs on node2. " + *planned), std::string::npos) << said;
+  EXPECT_NE(said.find("DB:1 runs on node2. " + steps_of(*planned)), std::string::npos) << said;
 }
 
 TEST_F(WhatIf, ExplainsNothingThatDoesNotExist) {

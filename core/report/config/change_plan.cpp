@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: Apache-2.0
+// Implements plan/change_plan.h. It is here because it uses `verify`, which depends on plan/.
+#include "core/report/plan/change_plan.h"
+
+#include <algorithm>
+#include <iterator>
+#include <set>
+#include <string_view>
+
+#include <pugixml.hpp>
+
+#include "core/base/json.h"
+#include "core/cib/digest.h"
+#include "core/report/config/verify.h"
+#include "core/report/plan/decision_text.h"
+#include "core/report/plan/fencing_forecast.h"
+#include "core/report/plan/outline.h"
+#include "core/report/plan/what_if.h"
+#include "core/scheduler/read/reader.h"
+#include "core/scheduler/schedule.h"
+
+namespace mainstay::report {
+namespace {
+
+/// The findings of `verify` without their prefixes and line numbers, and the absence of fencing.
+Strings findings_of(const cib::Document& cib, const model::ClusterState& state, LocalTime now) {
+  constexpr std::string_view kSource = "cib";
+  Strings findings;
+  if (!state.options.fencing_enabled) {
+    findings.emplace_back(
+        "fencing is disabled: after a node is lost, a resource can be active on multiple nodes");
+  } else if (state.options.lacks_fencing()) {
+    findings.emplace_back(
+        "fencing is enabled but no fence device is configured, so no resource can start");
+  }
+  for (const std::string& line : verify_cib(cib, std::string(kSource), now).lines) {
+    if (state.options.lacks_fencing() && line.starts_with("(unpack_resources) \terror")) {
+      continue;  // crm_verify needs four lines for it.
+    }
+    std::string_view text = std::string_view(line).substr(line.find(": ") + 2);
+    if (text.starts_with(kSource) && text.substr(kSource.size()).starts_with(':')) {
+      text.remove_prefix(text.find(": ") + 2);
+    }
+    findings.emplace_back(text);
+  }
+  return findings;
+}
+
+/// Adds the findings that only `changed` has, unless the command has warned of them itself.
+void add_new_findings(Strings& warnings, const Strings& changed, const Strings& original) {
+  const std::set<std::string_view> known(original.begin(), original.end());
+  const Strings own = warnings;
+  for (const std::string& finding : changed) {
+    const std::string_view fact = std::string_view(finding).substr(0, finding.find("; "));
+    const auto repeats = [&](const std::string& warning) {
+      return warning.find(fact) != std::string::npos;
+    };
+    if (!known.contains(finding) && std::ranges::none_of(own, repeats)) {
+      warnings.push_back(finding);
+    }
+  }
+}
+
+}  // namespace
+
+Result<ChangePlan> plan_change(const cib::Document& cib, const cib_edit::CibChange& change,
+                               LocalTime now, const Assumptions& events) {
+  cib::Document changed = cib;
+  if (const Status applied = changed.apply(change.edits, {}, now.utc); !applied) {
+    return applied.error();
+  }
+  pugi::xml_document copy;
+  const pugi::xml_node root = copy.append_copy(changed.root());
+  if (const Status assumed = assume(root, events); !assumed) {
+    return assumed.error();
+  }
+  const auto before = scheduler::read_cluster_state(cib.root(), now);
+  const auto after = scheduler::read_cluster_state(root, now);
+  if (!before || !after) {
+    return before ? after.error() : before.error();
+  }
+  scheduler::PlacementTrace trace;
+  model::TransitionGraph graph = scheduler::schedule_possible(*after, &trace);
+  Strings warnings = apply_fencing_forecast(graph, root, *after);
+  std::ranges::copy(cib_edit::as_sentences(change.warnings), std::back_inserter(warnings));
+  if (const Strings findings = change.edits.empty() ? Strings() : findings_of(changed, *after, now);
+      !findings.empty()) {
+    add_new_findings(warnings, findings, findings_of(cib, *before, now));
+  }
+  const DecisionText words(*before, *after, trace);
+  Strings sentences;
+  std::string decisions;
+  for (const model::Decision& decision : graph.decisions) {
+    sentences.push_back(words.sentence(decision));
+    decisions +=
+        formatted("{} {} {}\n", decision.subject, verb_text(decision.verb), details_text(decision));
+  }
+  OrderedJson actions = OrderedJson::array();
+  for (const model::GraphAction& action : graph.actions) {
+    if (action.runnable && !action.resource.empty()) {
+      actions.push_back(
+          {{"resource", action.resource}, {"task", action.task}, {"node", action.node}});
+    }
+  }
+  ChangePlan plan;
+  plan.digest = cib::md5_hex(decisions);
+  OrderedJson json = {{"version", configuration_version(cib)},
+                      {"plan", plan.digest},
+                      {"sentences", sentences},
+                      {"actions", actions},
+                      {"warnings", warnings}};
+  const PlanOutline outline = outline_of(*after, graph, words);
+  add_outline(json, outline);
+  plan.json = to_document(json);
+  plan.text = outline_text(outline, warnings);
+  return plan;
+}
+
+std::string configuration_version(const cib::Document& cib) {
+  const cib::Version version = cib.version();
+  return formatted("{}.{}", version.admin_epoch, version.epoch);
+}
+
+std::string what_changed(const cib::Document& cib) {
+  return formatted("{} changed the configuration at {} (the current version is {})",
+                   cib.attribute("update-user"), cib.attribute("cib-last-written"),
+                   configuration_version(cib));
+}
+
+}  // namespace mainstay::report
