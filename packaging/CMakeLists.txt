@@ -1,10 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
 # What is installed besides programs, plugins and headers. systemd's folders are the same on every distribution.
-foreach(service mainstayd mainstay-gate mainstay-session@ mainstay-journals@ mainstay-metrics@)
+foreach(service mainstayd mainstay-gate mainstay-session@ mainstay-journals@ mainstay-operations@ mainstay-metrics@)
   configure_file(${service}.service.in ${service}.service @ONLY)
   install(FILES ${CMAKE_CURRENT_BINARY_DIR}/${service}.service DESTINATION lib/systemd/system)
 endforeach()
 install(FILES mainstay-gate.socket mainstay-session.socket mainstay-journals.socket mainstay-metrics.socket mainstay-resources.target
+  mainstay-operations.socket
   DESTINATION lib/systemd/system)
 # The two families have their common rules in files of different names.
 if(EXISTS /etc/debian_version)
@@ -34,5 +35,5 @@ install(FILES ${CMAKE_SOURCE_DIR}/docs/man/mainstay.conf.5 DESTINATION ${CMAKE_I
 mainstay_install_links(${CMAKE_INSTALL_FULL_MANDIR}/man8/mainstayd.8 DESTINATION ${CMAKE_INSTALL_FULL_MANDIR}/man8
   NAMES mainstay-agent-host.8 mainstay-alert.8 mainstay-alert-webhook.8 mainstay-cib-writer.8 mainstay-corosync.8
         mainstay-gate.8 mainstay-generator.8 mainstay-journals.8 mainstay-metrics.8 mainstay-ocf.8 mainstay-quorum.8 mainstay-resources.8 mainstay-session.8
-        mainstay-tls.8)
+        mainstay-operations.8 mainstay-tls.8)
 add_subdirectory(pacemaker)

@@ -7,6 +7,7 @@
 
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/constraint_parts.h"
+#include "core/cib_edit/initial_cib.h"
 #include "core/cib_edit/option_check.h"
 #include "core/cib_edit/rule.h"
 
@@ -33,6 +34,27 @@ Strings warnings_about(const std::string& section_name, const Options& values) {
   return warnings;
 }
 
+/// The initial set of a new cluster has the lowest score, so it never receives the user's values.
+/// It only loses those that the user has decided on.
+void set_in_first_own_set(cib::Change& edits, const cib::Document& cib,
+                          const pugi::xml_node& defaults, const std::string& new_id,
+                          const Options& values) {
+  const pugi::xml_node first = defaults.child("meta_attributes");
+  if (id_of(first) != kInitialDefaultsId) {
+    set_nvpairs(edits, cib, defaults, "meta_attributes", new_id, values);
+    return;
+  }
+  const pugi::xml_node own = first.next_sibling("meta_attributes");
+  set_nvpairs(edits, cib, defaults, "meta_attributes", own ? id_of(own) : new_id, values,
+              SetChoice::of_that_id);
+  Options removals = values;
+  for (auto& [name, value] : removals) {
+    value.clear();
+  }
+  set_nvpairs(edits, cib, defaults, "meta_attributes", kInitialDefaultsId, removals,
+              SetChoice::of_that_id);
+}
+
 }  // namespace
 
 Result<CibChange> set_defaults(const cib::Document& cib, const std::string& section_name,
@@ -41,7 +63,7 @@ Result<CibChange> set_defaults(const cib::Document& cib, const std::string& sect
   change.warnings = warnings_about(section_name, values);
   const std::string set_id = section_name + "-meta_attributes";
   if (const pugi::xml_node defaults = section(cib, section_name.c_str())) {
-    set_nvpairs(change.edits, cib, defaults, "meta_attributes", set_id, values);
+    set_in_first_own_set(change.edits, cib, defaults, set_id, values);
     return change;
   }
   pugi::xml_document scratch;

@@ -41,6 +41,9 @@ mainstay_library(cli
           crm/name_pattern.cpp crm/resource_attributes.cpp crm/resource_failure.cpp crm/option_lists.cpp crm/pacemaker_version.cpp
           crm/resource_queries.cpp crm/resource_text.cpp crm/simulation_xml.cpp crm/stonith_admin.cpp crm/tool.cpp
           program.cpp commands/status_query.cpp ${CMAKE_CURRENT_BINARY_DIR}/agent_template.cpp
+          nodes/root_service.cpp operations/delegation.cpp operations/host_inspection.cpp operations/port_probe.cpp
+          operations/preflight.cpp operations/resource_inspection.cpp operations/observation.cpp operations/drill_run.cpp
+          operations/rolling_reboot.cpp commands/check.cpp commands/cluster_reboot.cpp commands/drill.cpp
   DEPENDS mainstay_report mainstay_cib_store mainstay_corosync_conf mainstay_membership mainstay_executor mainstay_ocf_compat
           mainstay_api_transport)
 mainstay_embed_script(mainstay_cli nodes/orders.sh mainstay::cli orders_script)

@@ -14,4 +14,7 @@ mainstay_library(report
           config/section_text.cpp config/typed_words.cpp config/verify.cpp
           journal/audit.cpp journal/events.cpp journal/journal.cpp status/resource_query.cpp
           name_list.cpp plan/outline.cpp
+          operations/cluster_checks.cpp operations/drill_plan.cpp operations/drill_record.cpp operations/drill_report.cpp
+          operations/findings.cpp operations/forecast.cpp operations/host_checks.cpp operations/node_facts.cpp operations/outages.cpp
+          operations/reboot_steps.cpp operations/services.cpp
   DEPENDS mainstay_cib_edit mainstay_fencing mainstay_scheduler PkgConfig::pugixml)

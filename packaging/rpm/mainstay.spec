@@ -189,7 +189,7 @@ fi
 %preun
 %systemd_preun mainstay-gate.socket mainstay-metrics.socket mainstayd.service
 if [ "$1" = 0 ] && [ -d /run/systemd/system ]; then
-  systemctl stop mainstay-session.socket mainstay-journals.socket mainstay-resources.target
+  systemctl stop mainstay-session.socket mainstay-journals.socket mainstay-operations.socket mainstay-resources.target
 fi
 
 %postun
@@ -282,6 +282,8 @@ fi
 %{_unitdir}/mainstay-session.socket
 %{_unitdir}/mainstay-journals.socket
 %{_unitdir}/mainstay-journals@.service
+%{_unitdir}/mainstay-operations.socket
+%{_unitdir}/mainstay-operations@.service
 %{_unitdir}/mainstay-session@.service
 %{_unitdir}/mainstay-metrics.socket
 %{_unitdir}/mainstay-metrics@.service

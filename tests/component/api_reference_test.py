@@ -35,6 +35,9 @@ REMEDY = "regenerate the tables: MAINSTAY_WRITE_MANUAL=1 tests/component/api_ref
 
 # The real outputs must contain every documented key, except these: the daemons are listed only on a machine that runs systemd.
 UNREACHABLE_KEYS = {("Status", f"daemons[].{key}") for key in ("name", "active", "enabled")}
+# The outages of a drill require a second node. tests/lab/nightly/drills.py validates them.
+UNREACHABLE_KEYS |= {("Drills", f"drills[].{phase}[].{key}") for phase in ("outages", "restore_outages")
+                     for key in ("resource", "downtime_ms", "before", "after")}
 REQUEST_SCHEMAS = {"Login", "Command", "HostLogin", "HostCommand"}
 
 # Replaces journalctl. It prints the log of the test's own daemon and sessions in the format short-unix.
@@ -354,6 +357,14 @@ class RealOutputs(unittest.TestCase):
                     with self.send(method, re.sub(r"\{\w+\}", "Web", path)) as response:
                         self.assertIn(response.status, (400, 404), (method, path))
 
+    def check_operations(self):
+        self.output("RollingReboot", "--plan=json", "cluster", "rolling-reboot")
+        self.output("Drills", "--plan=json", "drill")
+        words = ["drill", "resource", "Web", "--yes", "--json"]
+        self.mainstay("resource", "update", "Web", "op", "monitor", "interval=1s")
+        report = self.check("Drills", json.loads(self.request(200, "POST", "/commands", {"words": words})[0]["output"]))
+        self.assertEqual([drill["result"] for drill in report["drills"]], ["passed"], report)
+
     def check_commands(self):
         # A manual confirmation adds to the fencing history without running a fence agent.
         self.gate.write("nodes.xml", self.mainstay("cib").replace("</nodes>", '<node id="2" uname="node2"/></nodes>'))
@@ -371,8 +382,10 @@ class RealOutputs(unittest.TestCase):
     def test_outputs_match_the_description(self):
         self.check_cib_file()
         self.check_login()
+        self.assertIn("fencing", [finding["check"] for finding in self.request(200, "GET", "/check")[0]["findings"]])
         self.check_changes()
         self.check_queries()
+        self.check_operations()
         self.check_host_routes()
         self.check_undescribed_methods()
         self.request(200, "DELETE", "/session")

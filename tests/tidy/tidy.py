@@ -47,11 +47,11 @@ LAYERS = {
 # Each subdirectory may include itself and those before it. "" are the directory's own files.
 ROOMS = {
     "core/scheduler": ["read", "place", "act", ""],
-    "core/report": ["", "status", "plan", "config", "journal"],
+    "core/report": ["", "status", "plan", "config", "journal", "operations"],
     "core/executor": ["", "host"],
     "core/daemon": ["alerts", ""],
     "core/api": ["transport", "session", "server", ""],
-    "core/cli": ["context", "nodes", "agents", "commands", "crm", ""],
+    "core/cli": ["context", "nodes", "agents", "operations", "commands", "crm", ""],
 }
 
 # In which product folders a costly or telling library header may be seen, also by way of our own headers.

@@ -179,13 +179,14 @@ Result<conformance::Answer> act_here(const Invocation& invocation, const cib::Do
 
 Result<conformance::Answer> query_device_here(const fencing::Device& device,
                                               const std::string& action, const std::string& target,
-                                              Duration timeout) {
+                                              Duration timeout, const Options& meta) {
   const fencing::Device here = fencing::as_on_node(device, host_name());
   const model::ActionRequest request =
       fencing::request_for(here, target, action, fencing::timeout_of(here, action, timeout));
   conformance::Step step{.action = action, .resource = device.id, .timeout = request.timeout};
   step.parameters = {request.parameters.begin(), request.parameters.end()};
   step.meta = {request.meta.begin(), request.meta.end()};
+  step.meta.insert(meta.begin(), meta.end());
   const Invocation invocation;
   return ask(invocation, device.agent, step, false, true);
 }

@@ -36,9 +36,9 @@ Result<conformance::Answer> act_here(const Invocation& invocation, const cib::Do
                                      AgentOutput output = AgentOutput::errors);
 
 /// Runs a fence device's "monitor", "list" or "status" on this host. The latter two succeed if the
-/// device can fence `target`.
+/// device can fence `target`. `meta` adds values of core/agent/fence_meta.h.
 Result<conformance::Answer> query_device_here(const fencing::Device& device,
                                               const std::string& action, const std::string& target,
-                                              Duration timeout);
+                                              Duration timeout, const Options& meta = {});
 
 }  // namespace mainstay::cli

@@ -103,8 +103,8 @@ Command cluster_command() {
       "Nodes", {.names = "node", .text = "Add and remove nodes", .commands = of_nodes})}};
   static const std::vector<Command> all =
       joined({cluster_setup_commands(), cluster_auth_commands(), node, cluster_service_commands(),
-              cluster_status_commands(), cluster_corosync_commands(), cluster_uidgid_commands(),
-              cluster_cib_commands(), cluster_report_commands()});
+              cluster_reboot_commands(), cluster_status_commands(), cluster_corosync_commands(),
+              cluster_uidgid_commands(), cluster_cib_commands(), cluster_report_commands()});
   return {
       .names = "cluster", .text = "Set up, start, stop and configure the cluster", .commands = all};
 }

@@ -9,6 +9,7 @@
 #include "core/cli/nodes/cluster.h"
 #include "core/cli/nodes/cluster_hosts.h"
 #include "core/cli/nodes/confirmation.h"
+#include "core/cli/operations/preflight.h"
 
 namespace mainstay::cli {
 namespace {
@@ -69,13 +70,16 @@ int start(const Invocation& invocation) {
   if (nodes && is_here_alone(*nodes) && ::access(corosync_conf::kCorosyncConfPath, F_OK) != 0) {
     return execute(start_alone(nodes->front()));
   }
-  if (const auto limit = nodes ? wait_timeout(invocation) : std::nullopt) {
-    const auto way = way_of(invocation);
-    Procedure steps = start_cluster(*nodes);
-    steps.push_back(await_start(*nodes, *limit));
-    return way ? execute(steps, *way) : print_error(way.error());
+  const auto way = nodes ? way_of(invocation) : nodes.error();
+  if (!way) {
+    return print_error(way.error());
   }
-  return on_hosts(invocation, start_cluster);
+  Procedure steps = start_cluster(*nodes);
+  if (const auto limit = wait_timeout(invocation)) {
+    steps.push_back(await_start(*nodes, *limit));
+  }
+  const int code = execute(steps, *way);
+  return code == kDone && invocation.has("all") ? verify_membership(*nodes, *way) : code;
 }
 
 int stop(const Invocation& invocation) {
@@ -132,7 +136,8 @@ constexpr auto kClusterServiceCommands = command_table({
                  {.names = "start",
                   .text = "Start the cluster on nodes\n"
                           "Without NODE or --all, the command applies to the local node. If the "
-                          "local node has no corosync.conf, mainstayd starts standalone.",
+                          "local node has no corosync.conf, mainstayd starts standalone. With "
+                          "--all, the command fails if the nodes cannot reach each other.",
                   .args = "[NODE]…",
                   .example = "mainstay cluster start --all\n"
                              "mainstay cluster start node2",

@@ -9,7 +9,9 @@
 
 #include "core/api/transport/known_hosts.h"
 #include "core/base/read_file.h"
+#include "core/cib_edit/initial_cib.h"
 #include "core/cib_edit/nodes.h"
+#include "core/cib_store/cib_store.h"
 #include "core/cli/commands/groups.h"
 #include "core/cli/context/invocation.h"
 #include "core/cli/nodes/cluster.h"
@@ -18,6 +20,7 @@
 #include "core/cli/nodes/gates.h"
 #include "core/cli/nodes/quorum_device.h"
 #include "core/cli/nodes/sbd.h"
+#include "core/cli/operations/preflight.h"
 #include "core/corosync_conf/conf_device.h"
 #include "core/corosync_conf/conf_nodes.h"
 #include "core/corosync_conf/conf_profile.h"
@@ -244,6 +247,15 @@ int write_conf_alone(const Invocation& invocation, const ConfSection& conf) {
              : write_other_conf(invocation, conf);
 }
 
+int set_up_hosts(const Invocation& invocation, const Strings& nodes,
+                 const std::vector<HostFile>& files, Way way) {
+  Afterwards then = afterwards(invocation);
+  then.first = *cluster_file("cib.xml",
+                             cib_store::with_digest(cib_edit::initial_cib().configuration_text()));
+  const int code = execute_and_report_dropped_hosts(set_up_cluster(nodes, files, then), way);
+  return code == kDone && then.start ? verify_membership(nodes, way) : code;
+}
+
 int setup(const Invocation& invocation) {
   if (wait_timeout(invocation) && !invocation.has("start")) {
     return print_usage_error("Cannot specify '--wait' without specifying '--start'");
@@ -291,8 +303,7 @@ int setup(const Invocation& invocation) {
   if (const auto known = known_hosts_file(names_of(*conf))) {
     files.push_back(*known);
   }
-  return execute_and_report_dropped_hosts(set_up_cluster(nodes, files, afterwards(invocation)),
-                                          *way);
+  return set_up_hosts(invocation, nodes, files, *way);
 }
 
 /// The addresses given for the node, or the one that its name has, of the kind that the others use.
@@ -400,6 +411,14 @@ void warn_of_references(const Invocation& invocation, const Strings& nodes) {
   }
 }
 
+void warn_if_unfenceable(const Invocation& invocation, const std::string& node) {
+  const auto snapshot = CibAccess(invocation.socket, "").load_now();
+  if (const auto warning =
+          snapshot ? report::new_node_warning(snapshot->cib, node, snapshot->now) : std::nullopt) {
+    print_warning(*warning);
+  }
+}
+
 int add_node(const Invocation& invocation) {
   auto changed = corosync_sections_here();
   const auto conf = configured_cluster();
@@ -450,7 +469,11 @@ int add_node(const Invocation& invocation) {
          .action = *known,
          .failure = "unable to update the known hosts for the new node '" + name + "'"});
   }
-  return execute_and_report_dropped_hosts(procedure, Way::automatic);
+  const int code = execute_and_report_dropped_hosts(procedure, Way::automatic);
+  if (code == kDone) {
+    warn_if_unfenceable(invocation, name);
+  }
+  return code;
 }
 
 int remove_nodes(const Invocation& invocation) {
@@ -563,6 +586,8 @@ constexpr auto kClusterSetupCommands = command_table({
          .text = "Create a cluster\n"
                  "The command generates corosync.conf and a corosync key and sends both to the "
                  "nodes. Each addr= after a node name is the node's address on one corosync link.\n"
+                 "The new cluster has the default resource-stickiness=1. With --start, the command "
+                 "fails if the nodes cannot reach each other.\n"
                  "If a node already belongs to a cluster, the command requires --force and "
                  "destroys the cluster configuration on that node.",
          .args = "CLUSTER NODE [addr=ADDRESS]… [NODE [addr=ADDRESS]…]… [transport knet|udp|udpu "

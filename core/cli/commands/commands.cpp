@@ -45,6 +45,8 @@ CommandList commands() {
       with_heading("Configuration, checks and dry runs", config_command()),
       cib_command(),
       verify_command(),
+      check_command(),
+      drill_command(),
       plan_command(),
       simulate_command(),
       with_heading("Agents", agents_command()),

@@ -18,6 +18,9 @@ CommandList resource_agent_commands();
 Command agents_command();
 // booth.cpp
 Command booth_command();
+// check.cpp
+Command check_command();
+CommandList host_operation_commands();
 // checkpoint.cpp
 CommandList config_checkpoint_commands();
 // cib.cpp
@@ -27,6 +30,8 @@ Command cib_command();
 Command verify_command();
 // cluster.cpp
 Command cluster_command();
+// cluster_reboot.cpp
+CommandList cluster_reboot_commands();
 // cluster_services.cpp
 CommandList cluster_service_commands();
 // cluster_setup.cpp
@@ -45,6 +50,8 @@ CommandList node_corosync_commands();
 CommandList quorum_corosync_commands();
 // dr.cpp
 Command recovery_command();
+// drill.cpp
+Command drill_command();
 // host.cpp
 CommandList cluster_auth_commands();
 Command host_command();

@@ -374,9 +374,10 @@ CommandList cluster_auth_commands() {
 }
 
 Command host_command() {
+  static const std::vector<Command> all = joined({kHostCommands, host_operation_commands()});
   return {.names = "host",
           .text = "Authenticate hosts so that they can manage each other without ssh",
-          .commands = kHostCommands};
+          .commands = all};
 }
 
 Command pcsd_command() {

@@ -1,15 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // `resource move`, `restart` and `delete`: changes that wait for the cluster in between.
-#include <signal.h>
-#include <sys/signalfd.h>
-
 #include <algorithm>
 #include <string_view>
 
 #include <pugixml.hpp>
 
 #include "core/base/format.h"
-#include "core/base/unique_fd.h"
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/bans.h"
 #include "core/cib_edit/cib_index.h"
@@ -17,6 +13,7 @@
 #include "core/cib_edit/operations.h"
 #include "core/cib_edit/resources.h"
 #include "core/cli/commands/groups.h"
+#include "core/cli/context/held_signals.h"
 #include "core/cli/context/invocation.h"
 #include "core/cli/context/planned.h"
 #include "core/report/plan/moves.h"
@@ -30,28 +27,6 @@ namespace {
 using report::Move;
 
 constexpr Duration kRelocationTimeout = std::chrono::minutes(5);
-
-/// While it lives, Ctrl-C and its like make a descriptor readable instead of ending the program.
-class HeldSignals {
- public:
-  HeldSignals() {
-    ::sigemptyset(&signals_);
-    for (const int number : {SIGINT, SIGTERM, SIGHUP}) {
-      ::sigaddset(&signals_, number);
-    }
-    ::sigprocmask(SIG_BLOCK, &signals_, &before_);
-    fd_ = UniqueFd(::signalfd(-1, &signals_, SFD_CLOEXEC | SFD_NONBLOCK));
-  }
-  HeldSignals(const HeldSignals&) = delete;
-  HeldSignals& operator=(const HeldSignals&) = delete;
-  ~HeldSignals() { ::sigprocmask(SIG_SETMASK, &before_, nullptr); }
-  int fd() const { return fd_.get(); }
-
- private:
-  sigset_t signals_{};
-  sigset_t before_{};
-  UniqueFd fd_;
-};
 
 Result<Strings> active_nodes(const CibAccess& access, const std::string& resource,
                              bool promoted = false) {

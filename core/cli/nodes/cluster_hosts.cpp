@@ -242,11 +242,13 @@ std::vector<api::HostRequest> requests_to_gates(const Strings& nodes, const Host
 }
 
 std::vector<RemoteOutcome> by_gates(const std::vector<api::HostRequest>& requests,
-                                    const RemoteOptions& options) {
+                                    const RemoteOptions& options,
+                                    const std::function<void()>& meanwhile) {
   const std::vector<api::HostResponse> responses = ask_gates(
       requests,
       {.connect = std::min<Duration>(options.connect_timeout, api::HostTimeouts{}.connect),
-       .all = options.timeout});
+       .all = options.timeout},
+      meanwhile);
   std::vector<RemoteOutcome> outcomes;
   for (std::size_t i = 0; i < requests.size(); ++i) {
     outcomes.push_back(outcome_of(requests[i].host, responses[i]));
@@ -303,9 +305,12 @@ std::vector<RemoteOutcome> do_everywhere(const Strings& nodes, const HostAction&
       std::any_of(nodes.begin(), nodes.end(), is_this_host)) {
     here = begin_here(action);
   }
-  std::vector<RemoteOutcome> outcomes = run_remote(commands, options);
-  std::for_each(outcomes.begin(), outcomes.end(), explain_ssh);
-  for (RemoteOutcome& outcome : by_gates(requests, options)) {
+  std::vector<RemoteOutcome> outcomes;
+  const auto by_ssh = [&] {
+    outcomes = run_remote(commands, options);
+    std::for_each(outcomes.begin(), outcomes.end(), explain_ssh);
+  };
+  for (RemoteOutcome& outcome : by_gates(requests, options, by_ssh)) {
     if (way == Way::automatic) {
       retry_over_ssh(outcome, action, options);
     }
@@ -329,6 +334,13 @@ std::vector<RemoteOutcome> do_everywhere(const Strings& nodes, const HostAction&
     ordered.back().host = node;
   }
   return ordered;
+}
+
+bool is_older_release(const RemoteOutcome& outcome) {
+  // Over ssh, the old mainstay rejects the command line. The second text is that of 0.2.0's API.
+  return outcome.exit_status == kBadUsage ||
+         outcome.complaints.starts_with("unsupported node command") ||
+         outcome.complaints.starts_with("hosts do not know how to");
 }
 
 bool all_well(const std::vector<RemoteOutcome>& outcomes, const std::string& what) {

@@ -58,6 +58,9 @@ std::vector<RemoteOutcome> do_everywhere(const Strings& nodes, const HostAction&
 /// Why a gate refuses, in its words.
 std::string reason_in(const api::HostResponse& response);
 
+/// Whether a node command has failed because the node's release does not have it.
+bool is_older_release(const RemoteOutcome& outcome);
+
 /// What an order came to here.
 HostOutcome do_here(const HostAction& action);
 

@@ -10,13 +10,13 @@
 #include "core/membership/quorum_forecast.h"
 
 namespace mainstay::cli {
+namespace {
 
-bool confirm(const Invocation& invocation, const std::string& consequence) {
-  print_warning(consequence);
-  const bool is_terminal = ::isatty(STDIN_FILENO) != 0 && ::isatty(STDERR_FILENO) != 0;
-  if (!is_terminal || invocation.force || invocation.has("yes")) {
-    return true;
-  }
+bool can_prompt() {
+  return ::isatty(STDIN_FILENO) != 0 && ::isatty(STDERR_FILENO) != 0;
+}
+
+bool prompt_to_continue() {
   print_notice("Are you sure you want to continue? [y/N]");
   std::string reply;
   std::getline(std::cin, reply);
@@ -26,6 +26,26 @@ bool confirm(const Invocation& invocation, const std::string& consequence) {
   print_error(
       "the command was not confirmed, so nothing was changed. Use --yes to skip this prompt");
   return false;
+}
+
+}  // namespace
+
+bool confirm(const Invocation& invocation, const std::string& consequence) {
+  print_warning(consequence);
+  return !can_prompt() || invocation.force || invocation.has("yes") || prompt_to_continue();
+}
+
+bool require_confirmation(const Invocation& invocation, const std::string& consequence) {
+  if (invocation.has("yes")) {
+    return true;
+  }
+  if (!can_prompt()) {
+    print_error(fail(Errc::invalid_input, "confirmation is required, because " + consequence +
+                                              ". Use --yes in scripts"));
+    return false;
+  }
+  print_warning(consequence);
+  return prompt_to_continue();
 }
 
 std::optional<std::string> quorum_loss(const Strings& nodes) {

@@ -13,6 +13,9 @@ namespace mainstay::cli {
 /// given; scripts always proceed. Returns whether to proceed; a refusal has been printed.
 bool confirm(const Invocation& invocation, const std::string& consequence);
 
+/// The same for commands that no script may run by accident: without a terminal, --yes is required.
+bool require_confirmation(const Invocation& invocation, const std::string& consequence);
+
 /// A warning, if the local corosync reports that the nodes that remain after `nodes` have stopped
 /// lose quorum. Nothing in every other case, including a local corosync that does not run.
 std::optional<std::string> quorum_loss(const Strings& nodes);

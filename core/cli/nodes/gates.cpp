@@ -16,10 +16,13 @@ using report::GateState;
 
 constexpr std::size_t kMaxResponses = 512UL << 20U;  // reports of 32 hosts
 
-Result<std::string> by_tls_program(Strings args, const std::string& input = {}) {
+Result<std::string> by_tls_program(
+    Strings args, const std::string& input = {}, const std::function<void()>& meanwhile = [] {}) {
   args.insert(args.begin(), libexec_program("mainstay-tls"));
-  auto result =
-      run_process({.arguments = std::move(args), .input = input, .max_output = kMaxResponses});
+  auto process =
+      Process::start({.arguments = std::move(args), .input = input, .max_output = kMaxResponses});
+  meanwhile();
+  Result<ProcessResult> result = process ? Result<ProcessResult>(process->wait()) : process.error();
   if (!result) {
     return result.error();
   }
@@ -30,14 +33,16 @@ Result<std::string> by_tls_program(Strings args, const std::string& input = {}) 
                     text.empty() ? "mainstay-tls failed without an error message" : text);
 }
 
-Result<std::vector<HostResponse>> responses_to(const std::vector<HostRequest>& requests,
-                                               const api::HostTimeouts& timeout) {
+Result<std::vector<HostResponse>> responses_to(
+    const std::vector<HostRequest>& requests, const api::HostTimeouts& timeout,
+    const std::function<void()>& meanwhile = [] {}) {
   if (requests.empty()) {
+    meanwhile();
     return std::vector<HostResponse>();
   }
   const auto answer = by_tls_program(
       {"ask", std::to_string(timeout.connect.count()), std::to_string(timeout.all.count())},
-      api::encode(requests));
+      api::encode(requests), meanwhile);
   auto responses = answer ? api::decode_responses(*answer) : answer.error();
   return !responses || responses->size() == requests.size()
              ? responses
@@ -74,8 +79,9 @@ Status check_certificate(const std::string& pem) {
 }
 
 std::vector<HostResponse> ask_gates(const std::vector<HostRequest>& requests,
-                                    const api::HostTimeouts& timeout) {
-  auto responses = responses_to(requests, timeout);
+                                    const api::HostTimeouts& timeout,
+                                    const std::function<void()>& meanwhile) {
+  auto responses = responses_to(requests, timeout, meanwhile);
   return responses ? std::move(*responses)
                    : std::vector(requests.size(), HostResponse{.error = responses.error()});
 }

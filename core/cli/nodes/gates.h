@@ -2,6 +2,7 @@
 // The gates of other hosts, and this one's key: by mainstay-tls, where it takes OpenSSL.
 #pragma once
 
+#include <functional>
 #include <vector>
 
 #include "core/api/transport/host_request.h"
@@ -18,9 +19,11 @@ Result<std::string> own_key(const char* file = "host.pem");
 /// Whether the text has a private key and its certificate.
 Status check_certificate(const std::string& pem);
 
-/// All at once. Responses stand in the order of the requests.
-std::vector<api::HostResponse> ask_gates(const std::vector<api::HostRequest>& requests,
-                                         const api::HostTimeouts& timeout = {});
+/// All at once. Responses stand in the order of the requests. `meanwhile` is called exactly once,
+/// while the requests are under way.
+std::vector<api::HostResponse> ask_gates(
+    const std::vector<api::HostRequest>& requests, const api::HostTimeouts& timeout = {},
+    const std::function<void()>& meanwhile = [] {});
 
 /// They no longer manage this host, nor those of `cluster` that it reaches by their gates. The
 /// program's exit code.

@@ -1,23 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/cli/nodes/journals.h"
 
-#include <sys/socket.h>
-#include <sys/time.h>
-#include <sys/un.h>
 #include <unistd.h>
 
 #include <algorithm>
-#include <array>
-#include <cstring>
 #include <optional>
 #include <sstream>
 #include <string_view>
 
 #include "core/base/process.h"
 #include "core/base/read_file.h"
-#include "core/base/unique_fd.h"
 #include "core/cli/context/remote_session.h"
 #include "core/cli/nodes/cluster_hosts.h"
+#include "core/cli/nodes/root_service.h"
 #include "core/report/journal/journal.h"
 
 namespace mainstay::cli {
@@ -25,7 +20,7 @@ namespace mainstay::cli {
 namespace {
 
 constexpr std::string_view kJournalSocket = "/run/mainstay-gate/journals.sock";
-constexpr timeval kJournalTimeout{.tv_sec = 20, .tv_usec = 0};
+constexpr std::chrono::seconds kJournalTimeout{20};
 constexpr std::size_t kMaxPeriod = 4096;
 constexpr std::size_t kMaxJournals = 64UL << 20U;
 
@@ -39,35 +34,13 @@ std::vector<RemoteOutcome> ask_hosts_directly(const Strings& hosts, const NodeCo
 
 /// Nothing: there is no such service, or not for this user.
 std::optional<std::string> ask_journal_service(const std::string& order) {
-  sockaddr_un address{};
-  address.sun_family = AF_UNIX;
-  std::memcpy(address.sun_path, kJournalSocket.data(), kJournalSocket.size());
-  const UniqueFd socket(::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0));
-  // NOLINTNEXTLINE(cppcoreguidelines-pro-type-reinterpret-cast): the socket API's own idiom.
-  const auto* const where = reinterpret_cast<const sockaddr*>(&address);
-  if (!socket || ::connect(socket.get(), where, sizeof address) != 0 ||
-      ::setsockopt(socket.get(), SOL_SOCKET, SO_RCVTIMEO, &kJournalTimeout,
-                   sizeof kJournalTimeout) != 0 ||
-      ::send(socket.get(), order.data(), order.size(), MSG_NOSIGNAL) !=
-          static_cast<ssize_t>(order.size()) ||
-      ::shutdown(socket.get(), SHUT_WR) != 0) {
-    return std::nullopt;
-  }
-  std::string answer;
-  std::array<char, 65536> piece{};
-  while (answer.size() < kMaxJournals) {
-    const ssize_t got = ::recv(socket.get(), piece.data(), piece.size(), 0);
-    if (got <= 0) {
-      break;
-    }
-    answer.append(piece.data(), static_cast<std::size_t>(got));
-  }
-  if (answer.size() >= kMaxJournals) {
+  auto answer = ask_root_service(kJournalSocket, order, kJournalTimeout, kMaxJournals);
+  if (answer && answer->size() >= kMaxJournals) {
     print_warning(
         "the combined journals exceed the size limit, so some nodes are omitted. Choose a shorter "
         "period with --since and --until");
   }
-  return answer.empty() ? std::nullopt : std::optional(answer);
+  return answer;
 }
 
 /// Lines of serve_journals().

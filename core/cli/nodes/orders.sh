@@ -3,6 +3,7 @@
 # Everything that `mainstay` does to a host as root: orders.sh VERB [ARGUMENT]...
 # The text is compiled into `mainstay`, and travels with each order over ssh. verbs.cpp checks the arguments.
 
+BOOT_ID=/proc/sys/kernel/random/boot_id
 QDEVICE=/etc/corosync/qdevice/net
 RECOVERY_SITES=/var/lib/mainstay/disaster-recovery
 SBD_FILE=/etc/default/sbd
@@ -149,6 +150,37 @@ create_qdevice_database() {
     corosync-qdevice-net-certutil -i -c qnetd-cacert.crt >/dev/null
 }
 
+# await_members COUNT SECONDS: exits with 3 if corosync runs, but has fewer members after that time.
+await_members() {
+  end=$(($(date +%s) + $2))
+  until [ "$(corosync-cmapctl runtime.members. | grep -c '= joined$')" -ge "$1" ]; do
+    is_active corosync || return 1
+    [ "$(date +%s)" -lt $end ] || return 3
+    sleep 0.2
+  done
+}
+
+# stop_resource ID: prints the duration of the stop in milliseconds. The agent can report an error
+# because the cluster has already restarted the resource, so a fail count also proves the stop.
+stop_resource() {
+  mainstay host stop-resource "$1" || mainstay resource failcount show "$1" | grep -q '^Failcounts'
+}
+
+# reboot_once BOOT-ID: does nothing if the host has rebooted since, or is shutting down.
+# The delay lets the reply arrive.
+reboot_once() {
+  [ "$(cat "$BOOT_ID")" = "$1" ] || return 0
+  systemd-run --quiet --collect --on-active=1 --timer-property=AccuracySec=100ms systemctl reboot ||
+    [ "$(systemctl is-system-running)" = stopping ]
+}
+
+resume_reboot() {
+  mainstay cluster rolling-reboot --status >/dev/null || return
+  is_active mainstay-rolling-reboot ||
+    systemd-run --quiet --collect --unit=mainstay-rolling-reboot --description='mainstay rolling reboot' \
+      mainstay cluster rolling-reboot --resume
+}
+
 verb=$1
 shift
 # shellcheck disable=SC2016 # the quoted programs are awk's
@@ -186,6 +218,13 @@ case $verb in
   journal) recent_lines '^' "$1" "$2" -u mainstayd ;;
   audit) recent_lines ']: audit ' "$1" "$2" -u mainstayd -u 'mainstay-session@*' ;;
   report) report "$@" ;;
+
+  await-members) await_members "$@" ;;
+  inspect) require mainstay mainstay && mainstay host inspect "$@" ;;
+  stop-resource) stop_resource "$1" ;;
+  boot-id) cat "$BOOT_ID" ;;
+  reboot) reboot_once "$1" ;;
+  resume-reboot) resume_reboot ;;
 
   check-takeover)
     command -v mainstay >/dev/null || fail 'mainstay is not installed on this node'

@@ -5,6 +5,7 @@
 #include <netdb.h>
 #include <netinet/in.h>
 
+#include <algorithm>
 #include <array>
 #include <memory>
 
@@ -16,11 +17,12 @@ bool names_host(const std::string& node, const std::string& host,
          (node.substr(0, node.find('.')) == host && leads_here(node));
 }
 
-bool is_own_address(const std::string& address) {
+std::vector<std::string> own_addresses() {
   ifaddrs* first = nullptr;
   if (::getifaddrs(&first) != 0) {
-    return false;
+    return {};
   }
+  std::vector<std::string> addresses;
   const std::unique_ptr<ifaddrs, decltype(&::freeifaddrs)> owned(first, &::freeifaddrs);
   for (const ifaddrs* entry = first; entry != nullptr; entry = entry->ifa_next) {
     const int family = entry->ifa_addr != nullptr ? entry->ifa_addr->sa_family : AF_UNSPEC;
@@ -28,14 +30,16 @@ bool is_own_address(const std::string& address) {
                            : family == AF_INET6 ? sizeof(sockaddr_in6)
                                                 : 0;
     std::array<char, NI_MAXHOST> text{};
-    if (size > 0 &&
-        ::getnameinfo(entry->ifa_addr, size, text.data(), text.size(), nullptr, 0,
-                      NI_NUMERICHOST) == 0 &&
-        address == text.data()) {
-      return true;
+    if (size > 0 && ::getnameinfo(entry->ifa_addr, size, text.data(), text.size(), nullptr, 0,
+                                  NI_NUMERICHOST) == 0) {
+      addresses.emplace_back(text.data());
     }
   }
-  return false;
+  return addresses;
+}
+
+bool is_own_address(const std::string& address) {
+  return std::ranges::count(own_addresses(), address) > 0;
 }
 
 bool resolves_here(const std::string& name) {

@@ -4,6 +4,7 @@
 
 #include <functional>
 #include <string>
+#include <vector>
 
 namespace mainstay::cli {
 
@@ -11,6 +12,9 @@ namespace mainstay::cli {
 /// `host` may belong to another site, so it counts only if `leads_here` returns true for it.
 bool names_host(const std::string& node, const std::string& host,
                 const std::function<bool(const std::string&)>& leads_here);
+
+/// The addresses of this machine's interfaces, in their usual numeric form.
+std::vector<std::string> own_addresses();
 
 /// Whether an interface of this machine has `address`, given in its usual numeric form.
 bool is_own_address(const std::string& address);

@@ -66,6 +66,12 @@ constexpr auto kVerbs = std::to_array<HostVerb>({
     {"qdevice-stop"},
     {"show-certificate"},
     {"use-next-key"},
+    {"await-members", 2, true},
+    {"inspect", 2, true},
+    {"stop-resource", 1},
+    {"boot-id", 0, true},
+    {"reboot", 1},
+    {"resume-reboot"},
 });
 
 struct FilePlace {

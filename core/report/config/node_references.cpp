@@ -9,6 +9,8 @@
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/fencing_levels.h"
 #include "core/fencing/device.h"
+#include "core/report/plan/fencing_forecast.h"
+#include "core/scheduler/read/reader.h"
 
 namespace mainstay::report {
 namespace {
@@ -77,6 +79,26 @@ std::optional<std::string> node_references_warning(const cib::Document& cib,
   }
   return formatted("the configuration still refers to the removed node '{}'. {}", node,
                    join(parts, ". "));
+}
+
+std::optional<std::string> new_node_warning(cib::Document cib, const std::string& node,
+                                            LocalTime now) {
+  if (!cib_edit::find_node(cib, node)) {
+    pugi::xml_node entry =
+        cib.mutable_root().child("configuration").child("nodes").append_child("node");
+    entry.append_attribute("id") = node.c_str();
+    entry.append_attribute("uname") = node.c_str();
+  }
+  const auto state = scheduler::read_cluster_state(cib.root(), now);
+  // A node reports its watchdog only when it has joined.
+  if (!state || !state->options.fencing_enabled || state->options.have_watchdog ||
+      forecast_fencing(cib, *state, node, fencing::Places::all).impossible.empty()) {
+    return std::nullopt;
+  }
+  return formatted(
+      "no device can fence {0}. If that node is lost, its resources cannot fail over. "
+      "Create a device with: mainstay stonith create ID AGENT pcmk_host_list={0}",
+      node);
 }
 
 }  // namespace mainstay::report

@@ -14,4 +14,9 @@ namespace mainstay::report {
 std::optional<std::string> node_references_warning(const cib::Document& cib,
                                                    const std::string& node);
 
+/// A warning if fencing is enabled, but no device could fence `node`, which the CIB need not list
+/// yet.
+std::optional<std::string> new_node_warning(cib::Document cib, const std::string& node,
+                                            LocalTime now);
+
 }  // namespace mainstay::report

@@ -49,6 +49,8 @@ class ManagedCluster:
             shutil.copy(f"{AGENT_SOURCES}/fence_recorder", f"{host.root}/usr/sbin/fence_recorder")
         self.lab.boot_all()
         self.lab.hosts["node1"].run(f"mainstay cluster setup parity {' '.join(self.lab.hosts)}")
+        for host in self.lab.hosts.values():  # Pacemaker starts without the default stickiness of `cluster setup`.
+            host.run("rm /var/lib/mainstay/cib/cib.xml")
         self.start(*self.lab.hosts)
 
     def run(self, command, node=None, check=True):

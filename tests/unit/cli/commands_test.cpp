@@ -229,10 +229,13 @@ TEST(Commands, AllowOnlyTheseEffectsRemotely) {
   EXPECT_EQ(paths, (Strings{"agents",
                             "audit",
                             "booth ticket cleanup",
+                            "check",
                             "cluster config",
                             "cluster config show",
                             "cluster corosync",
+                            "cluster rolling-reboot",
                             "cluster status",
+                            "drill",
                             "events",
                             "property",
                             "property config",
@@ -280,10 +283,10 @@ TEST(Commands, SupportADryRunForTheseEffects) {
   add_effectful(commands(), "", &Handler::supports_dry_run, paths);
   std::ranges::sort(paths);
   EXPECT_EQ(paths,
-            (Strings{"booth ticket cleanup", "cluster stop", "resource clone", "resource create",
-                     "resource delete", "resource master", "resource move", "resource promotable",
-                     "resource restart", "resource update", "stonith create", "stonith delete",
-                     "stonith fence", "stonith update"}));
+            (Strings{"booth ticket cleanup", "cluster rolling-reboot", "cluster stop", "drill",
+                     "resource clone", "resource create", "resource delete", "resource master",
+                     "resource move", "resource promotable", "resource restart", "resource update",
+                     "stonith create", "stonith delete", "stonith fence", "stonith update"}));
 }
 
 TEST(Commands, HaveNamesOfTheirOwn) {

@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cli/operations/delegation.h"
+
+#include <pwd.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include <pugixml.hpp>
+
+#include "core/base/format.h"
+#include "core/base/read_file.h"
+#include "core/cib_edit/cib_index.h"
+#include "core/cli/context/acting_user.h"
+#include "core/cli/nodes/root_service.h"
+#include "core/cli/operations/preflight.h"
+#include "core/cli/operations/resource_inspection.h"
+#include "core/cli/operations/rolling_reboot.h"
+
+namespace mainstay::cli {
+namespace {
+
+constexpr const char* kOperationsSocket = "/run/mainstay-gate/operations.sock";
+constexpr std::size_t kMaxOperationRequest = 64;
+constexpr int kExitDenied = 13;
+
+Result<cib::User> requesting_user() {
+  ucred peer{};
+  socklen_t size = sizeof peer;
+  const passwd* const entry = ::getsockopt(STDIN_FILENO, SOL_SOCKET, SO_PEERCRED, &peer, &size) == 0
+                                  ? ::getpwuid(peer.uid)  // NOLINT(concurrency-mt-unsafe)
+                                  : nullptr;
+  if (entry == nullptr) {
+    return fail(Errc::permission_denied,
+                "cannot identify the user of this request. Run the command as root");
+  }
+  return acting_user(entry->pw_name);
+}
+
+/// The findings of a check can name anything in the configuration or the status.
+Status may_read_everything(const cib::Document& cib, const cib::User& user) {
+  const auto readable = readable_part(cib, user);
+  const auto elements = [](const cib::Document& of) {
+    return of.root().select_nodes(".//*").size();
+  };
+  if (readable && elements(*readable) == elements(cib)) {
+    return Done{};
+  }
+  return fail(Errc::permission_denied,
+              formatted("cannot check the cluster: the ACLs do not let {} read the whole CIB. "
+                        "Assign a role with read permission on /cib",
+                        user.name));
+}
+
+Result<HostOutcome> perform_request(const Invocation& invocation, const std::string& request) {
+  const auto user = requesting_user();
+  const auto at = user ? running_or_stored_cib(invocation) : user.error();
+  if (!at) {
+    return at.error();
+  }
+  if (request == kCheckAsText || request == kCheckAsJson) {
+    const Status allowed = may_read_everything(at->cib, *user);
+    const auto report = allowed ? check_nodes(invocation, {}, Way::automatic) : allowed.error();
+    return report ? Result<HostOutcome>(check_outcome(*report, request == kCheckAsJson))
+                  : report.error();
+  }
+  if (request != kResumeReboot) {
+    return fail(Errc::invalid_input,
+                "unknown request to mainstay-operations. Run the command as root");
+  }
+  for (const std::string& node : cib_edit::node_names(at->cib)) {
+    if (const Status allowed = cib::may_fence(at->cib, node, *user); !allowed) {
+      return allowed.error();
+    }
+  }
+  const Status started = continue_in_background(host_name(), Way::automatic);
+  return started ? Result<HostOutcome>(HostOutcome{}) : started.error();
+}
+
+}  // namespace
+
+HostOutcome check_outcome(const operations::CheckReport& report, bool as_json) {
+  return {report.count(operations::Severity::error) > 0 ? kConfigInvalid
+          : report.findings.empty()                     ? kDone
+                                                        : kOnlyWarnings,
+          as_json ? check_json(report) : check_text(report)};
+}
+
+std::optional<Result<HostOutcome>> delegate(const char* request) {
+  const auto answer =
+      ask_root_service(kOperationsSocket, request, std::chrono::minutes(5), kMaxProcessOutput);
+  if (!answer) {
+    return std::nullopt;
+  }
+  auto outcome = decode_host_outcome(*answer);
+  if (outcome && !outcome->complaints.empty()) {
+    return fail(outcome->exit_status == kExitDenied ? Errc::permission_denied : Errc::unavailable,
+                outcome->complaints);
+  }
+  return outcome;
+}
+
+int serve_operations(const Invocation& invocation) {
+  const auto request = read_file("-", kMaxOperationRequest);
+  const auto outcome = request ? perform_request(invocation, *request) : request.error();
+  const bool is_denied = !outcome && outcome.error().code == Errc::permission_denied;
+  print(encode(outcome
+                   ? *outcome
+                   : HostOutcome{is_denied ? kExitDenied : kFailed, "", outcome.error().context}));
+  return kDone;
+}
+
+}  // namespace mainstay::cli
