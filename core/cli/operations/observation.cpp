@@ -184,12 +184,15 @@ Status ClusterWatch::until_idle() {
 }
 
 Result<Duration> timeout_option(const Invocation& invocation, Duration usual) {
+  if (!invocation.has("timeout")) {
+    return usual;
+  }
   const std::string text = invocation.value_of("timeout");
-  const auto given = cib::is_plain_duration(text) ? cib::parse_duration(text) : std::nullopt;
-  if (invocation.has("timeout") && (!given || *given < std::chrono::seconds(1))) {
+  const Duration given = cib::parse_duration(text).value_or(Duration(0));
+  if (!cib::is_plain_duration(text) || given < std::chrono::seconds(1)) {
     return usage_error("--timeout requires a duration of at least one second, such as 10min");
   }
-  return given.value_or(usual);
+  return given;
 }
 
 }  // namespace mainstay::cli
