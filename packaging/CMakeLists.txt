@@ -17,6 +17,7 @@ install(FILES pam/${pam} DESTINATION ${CMAKE_INSTALL_FULL_SYSCONFDIR}/pam.d RENA
 install(FILES sysusers.conf DESTINATION lib/sysusers.d RENAME mainstay.conf)
 install(FILES tmpfiles.conf DESTINATION lib/tmpfiles.d RENAME mainstay.conf)
 install(DIRECTORY firewalld/ DESTINATION lib/firewalld/services FILES_MATCHING PATTERN *.xml)
+install(DIRECTORY monitoring DESTINATION ${CMAKE_INSTALL_DATADIR}/mainstay)
 install(FILES mainstay.conf DESTINATION ${CMAKE_INSTALL_FULL_SYSCONFDIR}/mainstay)
 install(DIRECTORY DESTINATION ${CMAKE_INSTALL_FULL_LOCALSTATEDIR}/lib/mainstay
   DIRECTORY_PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE GROUP_READ GROUP_EXECUTE)

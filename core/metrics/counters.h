@@ -35,7 +35,8 @@ class Counters {
   std::map<std::tuple<std::string, std::string, std::string>, std::uint64_t> failures_;
   std::map<std::string, TimePoint> failing_;  ///< resources, since when
   std::map<std::string, Recoveries> recoveries_;
-  std::map<std::string, std::uint64_t> fencings_;
+  /// Prometheus detects the first increase only if the counter was exported with 0 before.
+  std::map<std::string, std::uint64_t> fencings_ = {{"failed", 0}, {"succeeded", 0}};
   std::uint64_t host_changes_ = 0;
 };
 

@@ -8,6 +8,7 @@
 #include "core/cib/document.h"
 #include "core/ipc/protocol.h"
 #include "core/metrics/exposition.h"
+#include "core/report/status/status_view.h"
 
 namespace mainstay::metrics {
 
@@ -20,6 +21,9 @@ Status add_corosync(Exposition& to, const std::string& quorumtool, const std::st
 /// Our own: what waits for a person, and how long this host's monitors take.
 void add_mainstay(Exposition& to, const ipc::ClusterStatus& cluster,
                   const std::vector<model::MonitorTimes>& times);
+
+/// The verdict of `mainstay status --check`, and the resources that should run but do not.
+void add_health(Exposition& to, const report::StatusView& view);
 
 /// How the parts of one answer went.
 struct Collector {

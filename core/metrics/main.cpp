@@ -60,7 +60,9 @@ Status add_cluster(metrics::Exposition& to) {
   }
   metrics::add_mainstay(to, view->cluster, times->times);
   to.append(counters->detail);
-  return metrics::add_pacemaker(to, report::mon_legacy_xml(*view, {}), *cib);
+  metrics::add_health(to, *view);
+  return metrics::add_pacemaker(
+      to, report::mon_legacy_xml(*view, {.sections = report::Sections::usual(true)}), *cib);
 }
 
 Status add_corosync(metrics::Exposition& to) {

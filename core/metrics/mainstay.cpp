@@ -2,6 +2,8 @@
 // Metrics that only mainstay has.
 #include "core/base/format.h"
 #include "core/metrics/families.h"
+#include "core/report/status/health_summary.h"
+#include "core/report/status/resource_tree.h"
 
 namespace mainstay::metrics {
 namespace {
@@ -59,6 +61,27 @@ void add_mainstay(Exposition& to, const ipc::ClusterStatus& cluster,
                "Number of dispatched or running actions in the cluster",
                static_cast<double>(cluster.in_flight.size()));
   add_times(to, times);
+}
+
+void add_health(Exposition& to, const report::StatusView& view) {
+  const report::HealthSummary health = report::health_summary(view);
+  to.add_gauge("mainstay_health", "Health of the cluster: 0 OK, 1 warning, 2 critical, 3 unknown",
+               static_cast<int>(health.level));
+  if (health.state == report::HealthSummary::State::unknown) {
+    return;  // The resources may be running in another partition.
+  }
+  const report::ResourceTree tree = report::resource_tree(view.state);
+  const auto add = [&](bool of_devices) {
+    for (const report::ResourceEntry* unit : tree.units()) {
+      if (unit->is_device == of_devices) {
+        to.add({{"resource", unit->id}}, unit->is_down ? 1 : 0);
+      }
+    }
+  };
+  to.begin("mainstay_resource_down", "gauge", "Whether a resource should run but does not");
+  add(false);
+  to.begin("mainstay_fence_device_down", "gauge", "Whether an enabled fence device is not started");
+  add(true);
 }
 
 void add_collectors(Exposition& to, const std::vector<Collector>& collectors) {

@@ -17,4 +17,5 @@ mainstay_library(report
           operations/cluster_checks.cpp operations/drill_plan.cpp operations/drill_record.cpp operations/drill_report.cpp
           operations/findings.cpp operations/forecast.cpp operations/host_checks.cpp operations/node_facts.cpp operations/outages.cpp
           operations/reboot_steps.cpp operations/services.cpp
+          status/resource_tree.cpp plan/cause_chain.cpp plan/dependencies.cpp plan/dependency_graph.cpp
   DEPENDS mainstay_cib_edit mainstay_fencing mainstay_scheduler PkgConfig::pugixml)

@@ -304,6 +304,7 @@ fi
 %{_datadir}/bash-completion/completions/mainstay
 %{_datadir}/fish/vendor_completions.d/mainstay.fish
 %{_datadir}/zsh/site-functions/_mainstay
+%{_datadir}/mainstay
 %{_mandir}/man5/mainstay*.5*
 %{_mandir}/man8/mainstay*.8*
 %exclude %{_mandir}/man8/mainstay-pacemaker-compat.8*

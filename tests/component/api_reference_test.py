@@ -55,7 +55,9 @@ CIB = """<cib validate-with="pacemaker-3.9" crm_feature_set="3.16.2" admin_epoch
     <meta_attributes id="Mail-meta"><nvpair id="Mail-role" name="target-role" value="Started"/></meta_attributes></primitive>
   <clone id="DB-clone"><meta_attributes id="DB-meta"><nvpair id="DB-promotable" name="promotable" value="true"/></meta_attributes>
     <primitive id="DB" class="ocf" provider="pacemaker" type="Stateful"/></clone>
-</resources><constraints><rsc_location id="Site-node1" rsc="Site" node="node1" score="50"/></constraints></configuration>
+</resources><constraints><rsc_location id="Site-node1" rsc="Site" node="node1" score="50"/>
+  <rsc_order id="Mail-later" first="Site" then="Mail" kind="Optional"/><rsc_ticket id="Mail-site" rsc="Mail" ticket="site"/>
+</constraints></configuration>
 <status><node_state id="1" uname="node1" in_ccm="true" crmd="online" join="member" expected="member">
   <transient_attributes id="1"><instance_attributes id="status-1">
     <nvpair id="status-1-failures" name="fail-count-Web#monitor_10000" value="INFINITY"/>
@@ -301,6 +303,7 @@ class RealOutputs(unittest.TestCase):
         self.output("Status", "-f", cib, "status", "--json")
         for resource in ("Site", "DB-clone"):
             self.output("Explanation", "-f", cib, "explain", resource, "--json")
+        self.output("Graph", "-f", cib, "graph", "--json")
         plan = self.output("Transition", "-f", cib, "plan", "--json")
         self.assertIn("Fence", [decision["verb"] for decision in plan["decisions"]])
         self.output("Transition", "simulate", "-x", cib, "--show-scores", "--json")
@@ -340,6 +343,8 @@ class RealOutputs(unittest.TestCase):
         for path in ("/history?since=-1hour&until=now", "/explain/Web", "/agents", "/agents/ocf:heartbeat:Dummy", "/options", "/cib"):
             self.request(200, "GET", path)
         self.request(404, "GET", "/explain/Missing")
+        self.assertEqual(self.request(200, "GET", "/graph")[0], self.request(200, "GET", "/graph/Web")[0])
+        self.output("Health", "status", "--check", "--json")
         event, data = self.request(200, "GET", "/events")[0].decode().splitlines()
         self.assertEqual(event, "event: changed")
         self.check("Changed", json.loads(data.removeprefix("data: ")))

@@ -105,6 +105,8 @@ const std::vector<Query>& queries() {
   static const std::vector<Query> all = {{"/status", {"status", "--json"}, status},
                                          {"/history", {"events", "--json"}},
                                          {"/explain/", {"explain", "*", "--json"}},
+                                         {"/graph", {"graph", "--json"}},
+                                         {"/graph/", {"graph", "*", "--json"}},
                                          {"/check", {"check", "--json"}},
                                          {"/agents", {"agents", "--json"}},
                                          {"/agents/", {"resource", "describe", "*", "--json"}},

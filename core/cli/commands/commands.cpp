@@ -25,6 +25,7 @@ CommandList commands() {
       events_command(),
       audit_command(),
       explain_command(),
+      graph_command(),
       with_heading("Resources and policy", resource_command()),
       constraint_command(),
       stonith_command(),

@@ -70,6 +70,7 @@ Command node_command();
 Command simulate_command();
 Command plan_command();
 Command explain_command();
+Command graph_command();
 // property.cpp
 Command property_command();
 // qdevice.cpp

@@ -14,6 +14,7 @@
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cli/commands/groups.h"
+#include "core/cli/commands/status_monitoring.h"
 #include "core/cli/context/invocation.h"
 #include "core/cli/nodes/cluster_hosts.h"
 #include "core/cli/nodes/gates.h"
@@ -122,7 +123,20 @@ bool wants_color() {
 }
 
 int status(const Invocation& invocation) {
-  auto view = current_view(invocation);
+  const StatusSource source = [&] { return current_view(invocation); };
+  const StatusFormat format = [&](const report::StatusView& view) {
+    return invocation.has("json")
+               ? report::status_json(view)
+               : report::status_text(view, invocation.has("full"), wants_color(),
+                                     !invocation.has("hide-inactive"), !invocation.is_pcs);
+  };
+  if (invocation.has("watch")) {
+    return watch_status(invocation, source, format);
+  }
+  if (invocation.has("check")) {
+    return check_health(invocation, source);
+  }
+  auto view = source();
   if (!view) {
     return print_error(view.error());
   }
@@ -132,9 +146,7 @@ int status(const Invocation& invocation) {
   if (invocation.cib_file.empty() && !invocation.has("json")) {
     view->gates = gate_states_soon(invocation.has("full"));
   }
-  print(invocation.has("json") ? report::status_json(*view)
-                               : report::status_text(*view, invocation.has("full"), wants_color(),
-                                                     !invocation.has("hide-inactive")));
+  print(format(*view));
   return kDone;
 }
 
@@ -228,6 +240,10 @@ constexpr auto kStatusOptions = std::to_array<OptionSpec>({
     {"--full", "Show more detail, including fail counts and actions in progress",
      OptionSpec::Kind::flag},
     {"--json", "Output the full status as JSON", OptionSpec::Kind::flag},
+    {"--watch", "Show the status again after each change, until Ctrl-C", OptionSpec::Kind::flag},
+    {"--check",
+     "Print only the health, and exit with 0 (OK), 1 (warning), 2 (critical) or 3 (unknown)",
+     OptionSpec::Kind::flag},
     kRunningOnly[0],
     {"--corosync_conf", "Read the cluster name from this file instead of corosync.conf"},
 });

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/cli/operations/observation.h"
 
-#include <poll.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -14,9 +13,9 @@
 #include "core/base/printable.h"
 #include "core/cib/duration.h"
 #include "core/cib/value_kind.h"
+#include "core/cli/context/change_wait.h"
 #include "core/cli/nodes/confirmation.h"
 #include "core/cli/operations/host_inspection.h"
-#include "core/ipc/daemon_client.h"
 #include "core/scheduler/read/reader.h"
 
 namespace mainstay::cli {
@@ -115,24 +114,6 @@ Result<Observation> ClusterWatch::observe() const {
   return Observation{std::move(*snapshot), std::move(*state), at};
 }
 
-/// Returns false if a tick has passed, or a signal has arrived, without any change.
-bool ClusterWatch::await_change(std::string& seen) const {
-  auto client = ipc::DaemonClient::connect(invocation_.socket);
-  const auto reply =
-      client ? client->call(ipc::AwaitChange{seen}, kWatchTick, signals_.fd()) : client.error();
-  if (reply) {
-    seen = reply->detail;
-    return true;
-  }
-  if (reply.error().code == Errc::timed_out || reply.error().code == std::errc::interrupted) {
-    return false;
-  }
-  pollfd signal{.fd = signals_.fd(), .events = POLLIN, .revents = 0};
-  ::poll(&signal, 1, static_cast<int>(kWatchTick.count()));  // The daemon is restarting.
-  seen.clear();
-  return true;
-}
-
 bool ClusterWatch::take_signal() {
   const bool has_signal = signals_.take();
   was_interrupted_ = was_interrupted_ || has_signal;
@@ -150,7 +131,7 @@ Status ClusterWatch::until(const std::string& goal, const Condition& condition) 
   std::string seen;
   Result<Observation> current = Error{};
   for (;;) {
-    if (await_change(seen) || !current) {
+    if (await_status_change(invocation_.socket, seen, kWatchTick, signals_.fd()) || !current) {
       current = observe();
     } else {
       current->at = monotonic_now();

@@ -51,7 +51,6 @@ class ClusterWatch {
 
  private:
   Result<Observation> observe() const;
-  bool await_change(std::string& seen) const;
   bool take_signal();
 
   const Invocation& invocation_;

@@ -45,7 +45,7 @@ std::string decide(const ClusterState& state, const Resource& resource, const Ex
     return ". The cluster takes no action on it, " + obstacle(state, resource) + ".";
   }
   if (!e.now.empty() && !e.then.empty()) {
-    return e.now == e.then ? ", which is the best node for it." : ".";
+    return e.now == e.then && e.tie_break.empty() ? ", which is the best node for it." : ".";
   }
   if (!e.then.empty()) {
     return ". It could run on " + e.then + ", but a resource that must start first is not running.";
@@ -98,6 +98,7 @@ Explanation explain_one(const ClusterState& state, int index,
   const int node = placement.node[at(index)];
   out.then = node < 0 ? "" : state.nodes[at(node)].name;
   const bool managed = placement.managed[at(index)] != 0;
+  out.tie_break = managed ? tie_break_text(state, trace, index) : "";
   out.decision =
       out.resource + (out.now.empty() ? " is stopped" : " runs on " + out.now) +
       (managed && !changes.empty() ? "." + changes : decide(state, resource, out, managed));
@@ -135,6 +136,22 @@ Explanation explain_one(const ClusterState& state, int index,
   return out;
 }
 
+/// A chain of one link would only repeat the scores.
+std::string causes_text(const std::vector<CauseLink>& causes) {
+  if (causes.size() < 2) {
+    return "";
+  }
+  std::string text = "  Chain of causes:\n";
+  for (std::size_t i = 0; i + 1 < causes.size(); ++i) {
+    text += formatted("    {}. {}\n", i + 1, causes[i].text);
+  }
+  text += "  Root cause: " + causes.back().text + "\n";
+  for (const std::string& line : causes.back().failures) {
+    text += "    " + line + "\n";
+  }
+  return text;
+}
+
 }  // namespace
 
 Result<std::vector<Explanation>> explain(const ClusterState& state, const std::string& id,
@@ -153,6 +170,7 @@ Result<std::vector<Explanation>> explain(const ClusterState& state, const std::s
   scheduler::PlacementTrace trace;
   const model::TransitionGraph graph = scheduler::schedule_possible(state, &trace);
   const DecisionText words(state, state, trace);
+  const CauseChains chains(state, graph, trace, reports);
   std::vector<Explanation> out;
   out.reserve(primitives.size());
   for (const int index : primitives) {
@@ -162,6 +180,7 @@ Result<std::vector<Explanation>> explain(const ClusterState& state, const std::s
       changes += concerns ? " " + words.sentence(decision) : "";
     }
     out.push_back(explain_one(state, index, trace, changes));
+    out.back().causes = chains.of(index);
     for (const model::FailedOperation& failed : state.failed_operations) {
       if (failed.resource == index) {
         std::ranges::move(failure_lines(state, failed, reports),
@@ -179,6 +198,8 @@ std::string explanation_text(const std::vector<Explanation>& explanations) {
     if (!one.promotion_score.empty()) {
       text += "  " + decide_role(one) + "\n";
     }
+    text += one.tie_break.empty() ? "" : "  Tie-break: " + one.tie_break + ".\n";
+    text += causes_text(one.causes);
     for (const NodeVerdict& node : one.nodes) {
       text += formatted("  {}: {}\n", node.node,
                         node.allowed ? "score " + score_text(node.score)
@@ -209,6 +230,11 @@ std::string explanation_json(const std::vector<Explanation>& explanations) {
                        {"condition", node.condition},
                        {"reasons", node.reasons}});
     }
+    Json causes = Json::array();
+    for (const CauseLink& link : one.causes) {
+      causes.push_back(
+          {{"resource", link.resource}, {"text", link.text}, {"failures", link.failures}});
+    }
     json.push_back({{"resource", one.resource},
                     {"now", one.now},
                     {"then", one.then},
@@ -217,6 +243,8 @@ std::string explanation_json(const std::vector<Explanation>& explanations) {
                     {"promotion_score", one.promotion_score},
                     {"decision", one.decision},
                     {"failures", one.failures},
+                    {"tie_break", one.tie_break},
+                    {"causes", causes},
                     {"nodes", nodes}});
   }
   return to_document(json);

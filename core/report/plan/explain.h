@@ -8,6 +8,7 @@
 #include "core/base/result.h"
 #include "core/model/attribute.h"
 #include "core/model/cluster_state.h"
+#include "core/report/plan/cause_chain.h"
 #include "core/scheduler/place/placement.h"
 
 namespace mainstay::report {
@@ -32,6 +33,8 @@ struct Explanation {
   std::string decision;                    ///< a full sentence
   std::vector<NodeVerdict> nodes;          ///< the best first
   std::vector<std::string> failures = {};  ///< its failed actions with their error output, as lines
+  std::string tie_break = {};              ///< empty if the scores alone decided the node
+  std::vector<CauseLink> causes = {};      ///< from this resource to the root cause
 };
 
 /// Every primitive of the resource with this id. Errors: there is no such resource. Pure.

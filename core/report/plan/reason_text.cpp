@@ -49,7 +49,32 @@ std::string_view past_tense(std::string_view task) {
   return found == known.end() ? std::string_view() : found->second;
 }
 
+const char* advantage(scheduler::NodeCriterion criterion) {
+  switch (criterion) {
+    case scheduler::NodeCriterion::capacity:
+      return "has more free capacity";
+    case scheduler::NodeCriterion::load:
+      return "had fewer resources assigned to it";
+    case scheduler::NodeCriterion::current:
+      return "already runs the resource";
+    default:
+      return "is first by name";
+  }
+}
+
 }  // namespace
+
+std::string tie_break_text(const model::ClusterState& state, const scheduler::PlacementTrace& trace,
+                           int resource) {
+  const auto tie = trace.ties.find(resource);
+  const int node = trace.placement.node[scheduler::at(resource)];
+  if (tie == trace.ties.end() || node < 0) {
+    return "";
+  }
+  return formatted(
+      "{0} and {1} have the same score, and {0} {2}", state.nodes[scheduler::at(node)].name,
+      state.nodes[scheduler::at(tie->second.rival)].name, advantage(tie->second.criterion));
+}
 
 std::string cause(const Reason& reason) {
   using Kind = Reason::Kind;

@@ -2,17 +2,18 @@
 #include "core/report/status/health_summary.h"
 
 #include <algorithm>
+#include <array>
+#include <set>
 
 #include "core/base/format.h"
 #include "core/report/name_list.h"
 #include "core/report/status/advice.h"
+#include "core/report/status/resource_tree.h"
 
 namespace mainstay::report {
 namespace {
 
 using model::ClusterState;
-using model::Resource;
-using model::Variant;
 
 constexpr std::size_t kNamed = 3;
 
@@ -24,45 +25,48 @@ const char* is_or_are(const Strings& names) {
   return names.size() == 1 ? "is" : "are";
 }
 
-/// A clone or bundle serves as long as one instance does.
-bool serves(const ClusterState& state, const Resource& resource) {
-  return resource.children.empty()
-             ? !resource.running_on.empty() && (!resource.failed || resource.failure_ignored)
-             : std::any_of(resource.children.begin(), resource.children.end(),
-                           [&](int child) { return serves(state, state.resource(child)); });
+/// " VIP and Web are down.", or nothing without names.
+std::string statement(const Strings& names, const char* predicate) {
+  return names.empty() ? "" : formatted(" {} {} {}.", listed(names), is_or_are(names), predicate);
 }
 
-/// What people would miss: each member of a group, a clone or bundle as one.
+/// Fence devices are not services, because the cluster can use a device that is not started.
 struct Services {
   std::size_t wanted = 0;
   std::size_t disabled = 0;
   Strings down;
+  Strings not_promoted;
+  Strings unmanaged;
+  Strings stopped_devices;
 };
 
-void add_services(const ClusterState& state, int index, Services& services) {
-  const Resource& resource = state.resource(index);
-  if (resource.removed) {
-    return;
-  }
-  if (resource.variant == Variant::group) {
-    for (const int child : resource.children) {
-      add_services(state, child, services);
+Services services_of(const ResourceTree& tree) {
+  Services services;
+  for (const ResourceEntry* unit : tree.units()) {
+    if (unit->is_device) {
+      if (unit->is_down) {
+        services.stopped_devices.push_back(unit->id);
+      }
+      continue;
     }
-  } else if (resource.target_role == model::Role::stopped) {
-    ++services.disabled;
-  } else {
-    ++services.wanted;
-    if (!serves(state, resource)) {
-      services.down.push_back(resource.base);
+    ++(unit->is_enabled && unit->state != RunState::disabled ? services.wanted : services.disabled);
+    if (unit->is_down) {
+      (unit->state == RunState::not_promoted ? services.not_promoted : services.down)
+          .push_back(unit->id);
+    } else if (!unit->is_managed && unit->is_enabled) {
+      services.unmanaged.push_back(unit->id);
     }
   }
+  return services;
 }
 
 std::string services_text(const Services& services) {
   const std::string disabled =
       services.disabled == 0 ? "" : formatted(", {} disabled", services.disabled);
-  if (!services.down.empty()) {
-    return formatted("{} {} down.", listed(services.down), is_or_are(services.down));
+  const std::string outages =
+      statement(services.down, "down") + statement(services.not_promoted, "not promoted");
+  if (!outages.empty()) {
+    return outages.substr(1);
   }
   if (services.wanted == 0) {
     return services.disabled == 0 ? "No resources are configured." : "All resources are disabled.";
@@ -78,6 +82,7 @@ std::string hosts_text(const StatusView& view, Strings& missing) {
     fenced.push_back(fencing.target);
   }
   Strings standby;
+  Strings maintenance;
   std::size_t all = 0;
   for (const model::NodeState& node : view.state.nodes) {
     if (node.type != model::NodeType::member) {
@@ -86,6 +91,8 @@ std::string hosts_text(const StatusView& view, Strings& missing) {
     ++all;
     if (!node.online) {
       missing.push_back(node.name);
+    } else if (node.maintenance) {
+      maintenance.push_back(node.name);
     } else if (node.standby) {
       standby.push_back(node.name);
     }
@@ -99,6 +106,9 @@ std::string hosts_text(const StatusView& view, Strings& missing) {
   }
   if (!standby.empty()) {
     text += formatted("; {} {} in standby", listed(standby), is_or_are(standby));
+  }
+  if (!maintenance.empty()) {
+    text += formatted("; {} {} in maintenance mode", listed(maintenance), is_or_are(maintenance));
   }
   return text + ".";
 }
@@ -117,14 +127,25 @@ std::int64_t last_failure(const ClusterState& state, const Strings& down) {
 
 /// What has failed and runs again.
 Strings recovered(const ClusterState& state) {
-  Strings names;
+  std::set<std::string> names;
   for (const model::FailedOperation& failed : state.failed_operations) {
-    const std::string& base = state.resource(failed.resource).base;
-    if (std::find(names.begin(), names.end(), base) == names.end()) {
-      names.push_back(base);
-    }
+    names.insert(state.resource(failed.resource).base);
   }
-  return names;
+  return {names.begin(), names.end()};
+}
+
+/// The conditions that reduce the protection of running resources, as sentences.
+std::string weaknesses(const StatusView& view, const Services& services) {
+  const Strings failed = recovered(view.state);
+  std::string text = failed.empty() ? "" : formatted(" {} failed earlier.", listed(failed));
+  text += view.state.options.maintenance_mode ? "" : statement(services.unmanaged, "unmanaged");
+  text += statement(services.stopped_devices, "stopped, so fencing may fail");
+  return text + (view.cluster.blocked.empty() ? "" : " Some actions are blocked.");
+}
+
+bool has_restricted_node(const ClusterState& state) {
+  return std::ranges::any_of(
+      state.nodes, [](const model::NodeState& node) { return node.standby || node.maintenance; });
 }
 
 /// Why the cluster leaves what is down alone, where it does so with all; else what it does.
@@ -162,47 +183,69 @@ const char* state_text(HealthSummary::State state) {
   return "unknown";
 }
 
+const char* level_text(HealthSummary::Level level) {
+  constexpr std::array kNames = {"OK", "WARNING", "CRITICAL", "UNKNOWN"};
+  return kNames.at(static_cast<std::size_t>(level));
+}
+
 HealthSummary health_summary(const StatusView& view) {
   using State = HealthSummary::State;
-  if (!view.cluster.connected || view.is_joining()) {
-    return {State::unknown, formatted("{} {}.", view.cluster.self.name,
-                                      view.cluster.connected ? "is joining the cluster"
-                                                             : "is not connected to corosync")};
+  using Level = HealthSummary::Level;
+  const std::string& self = view.cluster.self.name;
+  if (!view.cluster.connected) {
+    return {State::unknown, Level::critical, self + " is not connected to corosync."};
+  }
+  if (view.is_joining()) {
+    return {State::unknown, Level::unknown, self + " is joining the cluster."};
   }
   if (view.cluster.stale) {
-    return {State::unknown,
+    return {State::unknown, Level::critical,
             "corosync is not delivering messages, so the status may be out of date."};
   }
-  Services services;
-  for (const int index : view.state.top_level) {
-    add_services(view.state, index, services);
+  if (view.state.nodes.empty()) {
+    return {State::unknown, Level::unknown, "No nodes are configured, or the ACLs hide them."};
   }
+  const Services services = services_of(resource_tree(view.state));
   Strings missing;
   const std::string hosts = hosts_text(view, missing);
-  const bool down = !services.down.empty();
-  HealthSummary verdict{State::fine, services_text(services),
-                        last_failure(view.state, services.down)};
+  const bool down = !services.down.empty() || !services.not_promoted.empty();
   const bool no_quorum =
       !view.cluster.view.quorate && view.state.options.quorum_policy != model::QuorumPolicy::ignore;
   if (no_quorum && !missing.empty() && down) {
-    return {State::unknown, formatted("{} has no quorum and cannot reach {}. The state of "
-                                      "resources outside this partition is unknown.",
-                                      view.cluster.self.name, listed(missing))};
+    return {State::unknown, Level::critical,
+            formatted("{} has no quorum and cannot reach {}. The state of "
+                      "resources outside this partition is unknown.",
+                      self, listed(missing))};
   }
-  const std::string why = doing(view, down);
+  HealthSummary verdict{State::fine, Level::ok, services_text(services),
+                        last_failure(view.state, services.down)};
+  const std::string details = (down ? "" : weaknesses(view, services)) + doing(view, down);
+  if (down || no_quorum || std::ranges::any_of(view.state.nodes, &model::NodeState::unclean)) {
+    verdict.state = down ? State::down : State::noted;
+    verdict.level = Level::critical;
+  } else if (!missing.empty() || !details.empty() || has_restricted_node(view.state) ||
+             !advice(view).empty()) {
+    verdict.state = State::noted;
+    verdict.level = Level::warning;
+  }
   if (!view.cluster.in_flight.empty() || !view.cluster.fencings.empty()) {
     verdict.state = State::busy;
     verdict.text += down ? " Recovery in progress." : " Actions in progress.";
-  } else if (down) {
-    verdict.state = State::down;
-  } else if (no_quorum || !missing.empty() || !why.empty() || !advice(view).empty()) {
-    verdict.state = State::noted;
-  } else if (const Strings again = recovered(view.state); !again.empty()) {
-    verdict.state = State::noted;
-    verdict.text += formatted(" {} failed earlier.", listed(again));
   }
-  verdict.text += why + (no_quorum ? " No quorum: " : " ") + hosts;
+  verdict.text += details + (no_quorum ? " No quorum: " : " ") + hosts;
   return verdict;
+}
+
+std::string health_line(const HealthSummary& health) {
+  return formatted("{} - {}", level_text(health.level), health.text);
+}
+
+std::string performance_data(const StatusView& view) {
+  const Services services = services_of(resource_tree(view.state));
+  return formatted("nodes_online={};;;0;{} resources_down={};;;0;{} failed_actions={};;;0",
+                   std::ranges::count_if(view.state.nodes, &model::NodeState::online),
+                   view.state.nodes.size(), services.down.size() + services.not_promoted.size(),
+                   services.wanted, view.state.failed_operations.size());
 }
 
 }  // namespace mainstay::report

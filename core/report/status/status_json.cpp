@@ -8,26 +8,13 @@
 #include "core/report/status/advice.h"
 #include "core/report/status/agent_reports.h"
 #include "core/report/status/health_summary.h"
+#include "core/report/status/resource_tree.h"
 #include "core/report/status/status_view.h"
 
 namespace mainstay::report {
 namespace {
 
 using Json = OrderedJson;
-
-const char* variant_text(model::Variant variant) {
-  switch (variant) {
-    case model::Variant::primitive:
-      return "primitive";
-    case model::Variant::group:
-      return "group";
-    case model::Variant::clone:
-      return "clone";
-    case model::Variant::bundle:
-      return "bundle";
-  }
-  return "unknown";
-}
 
 Json node_names(const model::ClusterState& state, const std::vector<int>& indices) {
   Json names = Json::array();
@@ -134,8 +121,10 @@ Json fencings_json(const ipc::ClusterStatus& cluster) {
 
 Json verdict_json(const StatusView& view) {
   const HealthSummary said = health_summary(view);
-  return {
-      {"state", state_text(said.state)}, {"text", said.text}, {"last_failure", said.last_failure}};
+  return {{"state", state_text(said.state)},
+          {"text", said.text},
+          {"last_failure", said.last_failure},
+          {"level", level_text(said.level)}};
 }
 
 Json warnings_json(const StatusView& view) {

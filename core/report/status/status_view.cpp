@@ -15,6 +15,7 @@
 #include "core/report/status/advice.h"
 #include "core/report/status/agent_reports.h"
 #include "core/report/status/fencing_text.h"
+#include "core/report/status/health_summary.h"
 #include "core/report/status/history_view.h"
 #include "core/report/status/status_text.h"
 #include "core/scheduler/act/contradictions.h"
@@ -43,6 +44,13 @@ std::string painted(const std::string& line, bool color) {
     paint = kGreen;
   }
   return paint == nullptr ? line : paint + line + kPlain;
+}
+
+std::string painted_health(const HealthSummary& health, bool color) {
+  const char* const paint = health.level == HealthSummary::Level::ok         ? kGreen
+                            : health.level == HealthSummary::Level::critical ? kRed
+                                                                             : kYellow;
+  return "Health: " + (color ? paint + health_line(health) + kPlain : health_line(health)) + "\n";
 }
 
 std::string indented(const std::vector<std::string>& lines, bool color) {
@@ -260,9 +268,10 @@ std::string resource_list_text(const StatusView& view, const StatusOptions& opti
   return indented(resource_lines(view, options), false);
 }
 
-std::string status_text(const StatusView& view, bool full, bool color, bool inactive) {
+std::string status_text(const StatusView& view, bool full, bool color, bool inactive, bool health) {
   std::string text =
       view.cluster_name.empty() ? std::string() : "Cluster name: " + view.cluster_name + "\n";
+  text += health ? painted_health(health_summary(view), color) : "";
   const std::vector<Advice> warnings = advice(view);
   std::string trouble = warnings.empty() ? "" : "\nWARNINGS:\n";
   for (const Advice& warning : warnings) {

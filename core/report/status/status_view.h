@@ -57,8 +57,9 @@ struct StatusView {
 Result<StatusView> make_status_view(const cib::Document& cib, const ipc::ClusterStatus& cluster,
                                     LocalTime now);
 
-/// `inactive`: with resources that run nowhere.
-std::string status_text(const StatusView& view, bool full, bool color, bool inactive = true);
+/// `inactive`: with resources that run nowhere. `health`: with the health line, which pcs lacks.
+std::string status_text(const StatusView& view, bool full, bool color, bool inactive = true,
+                        bool health = false);
 /// The part under "Cluster Summary:", as `cluster status` shows it.
 std::string summary_text(const StatusView& view);
 /// The resource list alone, as `resource status` shows it.

@@ -42,6 +42,25 @@ int prefer_current(const Assignment& work, int resource, const std::vector<int>&
   return equal ? running : best;
 }
 
+/// Must run before the assignment changes the load and the capacity of the chosen node.
+void record_tie(Assignment& work, int resource, const std::vector<int>& nodes, int chosen) {
+  work.trace->ties.erase(resource);  // An instance may be assigned several times.
+  if (nodes.size() < 2) {
+    return;
+  }
+  const int current = current_node(work, resource);
+  const int rival = nodes[chosen == nodes.front() ? 1 : 0];
+  NodeCriterion criterion = deciding_criterion(work.state, work.placement, work.weights(resource),
+                                               current, chosen, rival);
+  if (criterion == NodeCriterion::score) {
+    return;
+  }
+  if (chosen != nodes.front()) {  // Only the current node and the roomiest one override the order.
+    criterion = chosen == current ? NodeCriterion::current : NodeCriterion::capacity;
+  }
+  work.trace->ties[resource] = {rival, criterion};
+}
+
 void choose_node(Assignment& work, int resource, int prefer, bool stop_if_fail) {
   const int roomiest = ban_insufficient_capacity(work, resource);
   prefer = prefer < 0 ? roomiest : prefer;
@@ -54,6 +73,9 @@ void choose_node(Assignment& work, int resource, int prefer, bool stop_if_fail) 
                        weights.score[at(prefer)] >= weights.score[at(nodes.front())] &&
                        weights.score[at(prefer)] >= 0 && work.is_available(prefer);
     chosen = suits ? prefer : prefer_current(work, resource, nodes);
+  }
+  if (work.trace != nullptr) {
+    record_tie(work, resource, nodes, chosen);
   }
   assign_to(work, resource, chosen, false, stop_if_fail);
 }

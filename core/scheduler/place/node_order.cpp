@@ -7,6 +7,63 @@
 #include "core/scheduler/place/assignment.h"
 
 namespace mainstay::scheduler {
+namespace {
+
+class NodeRanking {
+ public:
+  struct Comparison {
+    NodeCriterion criterion;
+    bool is_first_better;
+  };
+
+  NodeRanking(const model::ClusterState& state, const Placement& placement, const Weights& weights,
+              int current)
+      : state_(state),
+        placement_(placement),
+        weights_(weights),
+        current_(current),
+        balanced_(state.options.placement_strategy == "balanced"),
+        minimal_(state.options.placement_strategy == "minimal") {}
+
+  Comparison compare(int a, int b) const {
+    if (score(a) != score(b)) {
+      return {NodeCriterion::score, score(a) > score(b)};
+    }
+    if (!minimal_) {
+      const int capacity = balanced_ ? compare_capacities(placement_, a, b) : 0;
+      if (capacity != 0) {
+        return {NodeCriterion::capacity, capacity < 0};
+      }
+      if (placement_.load[at(a)] != placement_.load[at(b)]) {
+        return {NodeCriterion::load, placement_.load[at(a)] < placement_.load[at(b)]};
+      }
+      if (a != b && (a == current_ || b == current_)) {
+        return {NodeCriterion::current, a == current_};
+      }
+    }
+    return {NodeCriterion::name, state_.nodes[at(a)].name < state_.nodes[at(b)].name};
+  }
+
+ private:
+  int score(int node) const {
+    return placement_.available[at(node)] != 0 ? weights_.score[at(node)] : -model::kInfinity;
+  }
+
+  const model::ClusterState& state_;
+  const Placement& placement_;
+  const Weights& weights_;
+  int current_;
+  bool balanced_;
+  bool minimal_;
+};
+
+}  // namespace
+
+NodeCriterion deciding_criterion(const model::ClusterState& state, const Placement& placement,
+                                 const Weights& weights, int current, int a, int b) {
+  return NodeRanking(state, placement, weights, current).compare(a, b).criterion;
+}
+
 int compare_capacities(const Placement& placement, int a, int b) {
   const auto& left = placement.free_capacity[at(a)];
   const auto& right = placement.free_capacity[at(b)];
@@ -32,31 +89,9 @@ std::vector<int> sorted_nodes(const model::ClusterState& state, const Placement&
       nodes.push_back(static_cast<int>(node));
     }
   }
-  const std::string& strategy = state.options.placement_strategy;
-  const bool balanced = strategy == "balanced";
-  const bool minimal = strategy == "minimal";
-  const auto score = [&](int node) {
-    return placement.available[at(node)] != 0 ? weights.score[at(node)] : -model::kInfinity;
-  };
-  const auto before = [&](int a, int b) {
-    if (score(a) != score(b)) {
-      return score(a) > score(b);
-    }
-    if (!minimal) {
-      const int capacity = balanced ? compare_capacities(placement, a, b) : 0;
-      if (capacity != 0) {
-        return capacity < 0;
-      }
-      if (placement.load[at(a)] != placement.load[at(b)]) {
-        return placement.load[at(a)] < placement.load[at(b)];
-      }
-      if (a != b && (a == current || b == current)) {
-        return a == current;
-      }
-    }
-    return state.nodes[at(a)].name < state.nodes[at(b)].name;
-  };
-  std::stable_sort(nodes.begin(), nodes.end(), before);
+  const NodeRanking ranking(state, placement, weights, current);
+  std::stable_sort(nodes.begin(), nodes.end(),
+                   [&](int a, int b) { return ranking.compare(a, b).is_first_better; });
   return nodes;
 }
 

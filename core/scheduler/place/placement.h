@@ -52,6 +52,13 @@ struct Placement {
   std::vector<std::map<std::string, int>> free_capacity;  ///< by node: utilization that is left
 };
 
+/// What ranks one node above another, in the order in which the criteria apply.
+enum class NodeCriterion { score, capacity, load, current, name };
+
+/// The first criterion in which the nodes `a` and `b` differ.
+NodeCriterion deciding_criterion(const model::ClusterState& state, const Placement& placement,
+                                 const Weights& weights, int current, int a, int b);
+
 /// The nodes that `weights` allow, best first; of equals, `current` (-1: none) goes first.
 std::vector<int> sorted_nodes(const model::ClusterState& state, const Placement& placement,
                               const Weights& weights, int current);
@@ -81,11 +88,18 @@ struct ScoreLine {
   int score = 0;
 };
 
+/// How a primitive's node was chosen among nodes with the same score.
+struct TieBreak {
+  int rival = -1;  ///< the best of the other nodes
+  NodeCriterion criterion = NodeCriterion::name;
+};
+
 /// What happened on the way, for people. Only kept if somebody asks.
 struct PlacementTrace {
   std::vector<ScoreLine> lines;
   std::vector<ScoreReason> reasons;
-  Placement placement;  ///< what came of it
+  std::map<int, TieBreak> ties;  ///< by resource
+  Placement placement;           ///< what came of it
 };
 
 struct PlacementRules;

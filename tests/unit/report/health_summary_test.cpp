@@ -3,7 +3,7 @@
 
 #include <gmock/gmock.h>
 
-#include "tests/support/cib_builder.h"
+#include "tests/unit/report/running_cluster.h"
 
 namespace mainstay::report {
 namespace {
@@ -93,6 +93,39 @@ TEST(Verdict, TakesNothingForDownThatMayRunWhereThisHostCannotLook) {
   EXPECT_EQ(health_of(cluster).text,
             "node1 has no quorum and cannot reach node2. The state of resources outside this "
             "partition is unknown.");
+}
+
+/// A runs on node1.
+std::string line_with(const test::Elements& resources, const test::NvPairs& of_node2 = {}) {
+  test::Cib cib =
+      test::two_nodes(resources, {}, {test::node_running(1, {"A"}), test::node_state(2)});
+  cib.nodes.back() = cib.nodes.back().params(of_node2);
+  return health_line(
+      health_summary(*make_status_view(cib.document(), Cluster().status, LocalTime{})));
+}
+
+TEST(Verdict, WarnsOfReducedProtection) {
+  const test::Element a = test::primitive("A");
+  EXPECT_EQ(line_with({a}), "OK - 1 resource running. 2 of 2 nodes online.");
+  EXPECT_EQ(line_with({a}, {{"maintenance", "on"}}),
+            "WARNING - 1 resource running. 2 of 2 nodes online; node2 is in maintenance mode.");
+  EXPECT_THAT(line_with({a}, {{"standby", "on"}}), HasSubstr("WARNING"));
+  EXPECT_THAT(line_with({a.meta({{"is-managed", "false"}})}),
+              HasSubstr("WARNING - 1 resource running. A is unmanaged."));
+  EXPECT_THAT(line_with({a, test::primitive("F", "stonith:fence_ipmilan")}),
+              HasSubstr("WARNING - 1 resource running. F is stopped"));
+}
+
+TEST(Verdict, IsCriticalForACloneThatProvidesNoService) {
+  const test::Element a = test::primitive("A");
+  EXPECT_THAT(line_with({test::clone("C", a)}), HasSubstr("OK - "));
+  EXPECT_THAT(line_with({test::clone("C", a).meta({{"promotable", "true"}})}),
+              HasSubstr("CRITICAL - C is not promoted."));
+  EXPECT_THAT(line_with({test::clone("C", test::group("G", {a, test::primitive("B")}))}),
+              HasSubstr("CRITICAL - C is down."));
+  EXPECT_THAT(
+      line_with({a, test::clone("C", test::primitive("B").meta({{"target-role", "Stopped"}}))}),
+      HasSubstr("OK - 1 resource running, 1 disabled."));
 }
 
 }  // namespace
