@@ -59,6 +59,7 @@ mainstay_tests_of(core/cib TESTS unit_cib golden_scheduler)
 mainstay_tests_of(core/cib_edit TESTS unit_cib_edit unit_cli)
 mainstay_tests_of(core/cib_store TESTS unit_cib_store)
 mainstay_tests_of(core/cli TESTS unit_cli component_daemon component_crm_mon component_crm_tools component_agent_conformance NEED product)
+mainstay_tests_of(core/config_yaml TESTS unit_config_yaml component_config_file NEED product)
 mainstay_tests_of(core/controller TESTS unit_controller simulation_faults simulation_recovery simulation_fencing
                   simulation_corosync simulation_generated simulation_found simulation_planted_patches)
 mainstay_tests_of(core/corosync_conf TESTS unit_corosync_conf)
@@ -99,5 +100,5 @@ mainstay_tests_of(plugins/shared TESTS unit_plugins_partial unit_plugins_systemd
 # whatever another release of a library, a compiler or a kernel may change.
 mainstay_tests_of(package TESTS unit_agent unit_base unit_cib unit_controller unit_executor unit_model unit_netlink
                   unit_ocf_compat unit_plugins_filesystem unit_plugins_systemd unit_api unit_cib_store unit_timer
-                  golden_scheduler component_manual
+                  unit_config_yaml golden_scheduler component_manual
                   NEED mainstay mainstayd)

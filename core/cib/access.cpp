@@ -165,7 +165,8 @@ bool is_history(const pugi::xml_node& node) {
 /// What two trees differ in, looked at with the rights in both.
 class Comparison {
  public:
-  Comparison(const Rights& before, const Rights& after) : before_(before), after_(after) {}
+  Comparison(const Rights& before, const Rights& after, bool protects_hidden)
+      : before_(before), after_(after), protects_hidden_(protects_hidden) {}
 
   struct Element {
     pugi::xml_node node;
@@ -278,10 +279,10 @@ class Comparison {
 
   void remove(const Element& element) {
     const Right right = before_.of(element.node, element.around);
-    if (right == Right::write || is_history(element.node)) {
+    if ((right == Right::write && !protects_hidden_) || is_history(element.node)) {
       return;
     }
-    if (!is_option_set(element.node)) {
+    if (right != Right::write && !is_option_set(element.node)) {
       refuse(element.node, right);
       return;
     }
@@ -301,6 +302,7 @@ class Comparison {
 
   const Rights& before_;
   const Rights& after_;
+  bool protects_hidden_;
   std::string refused_;
 };
 
@@ -352,7 +354,7 @@ Error denial(const User& user, const std::string& what) {
 
 /// `make` turns a copy of the document into what he wants of it.
 template <class Make>
-Status judge(const Document& document, const User& user, Make make) {
+Status judge(const Document& document, const User& user, Make make, bool protects_hidden = false) {
   if (!is_restricted(document, user)) {
     return Done{};
   }
@@ -364,7 +366,7 @@ Status judge(const Document& document, const User& user, Make make) {
   }
   const Rights old_rights(permissions, document.root());
   const Rights new_rights(permissions, after.root());
-  Comparison comparison(old_rights, new_rights);
+  Comparison comparison(old_rights, new_rights, protects_hidden);
   comparison.compare({document.root()}, {after.root()});
   return comparison.refused().empty() ? Status(Done{}) : denial(user, comparison.refused());
 }
@@ -376,8 +378,15 @@ bool is_restricted(const Document& document, const User& user) {
 }
 
 Status may_apply(const Document& document, const Change& change, const User& user) {
-  return judge(document, user,
-               [&](Document& after) { return after.apply(change, {}, WallTime{}); });
+  return judge(
+      document, user, [&](Document& after) { return after.apply(change, {}, WallTime{}); },
+      std::ranges::count(change, protect_hidden_elements()) > 0);
+}
+
+Edit protect_hidden_elements() {
+  return {.kind = Edit::Kind::unset_attributes,
+          .path = "/cib/configuration",
+          .attributes = {{"allow-hidden-removal", ""}}};
 }
 
 Status may_replace(const Document& document, const std::string& xml, const User& user) {

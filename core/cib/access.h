@@ -31,6 +31,10 @@ Status may_set_attribute(const Document& document, const std::string& node, cons
 /// To switch a node off takes the right to write its node_state.
 Status may_fence(const Document& document, const std::string& node, const User& user);
 
+/// An edit without an effect. may_apply() lets a change that has it remove an element only if the
+/// user may write all its descendants. Otherwise, as in Pacemaker, the element itself decides.
+Edit protect_hidden_elements();
+
 /// What he may read, without passwords that he may not change. Around it elements show only ids.
 std::string readable_text(const Document& document, const User& user);
 

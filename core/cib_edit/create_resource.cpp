@@ -50,7 +50,8 @@ OperationArguments advised(const agent::ActionInfo& action) {
   return operation;
 }
 
-/// What the agent advises, for the operations that were not given.
+}  // namespace
+
 std::vector<OperationArguments> default_operations(const CreateArguments& arguments,
                                                    const agent::AgentInfo* metadata) {
   std::set<std::string> given;
@@ -96,6 +97,8 @@ bool provides_unfencing(const model::AgentName& agent, const agent::AgentInfo* m
       metadata->actions.begin(), metadata->actions.end(),
       [](const agent::ActionInfo& it) { return it.name == "on" && it.automatic && it.on_target; });
 }
+
+namespace {
 
 void append_primitive(pugi::xml_node parent, const CreateArguments& arguments,
                       const model::AgentName& agent, const agent::AgentInfo* metadata) {

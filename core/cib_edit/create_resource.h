@@ -46,6 +46,13 @@ Result<CibChange> create_resource(const cib::Document& cib, const CreateArgument
                                   const model::AgentName& agent,
                                   const std::optional<agent::AgentInfo>& metadata);
 
+/// The operations that the agent advises, for the actions that `arguments` lacks. They always
+/// include a monitor. `metadata` may be null.
+std::vector<OperationArguments> default_operations(const CreateArguments& arguments,
+                                                   const agent::AgentInfo* metadata);
+/// Whether a fence device requires the meta attribute provides=unfencing. `metadata` may be null.
+bool provides_unfencing(const model::AgentName& agent, const agent::AgentInfo* metadata);
+
 /// Unknown and missing parameters: one message for each kind, as pcs words them.
 Words parameter_complaints(const agent::AgentInfo& metadata, const Options& parameters,
                            bool complete);

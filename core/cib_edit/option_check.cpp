@@ -33,22 +33,10 @@ std::string hint_at(cib::ValueKind kind) {
   return quoted_list(Strings(args.begin(), args.end()));
 }
 
-Strings names_of(cib::OptionOwner owner) {
-  Strings names;
-  for (const cib::Option& option : cib::options_of(owner)) {
-    names.emplace_back(option.name);
-    if (!option.older.empty()) {
-      names.emplace_back(option.older);
-    }
-  }
-  std::sort(names.begin(), names.end());
-  return names;
-}
-
 std::string doubt_about(cib::OptionOwner owner, const std::string& name, const std::string& value) {
   const cib::Option* const option = cib::find_option(owner, name);
   if (option == nullptr) {
-    const std::string meant = nearest_word(name, names_of(owner));
+    const std::string meant = nearest_word(name, option_names(owner));
     return meant.empty() ? "" : formatted("unknown option '{}'. Did you mean '{}'?", name, meant);
   }
   if (name == model::kHealthCheckMeta && !model::parse_health_check(value)) {
@@ -72,8 +60,20 @@ std::string value_error(const cib::Option& option, const std::string& name,
              : formatted("'{}' is not a valid {} value, use {}", value, name, hint_at(option.kind));
 }
 
+Strings option_names(cib::OptionOwner owner) {
+  Strings names;
+  for (const cib::Option& option : cib::options_of(owner)) {
+    names.emplace_back(option.name);
+    if (!option.older.empty()) {
+      names.emplace_back(option.older);
+    }
+  }
+  std::sort(names.begin(), names.end());
+  return names;
+}
+
 std::string known_names(cib::OptionOwner owner) {
-  return quoted_list(names_of(owner));
+  return quoted_list(option_names(owner));
 }
 
 Strings doubts_about(cib::OptionOwner owner, const Options& values) {

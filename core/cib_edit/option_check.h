@@ -14,6 +14,8 @@ namespace mainstay::cib_edit {
 std::string value_error(const cib::Option& option, const std::string& name,
                         const std::string& value);
 
+/// The current and older names of the options, sorted.
+Strings option_names(cib::OptionOwner owner);
 /// "'a', 'b'": every name that an option of this owner has or had.
 std::string known_names(cib::OptionOwner owner);
 

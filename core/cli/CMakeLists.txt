@@ -44,8 +44,9 @@ mainstay_library(cli
           nodes/root_service.cpp operations/delegation.cpp operations/host_inspection.cpp operations/port_probe.cpp
           operations/preflight.cpp operations/resource_inspection.cpp operations/observation.cpp operations/drill_run.cpp
           operations/rolling_reboot.cpp commands/check.cpp commands/cluster_reboot.cpp commands/drill.cpp
+          operations/file_plan.cpp operations/file_apply.cpp commands/apply.cpp
   DEPENDS mainstay_report mainstay_cib_store mainstay_corosync_conf mainstay_membership mainstay_executor mainstay_ocf_compat
-          mainstay_api_transport)
+          mainstay_api_transport mainstay_config_yaml)
 mainstay_embed_script(mainstay_cli nodes/orders.sh mainstay::cli orders_script)
 target_link_libraries(mainstay_cli PRIVATE mainstay_bzip2)
 target_compile_definitions(mainstay_cli PRIVATE MAINSTAY_VERSION="${PROJECT_VERSION}")

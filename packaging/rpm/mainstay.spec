@@ -40,7 +40,7 @@ Source0:        %{name}-%{version}.tar.gz
 
 %if %{defined fedora} || %{defined rhel}
 BuildRequires:  cmake >= 3.25, gcc-c++ >= 11, ninja-build, systemd-rpm-macros
-BuildRequires:  boost-devel >= 1.74, cli11-devel, fmt-devel, json-devel, pugixml-devel, sdbus-cpp-devel
+BuildRequires:  boost-devel >= 1.74, cli11-devel, fmt-devel, json-devel, pugixml-devel, sdbus-cpp-devel, yaml-cpp-devel
 BuildRequires:  bzip2-devel, corosynclib-devel, libcap-ng-devel, libmount-devel, libnl3-devel, nettle-devel, OpenIPMI-devel, openssl-devel >= 3, pam-devel, systemd-devel
 BuildRequires:  libpq-devel, libvirt-devel, mariadb-connector-c-devel
 %if %{with check}

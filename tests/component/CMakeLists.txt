@@ -42,10 +42,12 @@ add_test(NAME component_agent_reference
   COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/agent_reference_test.py ${CMAKE_BINARY_DIR})
 add_test(NAME component_api_reference
   COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/api_reference_test.py ${CMAKE_BINARY_DIR})
+add_test(NAME component_config_file
+  COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/config_file_test.py ${CMAKE_BINARY_DIR})
 set_tests_properties(component_manual component_log_reference component_message_reference
   component_agent_reference PROPERTIES LABELS component)
 set_tests_properties(component_agent_package component_agent_conformance component_ocf_executable
-  component_tutorial component_api_reference PROPERTIES LABELS component TIMEOUT 600 SKIP_RETURN_CODE 77)
+  component_tutorial component_api_reference component_config_file PROPERTIES LABELS component TIMEOUT 600 SKIP_RETURN_CODE 77)
 
 # The agents on the real kernel and the real systemd. They load the plugins as the agent host does.
 add_subdirectory(parity)

@@ -334,6 +334,24 @@ class RealOutputs(unittest.TestCase):
         self.request(403, "POST", "/commands", {"words": ["-f", self.gate.path("cib.xml"), "cib"]})
         self.request(501, "POST", "/plan", {"words": ["status"]})
 
+    def check_config_file(self):
+        self.request(200, "GET", "/config/schema")
+        exported = self.request(200, "GET", "/config")[0].decode()
+        apply = {"args": ["apply", "-", "--json", "--check"], "input": "tags: {all: [Web]}\n" + exported}
+        plan, _ = self.request(200, "POST", "/plan", apply)
+        self.assertEqual(plan["differences"], [{"action": "add", "path": ["tags", "all"], "old": None, "new": ["Web"], "line": 1}])
+        self.request(409, "POST", "/commands", {**apply, "plan": "outdated"})
+        self.check("ChangePlan", json.loads(self.request(200, "POST", "/commands", {**apply, "plan": plan["plan"]})[0]["output"]))
+        self.assertFalse(self.request(200, "POST", "/plan", apply)[0]["changed"])
+        web = exported[exported.index("  Web:"):exported.index("missing-sections")]
+        many = exported.replace(web, web + "".join(web.replace("Web", f"Web{i}") for i in range(1000)))
+        self.assertEqual(len(self.request(200, "POST", "/plan", {**apply, "input": many})[0]["differences"]), 1001)
+        self.request(400, "POST", "/plan", {"args": ["apply", "-"]})
+        self.request(403, "POST", "/plan", {"args": ["apply", self.gate.path("cib.xml")]})
+        for reference in ("env: PATH", "file: " + self.gate.path("cib.xml")):
+            text = "alerts: {a: {path: /bin/true, parameters: {token: {%s}}}}\nformat: 1" % reference
+            self.assertIn("not available", self.request(400, "POST", "/plan", {**apply, "input": text})[0]["error"]["message"])
+
     def check_queries(self):
         self.request(200, "GET", "/status")
         self.request(304, "GET", "/status", headers={"If-None-Match": "*"})
@@ -384,6 +402,7 @@ class RealOutputs(unittest.TestCase):
         self.check_login()
         self.assertIn("fencing", [finding["check"] for finding in self.request(200, "GET", "/check")[0]["findings"]])
         self.check_changes()
+        self.check_config_file()
         self.check_queries()
         self.check_operations()
         self.check_host_routes()

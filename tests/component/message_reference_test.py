@@ -23,7 +23,7 @@ SELF_EXPLANATORY = "These errors include their remedy:\n\n"
 ENTRY = re.compile(r"^(?:- |\| )(?:`` (.+?) ``|`([^`\n]+)`)(?: \|(.*)\|)?\n", re.M)
 
 ERROR_DIRECTORIES = ("api", "cib", "cib_edit", "cib_store", "cli", "controller", "corosync_conf", "daemon", "ipc", "model", "report",
-                     "scheduler")
+                     "scheduler", "config_yaml")
 # The first pattern that occurs in the path of a source, relative to core/, selects the heading in errors.md.
 TOPICS = (
     ("Pacemaker's tools", r"^cli/crm/|mon_sections|cib_changes"),
@@ -34,7 +34,7 @@ TOPICS = (
     ("Constraints and rules", r"constraint|locations|/rule|resource_sets"),
     ("Tags, ACLs and alerts", r"tags|acls|^cib/access|alerts|labels"),
     ("Resources and agents", r"resource|agent|clones|groups|bundles|bans|operations|create_|secrets|moves|history|instance_limits"),
-    ("The CIB, properties and backups", r"^cib/|/cib(_\w+)?\.|checkpoint|config|archive|replacement|settings|propert|^scheduler/"),
+    ("The CIB, properties and backups", r"^cib/|/file_|/cib(_\w+)?\.|checkpoint|config|archive|replacement|settings|propert|^scheduler/"),
     ("mainstayd", r"^(controller|daemon|ipc|cib_store)/"),
     ("Command line", r""),
 )

@@ -48,6 +48,10 @@ ApiResponse xml(const CommandResult& result) {
   return {.body = result.output, .type = "application/xml"};
 }
 
+ApiResponse yaml(const CommandResult& result) {
+  return {.body = result.output, .type = "application/yaml"};
+}
+
 /// What the command tells while it works: its warnings, and all else.
 ApiResponse done(const CommandResult& result) {
   Json answer{{"messages", result.report.messages}, {"warnings", result.report.warnings}};
@@ -109,6 +113,8 @@ const std::vector<Query>& queries() {
                                          {"/agents", {"agents", "--json"}},
                                          {"/agents/", {"resource", "describe", "*", "--json"}},
                                          {"/options", {"property", "describe", "--json"}},
+                                         {"/config", {"config", "export"}, yaml},
+                                         {"/config/schema", {"config", "schema"}},
                                          {"/cib", {"cib"}, xml}};
   return all;
 }
@@ -147,6 +153,7 @@ struct CommandRequest {
   Strings args;
   std::string plan;
   std::string reason;
+  std::string input = {};
 };
 
 CommandRequest read_order(const Json& json) {
@@ -160,7 +167,8 @@ CommandRequest read_order(const Json& json) {
     throw ipc::Malformed{formatted(
         R"('{}' must have 1 to {} arguments, such as ["node","standby","node2"])", key, kMaxArgs)};
   }
-  for (auto [name, value] : {std::pair("plan", &order.plan), std::pair("reason", &order.reason)}) {
+  for (auto [name, value] : {std::pair("plan", &order.plan), std::pair("reason", &order.reason),
+                             std::pair("input", &order.input)}) {
     if (json.contains(name) && !json.at(name).is_null()) {
       *value = ipc::text(json, name);
     }
@@ -200,12 +208,13 @@ Result<Call> order_for(const ApiRequest& request) {
     return order.error();
   }
   if (request.path == "/plan") {
-    Call plan{{"--plan=json"}, json};
+    Call plan{.args = {"--plan=json"}, .respond = json, .input = std::move(order->input)};
     plan.args.insert(plan.args.end(), order->args.begin(), order->args.end());
     return plan;
   }
   Call call{
       .args = {}, .respond = done, .change = summary_of(order->args), .reason = order->reason};
+  call.input = std::move(order->input);
   if (const std::string version = version_in(request.if_match); !version.empty()) {
     call.args.push_back("--if-version=" + version);
   }

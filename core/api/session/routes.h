@@ -25,6 +25,7 @@ struct Call {
   /// one Idempotency-Key.
   std::string change = {};
   std::string reason = {};  ///< why the user does it
+  std::string input = {};   ///< the standard input of the command
 };
 
 /// Errors: Errc::not_found, invalid_input: there is no such request.

@@ -143,9 +143,9 @@ void Session::log_in(const HostLogin& host) {
 /// The command knows all orders that there are (core/cli/nodes/verbs.h).
 void Session::on_order(const ApiRequest& request) {
   start({.id = request.id,
-         .call = {{"host", "order"},
-                  [](const CommandResult& r) { return ApiResponse{.body = r.output}; }},
-         .input = request.body});
+         .call = {.args = {"host", "order"},
+                  .respond = [](const CommandResult& r) { return ApiResponse{.body = r.output}; },
+                  .input = request.body}});
 }
 
 void Session::on_request(const ApiRequest& request) {
@@ -215,7 +215,7 @@ void Session::run_next() {
     const auto report = std::make_shared<UniqueFd>(std::move(*file));
     ProcessRequest request{.arguments = {settings_.command},
                            .fds = {{report->get(), kReportFd}},
-                           .input = next.input,
+                           .input = next.call.input,
                            .max_output = kMaxCommandOutput};
     request.arguments.insert(request.arguments.end(), next.call.args.begin(), next.call.args.end());
     running_[next.id] = std::make_unique<AsyncProcess>(io_);

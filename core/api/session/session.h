@@ -44,7 +44,6 @@ class Session {
     std::uint64_t id;
     Call call;
     std::string repetition = {};
-    std::string input = {};  ///< of the command
   };
   /// What came of a change, for those who ask again because they did not hear of it.
   struct Past {

@@ -5,12 +5,15 @@
 
 #include <algorithm>
 #include <iterator>
+#include <map>
 #include <optional>
+#include <span>
 #include <utility>
 
 #include <pugixml.hpp>
 
 #include "core/agent/fence_call.h"
+#include "core/base/secrets.h"
 #include "core/cib/duration.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/fencing_levels.h"
@@ -33,6 +36,27 @@ struct Complaint {
   std::string text;
 };
 
+conformance::Step step_for(const model::ClusterState& state, const model::Resource& resource,
+                           const std::string& action) {
+  conformance::Step step{.action = action, .resource = resource.id, .timeout = kTimeout};
+  for (const model::Operation& operation : resource.operations) {
+    const auto timeout = operation.meta.find("timeout");
+    if (operation.name == action && timeout != operation.meta.end()) {
+      step.timeout =
+          std::max(step.timeout, cib::parse_duration(timeout->second).value_or(kTimeout));
+    }
+  }
+  const model::Values& parameters = resource.parameters.on(state.find_node(host_name()));
+  step.parameters = {parameters.begin(), parameters.end()};
+  const model::Values meta = scheduler::told_meta(state, resource);
+  step.meta = {meta.begin(), meta.end()};
+  step.meta["on_node"] = host_name();
+  if (resource.agent.standard == "stonith") {
+    step.meta[agent::kTargetMeta] = host_name();  // agents want to be told some plug
+  }
+  return step;
+}
+
 /// The action as the cluster would ask it of this resource; nothing: it has no such resource.
 std::optional<std::pair<model::AgentName, conformance::Step>> question(const cib::Document& cib,
                                                                        const std::string& id,
@@ -48,23 +72,7 @@ std::optional<std::pair<model::AgentName, conformance::Step>> question(const cib
   if (found == state->resources.end()) {
     return std::nullopt;
   }
-  conformance::Step step{.action = action, .resource = found->id, .timeout = kTimeout};
-  for (const model::Operation& operation : found->operations) {
-    const auto timeout = operation.meta.find("timeout");
-    if (operation.name == action && timeout != operation.meta.end()) {
-      step.timeout =
-          std::max(step.timeout, cib::parse_duration(timeout->second).value_or(kTimeout));
-    }
-  }
-  const model::Values& parameters = found->parameters.on(state->find_node(host_name()));
-  step.parameters = {parameters.begin(), parameters.end()};
-  const model::Values meta = scheduler::told_meta(*state, *found);
-  step.meta = {meta.begin(), meta.end()};
-  step.meta["on_node"] = host_name();
-  if (found->agent.standard == "stonith") {
-    step.meta[agent::kTargetMeta] = host_name();  // agents want to be told some plug
-  }
-  return std::pair(found->agent, std::move(step));
+  return std::pair(found->agent, step_for(*state, *found, action));
 }
 
 Strings host_command(Strings arguments, AgentOutput output) {
@@ -129,7 +137,76 @@ Result<std::optional<Complaint>> problem_of(const Invocation& invocation, const 
       answer->reason.empty() ? "exit code " + std::to_string(answer->exit_code) : answer->reason});
 }
 
+std::string reason_without_secrets(const conformance::Step& step,
+                                   const conformance::Answer& answer) {
+  const bool quotes_secret = std::ranges::any_of(step.parameters, [&](const auto& parameter) {
+    return holds_secret(parameter.first, parameter.second) &&
+           answer.reason.find(parameter.second) != std::string::npos;
+  });
+  return answer.reason.empty() || quotes_secret ? "exit code " + std::to_string(answer.exit_code)
+                                                : answer.reason;
+}
+
+/// The steps must have the same parameter names and the same agent-implementation.
+void validate_alike(const Invocation& invocation, const model::AgentName& agent,
+                    std::span<const conformance::Step> steps, Options& errors) {
+  constexpr std::size_t kParallel = 16;
+  const auto implementation = steps[0].meta.find("agent-implementation");
+  const bool is_script = implementation != steps[0].meta.end() && implementation->second == "shell";
+  const auto plugin = agent.standard == "stonith"
+                          ? Result<std::string>(std::string())
+                          : invocation.agents().plugin_for(agent, steps[0].parameters, is_script);
+  const bool is_strict = invocation.has("agent-validation");
+  if (!plugin || (plugin->empty() && !is_strict)) {
+    return;
+  }
+  TestHost host(agent,
+                host_command(plugin->empty() ? Strings{"--shell"} : Strings{"--plugin", *plugin},
+                             AgentOutput::errors),
+                kGrace);
+  while (!steps.empty()) {
+    const auto batch = steps.first(std::min(kParallel, steps.size()));
+    const auto answers = host.run({batch.begin(), batch.end()});
+    for (std::size_t i = 0; i < batch.size(); ++i) {
+      const int code = answers[i].exit_code;
+      const bool counts = is_strict ? code != model::kOcfOk && code != model::kOcfErrUnimplemented
+                                    : code == model::kOcfErrConfigured;
+      if (counts && answers[i].fault.empty() && !answers[i].timed_out) {
+        errors[batch[i].resource.substr(0, batch[i].resource.find(':'))] =
+            reason_without_secrets(batch[i], answers[i]);
+      }
+    }
+    steps = steps.subspan(batch.size());
+  }
+}
+
 }  // namespace
+
+Options validation_errors(const Invocation& invocation, const cib::Document& cib,
+                          std::set<std::string> ids) {
+  const auto state = scheduler::read_cluster_state(cib.root(), local_now());
+  if (!state) {
+    return {};
+  }
+  std::map<std::pair<model::AgentName, Strings>, std::vector<conformance::Step>> alike;
+  for (const model::Resource& resource : state->resources) {
+    if ((resource.agent.standard == "ocf" || resource.agent.standard == "stonith") &&
+        ids.erase(resource.base) > 0) {
+      conformance::Step step = step_for(*state, resource, "validate-all");
+      const auto implementation = step.meta.find("agent-implementation");
+      Strings route = {implementation == step.meta.end() ? "" : implementation->second};
+      for (const auto& [name, value] : step.parameters) {
+        route.push_back(name);
+      }
+      alike[{resource.agent, route}].push_back(std::move(step));
+    }
+  }
+  Options errors;
+  for (const auto& [key, steps] : alike) {
+    validate_alike(invocation, key.first, steps, errors);
+  }
+  return errors;
+}
 
 Strings device_errors(const Invocation& invocation, const cib::Document& cib) {
   Strings lines;

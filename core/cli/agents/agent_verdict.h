@@ -3,6 +3,7 @@
 // process of its own on this host.
 #pragma once
 
+#include <set>
 #include <string>
 
 #include "core/cib/document.h"
@@ -18,6 +19,11 @@ namespace mainstay::cli {
 /// yet. --force makes warnings of them all; so does an error that was there before the change.
 Result<Strings> judged_by_agent(const Invocation& invocation, const cib::Document& cib,
                                 const cib::Change& edits, const std::string& id);
+
+/// The complaints that judged_by_agent() would refuse, by the ID of the primitive. Resources with
+/// the same agent and parameter names share one agent host.
+Options validation_errors(const Invocation& invocation, const cib::Document& cib,
+                          std::set<std::string> ids);
 
 /// What the agents of fencing devices say against their parameters, a line for each. Those that
 /// have worked with them are not asked: it takes a tenth of a second each.

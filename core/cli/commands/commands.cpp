@@ -48,6 +48,7 @@ CommandList commands() {
       check_command(),
       drill_command(),
       plan_command(),
+      apply_command(),
       simulate_command(),
       with_heading("Agents", agents_command()),
       agent_command(),

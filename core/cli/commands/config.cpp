@@ -286,9 +286,10 @@ CommandList cluster_report_commands() {
 }
 
 Command config_command() {
-  static const std::vector<Command> all = joined({config_checkpoint_commands(), kConfigCommands});
+  static const std::vector<Command> all =
+      joined({config_checkpoint_commands(), kConfigCommands, config_file_commands()});
   return {.names = "config",
-          .text = "Show, back up and restore the cluster configuration",
+          .text = "Show, export, back up and restore the cluster configuration",
           .example = "mainstay config",
           .run = show_config,
           .options = kShowConfigOptions,

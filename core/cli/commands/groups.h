@@ -16,6 +16,9 @@ Command agent_command();
 // agents.cpp
 CommandList resource_agent_commands();
 Command agents_command();
+// apply.cpp
+Command apply_command();
+CommandList config_file_commands();
 // booth.cpp
 Command booth_command();
 // check.cpp

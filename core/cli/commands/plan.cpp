@@ -8,6 +8,7 @@
 #include "core/cli/commands/simulate.h"
 #include "core/cli/context/cib_file.h"
 #include "core/cli/context/invocation.h"
+#include "core/cli/operations/file_plan.h"
 #include "core/report/plan/explain.h"
 #include "core/report/plan/what_if.h"
 #include "core/scheduler/read/reader.h"
@@ -38,7 +39,29 @@ Status replace_configuration(pugi::xml_document& cib, const std::string& path) {
   return Done{};
 }
 
+int plan_config_file(const Invocation& invocation, const report::Assumptions& assumptions) {
+  constexpr int kDiffers = 5;
+  if (invocation.args.size() != 1 || invocation.has("cib")) {
+    return print_usage_error("'plan FILE' and --exit-code require exactly one file, without --cib");
+  }
+  auto planner = FilePlanner::open(invocation);
+  const auto at = planner ? invocation.cib().load() : planner.error();
+  const auto planned = at ? planner->plan(*at, assumptions) : at.error();
+  if (!planned) {
+    return print_error(planned.error());
+  }
+  print(invocation.has("json") ? to_document(planned->json()) : planned->text_with_id());
+  return invocation.has("exit-code") && planned->has_edits() ? kDiffers : kDone;
+}
+
 int plan(const Invocation& invocation) {
+  const report::Assumptions assumptions{.standby = invocation.value_of("standby"),
+                                        .node_down = invocation.value_of("node-down"),
+                                        .failure = invocation.value_of("fail"),
+                                        .quorum = invocation.value_of("quorum")};
+  if (!invocation.args.empty() || invocation.has("exit-code")) {
+    return plan_config_file(invocation, assumptions);
+  }
   const auto snapshot = invocation.cib().load();
   if (!snapshot) {
     return print_error(snapshot.error());
@@ -55,10 +78,6 @@ int plan(const Invocation& invocation) {
       return print_error(replaced.error());
     }
   }
-  const report::Assumptions assumptions{.standby = invocation.value_of("standby"),
-                                        .node_down = invocation.value_of("node-down"),
-                                        .failure = invocation.value_of("fail"),
-                                        .quorum = invocation.value_of("quorum")};
   if (const Status assumed = report::assume(cib.child("cib"), assumptions); !assumed) {
     return print_error(assumed.error());
   }
@@ -109,6 +128,9 @@ constexpr auto kPlanOptions = std::to_array<OptionSpec>({
      "running)"},
     {"--quorum", "Assume that the cluster has quorum (yes) or has lost it (no)"},
     {"--cib", "Assume the configuration in this CIB file, with the current cluster status"},
+    {"--exit-code", "With FILE, exit with 5 if the configuration differs from the file",
+     OptionSpec::Kind::flag},
+    kAgentValidation,
     {"--json", "Output the decisions and actions as JSON", OptionSpec::Kind::flag},
 });
 
@@ -130,17 +152,21 @@ Command simulate_command() {
 }
 
 Command plan_command() {
-  return {.names = "plan",
-          .text =
-              "Show what the cluster would do after a failure or change (dry run)\n"
-              "The output lists the actions and their reasons. Nothing is changed. Without "
-              "options, the plan is for the current state of the cluster.",
-          .example =
-              "mainstay plan --standby node1\n"
-              "mainstay plan --node-down node2\n"
-              "mainstay plan --fail Web@node1",
-          .run = plan,
-          .options = kPlanOptions};
+  return {
+      .names = "plan",
+      .text =
+          "Show what the cluster would do after a failure or change (dry run)\n"
+          "The output lists the actions and their reasons. Nothing is changed. Without "
+          "options, the plan is for the current state of the cluster. With a YAML FILE, the output "
+          "begins with the changes that 'mainstay apply FILE' would make to the configuration.",
+      .args = "[FILE]",
+      .example =
+          "mainstay plan cluster.yaml\n"
+          "mainstay plan --standby node1\n"
+          "mainstay plan --node-down node2\n"
+          "mainstay plan --fail Web@node1",
+      .run = plan,
+      .options = kPlanOptions};
 }
 
 Command explain_command() {

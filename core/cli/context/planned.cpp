@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "core/cib_edit/instance_limits.h"
-#include "core/report/plan/change_plan.h"
 
 namespace mainstay::cli {
 namespace {
@@ -81,6 +80,15 @@ std::optional<int> look_before(const Invocation& invocation, const report::Assum
 
 std::optional<int> look_before(const Invocation& invocation, const Snapshot& at,
                                const CibChange& change, const report::Assumptions& events) {
+  return check_conditions(invocation, at, [&] {
+    const Status within_limits = cib_edit::check_instance_limits(at.cib, change.edits);
+    return within_limits ? report::plan_change(at.cib, change, at.now, events)
+                         : within_limits.error();
+  });
+}
+
+std::optional<int> check_conditions(const Invocation& invocation, const Snapshot& at,
+                                    const std::function<Result<report::ChangePlan>()>& make_plan) {
   const std::string version = invocation.value_of(kIfVersion);
   const std::string digest = invocation.value_of(kIfPlan);
   if (!version.empty() && version != report::configuration_version(at.cib)) {
@@ -90,9 +98,7 @@ std::optional<int> look_before(const Invocation& invocation, const Snapshot& at,
   if (!is_only_planned(invocation) && digest.empty()) {
     return std::nullopt;
   }
-  const Status within_limits = cib_edit::check_instance_limits(at.cib, change.edits);
-  const auto plan =
-      within_limits ? report::plan_change(at.cib, change, at.now, events) : within_limits.error();
+  const auto plan = make_plan();
   if (!plan) {
     return print_error(plan.error());
   }

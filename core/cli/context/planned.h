@@ -2,11 +2,12 @@
 // Changes that are only planned, or done only if they still are what was agreed to, and only once.
 #pragma once
 
+#include <functional>
 #include <optional>
 
 #include "core/base/command_line.h"
 #include "core/cli/context/invocation.h"
-#include "core/report/plan/what_if.h"
+#include "core/report/plan/change_plan.h"
 
 namespace mainstay::cli {
 
@@ -43,6 +44,10 @@ std::optional<int> look_before(const Invocation& invocation, const Snapshot& at,
 /// look_before() for a command that causes `events` instead of changing the configuration. It reads
 /// the CIB only if the command line has a condition or requests a dry run.
 std::optional<int> look_before(const Invocation& invocation, const report::Assumptions& events);
+
+/// look_before() for a command that makes its own plan. `make_plan` is called only if necessary.
+std::optional<int> check_conditions(const Invocation& invocation, const Snapshot& at,
+                                    const std::function<Result<report::ChangePlan>()>& make_plan);
 
 /// The exit code, all being told, if the key of --once has been used.
 std::optional<int> look_for_repetition(const Invocation& invocation);

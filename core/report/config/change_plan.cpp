@@ -61,6 +61,18 @@ void add_new_findings(Strings& warnings, const Strings& changed, const Strings& 
   }
 }
 
+void list_subjects(ChangePlan& plan, const PlanOutline& outline) {
+  for (const PlanStep& step : outline.steps) {
+    const bool stops = step.decision.verb == model::Decision::Verb::stop;
+    if (stops || step.impact != Impact::none) {
+      std::ranges::copy(step.subjects, std::back_inserter(plan.interrupted));
+    }
+    if (!stops && !step.decision.blocked && !step.decision.is_about_node()) {
+      std::ranges::copy(step.subjects, std::back_inserter(plan.started));
+    }
+  }
+}
+
 }  // namespace
 
 Result<ChangePlan> plan_change(const cib::Document& cib, const cib_edit::CibChange& change,
@@ -111,6 +123,7 @@ Result<ChangePlan> plan_change(const cib::Document& cib, const cib_edit::CibChan
                       {"warnings", warnings}};
   const PlanOutline outline = outline_of(*after, graph, words);
   add_outline(json, outline);
+  list_subjects(plan, outline);
   plan.json = to_document(json);
   plan.text = outline_text(outline, warnings);
   return plan;

@@ -14,6 +14,8 @@ struct ChangePlan {
   std::string text;    ///< for people
   /// {"version","plan","sentences","actions","warnings","summary","steps"}; `plan` is the digest.
   std::string json;
+  Strings interrupted = {};  ///< the resources that stop, even briefly, and the nodes that go down
+  Strings started = {};      ///< the resources that start, restart or move
 };
 
 /// The warnings include the findings of `verify` that the change adds.

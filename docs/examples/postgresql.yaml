@@ -1,0 +1,46 @@
+# yaml-language-server: $schema=../reference/config.schema.json
+# PostgreSQL with streaming replication. Prepare the nodes as described in ../howto/postgresql.md.
+resources:
+  ipmi-node1:
+    agent: stonith:fence_ipmilan
+    parameters: {ip: 10.0.0.1, username: fencer, password: {env: IPMI_PASSWORD}, lanplus: 1, pcmk_host_list: node1, pcmk_delay_base: 5s}
+  ipmi-node2:
+    agent: stonith:fence_ipmilan
+    parameters: {ip: 10.0.0.2, username: fencer, password: {env: IPMI_PASSWORD}, lanplus: 1, pcmk_host_list: node2}
+  pgsql-clone:
+    meta: {promotable: true, notify: true}
+    clone:
+      pgsql:
+        agent: ocf:heartbeat:pgsql
+        parameters:
+          pgctl: /usr/lib/postgresql/15/bin/pg_ctl
+          psql: /usr/bin/psql
+          pgdata: /var/lib/postgresql/15/main
+          config: /etc/postgresql/15/main/postgresql.conf
+          socketdir: /run/postgresql
+          rep_mode: sync
+          node_list: node1 node2
+          master_ip: 172.16.0.10
+          repuser: replicator
+          restart_on_promote: true
+          primary_conninfo_opt: keepalives_idle=60 keepalives_interval=5 keepalives_count=5
+        meta: {migration-threshold: 1, resource-stickiness: INFINITY}
+        operations:
+          monitor:
+            - {interval: 4s, timeout: 60s}
+            - {interval: 3s, timeout: 60s, role: Promoted}
+  pgsql-addresses:
+    group:
+      pgsql-vip:
+        agent: ocf:heartbeat:IPaddr2
+        parameters: {ip: 192.168.56.10, cidr_netmask: 24}
+      pgsql-replication-vip:
+        agent: ocf:heartbeat:IPaddr2
+        parameters: {ip: 172.16.0.10, cidr_netmask: 24}
+constraints:
+  - {location: ipmi-node1, node: node1, score: -INFINITY}
+  - {location: ipmi-node2, node: node2, score: -INFINITY}
+  - {colocation: pgsql-addresses, with: pgsql-clone, with-role: Promoted}
+  - {order: pgsql-clone, action: promote, then: pgsql-addresses, symmetrical: false, score: INFINITY}
+  - {order: pgsql-clone, action: demote, then: pgsql-addresses, then-action: stop, symmetrical: false, score: 0}
+format: 1
