@@ -59,7 +59,7 @@ mainstay_tests_of(core/cib TESTS unit_cib golden_scheduler)
 mainstay_tests_of(core/cib_edit TESTS unit_cib_edit unit_cli)
 mainstay_tests_of(core/cib_store TESTS unit_cib_store)
 mainstay_tests_of(core/cli TESTS unit_cli component_daemon component_crm_mon component_crm_tools component_agent_conformance NEED product)
-mainstay_tests_of(core/config_yaml TESTS unit_config_yaml component_config_file NEED product)
+mainstay_tests_of(core/config_yaml TESTS unit_config_yaml component_config_file night_config_examples NEED product)
 mainstay_tests_of(core/controller TESTS unit_controller simulation_faults simulation_recovery simulation_fencing
                   simulation_corosync simulation_generated simulation_found simulation_planted_patches)
 mainstay_tests_of(core/corosync_conf TESTS unit_corosync_conf)

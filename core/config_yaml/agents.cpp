@@ -14,8 +14,10 @@
 namespace mainstay::config_yaml {
 namespace {
 
-void add_default_operations(Element& operations, const agent::AgentInfo* metadata) {
+void add_default_operations(Element& resource, const agent::AgentInfo* metadata) {
+  Element& operations = resource.plain_set("operations");
   cib_edit::CreateArguments given;
+  given.no_default_ops = resource.get("class") == "stonith";  // As in `stonith create`.
   for (const Element& op : operations.children) {
     given.operations.push_back({op.get("name"), {}});
   }
@@ -56,7 +58,7 @@ void complete_resource(Element& resource, const Element* current,
     if (!info && current != nullptr && current->agent() == resource.agent()) {
       keep_current_operations(resource, *current);
     }
-    add_default_operations(resource.plain_set("operations"), metadata);
+    add_default_operations(resource, metadata);
   }
   if (resource.get("class") == "stonith" &&
       cib_edit::provides_unfencing(resource.agent(), metadata) &&
@@ -204,6 +206,11 @@ class AgentChecker {
                         formatted("resource '{}' has no recurring monitor, so its failures are not "
                                   "detected. Add a monitor operation",
                                   resource.id()));
+    }
+    if (!has_new_definition(resource) &&
+        std::ranges::all_of(entries_of(resource, "operations"),
+                            [](const Element* op) { return op->before != nullptr; })) {
+      return;
     }
     const Result<agent::AgentInfo>& info = lookup_(definition.agent());
     if (!info) {

@@ -166,7 +166,8 @@ class ValueChecker {
 
   void check_pairs(const Element& owner, const Element& set) {
     std::set<std::string_view> names;
-    const bool is_operation = owner.is("op") || owner.is("op_defaults");
+    const auto options = owner.is("op") || owner.is("op_defaults") ? cib::OptionOwner::operation
+                                                                   : cib::OptionOwner::resource;
     const bool has_options =
         set.is("meta_attributes") && !owner.is("alert") && !owner.is("recipient");
     for (const Element& pair : set.children) {
@@ -183,10 +184,10 @@ class ValueChecker {
                       name));
       } else if (owner.is("crm_config")) {
         check_property(pair);
-      } else if (has_options) {
-        for (const std::string& doubt : cib_edit::doubts_about(
-                 is_operation ? cib::OptionOwner::operation : cib::OptionOwner::resource,
-                 {{name, pair.get("value")}})) {
+      } else if (has_options && (cib::find_option(options, name) != nullptr ||
+                                 custom_names_.insert(name).second)) {
+        for (const std::string& doubt :
+             cib_edit::doubts_about(options, {{name, pair.get("value")}})) {
           problems_.warning(pair.line, doubt);
         }
       }
@@ -195,6 +196,7 @@ class ValueChecker {
 
   Namespaces before_;
   Namespaces after_;
+  std::set<std::string> custom_names_;  ///< meta attributes that were compared with the known ones
   bool may_add_nodes_;
   Problems& problems_;
 };

@@ -79,7 +79,7 @@ void append_xml(pugi::xml_node parent, const Element& element) {
 
 /// The value that the scheduler assumes for an attribute that has a default in files.
 std::string implied_value(const Element& element, std::string_view name) {
-  if (name == "then-action" && element.has("first-action")) {
+  if (name == "then-action" && element.has("first-action") && !element.orders_sets) {
     return element.get("first-action");
   }
   return name == "score"      ? "0"
@@ -197,6 +197,9 @@ Attributes canonical_attributes(const Element& element) {
   Attributes result;
   result.reserve(element.attributes.size());
   for (const auto& [key, name] : element.kind->attributes) {
+    if (element.is("rsc_colocation") && name.ends_with("-role") && element.get(name) == "Started") {
+      continue;
+    }
     const std::string_view fallback = file_default(element, name);
     const bool has_no_effect = (name == "score" && element.is("rule")) ||
                                (name == "boolean-op" && element.children.size() < 2);

@@ -38,6 +38,8 @@ struct Element {
   Ownership ownership = Ownership::file;
   std::string_view run_time_attribute = {};
   bool is_referenced = false;  ///< an id-ref or an ACL depends on the ID
+  bool orders_sets =
+      false;  ///< an order of a tag or template, whose then-action has another default
 
   // Set for the elements of a file.
   int line = 0;

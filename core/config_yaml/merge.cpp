@@ -22,7 +22,8 @@ class Matching {
           [](const Element& each) { return each.is("node") ? each.get("uname") : each.id(); });
     // Equal elements first, so that removing one of two similar ones does not rename the other.
     match(false, [](const Element& each) {
-      const bool may_repeat = each.is("op") || each.field->shape == Shape::list ||
+      const bool may_repeat = (each.is("op") && each.get("name") == "monitor") ||
+                              each.field->shape == Shape::list ||
                               each.field->shape == Shape::one_or_list;
       return may_repeat && each.ownership == Ownership::file ? fingerprint(each) : "";
     });
@@ -60,13 +61,15 @@ class Matching {
     std::multimap<std::pair<const Kind*, std::string>, std::size_t> free;
     for (std::size_t i = 0; i < present_.size(); ++i) {
       if (!is_taken_[i] && present_[i].kind != nullptr) {
-        free.emplace(std::pair(present_[i].kind, key_of(present_[i])), i);
+        if (std::string key = key_of(present_[i]); !key.empty()) {
+          free.emplace(std::pair(present_[i].kind, std::move(key)), i);
+        }
       }
     }
     for (Element& each : wanted_) {
       const std::pair key(each.kind, is_open(each) ? key_of(each) : std::string());
       const auto found = free.lower_bound(key);
-      if (!key.second.empty() && found != free.end() && found->first == key) {
+      if (found != free.end() && found->first == key) {
         each.before = &present_[found->second];
         is_taken_[found->second] = true;
         free.erase(found);
@@ -184,6 +187,7 @@ void match_children(Element& element) {
 void adopt_attributes(Element& element) {
   const Element& current = *element.before;
   element.is_referenced = current.is_referenced;
+  element.orders_sets = current.orders_sets;
   for (const auto& [name, value] : current.attributes) {
     const bool is_kept = name == current.run_time_attribute ||
                          element.kind->attribute_named(name) == nullptr ||
@@ -195,7 +199,8 @@ void adopt_attributes(Element& element) {
   // A rule's operator has no effect while the rule has one expression.
   const bool gains_operator =
       element.kind->tag == "rule" && element.children.size() != current.children.size();
-  if (!gains_operator && canonical_attributes(element) == canonical_attributes(current)) {
+  if (std::ranges::is_permutation(element.attributes, current.attributes) ||
+      (!gains_operator && canonical_attributes(element) == canonical_attributes(current))) {
     element.attributes = current.attributes;
   }
 }

@@ -105,6 +105,25 @@ std::set<std::string> referenced_ids(const Element& root) {
   return ids;
 }
 
+void mark_orders_of_sets(Element& root) {
+  std::set<std::string> sets;
+  for_each_element(root, [&sets](const Element& each) {
+    if (each.is("tag") || each.is("template")) {
+      sets.insert(each.id());
+    }
+  });
+  for_each_element(root, [&sets](Element& each) {
+    each.orders_sets = each.is("rsc_order") &&
+                       (sets.contains(each.get("first")) || sets.contains(each.get("then")));
+  });
+}
+
+bool is_cluster_state_property(std::string_view name) {
+  return cib::is_one_of(
+      name, {"maintenance-mode", "stop-all-resources", "cluster-name", "cluster-infrastructure",
+             "dc-version", "have-watchdog", "last-lrm-refresh"});
+}
+
 }  // namespace
 
 Element configuration_of(const cib::Document& cib) {
@@ -113,20 +132,22 @@ Element configuration_of(const cib::Document& cib) {
   for_each_element(root,
                    [&](Element& each) { each.is_referenced = referenced.contains(each.id()); });
   for_each_element(root, mark_ownership);
+  mark_orders_of_sets(root);
   return root;
 }
 
 bool is_reserved_set(const Element& set) {
   return set.ownership >= Ownership::run_time &&
          (set.has("score") || set.id() == cib_edit::kInitialDefaultsId ||
-          (set.is("cluster_property_set") && set.id() != kMainPropertySet));
+          (set.is("cluster_property_set") && set.id() != kMainPropertySet &&
+           std::ranges::none_of(set.children, [](const Element& pair) {
+             return is_cluster_state_property(pair.get("name"));
+           })));
 }
 
 bool is_run_time_property(std::string_view name) {
-  return cib::is_one_of(
-             name, {"maintenance-mode", "stop-all-resources", "cluster-name",
-                    "cluster-infrastructure", "dc-version", "have-watchdog", "last-lrm-refresh"}) ||
-         name.ends_with("_REPL_INFO") || name.starts_with("hana_");
+  return is_cluster_state_property(name) || name.ends_with("_REPL_INFO") ||
+         name.starts_with("hana_");
 }
 
 }  // namespace mainstay::config_yaml

@@ -39,8 +39,17 @@ bool can_be_plain(const std::string& text) {
                          {"y", "n", "yes", "no", "on", "off", "true", "false", "null"});
 }
 
+std::string with_visible_spaces(std::string json) {
+  for (auto at = json.find(kNoBreakSpace); at != std::string::npos;
+       at = json.find(kNoBreakSpace, at)) {
+    json.replace(at, kNoBreakSpace.size(), "\\u00a0");
+  }
+  return json;
+}
+
+/// A JSON string is valid YAML.
 void append_scalar(std::string& out, const std::string& text) {
-  out += can_be_plain(text) ? text : to_line(Json(text));  // A JSON string is valid YAML.
+  out += can_be_plain(text) ? text : with_visible_spaces(to_line(Json(text)));
 }
 
 void append_flow(std::string& out, const Value& value) {
@@ -112,6 +121,10 @@ std::string flow_text(const Value& value) {
   std::string out;
   append_flow(out, value);
   return out;
+}
+
+std::string json_text(const Value& value) {
+  return with_visible_spaces(to_document(json_of(value)));
 }
 
 OrderedJson json_of(const Value& value) {

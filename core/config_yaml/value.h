@@ -11,6 +11,9 @@
 
 namespace mainstay::config_yaml {
 
+/// A file must escape it, because it looks like a space but does not separate words.
+inline constexpr std::string_view kNoBreakSpace = "\u00a0";
+
 struct Value {
   enum class Type : std::uint8_t { scalar, list, map };
 
@@ -36,5 +39,7 @@ std::string block_text(const Value& value, std::size_t indent = 0);
 /// One line without a line break.
 std::string flow_text(const Value& value);
 OrderedJson json_of(const Value& value);
+/// The value as a JSON document that parse_yaml() accepts.
+std::string json_text(const Value& value);
 
 }  // namespace mainstay::config_yaml

@@ -180,6 +180,17 @@ class TreeBuilder : public YAML::EventHandler {
   std::size_t bytes_ = 0;
 };
 
+void check_pasted_text(std::string_view line, int number) {
+  if (line.starts_with("```")) {
+    throw Rejection(number, "the line is a Markdown code fence. Remove it");
+  }
+  if (line.find(kNoBreakSpace) < line.find(" #")) {
+    throw Rejection(
+        number,
+        R"(the line contains a no-break space. Use a normal space, or \u00a0 in double quotes)");
+  }
+}
+
 /// yaml-cpp reports these faults without their cause, or only after it has scanned the whole file.
 void check_lines(std::string_view text) {
   constexpr std::ptrdiff_t kMaxOpenBrackets = 20'000;  // The count includes quoted brackets.
@@ -193,9 +204,10 @@ void check_lines(std::string_view text) {
     if (start == std::string_view::npos || line[start] == '#') {
       continue;
     }
-    if ((brackets == 0 && line.find('\t') < start) || line.substr(start).starts_with("\u00a0")) {
-      throw Rejection(number, "the line is indented with a tab or a no-break space. Use spaces");
+    if (brackets == 0 && line.find('\t') < start) {
+      throw Rejection(number, "the line is indented with a tab. Use spaces");
     }
+    check_pasted_text(line, number);
     for (const char c : line) {
       brackets += (c == '[' || c == '{') - (brackets > 0 && (c == ']' || c == '}'));
       if (brackets > kMaxOpenBrackets) {
@@ -213,6 +225,12 @@ Value only_document(std::string text) {
     std::ranges::replace(text, '\r', '\n');
   }
   check_lines(text);
+  // yaml-cpp also rejects the tabs that check_lines() allows, such as those of a blank line.
+  for (auto at = text.find("\n\t"); at != std::string::npos; at = text.find("\n\t", at)) {
+    while (text[++at] == '\t') {
+      text[at] = ' ';
+    }
+  }
   // yaml-cpp accepts a quotation that is never closed if the file ends with a line break.
   std::istringstream stream(text + (text.ends_with('\n') ? "#" : "\n#"));
   YAML::Parser parser(stream);

@@ -53,7 +53,7 @@ def yaml_blocks(page):
     return "".join(re.findall(r"^```yaml\n(.*?)^```", (ROOT / page).read_text(encoding="utf-8"), re.M | re.S))
 
 
-class ConfigFiles(unittest.TestCase):
+class NodeTest(unittest.TestCase):
     def setUp(self):
         self.node = GateProcess(BUILD).__enter__()
         self.addCleanup(self.node.__exit__)
@@ -75,11 +75,8 @@ class ConfigFiles(unittest.TestCase):
         document = {"properties": {"stonith-enabled": False}, "resources": {"G": {"group": group}}, "format": 1}
         self.node.write("cluster.yaml", yaml.dump(document, sort_keys=False))
 
-    def test_schema_is_current(self):
-        self.assertEqual(json.loads(self.mainstay("config", "schema")), SCHEMA, "regenerate it with 'mainstay config schema'")
-        jsonschema.Draft7Validator.check_schema(SCHEMA)
-        self.assertFalse(jsonschema.Draft7Validator(SCHEMA).is_valid({"format": 1, "resources": {"A": {"agnet": "lsb:a"}}}))
 
+class Examples(NodeTest):
     def test_examples_equal_their_guides(self):
         examples = {path.stem: path for path in (ROOT / "docs/examples").glob("*.yaml")}
         self.assertCountEqual(examples, guides())
@@ -91,6 +88,13 @@ class ConfigFiles(unittest.TestCase):
                 for step in steps:
                     self.mainstay(*cib, *step, "--force")  # Not every agent is installed.
                 self.mainstay(*cib, "plan", examples[name], "--exit-code")
+
+
+class Commands(NodeTest):
+    def test_schema_is_current(self):
+        self.assertEqual(json.loads(self.mainstay("config", "schema")), SCHEMA, "regenerate it with 'mainstay config schema'")
+        jsonschema.Draft7Validator.check_schema(SCHEMA)
+        self.assertFalse(jsonschema.Draft7Validator(SCHEMA).is_valid({"format": 1, "resources": {"A": {"agnet": "lsb:a"}}}))
 
     def test_reference_applies_and_exports(self):
         text, cib = yaml_blocks("docs/reference/config-file.md"), self.empty_cib()

@@ -153,9 +153,10 @@ void validate_alike(const Invocation& invocation, const model::AgentName& agent,
   constexpr std::size_t kParallel = 16;
   const auto implementation = steps[0].meta.find("agent-implementation");
   const bool is_script = implementation != steps[0].meta.end() && implementation->second == "shell";
-  const auto plugin = agent.standard == "stonith"
-                          ? Result<std::string>(std::string())
-                          : invocation.agents().plugin_for(agent, steps[0].parameters, is_script);
+  const auto plugin =
+      agent.standard == "stonith"
+          ? Result<std::string>(std::string())
+          : invocation.agents().plugin_for(agent, steps[0].parameters, is_script, true);
   const bool is_strict = invocation.has("agent-validation");
   if (!plugin || (plugin->empty() && !is_strict)) {
     return;

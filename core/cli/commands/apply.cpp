@@ -24,7 +24,7 @@ int export_config(const Invocation& invocation) {
   const auto exported = config_yaml::export_configuration(
       at->cib, invocation.has("with-state") ? config_yaml::View::with_state
                                             : config_yaml::View::configuration);
-  print(invocation.has("json") ? to_document(config_yaml::json_of(exported.document))
+  print(invocation.has("json") ? config_yaml::json_text(exported.document)
                                : config_yaml::yaml_text(exported));
   std::fflush(stdout);
   for (const std::string& warning : exported.warnings) {

@@ -79,8 +79,11 @@ Result<agent::AgentInfo> AgentDescriptions::describe(const model::AgentName& nam
 }
 
 Result<std::string> AgentDescriptions::plugin_for(const model::AgentName& name,
-                                                  const Options& parameters, bool script) const {
-  const auto ended = run_captured({program_, "--catalog"});
+                                                  const Options& parameters, bool script,
+                                                  bool by_file_name) const {
+  const auto ended =
+      run_captured(by_file_name ? Strings{program_, "--agent", name.text(), "--catalog"}
+                                : Strings{program_, "--catalog"});
   if (!ended) {
     return ended.error();
   }

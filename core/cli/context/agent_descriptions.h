@@ -26,8 +26,9 @@ class AgentDescriptions {
   /// The same, and what else the cluster reads of a fencing device.
   Result<agent::AgentInfo> describe(const model::AgentName& name) const;
   /// The file of the plugin that the cluster would use with these parameters; empty: the script.
+  /// `by_file_name` is faster, but may choose otherwise if two plugins implement the agent.
   Result<std::string> plugin_for(const model::AgentName& name, const Options& parameters,
-                                 bool script) const;
+                                 bool script, bool by_file_name = false) const;
   /// A name without class and provider is looked for among the known ones: ocf:heartbeat, then
   /// ocf:pacemaker, then any.
   Result<model::AgentName> complete(const std::string& name) const;

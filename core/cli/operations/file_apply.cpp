@@ -125,7 +125,9 @@ class FileApplier {
         access, wait_timeout(invocation_).value_or(kDeletionStopTimeout), signals.fd());
     const int code =
         idle ? send(*idle, [this](const Snapshot& at) { return change_after_stops(at); })
-             : print_error(within("the file was not applied", idle.error()));
+             : print_error(Error{idle.error().code,
+                                 formatted("the file was not applied: {}. Run the command again",
+                                           idle.error().context)});
     if (code != kDone) {
       const auto restored = access.change([&](const Snapshot& at) {
         return CibChange{

@@ -10,6 +10,7 @@
 #include <pugixml.hpp>
 
 #include "core/base/format.h"
+#include "core/base/memory.h"
 #include "core/base/read_file.h"
 #include "core/cib/digest.h"
 #include "core/cli/agents/agent_verdict.h"
@@ -82,6 +83,9 @@ Result<FilePlanner> FilePlanner::open(const Invocation& invocation) {
   if (!text) {
     return text.error();
   }
+  constexpr std::size_t kMemoryPerByte = 500;  // for the trees, the copies of the CIB and the plan
+  constexpr std::size_t kMaxExpectedMemory = 1UL << 30U;
+  expect_memory(std::min(kMemoryPerByte * text->size(), kMaxExpectedMemory));
   auto file = config_yaml::import_file(std::move(*text), path == "-" ? "input" : path,
                                        [&path](const std::string& source, const std::string& name) {
                                          return external_secret(path, source, name);
@@ -184,8 +188,9 @@ Result<FilePlan> FilePlanner::plan(const Snapshot& at, const report::Assumptions
   const bool stops_first =
       !is_file && !result.proposal.deleted.empty() && !invocation_->has("no-stop");
   const Status stoppable = stops_first ? plan_stops(at, result) : Done{};
-  auto actions = stoppable ? report::plan_change(at.cib, result.proposal.change,
-                                                 cib_edit::moment_of(at), events)
+  auto actions = stoppable ? report::plan_applied_change(
+                                 at.cib, result.has_edits() ? result.proposal.result : at.cib,
+                                 result.proposal.change, cib_edit::moment_of(at), events)
                            : stoppable.error();
   if (!actions) {
     return actions.error();

@@ -6,6 +6,7 @@
 #include <filesystem>
 #include <set>
 
+#include "core/base/format.h"
 #include "core/executor/catalog.h"
 #include "core/executor/host/catalog_json.h"
 #include "core/executor/host/plugin_library.h"
@@ -216,6 +217,20 @@ void add_parameters_of_script(agent::AgentInfo& native, const agent::AgentInfo& 
 
 }  // namespace
 
+Result<Inventory> inventory_for(const Places& places, const model::AgentName& name) {
+  const std::string stem = name.standard == "ocf" ? lower_case(name.type) : name.standard;
+  Inventory inventory;
+  for (const std::string& file : plugin_files(places.plugins).value_or({})) {
+    if (fs::path(file).stem() != stem) {
+      continue;
+    }
+    if (Result<Plugin> plugin = look_at(places, {file}, false).front()) {
+      inventory.plugins.push_back(std::move(*plugin));
+    }
+  }
+  return native_description(inventory, name) ? inventory : take_inventory(places, false);
+}
+
 Result<agent::AgentInfo> describe_agent(const Places& places, const std::string& text,
                                         bool script_only) {
   if (text.find('/') != std::string::npos && !text.starts_with("stonith:")) {
@@ -245,7 +260,7 @@ Result<agent::AgentInfo> describe_agent(const Places& places, const std::string&
   }
   std::optional<agent::AgentInfo> native;
   if (!script_only) {
-    const Result<Inventory> inventory = take_inventory(places, false);
+    const Result<Inventory> inventory = inventory_for(places, *name);
     if (!inventory) {
       return inventory.error();
     }

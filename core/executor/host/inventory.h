@@ -8,6 +8,7 @@
 
 #include "core/agent/agent_info.h"
 #include "core/base/result.h"
+#include "core/model/agent_name.h"
 #include "ocf-compat/environment.h"
 
 namespace mainstay::executor::host {
@@ -42,6 +43,9 @@ std::string inspect(const std::string& file, bool with_types);
 /// Every *.so of the directory, sorted, each looked at by a process of its own: one that crashes or
 /// hangs while it is loaded is only one bad plugin.
 Result<Inventory> take_inventory(const Places& places, bool with_types);
+/// Only the plugin that is named after the agent's type or class, if it implements the agent.
+/// Otherwise the whole inventory, which takes a process for each plugin.
+Result<Inventory> inventory_for(const Places& places, const model::AgentName& name);
 
 /// The JSON of --catalog.
 std::string render_catalog(const Inventory& inventory);

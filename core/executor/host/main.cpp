@@ -35,6 +35,7 @@ struct Options {
   ScriptServices::Places services;
   std::string inspect;
   std::optional<std::string> catalog;
+  std::string agent;
   std::string describe;
   std::string plugins;
   std::string ocf_root = "/usr/lib/ocf";
@@ -149,8 +150,10 @@ int complain(const Error& error) {
                                                         : model::kOcfErrGeneric;
 }
 
-int print_catalog(const Places& places) {
-  const Result<Inventory> inventory = take_inventory(places, false);
+int print_catalog(const Places& places, const std::string& agent) {
+  const auto name = model::AgentName::parse(agent);
+  const Result<Inventory> inventory =
+      name ? inventory_for(places, *name) : take_inventory(places, false);
   if (!inventory) {
     return complain(inventory.error());
   }
@@ -199,7 +202,7 @@ int run(const Options& options) {
     if (!options.catalog->empty()) {
       places.plugins = *options.catalog;
     }
-    return print_catalog(places);
+    return print_catalog(places, options.agent);
   }
   if (options.list) {
     return print_list(places);
@@ -227,6 +230,7 @@ int main_of(int argc, char** argv) {
   app.add_option("--catalog", options.catalog,
                  "Print the plugins (optionally those in this directory) as JSON")
       .value_is_optional();
+  app.add_option("--agent", options.agent, "With --catalog: other agents may be left out");
   app.add_option("--describe", options.describe,
                  "Print the OCF metadata of an agent (CLASS:[PROVIDER:]TYPE) or of a plugin file");
   app.add_flag("--script", options.script,

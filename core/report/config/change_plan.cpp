@@ -22,9 +22,7 @@
 namespace mainstay::report {
 namespace {
 
-/// The findings of `verify` without their prefixes and line numbers, and the absence of fencing.
-Strings findings_of(const cib::Document& cib, const model::ClusterState& state, LocalTime now) {
-  constexpr std::string_view kSource = "cib";
+Strings fencing_findings(const model::ClusterState& state) {
   Strings findings;
   if (!state.options.fencing_enabled) {
     findings.emplace_back(
@@ -33,8 +31,15 @@ Strings findings_of(const cib::Document& cib, const model::ClusterState& state, 
     findings.emplace_back(
         "fencing is enabled but no fence device is configured, so no resource can start");
   }
-  for (const std::string& line : verify_cib(cib, std::string(kSource), now).lines) {
-    if (state.options.lacks_fencing() && line.starts_with("(unpack_resources) \terror")) {
+  return findings;
+}
+
+/// The findings of `verify` without their prefixes and line numbers.
+Strings findings_of(const cib::Document& cib, const Result<model::ClusterState>& state) {
+  constexpr std::string_view kSource = "cib";
+  Strings findings;
+  for (const std::string& line : verify_state(cib, std::string(kSource), state).lines) {
+    if (state->options.lacks_fencing() && line.starts_with("(unpack_resources) \terror")) {
       continue;  // crm_verify needs four lines for it.
     }
     std::string_view text = std::string_view(line).substr(line.find(": ") + 2);
@@ -81,9 +86,16 @@ Result<ChangePlan> plan_change(const cib::Document& cib, const cib_edit::CibChan
   if (const Status applied = changed.apply(change.edits, {}, now.utc); !applied) {
     return applied.error();
   }
+  return plan_applied_change(cib, changed, change, now, events);
+}
+
+Result<ChangePlan> plan_applied_change(const cib::Document& cib, const cib::Document& changed,
+                                       const cib_edit::CibChange& change, LocalTime now,
+                                       const Assumptions& events) {
   pugi::xml_document copy;
-  const pugi::xml_node root = copy.append_copy(changed.root());
-  if (const Status assumed = assume(root, events); !assumed) {
+  const bool assumes = events != Assumptions{};
+  const pugi::xml_node root = assumes ? copy.append_copy(changed.root()) : changed.root();
+  if (const Status assumed = assumes ? assume(root, events) : Done{}; !assumed) {
     return assumed.error();
   }
   const auto before = scheduler::read_cluster_state(cib.root(), now);
@@ -95,9 +107,10 @@ Result<ChangePlan> plan_change(const cib::Document& cib, const cib_edit::CibChan
   model::TransitionGraph graph = scheduler::schedule_possible(*after, &trace);
   Strings warnings = apply_fencing_forecast(graph, root, *after);
   std::ranges::copy(cib_edit::as_sentences(change.warnings), std::back_inserter(warnings));
-  if (const Strings findings = change.edits.empty() ? Strings() : findings_of(changed, *after, now);
+  add_new_findings(warnings, fencing_findings(*after), fencing_findings(*before));
+  if (const Strings findings = change.edits.empty() ? Strings() : findings_of(changed, after);
       !findings.empty()) {
-    add_new_findings(warnings, findings, findings_of(cib, *before, now));
+    add_new_findings(warnings, findings, findings_of(cib, before));
   }
   const DecisionText words(*before, *after, trace);
   Strings sentences;

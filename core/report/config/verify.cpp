@@ -38,6 +38,12 @@ void add_warning(Verdict& verdict, const char* topic, const std::string& text) {
 
 Verdict verify_cib(const cib::Document& cib, const std::string& source, LocalTime now,
                    const std::vector<model::Member>& hosts) {
+  return verify_state(cib, source, scheduler::read_cluster_state(cib.root(), now), hosts);
+}
+
+Verdict verify_state(const cib::Document& cib, const std::string& source,
+                     const Result<model::ClusterState>& state,
+                     const std::vector<model::Member>& hosts) {
   Verdict verdict;
   for (const cib::Complaint& complaint : cib::validate(cib)) {
     const bool error = complaint.severity == cib::Complaint::Severity::error;
@@ -48,7 +54,6 @@ Verdict verify_cib(const cib::Document& cib, const std::string& source, LocalTim
   for (const std::string& sentence : cib::node_conflicts(cib, hosts)) {
     add(verdict, "unpack_nodes", "error", sentence);
   }
-  const auto state = scheduler::read_cluster_state(cib.root(), now);
   if (!state) {
     add(verdict, "unpack_config", "error", state.error().context);
     return verdict;

@@ -4,6 +4,7 @@
 
 #include "core/cib/document.h"
 #include "core/cib_edit/words.h"
+#include "core/model/cluster_state.h"
 #include "core/model/view.h"
 
 namespace mainstay::report {
@@ -21,5 +22,9 @@ void add_warning(Verdict& verdict, const char* topic, const std::string& text);
 /// if there is one.
 Verdict verify_cib(const cib::Document& cib, const std::string& source, LocalTime now,
                    const std::vector<model::Member>& hosts = {});
+/// The same for a caller that has already read the state of `cib`.
+Verdict verify_state(const cib::Document& cib, const std::string& source,
+                     const Result<model::ClusterState>& state,
+                     const std::vector<model::Member>& hosts = {});
 
 }  // namespace mainstay::report

@@ -22,6 +22,10 @@ struct ChangePlan {
 /// `events` are the effects of the command that are not changes of the configuration.
 Result<ChangePlan> plan_change(const cib::Document& cib, const cib_edit::CibChange& change,
                                LocalTime now, const Assumptions& events = {});
+/// The same for a caller that has already applied the change to a copy, `changed`.
+Result<ChangePlan> plan_applied_change(const cib::Document& cib, const cib::Document& changed,
+                                       const cib_edit::CibChange& change, LocalTime now,
+                                       const Assumptions& events);
 
 /// "0.42" of 0.42.7: the status does not count.
 std::string configuration_version(const cib::Document& cib);

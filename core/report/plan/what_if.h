@@ -27,6 +27,7 @@ struct Assumptions {
   std::string quorum{};     ///< "yes" or "no"
   std::string fenced{};     ///< an administrator requests the fencing of a node
   Words stopped{};          ///< the cluster is stopped on these nodes
+  bool operator==(const Assumptions&) const = default;
 };
 
 /// Changes `cib` (a copy) as assumed. Errors name what does not exist, or what is no value.

@@ -11,6 +11,7 @@
 #include "core/base/secrets.h"
 #include "core/cib/validate.h"
 #include "core/cib/value_kind.h"
+#include "core/cib_edit/instance_limits.h"
 #include "core/scheduler/read/reader.h"
 #include "core/scheduler/schedule.h"
 #include "tests/unit/config_yaml/propose_text.h"
@@ -44,7 +45,9 @@ void collect_facts(const pugi::xml_node& xml, std::string path, std::multiset<st
     const bool is_unused_score =
         name == "score" && path.ends_with("/rule ") && !path.ends_with("rsc_location /rule ");
     const bool is_unused_operator = name == "boolean-op" && xml.first_child() == xml.last_child();
-    if ((name != "id" || is_named) && !is_unused_score && !is_unused_operator &&
+    const bool is_default_role =
+        path.ends_with("rsc_colocation ") && attribute.value() == std::string_view("Started");
+    if ((name != "id" || is_named) && !is_default_role && !is_unused_score && !is_unused_operator &&
         !(name == "interval" && attribute.as_int() == 0)) {
       facts.insert(formatted("{} {}={}", path, name, attribute.value()));
     }
@@ -88,6 +91,12 @@ std::string portable_export(cib::Document& cib) {
   return text;
 }
 
+bool is_invalid(const cib::Document& cib) {
+  return std::ranges::count(cib::validate(cib), cib::Complaint::Severity::error,
+                            &cib::Complaint::severity) > 0 ||
+         !cib_edit::check_instance_limits(cib::Document(), cib);
+}
+
 /// `other` is an unrelated CIB, which one change must turn into a match of the file.
 void expect_round_trip(cib::Document cib, const cib::Document& other) {
   EXPECT_THAT(export_configuration(cib, View::configuration).warnings, testing::IsEmpty());
@@ -99,10 +108,8 @@ void expect_round_trip(cib::Document cib, const cib::Document& other) {
     section.remove_children();
   }
   const auto rebuilt = propose_text(empty, text);
-  if (!rebuilt && std::ranges::count(cib::validate(cib), cib::Complaint::Severity::error,
-                                     &cib::Complaint::severity) > 0) {
-    std::printf("INVALID %s\n", rebuilt.error().context.c_str());
-    return;  // No command can create an invalid configuration.
+  if (!rebuilt && is_invalid(cib)) {
+    return;  // No command can create such a configuration.
   }
   ASSERT_TRUE(rebuilt) << rebuilt.error().context;
   EXPECT_THAT(lost_facts(cib, rebuilt->result), testing::IsEmpty());

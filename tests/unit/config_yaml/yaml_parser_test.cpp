@@ -39,6 +39,8 @@ TEST(YamlParser, NamesTheCauseWithoutQuotingValues) {
            {"{a: 1},", "outside its YAML document"},
            {"a: \xe4", "not UTF-8"},
            {std::string("\xff\xfex\0", 4), "UTF-16"},
+           {"a: node1\u00a0node2", "no-break space"},
+           {"```yaml\na: 1", "Markdown"},
            {"a: &a [*a]", "contains it"},
            {std::string(70, '[') + std::string(70, ']'), "deeper than 64"},
            {std::string(1'000'000, '['), "deeper than 64"},
@@ -58,7 +60,7 @@ TEST(YamlParser, LimitsTheExpansionOfAliases) {
 
 TEST(YamlParser, ReadsEveryTextThatIsPrinted) {
   for (const char* text : {"", "-", "---", "~", "null", "a: b", "a,b", "#uname", " x ", "a\nb\tc\r",
-                           "\"'\\", "::1", "a:", "*", "<<", "\u00e4\u2028\u0085"}) {
+                           "\"'\\", "::1", "a:", "*", "<<", "\u00e4\u2028\u0085\u00a0"}) {
     Value map;
     map.add(text, Value::scalar(text));
     for (const std::string& printed : {block_text(map), flow_text(map)}) {
