@@ -7,6 +7,7 @@
 #include <pugixml.hpp>
 
 #include "core/base/format.h"
+#include "core/base/secrets.h"
 #include "core/cib/path.h"
 #include "core/cib/unchanged_since.h"
 
@@ -44,7 +45,8 @@ bool shows_values(std::string_view where) {
 
 std::string text_of(const pugi::xml_node& pair, std::string_view where) {
   const std::string name = pair.attribute("name").value();
-  return shows_values(where) ? name + "=" + pair.attribute("value").value() : name;
+  const std::string value = pair.attribute("value").value();
+  return shows_values(where) && !holds_secret(name, value) ? name + "=" + value : name;
 }
 
 /// The elements that say most: options by their names, else the outermost one that says anything.
@@ -104,7 +106,8 @@ std::string text_of(const Edit& edit) {
   }
   std::vector<std::string> names;
   for (const auto& [name, value] : edit.attributes) {
-    names.push_back(shows_values(edit.path) ? formatted("{}={}", name, value) : name);
+    const bool is_shown = shows_values(edit.path) && !holds_secret(edit.path, value);
+    names.push_back(is_shown ? formatted("{}={}", name, value) : name);
   }
   return names.empty() ? formatted("{} {}", text, place_of(edit.path))
                        : formatted("{} {} of {}", text, join(names, ", "), place_of(edit.path));

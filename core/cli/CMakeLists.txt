@@ -44,6 +44,7 @@ mainstay_library(cli
           nodes/root_service.cpp operations/delegation.cpp operations/host_inspection.cpp operations/port_probe.cpp
           operations/preflight.cpp operations/resource_inspection.cpp operations/observation.cpp operations/drill_run.cpp
           operations/rolling_reboot.cpp commands/check.cpp commands/cluster_reboot.cpp commands/drill.cpp
+          commands/events.cpp
   DEPENDS mainstay_report mainstay_cib_store mainstay_corosync_conf mainstay_membership mainstay_executor mainstay_ocf_compat
           mainstay_api_transport)
 mainstay_embed_script(mainstay_cli nodes/orders.sh mainstay::cli orders_script)

@@ -14,6 +14,7 @@
 #include "core/base/secrets.h"
 #include "core/cli/context/invocation.h"
 #include "core/cli/crm/tool.h"
+#include "core/ipc/audited_command.h"
 
 namespace {
 
@@ -56,6 +57,7 @@ int main(int argc, char** argv) {
   }
   copies.push_back(nullptr);
   try {
+    mainstay::ipc::set_own_command(mainstay::ipc::audited_command(typed));
     if (const auto tool = argc > 0 ? mainstay::cli::crm::tool_named(copies[0]) : nullptr) {
       return tool(argc, copies.data());
     }

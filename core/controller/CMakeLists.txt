@@ -4,4 +4,5 @@ mainstay_library(controller
           context.cpp clients.cpp designated_controller.cpp durability.cpp fencing_coordinator.cpp latency.cpp local_operations.cpp
           own_attributes.cpp packed_action.cpp plan.cpp real_planner.cpp replica.cpp replica_attributes.cpp replica_fencing.cpp
           sync_round.cpp transition.cpp transport.cpp fence_wire.cpp messages.cpp replica_codec.cpp restart_record.cpp wire.cpp
+          history_steps.cpp
   DEPENDS mainstay_base mainstay_model mainstay_cib mainstay_scheduler mainstay_fencing)

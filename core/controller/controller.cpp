@@ -55,6 +55,9 @@ std::vector<Effect> Controller::handle(const Event& event, Now now) {
 const cib::Document& Controller::cib() const {
   return state_->cib();
 }
+void Controller::explain_with(Explainer explain) {
+  state_->explain_with(explain);
+}
 void Controller::rest() {
   state_->rest();
 }
@@ -98,6 +101,7 @@ std::vector<Effect> Controller::State::handle(const Event& event, Now now) {
   std::visit([this](const auto& what) { on(what); }, event);
   settle();
   tell_condition();
+  record_progress();
   if (is_idle() && !cib().is_at_rest()) {
     emit(Settled{});
   }

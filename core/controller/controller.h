@@ -41,6 +41,9 @@ class Controller {
   Controller& operator=(Controller&&) noexcept;
   ~Controller();
 
+  /// The real scheduler plans from now on, and as DC this node sends the reason of each stop.
+  void explain_with(Explainer explain);
+
   /// The whole behaviour. Effects are to be performed in their order. Equal histories give equal
   /// effects.
   std::vector<Effect> handle(const Event& event, Now now);

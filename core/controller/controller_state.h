@@ -33,6 +33,7 @@ class Controller::State : private Context {
 
   std::vector<Effect> handle(const Event& event, Now now);
   using Context::cib;
+  void explain_with(Explainer explain) { dc_.explain_with(explain); }
   ClusterInfo info() const;
   void rest() { replica_.rest(); }
   std::vector<model::MonitorTimes> monitor_times() const { return local_.times(); }
@@ -135,11 +136,19 @@ class Controller::State : private Context {
   void observe(std::uint32_t from, const Envelope& envelope);
   void answer_change(std::uint32_t from, std::uint64_t request, const Status& done,
                      bool is_configuration);
+  template <class Request>
+  Status apply_and_record(std::uint32_t from, WallTime sent, const Request& message);
   void run_here(const OrderedAction& action);
   void refuse_here(const OrderedAction& action);
   void note_result(const OperationResult& result);
   void tell_of_attribute(const std::string& node, const std::string& name);
   void align_monitors_with_history();
+
+  // the history (history_steps.cpp)
+  void add_to_history(model::observed::Observation observation);
+  void record_progress();
+  void record_withdrawals(const RunActions& run);
+  model::observed::Presence presence_of(const model::Node& node) const;
 
   // what this partition may do (quorum_steps.cpp)
   bool is_dc() const;
@@ -234,6 +243,10 @@ class Controller::State : private Context {
   bool record_may_differ_ = false;
   bool store_lost_ = false;  ///< see StoreLost
   NodeIds without_store_;    ///< members that offered that in the last round
+
+  std::optional<model::observed::Membership> observed_members_;  ///< none: not recording
+  bool members_may_differ_ = false;
+  std::uint64_t observed_idle_ = 0;  ///< the position
 
   struct DiskCopy {
     std::string digest;

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/printable.h"
 #include "core/cib/node_names.h"
 #include "core/cib/offline_nodes.h"
 #include "core/cib/query.h"
@@ -249,6 +250,11 @@ void DesignatedController::arm_recheck() {
   }
 }
 
+std::string DesignatedController::reason_for(const std::string& resource) const {
+  const auto found = reasons_.find(resource);
+  return found == reasons_.end() ? "" : found->second;
+}
+
 void DesignatedController::note_decisions() {
   const model::TransitionGraph& graph = term_->transition->graph();
   std::set<model::Decision> decisions;
@@ -259,7 +265,8 @@ void DesignatedController::note_decisions() {
                  {{"action", verb_text(decision.verb)},
                   {"resource", decision.subject},
                   {"details", details_text(decision)},
-                  {"reason", model::summary_text(decision.reason)},
+                  {"reason", decision.reason ? model::summary_text(decision.reason)
+                                             : reason_for(decision.subject)},
                   {"blocked", decision.blocked ? "yes" : "no"}});
     }
   }
@@ -292,6 +299,9 @@ void DesignatedController::dispatch(Transition::Only only) {
     if (action.kind == model::ActionKind::fence) {
       fencer_.request(next.key, action);
       continue;
+    }
+    if (is_withdrawal(action.task) && reasons_.contains(action.label)) {
+      run.reasons[next.key] = printable(reason_for(action.label));
     }
     run.actions.push_back({.key = next.key,
                            .node = action.node,

@@ -29,6 +29,8 @@ class DesignatedController {
   DesignatedController(Context& node, FencingCoordinator& fencer, Planner planner, std::string uuid)
       : node_(node), fencer_(fencer), planner_(std::move(planner)), uuid_(std::move(uuid)) {}
 
+  void explain_with(Explainer explain) { planner_ = real_planner(explain, &reasons_); }
+
   /// Does all that is due. Nothing is planned until the replica has these `facts`. `silent_hosts`:
   /// the names of those that the cluster waits for. `alone`: this node has left its cluster, and
   /// only stops its own resources.
@@ -91,11 +93,13 @@ class DesignatedController {
   void watch_dampening();
   void report(const std::vector<std::string>& silent_hosts);
   void note_decisions();
+  std::string reason_for(const std::string& resource) const;
   void arm_recheck();
 
   Context& node_;
   FencingCoordinator& fencer_;
   Planner planner_;
+  Reasons reasons_;  ///< of the last plan
   std::string uuid_;
   std::optional<Term> term_;
   PlanLog log_;

@@ -11,7 +11,9 @@
 #include "core/base/log.h"
 #include "core/base/time.h"
 #include "core/cib/document.h"
+#include "core/cib/value_changes.h"
 #include "core/model/cluster_event.h"
+#include "core/model/observation.h"
 #include "core/model/operation.h"
 
 namespace mainstay::controller {
@@ -99,6 +101,18 @@ struct Happened {
   bool calls = true;  ///< whether this node calls alert agents for it
 };
 
+/// For the history that every member keeps.
+struct Observed {
+  model::observed::Observation what;
+  std::uint64_t position = 0;  ///< Replica::position()
+};
+
+/// For the audit log: what a client's request has changed. It precedes the Reply.
+struct ValuesChanged {
+  std::uint64_t request = 0;
+  std::vector<cib::ValueChange> changes;
+};
+
 /// A log line. Decisions are told as data; writing them is the daemon's business.
 struct Note {
   LogLevel level = LogLevel::info;
@@ -109,6 +123,6 @@ struct Note {
 
 using Effect = std::variant<Broadcast, RunAction, CancelAction, EndWatch, ListStarted, ArmTimer,
                             CancelTimer, StoreCib, KeepAside, Reply, Settled, Left, ResetHost,
-                            Condition, Happened, Note, SaveRestartRecord>;
+                            Condition, Happened, Note, SaveRestartRecord, Observed, ValuesChanged>;
 
 }  // namespace mainstay::controller

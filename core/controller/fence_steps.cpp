@@ -34,6 +34,8 @@ void Controller::State::act(std::uint32_t, WallTime, const FenceAsked& message) 
   } else {
     note(LogLevel::warning, "fencing_requested", "requesting a fencing operation",
          {{"node", message.target}, {"action", message.action}, {"for", message.client}});
+    add_to_history(
+        model::observed::FencingRequested{message.target, message.action, message.client});
   }
 }
 
@@ -51,6 +53,11 @@ void Controller::State::act(std::uint32_t from, WallTime, const FenceStep& messa
     note(LogLevel::error, "watchdog_reset",
          "the cluster is fencing this node by watchdog; resetting this node");
     emit(ResetHost{});
+  }
+  if (attempt.action == "off" || attempt.action == "reboot") {
+    const bool waits = attempt.kind == fencing::DeviceKind::agent;
+    add_to_history(
+        model::observed::PowerOffAttempt{record.target, waits ? attempt.delay : Duration{0}});
   }
   if (attempt.executor != self_.name) {
     return;
@@ -104,13 +111,15 @@ void Controller::State::act(std::uint32_t from, WallTime sent, const FenceEnded&
         {"by", result.delegate},
         {"reason", result.reason}});
   if (!needless) {
-    emit(Happened{model::FencingEvent{.target = result.target,
-                                      .action = result.action,
-                                      .delegate = result.delegate,
-                                      .client = result.client,
-                                      .origin = result.origin,
-                                      .succeeded = result.succeeded,
-                                      .reason = result.reason}});
+    const model::FencingEvent event{.target = result.target,
+                                    .action = result.action,
+                                    .delegate = result.delegate,
+                                    .client = result.client,
+                                    .origin = result.origin,
+                                    .succeeded = result.succeeded,
+                                    .reason = result.reason};
+    emit(Happened{event});
+    add_to_history(event);
   }
   const std::error_code code = found_device || needless
                                    ? make_error_code(Errc::unavailable)

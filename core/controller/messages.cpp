@@ -104,7 +104,11 @@ struct BodyWriter {
     for (const OrderedAction& action : run.actions) {
       actions.push_back(to_json(action));
     }
-    return object_of({{"actions", std::move(actions)}});
+    Json body = object_of({{"actions", std::move(actions)}});
+    if (!run.reasons.empty()) {
+      body["reasons"] = run.reasons;
+    }
+    return body;
   }
   Json operator()(const OperationResult& result) const {
     Json body = object_of({{"action", to_json(result.action)},
@@ -245,6 +249,7 @@ RunActions read_run_actions(const Json& body) {
   for (const Json& entry : body.at("actions")) {
     run.actions.push_back(read_ordered_action(entry));
   }
+  run.reasons = body.value("reasons", run.reasons);
   return run;
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -87,7 +88,13 @@ struct OrderedAction {
 };
 struct RunActions {
   std::vector<OrderedAction> actions;
+  /// By key: why a role is withdrawn. Only logs use it, and earlier releases ignore it.
+  std::map<std::string, std::string> reasons = {};
 };
+/// Whether the task ends a role of a resource on its node.
+inline bool is_withdrawal(std::string_view task) {
+  return task == "stop" || task == "demote" || task == "migrate_to";
+}
 
 /// The end of an ordered action, or a changed result of a recurring one. `action.node` ran it.
 struct OperationResult {

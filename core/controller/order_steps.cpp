@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/format.h"
+#include "core/cib/change_text.h"
 #include "core/cib/history.h"
 #include "core/cib/query.h"
 #include "core/controller/controller_state.h"
@@ -36,11 +37,26 @@ bool is_routine(const Message& message) {
                    std::holds_alternative<Echo>(message) || std::holds_alternative<Stored>(message);
 }
 
+cib::AffectedValues affected_values(const cib::Document& document, const EditCib& edit) {
+  return {document, edit.change};
+}
+cib::AffectedValues affected_values(const cib::Document& document, const SwapCib&) {
+  return cib::AffectedValues(document);
+}
+
+std::string change_summary(const EditCib& edit) {
+  return cib::change_text(edit.change);
+}
+std::string change_summary(const SwapCib&) {
+  return "replace the configuration";
+}
+
 }  // namespace
 
 /// What any valid message shows beside its content.
 void Controller::State::observe(std::uint32_t from, const Envelope& envelope) {
   record_may_differ_ = record_may_differ_ || !is_routine(envelope.message);
+  members_may_differ_ = members_may_differ_ || !is_routine(envelope.message);
   const bool has_senders_time = std::holds_alternative<Echo>(envelope.message) ||
                                 std::holds_alternative<Facts>(envelope.message);
   if (has_senders_time && from != self_.id && !behind_ && replica_.supports(Feature::heartbeats)) {
@@ -100,10 +116,29 @@ void Controller::State::answer_change(std::uint32_t from, std::uint64_t request,
   }
 }
 
+/// Only the node of the client audits a change, so only that node compares the values.
+template <class Request>
+Status Controller::State::apply_and_record(std::uint32_t from, WallTime sent,
+                                           const Request& message) {
+  std::optional<cib::AffectedValues> before;
+  if (from == self_.id && message.request != 0) {
+    before = affected_values(cib(), message);
+  }
+  Status done = replica_.apply(message, sent);
+  if (done && before) {
+    emit(ValuesChanged{message.request, before->changes_to(affected_values(cib(), message))});
+  }
+  if (std::string summary = done ? change_summary(message) : ""; !summary.empty()) {
+    add_to_history(model::observed::CibChanged{message.origin.user, name_of(from),
+                                               cib().version().text(), std::move(summary)});
+  }
+  return done;
+}
+
 void Controller::State::act(std::uint32_t from, WallTime sent, const EditCib& message) {
   const std::string before = replica_.config_digest();
   const bool was_busy = !is_idle();  // a deleted resource may not have been probed here yet
-  const Status done = replica_.apply(message, sent);
+  const Status done = apply_and_record(from, sent, message);
   if (from == self_.id && message.request == 0) {
     dc_.own_edit_applied(message.change, done);
   }
@@ -120,11 +155,12 @@ void Controller::State::act(std::uint32_t from, WallTime sent, const SwapCib& me
   if (!is_idle()) {
     emit(ListStarted{});  // as for an edit that deletes a resource
   }
-  answer_change(from, message.request, replica_.apply(message, sent), true);
+  answer_change(from, message.request, apply_and_record(from, sent, message), true);
 }
 
 void Controller::State::act(std::uint32_t, WallTime sent, const RunActions& message) {
   replica_.apply(message, sent);
+  record_withdrawals(message);
   for (const OrderedAction& action : message.actions) {
     const bool waits = replica_.in_flight().contains(action.key);
     if (dc_.delivered(action.key) && !waits) {
@@ -195,15 +231,17 @@ void Controller::State::note_result(const OperationResult& result) {
   if (result.status == model::OperationStatus::cancelled) {
     return;
   }
-  emit(Happened{model::ResourceEvent{.node = result.action.node,
-                                     .resource = result.action.resource,
-                                     .task = result.action.task,
-                                     .interval = result.action.interval,
-                                     .expected_rc = cib::expected_rc(result.action.key),
-                                     .rc = result.rc,
-                                     .status = result.status,
-                                     .took = result.took},
-                result.action.node == self_.name});
+  const model::ResourceEvent event{.node = result.action.node,
+                                   .resource = result.action.resource,
+                                   .task = result.action.task,
+                                   .interval = result.action.interval,
+                                   .expected_rc = cib::expected_rc(result.action.key),
+                                   .rc = result.rc,
+                                   .status = result.status,
+                                   .took = result.took};
+  emit(Happened{event, result.action.node == self_.name});
+  add_to_history(
+      model::observed::ActionEnded{event, result.exit_reason, result.action.on_fail == "ignore"});
   if (result.action.node != self_.name) {
     return;
   }
@@ -270,6 +308,16 @@ void Controller::State::act(std::uint32_t, WallTime sent, const OperationLost& m
     note(LogLevel::error, "action_lost",
          "no result was received for an action; treating it as failed",
          {{"action", describe(lost->second)}});
+    if (const OrderedAction& action = lost->second;
+        !action.resource.empty() && action.task != "cancel") {
+      add_to_history(model::observed::ActionEnded{{.node = action.node,
+                                                   .resource = action.resource,
+                                                   .task = action.task,
+                                                   .interval = action.interval,
+                                                   .rc = model::kOcfErrGeneric,
+                                                   .status = model::OperationStatus::timed_out},
+                                                  "no result was received"});
+    }
   }
   replica_.apply(message, sent);
   dc_.finish(message.key, false);
@@ -278,6 +326,12 @@ void Controller::State::act(std::uint32_t, WallTime sent, const OperationLost& m
 
 void Controller::State::act(std::uint32_t from, WallTime, const NodeAttribute& message) {
   const std::uint64_t before = replica_.position();
+  if (message.request != 0 && from == self_.id) {
+    emit(ValuesChanged{
+        message.request,
+        {cib::masked({"node " + message.node, message.name,
+                      replica_.attribute(message.node, message.name), message.value})}});
+  }
   const bool changed = replica_.apply(message);
   const bool is_held = !changed && message.dampening > Duration{0};
   const auto value = is_held ? message.value : replica_.attribute(message.node, message.name);

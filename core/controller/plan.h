@@ -3,6 +3,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <set>
 #include <string>
 
@@ -12,13 +13,25 @@
 #include "core/controller/transition.h"
 #include "core/model/transition_graph.h"
 
+namespace mainstay::model {
+struct ClusterState;
+}
+namespace mainstay::scheduler {
+struct PlacementTrace;
+}
+
 namespace mainstay::controller {
 
 /// CIB and time to graph. The default is the real scheduler; tests may give their own.
 using Planner = std::function<Result<model::TransitionGraph>(const cib::Document&, LocalTime)>;
 
-/// core/scheduler.
-Planner real_planner();
+/// Why resources are stopped or moved, as text, by resource.
+using Reasons = std::map<std::string, std::string>;
+using Explainer = Reasons (*)(const model::ClusterState&, const scheduler::PlacementTrace&,
+                              const model::TransitionGraph&);
+
+/// core/scheduler. With `explain`, each run replaces `*reasons`, which must outlive the planner.
+Planner real_planner(Explainer explain = nullptr, Reasons* reasons = nullptr);
 
 /// A stop, promotion or demotion in flight is wanted still (then the graph asks for it, and what
 /// follows it waits) or it is not; in the second case the plan starts from its success, because it

@@ -5,20 +5,27 @@
 #include <pugixml.hpp>
 
 #include "core/controller/plan.h"
+#include "core/scheduler/place/placement.h"
 #include "core/scheduler/read/reader.h"
 #include "core/scheduler/schedule.h"
 
 namespace mainstay::controller {
 
-Planner real_planner() {
-  return [](const cib::Document& document, LocalTime now) -> Result<model::TransitionGraph> {
+Planner real_planner(Explainer explain, Reasons* reasons) {
+  return [=](const cib::Document& document, LocalTime now) -> Result<model::TransitionGraph> {
     // Every next DC would run out of memory too, so the daemon must stay up for the correction.
     try {
       const auto state = scheduler::read_cluster_state(document.root(), now);
       if (!state) {
         return state.error();
       }
-      return scheduler::schedule_possible(*state);
+      if (explain == nullptr) {
+        return scheduler::schedule_possible(*state);
+      }
+      scheduler::PlacementTrace trace;
+      model::TransitionGraph graph = scheduler::schedule_possible(*state, &trace);
+      *reasons = explain(*state, trace, graph);
+      return graph;
     } catch (const std::bad_alloc&) {
       return fail(Errc::limit_exceeded,
                   "the scheduler ran out of memory. Undo the last configuration change");

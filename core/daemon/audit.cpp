@@ -4,11 +4,18 @@
 #include <string>
 #include <utility>
 
+#include "core/base/clock.h"
 #include "core/base/format.h"
 #include "core/cib/change_text.h"
+#include "core/ipc/audited_command.h"
 
 namespace mainstay::daemon {
 namespace {
+
+// With these limits, an entry fits into one line of the journal.
+constexpr std::size_t kMaxAuditedValues = 40;
+constexpr std::size_t kMaxAuditedValue = 120;
+constexpr std::size_t kMaxAuditedSummary = 2000;
 
 struct AuditedAction {
   std::string text;    ///< empty: nothing that is worth a line
@@ -53,13 +60,37 @@ void Audit::record_request(std::uint64_t id, const ipc::Request& request, const 
   if (audited.text.empty()) {
     return;
   }
-  AuditEntry entry{.user = peer.user.name, .did = std::move(audited.text)};
+  AuditEntry entry{.user = peer.user.name,
+                   .did = ipc::abbreviated(std::move(audited.text), kMaxAuditedSummary)};
   if (!peer.login.empty()) {
     entry.details.emplace_back("login-uid", peer.login);
   }
   entry.details.emplace_back("client", audited.client);
   entry.details.emplace_back("pid", std::to_string(peer.process));
+  entry.details.emplace_back("command", peer.command);
+  entry.details.emplace_back("received", std::to_string(wall_now().time_since_epoch().count()));
   open_[id] = std::move(entry);
+}
+
+void Audit::record_values(std::uint64_t id, const std::vector<cib::ValueChange>& changes) {
+  const auto open = open_.find(id);
+  if (open == open_.end()) {
+    return;
+  }
+  const auto add = [&](const char* name, const std::optional<std::string>& value) {
+    if (value) {
+      open->second.details.emplace_back(name, ipc::abbreviated(*value, kMaxAuditedValue));
+    }
+  };
+  for (std::size_t i = 0; i < changes.size() && i < kMaxAuditedValues; ++i) {
+    add("object", changes[i].object);
+    add("name", changes[i].name);
+    add("old", changes[i].before);
+    add("new", changes[i].after);
+  }
+  if (changes.size() > kMaxAuditedValues) {
+    add("omitted", std::to_string(changes.size() - kMaxAuditedValues));
+  }
 }
 
 void Audit::answered(std::uint64_t id, const ipc::Reply& reply) {

@@ -7,6 +7,7 @@
 #include <string>
 
 #include "core/base/audit.h"
+#include "core/cib/value_changes.h"
 #include "core/daemon/peer.h"
 #include "core/ipc/protocol.h"
 
@@ -15,6 +16,7 @@ namespace mainstay::daemon {
 class Audit {
  public:
   void record_request(std::uint64_t id, const ipc::Request& request, const Peer& peer);
+  void record_values(std::uint64_t id, const std::vector<cib::ValueChange>& changes);
   void answered(std::uint64_t id, const ipc::Reply& reply);
   /// Its client did not wait for the answer.
   void abandoned(std::uint64_t id);

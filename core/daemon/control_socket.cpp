@@ -18,6 +18,7 @@
 #include "core/base/async_process.h"
 #include "core/base/log.h"
 #include "core/base/memory.h"
+#include "core/ipc/audited_command.h"
 #include "core/ipc/frame_socket.h"
 
 namespace mainstay::daemon {
@@ -141,12 +142,12 @@ class ControlSocket::Session : public std::enable_shared_from_this<Session> {
       return;
     }
     // The text is freed first, because it may be a whole CIB.
-    Result<ipc::Request> request = ipc::decode_request(std::string(std::move(*body)));
+    auto request = ipc::decode_audited_request(std::string(std::move(*body)));
     if (!request) {
       write({.error = request.error()}, false);
       return;
     }
-    if (is_long_wait(*request) && owner_->long_waits_.size() >= kMaxWaitingClients) {
+    if (is_long_wait(request->request) && owner_->long_waits_.size() >= kMaxWaitingClients) {
       write({.error = fail(
                  Errc::limit_exceeded,
                  "cannot wait for the cluster: too many clients are waiting. Try again later")},
@@ -154,12 +155,13 @@ class ControlSocket::Session : public std::enable_shared_from_this<Session> {
       return;
     }
     const std::uint64_t id = owner_->next_id_++;
-    if (is_long_wait(*request)) {
+    if (is_long_wait(request->request)) {
       owner_->long_waits_.insert(id);
     }
     owner_->requests_[id] = id_;
     watch_for_hangup();
-    owner_->handlers_.on_request(id, std::move(*request), peer_);
+    peer_.command = std::move(request->command);
+    owner_->handlers_.on_request(id, std::move(request->request), peer_);
   }
 
   /// A client that hangs up while it waits is noticed, so that its request is forgotten.

@@ -3,6 +3,7 @@
 
 #include <unistd.h>
 
+#include <algorithm>
 #include <csignal>
 #include <functional>
 #include <type_traits>
@@ -21,6 +22,7 @@
 #include "core/daemon/versions.h"
 #include "core/fencing/device.h"
 #include "core/fencing/watchdog_record.h"
+#include "core/ipc/audited_command.h"
 #include "core/membership/identity.h"
 #include "core/model/agent_report.h"
 
@@ -68,6 +70,11 @@ Daemon::Daemon(const Parts& parts, Store store, bool corosync)
                      onlookers_.erase(id);
                      handle(controller::ClientGone{id});
                    }}),
+      history_(parts_.io,
+               [this] {
+                 return history::Recorder::Moment{
+                     controller_->cib(), executor::read_clocks().local(), engine_.until_missed()};
+               }),
       watchdog_(parts_.io, parts_.options.run_dir + "/had-quorum",
                 [this] {
                   // Not View::gathering: the others need not wait for the quorum device's timeout.
@@ -132,6 +139,7 @@ void Daemon::create_controller(const model::View& view) {
   }
   controller_.emplace(self, std::move(stored_), new_instance_id(self.name, executor::read_clocks()),
                       controller::Planner(), controller::kLevel, accepted_);
+  controller_->explain_with(history::withdrawal_reasons);
   if (store_lost_) {
     perform(controller::StoreLost{});
   }
@@ -294,6 +302,12 @@ struct Daemon::Performer {
       self.alert_agents_.call(std::move(call));
     }
   }
+  void operator()(const controller::Observed& effect) const {
+    self.history_.observe(effect.what, effect.position);
+  }
+  void operator()(const controller::ValuesChanged& effect) const {
+    self.audit_.record_values(effect.request, effect.changes);
+  }
   void operator()(const controller::Note& effect) const {
     log(effect.level, effect.event, effect.message, effect.fields);
   }
@@ -397,6 +411,11 @@ model::PrivateAttributes attributes_outside_cib(const controller::ClusterInfo& i
   return attributes;
 }
 
+/// Grows with each element and attribute. Masking a password does not change it.
+std::ptrdiff_t count_markup(const std::string& xml) {
+  return std::ranges::count_if(xml, [](char c) { return c == '<' || c == '"'; });
+}
+
 /// No user's keys count for another.
 std::string key_of(const cib::User& user, const std::string& key) {
   return key.empty() ? key : user.name + " " + key;
@@ -416,9 +435,7 @@ void Daemon::on_request(std::uint64_t id, ipc::Request&& request, const Peer& pe
       [&](auto& asked) {
         using Asked = std::decay_t<decltype(asked)>;
         if constexpr (std::is_same_v<Asked, ipc::QueryStatus>) {
-          const cib::Document& cib = controller_ ? controller_->cib() : stored_;
-          answer(id, {.status = status(cib::is_restricted(cib, user)),
-                      .cib = cib::readable_text(cib, user)});
+          answer(id, status_for(user));
         } else if constexpr (std::is_same_v<Asked, ipc::QueryTimes>) {
           ipc::Reply reply;
           reply.times = controller_ ? controller_->monitor_times() : reply.times;
@@ -454,6 +471,16 @@ void Daemon::on_request(std::uint64_t id, ipc::Request&& request, const Peer& pe
         }
       },
       request);
+}
+
+ipc::Reply Daemon::status_for(const cib::User& user) {
+  const cib::Document& cib = controller_ ? controller_->cib() : stored_;
+  const bool is_restricted = cib::is_restricted(cib, user);
+  ipc::Reply reply{.status = status(is_restricted), .cib = cib::readable_text(cib, user)};
+  if (!is_restricted || count_markup(reply.cib) == count_markup(cib.compact_text())) {
+    reply.detail = ipc::kNothingHidden;
+  }
+  return reply;
 }
 
 void Daemon::answer(std::uint64_t id, const ipc::Reply& reply) {

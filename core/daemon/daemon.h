@@ -22,6 +22,7 @@
 #include "core/daemon/cib_writer.h"
 #include "core/daemon/cluster_engine.h"
 #include "core/daemon/control_socket.h"
+#include "core/daemon/history_log.h"
 #include "core/daemon/options.h"
 #include "core/daemon/service_manager.h"
 #include "core/daemon/watchdog.h"
@@ -89,6 +90,7 @@ class Daemon final : public membership::Listener {
   void notice(std::string text);
   void leave();
   ipc::ClusterStatus status(bool is_restricted = false);
+  ipc::Reply status_for(const cib::User& user);
   void tell_onlookers();
   void notice_agent_note(const std::string& resource, const std::string& note);
 
@@ -109,6 +111,7 @@ class Daemon final : public membership::Listener {
   CibWriter writer_;
   ControlSocket socket_;
   Audit audit_;
+  HistoryLog history_;
   ServiceManager manager_;
   Watchdog watchdog_;
   std::chrono::seconds told_watchdog_{0};  // what the cluster knows of it

@@ -91,6 +91,7 @@ void Daemon::reload() {
   manager_.notify("RELOADING=1");
   if (const auto options = read_again(parts_.options)) {
     set_log_level(options->log_level);
+    history_.request_checkpoint();
     log(LogLevel::notice, "config_reloaded",
         "reloaded the log level; changes to other settings require a restart");
   } else {
@@ -121,6 +122,7 @@ void Daemon::beat() {
       handle(controller::Tick{});  // before the next beat is set, so that a pause is noticed
     }
     beat();
+    history_.tick();
   }));
 }
 
@@ -154,6 +156,7 @@ void Daemon::leave() {
         "resources are still active and the cluster relies on the watchdog; the watchdog will "
         "reset this node");
   }
+  history_.close();
   socket_.close();
   parts_.membership.leave();
   boost::asio::post(parts_.io, [this] { parts_.io.stop(); });

@@ -17,6 +17,8 @@ struct Peer {
   pid_t process = 0;
   /// Who logged in, whatever he has become since; none: a service.
   std::string login = {};
+  /// The command line that the client has sent with its request. The kernel does not confirm it.
+  std::string command = {};
 };
 
 /// The command that looks up a user and its groups. Its output does not depend on the locale.

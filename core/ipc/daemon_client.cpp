@@ -12,6 +12,8 @@
 #include <cstring>
 #include <limits>
 
+#include "core/ipc/audited_command.h"
+
 namespace mainstay::ipc {
 namespace {
 
@@ -109,7 +111,7 @@ Status DaemonClient::receive(std::string& bytes, std::size_t wanted, std::int64_
 
 Result<Reply> DaemonClient::call(const Request& request, std::optional<Duration> patience,
                                  int interrupt) {
-  auto sent = send_all(frame(encode(request)));
+  auto sent = send_all(frame(encode(request, own_command())));
   if (!sent) {
     // A refusal may have been written before the daemon closed its end: read on.
     if (sent.error().code != make_error_code(Errc::unavailable)) {

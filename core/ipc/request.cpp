@@ -5,6 +5,7 @@
 #include <type_traits>
 #include <utility>
 
+#include "core/ipc/audited_command.h"
 #include "core/ipc/json_fields.h"
 #include "core/ipc/protocol.h"
 
@@ -192,47 +193,64 @@ Request request_from(const Json& json) {
   return change;
 }
 
-}  // namespace
-
-std::string encode(const Request& request) {
+Json request_json(const Request& request) {
   return std::visit(
-      [](const auto& asked) {
+      [](const auto& asked) -> Json {
         using Asked = std::decay_t<decltype(asked)>;
         if constexpr (std::is_same_v<Asked, QueryStatus>) {
-          return to_line({{"request", "status"}});
+          return {{"request", "status"}};
         } else if constexpr (std::is_same_v<Asked, QueryTimes>) {
-          return to_line({{"request", "times"}});
+          return {{"request", "times"}};
         } else if constexpr (std::is_same_v<Asked, QueryCounters>) {
-          return to_line({{"request", "counters"}});
+          return {{"request", "counters"}};
         } else if constexpr (std::is_same_v<Asked, QueryDone>) {
-          return to_line({{"request", "done"}, {"once", asked.once}});
+          return {{"request", "done"}, {"once", asked.once}};
         } else if constexpr (std::is_same_v<Asked, AwaitIdle>) {
-          return to_line({{"request", "await-idle"}});
+          return {{"request", "await-idle"}};
         } else if constexpr (std::is_same_v<Asked, AwaitChange>) {
-          return to_line({{"request", "await-change"}, {"seen", asked.seen}});
+          return {{"request", "await-change"}, {"seen", asked.seen}};
         } else if constexpr (std::is_same_v<Asked, FenceNode> ||
                              std::is_same_v<Asked, ChangeAttribute>) {
-          return to_line(to_json(asked));
+          return to_json(asked);
         } else if constexpr (std::is_same_v<Asked, ConfirmFenced>) {
-          return to_line(
-              {{"request", "confirm-fenced"}, {"node", asked.node}, {"client", asked.client}});
+          return {{"request", "confirm-fenced"}, {"node", asked.node}, {"client", asked.client}};
         } else if constexpr (std::is_same_v<Asked, ForgetFencings>) {
-          return to_line({{"request", "forget-fencings"}, {"node", asked.node}});
+          return {{"request", "forget-fencings"}, {"node", asked.node}};
         } else if constexpr (std::is_same_v<Asked, ReplaceCib>) {
-          return to_line(
-              {{"request", "replace"}, {"xml", asked.xml}, {"origin", to_json(asked.origin)}});
+          return {{"request", "replace"}, {"xml", asked.xml}, {"origin", to_json(asked.origin)}};
         } else {
           Json edits = Json::array();
           for (const cib::Edit& edit : asked.change) {
             edits.push_back(to_json(edit));
           }
-          return to_line({{"request", "change"},
-                          {"edits", edits},
-                          {"origin", to_json(asked.origin)},
-                          {"once", asked.once}});
+          return {{"request", "change"},
+                  {"edits", edits},
+                  {"origin", to_json(asked.origin)},
+                  {"once", asked.once}};
         }
       },
       request);
+}
+
+AuditedRequest audited_request_from(const Json& json) {
+  return {request_from(json),
+          json.contains("command") ? abbreviated(text(json, "command"), kMaxAuditedCommand) : ""};
+}
+
+}  // namespace
+
+std::string encode(const Request& request) {
+  return to_line(request_json(request));
+}
+
+std::string encode(const Request& request, const std::string& command) {
+  Json json = request_json(request);
+  json["command"] = command;
+  return to_line(json);
+}
+
+Result<AuditedRequest> decode_audited_request(std::string_view json) {
+  return decode<AuditedRequest>(json, "request", audited_request_from);
 }
 
 Result<Request> decode_request(std::string_view json) {

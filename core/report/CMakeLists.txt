@@ -17,4 +17,6 @@ mainstay_library(report
           operations/cluster_checks.cpp operations/drill_plan.cpp operations/drill_record.cpp operations/drill_report.cpp
           operations/findings.cpp operations/forecast.cpp operations/host_checks.cpp operations/node_facts.cpp operations/outages.cpp
           operations/reboot_steps.cpp operations/services.cpp
+          journal/fact.cpp journal/inventory.cpp journal/recorder.cpp journal/splice.cpp journal/incidents.cpp journal/visibility.cpp
+          journal/chronicle.cpp journal/incident_report.cpp journal/availability.cpp
   DEPENDS mainstay_cib_edit mainstay_fencing mainstay_scheduler PkgConfig::pugixml)

@@ -43,8 +43,8 @@ class Page:
         browser.press("Log in")
         browser.wait_text("Recent events")
         self.admin.say(f"it says: {browser.text('.verdict [role=status]')}")
-        # Both hosts log the membership. Later events push it out of the list; the recovery is only in the DC's journal.
-        browser.wait_text("node1 and node2" if wrong_first else "Web: Recover", selector=".events")
+        # Both hosts log that they have joined. Later events push that out of the list.
+        browser.wait_text("node1 and node2" if wrong_first else "Web started on", selector=".events")
 
     def create(self, browser, name, agent, parameters, shows):
         self.admin.chapter(f"Create {name} from nothing")

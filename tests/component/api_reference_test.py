@@ -38,6 +38,8 @@ UNREACHABLE_KEYS = {("Status", f"daemons[].{key}") for key in ("name", "active",
 # The outages of a drill require a second node. tests/lab/nightly/drills.py validates them.
 UNREACHABLE_KEYS |= {("Drills", f"drills[].{phase}[].{key}") for phase in ("outages", "restore_outages")
                      for key in ("resource", "downtime_ms", "before", "after")}
+# So does an offline node. tests/lab/nightly/incidents.py validates it.
+UNREACHABLE_KEYS |= {("Availability", f"nodes[].offline[].{key}") for key in ("from", "to")}
 REQUEST_SCHEMAS = {"Login", "Command", "HostLogin", "HostCommand"}
 
 # Replaces journalctl. It prints the log of the test's own daemon and sessions in the format short-unix.
@@ -339,6 +341,8 @@ class RealOutputs(unittest.TestCase):
         self.request(304, "GET", "/status", headers={"If-None-Match": "*"})
         for path in ("/history?since=-1hour&until=now", "/explain/Web", "/agents", "/agents/ocf:heartbeat:Dummy", "/options", "/cib"):
             self.request(200, "GET", path)
+        for path in ("/incidents?severity=info&resource=Web", "/availability?node=node1", "/audit"):
+            self.request(200, "GET", path)
         self.request(404, "GET", "/explain/Missing")
         event, data = self.request(200, "GET", "/events")[0].decode().splitlines()
         self.assertEqual(event, "event: changed")
@@ -373,6 +377,9 @@ class RealOutputs(unittest.TestCase):
         self.output("Status", "status", "--json")
         self.output("Events", "events", "--json")
         self.output("Audit", "audit", "--json")
+        self.mainstay("status", "wait")
+        self.output("Incidents", "events", "--incidents", "--json")
+        self.output("Availability", "availability", "--json")
         self.output("AgentBuilds", "agent", "list", "--json")
         self.output("Agents", "agents", "--json")
         self.output("Agent", "resource", "describe", "ocf:heartbeat:Dummy", "--json")

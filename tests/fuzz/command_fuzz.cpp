@@ -7,6 +7,8 @@
 #include "core/base/check.h"
 #include "core/cli/nodes/verbs.h"
 #include "core/report/journal/audit.h"
+#include "core/report/journal/availability.h"
+#include "core/report/journal/events.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace mainstay::command;
@@ -19,6 +21,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     const auto again = decode_host_outcome(encode(*outcome));
     MAINSTAY_CHECK(again.has_value() && again->output == outcome->output);
   }
-  static_cast<void>(audit_json({{"node1", std::string(input)}}));
+  const mainstay::history::Chronicle chronicle({{"node1", std::string(input)}}, {});
+  static_cast<void>(audit_json(chronicle.audit) + events_text(chronicle) +
+                    availability_json(chronicle));
   return 0;
 }

@@ -36,7 +36,7 @@ LAYERS = {
     "core/report": TEXT,
     "core/metrics": TEXT,
     "core/executor": VALUES + ["core/timer", "ocf-compat"],
-    "core/daemon": DECISIONS + NODE + ["core/controller", "core/ipc", "core/metrics"],
+    "core/daemon": DECISIONS + NODE + ["core/controller", "core/ipc", "core/metrics", "core/report"],
     "core/api": VALUES + ["core/ipc"],
     "core/cli": TEXT + NODE + ["core/api", "ocf-compat"],
     "netlink": BASE,
@@ -47,7 +47,7 @@ LAYERS = {
 # Each subdirectory may include itself and those before it. "" are the directory's own files.
 ROOMS = {
     "core/scheduler": ["read", "place", "act", ""],
-    "core/report": ["", "status", "plan", "config", "journal", "operations"],
+    "core/report": ["", "status", "plan", "config", "operations", "journal"],
     "core/executor": ["", "host"],
     "core/daemon": ["alerts", ""],
     "core/api": ["transport", "session", "server", ""],

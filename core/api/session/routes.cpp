@@ -13,6 +13,7 @@
 #include "core/base/json.h"
 #include "core/base/secrets.h"
 #include "core/base/words.h"
+#include "core/ipc/audited_command.h"
 #include "core/ipc/json_fields.h"
 
 namespace mainstay::api {
@@ -104,6 +105,9 @@ struct Query {
 const std::vector<Query>& queries() {
   static const std::vector<Query> all = {{"/status", {"status", "--json"}, status},
                                          {"/history", {"events", "--json"}},
+                                         {"/incidents", {"events", "--incidents", "--json"}},
+                                         {"/availability", {"availability", "--json"}},
+                                         {"/audit", {"audit", "--json"}},
                                          {"/explain/", {"explain", "*", "--json"}},
                                          {"/check", {"check", "--json"}},
                                          {"/agents", {"agents", "--json"}},
@@ -135,9 +139,11 @@ Result<Call> query_for(const ApiRequest& request) {
     return fail(Errc::not_found, "no resource or agent is named '" + name + "'");
   }
   std::replace(call.args.begin(), call.args.end(), std::string("*"), name);
-  static constexpr auto kPeriod = std::to_array<std::string_view>({"since", "until"});
-  if (request.path == "/history") {
-    const Strings period = options_of(request.query, kPeriod);
+  static constexpr auto kSelection =
+      std::to_array<std::string_view>({"since", "until", "resource", "node", "severity"});
+  if (const std::string& command = call.args.front();
+      command == "events" || command == "availability" || command == "audit") {
+    const Strings period = options_of(request.query, kSelection);
     call.args.insert(call.args.end(), period.begin(), period.end());
   }
   return call;
@@ -182,7 +188,8 @@ std::string summary_of(const Strings& args) {
   std::string summary;
   bool is_secret = false;  // of `host auth`, which is refused but logged all the same
   for (const std::string& word : args) {
-    const std::string shown = is_secret                ? kHiddenSecret
+    const std::string shown = is_secret || ipc::is_document(word.substr(0, word.find('=')))
+                                  ? kHiddenSecret
                               : word.starts_with("-p") ? "-p"
                                                        : word.substr(0, word.find('='));
     summary += (summary.empty() ? "" : " ") + shown;

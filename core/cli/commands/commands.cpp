@@ -23,6 +23,7 @@ CommandList commands() {
   static const auto all = std::to_array<Command>({
       with_heading("Status and history", status_command()),
       events_command(),
+      availability_command(),
       audit_command(),
       explain_command(),
       with_heading("Resources and policy", resource_command()),

@@ -94,7 +94,9 @@ CommandList stonith_sbd_commands();
 CommandList cluster_status_commands();
 Command status_command();
 Command quorum_command();
+// events.cpp
 Command events_command();
+Command availability_command();
 Command audit_command();
 // status_query.cpp
 CommandList status_query_commands();

@@ -17,11 +17,8 @@
 #include "core/cli/context/invocation.h"
 #include "core/cli/nodes/cluster_hosts.h"
 #include "core/cli/nodes/gates.h"
-#include "core/cli/nodes/journals.h"
 #include "core/cli/nodes/unit_state.h"
 #include "core/corosync_conf/corosync_conf.h"
-#include "core/report/journal/audit.h"
-#include "core/report/journal/events.h"
 #include "core/report/status/mon_view.h"
 #include "core/report/status/status_view.h"
 
@@ -194,36 +191,6 @@ int membership_status(const Invocation& invocation) {
   return show_quorum(invocation, "members");
 }
 
-/// Of those hosts that answer. `verb`: what they are asked for, of the period that was typed.
-std::map<std::string, std::string> journals_for(const Invocation& invocation,
-                                                const std::string& verb) {
-  const std::string since = invocation.has("since") ? invocation.value_of("since") : "-1day";
-  const LocalTime now = local_now();
-  return journals_of_cluster({verb,
-                              {report::journal_moment(since, now),
-                               report::journal_moment(invocation.value_of("until"), now)}});
-}
-
-int audit(const Invocation& invocation) {
-  const auto journals = journals_for(invocation, "audit");
-  print(invocation.has("json") ? report::audit_json(journals) : report::audit_text(journals));
-  return kDone;
-}
-
-int events(const Invocation& invocation) {
-  const auto journals = journals_for(invocation, "journal");
-  print(invocation.has("json") ? report::events_json(journals, invocation.args)
-                               : report::events_text(journals, invocation.args));
-  return journals.empty() ? kFailed : kDone;
-}
-
-constexpr auto kEventsOptions = std::to_array<OptionSpec>({
-    {"--since",
-     "Start time, such as 'yesterday 22:00' or '2026-01-31 14:05' (default: 24 hours ago)"},
-    {"--until", "End time, in the same format as --since (default: now)"},
-    {"--json", "Output JSON", OptionSpec::Kind::flag},
-});
-
 constexpr auto kStatusOptions = std::to_array<OptionSpec>({
     {"--full", "Show more detail, including fail counts and actions in progress",
      OptionSpec::Kind::flag},
@@ -314,30 +281,6 @@ Command quorum_command() {
           .example = "mainstay quorum",
           .run = remote(quorum_status),
           .commands = all};
-}
-
-Command events_command() {
-  return {.names = "events",
-          .text =
-              "Show cluster events from the logs of all nodes\n"
-              "If resources or nodes are specified, only their events are shown.",
-          .args = "[RESOURCE|NODE]…",
-          .example =
-              "mainstay events\n"
-              "mainstay events Web --since 'yesterday 22:00'",
-          .run = remote(events),
-          .options = kEventsOptions};
-}
-
-Command audit_command() {
-  return {.names = "audit",
-          .text =
-              "Show the audit log of all nodes\n"
-              "Each entry shows the user, the action that was performed or attempted, and where "
-              "the request came from.",
-          .example = "mainstay audit --since '2026-01-31 14:05'",
-          .run = remote(audit),
-          .options = kEventsOptions};
 }
 
 }  // namespace mainstay::cli

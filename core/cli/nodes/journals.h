@@ -3,7 +3,9 @@
 // for everybody who may read this host's journal.
 #pragma once
 
+#include <functional>
 #include <map>
+#include <optional>
 #include <string>
 
 #include "core/cli/context/invocation.h"
@@ -11,9 +13,20 @@
 
 namespace mainstay::cli {
 
-/// By host. Who does not answer is told, and missing. `order`: the verb "journal" or
-/// "audit".
-std::map<std::string, std::string> journals_of_cluster(const NodeCommand& order);
+struct ClusterJournals {
+  std::map<std::string, std::string> by_node;
+  Strings warnings;  ///< one for each journal that is missing or truncated
+};
+/// `verb`: "journal" or "audit".
+ClusterJournals journals_of_cluster(const std::string& verb, WallTime since,
+                                    std::optional<WallTime> until);
+
+/// A time in any format of journalctl, or such as "yesterday 22:00". Errors: Errc::invalid_input.
+Result<WallTime> journal_time(const std::string& text);
+
+/// Passes whole lines of the local mainstayd's journal to `on_lines` as they are written. Returns
+/// after a signal, or when the standard output is closed. Errors: journalctl has exited.
+Status follow_journal(WallTime since, const std::function<void(const std::string&)>& on_lines);
 
 /// `host journals`, the service: the order on stdin, what came of it on stdout.
 int serve_journals(const Invocation& invocation);

@@ -2,11 +2,11 @@
 // `mainstay events`: what happened in the cluster, told once, from the logs of all its hosts.
 #pragma once
 
-#include <map>
 #include <string>
 
 #include "core/base/time.h"
 #include "core/cib_edit/words.h"
+#include "core/report/journal/chronicle.h"
 
 namespace mainstay::report {
 
@@ -14,9 +14,14 @@ namespace mainstay::report {
 /// it knows itself stays.
 std::string journal_moment(const std::string& output, LocalTime now);
 
-/// `journals`: the output of the order "journal", by host. `about`: only what mentions one of these
-/// words.
-std::string events_text(const std::map<std::string, std::string>& journals, const Strings& about);
-std::string events_json(const std::map<std::string, std::string>& journals, const Strings& about);
+/// The incidents, and between them the events that belong to none.
+std::string events_text(const history::Chronicle& chronicle);
+std::string incidents_text(const history::Chronicle& chronicle);
+/// All events as one list.
+std::string events_json(const history::Chronicle& chronicle);
+
+/// One line of text or JSON for each event in `lines`, which are new in the journal of `host`.
+std::string followed_events(const std::string& host, const std::string& lines,
+                            const history::Query& query, bool as_json);
 
 }  // namespace mainstay::report

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/report/journal/journal.h"
 
+#include <algorithm>
 #include <charconv>
 #include <cstdint>
 #include <sstream>
@@ -48,6 +49,34 @@ std::vector<JournalLine> read_journal(const std::string& journal) {
          .entry = parse_log_line(printable(std::string_view(line).substr(message + 3)))});
   }
   return read;
+}
+
+JournalLines read_journals(const std::map<std::string, std::string>& journals) {
+  JournalLines lines;
+  for (const auto& [host, journal] : journals) {
+    lines[host] = read_journal(journal);
+  }
+  return lines;
+}
+
+std::string field_of(const LogFields& fields, std::string_view name) {
+  const auto found =
+      std::ranges::find_if(fields, [&](const auto& each) { return each.first == name; });
+  return found == fields.end() ? std::string() : found->second;
+}
+
+std::uint64_t logged_number(std::string_view text) {
+  std::uint64_t number = 0;
+  std::from_chars(text.data(), text.data() + text.size(), number);
+  return std::min<std::uint64_t>(number, 1ULL << 47U);
+}
+
+Strings comma_list(std::string_view text) {
+  Strings items;
+  while (!text.empty()) {
+    items.emplace_back(take_until(text, ','));
+  }
+  return items;
 }
 
 }  // namespace mainstay::report

@@ -254,8 +254,9 @@ TEST_F(Operator, SeesTheNewestEventsOfAJournalThatIsTooLong) {
       << "#!/bin/sh\nyes -- \"-- $(printf %0999d 0)\" | head -n 17000\n"
          "echo '1766584800.000000 node1 mainstayd[1]: the newest entry'\nexit $JOURNAL_STATUS\n";
   std::filesystem::permissions(path("journalctl"), std::filesystem::perms::owner_all);
-  const std::string events =
-      " PATH=" + path("") + ":$PATH " MAINSTAY_PROGRAM_DIRECTORY "/mainstay events";
+  const std::string events = " PATH=" + path("") +
+                             ":$PATH " MAINSTAY_PROGRAM_DIRECTORY
+                             "/mainstay events --since 2025-01-01";
   const test::Answer answer = call("JOURNAL_STATUS=0" + events);
   EXPECT_THAT(answer.text, HasSubstr("the newest entry"));
   EXPECT_THAT(answer.text, HasSubstr("its oldest entries are omitted"));

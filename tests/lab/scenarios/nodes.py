@@ -77,7 +77,7 @@ def test_nodes(lab, admin):
     lab.bmcs.boot("node1")
     admin.type("node1", "mainstay cluster start")
     admin.type_until("node1", "mainstay status", expect=(r"\* Online: \[ node1 node2 \]", vip_on("node2")))
-    admin.type("node2", "mainstay events VIP", expect=r"VIP: Start \(node2\)", reject="membership")
+    admin.type("node2", "mainstay events VIP", expect="VIP started on node2", reject="membership")
     admin.type("node1", "mainstay cluster report /root/report")
     admin.type("node1", "tar tf /root/report.tar.bz2", expect=("node1/journal.txt", "node2/status.txt", "cib.xml", "checkpoints/"))
     admin.claim(not lab.owners.doubles(0), "the address was never on two hosts")

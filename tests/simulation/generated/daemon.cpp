@@ -91,6 +91,8 @@ struct Daemon::Performer {
       self.world_.trace("{}: {} {}", self.node_.name, effect.message, render_fields(effect.fields));
     }
   }
+  void operator()(const controller::Observed&) const {}
+  void operator()(const controller::ValuesChanged&) const {}
   void operator()(controller::SaveRestartRecord& effect) const {
     if (controller::supports(self.level_, controller::Feature::seamless_restart)) {
       self.node_.restart_record = std::move(effect.record);

@@ -228,6 +228,7 @@ TEST(Commands, AllowOnlyTheseEffectsRemotely) {
   std::ranges::sort(paths);
   EXPECT_EQ(paths, (Strings{"agents",
                             "audit",
+                            "availability",
                             "booth ticket cleanup",
                             "check",
                             "cluster config",

@@ -19,8 +19,9 @@ using testing::Not;
 TEST(UntrustedText, MakesNoSecondLineInAuditOrEvents) {
   const std::string journal =
       "1766584800.000000 node1 mainstayd[1]: audit user=\"a\\nb\" did=x purpose=\"c\\nd\xE4\"\n";
+  const history::Chronicle chronicle({{"node1", journal}}, {});
   for (const std::string& text :
-       {report::audit_text({{"node1", journal}}), report::events_text({{"node1", journal}}, {})}) {
+       {report::audit_text(chronicle.audit), report::events_text(chronicle)}) {
     EXPECT_EQ(std::ranges::count(text, '\n'), 1) << text;
     EXPECT_THAT(text, HasSubstr("c\\nd?"));
   }

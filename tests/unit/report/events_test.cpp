@@ -24,10 +24,10 @@ const std::map<std::string, std::string> kJournals = {
      "1766584802.000000 node2 mainstayd[6]: this daemon stood still\n"}};
 
 TEST(Events, AreToldOnceInTheOrderOfTime) {
-  EXPECT_THAT(lines_of(events_text(kJournals, {})),
+  EXPECT_THAT(lines_of(events_text({kJournals, {.about = {}}})),
               testing::ElementsAre("node1 node2   the membership changed: members node1, quorum no",
                                    "node1         VIP: monitor failed, exit code 7: no \"eth1\"",
-                                   "node1         VIP: Recover (node1)",
+                                   "node1         VIP: Recover (node1); the action was scheduled",
                                    "node2         this daemon stood still"));
 }
 
@@ -42,7 +42,7 @@ TEST(Events, BeginWhenPeopleSay) {
 }
 
 TEST(Events, AreThereForPrograms) {
-  const std::string json = events_json(kJournals, {"VIP"});
+  const std::string json = events_json({kJournals, {.about = {"VIP"}}});
   EXPECT_THAT(json, HasSubstr("\"at\": 1766584801.0"));
   EXPECT_THAT(json, HasSubstr("\"kind\": \"failure\""));
   EXPECT_THAT(json, HasSubstr("\"kind\": \"plan\""));
@@ -50,18 +50,18 @@ TEST(Events, AreThereForPrograms) {
 }
 
 TEST(Events, CanBeAboutSomething) {
-  const std::string text = events_text(kJournals, {"VIP"});
+  const std::string text = events_text({kJournals, {.about = {"VIP"}}});
   EXPECT_THAT(text, HasSubstr("monitor failed"));
   EXPECT_THAT(text, Not(HasSubstr("membership")));
-  EXPECT_EQ(lines_of(events_text(kJournals, {"node2"})).size(), 2U);
+  EXPECT_EQ(lines_of(events_text({kJournals, {.about = {"node2"}}})).size(), 2U);
 }
 
 TEST(Events, NameWhoHasChangedWhat) {
   EXPECT_THAT(
-      lines_of(events_text({{"node1",
-                             "1766584800.100000 node1 mainstayd[5]: audit user=bob did=\"reboot "
-                             "node2\" result=denied reason=\"the cluster's ACLs\" pid=7\n"}},
-                           {})),
+      lines_of(events_text({{{"node1",
+                              "1766584800.100000 node1 mainstayd[5]: audit user=bob did=\"reboot "
+                              "node2\" result=denied reason=\"the cluster's ACLs\" pid=7\n"}},
+                            {}})),
       testing::ElementsAre("node1         bob: reboot node2: denied: the cluster's ACLs"));
 }
 

@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/ipc/audited_command.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/base/format.h"
+#include "core/base/secrets.h"
+#include "core/base/shell_quote.h"
+
+namespace mainstay::ipc {
+namespace {
+
+constexpr std::size_t kMaxArgument = 256;
+
+std::string g_own_command;
+
+/// Of "--value=x", "-vx" and "x", only the name of the option remains.
+std::string without_value(const std::string& argument) {
+  const std::size_t equals = argument.find('=');
+  if (argument.starts_with("--") && equals != std::string::npos) {
+    return argument.substr(0, equals + 1) + kHiddenSecret;
+  }
+  return argument.starts_with('-') && argument.size() == 2 ? argument : kHiddenSecret;
+}
+
+std::string shown_argument(const std::string& argument) {
+  if (is_document(argument)) {
+    return formatted("[{} bytes]", argument.size());
+  }
+  const std::size_t equals = argument.find('=');
+  const bool has_name = equals < argument.find("://");
+  const std::string name = has_name ? argument.substr(0, equals + 1) : "";
+  const std::string value = argument.substr(name.size());
+  const std::string shown =
+      name +
+      (holds_secret(name.substr(0, equals), value) ? kHiddenSecret : without_url_secrets(value));
+  const bool is_plain =
+      !shown.empty() && shown.find_first_of(" \t'\"\\$;&|#()`>") == std::string::npos;
+  return is_plain ? shown : shell_quote(shown);
+}
+
+}  // namespace
+
+std::string abbreviated(std::string text, std::size_t limit) {
+  if (text.size() > limit) {
+    text.resize(limit);
+    text += "…";
+  }
+  return text;
+}
+
+bool is_document(std::string_view argument) {
+  return argument.size() > kMaxArgument ||
+         argument.find_first_of("\n\r<{") != std::string_view::npos ||
+         argument.find(": ") != std::string_view::npos ||
+         argument.find(":\t") != std::string_view::npos;
+}
+
+std::string audited_command(const Strings& argv) {
+  if (argv.empty()) {
+    return {};
+  }
+  std::string line = argv.front().substr(argv.front().rfind('/') + 1);
+  // Pacemaker's tools take a name and its value as separate arguments, in any order.
+  const bool is_tool = line != "mainstay" && line != "pcs";
+  const bool hides_values = std::ranges::any_of(argv, [&](const std::string& argument) {
+    return is_tool ? !is_document(argument) && names_secret(argument)
+                   : argument.starts_with("-p") || argument.starts_with("--code");
+  });
+  for (std::size_t i = 1; i < argv.size() && line.size() <= kMaxAuditedCommand; ++i) {
+    line += ' ';
+    line += hides_values ? without_value(argv[i]) : shown_argument(argv[i]);
+  }
+  return abbreviated(std::move(line), kMaxAuditedCommand);
+}
+
+void set_own_command(std::string command) {
+  g_own_command = std::move(command);
+}
+
+const std::string& own_command() {
+  return g_own_command;
+}
+
+}  // namespace mainstay::ipc
