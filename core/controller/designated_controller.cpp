@@ -300,8 +300,8 @@ void DesignatedController::dispatch(Transition::Only only) {
       fencer_.request(next.key, action);
       continue;
     }
-    if (is_withdrawal(action.task) && reasons_.contains(action.label)) {
-      run.reasons[next.key] = printable(reason_for(action.label));
+    if (is_withdrawal(action.task) && !reasons_.empty()) {
+      run.reasons[next.key] = printable(reason_for(action.resource + " " + action.node));
     }
     run.actions.push_back({.key = next.key,
                            .node = action.node,

@@ -25,7 +25,8 @@ namespace mainstay::controller {
 /// CIB and time to graph. The default is the real scheduler; tests may give their own.
 using Planner = std::function<Result<model::TransitionGraph>(const cib::Document&, LocalTime)>;
 
-/// Why resources are stopped or moved, as text, by resource.
+/// Why resources are stopped or moved, as text. The key for a decision is its subject. The key for
+/// an action is "RESOURCE NODE", because actions do not number the instances of an anonymous clone.
 using Reasons = std::map<std::string, std::string>;
 using Explainer = Reasons (*)(const model::ClusterState&, const scheduler::PlacementTrace&,
                               const model::TransitionGraph&);

@@ -130,8 +130,9 @@ std::vector<Event> events_of(const history::Chronicle& chronicle) {
   const std::vector<history::Period>& gaps = chronicle.timeline.gaps;
   for (const auto& [host, lines] : chronicle.lines) {
     for (const JournalLine& line : lines) {
-      const auto gap = std::ranges::lower_bound(gaps, line.at, {}, &history::Period::to);
-      add_line(host, line, gap == gaps.end() || line.at < gap->from, events);
+      const WallTime at = std::min(line.at, chronicle.period.to);
+      const auto gap = std::ranges::lower_bound(gaps, at, {}, &history::Period::to);
+      add_line(host, line, gap == gaps.end() || at < gap->from, events);
     }
   }
   for (const history::Fact& fact : chronicle.facts) {

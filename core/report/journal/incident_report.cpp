@@ -162,9 +162,11 @@ SelectedIncidents select_incidents(const Chronicle& chronicle) {
       found.push_back(&incident);
     }
   }
-  std::ranges::stable_sort(found, {}, [](const Incident* each) { return each->from; });
+  // An old incident that is still ongoing must not be omitted.
+  std::ranges::stable_sort(found, {}, [](const Incident* each) { return each->to; });
   const std::size_t omitted = found.size() - std::min(found.size(), kMaxIncidents);
   found.erase(found.begin(), found.begin() + static_cast<std::ptrdiff_t>(omitted));
+  std::ranges::sort(found, {}, [](const Incident* each) { return std::pair(each->from, each); });
   return {std::move(found), omitted};
 }
 

@@ -8,6 +8,7 @@
 
 #include <pugixml.hpp>
 
+#include "core/base/format.h"
 #include "core/report/operations/services.h"
 #include "core/report/plan/decision_text.h"
 #include "core/scheduler/read/reader.h"
@@ -177,7 +178,32 @@ std::map<std::string, std::string> withdrawal_reasons(const model::ClusterState&
     if (!text) {
       text.emplace(state, state, trace);
     }
-    reasons[decision.subject] = text->reason(decision);
+    const int index = text->resource_of(decision);
+    if (index < 0) {
+      continue;
+    }
+    const model::Resource& resource = state.resource(index);
+    model::Decision explained = decision;
+    if (resource.running_on.size() > 1 && resource.partial_migration_target < 0) {
+      explained.reason = {model::Reason::Kind::multiply_active};
+    }
+    std::string& reason = reasons[decision.subject] = text->reason(explained);
+    // The scores of a later member of a group only show that it follows the first one.
+    if (decision.verb == model::Decision::Verb::move && !explained.reason && resource.parent >= 0) {
+      const model::Resource& group = state.resource(resource.parent);
+      const std::string& first = state.resource(group.children.front()).id;
+      if (group.variant == model::Variant::group && group.colocated && first != resource.id &&
+          reasons.contains(first) && reasons[first] != reason) {
+        reason = formatted("because it follows {}, which moves {}", first, reasons[first]);
+      }
+    }
+    if (reason.empty()) {
+      reason = "because the scheduler has changed its placement";
+    }
+    for (const int node : resource.running_on) {
+      reasons[formatted("{} {}", resource.unique ? resource.id : resource.base,
+                        state.nodes[at(node)].name)] = reason;
+    }
   }
   return reasons;
 }

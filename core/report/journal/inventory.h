@@ -40,7 +40,8 @@ using Inventory = std::map<std::string, ServiceState>;
 /// Errors: those of read_cluster_state(), and a lack of memory.
 Result<Inventory> read_inventory(const cib::Document& cib, LocalTime now, bool is_idle);
 
-/// "because …" for each resource that the graph stops, moves, restarts or demotes, by its ID.
+/// "because …" for each resource that the graph stops, moves, restarts or demotes. The keys are
+/// those of controller::Reasons.
 std::map<std::string, std::string> withdrawal_reasons(const model::ClusterState& state,
                                                       const scheduler::PlacementTrace& trace,
                                                       const model::TransitionGraph& graph);

@@ -99,6 +99,10 @@ void Recorder::reconcile(const Moment& moment, bool is_idle) {
   for (auto [name, service] : *current) {
     const auto [entry, is_new] = services_.try_emplace(name, service);
     ServiceState& known = entry->second;
+    if (is_new && !is_idle && known.state() == State::stopped) {
+      known.when_down = State::unknown;  // the first start is not an outage
+      continue;
+    }
     if (!is_idle) {
       service.instances = known.instances;
     }
@@ -225,8 +229,10 @@ void Recorder::on(const observed::Withdrawal& action, const Moment&) {
   if (name.empty()) {
     return;
   }
-  if (action.task != "migrate_to") {
-    services_[name].instances.erase({action.node, action.resource});
+  ServiceState& service = services_[name];
+  // The instance was healthy, whatever else has failed in its stack.
+  if (action.task != "migrate_to" && service.instances.erase({action.node, action.resource}) > 0) {
+    note_outcome(service, State::stopped);
   }
   add({.kind = Kind::begun,
        .subject = name,

@@ -101,6 +101,22 @@ std::map<WallTime, Piece> without_overlaps(const std::vector<Piece>& ranked) {
   return chosen;
 }
 
+/// Whether all members record this fact at the same position.
+bool is_shared(const Fact& fact) {
+  return fact.kind > Kind::end && fact.kind != Kind::service && fact.kind != Kind::node;
+}
+
+/// Whether another node has also recorded the last fact of `earlier`. A gap between their times is
+/// then only the difference of their clocks.
+bool is_continued_by(const Recording& earlier, const Recording& later) {
+  const auto last = std::find_if(earlier.facts.rbegin(), earlier.facts.rend(), is_shared);
+  return last != earlier.facts.rend() && std::ranges::any_of(later.facts, [&](const Fact& fact) {
+           return fact.position == last->position && fact.kind == last->kind &&
+                  fact.subject == last->subject && fact.host != last->host &&
+                  std::chrono::abs(fact.at - last->at) < report::kMaxClockSkew;
+         });
+}
+
 /// Moves the boundary to a fact that both nodes have recorded, so that the difference of their
 /// clocks neither drops nor repeats a fact. The best one is the first moment of an idle cluster.
 void align(Piece& earlier, Piece& later) {
@@ -110,7 +126,7 @@ void align(Piece& earlier, Piece& later) {
   for (std::size_t i =
            std::max(earlier.begin, earlier.recording->index_at(later.from - report::kMaxClockSkew));
        i < ours.size(); ++i) {
-    if (ours[i].kind > Kind::end && ours[i].kind != Kind::service && ours[i].kind != Kind::node) {
+    if (is_shared(ours[i])) {
       known[{ours[i].position, ours[i].kind, ours[i].subject}] = i;
     }
   }
@@ -173,7 +189,9 @@ std::vector<Fact> splice(const report::JournalLines& journals, const Strings& li
   std::vector<Fact> all;
   for (auto next = pieces.begin(); next != pieces.end();) {
     Piece& piece = (next++)->second;
-    const bool continues = next != pieces.end() && next->second.from == piece.to;
+    const bool continues =
+        next != pieces.end() && (next->second.from == piece.to ||
+                                 is_continued_by(*piece.recording, *next->second.recording));
     if (continues && next->second.begin == 0) {
       align(piece, next->second);
     }

@@ -129,6 +129,15 @@ def test_causes_and_audit(lab, admin):
     move, = incidents(admin, "node2", since, "Slow")
     assert (move["severity"], move["status"], move["complete"]) == ("info", "resolved", True) and move["downtime_ms"] >= 4000
 
+    admin.chapter("Maintenance mode and a stopped cluster are not uptime")
+    admin.type("node1", "mainstay property set maintenance-mode=true && mainstay status wait")
+    assert availability(admin, "node1", time.time())[1]["Web"]["availability_percent"] is None
+    admin.type("node1", "mainstay property set maintenance-mode=false && mainstay resource clear Site --wait")
+    since = shows("mainstay cluster stop --all && mainstay cluster start --all --wait=90", "began to shut down", "Slow started")
+    found, rows = availability(admin, "node1", since)
+    assert found["unknown"] and rows["Web"]["unplanned_ms"] == 0
+    shows("rm -f /run/A; ssh node2 rm -f /run/A", "A started")
+
     admin.chapter("Audit")
     since = time.time()
     admin.type("node1", "mainstay resource cleanup A && mainstay resource move B && mainstay resource update A passwd=hunter1 --force && "
@@ -186,7 +195,7 @@ class TestRollingUpgrade:
 
         admin.chapter("The earlier release accepts actions with reasons")
         admin.type("node2", "systemctl restart mainstayd")
-        admin.type_until("node2", "mainstay status wait && mainstay status", expect="Current DC: node1")
+        admin.type_until("node1", "mainstay status wait && mainstay status", expect=("Current DC: node1", r"Online: \[ node1 node2 \]"))
         with measured(admin, "node1", "standby") as moved:
             admin.type("node2", "mainstay node standby node2")
         assert any("because node2 is in standby" in action["text"] for action in moved["actions"])
