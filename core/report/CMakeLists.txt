@@ -18,4 +18,6 @@ mainstay_library(report
           operations/findings.cpp operations/forecast.cpp operations/host_checks.cpp operations/node_facts.cpp operations/outages.cpp
           operations/reboot_steps.cpp operations/services.cpp
           status/resource_tree.cpp plan/cause_chain.cpp plan/dependencies.cpp plan/dependency_graph.cpp
+          journal/fact.cpp journal/inventory.cpp journal/recorder.cpp journal/splice.cpp journal/incidents.cpp journal/visibility.cpp
+          journal/chronicle.cpp journal/incident_report.cpp journal/availability.cpp
   DEPENDS mainstay_cib_edit mainstay_fencing mainstay_scheduler PkgConfig::pugixml)
