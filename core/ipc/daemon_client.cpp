@@ -19,6 +19,7 @@ namespace {
 
 constexpr std::int64_t kForever = std::numeric_limits<std::int64_t>::max();
 constexpr std::size_t kHeader = 4;
+constexpr int kWaitTickMs = 1000;
 
 std::int64_t now_ms() {
   timespec now{};
@@ -82,8 +83,14 @@ Status DaemonClient::receive(std::string& bytes, std::size_t wanted, std::int64_
         deadline_ms == kForever ? -1 : std::max<std::int64_t>(0, deadline_ms - now_ms());
     std::array<pollfd, 2> watched = {pollfd{socket_.get(), POLLIN, 0},
                                      pollfd{interrupt, POLLIN, 0}};
-    const int ready = ::poll(watched.data(), watched.size(),
-                             static_cast<int>(std::min<std::int64_t>(left, 1'000'000'000)));
+    const bool is_tick = on_wait && (left < 0 || left > kWaitTickMs);
+    const int ready = ::poll(
+        watched.data(), watched.size(),
+        is_tick ? kWaitTickMs : static_cast<int>(std::min<std::int64_t>(left, 1'000'000'000)));
+    if (ready == 0 && is_tick) {
+      on_wait();
+      continue;
+    }
     if (ready == 0) {
       return fail(Errc::timed_out,
                   "timed out waiting for a reply from the cluster. Check 'mainstay status' before "

@@ -2,6 +2,7 @@
 // The other end of mainstayd's control socket: one request, one reply.
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <string>
 
@@ -23,6 +24,9 @@ class DaemonClient {
   /// interrupted when `interrupt` (a descriptor, or -1) became readable first.
   Result<Reply> call(const Request& request, std::optional<Duration> patience = {},
                      int interrupt = -1);
+
+  /// If set, call() invokes it after each second without data.
+  std::function<void()> on_wait;
 
  private:
   explicit DaemonClient(UniqueFd socket) : socket_(std::move(socket)) {}

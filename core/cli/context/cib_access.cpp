@@ -26,6 +26,7 @@
 #include "core/cli/context/acting_user.h"
 #include "core/cli/context/cib_file.h"
 #include "core/cli/context/invocation.h"
+#include "core/cli/context/progress_line.h"
 #include "core/ipc/daemon_client.h"
 
 namespace mainstay::cli {
@@ -40,6 +41,21 @@ void pause_before_retry(int attempt) {
   std::random_device random;
   std::uniform_int_distribution<Duration::rep> delay(0, max_retry_delay(attempt).count());
   std::this_thread::sleep_for(Duration(delay(random)));
+}
+
+/// "3 actions: start Web on node1, …"; empty if the daemon does not respond quickly.
+std::string current_activity(const std::string& socket) {
+  auto client = ipc::DaemonClient::connect(socket);
+  const auto reply = client ? client->call(ipc::QueryStatus{}, Duration(500)) : client.error();
+  if (!reply || !reply->status) {
+    return "";
+  }
+  Strings actions = reply->status->in_flight;
+  for (const auto& fencing : reply->status->fencings) {
+    actions.insert(actions.begin(), formatted("fence {} ({})", fencing.target, fencing.action));
+  }
+  return (actions.size() > 1 ? formatted("{} actions: ", actions.size()) : "") +
+         join(actions, ", ");
 }
 
 /// Only a cluster records who changed its CIB and when. Playbooks rebuild the configuration in a
@@ -139,6 +155,14 @@ Result<ipc::Reply> CibAccess::ask(const ipc::Request& request, std::optional<Dur
     return fail(Errc::unsupported, "Specified option '-f' is not supported in this command");
   }
   auto client = ipc::DaemonClient::connect(socket_);
+  ProgressLine progress("the cluster");
+  if (client && ProgressLine::is_visible()) {
+    const bool awaits_actions = std::holds_alternative<ipc::AwaitIdle>(request) ||
+                                std::holds_alternative<ipc::FenceNode>(request);
+    client->on_wait = [&, awaits_actions] {
+      progress.show(awaits_actions ? current_activity(socket_) : "");
+    };
+  }
   return client ? client->call(request, timeout, interrupt) : client.error();
 }
 

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/cli/operations/observation.h"
 
-#include <unistd.h>
-
 #include <algorithm>
 #include <charconv>
 #include <utility>
@@ -10,10 +8,10 @@
 #include <pugixml.hpp>
 
 #include "core/base/format.h"
-#include "core/base/printable.h"
 #include "core/cib/duration.h"
 #include "core/cib/value_kind.h"
 #include "core/cli/context/change_wait.h"
+#include "core/cli/context/progress_line.h"
 #include "core/cli/nodes/confirmation.h"
 #include "core/cli/operations/host_inspection.h"
 #include "core/scheduler/read/reader.h"
@@ -59,25 +57,6 @@ std::set<std::string> quorum_critical_nodes(model::View view) {
   }
   return needed;
 }
-
-/// One line on a terminal, which is erased at the end of the wait.
-class WaitLine {
- public:
-  WaitLine() = default;
-  WaitLine(const WaitLine&) = delete;
-  WaitLine& operator=(const WaitLine&) = delete;
-  ~WaitLine() { show(""); }
-
-  void show(const std::string& text) const {
-    constexpr std::size_t kWidth = 79;
-    if (is_terminal_) {
-      print_to(stderr, "\r\033[K{}\r", printable(text.substr(0, kWidth)));
-    }
-  }
-
- private:
-  bool is_terminal_ = ::isatty(STDERR_FILENO) != 0;
-};
 
 }  // namespace
 
@@ -127,7 +106,7 @@ bool ClusterWatch::was_interrupted() {
 
 Status ClusterWatch::until(const std::string& goal, const Condition& condition) {
   const TimePoint begin = monotonic_now();
-  const WaitLine line;
+  ProgressLine line(goal);
   std::string seen;
   Result<Observation> current = Error{};
   for (;;) {
@@ -139,7 +118,7 @@ Status ClusterWatch::until(const std::string& goal, const Condition& condition) 
     if (current && on_observation) {
       on_observation(*current);
     }
-    line.show("");  // The condition may print.
+    line.erase();  // The condition may print.
     const Result<bool> is_met = current ? condition(*current) : false;
     if (!is_met || *is_met) {
       return is_met ? Status(Done{}) : is_met.error();
@@ -156,7 +135,7 @@ Status ClusterWatch::until(const std::string& goal, const Condition& condition) 
                   formatted("timed out after {} s while waiting for {}. Check 'mainstay status'",
                             waited.count(), goal));
     }
-    line.show(formatted("Waiting for {} ({} s) {}", goal, waited.count(), activity));
+    line.show(activity);
   }
 }
 
