@@ -251,9 +251,17 @@ class TimelineBuilder {
     if (trigger_ != nullptr) {
       return incident_of_trigger();
     }
+    return incident_without_trigger(fact);
+  }
+
+  /// The starts after the start of the cluster are one incident.
+  std::size_t incident_without_trigger(const Fact& fact) {
+    if (fact.kind == Kind::done) {
+      starts_ = starts_ ? *starts_ : open(fact, true);
+      return *starts_;
+    }
     const std::size_t incident =
-        open(fact, fact.kind == Kind::done ||
-                       (fact.kind == Kind::service && fact.state == State::stopped));
+        open(fact, fact.kind == Kind::service && fact.state == State::stopped);
     return failed_groups_[fact.top] = failed_stacks_[fact.stack] = incident;
   }
 
@@ -321,6 +329,7 @@ class TimelineBuilder {
     settled_ = at;
     trigger_ = nullptr;
     triggered_.reset();
+    starts_.reset();
     failed_groups_.clear();
     failed_stacks_.clear();
     failures_on_.clear();
@@ -375,6 +384,7 @@ class TimelineBuilder {
   // Since the cluster was idle:
   const Fact* trigger_ = nullptr;
   IncidentIndex triggered_;
+  IncidentIndex starts_;
   IncidentsByName failed_groups_;
   IncidentsByName failed_stacks_;
   IncidentsByName failures_on_;  ///< by node
