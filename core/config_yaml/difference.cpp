@@ -45,6 +45,16 @@ Strings path_to(const Strings& parent, const Element& child) {
   return path;
 }
 
+/// `map` is attributes_of() the element, which omits defaults.
+std::optional<Value> shown_attribute(const Value& map, const Element& element,
+                                     const Attribute& attribute, bool is_masked) {
+  if (const Value* const value = map.find(attribute.key)) {
+    return is_masked ? Value::scalar(kHiddenSecret) : *value;
+  }
+  const std::string fallback(file_default(element, attribute.name));
+  return fallback.empty() ? std::nullopt : std::optional(Value::scalar(fallback));
+}
+
 class Comparer {
  public:
   explicit Comparer(const Element& target) {
@@ -109,15 +119,8 @@ class Comparer {
     const Value are = attributes_of(element, View::difference);
     for (const Attribute& attribute : element.kind->attributes) {
       const bool is_masked = is_secret(old, attribute.name) || is_secret(element, attribute.name);
-      const auto value_in = [&](const Value& map, const Element& of) -> std::optional<Value> {
-        if (const Value* const value = map.find(attribute.key)) {
-          return is_masked ? Value::scalar(kHiddenSecret) : *value;
-        }
-        const std::string fallback(file_default(of, attribute.name));
-        return fallback.empty() ? std::nullopt : std::optional(Value::scalar(fallback));
-      };
-      const auto before = value_in(were, old);
-      const auto after = value_in(are, element);
+      const auto before = shown_attribute(were, old, attribute, is_masked);
+      const auto after = shown_attribute(are, element, attribute, is_masked);
       const bool is_same =
           is_masked ? old.get(attribute.name) == element.get(attribute.name)
                     : flow_text(before.value_or(Value{})) == flow_text(after.value_or(Value{}));
