@@ -227,6 +227,7 @@ TEST(Commands, AllowOnlyTheseEffectsRemotely) {
   add_effectful(commands(), "", &Handler::allowed_remotely, paths);
   std::ranges::sort(paths);
   EXPECT_EQ(paths, (Strings{"agents",
+                            "apply",
                             "audit",
                             "booth ticket cleanup",
                             "check",
@@ -235,6 +236,7 @@ TEST(Commands, AllowOnlyTheseEffectsRemotely) {
                             "cluster corosync",
                             "cluster rolling-reboot",
                             "cluster status",
+                            "config export",
                             "drill",
                             "events",
                             "property",
@@ -282,11 +284,12 @@ TEST(Commands, SupportADryRunForTheseEffects) {
   Strings paths;
   add_effectful(commands(), "", &Handler::supports_dry_run, paths);
   std::ranges::sort(paths);
-  EXPECT_EQ(paths,
-            (Strings{"booth ticket cleanup", "cluster rolling-reboot", "cluster stop", "drill",
-                     "resource clone", "resource create", "resource delete", "resource master",
-                     "resource move", "resource promotable", "resource restart", "resource update",
-                     "stonith create", "stonith delete", "stonith fence", "stonith update"}));
+  EXPECT_EQ(
+      paths,
+      (Strings{"apply", "booth ticket cleanup", "cluster rolling-reboot", "cluster stop", "drill",
+               "resource clone", "resource create", "resource delete", "resource master",
+               "resource move", "resource promotable", "resource restart", "resource update",
+               "stonith create", "stonith delete", "stonith fence", "stonith update"}));
 }
 
 TEST(Commands, HaveNamesOfTheirOwn) {
