@@ -47,14 +47,15 @@ Result<DependencyGraph> select_graph(const model::ClusterState& state, const Gra
   graph.edges = dependencies(state, tree);
   if (scope.resource.empty()) {
     for (int index = 0; index < static_cast<int>(tree.entries.size()); ++index) {
-      if (!tree.at(index).is_device) {
+      if (!tree.at(index).is_device && !tree.at(index).is_removed) {
         graph.tops.insert(tree.top_of(index));
       }
     }
     for (const Dependency& edge : graph.edges) {
       graph.tops.insert({tree.top_of(edge.dependent), tree.top_of(edge.required)});
     }
-  } else if (const int named = tree.find(scope.resource); named >= 0) {
+  } else if (const int named = tree.find(scope.resource);
+             named >= 0 && !tree.at(named).is_removed) {
     const int top = tree.top_of(named);
     graph.tops = reachable(graph, top, scope.depth, &Dependency::dependent, &Dependency::required);
     graph.tops.merge(

@@ -29,7 +29,9 @@ def test_health_check_and_watch(lab, admin, host_names):
     admin.type_until("node1", latest, expect='"level":"OK"')
 
     admin.chapter("The watch continues through a restart and a hang of the daemon")
-    admin.type("node1", "systemctl restart mainstayd && mainstay node maintenance node2")
+    admin.type("node1", "systemctl restart mainstayd")
+    admin.type_until("node1", CHECK)
+    admin.type("node1", "mainstay node maintenance node2")
     admin.type_until("node1", CHECK, code=1, expect="^WARNING - .*node2 is in maintenance mode")
     admin.type_until("node1", latest, expect="node2 is in maintenance mode")
     admin.type("node1", "mainstay node unmaintenance node2 --wait")
