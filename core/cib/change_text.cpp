@@ -8,6 +8,7 @@
 
 #include "core/base/format.h"
 #include "core/base/secrets.h"
+#include "core/cib/access.h"
 #include "core/cib/path.h"
 #include "core/cib/unchanged_since.h"
 
@@ -119,7 +120,7 @@ std::string change_text(const Change& change) {
   std::vector<std::string> texts;
   std::size_t omitted = 0;
   for (const Edit& edit : change) {
-    if (is_unchanged_since(edit)) {
+    if (is_unchanged_since(edit) || edit == protect_hidden_elements()) {
       continue;
     }
     if (texts.size() < kMaxShown) {
