@@ -46,9 +46,11 @@ void replace_location(CibChange& change, const cib::Document& cib, const Subject
            edit.xml.find(formatted(" id=\"{}\"", id)) != std::string::npos;
   });
   bool free = !find_by_id(cib, id);
+  const std::string role = options.contains("role") ? role_word(options.at("role")) : "";
   for (const pugi::xml_node constraint : section(cib, "constraints").children("rsc_location")) {
     const bool same = subject.value == constraint.attribute(subject.attribute).value() &&
                       node == constraint.attribute("node").value() &&
+                      role == role_word(constraint.attribute("role").value()) &&
                       !id_of(constraint).starts_with("cli-");
     if (same || id_of(constraint) == id) {
       free = free || id_of(constraint) == id;
@@ -197,7 +199,8 @@ Result<CibChange> add_location_with_id(const cib::Document& cib, const Strings& 
                             : has_bare_score ? args[3]
                                              : "INFINITY";
   for (const auto& [name, value] : *options) {
-    if (name != "resource-discovery" && !force) {
+    const bool is_role = name == "role" && cib::fits(cib::ValueKind::role, value);
+    if (name != "resource-discovery" && !is_role && !force) {
       return fail(Errc::invalid_input, "bad option '" + name + "', use --force to override");
     }
     if (const Status fits = check_discovery(value); name == "resource-discovery" && !fits) {

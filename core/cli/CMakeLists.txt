@@ -46,7 +46,7 @@ mainstay_library(cli
           operations/rolling_reboot.cpp commands/check.cpp commands/cluster_reboot.cpp commands/drill.cpp
           context/change_wait.cpp commands/graph.cpp commands/status_monitoring.cpp
           operations/file_plan.cpp operations/file_apply.cpp commands/apply.cpp
-          commands/events.cpp
+          commands/events.cpp commands/view.cpp nodes/checkpoints.cpp operations/node_records.cpp
   DEPENDS mainstay_report mainstay_cib_store mainstay_corosync_conf mainstay_membership mainstay_executor mainstay_ocf_compat
           mainstay_api_transport mainstay_config_yaml)
 mainstay_embed_script(mainstay_cli nodes/orders.sh mainstay::cli orders_script)

@@ -11,6 +11,7 @@ Latency::Remark Latency::add(Duration took, Duration timeout) {
   const auto most = static_cast<double>(timeout.count());
   recent_ = runs_ == 0 ? now : recent_ + (now - recent_) / 8;
   usual_ = runs_ == 0 ? now : usual_ + (now - usual_) / 256;
+  samples_.at(runs_ % samples_.size()) = static_cast<std::uint32_t>(took.count());
   ++runs_;
   last_ = took;
   longest_ = std::max(longest_, took);
@@ -23,6 +24,15 @@ Latency::Remark Latency::add(Duration took, Duration timeout) {
     return std::exchange(told_rising_, true) ? Remark::none : Remark::rising;
   }
   return Remark::none;
+}
+
+std::vector<std::uint32_t> Latency::samples_ms() const {
+  std::vector<std::uint32_t> samples;
+  for (std::uint64_t run = runs_ - std::min<std::uint64_t>(runs_, samples_.size()); run < runs_;
+       ++run) {
+    samples.push_back(samples_.at(run % samples_.size()));
+  }
+  return samples;
 }
 
 }  // namespace mainstay::controller

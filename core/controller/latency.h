@@ -3,7 +3,9 @@
 // after. Pure.
 #pragma once
 
+#include <array>
 #include <cstdint>
+#include <vector>
 
 #include "core/base/time.h"
 
@@ -33,9 +35,12 @@ class Latency {
   Duration longest() const { return longest_; }
   Duration recent() const { return Duration{static_cast<Duration::rep>(recent_)}; }
   Duration usual() const { return Duration{static_cast<Duration::rep>(usual_)}; }
+  /// The durations of the latest 30 runs, oldest first.
+  std::vector<std::uint32_t> samples_ms() const;
 
  private:
-  double recent_ = 0;  // moving averages in ms: of about 8 runs, of about 256
+  std::array<std::uint32_t, 30> samples_{};  // a ring, indexed by the number of the run
+  double recent_ = 0;                        // moving averages in ms: of about 8 runs, of about 256
   double usual_ = 0;
   std::uint64_t runs_ = 0;
   Duration last_{0};

@@ -288,7 +288,8 @@ std::vector<model::MonitorTimes> LocalOperations::times() const {
                        .last = entry.latency.last(),
                        .recent = entry.latency.recent(),
                        .usual = entry.latency.usual(),
-                       .longest = entry.latency.longest()});
+                       .longest = entry.latency.longest(),
+                       .samples_ms = entry.latency.samples_ms()});
     }
   }
   return times;

@@ -40,6 +40,12 @@ std::string shown_argument(const std::string& argument) {
   return is_plain ? shown : shell_quote(shown);
 }
 
+/// The REST API adds these options, and their IDs would bury the command.
+bool is_condition(const std::string& argument) {
+  return argument.starts_with("--if-version=") || argument.starts_with("--if-plan=") ||
+         argument.starts_with("--once=");
+}
+
 }  // namespace
 
 std::string abbreviated(std::string text, std::size_t limit) {
@@ -69,6 +75,9 @@ std::string audited_command(const Strings& argv) {
                    : argument.starts_with("-p") || argument.starts_with("--code");
   });
   for (std::size_t i = 1; i < argv.size() && line.size() <= kMaxAuditedCommand; ++i) {
+    if (is_condition(argv[i])) {
+      continue;
+    }
     line += ' ';
     line += hides_values ? without_value(argv[i]) : shown_argument(argv[i]);
   }

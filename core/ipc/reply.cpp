@@ -124,7 +124,8 @@ Json to_json(const model::MonitorTimes& times) {
           {"last_ms", times.last.count()},
           {"recent_ms", times.recent.count()},
           {"usual_ms", times.usual.count()},
-          {"longest_ms", times.longest.count()}};
+          {"longest_ms", times.longest.count()},
+          {"samples_ms", times.samples_ms}};
 }
 
 model::MonitorTimes times_from(const Json& json) {
@@ -136,7 +137,8 @@ model::MonitorTimes times_from(const Json& json) {
           .last = milliseconds(json, "last_ms"),
           .recent = milliseconds(json, "recent_ms"),
           .usual = milliseconds(json, "usual_ms"),
-          .longest = milliseconds(json, "longest_ms")};
+          .longest = milliseconds(json, "longest_ms"),
+          .samples_ms = json.value("samples_ms", std::vector<std::uint32_t>())};
 }
 
 /// Errors of the system keep their number, ours their meaning.

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <string>
+#include <vector>
 
 #include "core/base/time.h"
 
@@ -19,6 +20,7 @@ struct MonitorTimes {
   Duration recent{0};  ///< moving average of about 8 runs
   Duration usual{0};   ///< of about 256
   Duration longest{0};
+  std::vector<std::uint32_t> samples_ms = {};  ///< the latest runs, oldest first
   bool operator==(const MonitorTimes&) const = default;
 };
 

@@ -20,4 +20,5 @@ mainstay_library(report
           status/resource_tree.cpp plan/cause_chain.cpp plan/dependencies.cpp plan/dependency_graph.cpp
           journal/fact.cpp journal/inventory.cpp journal/recorder.cpp journal/splice.cpp journal/incidents.cpp journal/visibility.cpp
           journal/chronicle.cpp journal/incident_report.cpp journal/availability.cpp
+          ui/cluster_page.cpp ui/constraint_row.cpp ui/policy_page.cpp ui/problem_rows.cpp ui/resource_page.cpp
   DEPENDS mainstay_cib_edit mainstay_fencing mainstay_scheduler PkgConfig::pugixml)

@@ -3,7 +3,3 @@ foreach(script one_host many_clusters)
   add_test(NAME component_page_${script} COMMAND ${MAINSTAY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/${script}.py ${CMAKE_BINARY_DIR})
   set_tests_properties(component_page_${script} PROPERTIES LABELS component TIMEOUT 300 COST 20 SKIP_RETURN_CODE 77)
 endforeach()
-
-# On booted hosts, with the package in out/.
-add_test(NAME night_web_page COMMAND ${MAINSTAY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/web_page.py --all)
-set_tests_properties(night_web_page PROPERTIES LABELS "night;hosts" TIMEOUT 600 SKIP_RETURN_CODE 77)

@@ -44,7 +44,8 @@ def _fetch(path):
 
 def faults(driver, source):
     """What it finds grave on the page as it is shown now."""
-    driver.execute_script(source)
+    if not driver.execute_script("return 'axe' in window"):
+        driver.execute_script(source)
     found = driver.execute_async_script("const done = arguments[0]; axe.run().then((result) => done(result.violations))")
     return [f"{each['id']} ({each['impact']}): {node['target']}: {node['failureSummary']}"
             for each in found if each["impact"] in GRAVE for node in each["nodes"]]

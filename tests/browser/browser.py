@@ -5,14 +5,15 @@ import contextlib
 import ctypes
 import os
 import shutil
+import subprocess
 import time
 
 import axe
 from selenium import webdriver
 from selenium.common.exceptions import StaleElementReferenceException, WebDriverException
 from selenium.webdriver.chrome.service import Service
-from selenium.webdriver.common.by import By
 from selenium.webdriver.common.keys import Keys
+from selenium.webdriver.support.select import Select
 
 CLONE_NEWNET = 0x40000000
 PATIENCE_S = 60
@@ -21,11 +22,20 @@ QUIET = ("--headless", "--disable-gpu", "--no-first-run", "--disable-background-
          "--disable-sync", "--disable-default-apps", "--disable-extensions", "--hide-scrollbars", "--ignore-certificate-errors")
 
 
-SIZES = {"phone": (360, 740), "desk": (1440, 900)}
+SIZES = {"phone": (390, 844), "desk": (1440, 900)}
 # A finger needs 44 px, a mouse 24. Links within a sentence are no targets of their own.
-SMALL_TARGETS = """return [...document.querySelectorAll('button, .button, nav a, summary, input, select, .map a')]
+SMALL_TARGETS = """return [...document.querySelectorAll('button, .button, nav a, summary, input, select')]
     .filter((each) => each.checkVisibility() && each.getBoundingClientRect().height < (innerWidth < 640 ? 44 : 24))
     .map((each) => `too small to be hit: ${each.outerHTML}`)"""
+
+# Searches the uppermost dialog, or else the page. A label leads to its field.
+FIND = """const [selector, name, row] = arguments;
+    const root = [...document.querySelectorAll('dialog[open]')].at(-1) ?? document;
+    const found = [...root.querySelectorAll(selector)].find((each) => each.checkVisibility() && !each.disabled
+        && (each.ariaLabel ?? each.innerText).replace(/ required$| [(]\\d+[)]$/, '').trim() === name
+        && (!row || each.closest('tr, li, fieldset')?.innerText.includes(row)));
+    found?.scrollIntoView({block: 'center'});
+    return found?.control ?? found"""
 
 
 class PageError(Exception):
@@ -46,6 +56,12 @@ def inside_network(namespace):
             yield
         finally:
             _enter(home)
+
+
+def isolate_network():
+    """Moves this process into a new network namespace that has only loopback. Without root, it stays where it is."""
+    if ctypes.CDLL(None).unshare(CLONE_NEWNET) == 0:
+        subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
 
 
 def _enter(namespace):
@@ -106,29 +122,63 @@ class Browser:
     def wait_text(self, *parts, selector="main", timeout=PATIENCE_S):
         return self.wait(f"{parts} in {selector}", lambda: all(part in self.text(selector) for part in parts), timeout)
 
-    def press(self, name, selector="button, a, summary"):
-        """What has this text, as soon as it can be pressed."""
-        def found():
-            for element in self.driver.find_elements(By.CSS_SELECTOR, selector):
-                if element.text.strip() == name and element.is_displayed() and element.is_enabled():
-                    element.click()
-                    return True
-            return False
+    def _use(self, selector, name, row, action):
+        def used():
+            element = self.driver.execute_script(FIND, selector, name, row)
+            if element:
+                action(element)
+            return element
 
-        self.wait(f"'{name}' to be pressed", found)
+        self.wait(f"'{name}' {row}", used)
 
-    def type(self, label, text):
-        """Into the field with this label, by keyboard."""
-        def typed():
-            for each in self.driver.find_elements(By.CSS_SELECTOR, "label"):
-                if each.text.strip().startswith(label) and each.is_displayed():
-                    field = self.driver.find_element(By.ID, each.get_attribute("for"))
-                    field.send_keys(Keys.CONTROL, "a")
-                    field.send_keys(text)
-                    return True
-            return False
+    def press(self, name, selector="button, a, summary", row=""):
+        """Clicks the control with this name, in the table row or list item that contains `row`."""
+        self._use(selector, name, row, lambda element: element.click())
 
-        self.wait(f"a field '{label}'", typed)
+    def type(self, label, text, row=""):
+        """Replaces the content of a field, or selects the option with this value."""
+        def fill(field):
+            if field.tag_name == "select":
+                Select(field).select_by_value(text)
+            else:
+                field.send_keys(Keys.CONTROL, "a")
+                field.send_keys(Keys.BACKSPACE, text)
+
+        self._use("label, textarea", label, row, fill)
+
+    def submit(self, values):
+        """Fills a form by its labels, and requests the plan."""
+        for label, text in values.items():
+            self.type(label, text)
+        self.press("Preview")
+
+    def apply(self, *expected):
+        """Applies the plan in the dialog, which must contain these texts."""
+        self.wait("a plan", lambda: self.text("#dialog[open] :is(.plan, [role=alert])"))
+        self.wait_text(*expected, "", selector="#dialog[open] .plan", timeout=0)
+        if not self.text("#dialog[open] [role=alert]"):
+            self.press("Apply")
+            self.wait("a result", lambda: self.text("#toast") or self.text("#dialog[open] [role=alert]"))
+        self.wait_text("Done", selector="#toast", timeout=0)
+
+    def log_in(self, address, user, password):
+        self.open(address)
+        self.type("User", user)
+        self.type("Password", password)
+        self.press("Log in")
+        self.wait("the health banner", lambda: self.text(".health"))
+
+    def go(self, fragment):
+        """Opens a view, and waits for its data."""
+        self.driver.execute_async_script("""const [fragment, done] = arguments;
+            addEventListener('hashchange', () => done(), {once: true});
+            if (location.hash === fragment) { done(); } else { location.hash = fragment; }""", "#" + fragment)
+        self.wait(f"the data of {fragment}", lambda: not self.text(".loading"))
+
+    def rows(self, selector="main"):
+        """The texts of the cells of the table rows, by the rows' keys."""
+        return dict(self.driver.execute_script("""return [...document.querySelectorAll(`${arguments[0]} tbody tr`)]
+            .map((row) => [row.dataset.key, [...row.cells].map((cell) => cell.innerText.trim())])""", selector))
 
     def keys(self, *keys):
         self.driver.switch_to.active_element.send_keys(*keys)
@@ -157,6 +207,20 @@ class Browser:
         if self.driver.execute_script("return document.documentElement.scrollWidth") > self.width:
             found.append("the page is wider than the window")
         return found + (axe.faults(self.driver, axe_source) if axe_source else [])
+
+    def check_appearance(self, name, axe_source, pictures=None):
+        """Fails on any fault at either size, in the light or the dark theme. Saves screenshots in `pictures`."""
+        found = []
+        for size, (width, height) in SIZES.items():
+            self.resize(width, height)
+            for scheme in ("dark", "light"):
+                self.prefer(scheme)
+                self.driver.execute_script("scrollTo(0, 0)")
+                found += [f"{name}, {size}, {scheme}: {fault}" for fault in self.faults(axe_source)]
+                if pictures:
+                    self.picture(f"{pictures}/{name}-{size}-{scheme}.png")
+        if found:
+            raise PageError("\n".join(found))
 
     def picture(self, path):
         """A PNG of the window."""

@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""The first view of clusters that nobody has to boot, on a phone and on a desk.
+"""The overview and the resources of clusters that nobody has to boot, on a phone and on a desk.
 
 Usage: many_clusters.py BUILD_FOLDER [--page FOLDER] [--pictures DIR]. The real gate; only `mainstay` reads files (clusters.py)
 instead of asking a daemon. Exit 77 if there is no browser.
@@ -21,7 +21,7 @@ from gate_process import GateProcess  # noqa: E402
 READS_FILES = """#!/bin/sh
 unset MAINSTAY_FROM_AFAR
 case $1 in
-  events) echo '[]' ;;
+  events) echo '{{"incidents": [], "warnings": []}}' ;;
   *) exec {folder}/bin/mainstay.real -f {folder}/cib.xml "$@" ;;
 esac
 """
@@ -52,23 +52,17 @@ class FileGate(GateProcess):
 
 def tell(gate, browser, axe_source, pictures):
     gate.show(clusters.ALL["empty"])
-    browser.open(gate.url)
-    browser.type("User", gate.user)
-    browser.type("Password", gate.password)
-    browser.press("Log in")
+    browser.log_in(gate.url, gate.user, gate.password)
     browser.wait_text("No resources are configured")
     for name, cluster in clusters.ALL.items():
         gate.show(cluster)
         browser.driver.refresh()
-        browser.wait(f"the cluster '{name}'", lambda cluster=cluster: all(each in browser.text() for each in cluster.services))
-        for size in SIZES:
-            for scheme in ("dark", "light"):
-                browser.resize(*SIZES[size])
-                browser.prefer(scheme)
-                if faults := browser.faults(axe_source):
-                    raise PageError(f"{name}, {size}, {scheme}:\n" + "\n".join(faults))
-                if pictures:
-                    browser.picture(f"{pictures}/{name}-{size}-{scheme}.png")
+        browser.wait_text(*cluster.hosts, *(reason.strip() for reason in cluster.failures.values()))
+        browser.check_appearance(name, axe_source, pictures)
+        browser.go("resources")
+        browser.wait_text(*(cluster.groups or cluster.services))
+        browser.check_appearance(f"{name}-resources", None, pictures)
+        browser.go("overview")
 
 
 if __name__ == "__main__":
@@ -79,12 +73,14 @@ if __name__ == "__main__":
     given = words.parse_args()
     try:
         import axe
-        from browser import SIZES, Browser, PageError, missing
+        from browser import Browser, isolate_network, missing
     except ImportError as lacking:
         print(f"skipped: {lacking}: packaging/install-deps test")
         sys.exit(77)
     if missing():
         print(f"skipped: no {missing()}: packaging/install-deps test")
         sys.exit(77)
+    source = axe.load(f"{HERE}/../../out/browser")
+    isolate_network()
     with FileGate(given.build, given.page) as started, Browser({}) as window:
-        tell(started, window, axe.load(f"{HERE}/../../out/browser"), given.pictures)
+        tell(started, window, source, given.pictures)

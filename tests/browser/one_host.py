@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The web page of one host with its real gate, from a build folder: one_host.py BUILD_FOLDER [PAGE_FOLDER].
 
-What web_page.py does on booted hosts, in short. Exit 77 if there is no browser.
+tests/lab/nightly/web_ui.py has the full test on booted hosts. Exit 77 if there is no browser.
 """
 
 import os
@@ -17,17 +17,16 @@ from gate_process import GateProcess  # noqa: E402
 
 def late_plans(gate, browser):
     """Whoever has turned to another change never sees, or does, the plan of the one before."""
-    browser.press("A", ".map a")
-    browser.wait_text("Actions", "Placement")
+    browser.go("resource/A")
     os.kill(gate.daemon.pid, signal.SIGSTOP)
-    for button in ("Enable", "Clear bans"):
+    for button in ("Enable", "Clean up"):
         browser.press(button)
         browser.wait_text("Dry run in progress", selector="dialog[open]")
         if button == "Enable":
             browser.press("Cancel", "dialog button")
     os.kill(gate.daemon.pid, signal.SIGCONT)
     browser.wait_text("No resource would start, stop or move", selector="dialog[open] .plan")
-    browser.wait_text("resource clear A", selector="dialog[open] code")
+    browser.wait_text("resource cleanup A", selector="dialog[open] code")
     browser.press("Cancel", "dialog button")
 
 
@@ -51,10 +50,18 @@ def what_stays_keeps_the_focus(browser):
         raise PageError("the focus is lost")
 
 
+def every_view_renders(browser):
+    for view, text in (("what-if?node=node1&event=standby", "No resource would"), ("constraints", "No constraints"),
+                       ("fencing", "Without levels"), ("properties", "batch-limit"), ("configuration", "Download"),
+                       ("node/node1", "Start standby"), ("resource/A?tab=Operations", "monitor")):
+        browser.go(view)
+        browser.wait_text(text)
+
+
 def odd_addresses(browser):
     for address in ("#%", "#constructor", "#service/%3Cb%3Enone%3C%2Fb%3E"):
         browser.driver.execute_script("location.hash = arguments[0]", address)
-        browser.wait_text("<b>none</b>" if "service" in address else "Recent events")
+        browser.wait_text("<b>none</b>" if "service" in address else "Recent incidents")
     browser.driver.execute_script("document.querySelector('.skip').click()")
     browser.wait_text("<b>none</b>")
 
@@ -67,20 +74,15 @@ def another_window_logs_out(gate, browser):
 
 def tell(gate, browser):
     gate.mainstay("property", "set", "stonith-enabled=false")
-    browser.open(gate.url)
-    browser.type("User", gate.user)
-    browser.type("Password", gate.password)
-    browser.press("Log in")
+    browser.log_in(gate.url, gate.user, gate.password)
     browser.wait_text("No resources are configured")
 
-    browser.press("Create a resource")
-    browser.type("Agent", "ocf:heartbeat:Dummy")
-    browser.press("Next")
-    browser.type("Name", "A")
-    browser.press("Preview…")
-    browser.wait_text("A would be started", selector="dialog[open] .plan")
-    browser.press("Apply")
-    browser.wait_text("started on node1")
+    browser.press("Create resource")
+    browser.type("Search", "heartbeat dummy")
+    browser.press("ocf:heartbeat:Dummy")
+    browser.submit({"Name": "A", "state": gate.path("A.state")})
+    browser.apply("A would be started")
+    browser.wait_text("A runs on node1")
 
     browser.press("Disable")
     browser.wait_text("A would be stopped", selector="dialog[open] .plan")
@@ -92,10 +94,11 @@ def tell(gate, browser):
     browser.wait_text("disabled")
 
     browser.press("Overview", "nav a")
-    browser.wait_text("All resources are disabled", selector=".verdict")
+    browser.wait_text("All resources are disabled", selector=".health")
 
     late_plans(gate, browser)
     what_stays_keeps_the_focus(browser)
+    every_view_renders(browser)
     odd_addresses(browser)
     another_window_logs_out(gate, browser)
 
@@ -106,12 +109,13 @@ def tell(gate, browser):
 
 if __name__ == "__main__":
     try:
-        from browser import Browser, PageError, missing
+        from browser import Browser, PageError, isolate_network, missing
     except ImportError as lacking:
         print(f"skipped: {lacking}: packaging/install-deps test")
         sys.exit(77)
     if missing():
         print(f"skipped: no {missing()}: packaging/install-deps test")
         sys.exit(77)
+    isolate_network()
     with GateProcess(sys.argv[1], page=(sys.argv[2:] or [None])[0]) as started, Browser({}) as window:
         tell(started, window)

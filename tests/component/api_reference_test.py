@@ -366,6 +366,8 @@ class RealOutputs(unittest.TestCase):
             self.request(200, "GET", path)
         self.request(404, "GET", "/explain/Missing")
         self.assertEqual(self.request(200, "GET", "/graph")[0], self.request(200, "GET", "/graph/Web")[0])
+        self.request(200, "GET", "/views/resource?subject=Web")
+        self.assertIn(b"Location", self.request(200, "POST", "/plan", {"args": ["constraint", "config"]})[0])
         self.output("Health", "status", "--check", "--json")
         event, data = self.request(200, "GET", "/events")[0].decode().splitlines()
         self.assertEqual(event, "event: changed")

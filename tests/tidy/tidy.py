@@ -48,7 +48,7 @@ LAYERS = {
 # Each subdirectory may include itself and those before it. "" are the directory's own files.
 ROOMS = {
     "core/scheduler": ["read", "place", "act", ""],
-    "core/report": ["", "status", "plan", "config", "operations", "journal"],
+    "core/report": ["", "status", "plan", "config", "operations", "journal", "ui"],
     "core/executor": ["", "host"],
     "core/daemon": ["alerts", ""],
     "core/api": ["transport", "session", "server", ""],

@@ -45,6 +45,13 @@ ApiResponse json(const CommandResult& result) {
   return {.body = result.output};
 }
 
+/// A command that only displays something prints its usual output instead of a plan.
+ApiResponse plan_or_text(const CommandResult& result) {
+  return result.output.starts_with('{') || result.output.starts_with('[')
+             ? json(result)
+             : ApiResponse{.body = result.output, .type = "text/plain; charset=utf-8"};
+}
+
 ApiResponse xml(const CommandResult& result) {
   return {.body = result.output, .type = "application/xml"};
 }
@@ -121,6 +128,7 @@ const std::vector<Query>& queries() {
                                          {"/options", {"property", "describe", "--json"}},
                                          {"/config", {"config", "export"}, yaml},
                                          {"/config/schema", {"config", "schema"}},
+                                         {"/views/", {"view", "*"}},
                                          {"/cib", {"cib"}, xml}};
   return all;
 }
@@ -149,11 +157,13 @@ Result<Call> query_for(const ApiRequest& request) {
   std::replace(call.args.begin(), call.args.end(), std::string("*"), name);
   static constexpr auto kSelection =
       std::to_array<std::string_view>({"since", "until", "resource", "node", "severity"});
-  if (const std::string& command = call.args.front();
-      command == "events" || command == "availability" || command == "audit") {
-    const Strings period = options_of(request.query, kSelection);
-    call.args.insert(call.args.end(), period.begin(), period.end());
-  }
+  static constexpr auto kSubject = std::to_array<std::string_view>({"subject"});
+  const std::string command = call.args.front();
+  const bool is_history = command == "events" || command == "availability" || command == "audit";
+  const Strings options = is_history          ? options_of(request.query, kSelection)
+                          : command == "view" ? options_of(request.query, kSubject)
+                                              : Strings();
+  call.args.insert(call.args.end(), options.begin(), options.end());
   return call;
 }
 
@@ -217,7 +227,7 @@ Result<Call> order_for(const ApiRequest& request) {
     return order.error();
   }
   if (request.path == "/plan") {
-    Call plan{.args = {"--plan=json"}, .respond = json, .input = std::move(order->input)};
+    Call plan{.args = {"--plan=json"}, .respond = plan_or_text, .input = std::move(order->input)};
     plan.args.insert(plan.args.end(), order->args.begin(), order->args.end());
     return plan;
   }

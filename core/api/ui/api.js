@@ -67,27 +67,36 @@ export async function logIn(user, password) {
 
 export const logOut = () => request('DELETE', '/session').then(over);
 
-/** Commands that do more than to change the configuration. */
-const NO_PLAN = { version: '', plan: '', sentences: ['This command does not support a dry run. Apply runs it immediately.'], warnings: [] };
+/** @typedef {{args: string[], input?: string}} Command the arguments of `mainstay`, and its standard input */
 
 /**
- * @typedef {{version: string, plan: string, sentences: string[], warnings: string[], summary?: string, steps?: {text: string}[]}} Plan
- * @param {string[]} words of a command of `mainstay`
- * @returns {Promise<Plan>} what it would do
+ * @param {Command} command
+ * @returns {Promise<Plan | string | null>} the plan; the output of a command that changes nothing; or null if it has no dry run
  */
-export const plan = (words) => request('POST', '/plan', { words }).catch((error) => {
-  if (error.status === 501) {
-    return NO_PLAN;
+export async function plan(command) {
+  try {
+    const result = await request('POST', '/plan', command);
+    return typeof result === 'string' || result.plan ? result : JSON.stringify(result, null, 2);
+  } catch (error) {
+    if (error instanceof Refusal && error.status === 501) {
+      return null;
+    }
+    throw error;
   }
-  throw error;
-});
+}
 
 /**
- * Does what was planned, once, however often it is sent with that key. It may take as long as the cluster needs.
- * @param {string[]} words @param {Plan} planned @param {string} reason @param {string} key
- * @param {AbortSignal} signal when to wait no longer
- * @returns {Promise<{messages: string[], warnings: string[]}>}
+ * Applies the command only if its plan is unchanged, and only once for each key.
+ * @param {Command} command @param {Plan | null} planned @param {string} reason @param {string} key
+ * @param {AbortSignal} signal ends the wait, which has no timeout
+ * @returns {Promise<{messages: string[], warnings: string[], output?: string}>}
  */
-export const carryOut = (words, planned, reason, key, signal) => request('POST', '/commands',
-  { words, ...(planned.plan && { plan: planned.plan }), ...(reason && { reason }) },
-  { 'If-Match': planned.version ? `"${planned.version}"` : '*', 'Idempotency-Key': key }, signal);
+export const apply = (command, planned, reason, key, signal) => request('POST', '/commands',
+  { ...command, plan: planned?.plan, reason },
+  { 'If-Match': planned ? `"${planned.version}"` : '*', 'Idempotency-Key': key }, signal);
+
+/** @param {unknown} error */
+export function errorText(error) {
+  const text = error instanceof Error ? error.message : String(error);
+  return error instanceof Refusal && error.fix ? `${text} (${error.fix})` : text;
+}

@@ -1,67 +1,67 @@
 // SPDX-License-Identifier: Apache-2.0
-// Shows a dry run of each change before "Apply". If another user changes the cluster first, it shows a new dry run.
+// Shows the plan of each change before "Apply". If the cluster changes first, it shows a new plan.
 
-import { carryOut, plan, Refusal } from './api.js';
+import { apply, errorText, plan, Refusal } from './api.js';
 import { h, show } from './dom.js';
+import { commandLine } from './format.js';
 import { live } from './live.js';
+import { planView } from './plan.js';
+import { actions, button, notice } from './widgets.js';
 
 const dialog = /** @type {HTMLDialogElement} */ (document.getElementById('dialog'));
-const told = /** @type {HTMLElement} */ (document.getElementById('told'));
+const toast = /** @type {HTMLElement} */ (document.getElementById('toast'));
 
-/** As a shell wants to read it. @param {string} word */
-const quoted = (word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`);
+/** @param {string} text @param {string} title of the plan @param {string[]} args @param {Record<string, any>} [properties] */
+export const changeButton = (text, title, args, properties) => button(text, () => propose(title, { args }), properties);
 
-/** @param {string[]} words */
-export const commandOf = (words) => ['mainstay', ...words.map(quoted)].join(' ');
+let toastTimer = 0;
 
-/**
- * A button for a command.
- * @param {string} text @param {string[]} words
- * @param {Record<string, any>} [properties] `title`: what the plan is headed, where that is not the text
- */
-export const changeButton = (text, words, { title = text, ...properties } = {}) =>
-  h('button', { type: 'button', ...properties, onclick: () => propose(title, words) }, text);
-
-/** @type {ReturnType<typeof setTimeout> | undefined} */
-let silence;
-
-/** Says something once, also to those who do not see it. @param {string} text */
-export function tell(text) {
-  told.textContent = text;
-  clearTimeout(silence);
-  silence = setTimeout(() => { told.textContent = ''; }, 8000);
+/** Shows a message for a moment. Screen readers read it aloud. @param {string} text */
+export function announce(text) {
+  toast.textContent = text;
+  clearTimeout(toastTimer);
+  toastTimer = setTimeout(() => { toast.textContent = ''; }, 8000);
 }
 
 /**
- * A change that somebody thinks about. `key` names it, so that it is done once however often it is asked for.
- * `unsure`: it was sent, and perhaps done.
- * @typedef {{title: string, words: string[], done: () => void, key: string, planned: import('./api.js').Plan | null,
- *            notice: string, doing: '' | 'plan' | 'change', unsure: boolean}} Proposal
+ * @typedef {object} Proposal
+ * @property {string} title
+ * @property {import('./api.js').Command} command
+ * @property {() => void} done
+ * @property {string} key the idempotency key
+ * @property {Plan | string | null} [result] as plan() returns it; undefined while there is none
+ * @property {string} error
+ * @property {'' | 'plan' | 'apply'} pending
+ * @property {boolean} unsure the response was lost, so the change may have been applied
  */
 
-/** The one in the dialog. Answers to others come late. @type {Proposal | null} */
+/** The proposal in the dialog. Responses for others are late. @type {Proposal | null} */
 let current = null;
 
-function leave() {
+function close() {
   current = null;
   dialog.close();
 }
 
-// By the Escape key. The event comes late: the next one may be shown already.
+// The event of the Escape key can arrive after the next proposal has opened.
 dialog.addEventListener('close', () => { current = dialog.open ? current : null; });
-addEventListener('logged-out', leave);
+addEventListener('logged-out', close);
 
-/**
- * Shows what a command would do, and does it when that is wanted.
- * @param {string} title @param {string[]} words @param {() => void} [done]
- */
-export function propose(title, words, done = () => {}) {
-  current = { title, words, done, key: newKey(), planned: null, notice: '', doing: '', unsure: false };
-  told.textContent = '';
+/** @param {string} title @param {import('./api.js').Command} command @param {() => void} [done] called after a success */
+export function propose(title, command, done = () => {}) {
+  current = { title, command, done, key: '', error: '', pending: '', unsure: false };
+  toast.textContent = '';
   dialog.replaceChildren();
-  render(current);
+  requestPlan(current);
   dialog.showModal();
-  makePlan(current);
+}
+
+/** @param {Proposal['result']} result @returns {Content} */
+function resultView(result) {
+  if (typeof result === 'string') {
+    return h('pre', { class: 'output' }, result || 'The command has no output.');
+  }
+  return result === null ? notice('This command has no dry run. Apply runs it immediately.') : result && planView(result);
 }
 
 /** @param {Proposal} proposal */
@@ -69,92 +69,79 @@ function render(proposal) {
   if (proposal !== current) {
     return;
   }
-  const { title, words, planned, notice, doing } = proposal;
-  show(dialog,
+  const { title, command, result, error, pending } = proposal;
+  const isOutput = typeof result === 'string';
+  show(dialog, h('form', { class: 'sheet', onsubmit: (/** @type {Event} */ event) => send(proposal, event) },
     h('h2', { id: 'dialog-title' }, title),
-    h('p', {}, h('code', {}, commandOf(words))),
-    notice && h('p', { class: 'notice', role: 'alert', key: 'notice' }, notice),
-    h('div', { 'aria-live': 'polite' }, doing === 'plan' && h('p', {}, 'Dry run in progress…'), planned && planView(planned)),
-    h('form', { onsubmit: (/** @type {SubmitEvent} */ event) => { event.preventDefault(); carry(proposal, event); } },
-      planned && h('label', { key: 'reason' }, 'Reason for the audit log (optional)',
+    h('div', { class: 'sheet-body', tabindex: 0, role: 'group', 'aria-label': 'Plan' },
+      error && h('p', { class: 'notice critical', role: 'alert', key: 'error' }, error),
+      h('div', { 'aria-live': 'polite', key: 'plan' }, pending === 'plan' && h('p', {}, 'Dry run in progress…'), resultView(result)),
+      h('p', { class: 'command' }, h('code', {}, commandLine(command.args)))),
+    h('div', { class: 'sheet-footer' },
+      !isOutput && h('label', { key: 'reason' }, 'Reason for the audit log (optional)',
         h('input', { name: 'reason', autocomplete: 'off', maxlength: 200 })),
-      h('div', { class: 'actions' },
-        h('button', { type: 'submit', class: 'primary', disabled: doing || !planned }, doing === 'change' ? 'Applying…' : 'Apply'),
-        h('button', { type: 'button', onclick: leave }, doing === 'change' ? 'Close' : 'Cancel'))));
+      actions(button(pending === 'apply' || isOutput ? 'Close' : 'Cancel', close),
+        !isOutput && h('button', { type: 'submit', class: 'primary', disabled: pending !== '' || result === undefined },
+          pending === 'apply' ? 'Applying…' : 'Apply')))));
 }
 
 /** @param {Proposal} proposal */
-async function makePlan(proposal) {
-  proposal.doing = 'plan';
-  proposal.planned = null;
+async function requestPlan(proposal) {
+  Object.assign(proposal, { pending: 'plan', result: undefined, key: crypto.randomUUID() });
   render(proposal);
   try {
-    proposal.planned = await plan(proposal.words);
+    proposal.result = await plan(proposal.command);
   } catch (error) {
-    proposal.notice = reasonOf(error);
+    proposal.error = errorText(error);
   }
-  proposal.doing = '';
+  proposal.pending = '';
   render(proposal);
 }
 
-/** @param {Proposal} proposal @param {SubmitEvent} event */
-async function carry(proposal, event) {
-  const { title, words, planned, key, done } = proposal;
-  if (!planned || proposal.doing) {
+/** @param {Proposal} proposal @param {Event} event */
+async function send(proposal, event) {
+  event.preventDefault();
+  const { title, command, result, key } = proposal;
+  if (result === undefined || typeof result === 'string' || proposal.pending) {
     return;
   }
-  const reason = String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get('reason') || '');
-  proposal.doing = 'change';
-  proposal.notice = '';
-  render(proposal);
+  const reason = String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get('reason'));
+  render(Object.assign(proposal, { pending: 'apply', error: '' }));
   try {
-    const answer = await carryOut(words, planned, reason, key, live.silence.signal);
-    tell([`Done: ${title}.`, ...answer.messages, ...answer.warnings].join('\n'));
+    const { messages, warnings, output } = await apply(command, result, reason, key, live.silence.signal);
+    if (!result && output) {
+      render(Object.assign(proposal, { pending: '', result: output }));
+      return;
+    }
+    announce([`Done: ${title}.`, ...messages, ...warnings].join('\n'));
     if (proposal === current) {
-      leave();
-      done();
+      close();
+      proposal.done();
     }
   } catch (error) {
-    proposal.doing = '';
-    refuse(proposal, error);
+    proposal.pending = '';
+    showRefusal(proposal, error);
   }
 }
 
 /** @param {Proposal} proposal @param {unknown} error */
-function refuse(proposal, error) {
+function showRefusal(proposal, error) {
   const status = error instanceof Refusal ? error.status : 0;
-  const isStale = status === 409 || status === 412; // the cluster is another one than the plan was made for
+  const isOutdated = status === 409 || status === 412;
   const isLost = status === 0 || status > 501;
-  const outcome = isStale && proposal.unsure ? '. The cause may be your previous request, whose response was lost.'
-    : isStale ? '. Your change was not applied.'
-      : isLost ? '. The change may have been applied. You can retry safely: it is applied only once.' : '';
-  proposal.notice = (isStale ? /** @type {Refusal} */ (error).message : reasonOf(error)) + outcome;
+  if (isOutdated) {
+    const outcome = proposal.unsure ? 'The cause may be your previous request, whose response was lost.' : 'Your change was not applied.';
+    proposal.error = `${/** @type {Refusal} */ (error).message}. ${outcome}`;
+  } else {
+    proposal.error = errorText(error) + (isLost ? '. The change may have been applied. You can retry safely: it is applied only once.' : '');
+  }
   proposal.unsure = isLost;
   if (proposal !== current) {
-    tell(`${proposal.title}: ${proposal.notice}`);
-  } else if (isStale) {
-    proposal.notice += ' Review the new dry run:';
-    proposal.key = newKey();
-    makePlan(proposal);
+    announce(`${proposal.title}: ${proposal.error}`);
+  } else if (isOutdated) {
+    proposal.error += ' Review the new plan.';
+    requestPlan(proposal);
   } else {
     render(proposal);
   }
 }
-
-/** @param {unknown} error */
-function reasonOf(error) {
-  const text = error instanceof Error ? error.message : String(error);
-  return error instanceof Refusal && error.fix ? `${text} (${error.fix})` : text;
-}
-
-/** @param {import('./api.js').Plan} planned */
-function planView({ sentences, warnings, summary, steps }) {
-  const lines = steps ? steps.map((step) => step.text) : sentences;
-  return [
-    summary && lines.length > 1 ? h('p', {}, summary) : [],
-    warnings.map((text) => h('p', { class: 'notice' }, text)),
-    h('ul', { class: 'plan' }, (lines.length ? lines : ['No resource would start, stop or move.']).map((text) => h('li', {}, text))),
-  ];
-}
-
-const newKey = () => Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, '0')).join('');

@@ -2,7 +2,10 @@
 // The one way in which the document changes: elements are described by h(), and show() makes what is there equal to them.
 // What stays the same element keeps focus, selection and what was typed. Text is only ever set as text.
 
-/** @typedef {Node | string | number | false | null | undefined | any[]} Content */
+const SVG_TAGS = new Set(['svg', 'g', 'rect', 'path', 'line', 'polyline', 'text', 'title']);
+
+/** Requests that the page is rendered again. */
+export const redraw = () => { dispatchEvent(new Event('redraw')); };
 
 /**
  * An element. Properties that begin with "on" are handlers, all others attributes; false and null leave one out.
@@ -10,10 +13,10 @@
  * @param {string} tag
  * @param {Record<string, any>} [properties]
  * @param {...Content} children
- * @returns {HTMLElement}
+ * @returns {Element}
  */
 export function h(tag, properties = {}, ...children) {
-  const element = document.createElement(tag);
+  const element = SVG_TAGS.has(tag) ? document.createElementNS('http://www.w3.org/2000/svg', tag) : document.createElement(tag);
   for (const [name, value] of Object.entries(properties)) {
     if (name.startsWith('on')) {
       /** @type {any} */ (element)[name] = value;
@@ -57,11 +60,11 @@ export function show(parent, ...wanted) {
 
 /** @param {Content[]} content @returns {Node[]} */
 function nodes(content) {
-  return content.flat(Infinity).filter((each) => each != null && each !== false)
+  return /** @type {unknown[]} */ (content).flat(Infinity).filter((each) => each != null && each !== false && each !== '')
     .map((each) => (each instanceof Node ? each : document.createTextNode(String(each))));
 }
 
-const HANDLERS = ['onclick', 'onsubmit', 'onchange'];
+const HANDLERS = ['onclick', 'onsubmit', 'onchange', 'oninput'];
 
 /**
  * The node from `place` on that is to become `node`: with a key the one that has it, else only `place` itself.
@@ -87,7 +90,7 @@ function keyOf(node) {
 
 /** @param {ChildNode} old @param {Node} node */
 function adjust(old, node) {
-  if (!(old instanceof HTMLElement) || !(node instanceof HTMLElement)) {
+  if (!(old instanceof Element) || !(node instanceof Element)) {
     if (old.nodeValue !== node.nodeValue) {
       old.nodeValue = node.nodeValue;
     }
@@ -108,4 +111,9 @@ function adjust(old, node) {
     /** @type {any} */ (old)[handler] = /** @type {any} */ (node)[handler];
   }
   show(old, ...node.childNodes);
+  // The program, not the user, owns the value of a control with this attribute.
+  const value = node.getAttribute('data-value');
+  if (value !== null && 'value' in old && old.value !== value) {
+    old.value = value;
+  }
 }

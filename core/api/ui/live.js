@@ -9,7 +9,7 @@ const ANSWER_MS = 5_000;
 const RETRY_MS = 2_000;
 
 export const live = {
-  /** @type {any} the answer of `status --json`; null: none yet */
+  /** @type {Cluster | null} null until the first response */
   status: null,
   /** counts the answers */
   serial: 0,
@@ -120,7 +120,7 @@ async function refresh() {
   try {
     // What was asked before a silence must not hold up the question after it.
     const signal = AbortSignal.any([live.silence.signal, AbortSignal.timeout(SILENCE_MS)]);
-    news = { status: await get('/status', signal), serial: live.serial + 1, sure: Date.now(), problem: '' };
+    news = { status: await get('/views/cluster', signal), serial: live.serial + 1, sure: Date.now(), problem: '' };
   } catch (error) {
     news = { problem: String(error instanceof Error ? error.message : error) };
   }

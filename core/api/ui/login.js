@@ -10,12 +10,12 @@ let busy = false;
 export function login(again, done) {
   /** @param {SubmitEvent} event */
   const send = async (event) => {
-    const { said } = submitted(event);
+    const values = submitted(event);
     busy = true;
     refused = '';
     again();
     try {
-      await logIn(said.user, said.password);
+      await logIn(values.user, values.password);
       done();
     } catch (error) {
       refused = error instanceof Error ? error.message : String(error);
@@ -23,15 +23,15 @@ export function login(again, done) {
     busy = false;
     again();
   };
-  return [
+  return h('section', { class: 'card login', key: 'login' },
     h('h1', {}, 'Log in'),
     h('p', { class: 'quiet' }, `Use a system account on ${location.hostname}: hacluster or another member of the group haclient.`),
-    h('form', { class: 'login', onsubmit: send },
+    h('form', { onsubmit: send },
       h('div', { class: 'field' }, h('label', { for: 'user' }, 'User'),
-        h('input', { id: 'user', name: 'user', value: 'hacluster', required: true, autocomplete: 'username', autocapitalize: 'off', spellcheck: 'false' })),
+        h('input', { id: 'user', name: 'user', value: 'hacluster', required: true, autocomplete: 'username',
+          autocapitalize: 'off', spellcheck: 'false' })),
       h('div', { class: 'field' }, h('label', { for: 'password' }, 'Password'),
         h('input', { id: 'password', name: 'password', type: 'password', required: true, autocomplete: 'current-password' })),
       refused && h('p', { class: 'notice', role: 'alert', key: 'refused' }, refused),
-      h('button', { type: 'submit', class: 'primary', disabled: busy }, busy ? 'Logging in…' : 'Log in')),
-  ];
+      h('button', { type: 'submit', class: 'primary', disabled: busy }, busy ? 'Logging in…' : 'Log in')));
 }

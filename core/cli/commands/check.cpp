@@ -10,6 +10,7 @@
 #include "core/cli/context/remote_session.h"
 #include "core/cli/operations/delegation.h"
 #include "core/cli/operations/host_inspection.h"
+#include "core/cli/operations/node_records.h"
 #include "core/cli/operations/port_probe.h"
 #include "core/cli/operations/preflight.h"
 #include "core/cli/operations/resource_inspection.h"
@@ -59,6 +60,9 @@ Result<std::string> facts_about(const Invocation& invocation, const std::string&
     const auto question = operations::from_wire<operations::HostQuestion>(argument);
     return question ? Result<std::string>(to_wire(inspect_host(*question))) : question.error();
   }
+  if (topic == "latency") {
+    return local_latency(invocation, argument);
+  }
   if (topic == "ports") {
     const auto question = operations::from_wire<operations::PortQuestion>(argument);
     const auto facts = question ? probe_ports(*question) : question.error();
@@ -70,7 +74,7 @@ Result<std::string> facts_about(const Invocation& invocation, const std::string&
 
 int print_facts(const Invocation& invocation) {
   const Strings& args = invocation.args;
-  const Strings topics = {"host", "ports", "resources", "device"};
+  const Strings topics = {"host", "ports", "resources", "device", "latency"};
   if (args.size() != 2 || std::ranges::count(topics, args[0]) == 0) {
     return print_usage_error("'host inspect' requires a known topic and one argument");
   }

@@ -1,12 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // `mainstay config checkpoint …`: the configurations that were before this one.
 #include <sys/stat.h>
-#include <unistd.h>
 
 #include <algorithm>
-#include <cerrno>
 #include <ctime>
-#include <filesystem>
 
 #include "core/base/write_file.h"
 #include "core/cib_store/cib_store.h"
@@ -14,18 +11,10 @@
 #include "core/cli/commands/groups.h"
 #include "core/cli/context/invocation.h"
 #include "core/cli/context/temporary_directory.h"
-#include "core/cli/nodes/backup.h"
+#include "core/cli/nodes/checkpoints.h"
 
 namespace mainstay::cli {
 namespace {
-
-Result<std::vector<cib_store::Generation>> checkpoints() {
-  const std::string directory = std::filesystem::path(kStoredCib).parent_path();
-  if (::access(directory.c_str(), R_OK | X_OK) != 0 && errno != ENOENT) {
-    return fail_errno("cannot read the checkpoints in " + directory);
-  }
-  return cib_store::past_generations(directory);
-}
 
 /// A number of the list, or "live".
 Result<cib::Document> checkpoint(const Invocation& invocation, const std::string& word) {
@@ -33,18 +22,7 @@ Result<cib::Document> checkpoint(const Invocation& invocation, const std::string
     auto now = invocation.cib().load();
     return now ? Result<cib::Document>(std::move(now->cib)) : now.error();
   }
-  const auto all = checkpoints();
-  if (!all) {
-    return all.error();
-  }
-  const auto found = std::ranges::find_if(
-      *all, [&](const cib_store::Generation& each) { return std::to_string(each.number) == word; });
-  auto loaded = found == all->end()
-                    ? fail(Errc::not_found, "checkpoint '" + word +
-                                                "' does not exist on this node. List the "
-                                                "checkpoints with 'mainstay config checkpoint'")
-                    : cib_store::load_generation(found->path);
-  return loaded ? Result<cib::Document>(std::move(loaded->document)) : loaded.error();
+  return load_checkpoint(word);
 }
 
 Result<std::string> checkpoint_text(const Invocation& invocation, const std::string& word) {

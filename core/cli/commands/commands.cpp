@@ -27,6 +27,7 @@ CommandList commands() {
       audit_command(),
       explain_command(),
       graph_command(),
+      view_command(),
       with_heading("Resources and policy", resource_command()),
       constraint_command(),
       stonith_command(),

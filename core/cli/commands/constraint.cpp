@@ -4,7 +4,9 @@
 
 #include "core/cib_edit/constraints.h"
 #include "core/cib_edit/locations.h"
+#include "core/cib_edit/redefinition.h"
 #include "core/cib_edit/resource_sets.h"
+#include "core/cli/commands/commands.h"
 #include "core/cli/commands/formats.h"
 #include "core/cli/commands/groups.h"
 #include "core/report/config/config_json.h"
@@ -128,6 +130,29 @@ Result<CommandResult> remove_tickets(const Snapshot& at, const CommandArgs& requ
              : answer(cib_edit::delete_tickets(at.cib, request.args[0], request.args[1]));
 }
 
+Result<CommandResult> replace_constraint(const Snapshot& at, const CommandArgs& request) {
+  const Strings& args = request.args;
+  const bool is_ticket =
+      args.size() > 3 && args[1] == "ticket" && cib::is_one_of(args[2], {"add", "set"});
+  if (args.size() <= 3 ||
+      !(is_ticket || cib::is_one_of(args[1], {"location", "order", "colocation"}))) {
+    return usage_error("'constraint replace' requires a constraint ID and its new definition");
+  }
+  CommandArgs definition{{args.begin() + (is_ticket ? 3 : 2), args.end()}, {}, request.force};
+  const Command& command = is_ticket
+                               ? command_at({"constraint", args[1], args[2]})
+                               : choose_verb(command_at({"constraint", args[1]}), definition.args);
+  const auto create = [&](const cib::Document& without) -> Result<CibChange> {
+    auto result = command.run.pure({.cib = without, .now = at.now}, definition);
+    if (!result) {
+      return result.error();
+    }
+    auto* const change = std::get_if<CibChange>(&*result);
+    return change == nullptr ? CibChange{} : std::move(*change);
+  };
+  return answer(cib_edit::redefine(at.cib, "rsc_" + args[1], args[0], create));
+}
+
 constexpr auto kFull =
     std::to_array<OptionSpec>({{"--full", "Show constraint IDs", OptionSpec::Kind::flag},
                                {"--all", "Also show expired constraints", OptionSpec::Kind::flag},
@@ -146,7 +171,8 @@ constexpr auto kLocationVerbs = command_table({
      .run = show_locations},
     {.names = "add",
      .text = "Create a location constraint with a given ID",
-     .args = "ID RESOURCE NODE [[score=]SCORE] [resource-discovery=always|never|exclusive]",
+     .args =
+         "ID RESOURCE NODE [[score=]SCORE] [role=ROLE] [resource-discovery=always|never|exclusive]",
      .example = "mainstay constraint location add web-on-node1 Web node1 100",
      .run = make_named_location},
     {.names = "remove,delete",
@@ -297,6 +323,14 @@ constexpr auto kConstraintCommands = command_table({
     {.names = "rule",
      .text = "Manage the rules of location constraints",
      .commands = kRuleCommands},
+    {.names = "replace",
+     .text = "Give a constraint a new definition in one change\n"
+             "The arguments after ID are those of the command that creates such a constraint. The "
+             "constraint keeps its ID and its type.",
+     .args = "ID location|order|colocation|ticket ARGUMENT…",
+     .example =
+         "mainstay constraint replace order-VIP-Web-mandatory order VIP then Web kind=Optional",
+     .run = replace_constraint},
     {.names = "ref",
      .text = "Show the constraints that refer to resources",
      .args = "RESOURCE…",

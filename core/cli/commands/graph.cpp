@@ -13,7 +13,7 @@ namespace {
 
 Result<CommandResult> show_graph(const Snapshot& at, const CommandArgs& request) {
   if (request.args.size() > 1) {
-    return usage_error("'graph' accepts at most one resource ID");
+    return usage_error("'graph' accepts at most one resource ID. Omit it for all resources");
   }
   report::GraphScope scope{request.args.empty() ? "" : request.args.front()};
   if (request.has("depth")) {

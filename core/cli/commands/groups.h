@@ -74,6 +74,7 @@ Command simulate_command();
 Command plan_command();
 Command explain_command();
 Command graph_command();
+Command view_command();
 // property.cpp
 Command property_command();
 // qdevice.cpp

@@ -17,6 +17,7 @@
 #include "core/cib_edit/groups.h"
 #include "core/cib_edit/history.h"
 #include "core/cib_edit/operations.h"
+#include "core/cib_edit/redefinition.h"
 #include "core/cib_edit/resources.h"
 #include "core/cli/commands/attributes.h"
 #include "core/cli/commands/formats.h"
@@ -238,6 +239,17 @@ Result<CommandResult> operation_add(const Snapshot& at, const CommandArgs& reque
                                                 request.force))
                : named.error();
 }
+Result<CommandResult> operation_replace(const Snapshot& at, const CommandArgs& request) {
+  const auto named = read_operation(request.args);
+  if (!named) {
+    return named.error();
+  }
+  const std::string& id = request.args.front();
+  const std::string resource = cib_edit::id_of(cib_edit::find_by_id(at.cib, id).parent().parent());
+  return answer(cib_edit::redefine(at.cib, "op", id, [&](const cib::Document& cib) {
+    return cib_edit::add_operation(cib, resource, named->operation, request.force);
+  }));
+}
 Result<CommandResult> operation_remove(const Snapshot& at, const CommandArgs& request) {
   if (request.args.size() == 1) {
     return answer(cib_edit::remove_operation(at.cib, request.args[0]));
@@ -453,6 +465,14 @@ constexpr auto kOperationCommands = command_table({
      .example = "mainstay resource op add Web monitor interval=20s timeout=40s\n"
                 "mainstay stonith op add ipmi-node1 monitor interval=120s",
      .run = operation_add,
+     .sets = cib::OptionOwner::operation},
+    {.names = "replace",
+     .text = "Give the operation with this ID a new definition in one change",
+     .args = "ID OPERATION [NAME=VALUE]…",
+     .example =
+         "mainstay resource op replace Web-monitor-interval-20s monitor interval=20s timeout=1min\n"
+         "mainstay stonith op replace ipmi-node1-monitor-interval-60s monitor interval=120s",
+     .run = operation_replace,
      .sets = cib::OptionOwner::operation},
     {.names = "remove,delete",
      .text = "Remove an operation from a resource\n"

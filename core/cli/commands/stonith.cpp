@@ -9,6 +9,7 @@
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/fencing_levels.h"
+#include "core/cib_edit/redefinition.h"
 #include "core/cib_edit/resources.h"
 #include "core/cli/commands/formats.h"
 #include "core/cli/commands/groups.h"
@@ -87,6 +88,15 @@ Result<CommandResult> update_disks(const Snapshot& at, const CommandArgs& reques
 Result<CommandResult> level_add(const Snapshot& at, const CommandArgs& request) {
   return answer(cib_edit::add_fencing_level(at.cib, request.args, request.force));
 }
+Result<CommandResult> level_replace(const Snapshot& at, const CommandArgs& request) {
+  const Strings& args = request.args;
+  if (args.size() < 4) {
+    return usage_error("'stonith level replace' requires an ID, a level, a target and a device");
+  }
+  return answer(cib_edit::redefine(at.cib, "fencing-level", args[0], [&](const cib::Document& cib) {
+    return cib_edit::add_fencing_level(cib, {args.begin() + 1, args.end()}, request.force);
+  }));
+}
 Result<CommandResult> level_remove(const Snapshot& at, const CommandArgs& request) {
   return answer(cib_edit::remove_fencing_level(at.cib, request.args));
 }
@@ -118,6 +128,8 @@ constexpr auto kLevelCommands = command_table({
      "Levels are tried in ascending order. A level succeeds if all of its devices succeed. TARGET "
      "is a node name, regexp%PATTERN or attrib%NAME=VALUE.",
      "LEVEL TARGET DEVICE… [id=ID]", "mainstay stonith level add 1 node1 ipmi-node1", level_add},
+    {"replace", "Give a fencing level a new definition in one change", "ID LEVEL TARGET DEVICE…",
+     "mainstay stonith level replace fl-node1-1 1 node1 ipmi-node1", level_replace},
     {"remove,delete", "Remove a fencing level", "LEVEL [target TARGET] [stonith DEVICE…]",
      "mainstay stonith level remove 1 target node1", level_remove},
     {"clear", "Remove all fencing levels, or those of a target or of devices",

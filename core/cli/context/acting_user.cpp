@@ -7,6 +7,9 @@
 #include <utility>
 #include <vector>
 
+#include <pugixml.hpp>
+
+#include "core/base/format.h"
 #include "core/cib/value_kind.h"
 
 namespace mainstay::cli {
@@ -46,6 +49,20 @@ Result<cib::Document> readable_part(cib::Document cib, const cib::User& user) {
                     " no permission. Assign a role with 'mainstay acl role assign'");
   }
   return cib::Document::parse(std::move(text), "the readable part of the CIB");
+}
+
+Status may_read_everything(const cib::Document& cib, const cib::User& user) {
+  const auto readable = readable_part(cib, user);
+  const auto elements = [](const cib::Document& of) {
+    return of.root().select_nodes(".//*").size();
+  };
+  if (readable && elements(*readable) == elements(cib)) {
+    return Done{};
+  }
+  return fail(Errc::permission_denied,
+              formatted("permission denied: the ACLs do not let {} read the whole CIB. "
+                        "Assign a role with read permission on /cib",
+                        user.name));
 }
 
 }  // namespace mainstay::cli

@@ -17,4 +17,7 @@ cib::User acting_user(const std::string& name);
 /// Errors: Errc::permission_denied if that is nothing.
 Result<cib::Document> readable_part(cib::Document cib, const cib::User& user);
 
+/// For output that can name anything in the CIB. Errors: Errc::permission_denied.
+Status may_read_everything(const cib::Document& cib, const cib::User& user);
+
 }  // namespace mainstay::cli

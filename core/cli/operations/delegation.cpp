@@ -12,6 +12,7 @@
 #include "core/cib_edit/cib_index.h"
 #include "core/cli/context/acting_user.h"
 #include "core/cli/nodes/root_service.h"
+#include "core/cli/operations/node_records.h"
 #include "core/cli/operations/preflight.h"
 #include "core/cli/operations/resource_inspection.h"
 #include "core/cli/operations/rolling_reboot.h"
@@ -20,7 +21,7 @@ namespace mainstay::cli {
 namespace {
 
 constexpr const char* kOperationsSocket = "/run/mainstay-gate/operations.sock";
-constexpr std::size_t kMaxOperationRequest = 64;
+constexpr std::size_t kMaxOperationRequest = 1024;
 constexpr int kExitDenied = 13;
 
 Result<cib::User> requesting_user() {
@@ -36,21 +37,6 @@ Result<cib::User> requesting_user() {
   return acting_user(entry->pw_name);
 }
 
-/// The findings of a check can name anything in the configuration or the status.
-Status may_read_everything(const cib::Document& cib, const cib::User& user) {
-  const auto readable = readable_part(cib, user);
-  const auto elements = [](const cib::Document& of) {
-    return of.root().select_nodes(".//*").size();
-  };
-  if (readable && elements(*readable) == elements(cib)) {
-    return Done{};
-  }
-  return fail(Errc::permission_denied,
-              formatted("cannot check the cluster: the ACLs do not let {} read the whole CIB. "
-                        "Assign a role with read permission on /cib",
-                        user.name));
-}
-
 Result<HostOutcome> perform_request(const Invocation& invocation, const std::string& request) {
   const auto user = requesting_user();
   const auto at = user ? running_or_stored_cib(invocation) : user.error();
@@ -62,6 +48,11 @@ Result<HostOutcome> perform_request(const Invocation& invocation, const std::str
     const auto report = allowed ? check_nodes(invocation, {}, Way::automatic) : allowed.error();
     return report ? Result<HostOutcome>(check_outcome(*report, request == kCheckAsJson))
                   : report.error();
+  }
+  std::string_view subject = request;
+  if (const std::string topic(take_until(subject, ' ')); is_node_record(topic)) {
+    auto json = node_record(invocation, *at, *user, topic, std::string(subject));
+    return json ? Result<HostOutcome>(HostOutcome{kDone, std::move(*json)}) : json.error();
   }
   if (request != kResumeReboot) {
     return fail(Errc::invalid_input,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Only root can reach other nodes. mainstay-operations@.service does that for the group haclient,
-// which includes the users of the REST API. It accepts three fixed requests without arguments.
+// which includes the users of the REST API. It accepts the three requests below, and
+// "TOPIC SUBJECT" for the topics of node_records.h.
 #pragma once
 
 #include <optional>

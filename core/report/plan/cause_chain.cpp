@@ -236,7 +236,7 @@ std::vector<CauseLink> CauseChains::of(int resource) const {
       break;
     }
     Step step = step_of(part);
-    chain.push_back({state_.resource(part).id, std::move(step.text)});
+    chain.push_back({part, state_.resource(part).id, std::move(step.text)});
     if (!will_run(part)) {
       for (const model::FailedOperation* failed : failures_[at(part)]) {
         std::ranges::move(failure_lines(state_, *failed, reports_),

@@ -15,6 +15,7 @@
 namespace mainstay::report {
 
 struct CauseLink {
+  int index = -1;  ///< in ClusterState::resources
   std::string resource;
   std::string text;       ///< one or more sentences
   Strings failures = {};  ///< the failed actions that keep it from running, with error output

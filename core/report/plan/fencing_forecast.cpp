@@ -32,7 +32,11 @@ std::string last_device_failure(const model::ClusterState& state, const fencing:
                        failed.exit_reason.empty() ? "" : " (" + failed.exit_reason + ")");
     }
   }
-  return {};
+  // A restart of mainstayd erases the failed action, but keeps the fail count.
+  const int index = node < 0 ? -1 : state.find_resource(attempt.device);
+  const bool is_banned = index >= 0 && state.nodes[static_cast<std::size_t>(node)].failures_of(
+                                           index) >= model::kInfinity;
+  return is_banned ? "its last start failed" : "";
 }
 
 /// Why a fencing operation fails; empty if it succeeds. fencing::next limits the attempts.

@@ -48,24 +48,6 @@ void add_once(Strings& names, const std::string& name) {
   }
 }
 
-RunState state_of_instance(const ClusterState& state, const Resource& instance) {
-  if (instance.running_on.empty()) {
-    return RunState::stopped;
-  }
-  if (std::ranges::none_of(instance.running_on, [&](int node) {
-        return state.nodes[static_cast<std::size_t>(node)].online;
-      })) {
-    return RunState::unknown;
-  }
-  if (instance.failed && !instance.failure_ignored) {
-    return instance.blocked ? RunState::blocked : RunState::failed;
-  }
-  if (instance.start_pending) {
-    return RunState::starting;
-  }
-  return instance.pending_task == "stop" ? RunState::stopping : RunState::started;
-}
-
 /// The state that matters most to an administrator.
 RunState leading_state(const std::vector<RunState>& states, bool is_enabled) {
   for (const RunState each : {RunState::blocked, RunState::failed, RunState::unknown,
@@ -127,6 +109,24 @@ void assess_collective(const ClusterState& state, const ResourceTree& tree, Reso
 }
 
 }  // namespace
+
+RunState state_of_instance(const ClusterState& state, const Resource& instance) {
+  if (instance.running_on.empty()) {
+    return RunState::stopped;
+  }
+  if (std::ranges::none_of(instance.running_on, [&](int node) {
+        return state.nodes[static_cast<std::size_t>(node)].online;
+      })) {
+    return RunState::unknown;
+  }
+  if (instance.failed && !instance.failure_ignored) {
+    return instance.blocked ? RunState::blocked : RunState::failed;
+  }
+  if (instance.start_pending) {
+    return RunState::starting;
+  }
+  return instance.pending_task == "stop" ? RunState::stopping : RunState::started;
+}
 
 const char* run_state_text(RunState state) {
   switch (state) {

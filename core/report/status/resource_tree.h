@@ -27,6 +27,9 @@ enum class RunState : std::uint8_t {
 /// "started", "partially started", "not promoted", …
 const char* run_state_text(RunState state);
 
+/// The state of one primitive instance. It is `stopped` also if the resource is disabled.
+RunState state_of_instance(const model::ClusterState& state, const model::Resource& instance);
+
 struct ResourceEntry {
   std::string id;  ///< without an instance number
   model::Variant variant = model::Variant::primitive;

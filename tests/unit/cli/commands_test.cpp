@@ -278,7 +278,8 @@ TEST(Commands, AllowOnlyTheseEffectsRemotely) {
                             "stonith fence",
                             "stonith history cleanup",
                             "stonith list",
-                            "stonith update"}));
+                            "stonith update",
+                            "view"}));
 }
 
 TEST(Commands, SupportADryRunForTheseEffects) {

@@ -80,6 +80,38 @@ TEST_F(PcsLines, LeaveTheAuthorOfAFileUnchanged) {
   EXPECT_THAT(content(), Not(HasSubstr("update-client")));
 }
 
+TEST_F(PcsLines, ReplaceAConstraintInPlaceOrChangeNothing) {
+  ASSERT_EQ(run("constraint location add other U node2 1"), kDone);
+  ASSERT_EQ(run("constraint replace at location U avoids node2=7"), kDone);
+  EXPECT_THAT(content(),
+              testing::ContainsRegex(R"("at" rsc="U" node="node2" score="-7".*"other")"));
+  const std::string before = content();
+  for (const char* wrong : {"at location U prefers node1 node2", "at order U then g",
+                            "at location remove other", "U location U prefers node1",
+                            "at location config nodes", "at location Missing prefers node1"}) {
+    EXPECT_EQ(run(std::string("constraint replace ") + wrong), kFailed) << wrong;
+  }
+  EXPECT_EQ(content(), before);
+}
+
+TEST_F(PcsLines, KeepTheLocationsOfOtherRoles) {
+  ASSERT_EQ(run("constraint location add all C-clone node1 1"), kDone);
+  ASSERT_EQ(run("constraint location add primary C-clone node1 2 role=Promoted"), kDone);
+  EXPECT_THAT(content(), testing::ContainsRegex(R"("all".*"primary")"));
+}
+
+TEST_F(PcsLines, ReplaceOneOperationOrFencingLevel) {
+  ASSERT_EQ(run("resource op add U monitor interval=5s id=first"), kDone);
+  ASSERT_EQ(run("resource op add U monitor interval=6s id=second"), kDone);
+  EXPECT_EQ(run("resource op replace second monitor interval=5s"), kFailed);
+  ASSERT_EQ(run("resource op replace second monitor interval=7s"), kDone);
+  EXPECT_THAT(content(), testing::ContainsRegex(R"("5s" id="first".*"7s" id="second")"));
+  ASSERT_EQ(run("stonith level add 1 node1 f id=level"), kDone);
+  ASSERT_EQ(run("stonith level replace level 2 node1 f"), kDone);
+  EXPECT_THAT(content(), HasSubstr(R"(index="2")"));
+  EXPECT_THAT(content(), Not(HasSubstr(R"(index="1")")));
+}
+
 TEST_F(PcsLines, ReportTheVersionOfPcs) {
   ASSERT_EQ(run_as("/usr/sbin/pcs --version"), kDone);
   EXPECT_EQ(text, "0.11.5\n");

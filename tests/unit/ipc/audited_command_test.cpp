@@ -9,6 +9,8 @@ namespace {
 TEST(AuditedCommand, ShowsTheArgumentsAsTyped) {
   EXPECT_EQ(audited_command({"/usr/bin/pcs", "resource", "update", "A", "note=a b", "passwd=x"}),
             "pcs resource update A 'note=a b' passwd=******");
+  EXPECT_EQ(audited_command({"mainstay", "--once=1", "--if-plan=2", "node", "standby"}),
+            "mainstay node standby");
 }
 
 TEST(AuditedCommand, HasNoSecret) {
