@@ -5,6 +5,8 @@ import { h, redraw } from './dom.js';
 import { counted } from './format.js';
 import { badge, empty, icon, limited, link, table, tag } from './widgets.js';
 
+const { compare } = new Intl.Collator('en', { numeric: true });
+
 /** The groups and clones that the user has opened or closed under one filter. @type {Map<string, boolean>} */
 const toggled = new Map();
 let toggledAt = '';
@@ -65,9 +67,8 @@ export function resourceTable(rows, isMatch = () => true) {
     const isOpen = toggled.get(row.id) ?? (!isOwn || row.has_failed || row.urgency === 2);
     return isOwn || below.length > 0 ? [{ row, depth, members, isOpen }, ...(isOpen ? below : [])] : [];
   };
-  const { compare } = new Intl.Collator('en', { numeric: true });
   const lines = (children.get('') || []).sort((a, b) => b.urgency - a.urgency || compare(a.id, b.id))
     .flatMap((row) => linesOf(row, 0, false));
-  return lines.length === 0 ? empty('No matching resources.') : limited('resources', lines, 50, (shown) =>
+  return lines.length === 0 ? empty('No matching resources.') : limited('resources', lines, 40, (shown) =>
     table(['Resource', 'State', 'Nodes', 'Agent', 'Details'], shown.map((line) => ({ key: line.row.id, cells: cellsOf(line) })), 'resources'));
 }
