@@ -7,6 +7,7 @@ import pathlib
 import resource
 import statistics
 import sys
+import tempfile
 import time
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "component"))
@@ -66,8 +67,12 @@ def main():
         for count in options.counts:
             samples = collections.defaultdict(list)
             for _ in range(options.rounds):
-                with GateProcess(options.build) as node:
-                    run_round(node, count, target == "daemon", samples)
+                node = GateProcess(options.build)
+                # As on a host, the run directory is in memory and the CIB is on disk.
+                with tempfile.TemporaryDirectory(dir="/dev/shm") as memory:
+                    pathlib.Path(node.path("run")).symlink_to(memory)
+                    with node:
+                        run_round(node, count, target == "daemon", samples)
             for name, times in samples.items():
                 wall, cpu = (statistics.median(column) for column in zip(*times))
                 print(f"| {target} | {count} | {name} | {wall:.2f} s | {cpu:.2f} s |", flush=True)

@@ -36,7 +36,7 @@ struct SocketAddress {
   sockaddr_storage storage{};
   socklen_t size = sizeof storage;
 
-  sockaddr* get() { return static_cast<sockaddr*>(static_cast<void*>(&storage)); }
+  sockaddr* get() { return reinterpret_cast<sockaddr*>(&storage); }
 };
 
 Result<SocketAddress> numeric_address(const std::string& text) {

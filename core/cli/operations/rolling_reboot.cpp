@@ -173,7 +173,7 @@ class Rebooter {
 
   /// A resumed run may find that the cluster has changed since the node was drained.
   Result<bool> order_reboot(const Observation& now, const RebootRecord& record) {
-    const Result<bool> is_ready = is_drained(now, record);
+    Result<bool> is_ready = is_drained(now, record);
     if (!is_ready || !*is_ready) {
       return is_ready;
     }

@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <iterator>
 #include <map>
-#include <set>
 
 #include "core/base/format.h"
 #include "core/report/name_list.h"
@@ -45,7 +44,8 @@ CauseChains::CauseChains(const model::ClusterState& state, const model::Transiti
       reports_(reports),
       scores_(state.resources.size()),
       failures_(state.resources.size()),
-      obstacles_(state.resources.size()) {
+      obstacles_(state.resources.size()),
+      steps_(state.resources.size()) {
   for (std::size_t i = 0; i < state.resources.size(); ++i) {
     ids_.emplace(state.resources[i].id, static_cast<int>(i));
   }
@@ -227,23 +227,43 @@ CauseChains::Step CauseChains::step_of(int resource) const {
   return will_run(resource) ? why_there(resource) : why_down(resource);
 }
 
-std::vector<CauseLink> CauseChains::of(int resource) const {
-  std::vector<CauseLink> chain;
-  std::set<int> visited;
+std::vector<int> CauseChains::path_from(int resource) const {
+  std::vector<int> path;
+  std::vector<bool> visited(state_.resources.size());
   for (int next = resource; next >= 0;) {
     const int part = decisive_part(next);
-    if (!visited.insert(part).second) {
+    if (visited[at(part)]) {
       break;
     }
-    Step step = step_of(part);
-    chain.push_back({part, state_.resource(part).id, std::move(step.text)});
+    visited[at(part)] = true;
+    path.push_back(part);
+    if (!steps_[at(part)]) {
+      steps_[at(part)] = step_of(part);
+    }
+    next = steps_[at(part)]->next;
+  }
+  return path;
+}
+
+std::vector<CauseLink> CauseChains::of(int resource) const {
+  constexpr std::ptrdiff_t kLinksAtEachEnd = 8;
+  std::vector<int> path = path_from(resource);
+  const std::ptrdiff_t omitted = std::ssize(path) - 2 * kLinksAtEachEnd;
+  if (omitted > 1) {
+    path.erase(path.begin() + kLinksAtEachEnd, path.end() - kLinksAtEachEnd);
+  }
+  std::vector<CauseLink> chain;
+  for (const int part : path) {
+    chain.push_back({part, state_.resource(part).id, steps_[at(part)]->text});
     if (!will_run(part)) {
       for (const model::FailedOperation* failed : failures_[at(part)]) {
         std::ranges::move(failure_lines(state_, *failed, reports_),
                           std::back_inserter(chain.back().failures));
       }
     }
-    next = step.next;
+  }
+  if (omitted > 1) {
+    chain[kLinksAtEachEnd - 1].text += formatted(" The next {} causes are omitted.", omitted);
   }
   return chain;
 }

@@ -2,6 +2,7 @@
 // Follows constraints from a resource to the root cause of its placement.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <unordered_map>
@@ -30,6 +31,7 @@ class CauseChains {
   /// Begins with the resource, or with its decisive member, and ends with the root cause. If
   /// several other resources are a cause, the chain follows one of them, preferably one that cannot
   /// run.
+  /// The middle of a long chain is omitted, with a note in the link before it.
   std::vector<CauseLink> of(int resource) const;
 
  private:
@@ -43,6 +45,7 @@ class CauseChains {
     int eligible = 0;
   };
 
+  std::vector<int> path_from(int resource) const;
   bool will_run(int resource) const;
   int decisive_part(int resource) const;
   const scheduler::ScoreReason* ban_of(int resource, int node) const;
@@ -60,6 +63,7 @@ class CauseChains {
   std::vector<std::vector<const scheduler::ScoreReason*>> scores_;
   std::vector<std::vector<const model::FailedOperation*>> failures_;
   std::vector<const model::Decision*> obstacles_;
+  mutable std::vector<std::optional<Step>> steps_;  ///< a cache, because chains overlap
 };
 
 }  // namespace mainstay::report

@@ -83,6 +83,18 @@ TEST_F(Causes, EndInACycleOfConstraints) {
   EXPECT_LE(chain("A").size(), 2U);
 }
 
+TEST_F(Causes, OmitTheMiddleOfALongChain) {
+  test::Elements members = {primitive("A").meta({{"target-role", "Stopped"}})};
+  for (int i = 1; i < 30; ++i) {
+    members.push_back(primitive("M" + std::to_string(i)));
+  }
+  load({test::group("g", members)}, {});
+  const Strings texts = chain("M29");
+  ASSERT_EQ(texts.size(), 16U);
+  EXPECT_THAT(texts[7], HasSubstr("The next 14 causes are omitted."));
+  EXPECT_THAT(texts.back(), HasSubstr("A is disabled"));
+}
+
 TEST_F(Causes, NameTheTieBreak) {
   load({primitive("A"), primitive("B"), primitive("C").meta({{"resource-stickiness", "0"}}),
         primitive("D")},
