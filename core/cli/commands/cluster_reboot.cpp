@@ -44,8 +44,9 @@ Result<RebootRecords> requested_reboots(const Invocation& invocation, const Snap
       records.push_back({node, RebootStage::pending, invocation.force});
     }
   }
-  std::ranges::stable_partition(
-      records, [&at](const RebootRecord& each) { return each.node != cib_edit::local_node(at); });
+  std::stable_partition(records.begin(), records.end(), [&at](const RebootRecord& each) {
+    return each.node != cib_edit::local_node(at);
+  });
   return records;
 }
 
