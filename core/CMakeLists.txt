@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 add_subdirectory(base)
 add_subdirectory(agent)
+add_subdirectory(remote_key)
 add_subdirectory(model)
 add_subdirectory(cib)
 add_subdirectory(cib_store)

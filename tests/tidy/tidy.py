@@ -18,10 +18,11 @@ BASE, VALUES = ["core/base"], ["core/base", "core/model", "core/agent"]
 CIB = VALUES + ["core/cib"]
 DECISIONS = CIB + ["core/scheduler", "core/fencing"]
 TEXT = DECISIONS + ["core/ipc", "core/cib_edit", "core/report"]
-NODE = ["core/cib_store", "core/corosync_conf", "core/membership", "core/executor"]
+NODE = ["core/cib_store", "core/corosync_conf", "core/membership", "core/executor", "core/remote_key"]
 LAYERS = {
     "core/base": [],
     "core/agent": BASE,
+    "core/remote_key": BASE,
     "core/model": BASE + ["core/agent"],
     "core/cib": VALUES,
     "core/cib_store": CIB,
@@ -36,7 +37,7 @@ LAYERS = {
     "core/config_yaml": CIB + ["core/cib_edit"],
     "core/report": TEXT,
     "core/metrics": TEXT,
-    "core/executor": VALUES + ["core/timer", "ocf-compat"],
+    "core/executor": VALUES + ["core/timer", "core/remote_key", "ocf-compat"],
     "core/daemon": DECISIONS + NODE + ["core/controller", "core/ipc", "core/metrics", "core/report"],
     "core/api": VALUES + ["core/ipc"],
     "core/cli": TEXT + NODE + ["core/api", "core/config_yaml", "ocf-compat"],

@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/remote_key/remote_key.h"
+
+#include <nettle/hmac.h>
+#include <unistd.h>
+
+#include <charconv>
+#include <cstdlib>
+#include <sstream>
+#include <vector>
+
+#include "core/base/format.h"
+#include "core/base/read_file.h"
+
+namespace mainstay::remote_key {
+namespace {
+
+constexpr std::string_view kMagic = "mainstay-node-key";
+constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
+constexpr std::size_t kMaxFile = 1UL << 20U;
+constexpr std::size_t kKeySize = SHA256_DIGEST_SIZE;
+
+std::string hmac(std::string_view key, std::string_view text) {
+  const std::vector<std::uint8_t> key_bytes(key.begin(), key.end());
+  const std::vector<std::uint8_t> text_bytes(text.begin(), text.end());
+  std::vector<std::uint8_t> digest(kKeySize);
+  hmac_sha256_ctx context{};
+  hmac_sha256_set_key(&context, key_bytes.size(), key_bytes.data());
+  hmac_sha256_update(&context, text_bytes.size(), text_bytes.data());
+  hmac_sha256_digest(&context, digest.size(), digest.data());
+  return {digest.begin(), digest.end()};
+}
+
+/// Ends at the first pair that is not hexadecimal.
+std::string from_hex(std::string_view hex) {
+  std::string bytes;
+  for (std::uint8_t byte = 0;
+       hex.size() >= 2 &&
+       std::from_chars(hex.data(), hex.data() + 2, byte, 16).ptr == hex.data() + 2;
+       hex.remove_prefix(2)) {
+    bytes += static_cast<char>(byte);
+  }
+  return bytes;
+}
+
+const char* configured_path() {
+  const char* path = std::getenv("PCMK_authkey_location");  // NOLINT(concurrency-mt-unsafe)
+  return path != nullptr && *path != '\0' ? path : nullptr;
+}
+
+}  // namespace
+
+/// RFC 5869 with one block of output. The salt is kMagic, and the info is the node's name.
+Key derive(const Key& parent, const std::string& node) {
+  return {node, hmac(hmac(kMagic, parent.bytes), node + '\x01')};
+}
+
+Result<Key> key_of(const Key& available, const std::string& node) {
+  if (available.node.empty()) {
+    return derive(available, node);
+  }
+  if (available.node != node) {
+    return fail(Errc::permission_denied,
+                formatted("this host has the key of node {}, not of node {}. Check the address in "
+                          "the connection resource",
+                          available.node, node));
+  }
+  return available;
+}
+
+std::string file_text(const Key& key) {
+  std::string hex;
+  for (const char byte : key.bytes) {
+    hex += formatted("{:02x}", static_cast<unsigned>(static_cast<std::uint8_t>(byte)));
+  }
+  return formatted("{} 1 {} {}\n", kMagic, key.node, hex);
+}
+
+Result<Key> read(const std::string& path) {
+  const Result<std::string> text = read_file(path, kMaxFile);
+  if (!text) {
+    return text.error();
+  }
+  if (text->empty()) {
+    return fail(Errc::invalid_input,
+                formatted("the key file {} is empty. Copy it from a cluster node", path));
+  }
+  std::istringstream words(
+      text->substr(text->starts_with(kByteOrderMark) ? kByteOrderMark.size() : 0));
+  std::string magic;
+  std::string format;
+  std::string node;
+  std::string hex;
+  words >> magic >> format >> node >> hex;
+  if (magic != kMagic) {
+    return Key{"", *text};
+  }
+  Key key{node, from_hex(hex)};
+  if (format != "1" || hex.size() != 2 * kKeySize || key.bytes.size() != kKeySize) {
+    return fail(Errc::corrupt,
+                formatted("the key file {} is damaged or has a newer format. Remove the node from "
+                          "the cluster and add it again",
+                          path));
+  }
+  return key;
+}
+
+std::string secret_path() {
+  const char* path = configured_path();
+  return path != nullptr ? path : kSecretFile;
+}
+
+std::string own_path() {
+  return configured_path() == nullptr && ::access(kNodeKeyFile, F_OK) == 0 ? kNodeKeyFile
+                                                                           : secret_path();
+}
+
+}  // namespace mainstay::remote_key
