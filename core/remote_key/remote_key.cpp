@@ -93,7 +93,9 @@ Result<Key> read(const std::string& path) {
   std::string hex;
   words >> magic >> format >> node >> hex;
   if (magic != kMagic) {
-    return Key{"", *text};
+    Key secret;
+    secret.bytes = *text;
+    return secret;
   }
   Key key{node, from_hex(hex)};
   if (format != "1" || hex.size() != 2 * kKeySize || key.bytes.size() != kKeySize) {
