@@ -92,13 +92,9 @@ Result<Key> read(const std::string& path) {
   std::string node;
   std::string hex;
   words >> magic >> format >> node >> hex;
-  if (magic != kMagic) {
-    Key secret;
-    secret.bytes = *text;
-    return secret;
-  }
-  Key key{node, from_hex(hex)};
-  if (format != "1" || hex.size() != 2 * kKeySize || key.bytes.size() != kKeySize) {
+  const bool is_secret = magic != kMagic;
+  Key key{is_secret ? "" : node, is_secret ? *text : from_hex(hex)};
+  if (!is_secret && (format != "1" || hex.size() != 2 * kKeySize || key.bytes.size() != kKeySize)) {
     return fail(Errc::corrupt,
                 formatted("the key file {} is damaged or has a newer format. Remove the node from "
                           "the cluster and add it again",
