@@ -13,17 +13,13 @@
 #include "core/base/format.h"
 #include "core/base/unix_time.h"
 #include "core/cib/digest.h"
+#include "core/cib/remote_nodes.h"
 #include "core/cib/status.h"
 #include "core/cib/tree.h"
 #include "core/model/operation_codes.h"
 
 namespace mainstay::cib {
 namespace {
-
-std::string operation_key(const std::string& resource, const std::string& operation,
-                          Duration interval) {
-  return formatted("{}_{}_{}", resource, operation, interval.count());
-}
 
 std::string seconds_of(WallTime time) {
   return std::to_string(to_unix_seconds(time));
@@ -232,6 +228,11 @@ void write_lock(pugi::xml_node resource, const OperationRecord& record) {
 }
 
 }  // namespace
+
+std::string operation_key(const std::string& resource, const std::string& operation,
+                          Duration interval) {
+  return formatted("{}_{}_{}", resource, operation, interval.count());
+}
 
 int expected_rc(const std::string& transition_key) {
   std::string_view rest = transition_key;

@@ -20,6 +20,10 @@ auto lrm_resources_of(const pugi::xml_node& state) {
   return state.child("lrm").child("lrm_resources").children("lrm_resource");
 }
 
+pugi::xml_node history_in(const pugi::xml_node& state, const std::string& resource) {
+  return child_with(state.child("lrm").child("lrm_resources"), "lrm_resource", "id", resource);
+}
+
 bool may_be_active(const pugi::xml_node& history) {
   const std::string id = std::string(value_of(history, "id")) + "_last_0";
   const pugi::xml_node last = child_with(history, "lrm_rsc_op", "id", id);
@@ -50,6 +54,17 @@ bool may_run_resources(const Document& document, const std::string& node) {
   return std::any_of(histories.begin(), histories.end(), may_be_active);
 }
 
+bool may_run_resource(const Document& document, const std::string& node,
+                      const std::string& resource) {
+  return may_be_active(history_in(find_node_state(TreeAccess::of(document), node), resource));
+}
+
+std::string node_that_may_run(const Document& document, const std::string& resource) {
+  const pugi::xml_node found = document.root().child("status").find_child(
+      [&](const pugi::xml_node& state) { return may_be_active(history_in(state, resource)); });
+  return std::string(value_of(found, "uname"));
+}
+
 void forget_migration_targets(Document& document, const std::string& source) {
   Document::Tree& tree = TreeAccess::of(document);
   for (const pugi::xml_node& history : lrm_resources_of(find_node_state(tree, source))) {
@@ -71,11 +86,12 @@ void forget_other_nodes(Document& document, const std::string& node) {
   Document::Tree& tree = TreeAccess::of(document);
   const pugi::xml_node own = find_node_state(tree, node);
   pugi::xml_node status = own.parent();
-  while (own.previous_sibling("node_state")) {
-    status.remove_child(own.previous_sibling("node_state"));
-  }
-  while (own.next_sibling("node_state")) {
-    status.remove_child(own.next_sibling("node_state"));
+  pugi::xml_node next;
+  for (pugi::xml_node state = status.child("node_state"); state; state = next) {
+    next = state.next_sibling("node_state");
+    if (state != own && !state.attribute("remote_node")) {
+      status.remove_child(state);
+    }
   }
   tree.histories.clear();
 }

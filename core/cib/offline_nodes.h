@@ -17,11 +17,17 @@ std::set<std::uint32_t> cleanly_down_nodes(const Document& document);
 /// Whether the node's history has a resource that was not seen to stop.
 bool may_run_resources(const Document& document, const std::string& node);
 
+/// The same for one resource.
+bool may_run_resource(const Document& document, const std::string& node,
+                      const std::string& resource);
+/// The first node for which that is true; empty if there is none.
+std::string node_that_may_run(const Document& document, const std::string& resource);
+
 /// Call it before the history of `source` is erased. A live migration from there may have ended
 /// after its target stopped the resource, so the target must be probed again.
 void forget_migration_targets(Document& document, const std::string& source);
 
-/// Removes the state of all other nodes. Only for a copy that is used for one plan.
+/// Removes the state of all other cluster nodes. Only for a copy that is used for one plan.
 void forget_other_nodes(Document& document, const std::string& node);
 
 /// A copy of one lrm_resource element.

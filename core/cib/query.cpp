@@ -103,12 +103,15 @@ bool is_fencing_enabled(const Document& document) {
   return is_true(cluster_option(document, "fencing-enabled"));
 }
 
+bool fences_at_startup(const Document& document) {
+  return is_fencing_enabled(document) && is_true(cluster_option(document, "startup-fencing"));
+}
+
 bool fences_the_unknown(const Document& document) {
   const pugi::xml_node resources = document.root().child("configuration").child("resources");
-  return is_fencing_enabled(document) && is_true(cluster_option(document, "startup-fencing")) &&
-         resources.find_node([](const pugi::xml_node& node) {
-           return node.attribute("class").value() == std::string_view("stonith");
-         });
+  return fences_at_startup(document) && resources.find_node([](const pugi::xml_node& node) {
+    return node.attribute("class").value() == std::string_view("stonith");
+  });
 }
 
 bool lists_node(const Document& document, const std::string& uname) {

@@ -26,6 +26,9 @@ bool is_in_maintenance(const Document& document, const std::string& node);
 
 bool is_fencing_enabled(const Document& document);
 
+/// Whether a node that the cluster has not seen is unclean.
+bool fences_at_startup(const Document& document);
+
 /// Whether a node is fenced of which nobody knows what it runs.
 bool fences_the_unknown(const Document& document);
 

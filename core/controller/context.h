@@ -35,7 +35,10 @@ enum Timer : std::uint64_t {
   dampening,
   store_watch,
   answer_deadline,
-  heartbeat_overdue
+  heartbeat_overdue,
+  remote_review,
+  remote_deadline,
+  remote_heartbeat
 };
 
 class Context {

@@ -11,6 +11,7 @@
 #include "core/cib/history.h"
 #include "core/cib/query.h"
 #include "core/controller/controller_state.h"
+#include "core/controller/remote_policy.h"
 #include "core/model/attribute_delay.h"
 #include "core/model/operation_codes.h"
 
@@ -119,6 +120,7 @@ void Controller::State::settle() {
     if (is<Gone>()) {
       return;
     }
+    review_remotes();
     if (is<InCluster>() && synced()) {
       fencer_.advance();
     }
@@ -383,6 +385,15 @@ void Controller::State::on(const TimerFired& event) {
     case fence_retry:
       dc_.replan();
       break;
+    case remote_review:
+      remotes_.review_due();
+      break;
+    case remote_deadline:
+      remote_deadlines_.expire();
+      break;
+    case remote_heartbeat:
+      beat_remotes();
+      break;
     case store_watch:
       watch_disks();
       break;
@@ -459,14 +470,22 @@ bool Controller::State::permitted(std::uint64_t request, const Status& allowed) 
 }
 
 void Controller::State::on(const ChangeCib& event) {
-  if (accept(event) && permitted(event.request, cib::may_apply(cib(), event.change, event.user))) {
+  const auto changed = [&] {
+    cib::Document copy = cib();
+    static_cast<void>(copy.apply(event.change, event.origin, now_.wall));
+    return copy;
+  };
+  if (accept(event) && permitted(event.request, cib::may_apply(cib(), event.change, event.user)) &&
+      permitted(event.request, check_new_remotes(changed))) {
     clients_.sent(event.request);
     send(EditCib{event.request, event.change, event.origin, event.once});
   }
 }
 
 void Controller::State::on(const ReplaceCib& event) {
-  if (accept(event) && permitted(event.request, cib::may_replace(cib(), event.xml, event.user))) {
+  const auto changed = [&] { return cib::Document::parse(event.xml, "the new CIB"); };
+  if (accept(event) && permitted(event.request, cib::may_replace(cib(), event.xml, event.user)) &&
+      permitted(event.request, check_new_remotes(changed))) {
     clients_.sent(event.request);
     send(SwapCib{event.request, event.xml, event.origin});
   }
@@ -509,7 +528,15 @@ void Controller::State::on(const ChangeAttribute& event) {
     return;
   }
   const std::string& node = event.node.empty() ? self_.name : event.node;
-  if (!cib::lists_node(cib(), node)) {
+  // A node_state would make the scheduler take an unseen remote node for clean.
+  if (replica_.is_remote(node) && replica_.remote(node) == nullptr) {
+    emit(Reply{event.request,
+               fail(Errc::unavailable,
+                    "remote node " + node + " is offline. Set a permanent attribute instead"),
+               {}});
+    return;
+  }
+  if (!replica_.is_remote(node) && !cib::lists_node(cib(), node)) {
     emit(Reply{event.request, fail(Errc::not_found, "the cluster has no node named " + node), {}});
     return;
   }
@@ -661,6 +688,16 @@ std::vector<std::string> Controller::State::notices() const {
       all.push_back(formatted(
           "the clock of {} is {} s {} this node's clock. Check time synchronization", member.name,
           std::chrono::abs(offset).count(), offset.count() > 0 ? "ahead of" : "behind"));
+    }
+  }
+  for (std::string& notice : remote_notices(replica_)) {
+    all.push_back(std::move(notice));
+  }
+  for (const model::Node& member : view_.members) {
+    if (std::ranges::count(too_old_, member.id) > 0) {
+      all.push_back(name_of(member.id) +
+                    " cannot join: its release does not support the remote nodes or bundles of "
+                    "this cluster. Upgrade it");
     }
   }
   if (store_lost_ && is<InCluster>()) {

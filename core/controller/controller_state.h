@@ -23,6 +23,8 @@
 #include "core/controller/own_attributes.h"
 #include "core/controller/phase.h"
 #include "core/controller/plan.h"
+#include "core/controller/remote_deadlines.h"
+#include "core/controller/remote_sessions.h"
 #include "core/controller/replica.h"
 
 namespace mainstay::controller {
@@ -96,7 +98,7 @@ class Controller::State : private Context {
   void tell_of_hosts(const model::View& before);
   std::uint64_t view_fingerprint() const;
   void receive_offer(std::uint32_t from, const Offer& offer);
-  void conclude_round(const std::vector<std::uint32_t>& silent = {});
+  void conclude_round(std::vector<std::uint32_t> silent = {});
   void lose_round(const SyncResult& result, const std::vector<std::uint32_t>& strangers);
   void receive_snapshot(const Snapshot& snapshot);
   void keep_aside_if_diverged(const Replica& cluster, bool was_apart);
@@ -143,6 +145,20 @@ class Controller::State : private Context {
   void note_result(const OperationResult& result);
   void tell_of_attribute(const std::string& node, const std::string& name);
   void align_monitors_with_history();
+
+  // remote nodes (remote_steps.cpp)
+  void on(const LinkFrame& event);
+  void on(const LinkClosed& event);
+  void act(std::uint32_t from, WallTime sent, const RemoteConnected& message);
+  void act(std::uint32_t from, WallTime sent, const RemoteUnreachable& message);
+  void act(std::uint32_t from, WallTime sent, const RemoteLost& message);
+  void act(std::uint32_t from, WallTime sent, const RemoteReturned& message);
+  void act(std::uint32_t from, WallTime sent, const RemoteReport& message);
+  void apply_connection_results(std::uint32_t from, WallTime sent);
+  void review_remotes();
+  void beat_remotes();
+  void note_presence(const std::string& name);
+  Status check_new_remotes(const std::function<Result<cib::Document>()>& changed) const;
 
   // the history (history_steps.cpp)
   void add_to_history(model::observed::Observation observation);
@@ -223,6 +239,23 @@ class Controller::State : private Context {
   std::string watchdog_checked_;  ///< the digest of the configuration at follow_maintenance()
   /// Every later quorum has a configuration without the record of this node's watchdog.
   bool watchdog_unrecorded_ = false;
+
+  /// If any of this changes, all remote nodes are reviewed.
+  struct RemoteSituation {
+    std::string session{};  ///< empty: this node may hold no sessions
+    bool controls = false;
+    bool is_dc = false;
+    std::vector<std::uint32_t> standing{};
+    std::size_t lost = 0;
+    std::string configuration{};
+    bool operator==(const RemoteSituation&) const = default;
+  };
+  RemoteSituation remote_situation_;
+  RemoteSessions remotes_{*this, local_, transition_uuid_};
+  RemoteDeadlines remote_deadlines_{*this};
+  std::map<std::string, model::observed::Presence> remote_presence_;
+  bool beats_remotes_ = false;          ///< Timer::remote_heartbeat is armed
+  std::vector<std::uint32_t> too_old_;  ///< not admitted in the last round
 
   Phase phase_;
   std::uint64_t ballot_ = 0;                    ///< highest seen

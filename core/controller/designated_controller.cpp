@@ -6,10 +6,12 @@
 #include <utility>
 
 #include "core/base/printable.h"
+#include "core/cib/history.h"
 #include "core/cib/node_names.h"
 #include "core/cib/offline_nodes.h"
 #include "core/cib/query.h"
 #include "core/controller/local_operations.h"
+#include "core/controller/remote_policy.h"
 
 namespace mainstay::controller {
 namespace {
@@ -144,7 +146,8 @@ void DesignatedController::lead(const Facts& facts, const std::vector<std::strin
   if (own.transition && !is_provisional && !std::exchange(own.logged, true)) {
     note_decisions();
   }
-  dispatch(is_provisional ? Transition::Only::harmless : Transition::Only::everything);
+  const auto unheld = holds_starts_ ? Transition::Only::no_starts : Transition::Only::everything;
+  dispatch(is_provisional ? Transition::Only::harmless : unheld);
   report(silent_hosts);
 }
 
@@ -163,7 +166,31 @@ bool DesignatedController::awaits_probes() {
       term_->probed[id] = member.session;
     }
   }
-  return awaits;
+  std::erase_if(term_->unprobed_remotes, [this](const std::string& name) {
+    return !term_->outdated && term_->transition && !term_->transition->is_probing(name);
+  });
+  return awaits || !term_->unprobed_remotes.empty();
+}
+
+void DesignatedController::await_probes(const std::string& remote) {
+  replan();
+  if (term_) {
+    term_->unprobed_remotes.insert(remote);
+  }
+}
+
+/// Another partition may use these nodes. This one treats them like a node without its daemon.
+std::set<std::string> DesignatedController::remotes_out_of_reach(bool alone) const {
+  const Replica& replica = node_.replica();
+  std::set<std::string> names;
+  if (!replica.remotes().empty() && (alone || !controls_remotes(replica, node_.view()))) {
+    for (const auto& [name, remote] : replica.remotes()) {
+      if (!may_use(replica, remote, false)) {
+        names.insert(name);
+      }
+    }
+  }
+  return names;
 }
 
 void DesignatedController::watch_dampening() {
@@ -198,6 +225,16 @@ std::optional<cib::Document> DesignatedController::document_for_plan(bool alone)
   } else if (node_.view().quorate && !node_.replica().facts().quorate) {
     copy.emplace(node_.cib()).set_attribute("quorum-awaited", "1");
   }
+  const auto adjusted = [&]() -> cib::Document& {
+    return copy ? *copy : copy.emplace(node_.cib());
+  };
+  for (const std::string& name : remotes_out_of_reach(alone)) {
+    cib::set_transient_attribute(adjusted(), name, "maintenance", "true");
+  }
+  if (!node_.replica().supports(Feature::remote_nodes) &&
+      !node_.replica().remote_definitions().empty()) {
+    adjusted().set_attribute(kRemotesUnsupported, "1");
+  }
   return copy;
 }
 
@@ -212,7 +249,7 @@ void DesignatedController::plan(bool alone) {
                "failing repeatedly: see 'mainstay status --full'");
   }
   log_.hurry = exhausted;
-  std::set<std::string> lost;
+  std::set<std::string> lost = remotes_out_of_reach(alone);
   for (const auto& [id, member] : node_.replica().lost()) {
     lost.insert(member.name);
   }
@@ -342,6 +379,10 @@ void DesignatedController::report(const std::vector<std::string>& silent_hosts) 
              : "until mainstayd returns, for at most " +
                    std::to_string(lost_daemon_timeout(node_.cib()).count() / 1000) +
                    " s (lost-daemon-timeout)"));
+  }
+  if (holds_starts_ && own.transition && own.transition->has_ready()) {
+    report.blocked.emplace_back(
+        "no resource starts until the remote nodes of a lost cluster node are connected or fenced");
   }
   for (const std::string& host : silent_hosts) {
     report.blocked.push_back(

@@ -49,6 +49,10 @@ class DesignatedController {
   void own_edit_applied(const cib::Change& change, const Status& done);
   /// A new mainstayd runs on that host, so the lost-daemon timeout begins again.
   void daemon_returned(std::uint32_t id) { log_.lost_since.erase(id); }
+  /// The history of that remote node was erased. Nothing starts or stops until it is probed.
+  void await_probes(const std::string& remote);
+  /// See RemoteDeadlines::is_any_uncertain().
+  void hold_starts(bool holds) { holds_starts_ = holds; }
   /// For Timer::deadline.
   void give_up_overdue();
 
@@ -70,6 +74,7 @@ class DesignatedController {
     bool correcting_names = false;                ///< it is sent and not yet delivered
     std::set<std::uint32_t> given_up;             ///< GiveUp is sent and not yet delivered
     std::map<std::uint32_t, std::string> probed;  ///< sessions of restarted members, once probed
+    std::set<std::string> unprobed_remotes;
     std::map<std::string, DampeningTimer> dampening;
   };
   /// Outlives a term, so that no number is reused, nothing is logged twice and no timeout restarts.
@@ -84,6 +89,7 @@ class DesignatedController {
   };
 
   bool correct_names();
+  std::set<std::string> remotes_out_of_reach(bool alone) const;
   std::optional<cib::Document> document_for_plan(bool alone) const;
   void plan(bool alone);
   bool awaits_probes();
@@ -103,6 +109,7 @@ class DesignatedController {
   std::string uuid_;
   std::optional<Term> term_;
   PlanLog log_;
+  bool holds_starts_ = false;
 };
 
 }  // namespace mainstay::controller

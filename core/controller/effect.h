@@ -121,8 +121,35 @@ struct Note {
   LogFields fields;
 };
 
+/// Connects to a remote node. Frames may be sent at once. A failure is reported by LinkClosed.
+struct OpenLink {
+  std::uint64_t link = 0;
+  std::string node;
+  std::string address;
+  std::string port;
+  std::string key_host;  ///< of a bundle replica: the node from whose key its key is derived
+};
+struct SendOnLink {
+  std::uint64_t link = 0;
+  std::string frame;
+};
+/// Frames that were sent before are still delivered, if the peer reads them in time.
+struct CloseLink {
+  std::uint64_t link = 0;
+};
+/// Sends a heartbeat on every link. The watchdogs of remote nodes depend on it.
+struct BeatLinks {};
+/// A link::Relay has arrived in the session of `node`.
+struct Relayed {
+  std::uint64_t link = 0;
+  std::string node;
+  std::uint64_t id = 0;
+  std::string body;
+};
+
 using Effect = std::variant<Broadcast, RunAction, CancelAction, EndWatch, ListStarted, ArmTimer,
                             CancelTimer, StoreCib, KeepAside, Reply, Settled, Left, ResetHost,
-                            Condition, Happened, Note, SaveRestartRecord, Observed, ValuesChanged>;
+                            Condition, Happened, Note, SaveRestartRecord, Observed, ValuesChanged,
+                            OpenLink, SendOnLink, CloseLink, BeatLinks, Relayed>;
 
 }  // namespace mainstay::controller

@@ -12,6 +12,7 @@
 #include "core/base/time.h"
 #include "core/cib/access.h"
 #include "core/cib/document.h"
+#include "core/controller/remote_messages.h"
 #include "core/fencing/record.h"
 #include "core/model/attribute.h"
 #include "core/model/operation.h"
@@ -144,10 +145,23 @@ struct ClientGone {
 /// This node is to leave in order: its resources are stopped or moved, then Effect Left is given.
 struct ShutdownRequested {};
 
-using Event =
-    std::variant<ViewChanged, Disconnected, Resumed, MessageArrived, OperationFinished,
-                 ResourceChanged, StartedHere, AgentsChanged, AttributeSet, TimerFired, CibStored,
-                 ChangeCib, ReplaceCib, ChangeAttribute, AwaitIdle, ClientGone, RequestFencing,
-                 ConfirmFencing, ForgetFencings, ShutdownRequested, Restarted, StoreLost, Tick>;
+/// A frame has arrived on a link (link_protocol.h).
+struct LinkFrame {
+  std::uint64_t link = 0;
+  std::string frame;
+  std::string identity = {};  ///< on a remote node: the node name whose key the peer has used
+};
+/// A link has ended, other than by CloseLink.
+struct LinkClosed {
+  std::uint64_t link = 0;
+  LinkFault fault = LinkFault::closed;
+  std::string reason = {};
+};
+
+using Event = std::variant<ViewChanged, Disconnected, Resumed, MessageArrived, OperationFinished,
+                           ResourceChanged, StartedHere, AgentsChanged, AttributeSet, TimerFired,
+                           CibStored, ChangeCib, ReplaceCib, ChangeAttribute, AwaitIdle, ClientGone,
+                           RequestFencing, ConfirmFencing, ForgetFencings, ShutdownRequested,
+                           Restarted, StoreLost, Tick, LinkFrame, LinkClosed>;
 
 }  // namespace mainstay::controller

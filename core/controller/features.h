@@ -29,6 +29,7 @@ enum class Feature {
   heartbeats,         ///< members send an Echo regularly, and use the DC's clock for timestamps
   deferred_power_on,  ///< a reboot succeeds when the target is off; it is switched on afterwards
   operator_fencing,   ///< an operator's request has its own times, and may be for any host
+  remote_nodes,       ///< remote nodes, guest nodes and bundles run
 };
 
 constexpr int level_of(Feature feature) {
@@ -52,6 +53,7 @@ constexpr int level_of(Feature feature) {
     case Feature::heartbeats:
     case Feature::deferred_power_on:
     case Feature::operator_fencing:
+    case Feature::remote_nodes:
       return 3;
   }
   return kLevel;

@@ -127,7 +127,8 @@ void Controller::State::act(std::uint32_t from, WallTime sent, const FenceEnded&
   answer_fence_clients(result.target,
                        result.succeeded ? std::nullopt : std::optional(Error{code, result.reason}));
   // An operator's request that no device can serve must not pause the cluster's own.
-  if (!result.succeeded && !needless && cib::lists_node(cib(), result.target) &&
+  if (!result.succeeded && !needless &&
+      (cib::lists_node(cib(), result.target) || replica_.is_remote(result.target)) &&
       (tried || dc_.wanted_action(id) != nullptr)) {
     fencer_.failed(result.target, tried);
   }
@@ -209,7 +210,7 @@ void Controller::State::answer_fence_clients(const std::string& target,
 }
 
 std::optional<Error> Controller::State::cannot_fence(const std::string& target) const {
-  if (!cib::lists_node(cib(), target)) {
+  if (!cib::lists_node(cib(), target) && !replica_.is_remote(target)) {
     return fail(Errc::not_found, "the cluster has no node named " + target);
   }
   if (!replica_.supports(Feature::fencing)) {
@@ -243,6 +244,11 @@ std::optional<Error> Controller::State::refusal_of(const RequestFencing& event) 
 
 void Controller::State::request_fencing(RequestFencing event) {
   event.target = fencing::listed_name(cib(), event.target);
+  for (const auto& [name, definition] : replica_.remote_definitions()) {
+    if (fencing::is_same_node(name, event.target) && cannot_fence(event.target)) {
+      event.target = name;
+    }
+  }
   if (!permitted(event.request, cib::may_fence(cib(), event.target, event.user))) {
     return;
   }

@@ -194,6 +194,10 @@ Result<fencing::FencingConfig> FencingCoordinator::config_for(
       fencing::read_fencing_config(node_.cib(), fencing.target, node_.now().local());
   if (config) {
     config->defers_power_on = node_.replica().supports(Feature::deferred_power_on);
+    config->is_target_remote = node_.replica().is_remote(fencing.target);
+    if (node_.replica().is_guest(fencing.target) && fencing.action == "on") {
+      config->devices.clear();  // A guest reaches the storage through its host.
+    }
     config->by_operator = fencing.client != kCluster;
     if (config->by_operator) {
       config->delay = Duration{0};  // an operator has decided who is to survive
@@ -201,7 +205,8 @@ Result<fencing::FencingConfig> FencingCoordinator::config_for(
     if (config->by_operator && node_.replica().supports(Feature::operator_fencing)) {
       config->runs_automatic_on = true;
       // A node that switches itself off cannot confirm that, so every other member is preferred.
-      if (fencing.action == "on" || node_.replica().standing().size() == 1) {
+      if (!config->is_target_remote &&
+          (fencing.action == "on" || node_.replica().standing().size() == 1)) {
         fencing::add_target_as_executor(*config, fencing.target);
       }
     }

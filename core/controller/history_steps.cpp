@@ -32,7 +32,7 @@ void Controller::State::record_progress() {
   }
   const Facts& facts = replica_.facts();
   if (!facts.configured.empty() && std::exchange(members_may_differ_, false)) {
-    model::observed::Membership members{.nodes = {}, .quorate = facts.quorate};
+    model::observed::Membership members{.nodes = remote_presence_, .quorate = facts.quorate};
     for (const model::Node& node : facts.configured) {
       members.nodes[node.name] = presence_of(node);
     }

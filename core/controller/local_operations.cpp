@@ -358,6 +358,19 @@ bool LocalOperations::cancel(const std::string& resource, const std::string& ope
   return true;
 }
 
+OperationCancelled LocalOperations::cancel(const OrderedAction& action,
+                                           std::vector<Effect>& effects) {
+  const auto operation = action.meta.find("operation");
+  OperationCancelled cancelled{
+      .key = action.key,
+      .node = action.node,
+      .resource = action.resource,
+      .operation = operation == action.meta.end() ? "monitor" : operation->second,
+      .interval = action.interval};
+  cancel(cancelled.resource, cancelled.operation, cancelled.interval, effects);
+  return cancelled;
+}
+
 std::vector<Effect> LocalOperations::keep_only(
     const std::function<bool(const OrderedAction&)>& wanted) {
   std::vector<Effect> effects;

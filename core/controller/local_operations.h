@@ -62,6 +62,9 @@ class LocalOperations {
   bool cancel(const std::string& resource, const std::string& operation, Duration interval,
               std::vector<Effect>& effects);
 
+  /// The same for an ordered "cancel"; gives its answer.
+  OperationCancelled cancel(const OrderedAction& action, std::vector<Effect>& effects);
+
   /// Ends the recurring operations for which `wanted` says no.
   std::vector<Effect> keep_only(const std::function<bool(const OrderedAction&)>& wanted);
 

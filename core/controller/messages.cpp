@@ -5,17 +5,42 @@
 #include <array>
 
 #include "core/controller/fence_wire.h"
+#include "core/controller/remote_wire.h"
 #include "core/controller/wire.h"
 
 namespace mainstay::controller {
 namespace {
 
-constexpr std::array<const char*, std::variant_size_v<Message>> kTypes = {
-    "offer",       "snapshot",    "edit",           "swap",       "run",
-    "result",      "cancel",      "lost",           "attribute",  "shutdown",
-    "leaving",     "facts",       "report",         "give_up",    "stored",
-    "end_round",   "echo",        "fence",          "fence_step", "fence_step_ended",
-    "fence_ended", "forget_past", "write_dampened", "returned",   "power_on_ended"};
+constexpr std::array<const char*, std::variant_size_v<Message>> kTypes = {"offer",
+                                                                          "snapshot",
+                                                                          "edit",
+                                                                          "swap",
+                                                                          "run",
+                                                                          "result",
+                                                                          "cancel",
+                                                                          "lost",
+                                                                          "attribute",
+                                                                          "shutdown",
+                                                                          "leaving",
+                                                                          "facts",
+                                                                          "report",
+                                                                          "give_up",
+                                                                          "stored",
+                                                                          "end_round",
+                                                                          "echo",
+                                                                          "fence",
+                                                                          "fence_step",
+                                                                          "fence_step_ended",
+                                                                          "fence_ended",
+                                                                          "forget_past",
+                                                                          "write_dampened",
+                                                                          "returned",
+                                                                          "power_on_ended",
+                                                                          "remote_connected",
+                                                                          "remote_unreachable",
+                                                                          "remote_lost",
+                                                                          "remote_returned",
+                                                                          "remote_report"};
 
 Json version_to_json(const cib::Version& version) {
   return Json::array({version.admin_epoch, version.epoch, version.num_updates});
@@ -69,6 +94,9 @@ struct BodyWriter {
     }
     if (!offer.fenced.empty()) {
       body["fenced"] = offer.fenced;
+    }
+    if (offer.uses_remotes) {
+      body["uses_remotes"] = true;
     }
     if (offer.store_lost) {
       body["store_lost"] = true;
@@ -174,6 +202,11 @@ struct BodyWriter {
   Json operator()(const FenceStepEnded& ended) const { return to_json(ended); }
   Json operator()(const FenceEnded& ended) const { return to_json(ended); }
   Json operator()(const PowerOnEnded& ended) const { return to_json(ended); }
+  Json operator()(const RemoteConnected& message) const { return message; }
+  Json operator()(const RemoteUnreachable& message) const { return message; }
+  Json operator()(const RemoteLost& message) const { return message; }
+  Json operator()(const RemoteReturned& message) const { return message; }
+  Json operator()(const RemoteReport& message) const { return message; }
   Json operator()(const ForgetPast& forget) const {
     return {{"request", forget.request}, {"target", forget.target}};
   }
@@ -223,7 +256,8 @@ Offer read_offer(const Json& body) {
                      ? std::optional(decode_restart_record(read_bytes(body.at("restart"))))
                      : std::nullopt,
       .store_lost = body.value("store_lost", false),
-      .fenced = body.value("fenced", std::set<std::string>())};
+      .fenced = body.value("fenced", std::set<std::string>()),
+      .uses_remotes = body.value("uses_remotes", false)};
 }
 
 Stored read_stored(const Json& body) {
@@ -266,6 +300,25 @@ NodeAttribute read_attribute(const Json& body) {
   return attribute;
 }
 
+Message read_remote_message(const std::string& type, const Json& body) {
+  if (type == "remote_connected") {
+    return body.get<RemoteConnected>();
+  }
+  if (type == "remote_unreachable") {
+    return body.get<RemoteUnreachable>();
+  }
+  if (type == "remote_lost") {
+    return body.get<RemoteLost>();
+  }
+  if (type == "remote_returned") {
+    return body.get<RemoteReturned>();
+  }
+  if (type == "remote_report") {
+    return body.get<RemoteReport>();
+  }
+  throw WireError("unknown message type '" + type + "'");
+}
+
 Message read_fencing_message(const std::string& type, const Json& body) {
   if (type == "fence") {
     return read_fence_asked(body);
@@ -286,7 +339,7 @@ Message read_fencing_message(const std::string& type, const Json& body) {
     return ForgetPast{body.at("request").get<std::uint64_t>(),
                       body.at("target").get<std::string>()};
   }
-  throw WireError("unknown message type '" + type + "'");
+  return read_remote_message(type, body);
 }
 
 Message read_message(const std::string& type, const Json& body) {

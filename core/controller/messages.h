@@ -16,6 +16,7 @@
 #include "core/cib/accepted.h"
 #include "core/cib/document.h"
 #include "core/controller/features.h"
+#include "core/controller/remote_messages.h"
 #include "core/controller/restart_record.h"
 #include "core/fencing/record.h"
 #include "core/model/agent_name.h"
@@ -45,6 +46,7 @@ struct Offer {
   std::optional<RestartRecord> restart = {};
   bool store_lost = false;            ///< see StoreLost; earlier releases ignore it
   std::set<std::string> fenced = {};  ///< see Replica::fenced(); earlier releases ignore it
+  bool uses_remotes = false;  ///< its cluster admits no member without Feature::remote_nodes
 };
 
 /// The round ends here, without those who have not offered yet. From level 1 on.
@@ -231,7 +233,8 @@ using Message =
     std::variant<Offer, Snapshot, EditCib, SwapCib, RunActions, OperationResult, OperationCancelled,
                  OperationLost, NodeAttribute, ShutdownNode, Leaving, Facts, PlanReport, GiveUp,
                  Stored, EndRound, Echo, FenceAsked, FenceStep, FenceStepEnded, FenceEnded,
-                 ForgetPast, WriteDampened, Returned, PowerOnEnded>;
+                 ForgetPast, WriteDampened, Returned, PowerOnEnded, RemoteConnected,
+                 RemoteUnreachable, RemoteLost, RemoteReturned, RemoteReport>;
 
 /// `session` is the sender's; messages of another session than the replica knows are void.
 struct Envelope {

@@ -34,6 +34,7 @@ bool is_routine(const Message& message) {
   return result != nullptr
              ? is_expected(*result, cib::expected_rc(result->action.key))
              : std::holds_alternative<RunActions>(message) ||
+                   std::holds_alternative<RemoteReport>(message) ||
                    std::holds_alternative<Echo>(message) || std::holds_alternative<Stored>(message);
 }
 
@@ -86,6 +87,7 @@ void Controller::State::receive(std::uint32_t from, Envelope envelope) {
     observe(from, envelope);
   }
   std::visit([&](const auto& message) { act(from, envelope.sent, message); }, envelope.message);
+  apply_connection_results(from, envelope.sent);
 }
 
 void Controller::State::act(std::uint32_t from, WallTime, const Offer& message) {
@@ -144,6 +146,7 @@ void Controller::State::act(std::uint32_t from, WallTime sent, const EditCib& me
   }
   if (done && (touches(message.change, "/cib/status") || (was_busy && removes(message.change)))) {
     emit(ListStarted{});
+    remotes_.align_all();
   }
   // An edit that changes nothing still depends on the earlier change that it repeats.
   answer_change(from, message.request, done,
@@ -154,6 +157,7 @@ void Controller::State::act(std::uint32_t from, WallTime sent, const EditCib& me
 void Controller::State::act(std::uint32_t from, WallTime sent, const SwapCib& message) {
   if (!is_idle()) {
     emit(ListStarted{});  // as for an edit that deletes a resource
+    remotes_.align_all();
   }
   answer_change(from, message.request, apply_and_record(from, sent, message), true);
 }
@@ -170,6 +174,15 @@ void Controller::State::act(std::uint32_t, WallTime sent, const RunActions& mess
       if (!done) {
         dc_.replan();
       }
+    }
+    if (only_changes_status(action)) {
+      remotes_.align(action.node);
+    }
+    if (is_of_connection(action) && replica_.supports(Feature::remote_nodes)) {
+      continue;
+    }
+    if (waits && remotes_.holds(action.node)) {
+      remotes_.send(action.node, link::Run{action});
     }
     if (waits && migration_target(action) == self_.name) {
       arriving_.insert(action.resource);
@@ -190,15 +203,8 @@ void Controller::State::run_here(const OrderedAction& action) {
     return;
   }
   if (action.task == "cancel") {
-    const auto operation = action.meta.find("operation");
-    OperationCancelled cancelled{
-        .key = action.key,
-        .node = self_.name,
-        .resource = action.resource,
-        .operation = operation == action.meta.end() ? "monitor" : operation->second,
-        .interval = action.interval};
     std::vector<Effect> effects;
-    local_.cancel(cancelled.resource, cancelled.operation, cancelled.interval, effects);
+    OperationCancelled cancelled = local_.cancel(action, effects);
     emit(std::move(effects));
     send(std::move(cancelled));
     return;
@@ -239,16 +245,20 @@ void Controller::State::note_result(const OperationResult& result) {
                                    .rc = result.rc,
                                    .status = result.status,
                                    .took = result.took};
-  emit(Happened{event, result.action.node == self_.name});
+  const bool is_own = result.action.node == self_.name || remotes_.holds(result.action.node);
+  emit(Happened{event, is_own});
   add_to_history(
       model::observed::ActionEnded{event, result.exit_reason, result.action.on_fail == "ignore"});
-  if (result.action.node != self_.name) {
+  if (!is_own) {
     return;
   }
   LogFields fields{{"resource", result.action.resource},
                    {"action", result.action.task},
                    {"rc", std::to_string(result.rc)},
                    {"took_ms", std::to_string(result.took.count())}};
+  if (result.action.node != self_.name) {
+    fields.emplace_back("node", result.action.node);
+  }
   if (!result.exit_reason.empty()) {
     fields.emplace_back("reason", result.exit_reason);
   }
@@ -304,6 +314,10 @@ void Controller::State::act(std::uint32_t, WallTime, const OperationCancelled& m
 
 void Controller::State::act(std::uint32_t, WallTime sent, const OperationLost& message) {
   const auto lost = replica_.in_flight().find(message.key);
+  if (lost != replica_.in_flight().end() && is_of_connection(lost->second) &&
+      replica_.supports(Feature::remote_nodes)) {
+    return;  // It ends with the search for its node, or with the actions there.
+  }
   if (lost != replica_.in_flight().end()) {
     note(LogLevel::error, "action_lost",
          "no result was received for an action; treating it as failed",
@@ -346,6 +360,10 @@ void Controller::State::act(std::uint32_t from, WallTime, const NodeAttribute& m
   const bool counted = value != message.value;
   if ((message.request != 0 || counted) && message.node == self_.name) {
     attributes_.adopt(message.name, value, replica_.is_private(message.name));
+  }
+  if (message.request != 0 || counted) {
+    remotes_.send(message.node, link::Adopt{message.name, value.has_value(), value.value_or(""),
+                                            replica_.is_private(message.name)});
   }
   if (message.request != 0 && from == self_.id) {
     emit(clients_.done(message.request));

@@ -5,9 +5,11 @@
 #include <pugixml.hpp>
 
 #include "core/controller/plan.h"
+#include "core/controller/remote_policy.h"
 #include "core/scheduler/place/placement.h"
 #include "core/scheduler/read/reader.h"
 #include "core/scheduler/schedule.h"
+#include "core/scheduler/unsupported.h"
 
 namespace mainstay::controller {
 
@@ -15,9 +17,14 @@ Planner real_planner(Explainer explain, Reasons* reasons) {
   return [=](const cib::Document& document, LocalTime now) -> Result<model::TransitionGraph> {
     // Every next DC would run out of memory too, so the daemon must stay up for the correction.
     try {
-      const auto state = scheduler::read_cluster_state(document.root(), now);
+      auto state = scheduler::read_cluster_state(document.root(), now);
       if (!state) {
         return state.error();
+      }
+      if (!document.attribute(kRemotesUnsupported).empty()) {
+        if (auto reduced = scheduler::without_unsupported(*state)) {
+          *state = std::move(*reduced);
+        }
       }
       if (explain == nullptr) {
         return scheduler::schedule_possible(*state);

@@ -71,7 +71,9 @@ bool only_changes_status(const OrderedAction& action) {
 }
 
 Replica::Replica(cib::Document document, const cib::Accepted& accepted)
-    : document_(std::move(document)), accepted_(accepted) {
+    : document_(std::move(document)),
+      accepted_(accepted),
+      remote_definitions_(cib::remote_definitions(document_)) {
   configuration_changed();
 }
 
@@ -107,6 +109,9 @@ std::optional<bool> Replica::had_configuration(const cib::Version& version,
 }
 
 void Replica::forget_cluster() {
+  for (const auto& [id, member] : members_) {
+    lose_holder(member);
+  }
   standing_.clear();
   members_.clear();
   lost_.clear();
@@ -159,6 +164,7 @@ void Replica::take_as_gone(std::uint32_t id, const Member& member) {
   }
   cib::update_node_state(document_, update);
   note_down_nodes();
+  hand_over_connections(member.name);
 }
 
 /// For a node that this cluster has never seen and that is known to run nothing.
@@ -192,6 +198,7 @@ void Replica::depart(const std::vector<std::uint32_t>& gone) {
       forget_attributes(member.name);
     }
     lose_executor(member.name);
+    lose_holder(member);
     std::erase(standing_, id);
     std::erase_if(in_flight_, [&](const auto& entry) { return entry.second.node == member.name; });
     if (!member.leaving && supports(Feature::protected_history)) {
@@ -321,6 +328,7 @@ void Replica::admit(std::uint32_t id, const Member& member, const RestartRecord*
   }
   std::erase_if(in_flight_, [&](const auto& entry) { return entry.second.node == name; });
   lose_executor(name);
+  lose_holder(member);
   forget_history(name);
   take_as_member(id, member);
   for (const auto& [attribute, value] : attributes) {
@@ -335,6 +343,9 @@ void Replica::admit(const std::map<std::uint32_t, Member>& joiners,
                     const std::vector<std::uint32_t>& standing, int level,
                     const cib::Accepted& accepted,
                     const std::map<std::uint32_t, RestartRecord>& restarts) {
+  if (standing_.empty() || !controller::supports(level, Feature::remote_nodes)) {
+    forget_remotes();
+  }
   change_level(level);
   accepted_ = accepted;
   for (const auto& [id, member] : joiners) {
@@ -347,11 +358,15 @@ void Replica::admit(const std::map<std::uint32_t, Member>& joiners,
     }
     if (standing_.empty()) {  // otherwise the running cluster has newer knowledge
       fenced_.insert(restart.fenced.begin(), restart.fenced.end());
+      for (const std::string& name : restart.idle_remotes) {
+        add_idle_remote(name);
+      }
       for (const fencing::Fencing& reboot : restart.power_ons) {
         power_ons_.emplace(reboot.target, reboot);
       }
     }
   }
+  restore_connections();
   standing_ = standing;
   facts_ = {};
   report_ = {};
@@ -396,6 +411,11 @@ Status Replica::apply(const EditCib& edit, WallTime sent) {
     for (const auto& [id, member] : members_) {
       online.insert(member.name);
     }
+    for (const auto& [name, node] : remotes_) {
+      if (node.state == RemoteNode::State::connected && !node.owner.empty()) {
+        online.insert(name);
+      }
+    }
     evidence = cib::active_histories(document_, online);
   }
   Status done = document_.apply(edit.change, edit.origin, sent);
@@ -413,6 +433,8 @@ Status Replica::apply(const EditCib& edit, WallTime sent) {
     ++position_;
     configuration_changed();
     list_nodes(sent);
+    reconfigure_remotes(true);
+    restore_connections();
   }
   return done;
 }
@@ -427,14 +449,20 @@ Status Replica::apply(const SwapCib& swap, WallTime sent) {
     ++position_;
     configuration_changed();
     list_nodes(sent);
+    reconfigure_remotes(false);
   }
   return done;
+}
+
+bool Replica::accepts_actions(const std::string& node) const {
+  const RemoteNode* found = remote(node);
+  return find_member(node) != nullptr || (found != nullptr && found->is_active());
 }
 
 /// A target that is not a member is either marked already, or was fenced.
 void Replica::note_arrival(const OrderedAction& action) {
   if (action.task == "migrate_to" && supports(Feature::protected_history) &&
-      find_member(migration_target(action)) != nullptr) {
+      !is_of_connection(action) && accepts_actions(migration_target(action))) {
     cib::record_arrival(document_, record_of(action, level_));
   }
 }
@@ -452,25 +480,36 @@ void Replica::apply(const RunActions& run, WallTime sent) {
       cib::forget_resource(document_, action.node, action.resource);
       continue;
     }
-    if (find_member(action.node) == nullptr) {
+    if (!accepts_actions(action.node)) {
       continue;
+    }
+    if (is_of_connection(action) && supports(Feature::remote_nodes)) {
+      run_connection(action, sent);
+      continue;
+    }
+    if (action.task == "start") {
+      end_guest(action.resource);  // Nothing of an earlier instance of a container remains.
     }
     note_arrival(action);
     OrderedAction& kept = in_flight_[action.key] = action;
     if (!supports(Feature::full_history)) {
       kept.own_parameters.reset();
     }
-    if (action.resource.empty() || action.task == "cancel" || !leaves_pending_entry(action)) {
-      continue;
-    }
-    cib::OperationRecord record = record_of(action, level_);
-    record.rc = model::kOcfUnknown;
-    record.op_status = model::kOpPending;
-    record.call_id = -1;
-    record.last_rc_change = sent;
-    cib::record_operation(document_, record);
+    record_pending(action, sent);
   }
   ++position_;
+}
+
+void Replica::record_pending(const OrderedAction& action, WallTime sent) {
+  if (action.resource.empty() || action.task == "cancel" || !leaves_pending_entry(action)) {
+    return;
+  }
+  cib::OperationRecord record = record_of(action, level_);
+  record.rc = model::kOcfUnknown;
+  record.op_status = model::kOpPending;
+  record.call_id = -1;
+  record.last_rc_change = sent;
+  cib::record_operation(document_, record);
 }
 
 void Replica::apply(const OperationResult& result, WallTime sent) {
@@ -479,6 +518,7 @@ void Replica::apply(const OperationResult& result, WallTime sent) {
   if (result.status == model::OperationStatus::cancelled) {
     cib::forget_operation(document_, result.action.node, result.action.resource, result.action.task,
                           result.action.interval);
+    stop_connection_if_due(result.action.node);
     return;
   }
   cib::OperationRecord record = record_of(result.action, level_);
@@ -498,6 +538,8 @@ void Replica::apply(const OperationResult& result, WallTime sent) {
   if (!is_expected(result, cib::expected_rc(result.action.key))) {
     record_failure(result, sent);
   }
+  follow_container(result);
+  stop_connection_if_due(result.action.node);
 }
 
 void Replica::record_failure(const OperationResult& result, WallTime sent) {
@@ -524,6 +566,7 @@ void Replica::apply(const OperationCancelled& cancelled) {
   in_flight_.erase(cancelled.key);
   cib::forget_operation(document_, cancelled.node, cancelled.resource, cancelled.operation,
                         cancelled.interval);
+  stop_connection_if_due(cancelled.node);
   ++position_;
 }
 

@@ -13,7 +13,9 @@
 
 #include "core/base/result.h"
 #include "core/cib/document.h"
+#include "core/cib/remote_nodes.h"
 #include "core/controller/messages.h"
+#include "core/controller/remote_node.h"
 #include "core/model/attribute.h"
 #include "core/model/view.h"
 
@@ -104,6 +106,20 @@ class Replica {
   /// Whether one of the last kDoneChanges changes that had a key had this one.
   bool has_done(const std::string& once) const;
 
+  /// The remote nodes of which something is known. Any other may run anything.
+  const std::map<std::string, RemoteNode>& remotes() const { return remotes_; }
+  /// One of remotes(), or null.
+  const RemoteNode* remote(const std::string& name) const;
+  const cib::RemoteDefinitions& remote_definitions() const { return remote_definitions_; }
+  /// Whether the name is one of remotes(), or is configured as a remote node, guest or replica.
+  bool is_remote(const std::string& name) const;
+  bool is_guest(const std::string& name) const;
+  bool is_being_fenced(const std::string& name) const;
+  /// Those that have no connection and run nothing.
+  std::set<std::string> idle_remotes() const;
+  /// Whether that cluster node is a member or one of lost().
+  bool is_present(const std::string& name) const;
+
   /// The connection is lost: what other members do is not known from here on.
   void forget_cluster();
   /// This node alone, with what is known about what runs on it.
@@ -152,6 +168,28 @@ class Replica {
   void apply(const GiveUp& given_up);
   Status apply(const Facts& facts, WallTime sent);
   void apply(const PlanReport& report) { report_ = report; }
+
+  enum class Connection {
+    ignored,    ///< the message is void
+    continued,  ///< the history of the node is still valid, or it had none
+    reset,      ///< the history was erased, and the node must be probed
+  };
+  /// `from`, here and below: the name of the sender.
+  Connection apply(const RemoteConnected& connected, const std::string& from, WallTime sent);
+  /// False, here and below: the message is void.
+  bool apply(const RemoteUnreachable& unreachable, const std::string& from);
+  bool apply(const RemoteLost& lost);
+  bool apply(const RemoteReturned& returned);
+  /// Only counts it. The caller applies its content.
+  bool apply(const RemoteReport& report);
+  /// The results of connection resources that the last message has caused, which the caller must
+  /// apply before the next message.
+  std::vector<OperationResult> take_connection_results() {
+    return std::exchange(connection_results_, {});
+  }
+  /// The remote nodes that have changed since the last call. This is not replicated state.
+  std::set<std::string> take_changed_remotes() { return std::exchange(changed_remotes_, {}); }
+
   /// A time for housekeeping; changes nothing that can be seen.
   void rest() { document_.rest(); }
 
@@ -189,6 +227,40 @@ class Replica {
   void cancel_power_on(const std::string& target);
   void remember(fencing::PastFencing result, WallTime ended);
   void take_as_fenced(const std::string& target, const std::string& session);
+  bool accepts_actions(const std::string& node) const;
+  void record_pending(const OrderedAction& action, WallTime sent);
+
+  // the state of remote nodes (replica_remotes.cpp)
+  RemoteNode* remote_in_round(const std::string& name, std::uint64_t round);
+  void set_state(const std::string& name, RemoteNode::State state);
+  bool continues_history(const RemoteNode& node, const Welcome& welcome) const;
+  bool drop_actions(const std::string& name);
+  void erase_remote_history(const std::string& name, bool keeps_attributes);
+  void take_remote_as_down(const std::string& name, bool was_fenced);
+  void clear_remote(const std::string& name);
+  void follow_container(const OperationResult& result);
+  void end_guests(const std::string& host);
+  void relocate_guest(const std::string& container);
+  void end_guest(const std::string& container);
+  void lose_holder(const Member& member);
+  void add_idle_remote(const std::string& name);
+  void forget_remote(const std::string& name);
+  void forget_remotes();
+  void forget_if_unconfigured(const std::string& name);
+  void reconfigure_remotes(bool are_new_ones_clean);
+
+  // their connection resources (replica_connections.cpp)
+  OperationResult connection_result(const OrderedAction& action, int rc);
+  void complete(const OrderedAction& action, int rc, const std::string& reason = {});
+  void run_connection(const OrderedAction& action, WallTime sent);
+  void start_connection(const OrderedAction& action, WallTime sent);
+  void stop_connection_if_due(const std::string& name);
+  void fail_connection(const std::string& name);
+  void forgive_connection(const std::string& name);
+  void end_connection(const std::string& name);
+  void record_connection(const std::string& name);
+  void restore_connections();
+  void hand_over_connections(const std::string& from);
 
   cib::Document document_;
   std::vector<std::uint32_t> standing_;
@@ -213,6 +285,14 @@ class Replica {
   std::map<std::string, DampenedAttribute> dampened_;
   std::uint64_t dampened_changes_ = 0;
   std::set<std::uint32_t> down_;  ///< derived from the CIB, so that reading it wakes no CIB
+
+  std::map<std::string, RemoteNode> remotes_;
+  std::map<std::string, std::string> guests_;  ///< by container
+  std::uint64_t connection_calls_ = 0;
+  WallTime remotes_time_{};  ///< of the last message about them, for records that no message causes
+  cib::RemoteDefinitions remote_definitions_;  ///< derived from the CIB
+  std::vector<OperationResult> connection_results_;
+  std::set<std::string> changed_remotes_;
 };
 
 /// Whether this outcome is what `expected_rc` asked for (degraded counts as running).

@@ -58,6 +58,9 @@ bool Replica::apply(const NodeAttribute& update) {
     return true;
   }
   cib::set_transient_attribute(document_, update.node, update.name, wanted);
+  if (update.name == "maintenance") {
+    changed_remotes_.insert(update.node);
+  }
   ++position_;
   return true;
 }

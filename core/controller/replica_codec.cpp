@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The replica as bytes: what a joiner is sent, and what equality of replicas is judged by.
 #include "core/controller/fence_wire.h"
+#include "core/controller/remote_wire.h"
 #include "core/controller/replica.h"
 #include "core/controller/wire.h"
 
@@ -120,6 +121,10 @@ std::string Replica::encode() const {
     json["dampened"] = dampened_to_json(dampened_);
     json["dampened_changes"] = dampened_changes_;
   }
+  if (supports(Feature::remote_nodes)) {
+    json["remotes"] = Json::array(
+        {remotes_, guests_, connection_calls_, remotes_time_.time_since_epoch().count()});
+  }
   return to_cbor(json);
 }
 
@@ -168,6 +173,13 @@ Result<Replica> Replica::decode(const std::string& bytes) {
       replica.configured_ = json.at("configured").get<std::set<std::uint32_t>>();
       replica.dampened_ = read_dampened(json.at("dampened"));
       replica.dampened_changes_ = json.at("dampened_changes").get<std::uint64_t>();
+    }
+    if (replica.supports(Feature::remote_nodes)) {
+      const Json& remotes = json.at("remotes");
+      remotes.at(0).get_to(replica.remotes_);
+      remotes.at(1).get_to(replica.guests_);
+      remotes.at(2).get_to(replica.connection_calls_);
+      replica.remotes_time_ = WallTime{Duration{remotes.at(3).get<std::int64_t>()}};
     }
     replica.note_down_nodes();
     replica.past_.clear();

@@ -53,6 +53,7 @@ void Replica::cancel_power_on(const std::string& target) {
 }
 
 void Replica::apply(const FenceAsked& requested) {
+  changed_remotes_.insert(requested.target);
   ++position_;
   if (requested.action == "off") {
     cancel_power_on(requested.target);
@@ -153,7 +154,9 @@ bool Replica::apply(const FenceEnded& ended, WallTime sent) {
   const auto record = fencings_.find(target);
   std::string session;
   if (ended.id.empty()) {
-    if (find_member(target) != nullptr) {
+    const RemoteNode* node = remote(target);
+    if (find_member(target) != nullptr ||
+        (node != nullptr && node->state == RemoteNode::State::connected)) {
       return false;  // it is there, whatever somebody says
     }
     cancel_power_on(target);
@@ -176,6 +179,13 @@ bool Replica::apply(const FenceEnded& ended, WallTime sent) {
     return true;  // nobody has failed
   }
   remember(ended.result, sent);
+  if (is_remote(target)) {
+    changed_remotes_.insert(target);
+    if (ended.result.succeeded && ended.result.action != "on") {
+      take_remote_as_down(target, true);
+    }
+    return true;
+  }
   const bool is_node = cib::lists_node(document_, target) || !supports(Feature::operator_fencing);
   if (ended.result.succeeded && ended.result.action != "on" && is_node) {
     take_as_fenced(target, session);
@@ -228,7 +238,10 @@ void Replica::take_as_fenced(const std::string& target, const std::string& sessi
   std::erase_if(lost_, [&](const auto& entry) { return entry.second.name == target; });
   std::erase_if(in_flight_, [&](const auto& entry) { return entry.second.node == target; });
   forget_attributes(target);
+  lose_holder({.name = target, .session = session});
+  hand_over_connections(target);
   forget_history(target);
+  end_guests(target);
   cib::NodeStateUpdate update{.uname = target,
                               .in_ccm = std::nullopt,
                               .crmd_online = false,

@@ -19,6 +19,7 @@ std::string encode(const RestartRecord& record) {
   return to_cbor({{"attributes", std::move(attributes)},
                   {"ring", record.ring},
                   {"down", record.down},
+                  {"idle_remotes", record.idle_remotes},
                   {"fenced", record.fenced},
                   {"power_ons", std::move(power_ons)},
                   {"tickets", bytes_to_json(record.tickets)}});
@@ -37,6 +38,7 @@ RestartRecord decode_restart_record(const std::string& bytes) {
     for (const Json& reboot : json.value("power_ons", Json::array())) {
       record.power_ons.push_back(read_fencing(reboot));
     }
+    record.idle_remotes = json.value("idle_remotes", record.idle_remotes);
     return record;
   } catch (const std::exception&) {
     return {};

@@ -131,6 +131,7 @@ void Controller::State::save_restart_record() {
   }
   if (view_.hosts.size() == 1) {
     record.tickets = cib::tickets_text(cib());
+    record.idle_remotes = replica_.idle_remotes();
   }
   for (const auto& [target, reboot] : replica_.power_ons()) {
     // The successor repeats an "on" whose result is unknown.

@@ -52,6 +52,22 @@ void SyncRound::pass_over_silent() {
   std::erase_if(members_, [this](std::uint32_t id) { return !offers_.contains(id); });
 }
 
+std::vector<std::uint32_t> SyncRound::exclude_too_old() {
+  std::vector<std::uint32_t> old;
+  if (supports(level(), Feature::remote_nodes) ||
+      !offers_.at(decide().winners.front()).uses_remotes) {
+    return old;
+  }
+  for (const std::uint32_t id : members_) {
+    if (!supports(offers_.at(id).level, Feature::remote_nodes)) {
+      old.push_back(id);
+      offers_.erase(id);
+    }
+  }
+  pass_over_silent();
+  return old;
+}
+
 bool SyncRound::has_rival(const std::vector<std::uint32_t>& standing) const {
   return std::any_of(offers_.begin(), offers_.end(), [&](const auto& entry) {
     return !entry.second.standing.empty() && entry.second.standing != standing;

@@ -47,6 +47,9 @@ class SyncRound {
   int level() const;
   /// The round is about those who have offered.
   void pass_over_silent();
+  /// If the winners use remote nodes, removes and returns the members that do not support them.
+  /// Those lose the round by their own computation, and wait for a snapshot.
+  std::vector<std::uint32_t> exclude_too_old();
   /// Whether an offer came from another running cluster than that of `standing`.
   bool has_rival(const std::vector<std::uint32_t>& standing) const;
   /// Whose state wins: of a quorate cluster, else of those who know the last configuration that

@@ -159,7 +159,9 @@ Offer Controller::State::make_offer() const {
           .accepted = replica_.accepted(),
           .restart = restart_to_offer(),
           .store_lost = store_lost_,
-          .fenced = replica_.fenced()};
+          .fenced = replica_.fenced(),
+          .uses_remotes =
+              cluster != nullptr && replica_.idle_remotes().size() < replica_.remotes().size()};
 }
 
 /// The round under way, if any.
@@ -253,7 +255,10 @@ void Controller::State::end_round(const EndRound& end) {
   }
 }
 
-void Controller::State::conclude_round(const std::vector<std::uint32_t>& silent) {
+void Controller::State::conclude_round(std::vector<std::uint32_t> silent) {
+  too_old_ = supports(level_, Feature::remote_nodes) ? round()->exclude_too_old()
+                                                     : std::vector<std::uint32_t>{};
+  silent.insert(silent.end(), too_old_.begin(), too_old_.end());
   const SyncResult result = round()->decide();
   if (awaits_configuration() && contains(result.winners, self_.id)) {
     return;  // an empty configuration would stop every resource; sync_overdue() tries again

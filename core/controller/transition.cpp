@@ -7,6 +7,7 @@
 #include <unordered_map>
 
 #include "core/base/format.h"
+#include "core/controller/remote_node.h"
 
 namespace mainstay::controller {
 namespace {
@@ -77,9 +78,12 @@ std::string describe(const OrderedAction& action) {
 }
 
 Room::Room(std::size_t batch_limit, std::size_t node_limit, const InFlight& in_flight)
-    : all_(batch_limit - std::min(batch_limit, in_flight.size())), node_limit_(node_limit) {
+    : all_(batch_limit), node_limit_(node_limit) {
   for (const auto& [key, action] : in_flight) {
-    ++used_[action.node];
+    if (!is_of_connection(action)) {  // Unreachable remote nodes must not delay other recovery.
+      all_ -= std::min<std::size_t>(all_, 1);
+      ++used_[action.node];
+    }
   }
 }
 
@@ -101,6 +105,7 @@ Transition::Transition(model::TransitionGraph graph, const InFlight& in_flight,
       fencings_(std::move(fencings)) {
   link();
   link_probes();
+  link_guest_fencing();
   adopt(in_flight);
   if (!keys_.empty()) {
     pass_old_news();
@@ -161,6 +166,23 @@ void Transition::link_probes() {
     if (const auto shutdown = shutdowns.find(probe.node);
         shutdown != shutdowns.end() && probe.inputs.empty()) {
       order(index, shutdown->second);
+    }
+  }
+}
+
+/// The scheduler takes a container without history for stopped, and its guest for fenced. Only the
+/// probes can prove that.
+void Transition::link_guest_fencing() {
+  for (std::size_t fence = 0; fence < steps_.size(); ++fence) {
+    if (graph_.actions[fence].kind != model::ActionKind::pseudo ||
+        graph_.actions[fence].task != "stonith") {
+      continue;
+    }
+    for (std::size_t index = 0; index < steps_.size(); ++index) {
+      const model::GraphAction& probe = graph_.actions[index];
+      if (is_probe(probe) && probe.inputs.empty() && probe.node != graph_.actions[fence].node) {
+        order(index, fence);
+      }
     }
   }
 }
@@ -311,6 +333,9 @@ std::optional<std::size_t> Transition::next_ready(const Room& room) const {
 std::optional<std::size_t> Transition::next_of(Only only, const Room& room) const {
   const auto fits = [&](const auto& entry) {
     const model::GraphAction& action = graph_.actions[entry.second];
+    if (only == Only::no_starts) {
+      return is_of_connection(action) || (action.task != "start" && action.task != "promote");
+    }
     return only == Only::late_news
                ? is_news(action, "post")
                : action.task == "monitor" || action.kind == model::ActionKind::fence;

@@ -62,6 +62,7 @@ class Transition {
     everything,
     late_news,  ///< notifications of what has happened, which are sent although a new plan is due
     harmless,   ///< probes, monitors and fencing: nothing that starts or stops a resource
+    no_starts,  ///< nothing that starts or promotes a resource
   };
   /// Hands out actions that may start now, the most urgent first, as long as `room` has place for
   /// them; what is given counts as in flight under the key that `name` gives.
@@ -106,6 +107,7 @@ class Transition {
 
   void link();
   void link_probes();
+  void link_guest_fencing();
   void order(std::size_t first, std::size_t then);
   void adopt(const InFlight& in_flight);
   void pass_old_news();

@@ -120,14 +120,14 @@ Duration time_until_missed(std::string_view cmap) {
   return token + consensus;
 }
 
-bool comes_back_at_once(std::string_view jobs) {
+bool comes_back_at_once(std::string_view jobs, std::string_view service) {
   bool restarts = false;
   std::istringstream lines{std::string(jobs)};
   for (std::string number, unit, type, state; lines >> number >> unit >> type >> state;) {
     if (unit == "corosync.service" && type != "start") {
       return false;
     }
-    restarts = restarts || (unit == "mainstayd.service" && type == "restart");
+    restarts = restarts || (unit == service && type == "restart");
   }
   return restarts;
 }

@@ -68,6 +68,6 @@ class ClusterEngine {
 
 /// Whether systemd's jobs (`systemctl list-jobs --plain --no-legend`) bring mainstayd back at once
 /// while its cluster engine stays.
-bool comes_back_at_once(std::string_view jobs);
+bool comes_back_at_once(std::string_view jobs, std::string_view service = "mainstayd.service");
 
 }  // namespace mainstay::daemon

@@ -61,15 +61,7 @@ Daemon::Daemon(const Parts& parts, Store store, bool corosync)
               [this](const cib::Version& version, std::optional<Error> error) {
                 handle(controller::CibStored{version, std::move(error)});
               }),
-      socket_(parts_.io,
-              {.on_request = [this](std::uint64_t id, ipc::Request&& request,
-                                    const Peer& peer) { on_request(id, std::move(request), peer); },
-               .on_client_gone =
-                   [this](std::uint64_t id) {
-                     audit_.abandoned(id);
-                     onlookers_.erase(id);
-                     handle(controller::ClientGone{id});
-                   }}),
+      socket_(parts_.io, client_handlers()),
       history_(parts_.io,
                [this] {
                  return history::Recorder::Moment{
@@ -86,6 +78,17 @@ Daemon::Daemon(const Parts& parts, Store store, bool corosync)
       alert_agents_(parts_.io, parts_.options.libexec_dir + "/mainstay-alert"),
       signals_(parts_.io, SIGTERM, SIGINT, SIGHUP),
       heartbeat_(parts_.io) {}
+
+ControlSocket::Handlers Daemon::client_handlers() {
+  return {.on_request = [this](std::uint64_t id, ipc::Request&& request,
+                               const Peer& peer) { on_request(id, std::move(request), peer); },
+          .on_client_gone =
+              [this](std::uint64_t id) {
+                audit_.abandoned(id);
+                onlookers_.erase(id);
+                handle(controller::ClientGone{id});
+              }};
+}
 
 Status Daemon::start() {
   for (const std::string& warning : parts_.options.warnings) {
@@ -224,21 +227,15 @@ struct Daemon::Performer {
       daemon->handle(controller::StartedHere{daemon->parts_.executor.started()});
     });
   }
-  void operator()(controller::ArmTimer& effect) const {
-    (*this)(controller::CancelTimer{effect.timer});
-    self.timers_[effect.timer] =
-        self.parts_.timers.arm(effect.due, [daemon = &self, timer = effect.timer] {
-          daemon->timers_.erase(timer);
-          daemon->handle(controller::TimerFired{timer});
-        });
-  }
+  void operator()(const controller::ArmTimer& effect) const { self.timers_.arm(effect); }
   void operator()(const controller::CancelTimer& effect) const {
-    const auto timer = self.timers_.find(effect.timer);
-    if (timer != self.timers_.end()) {
-      self.parts_.timers.cancel(timer->second);
-      self.timers_.erase(timer);
-    }
+    self.timers_.cancel(effect.timer);
   }
+  void operator()(const controller::OpenLink& effect) const { self.links_.perform(effect); }
+  void operator()(const controller::SendOnLink& effect) const { self.links_.perform(effect); }
+  void operator()(const controller::CloseLink& effect) const { self.links_.perform(effect); }
+  void operator()(const controller::BeatLinks& effect) const { self.links_.perform(effect); }
+  void operator()(const controller::Relayed& effect) const { self.links_.perform(effect); }
   void operator()(controller::StoreCib& effect) const {
     self.writer_.store({effect.version, std::move(effect.text)});
   }
@@ -435,7 +432,7 @@ void Daemon::on_request(std::uint64_t id, ipc::Request&& request, const Peer& pe
       [&](auto& asked) {
         using Asked = std::decay_t<decltype(asked)>;
         if constexpr (std::is_same_v<Asked, ipc::QueryStatus>) {
-          answer(id, status_for(user));
+          answer(id, status_for(peer));
         } else if constexpr (std::is_same_v<Asked, ipc::QueryTimes>) {
           ipc::Reply reply;
           reply.times = controller_ ? controller_->monitor_times() : reply.times;
@@ -473,10 +470,14 @@ void Daemon::on_request(std::uint64_t id, ipc::Request&& request, const Peer& pe
       request);
 }
 
-ipc::Reply Daemon::status_for(const cib::User& user) {
+ipc::Reply Daemon::status_for(const Peer& peer) {
+  const cib::User& user = peer.user;
   const cib::Document& cib = controller_ ? controller_->cib() : stored_;
   const bool is_restricted = cib::is_restricted(cib, user);
   ipc::Reply reply{.status = status(is_restricted), .cib = cib::readable_text(cib, user)};
+  if (!peer.remote_node.empty()) {
+    reply.status->self = {0, peer.remote_node};
+  }
   if (!is_restricted || count_markup(reply.cib) == count_markup(cib.compact_text())) {
     reply.detail = ipc::kNothingHidden;
   }
@@ -486,6 +487,7 @@ ipc::Reply Daemon::status_for(const cib::User& user) {
 void Daemon::answer(std::uint64_t id, const ipc::Reply& reply) {
   audit_.answered(id, reply);
   socket_.answer(id, reply);
+  links_.answer(id, reply);
 }
 
 ipc::ClusterStatus Daemon::status(bool is_restricted) {

@@ -7,7 +7,6 @@
 #include <memory>
 #include <optional>
 #include <string>
-#include <unordered_map>
 #include <vector>
 
 #include <boost/asio/io_context.hpp>
@@ -24,7 +23,9 @@
 #include "core/daemon/control_socket.h"
 #include "core/daemon/history_log.h"
 #include "core/daemon/options.h"
+#include "core/daemon/remote_links.h"
 #include "core/daemon/service_manager.h"
+#include "core/daemon/timer_table.h"
 #include "core/daemon/watchdog.h"
 #include "core/executor/executor.h"
 #include "core/executor/timer_service.h"
@@ -74,6 +75,7 @@ class Daemon final : public membership::Listener {
   void await_corosync_conf();
   std::string restart_record_path() const { return parts_.options.run_dir + "/restart-record"; }
   void refuse(const controller::Event& event);
+  ControlSocket::Handlers client_handlers();
   void on_request(std::uint64_t id, ipc::Request&& request, const Peer& peer);
   void answer(std::uint64_t id, const ipc::Reply& reply);
   void run(controller::RunAction&& action);
@@ -90,7 +92,7 @@ class Daemon final : public membership::Listener {
   void notice(std::string text);
   void leave();
   ipc::ClusterStatus status(bool is_restricted = false);
-  ipc::Reply status_for(const cib::User& user);
+  ipc::Reply status_for(const Peer& peer);
   void tell_onlookers();
   void notice_agent_note(const std::string& resource, const std::string& note);
 
@@ -123,7 +125,9 @@ class Daemon final : public membership::Listener {
   metrics::Counters counters_;
   boost::asio::signal_set signals_;
   boost::asio::steady_timer heartbeat_;
-  std::unordered_map<std::uint64_t, timer::TimerId> timers_;  // the controller's id -> the wheel's
+  TimerTable timers_{parts_.timers, [this](const controller::Event& event) { handle(event); }};
+  RemoteLinks links_{parts_.io, parts_.options.libexec_dir + "/mainstay-remote-link",
+                     [this](const controller::Event& event) { handle(event); }, client_handlers()};
   std::size_t changing_ = 0;   // actions that run and change a resource's state
   bool handing_over_ = false;  // nothing begins any more; what runs comes to its end
   std::vector<controller::RunAction> postponed_;  // in case that we are stopped after all

@@ -1,13 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // mainstayd: reads its options, builds every part by constructor and runs the loop.
-#include <fcntl.h>
-#include <sys/file.h>
-#include <sys/stat.h>
-#include <unistd.h>
-
 #include <chrono>
-#include <csignal>
-#include <filesystem>
 #include <memory>
 
 #include <boost/asio/io_context.hpp>
@@ -15,8 +8,6 @@
 #include "core/base/format.h"
 #include "core/base/log.h"
 #include "core/base/log_outlet.h"
-#include "core/base/memory.h"
-#include "core/base/secrets.h"
 #include "core/base/unique_fd.h"
 #include "core/cib_store/cib_store.h"
 #include "core/cib_store/external_edit.h"
@@ -24,8 +15,8 @@
 #include "core/daemon/cluster_engine.h"
 #include "core/daemon/daemon.h"
 #include "core/daemon/options.h"
+#include "core/daemon/startup.h"
 #include "core/executor/agent_executor.h"
-#include "core/executor/host_cgroup.h"
 #include "core/executor/timer_service.h"
 #include "core/membership/corosync.h"
 #include "core/membership/standalone.h"
@@ -36,57 +27,11 @@ namespace {
 constexpr std::chrono::seconds kFarewell{
     2};  // the membership's own limit for sending what is queued
 
-/// Held as long as the process lives: a second daemon on this host is refused.
-Result<UniqueFd> lock_host(const std::string& run_dir) {
-  const std::string path = run_dir + "/mainstayd.lock";
-  UniqueFd fd(::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600));
-  if (!fd) {
-    return fail_errno("cannot open " + path);
-  }
-  if (::flock(fd.get(), LOCK_EX | LOCK_NB) != 0) {
-    return errno == EWOULDBLOCK
-               ? fail(Errc::conflict,
-                      "another mainstayd is running on this node (it holds the lock " + path +
-                          "). See 'systemctl status mainstayd'")
-               : fail_errno("cannot lock " + path);
-  }
-  return fd;
-}
-
-Status make_directory(const std::string& path, mode_t mode) {
-  std::error_code error;
-  std::filesystem::create_directories(path, error);
-  if (error) {
-    return Error{error, "cannot create " + path + ": " + error.message()};
-  }
-  // A read-only store is treated like a full one: the daemon runs and reports each failed write.
-  if (::chmod(path.c_str(), mode) != 0 && errno != EROFS) {
-    return fail_errno("cannot set the permissions of " + path);
-  }
-  return Done{};
-}
-
-Status require_directory(const std::string& path, const std::string& what) {
-  std::error_code ignored;
-  if (!std::filesystem::is_directory(path, ignored)) {
-    return fail(Errc::not_found,
-                what + " " + path +
-                    " does not exist. Reinstall mainstay, or set the correct path in " +
-                    kConfigFile);
-  }
-  return Done{};
-}
-
 /// Everything that lives as long as the daemon is in the cluster.
 Result<int> serve(boost::asio::io_context& io, const Options& options,
                   membership::Membership& membership, bool corosync, Daemon::Store store) {
   executor::TimerService timers(io);
-  executor::AgentExecutor executor(io, timers,
-                                   {.host_program = options.libexec_dir + "/mainstay-agent-host",
-                                    .plugin_directory = options.agent_dir,
-                                    .cgroup = executor::delegated_cgroup(),
-                                    .started_directory = options.run_dir + "/started",
-                                    .processes_directory = options.run_dir + "/processes"});
+  executor::AgentExecutor executor(io, timers, executor_options(options));
   Daemon daemon({io, options, membership, executor, timers}, std::move(store), corosync);
   if (auto started = daemon.start(); !started) {
     return started.error();
@@ -139,21 +84,12 @@ Result<Daemon::Store> open_store(const std::string& directory, bool corosync) {
 }
 
 Result<int> run(const Options& options) {
-  for (const auto& [path, what] : {std::pair{options.agent_dir, "plugin directory"},
-                                   std::pair{options.libexec_dir, "program directory"}}) {
-    if (auto there = require_directory(path, what); !there) {
-      return there.error();
-    }
-  }
-  for (const auto& [path, mode] :
-       {std::pair{options.run_dir, 0755U}, std::pair{options.cib_dir(), 0750U}}) {
-    if (auto made = make_directory(path, mode); !made) {
-      return made.error();
-    }
-  }
-  auto lock = lock_host(options.run_dir);
+  const auto lock = claim_host(options);
   if (!lock) {
     return lock.error();
+  }
+  if (auto made = make_directory(options.cib_dir(), 0750); !made) {
+    return made.error();
   }
   const bool corosync = uses_corosync(options.membership, corosync_conf::kCorosyncConfPath);
   auto store = open_store(options.cib_dir(), corosync);
@@ -187,20 +123,7 @@ int main(int argc, char** argv) {  // NOLINT(bugprone-exception-escape)
   if (!parsed.run) {
     return parsed.exit_code;
   }
-  // None of these may end a daemon whose resources would then run unwatched. The daemon listens to
-  // SIGHUP once its loop runs; Pacemaker's daemons take the last two for tracing.
-  for (const int harmless : {SIGHUP, SIGPIPE, SIGUSR1, SIGUSR2}) {
-    std::signal(harmless, SIG_IGN);
-  }
-  mainstay::set_log_level(parsed.options.log_level);
-  if (parsed.options.log_level != LogLevel::debug) {
-    mainstay::leave_no_core();
-  }
-  mainstay::log_without_waiting();
-  mainstay::keep_freed_memory();
-  // What agents call asks this daemon.
-  ::setenv("MAINSTAY_SOCKET", parsed.options.socket_path().c_str(),
-           1);  // NOLINT(concurrency-mt-unsafe)
+  mainstay::daemon::prepare_process(parsed.options);
   const auto ended = mainstay::daemon::run(parsed.options);
   if (!ended) {
     mainstay::log(LogLevel::error, "daemon_failed",

@@ -45,18 +45,10 @@ Reading read_options(std::span<char*> arguments, bool normalize) {
   Options& options = reading.options;
   options.arguments = arguments;
   options.state_dir = kStateDir;
-  options.run_dir = kRunDir;
-  options.agent_dir = kAgentDir;
-  options.libexec_dir = kLibexecDir;
 
   const std::map<std::string, MembershipKind> kinds{{"auto", MembershipKind::automatic},
                                                     {"corosync", MembershipKind::corosync},
                                                     {"standalone", MembershipKind::standalone}};
-  const std::map<std::string, LogLevel> levels{{"error", LogLevel::error},
-                                               {"warning", LogLevel::warning},
-                                               {"notice", LogLevel::notice},
-                                               {"info", LogLevel::info},
-                                               {"debug", LogLevel::debug}};
 
   const CommandLine command_line("mainstayd", "The mainstay cluster resource manager daemon");
   command_line.set_version(std::string("mainstayd ") + kVersion);
@@ -73,25 +65,13 @@ Reading read_options(std::span<char*> arguments, bool normalize) {
       .add_choice("--membership", options.membership, kinds,
                   "Cluster membership: auto, corosync or standalone")
       .last_counts();
-  const auto add = [&grammar](const char* name, std::string& value, const char* text) {
-    grammar.add_option(name, value, text).last_counts();
-  };
-  add("--node-name", options.node_name, "Name of this node, if corosync.conf does not set one");
-  add("--state-dir", options.state_dir, "Directory in which the CIB is stored");
-  add("--run-dir", options.run_dir,
-      "Directory for the control socket, the lock file and the records of started resources");
-  add("--agent-dir", options.agent_dir, "Directory of the native agent plugins");
-  add("--libexec-dir", options.libexec_dir, "Directory of the helper programs");
-  add("--watchdog", options.watchdog,
-      "Watchdog device (such as /dev/watchdog) that resets this node if it loses quorum or hangs");
   grammar
-      .add_option("--watchdog-timeout", options.watchdog_timeout,
-                  "Seconds until the watchdog resets this node")
+      .add_option("--node-name", options.node_name,
+                  "Name of this node, if corosync.conf does not set one")
       .last_counts();
-  grammar
-      .add_choice("--log-level", options.log_level, levels,
-                  "Log level: error, warning, notice, info or debug")
+  grammar.add_option("--state-dir", options.state_dir, "Directory in which the CIB is stored")
       .last_counts();
+  add_host_options(grammar, options);
   reading.stop = command_line.read({arguments.begin() + 1, arguments.end()});
   options.warnings = reading.check.warnings;
   if (options.node_name.empty()) {
@@ -121,6 +101,34 @@ std::string explain_fault(const Reading& reading, const std::string& fault) {
 }
 
 }  // namespace
+
+void add_host_options(const Grammar& grammar, Options& options) {
+  options.run_dir = kRunDir;
+  options.agent_dir = kAgentDir;
+  options.libexec_dir = kLibexecDir;
+  const std::map<std::string, LogLevel> levels{{"error", LogLevel::error},
+                                               {"warning", LogLevel::warning},
+                                               {"notice", LogLevel::notice},
+                                               {"info", LogLevel::info},
+                                               {"debug", LogLevel::debug}};
+  const auto add = [&grammar](const char* name, std::string& value, const char* text) {
+    grammar.add_option(name, value, text).last_counts();
+  };
+  add("--run-dir", options.run_dir,
+      "Directory for the control socket, the lock file and the records of started resources");
+  add("--agent-dir", options.agent_dir, "Directory of the native agent plugins");
+  add("--libexec-dir", options.libexec_dir, "Directory of the helper programs");
+  add("--watchdog", options.watchdog,
+      "Watchdog device (such as /dev/watchdog) that resets this node if it loses quorum or hangs");
+  grammar
+      .add_option("--watchdog-timeout", options.watchdog_timeout,
+                  "Seconds until the watchdog resets this node")
+      .last_counts();
+  grammar
+      .add_choice("--log-level", options.log_level, levels,
+                  "Log level: error, warning, notice, info or debug")
+      .last_counts();
+}
 
 ParsedOptions parse_options(std::span<char*> arguments) {
   Reading reading = read_options(arguments, true);

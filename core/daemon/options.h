@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/command_line.h"
 #include "core/base/log.h"
 
 namespace mainstay::daemon {
@@ -34,6 +35,9 @@ struct Options {
   std::string socket_path() const { return run_dir + "/mainstayd.sock"; }
   std::string cib_dir() const { return state_dir + "/cib"; }
 };
+
+/// Adds the options that mainstay-remoted has too, and sets their defaults.
+void add_host_options(const Grammar& grammar, Options& options);
 
 /// What main() should do after the command line was read.
 struct ParsedOptions {

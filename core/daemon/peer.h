@@ -19,6 +19,8 @@ struct Peer {
   std::string login = {};
   /// The command line that the client has sent with its request. The kernel does not confirm it.
   std::string command = {};
+  /// The remote node that has relayed the request; empty for a local client.
+  std::string remote_node = {};
 };
 
 /// The command that looks up a user and its groups. Its output does not depend on the locale.

@@ -128,6 +128,11 @@ void Watchdog::feed() {
   }));
 }
 
+void Watchdog::suspend() {
+  had_quorum_ = false;
+  ::unlink(record_.c_str());
+}
+
 void Watchdog::release() {
   if (!device_ || starves_) {
     return;

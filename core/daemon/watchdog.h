@@ -35,6 +35,10 @@ class Watchdog {
   void set_quorum(bool quorate);
   /// Nothing runs here that others may start: the host can do without.
   void release();
+  /// No other node relies on it for now: it is fed until the next set_quorum(true).
+  void suspend();
+  /// Whether set_quorum(true) was called on this boot, and not followed by suspend() or release().
+  bool is_relied_on() const { return had_quorum_; }
   /// Never fed again.
   void starve() { starves_ = true; }
 

@@ -186,7 +186,7 @@ class Choice {
 
   /// Each of them guards something else.
   std::optional<Next> by_all_that_unfence() const {
-    bool any = false;
+    bool any = config_.is_target_remote;  // Most remote nodes have no such device.
     for (const Device& it : config_.devices) {
       if (!it.unfences || !is_for_target(it)) {
         continue;
@@ -195,7 +195,7 @@ class Choice {
       if (has_succeeded(it, "on")) {
         continue;
       }
-      return attempt(it, "on", fencing_.target);
+      return config_.is_target_remote ? attempt(it, "on") : attempt(it, "on", fencing_.target);
     }
     return any ? std::optional<Next>(Succeeded{fencing_.target}) : std::nullopt;
   }

@@ -35,6 +35,8 @@ struct FencingConfig {
   bool by_operator = false;
   /// An operator's "on" also runs on each device whose agent marks that action as automatic.
   bool runs_automatic_on = false;
+  /// The target is a remote or guest node, which runs no fence agents.
+  bool is_target_remote = false;
 };
 
 /// Makes the target the last node to run each device that it may run.

@@ -11,7 +11,6 @@
 #include "core/scheduler/read/lookup.h"
 #include "core/scheduler/read/tickets.h"
 #include "core/scheduler/rules.h"
-#include "core/scheduler/unsupported.h"
 
 namespace mainstay::scheduler {
 
@@ -56,9 +55,7 @@ model::TransitionGraph schedule(const model::ClusterState& given, PlacementTrace
   return schedule(given, trace, {});
 }
 
-model::TransitionGraph schedule_possible(const model::ClusterState& given, PlacementTrace* trace) {
-  const std::optional<model::ClusterState> reduced = without_unsupported(given);
-  const model::ClusterState& state = reduced ? *reduced : given;
+model::TransitionGraph schedule_possible(const model::ClusterState& state, PlacementTrace* trace) {
   model::TransitionGraph graph = schedule(state, trace);
   if (!stands_still(graph)) {
     return graph;

@@ -64,7 +64,8 @@ std::optional<model::ClusterState> without_unsupported(const model::ClusterState
     }
     if (!resource.removed && !is_within_unsupported(state, resource.parent)) {
       state.problems.push_back(formatted(
-          "{} is not started: this version does not run remote nodes, guest nodes or bundles",
+          "{} is not started: some nodes run an earlier release that does not support remote "
+          "nodes, guest nodes or bundles. Upgrade them",
           resource.id));
     }
   }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Remote nodes, guest nodes and bundles: the scheduler can place them, but mainstayd cannot connect
-// to a remote node. A cluster therefore starts none of them and fences no node for them.
+// A cluster with a member of release 0.2.0 or earlier cannot run remote nodes, guest nodes or
+// bundles. It starts none of them and fences no node for them.
 #pragma once
 
 #include <optional>

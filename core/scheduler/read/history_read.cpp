@@ -248,6 +248,7 @@ void read_histories(Reading& reading) {
       judge_remote_node(reading, index);
     }
   }
+  read_remote_marks(reading);
 }
 
 }  // namespace mainstay::scheduler

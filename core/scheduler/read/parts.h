@@ -172,4 +172,7 @@ inline void add_history_score(model::ClusterState& state, int resource, int node
   state.history_scores.push_back({cause, resource, node, score});
 }
 
+/// Requires the histories.
+void read_remote_marks(Reading& reading);
+
 }  // namespace mainstay::scheduler

@@ -2,17 +2,20 @@
 add_executable(simulation_generated
   administrator.cpp cib_command.cpp cluster_command.cpp corosync.cpp daemon.cpp executor.cpp faults.cpp fence_agent.cpp node.cpp
   resource_agent.cpp generator.cpp initial_cib.cpp main.cpp oracle.cpp run.cpp scenario.cpp shrink.cpp status_check.cpp
-  votequorum.cpp world.cpp)
-target_link_libraries(simulation_generated PRIVATE mainstay_cli mainstay_controller mainstay_executor mainstay_test_support)
+  votequorum.cpp world.cpp expectations.cpp links.cpp)
+target_link_libraries(simulation_generated PRIVATE mainstay_cli mainstay_controller mainstay_executor mainstay_remote mainstay_test_support)
 set_target_properties(simulation_generated PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 mainstay_compile_together(simulation_generated)
 
 file(GLOB found CONFIGURE_DEPENDS found/*.txt)
 add_test(NAME simulation_found COMMAND simulation_generated --no-shrink ${found})
 add_test(NAME simulation_generated COMMAND simulation_generated --count=100)
-set_tests_properties(simulation_found simulation_generated PROPERTIES LABELS simulation COST 30 TIMEOUT 900)
+file(GLOB situations CONFIGURE_DEPENDS remote_situations/*.txt)
+add_test(NAME simulation_remote_situations COMMAND simulation_generated --no-shrink ${situations})
+set_tests_properties(simulation_remote_situations simulation_found simulation_generated PROPERTIES LABELS simulation COST 30 TIMEOUT 900)
 add_test(NAME night_simulation_generated COMMAND simulation_generated --count=100000 --max-failures=10)
-set_tests_properties(night_simulation_generated PROPERTIES LABELS night TIMEOUT 21600)
+add_test(NAME night_thousand_remotes COMMAND simulation_generated --no-shrink ${CMAKE_CURRENT_SOURCE_DIR}/thousand_remotes.txt)
+set_tests_properties(night_thousand_remotes night_simulation_generated PROPERTIES LABELS night TIMEOUT 21600)
 
 option(MAINSTAY_CONTROLLER_COVERAGE "Count the branches of core/controller, for coverage.py" OFF)
 if(MAINSTAY_CONTROLLER_COVERAGE)

@@ -31,9 +31,23 @@ bool is_member(const Node& node) {
 }  // namespace
 
 void Administrator::run(Node& node, const Args& args) {
-  if (node.is_up() && world_.corosync.is_listed(node.id)) {
+  if (node.is_remote()) {
+    run_on_remote(node, join(args, " "));
+  } else if (node.is_up() && world_.corosync.is_listed(node.id)) {
     remember_undo(node, args);
     execute(node, args, [] {});
+  }
+}
+
+/// There, these commands stand for systemctl.
+void Administrator::run_on_remote(Node& node, const std::string& command) {
+  if (command == "restart") {
+    node.restart_daemon();
+  } else if (command == "cluster start") {
+    node.start_cluster();
+  } else if (command == "cluster stop" && node.id != kReplicaNode) {
+    on_stopped(node);
+    node.stop_daemon();
   }
 }
 
@@ -42,6 +56,9 @@ void Administrator::remember_undo(const Node& node, const Args& args) {
   // Shrinking may remove the setting that defines a resource.
   const auto has_resource = [this](const std::string& id) {
     const Args all = single_resources(world_.scenario);
+    if (world_.remotes.contains(node_id(id))) {
+      return true;
+    }
     return id == kPromotable ? world_.scenario.has("promotable") : std::ranges::count(all, id) > 0;
   };
   for (const auto& [restriction, opposite] : kOpposites) {
@@ -57,7 +74,9 @@ void Administrator::remember_undo(const Node& node, const Args& args) {
 }
 
 void Administrator::execute(Node& node, const Args& args, const std::function<void()>& on_success) {
-  if (args[0] == "restart" || args[0] == "upgrade") {
+  if (args[0] == "downgrade") {
+    node.level = controller::level_of(controller::Feature::fencing);
+  } else if (args[0] == "restart" || args[0] == "upgrade") {
     node.level = args[0] == "upgrade" ? controller::kLevel : node.level;
     node.restart_daemon();
   } else if (args[0] == "cluster") {
@@ -130,7 +149,12 @@ bool Administrator::repair_node(Node& node) {
         }) > 0) {
       node.update_power();
     }
-  } else if (!world_.corosync.is_listed(node.id)) {
+  } else if (node.is_remote() && !node.cut_off_since_boot) {
+    if (!node.daemon) {
+      node.start_cluster();
+    }
+    return node.daemon && node.is_enabled();
+  } else if (!node.is_remote() && !world_.corosync.is_listed(node.id)) {
     return true;
   } else if (node.cut_off_since_boot || (node.deserves_fencing && node.is_alone())) {
     node.reset();  // Fabric fencing leaves the reboot to the administrator.
@@ -154,13 +178,18 @@ bool Administrator::repair() {
   for (Node& node : world_.nodes) {
     all_joined = repair_node(node) && all_joined;
   }
+  bool are_remotes_up = true;
+  for (auto& [id, node] : world_.remotes) {
+    are_remotes_up = repair_node(node) && are_remotes_up;
+  }
   // A node that cannot stop a resource waits for the cleanup before it leaves.
   if (world_.oracle.take_cleanup_request()) {
     insist({"resource", "cleanup"});
   } else if (all_joined && !undo_.empty()) {
     insist(Args(*undo_.begin()));
   }
-  return all_joined && undo_.empty() && !is_busy() && !world_.oracle.needs_cleanup();
+  return all_joined && are_remotes_up && undo_.empty() && !is_busy() &&
+         !world_.oracle.needs_cleanup();
 }
 
 }  // namespace mainstay::generated

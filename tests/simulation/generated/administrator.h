@@ -34,6 +34,7 @@ class Administrator {
  private:
   void execute(Node& node, const Args& args, const std::function<void()>& on_success);
   void send_request(Node& node, const Args& args, const std::function<void()>& on_success);
+  void run_on_remote(Node& node, const std::string& command);
   void remember_undo(const Node& node, const Args& args);
   bool repair_node(Node& node);
 

@@ -104,7 +104,18 @@ struct Daemon::Performer {
       self.controller_->rest();
     }
   }
+  void operator()(controller::OpenLink& effect) const {
+    self.world_.links.open(self.node_, effect);
+  }
+  void operator()(controller::SendOnLink& effect) const {
+    self.world_.links.send(self.node_, effect.link, effect.frame);
+  }
+  void operator()(controller::CloseLink& effect) const {
+    self.world_.links.close(self.node_, effect.link);
+  }
+  void operator()(controller::BeatLinks& /*effect*/) const { self.world_.links.beat(self.node_); }
   /// These effects change nothing in the simulated world.
+  void operator()(controller::Relayed& /*effect*/) const {}
   void operator()(controller::EndWatch& /*effect*/) const {}
   void operator()(controller::KeepAside& /*effect*/) const {}
 
@@ -114,12 +125,36 @@ struct Daemon::Performer {
 
 Daemon::Daemon(World& world, Node& node)
     : world_(world), node_(node), level_(node.level), executor_(world, node) {
+  if (node.is_remote()) {
+    start_as_remote();
+    return;
+  }
   connect();
   tick();
   if (has_watchdog(world_.scenario)) {
     node_.feed_watchdog();
     feed_watchdog();
   }
+}
+
+void Daemon::start_as_remote() {
+  const bool has_device = has_watchdog(world_.scenario) && node_.id >= kFirstRemoteNode;
+  remote_.emplace(remote::RemoteController::Host{
+      .boot = std::to_string(node_.boots()),
+      .life = std::to_string(world_.loop.callbacks_run()),
+      .started = [this] { return executor_.started().resources; },
+      .watchdog = has_device ? kWatchdogTimeout : std::chrono::seconds(0),
+      .relies_on_watchdog = node_.had_quorum});
+  if (has_device) {
+    feed_remote_watchdog();
+  }
+}
+
+void Daemon::feed_remote_watchdog() {
+  if (!remote_->relies_on_watchdog() || remote_->may_feed_watchdog(world_.loop.now())) {
+    node_.feed_watchdog();
+  }
+  after(kFeedInterval, [this] { feed_remote_watchdog(); });
 }
 
 void Daemon::after(Duration delay, std::function<void()> callback) {
@@ -137,6 +172,12 @@ void Daemon::after_in_agent(Duration delay, std::function<void()> callback) {
 }
 
 void Daemon::handle(const controller::Event& event) {
+  if (remote_ && !leaving_) {
+    for (controller::Effect& effect : remote_->handle(event, node_.clock())) {
+      node_.had_quorum = remote_->relies_on_watchdog();
+      std::visit(Performer{*this}, effect);
+    }
+  }
   if (!controller_ || leaving_) {
     return;
   }
@@ -299,7 +340,7 @@ void Daemon::shut_down() {
     for (const model::ActionRequest& request : std::exchange(postponed_, {})) {
       run(request);
     }
-    if (controller_) {
+    if (controller_ || remote_) {
       handle(controller::ShutdownRequested{});
     } else {
       leave();
@@ -313,7 +354,7 @@ void Daemon::restart() {
   }
   after(Duration{0}, [this] {
     // The first release stops its resources for a restart.
-    handing_over_ = level_ > 0 && controller_ && controller_->info().may_restart;
+    handing_over_ = remote_ || (level_ > 0 && controller_ && controller_->info().may_restart);
     if (!handing_over_) {
       shut_down();
     } else if (changing_actions_ == 0) {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// One mainstayd process: the real controller, and a model of the glue in core/daemon.
+// One mainstayd or mainstay-remoted process: the real controller, and a model of the glue in
+// core/daemon and core/remote.
 #pragma once
 
 #include <cstdint>
@@ -10,6 +11,7 @@
 
 #include "core/base/while_alive.h"
 #include "core/controller/controller.h"
+#include "core/remote/remote_controller.h"
 #include "tests/simulation/generated/executor.h"
 
 namespace mainstay::generated {
@@ -34,6 +36,9 @@ class Daemon {
   /// Runs `callback` in an agent's process, which dies with this one but does not hang with it.
   void after_in_agent(Duration delay, std::function<void()> callback);
   void handle(const controller::Event& event);
+  void post(const controller::Event& event) {
+    after(Duration{0}, [this, event] { handle(event); });
+  }
 
   template <class Request>
   void request(Request event, ReplyHandler handler) {
@@ -59,6 +64,8 @@ class Daemon {
   void resume();
   void tick();
   void create_controller();
+  void start_as_remote();
+  void feed_remote_watchdog();
   void on_view(const model::View& view);
   void run(const model::ActionRequest& request);
   void write_next();
@@ -70,6 +77,7 @@ class Daemon {
   const int level_;  ///< An upgrade takes effect in the next process.
   Executor executor_;
   std::optional<controller::Controller> controller_;
+  std::optional<remote::RemoteController> remote_;
 
   std::uint64_t life_ = 0;  ///< As a member of the process group; 0 while disconnected.
   TimePoint last_delivery_;

@@ -63,6 +63,16 @@ void partition(World& world, Node& node, const Step& step) {
   world.corosync.partition({node.id, node_id(subject_of(step))}, step.duration);
 }
 
+/// The remote node is on the same side of a partition as `node`.
+void isolate_site(World& world, Node& node, const Step& step) {
+  world.corosync.partition({node.id}, step.duration);
+  for (const Node& other : world.nodes) {
+    if (other.id != node.id && world.exists(kFirstRemoteNode)) {
+      world.node(kFirstRemoteNode).inject(Fault::unreachable, step.duration, other.name);
+    }
+  }
+}
+
 void crash_daemon(World& /*world*/, Node& node, const Step& step) {
   node.inject(Fault::daemon_down, step.duration);
   node.crash_daemon();
@@ -108,7 +118,8 @@ void remove_agent(World& world, Node& node, const Step& step) {
 }
 
 void kill_service(World& world, Node& /*node*/, const Step& step) {
-  for (Node& each : world.nodes) {
+  for (Node* machine : world.machines) {
+    Node& each = *machine;
     Daemon* daemon = each.daemon.get();
     if (each.services.erase(subject_of(step)) > 0 && daemon != nullptr &&
         world.scenario.has("watched")) {
@@ -117,6 +128,7 @@ void kill_service(World& world, Node& /*node*/, const Step& step) {
       });
     }
   }
+  world.update_guests();
 }
 
 /// A wrong clock stays wrong: the cluster must work regardless.
@@ -133,6 +145,9 @@ bool inject_fault(World& world, Node& node, const Step& step) {
       {"blackout", black_out},
       {"breakdown", break_down},
       {"partition", partition},
+      {"site-partition", isolate_site},
+      {"unreachable", mark<Fault::unreachable>},
+      {"wrong-key", mark<Fault::wrong_key>},
       {"daemon-crash", crash_daemon},
       {"daemon-hang", hang_daemon},
       {"corosync-crash", crash_corosync},
@@ -152,6 +167,11 @@ bool inject_fault(World& world, Node& node, const Step& step) {
   const auto injector = injectors.find(step.args.front());
   if (injector == injectors.end()) {
     return false;
+  }
+  const std::string& name = injector->first;
+  if (node.is_remote() &&
+      (name.starts_with("corosync") || name.ends_with("partition") || name == "store-damage")) {
+    return true;  // The trigger occurred on a node without corosync.
   }
   world.oracle.on_fault(step.duration);
   injector->second(world, node, step);

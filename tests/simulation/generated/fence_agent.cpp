@@ -23,7 +23,7 @@ void switch_device(World& world, Node& target, const model::ActionRequest& reque
   if (request.action == "on" || (request.action == "reboot" && !stays_off)) {
     target.switched_off.erase(device);
     target.update_power();
-    world.oracle.check_exclusive();
+    world.oracle.check_exclusive(target);
   }
   target.cut_off_since_boot = is_fabric && !target.switched_off.empty() &&
                               (request.action != "on" || target.cut_off_since_boot);

@@ -87,6 +87,35 @@ constexpr auto kCommands = std::to_array<StepKind>({
     {1, "wait"},
 });
 
+/// Steps that begin with "@" run on a remote or guest node.
+constexpr auto kRemoteFaults = std::to_array<StepKind>({
+    {6, "@ power-loss"},
+    {2, "@ breakdown"},
+    {8, "@ unreachable"},
+    {5, "@ unreachable NODE"},
+    {6, "@ daemon-crash"},
+    {3, "@ daemon-hang"},
+    {1, "@ wrong-key"},
+    {2, "@ agent-error RESOURCE"},
+    {2, "@ agent-hang RESOURCE"},
+    {5, "site-partition"},
+    {2, "service-crash box-podman-0"},
+});
+
+constexpr auto kRemoteCommands = std::to_array<StepKind>({
+    {4, "@ cluster stop"},
+    {2, "@ cluster start"},
+    {4, "@ restart"},
+    {3, "@ quiet-restart"},
+    {3, "resource ban node11 NODE"},
+    {2, "resource disable node11"},
+    {1, "resource unmanage node11"},
+    {2, "resource refresh node11"},
+    {2, "resource ban RESOURCE NODE"},
+    {3, "resource ban A node11"},
+    {2, "stonith fence node11"},
+});
+
 class Generator {
  public:
   explicit Generator(std::uint64_t seed) : random_(seed) { scenario_.seed = seed; }
@@ -95,6 +124,7 @@ class Generator {
     choose_cluster();
     choose_fencing();
     choose_resources();
+    choose_remotes();
     choose_steps();
     return std::move(scenario_);
   }
@@ -175,6 +205,33 @@ class Generator {
     }
   }
 
+  NodeId any_remote() {
+    const std::vector<NodeId> ids = remote_ids(scenario_);
+    return ids.at(random_.between(1, static_cast<std::uint32_t>(ids.size())) - 1);
+  }
+
+  void choose_remotes() {
+    if (scenario_.seed % 4 != 0 || scenario_.has("old-level")) {
+      return;
+    }
+    maybe(100, "remotes", {"1", "1", "2"});
+    maybe(30, "reconnect", {"20s"});
+    // The model has one instance of each guest, so its container must never run twice.
+    if (has_fencing(scenario_) && fabric_devices(scenario_).empty()) {
+      maybe(30, "guest", {"true", "migrating"});
+      maybe(30, "bundle", {"node1", "node11"});
+    }
+    maybe(80, "prefer", {"node11", scenario_.has("guest") ? "node9" : "node11"});
+  }
+
+  /// Half of the resulting pool is from `kinds`.
+  void mix_in(std::vector<std::string_view>& pool, std::span<const StepKind> kinds) {
+    const std::vector<std::string_view> more = choose_pool(kinds);
+    for (std::size_t count = pool.size(); count > 0; --count) {
+      pool.push_back(any_of(more));
+    }
+  }
+
   std::string any_resource() {
     Args resources = single_resources(scenario_);
     if (scenario_.has("promotable")) {
@@ -230,7 +287,8 @@ class Generator {
   void add_step(std::string_view pattern, Duration duration) {
     Step step{.node = any_node(), .duration = duration};
     // Faults show up when steps meet on one node, or hit the middle of an operation.
-    if (!scenario_.steps.empty() && scenario_.steps.back().node != 0 && random_.percent(30)) {
+    if (!scenario_.steps.empty() && scenario_.steps.back().node != 0 &&
+        scenario_.steps.back().node < kGuestNode && random_.percent(30)) {
       step.node = scenario_.steps.back().node;
     }
     if (random_.percent(25)) {
@@ -246,7 +304,11 @@ class Generator {
                              : random_.one_of<std::uint32_t>({5, 50, 1'000});
     step.delay = random_.milliseconds(0, maximum);
     for (const std::string& word : split(pattern)) {
-      step.args.push_back(fill_in(word));
+      if (word == "@") {
+        step.node = any_remote();
+      } else {
+        step.args.push_back(fill_in(word));
+      }
     }
     scenario_.steps.push_back(std::move(step));
   }
@@ -284,10 +346,14 @@ class Generator {
   }
 
   void choose_steps() {
-    const auto fault_pool = choose_pool(kFaults);
+    auto fault_pool = choose_pool(kFaults);
     auto command_pool = choose_pool(kCommands);
     if (scenario_.has("old-level")) {
       command_pool.insert(command_pool.end(), command_pool.size(), "upgrade");
+    }
+    if (scenario_.has("remotes")) {
+      mix_in(fault_pool, kRemoteFaults);
+      mix_in(command_pool, kRemoteCommands);
     }
     std::uint32_t faults = random_.between(2, 5);
     std::uint32_t commands = random_.between(2, 6);

@@ -36,11 +36,15 @@ test::Element fence_device(const Scenario& scenario, const std::string& id,
                            const std::string& agent) {
   const bool is_fabric = agent == "fence_scsi";
   const bool is_requested = scenario.has("dynamic-list") && !is_fabric;
+  std::string targets = "node1 node2 node3 node4 node5 node6";
+  for (NodeId number = 0;
+       number < scenario.number("remotes", 0) && !scenario.has("unfenceable-remotes"); ++number) {
+    targets += " " + node_name(kFirstRemoteNode + number);
+  }
   return test::primitive(id, "stonith:" + agent)
-      .params(
-          non_empty({{"pcmk_host_list", is_requested ? "" : "node1 node2 node3 node4 node5 node6"},
-                     {"pcmk_delay_base", scenario.setting("fence-delay")},
-                     {"pcmk_delay_max", scenario.setting("random-fence-delay")}}))
+      .params(non_empty({{"pcmk_host_list", is_requested ? "" : targets},
+                         {"pcmk_delay_base", scenario.setting("fence-delay")},
+                         {"pcmk_delay_max", scenario.setting("random-fence-delay")}}))
       .meta(non_empty({{"provides", is_fabric ? "unfencing" : ""}}));
 }
 
@@ -105,6 +109,48 @@ void add_services(const Scenario& scenario, test::Elements& resources) {
   }
 }
 
+/// With "pairs", each remote node has three services that may also run on its neighbour.
+void add_remotes(const Scenario& scenario, test::Cib& cib) {
+  const NodeId count = scenario.number("remotes", 0);
+  for (NodeId number = 0; number < count; ++number) {
+    const std::string name = node_name(kFirstRemoteNode + number);
+    cib.resources.push_back(
+        test::primitive(name, "ocf:pacemaker:remote")
+            .params(non_empty({{"reconnect_interval", scenario.setting("reconnect")}}))
+            .op("monitor", "60s", {{"timeout", scenario.setting("timeout", "10s")}}));
+    for (int index = 0; index < 3 && scenario.has("pairs"); ++index) {
+      const std::string id = formatted("S{}-{}", kFirstRemoteNode + number, index);
+      cib.resources.push_back(service(id));
+      for (const NodeId other : {0U, 1U}) {
+        cib.constraints.push_back(test::location(formatted("{}-on{}", id, other), id,
+                                                 node_name(kFirstRemoteNode + (number ^ other)),
+                                                 other == 0 ? "50" : "10")
+                                      .with({{"resource-discovery", "exclusive"}}));
+      }
+    }
+  }
+}
+
+void add_guests(const Scenario& scenario, test::Cib& cib) {
+  if (scenario.has("guest")) {
+    const char* migrates = scenario.setting("guest") == "migrating" ? "true" : "";
+    cib.resources.push_back(
+        service(container_of(kGuestNode), {{"remote-node", node_name(kGuestNode)},
+                                           {"allow-migrate", migrates},
+                                           {"remote-allow-migrate", migrates}}));
+  }
+  if (scenario.has("bundle")) {
+    cib.resources.emplace_back(
+        "bundle", test::XmlAttributes{{"id", "box"}},
+        test::Elements{test::Element("podman", {{"image", "test"}}),
+                       test::Element("network", {{"control-port", "3122"}}), service("I")});
+    cib.constraints.push_back(test::location("box-host", "box", scenario.setting("bundle"), "50"));
+    cib.constraints.push_back(
+        test::location("box-not-nested", "box", node_name(kGuestNode), "-INFINITY")
+            .with({{"resource-discovery", "never"}}));
+  }
+}
+
 test::Elements constraints(const Scenario& scenario) {
   test::Elements all;
   if (scenario.has("prefer")) {
@@ -140,6 +186,23 @@ NodeId node_count(const Scenario& scenario) {
   return scenario.number("nodes", 2);
 }
 
+std::vector<NodeId> remote_ids(const Scenario& scenario) {
+  std::vector<NodeId> ids;
+  for (NodeId id = kGuestNode; id < kFirstRemoteNode + scenario.number("remotes", 0); ++id) {
+    if (id >= kFirstRemoteNode || scenario.has(id == kGuestNode ? "guest" : "bundle")) {
+      ids.push_back(id);
+    }
+  }
+  return ids;
+}
+
+std::string container_of(NodeId id) {
+  if (id == kGuestNode) {
+    return "VM";
+  }
+  return id == kReplicaNode ? "box-podman-0" : "";
+}
+
 bool has_fencing(const Scenario& scenario) {
   return scenario.setting("fencing") != "none";
 }
@@ -156,7 +219,14 @@ Args fabric_devices(const Scenario& scenario) {
 }
 
 Args single_resources(const Scenario& scenario) {
-  return scenario.has("group") ? Args{"A", "B", "C"} : Args{"A"};
+  Args ids = scenario.has("group") ? Args{"A", "B", "C"} : Args{"A"};
+  if (scenario.has("guest")) {
+    ids.push_back(container_of(kGuestNode));
+  }
+  if (scenario.has("bundle")) {
+    ids.emplace_back("I");
+  }
+  return ids;
 }
 
 std::string initial_cib(const Scenario& scenario) {
@@ -166,6 +236,8 @@ std::string initial_cib(const Scenario& scenario) {
                 .constraints = constraints(scenario)};
   add_fence_devices(scenario, cib.resources);
   add_services(scenario, cib.resources);
+  add_remotes(scenario, cib);
+  add_guests(scenario, cib);
   add_topology(scenario, cib.sections);
   cib.sections.push_back(test::rsc_defaults(non_empty(
       {{"resource-stickiness", scenario.setting("stickiness")},

@@ -16,6 +16,10 @@ inline constexpr const char* kPromotable = "DB";
 inline constexpr const char* kPing = "ping";
 
 NodeId node_count(const Scenario& scenario);
+/// The remote nodes, the guest node and the bundle's replica, as far as the scenario has them.
+std::vector<NodeId> remote_ids(const Scenario& scenario);
+/// The resource that contains that node; empty if it is not a guest.
+std::string container_of(NodeId id);
 bool has_fencing(const Scenario& scenario);
 bool has_watchdog(const Scenario& scenario);
 /// The ids of the fabric fence devices. Each one controls one path to the shared data.

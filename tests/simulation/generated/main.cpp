@@ -17,7 +17,7 @@ namespace {
 
 constexpr const char* kUsage =
     "usage: simulation_generated [--first=SEED] [--count=N] [--max-failures=N] [--promise=NAME]\n"
-    "                            [--no-shrink] [--trace] [FILE]...\n";
+    "                            [--with=SETTING] [--no-shrink] [--trace] [FILE]...\n";
 constexpr std::size_t kMaxFileSize = 65'536;
 
 /// The scenario that is running, for the report of a crash.
@@ -61,7 +61,10 @@ class Search {
     const std::uint64_t first = number("first", 1);
     for (std::uint64_t seed = first;
          seed < first + number("count", 1) && failures_ < number("max-failures", 1); ++seed) {
-      check(generate(seed), formatted("seed {}", seed));
+      if (const Scenario scenario = generate(seed);
+          !options_.contains("with") || scenario.has(options_.at("with"))) {
+        check(scenario, formatted("seed {}", seed));
+      }
     }
   }
 
@@ -120,8 +123,8 @@ class Search {
 };
 
 int run_program(const Args& args) {
-  const std::set<std::string> known = {"first",   "count",     "max-failures",
-                                       "promise", "no-shrink", "trace"};
+  const std::set<std::string> known = {"first",     "count", "max-failures", "promise",
+                                       "no-shrink", "trace", "with"};
   Options options;
   Args files;
   for (const std::string& arg : args) {

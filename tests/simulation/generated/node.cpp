@@ -46,6 +46,16 @@ bool Node::suffers(Fault fault, const std::string& subject) const {
   return world_.loop.now() < end_of(fault, subject);
 }
 
+const Node* Node::host() const {
+  const std::string container = container_of(id);
+  for (const Node* machine : world_.machines) {
+    if (container.empty() || machine->services.contains(container)) {
+      return container.empty() ? nullptr : machine;
+    }
+  }
+  return nullptr;
+}
+
 bool Node::reaches_data() const {
   const Args paths = fabric_devices(world_.scenario);
   return paths.empty() || std::ranges::any_of(paths, [this](const std::string& path) {
@@ -72,6 +82,9 @@ std::string Node::run_directory() const {
 
 /// The machine has two power supplies, one on each PDU.
 bool Node::has_power() const {
+  if (!container_of(id).empty()) {
+    return host() != nullptr;
+  }
   return !suffers(Fault::power_loss) && !switched_off.contains(kBrokenHardware) &&
          !switched_off.contains("ipmi") &&
          !(switched_off.contains("pdu-a") && switched_off.contains("pdu-b"));
@@ -81,7 +94,8 @@ void Node::update_power() {
   if (!has_power()) {
     halt();
   } else if (!up_) {
-    world_.loop.after(world_.random.milliseconds(4'000, 12'000), [this, boots = boots_] {
+    const int speed = id == kReplicaNode ? 20 : 1;
+    world_.loop.after(world_.random.milliseconds(4'000, 12'000) / speed, [this, boots = boots_] {
       if (boots == boots_) {
         boot();
       }
@@ -102,8 +116,12 @@ void Node::halt() {
   world_.trace("{} is down", name);
   services.clear();
   disarm_watchdog();
-  world_.corosync.kill(id);
+  if (!is_remote()) {
+    world_.corosync.kill(id);
+  }
+  world_.links.close_all(*this, id == kReplicaNode);
   daemon.reset();
+  world_.update_guests();
 }
 
 void Node::boot() {
@@ -122,7 +140,7 @@ void Node::boot() {
 }
 
 void Node::start_cluster() {
-  if (up_ && world_.corosync.is_listed(id)) {
+  if (up_ && (is_remote() || world_.corosync.is_listed(id))) {
     wanted_ = true;
     start_units();
   }
@@ -133,14 +151,14 @@ void Node::start_units() {
   if (!up_ || !wanted_) {
     return;
   }
-  if (!suffers(Fault::corosync_down)) {
+  if (!is_remote() && !suffers(Fault::corosync_down)) {
     world_.corosync.start(id);
   }
   if (!daemon && !suffers(Fault::daemon_down)) {
     world_.trace("{} starts mainstayd", name);
     daemon = std::make_unique<Daemon>(world_, *this);
   }
-  if (!daemon || !world_.corosync.is_running(id)) {
+  if (!daemon || (!is_remote() && !world_.corosync.is_running(id))) {
     world_.loop.after(kRestartSec, [this] { start_units(); });
   }
 }
@@ -159,7 +177,10 @@ void Node::restart_daemon() {
 }
 
 void Node::end_daemon() {
-  world_.corosync.leave_group(id);
+  if (!is_remote()) {
+    world_.corosync.leave_group(id);
+  }
+  world_.links.close_all(*this, true);
   daemon.reset();
   std::erase_if(faults_, [](const auto& entry) { return entry.first.first == Fault::daemon_hang; });
 }

@@ -31,6 +31,8 @@ enum class Fault : std::uint8_t {
   agent_missing,
   device_error,
   device_hang,
+  unreachable,  ///< Of a remote node; the subject is a cluster node.
+  wrong_key,
 };
 
 /// An entry of Node::switched_off that no fence device clears.
@@ -52,6 +54,10 @@ class Node {
   TimePoint end_of(Fault fault, const std::string& subject = {}) const;
 
   bool is_up() const { return up_; }
+  bool is_remote() const { return id >= kGuestNode; }
+  /// The machine that runs the container of this guest; otherwise null.
+  const Node* host() const;
+  std::uint64_t boots() const { return boots_; }
   bool reaches_data() const;
   /// Whether its mainstayd has left the cluster and is stopping the node's resources by itself.
   bool is_alone() const;

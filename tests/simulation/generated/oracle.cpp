@@ -54,6 +54,9 @@ void Oracle::on_fault(Duration duration) {
 void Oracle::on_action(const Node& node, const model::ActionRequest& request,
                        const model::ActionOutcome& outcome) {
   const std::string& action = request.action;
+  if (request.interval == Duration{0}) {
+    journal_[node.id].push_back(action == "monitor" ? "probe" : action + ":" + request.resource);
+  }
   if (actions_forbidden_ && action != "monitor") {
     report("restart", formatted("a daemon restart causes {} of {} on {}", action, request.resource,
                                 node.name));
@@ -92,13 +95,15 @@ bool Oracle::take_cleanup_request() {
 
 void Oracle::on_fenced(const Node& node) {
   fenced_.insert(node.id);
+  journal_[node.id].emplace_back("fenced");
   if (actions_forbidden_) {
     report("restart", formatted("a daemon restart causes the fencing of {}", node.name));
   }
   // `cluster stop` can cost the quorum, leave unmanaged resources behind, or leave a node unseen
   // by a cluster that starts later. Each is a valid reason to fence.
-  const bool any_stopped = std::ranges::any_of(
-      world_.nodes, [this](const Node& each) { return world_.administrator.has_stopped(each.id); });
+  const bool any_stopped = std::ranges::any_of(world_.machines, [this](const Node* each) {
+    return world_.administrator.has_stopped(each->id);
+  });
   // An added node is unseen, too, unless a running cluster of this release sees it being added.
   const bool may_be_unseen = node.id > node_count(world_.scenario) &&
                              (world_.scenario.has("old-level") || world_.scenario.has("cold"));
@@ -137,7 +142,8 @@ void Oracle::check_stored(const std::string& evidence) {
 
 NodeSet Oracle::holders(const std::string& resource, bool promoted) const {
   NodeSet found;
-  for (const Node& node : world_.nodes) {
+  for (const Node* machine : world_.machines) {
+    const Node& node = *machine;
     const auto service = node.services.find(resource);
     if (service != node.services.end() && (service->second.promoted || !promoted) &&
         node.reaches_data()) {
@@ -147,7 +153,7 @@ NodeSet Oracle::holders(const std::string& resource, bool promoted) const {
   return found;
 }
 
-void Oracle::check_exclusive() {
+void Oracle::check_exclusive(const Node& changed) {
   if (!can_fence(world_.scenario)) {
     return;
   }
@@ -156,14 +162,11 @@ void Oracle::check_exclusive() {
       world_.corosync.nodelist().size() > 2 && !fabric_devices(world_.scenario).empty()) {
     return;
   }
-  for (const Node& node : world_.nodes) {
-    for (const auto& [resource, service] : node.services) {
-      const bool promoted = resource == kPromotable;
-      if (const NodeSet nodes = holders(resource, promoted);
-          resource != kPing && nodes.size() > 1) {
-        report("split-brain", formatted("{} is {} on {}", resource,
-                                        promoted ? "promoted" : "active", list_of(nodes)));
-      }
+  for (const auto& [resource, service] : changed.services) {
+    const bool promoted = resource == kPromotable;
+    if (const NodeSet nodes = holders(resource, promoted); resource != kPing && nodes.size() > 1) {
+      report("split-brain", formatted("{} is {} on {}", resource, promoted ? "promoted" : "active",
+                                      list_of(nodes)));
     }
   }
 }
@@ -189,10 +192,11 @@ std::string Oracle::missing_recovery(const NodeSet& nodes) const {
   if (world_.scenario.has("promotable")) {
     resources.emplace_back(kPromotable);
   }
+  const NodeSet online = world_.with_remotes(nodes);
   for (const std::string& resource : resources) {
     const bool promoted = resource == kPromotable;
     NodeSet found = holders(resource, promoted);
-    std::erase_if(found, [&](NodeId id) { return !nodes.contains(id); });
+    std::erase_if(found, [&](NodeId id) { return !online.contains(id); });
     if (found.size() != 1) {
       return formatted("{} is {} on {}", resource, promoted ? "promoted" : "active",
                        list_of(found));

@@ -5,6 +5,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <utility>
 
 #include "core/base/time.h"
 #include "core/model/operation.h"
@@ -38,6 +39,10 @@ class Oracle {
   /// The command has exited with status 0 and without a warning.
   void on_acknowledged(const Node& node, const Args& args);
 
+  /// What has happened on the node since the last call, such as "probe", "start:A" and "fenced".
+  Args take_journal(NodeId id) { return std::exchange(journal_[id], {}); }
+  void clear_journals() { journal_.clear(); }
+
   TimePoint end_of_faults() const { return end_of_faults_; }
   bool was_fenced(NodeId id) const { return fenced_.contains(id); }
   /// Whether an action has failed in a way that, as in Pacemaker, lasts until a cleanup.
@@ -48,7 +53,7 @@ class Oracle {
   /// While set, every action that changes a resource or fences a node is a violation.
   void forbid_actions(bool forbidden) { actions_forbidden_ = forbidden; }
 
-  void check_exclusive();
+  void check_exclusive(const Node& changed);
   /// Names an acknowledged change that is not on every node's disk; empty if there is none.
   std::string lost_change() const;
   /// Names something that does not work yet on `nodes`; empty if they have recovered.
@@ -67,6 +72,7 @@ class Oracle {
   TimePoint last_change_;
   TimePoint last_failure_;  ///< The end of the last action that requires a cleanup.
   NodeSet fenced_;
+  std::map<NodeId, Args> journal_;
   bool had_fault_ = false;
   bool needs_cleanup_ = false;
   bool actions_forbidden_ = false;

@@ -45,7 +45,8 @@ void begin_action(World& world, Node& node, const model::ActionRequest& request,
   } else if (request.action == "promote" && node.services.contains(resource)) {
     node.services.at(resource).promoted = true;
   }
-  world.oracle.check_exclusive();
+  world.update_guests();
+  world.oracle.check_exclusive(node);
 }
 
 /// A live migration hands the service over in one step, when the source completes its part.
@@ -53,7 +54,7 @@ void migrate(World& world, Node& source, const model::ActionRequest& request) {
   Node& target = world.node(node_id(request.meta.at("migrate_target")));
   if (target.is_up() && source.services.erase(request.resource) > 0) {
     target.services.try_emplace(request.resource, Service{.ready = world.loop.now()});
-    world.oracle.check_exclusive();
+    world.oracle.check_exclusive(target);
   }
 }
 
@@ -66,6 +67,7 @@ void complete_action(World& world, Node& node, const model::ActionRequest& reque
   } else if (request.action == "migrate_to") {
     migrate(world, node, request);
   }
+  world.update_guests();
   publish_attribute(world, node, resource);
 }
 

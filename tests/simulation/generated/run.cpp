@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "tests/simulation/generated/expectations.h"
 #include "tests/simulation/generated/faults.h"
 #include "tests/simulation/generated/initial_cib.h"
 #include "tests/simulation/generated/status_check.h"
@@ -26,12 +27,15 @@ class Run {
   Run(const Scenario& scenario, const RunOptions& options) : world_(scenario, options) {}
 
   std::optional<Violation> run() {
-    for (Node& node : world_.nodes) {
-      node.boot();
+    for (Node* node : world_.machines) {
+      if (container_of(node->id).empty()) {
+        node->boot();
+      }
     }
     if (!world_.scenario.has("cold")) {
       recover_unattended();
     }
+    world_.oracle.clear_journals();
     for (const Step& step : world_.scenario.steps) {
       run_step(step);
     }
@@ -58,6 +62,10 @@ class Run {
     world_.trace("STEP on {}: {}", node.name, to_text(step));
     if (step.args.front() == "quiet-restart") {
       restart_in_quiet(node);
+    } else if (step.args.front() == "expect") {
+      check_expectation(world_, node, step.args);
+    } else if (step.args.front() == "forget") {
+      world_.oracle.take_journal(id);
     } else if (!inject_fault(world_, node, step)) {
       world_.administrator.run(node, step.args);
     }
@@ -110,6 +118,12 @@ class Run {
                  (!world_.node(id).has_settled_with_quorum ||
                   (!world_.node(id).is_enabled() && world_.corosync.is_running(id)));
         });
+    // The same holds for a remote node, whose watchdog is known only while it is connected.
+    const bool is_remote_unfenceable =
+        (has_watchdog(world_.scenario) || world_.scenario.has("unfenceable-remotes")) &&
+        std::ranges::any_of(world_.remotes, [](const auto& entry) {
+          return entry.first >= kFirstRemoteNode && !entry.second.daemon;
+        });
     // No node fences itself.
     const bool needs_peer = members.size() == 1 && world_.node(*members.begin()).deserves_fencing;
     // An added node may never have received the configuration.
@@ -125,7 +139,8 @@ class Run {
         std::ranges::any_of(members,
                             [&](NodeId id) { return world_.node(id).clock_skew != Duration{0}; });
     return !mixes_clocks && can_fence && has_configuration && !is_watchdog_unknown && !needs_peer &&
-           !world_.administrator.restricts_resources() && !world_.oracle.needs_cleanup();
+           !is_remote_unfenceable && !world_.administrator.restricts_resources() &&
+           !world_.oracle.needs_cleanup();
   }
 
   void recover_unattended() {

@@ -45,10 +45,13 @@ std::optional<Step> parse_step(Args args) {
 }  // namespace
 
 std::string node_name(NodeId id) {
-  return formatted("{}{}", kNodePrefix, id);
+  return id == kReplicaNode ? "box-0" : formatted("{}{}", kNodePrefix, id);
 }
 
 NodeId node_id(std::string_view name) {
+  if (name == node_name(kReplicaNode)) {
+    return kReplicaNode;
+  }
   return name.starts_with(kNodePrefix)
              ? static_cast<NodeId>(to_number(name.substr(kNodePrefix.size())))
              : 0;

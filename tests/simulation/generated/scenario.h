@@ -16,6 +16,11 @@ namespace mainstay::generated {
 using NodeId = std::uint32_t;
 using Args = std::vector<std::string>;
 
+/// The machines that are not cluster nodes. The replica's name is "box-0".
+inline constexpr NodeId kGuestNode = 9;
+inline constexpr NodeId kReplicaNode = 10;
+inline constexpr NodeId kFirstRemoteNode = 11;
+
 std::string node_name(NodeId id);
 /// Returns 0 if `name` is not a node name.
 NodeId node_id(std::string_view name);

@@ -20,7 +20,7 @@ std::string running_fact(const std::string& resource, bool promoted, const std::
 
 Facts true_facts(World& world, const NodeSet& members) {
   Facts facts;
-  for (const NodeId id : members) {
+  for (const NodeId id : world.with_remotes(members)) {
     const Node& node = world.node(id);
     facts.insert(node.name + " online");
     for (const auto& [resource, service] : node.services) {
@@ -38,7 +38,8 @@ Facts shown_facts(const model::ClusterState& state) {
     }
   }
   for (const model::Resource& resource : state.resources) {
-    if (resource.variant != model::Variant::primitive || resource.agent.standard == "stonith") {
+    if (resource.variant != model::Variant::primitive || resource.agent.standard == "stonith" ||
+        resource.is_remote) {
       continue;
     }
     for (const int index : resource.running_on) {

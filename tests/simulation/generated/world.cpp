@@ -24,11 +24,38 @@ World::World(const Scenario& to_run, const RunOptions& run_options)
     if (id <= node_count(scenario)) {
       added.stored_cib = cib;
     }
+    machines.push_back(&added);
+  }
+  for (const NodeId id : remote_ids(scenario)) {
+    machines.push_back(&remotes.try_emplace(id, *this, id).first->second);
+  }
+}
+
+NodeSet World::with_remotes(NodeSet members) const {
+  for (const auto& [id, remote] : remotes) {
+    const bool is_removed =
+        id == kFirstRemoteNode &&
+        nodes.at(*members.begin() - 1).stored_cib.find("<primitive id=\"" + remote.name) ==
+            std::string::npos;
+    const bool has_host = remote.host() == nullptr || remote.host()->is_remote() ||
+                          members.contains(remote.host()->id);
+    if (remote.daemon && !remote.cut_off_since_boot && !is_removed && has_host) {
+      members.insert(id);
+    }
+  }
+  return members;
+}
+
+void World::update_guests() {
+  for (const NodeId id : {kGuestNode, kReplicaNode}) {
+    if (remotes.contains(id)) {
+      remotes.at(id).update_power();
+    }
   }
 }
 
 bool World::run_one(TimePoint limit) {
-  if (loop.callbacks_run() > kMaxCallbacks) {
+  if (loop.callbacks_run() > kMaxCallbacks * (1 + remotes.size() / 20)) {
     oracle.report("recovery", "the cluster is busy without end");
   }
   return !oracle.violation() && loop.run_one(limit);

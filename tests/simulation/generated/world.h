@@ -12,6 +12,7 @@
 #include "tests/simulation/generated/administrator.h"
 #include "tests/simulation/generated/corosync.h"
 #include "tests/simulation/generated/event_loop.h"
+#include "tests/simulation/generated/links.h"
 #include "tests/simulation/generated/node.h"
 #include "tests/simulation/generated/oracle.h"
 #include "tests/simulation/generated/random.h"
@@ -27,8 +28,12 @@ struct RunOptions {
 struct World {
   World(const Scenario& to_run, const RunOptions& run_options);
 
-  Node& node(NodeId id) { return nodes.at(id - 1); }
-  bool exists(NodeId id) const { return id >= 1 && id <= nodes.size(); }
+  Node& node(NodeId id) { return id < kGuestNode ? nodes.at(id - 1) : remotes.at(id); }
+  bool exists(NodeId id) const { return (id >= 1 && id <= nodes.size()) || remotes.contains(id); }
+  /// `members`, and the remote and guest nodes that should be online with them.
+  NodeSet with_remotes(NodeSet members) const;
+  /// Call it when a service has started or ended: a guest runs while its container does.
+  void update_guests();
 
   /// Both return early after a violation.
   void run_for(Duration duration);
@@ -50,6 +55,9 @@ struct World {
   Random random;
   /// The configured nodes, and a spare one for `cluster node add`.
   std::deque<Node> nodes;
+  std::map<NodeId, Node> remotes;  ///< Guest nodes, too.
+  std::vector<Node*> machines;     ///< Both kinds.
+  Links links{*this};
   Corosync corosync;
   Administrator administrator;
   Oracle oracle;

@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cib/remote_nodes.h"
+
+#include "core/base/format.h"
+#include "core/cib/status.h"
+#include "core/cib/value_kind.h"
+
+namespace mainstay::cib {
+namespace {
+
+std::string own_meta(const pugi::xml_node& resource, std::string_view name) {
+  std::string value;
+  for (const pugi::xml_node& set : resource.children("meta_attributes")) {
+    if (const pugi::xml_node pair = child_with(set, "nvpair", "name", name)) {
+      value = value_of(pair, "value");
+    }
+  }
+  return value;
+}
+
+RemoteDefinition definition_from(const pugi::xml_node& resource, RemoteDefinition::Kind kind) {
+  RemoteDefinition definition{.kind = kind};
+  for (const pugi::xml_node& set : resource.children()) {
+    for (const pugi::xml_node& pair : set.children("nvpair")) {
+      definition.settings += formatted("{}={}\n", value_of(pair, "name"), value_of(pair, "value"));
+    }
+  }
+  definition.is_managed = parse_boolean(own_meta(resource, "is-managed")).value_or(true) &&
+                          !parse_boolean(own_meta(resource, "maintenance")).value_or(false);
+  return definition;
+}
+
+void add_definition(const pugi::xml_node& resource, RemoteDefinitions& all) {
+  using Kind = RemoteDefinition::Kind;
+  if (resource.name() == std::string_view("bundle") && resource.child("primitive")) {
+    all.emplace(value_of(resource, "id"), definition_from(resource, Kind::bundle));
+  } else if (value_of(resource, "type") == "remote" &&
+             value_of(resource, "provider") == "pacemaker") {
+    all.emplace(value_of(resource, "id"), definition_from(resource, Kind::remote));
+  } else if (const std::string guest = own_meta(resource, "remote-node"); !guest.empty()) {
+    all.emplace(guest, definition_from(resource, Kind::guest));
+  }
+}
+
+}  // namespace
+
+RemoteDefinitions remote_definitions(const Document& document) {
+  RemoteDefinitions all;
+  for (const pugi::xml_node& resource : document.root().child("configuration").child("resources")) {
+    add_definition(resource, all);
+    for (const pugi::xml_node& member : resource.children("primitive")) {
+      add_definition(member, all);
+    }
+  }
+  return all;
+}
+
+const RemoteDefinition* find_definition(const RemoteDefinitions& all, const std::string& node) {
+  if (const auto own = all.find(node); own != all.end()) {
+    return own->second.kind == RemoteDefinition::Kind::bundle ? nullptr : &own->second;
+  }
+  const std::size_t dash = node.find_last_not_of("0123456789");
+  const bool is_numbered = dash != std::string::npos && node[dash] == '-' && dash + 1 < node.size();
+  const auto bundle = is_numbered ? all.find(node.substr(0, dash)) : all.end();
+  return bundle != all.end() && bundle->second.kind == RemoteDefinition::Kind::bundle
+             ? &bundle->second
+             : nullptr;
+}
+
+void update_remote_state(Document& document, const std::string& node, std::string_view mark,
+                         bool was_fenced) {
+  pugi::xml_node state = node_state(TreeAccess::of(document), node);
+  set_attribute(state, "remote_node", "true");
+  set_attribute(state, "crm-debug-origin", kDebugOrigin);
+  set_attribute(state, "node_fenced", was_fenced ? "1" : "0");
+  if (mark.empty()) {
+    state.remove_attribute(kRemoteMark);
+  } else {
+    set_attribute(state, kRemoteMark, std::string(mark));
+  }
+  document.count_status_update();
+}
+
+void remove_node_state(Document& document, const std::string& node) {
+  Document::Tree& tree = TreeAccess::of(document);
+  tree.status().remove_child(find_node_state(tree, node));
+  tree.histories.clear();
+  document.count_status_update();
+}
+
+RecordedOperations recorded_operations(const Document& document, const std::string& node) {
+  RecordedOperations found;
+  const pugi::xml_node state = find_node_state(TreeAccess::of(document), node);
+  for (const pugi::xml_node& history : state.child("lrm").child("lrm_resources")) {
+    for (const pugi::xml_node& entry : history.children("lrm_rsc_op")) {
+      if (value_of(entry, "id").ends_with("_last_failure_0")) {
+        found.failed.emplace_back(value_of(history, "id"));
+      } else if (value_of(entry, "interval") != "0") {
+        found.recurring.emplace_back(value_of(entry, "id"));
+      }
+    }
+  }
+  return found;
+}
+
+}  // namespace mainstay::cib

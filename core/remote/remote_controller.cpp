@@ -1,0 +1,344 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/remote/remote_controller.h"
+
+#include <algorithm>
+#include <set>
+
+#include "core/base/format.h"
+#include "core/base/unix_time.h"
+#include "core/cib/remote_nodes.h"
+#include "core/fencing/device.h"
+
+namespace mainstay::remote {
+
+namespace link = controller::link;
+using controller::Note;
+
+namespace {
+
+constexpr std::uint64_t kAttributeTimer = 1;
+constexpr std::uint64_t kLeaveTimer = 2;
+constexpr std::size_t kMaxReports = 10'000;
+/// How long a shutdown waits for a session. A node that leaves without one is fenced.
+constexpr Duration kLeaveTimeout{30'000};
+
+}  // namespace
+
+std::vector<controller::Effect> RemoteController::handle(const controller::Event& event, Now now) {
+  if (!has_left_) {
+    now_ = now;
+    std::visit([this](const auto& what) { this->on(what); }, event);
+    send_reports();
+    leave_if_due();
+  }
+  return std::exchange(out_, {});
+}
+
+void RemoteController::emit(std::vector<controller::Effect> effects) {
+  std::move(effects.begin(), effects.end(), std::back_inserter(out_));
+}
+
+void RemoteController::send(std::uint64_t link, const link::Message& message) {
+  out_.emplace_back(controller::SendOnLink{link, link::to_frame(message)});
+}
+
+/// An action that has not begun may still start a resource.
+bool RemoteController::runs_resources() const {
+  return !host_.started().empty() ||
+         std::ranges::any_of(actions_, [](const auto& action) { return action.second == 0; });
+}
+
+bool RemoteController::may_feed_watchdog(TimePoint now) const {
+  return (is_resumed_ && now - last_contact_ <= 2 * link::kHeartbeat) || !runs_resources();
+}
+
+// Sessions
+
+void RemoteController::on(const controller::LinkFrame& event) {
+  if (event.frame.empty()) {
+    last_contact_ = event.link == link_ ? now_.steady : last_contact_;
+    return;
+  }
+  const Result<link::Message> message = link::from_frame(event.frame);
+  if (!message) {
+    refuse(event.link, message.error().context);
+    return;
+  }
+  const bool is_in_turn = is_resumed_ != std::holds_alternative<link::Resume>(*message) ||
+                          std::holds_alternative<link::Release>(*message);
+  if (const auto* request = std::get_if<link::Open>(&*message);
+      request != nullptr && event.link != link_) {
+    open(event, *request);
+  } else if (event.link == link_ && is_in_turn) {
+    std::visit([this](const auto& what) { this->take(what); }, *message);
+  } else {
+    refuse(event.link, "the cluster node sent an unexpected message");
+  }
+}
+
+void RemoteController::on(const controller::LinkClosed& event) {
+  if (event.link == link_) {
+    end_session(event.reason);
+  }
+}
+
+void RemoteController::open(const controller::LinkFrame& event, const link::Open& request) {
+  if (!name_.empty() && event.identity != name_ &&
+      (link_ != 0 || (!is_released_ && runs_resources()))) {
+    refuse(
+        event.link,
+        formatted(
+            "this host is already remote node {}. Check the address of the connection resource {}",
+            name_, event.identity));
+    return;
+  }
+  if (request.is_knock && leaving_since_) {
+    out_.emplace_back(controller::CloseLink{event.link});
+    return;
+  }
+  if (!request.is_knock) {
+    if (link_ != 0) {
+      send(link_, link::Superseded{});
+      end_session("another cluster node has connected");
+    }
+    if (std::exchange(name_, event.identity) != event.identity) {
+      history_.clear();
+    }
+    link_ = event.link;
+    ++sessions_;
+  }
+  send(event.link, controller::Welcome{.level = std::min(request.level, link::kLevel),
+                                       .boot = host_.boot,
+                                       .life = host_.life,
+                                       .session = sessions_,
+                                       .history = history_,
+                                       .acknowledged = acknowledged_,
+                                       .actions = actions_,
+                                       .runs_resources = runs_resources()});
+}
+
+void RemoteController::refuse(std::uint64_t link, const std::string& reason) {
+  out_.emplace_back(
+      Note{LogLevel::warning, "remote_link_refused", "refused a connection", {{"reason", reason}}});
+  send(link, link::Refusal{reason});
+  if (link == link_) {
+    end_session(reason);
+  } else {
+    out_.emplace_back(controller::CloseLink{link});
+  }
+}
+
+void RemoteController::end_session(const std::string& reason) {
+  out_.emplace_back(controller::CloseLink{std::exchange(link_, 0)});
+  if (std::exchange(is_resumed_, false)) {
+    out_.emplace_back(Note{LogLevel::notice,
+                           "remote_session_ended",
+                           "the connection to the cluster has ended",
+                           {{"reason", reason}}});
+    out_.emplace_back(controller::Condition{"Waiting for the cluster"});
+  }
+}
+
+void RemoteController::take(const link::Resume& message) {
+  if (message.history != history_) {
+    begin_history(message.history);
+  }
+  if (std::exchange(is_released_, false)) {
+    attributes_.forget_told();
+  }
+  take(link::Acknowledge{message.applied});
+  sent_ = acknowledged_;
+  is_resumed_ = true;
+  last_contact_ = now_.steady;
+  host_.relies_on_watchdog = host_.relies_on_watchdog || offered_watchdog_.value_or(false);
+  out_.emplace_back(Note{
+      LogLevel::notice, "remote_session_started", "the cluster has connected", {{"node", name_}}});
+  out_.emplace_back(controller::Condition{"In the cluster as " + name_});
+}
+
+/// The cluster probes the resources. The executor runs each probe after the resource's last action.
+void RemoteController::begin_history(std::string history) {
+  history_ = std::move(history);
+  emit(local_.abandon());
+  reports_.clear();
+  actions_.clear();
+  acknowledged_ = 0;
+  attributes_.forget_told();
+}
+
+void RemoteController::take(const link::Release&) {
+  is_released_ = true;
+  host_.relies_on_watchdog = false;
+  end_session("the connection resource was stopped");
+}
+
+void RemoteController::take(const link::Relay& message) {
+  out_.emplace_back(controller::Relayed{link_, name_, message.id, message.body});
+}
+
+// Actions and attributes
+
+void RemoteController::take(const link::Run& message) {
+  const controller::OrderedAction& action = message.action;
+  if (!actions_.emplace(action.key, 0).second) {
+    return;
+  }
+  if (action.task == "cancel") {
+    report(local_.cancel(action, out_), action.key);
+    return;
+  }
+  emit(local_.order(action, now_.steady));
+  if (auto assumed = local_.assumed(action)) {
+    report(std::move(*assumed), action.key);
+  }
+}
+
+void RemoteController::on(const controller::OperationFinished& event) {
+  if (const auto result = local_.finished(event.outcome, now_.steady, out_)) {
+    report(*result, result->action.key);
+  }
+}
+
+void RemoteController::take(const link::Align& message) {
+  const std::set<std::string> recurring(message.recurring.begin(), message.recurring.end());
+  emit(local_.keep_only([&](const controller::OrderedAction& action) {
+    return actions_.contains(action.key) ||
+           recurring.contains(cib::operation_key(action.resource, action.task, action.interval));
+  }));
+  local_.report_again([&](const std::string& resource) {
+    return std::ranges::count(message.failed, resource) == 0 &&
+           std::ranges::count(reports_, resource, &Report::resource) == 0;
+  });
+  send(link_, link::Started{host_.started()});
+
+  // In maintenance mode, the cluster may stop while resources keep running here.
+  is_in_maintenance_ = message.is_in_maintenance;
+  const bool offers = host_.watchdog.count() > 0 && !is_in_maintenance_;
+  host_.relies_on_watchdog = host_.relies_on_watchdog || offers;
+  if (std::exchange(offered_watchdog_, offers) != offers) {
+    attributes_.set(
+        {.name = fencing::kWatchdogAttribute,
+         .value = offers ? std::optional(std::to_string(host_.watchdog.count())) : std::nullopt},
+        now_.steady);
+  }
+}
+
+void RemoteController::take(const link::Adopt& message) {
+  attributes_.adopt(message.name, message.has_value ? std::optional(message.value) : std::nullopt,
+                    message.is_private);
+}
+
+void RemoteController::take(const link::Hint& message) {
+  on(controller::ResourceChanged{message.resource});
+}
+
+void RemoteController::on(const controller::ResourceChanged& event) {
+  emit(local_.changed(event.resource, now_.steady));
+}
+
+void RemoteController::on(const controller::AttributeSet& event) {
+  if (!model::defect(event.update).empty() || !attributes_.set(event.update, now_.steady)) {
+    out_.emplace_back(
+        Note{LogLevel::warning,
+             "remote_attribute_refused",
+             "cannot set a transient node attribute: it is invalid, or this node has too many",
+             {{"name", event.update.name}}});
+  }
+}
+
+void RemoteController::on(const controller::AgentsChanged&) {
+  have_agents_changed_ = true;
+}
+
+void RemoteController::on(const controller::TimerFired& event) {
+  emit(local_.timer_fired(event.timer, now_.steady));
+}
+
+// Reports
+
+void RemoteController::report(controller::Message message, const std::string& key) {
+  Report& added = reports_.emplace_back();
+  if (const auto* result = std::get_if<controller::OperationResult>(&message)) {
+    added.resource = result->action.resource;
+  }
+  if (const auto action = actions_.find(key); action != actions_.end() && action->second == 0) {
+    action->second = acknowledged_ + reports_.size();
+    added.key = key;
+  }
+  added.envelope = controller::encode({.session = {}, .sent = {}, .message = std::move(message)});
+}
+
+void RemoteController::take(const link::Acknowledge& message) {
+  for (; acknowledged_ < message.number && !reports_.empty(); ++acknowledged_) {
+    actions_.erase(reports_.front().key);
+    reports_.pop_front();
+  }
+  sent_ = std::max(sent_, acknowledged_);
+}
+
+void RemoteController::send_reports() {
+  if (reports_.size() > kMaxReports) {
+    end_session("too many results are waiting for the cluster");
+    begin_history("");
+  }
+  if (!is_resumed_) {
+    return;
+  }
+  // Only the cluster knows the current values. No attribute can have this one.
+  const auto unknown = [](const std::string&) { return std::optional<std::string>("\n"); };
+  for (model::AttributeUpdate& update : attributes_.due(now_.steady, unknown, true)) {
+    report(controller::NodeAttribute{name_, std::move(update.name), std::move(update.value), 0,
+                                     update.is_private, update.dampening});
+  }
+  if (const auto next = attributes_.next()) {
+    out_.emplace_back(controller::ArmTimer{kAttributeTimer, *next});
+  }
+  for (; sent_ - acknowledged_ < std::min(reports_.size(), link::kWindow); ++sent_) {
+    send(link_, link::Report{sent_ + 1, reports_[sent_ - acknowledged_].envelope});
+  }
+  if (reports_.empty()) {
+    host_.relies_on_watchdog = offered_watchdog_.value_or(host_.relies_on_watchdog);
+    if (std::exchange(have_agents_changed_, false)) {
+      send(link_, link::AgentsInstalled{});
+    }
+  }
+}
+
+// Shutdown
+
+void RemoteController::on(const controller::ShutdownRequested&) {
+  if (leaving_since_) {
+    return;
+  }
+  leaving_since_ = now_.steady;
+  if (!is_in_maintenance_) {
+    attributes_.set({.name = "shutdown", .value = std::to_string(to_unix_seconds(now_.wall))},
+                    now_.steady);
+  }
+}
+
+void RemoteController::leave_if_due() {
+  if (!leaving_since_) {
+    return;
+  }
+  const bool is_unused = is_released_ || (sessions_ == 0 && !runs_resources());
+  const TimePoint limit = std::max(*leaving_since_, last_contact_) + kLeaveTimeout;
+  const bool is_free = (is_unused && link_ == 0) ||
+                       (is_in_maintenance_ && !relies_on_watchdog() && actions_.empty());
+  if (!is_free && now_.steady < limit) {
+    out_.emplace_back(controller::ArmTimer{kLeaveTimer, limit});
+    return;
+  }
+  if (!is_free && runs_resources()) {
+    out_.emplace_back(
+        Note{LogLevel::error,
+             "shutdown_incomplete",
+             "leaving the cluster although resources may still be active on this node",
+             {{"reason", "the cluster has not connected"}}});
+  }
+  has_left_ = true;
+  out_.emplace_back(
+      controller::Left{.watchdog_withdrawn = !relies_on_watchdog() || !runs_resources()});
+}
+
+}  // namespace mainstay::remote

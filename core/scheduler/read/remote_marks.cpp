@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+// Applies the marks of core/cib/remote_nodes.h. A CIB that Pacemaker wrote has none.
+#include "core/cib/remote_nodes.h"
+#include "core/scheduler/read/parts.h"
+
+namespace mainstay::scheduler {
+namespace {
+
+void apply_remote_mark(Reading& reading, int index, std::string_view mark) {
+  using Kind = model::Reason::Kind;
+  model::NodeState& node = reading.node(index);
+  model::Resource& connection = reading.resource(node.remote_resource);
+  const bool is_contained = connection.container_index >= 0;
+  const bool is_fenceable =
+      (is_contained || reading.state.options.fencing_enabled) && connection.managed;
+  if (mark == cib::kRemoteActive) {
+    if (connection.running_on.empty() && is_fenceable && !is_contained && !node.maintenance) {
+      node.unseen = true;  // It is fenced unless its connection starts.
+      demand_fencing(reading.state, index, {Kind::connection_lost_with_unknown});
+    }
+    return;
+  }
+  node.online = false;
+  if (mark == cib::kRemoteLost && is_fenceable) {
+    node.unseen = false;
+    node.fence_reason = {};
+    demand_fencing(reading.state, index, {Kind::connection_lost});
+  }
+  if (mark == cib::kRemoteDown || !is_contained) {
+    connection.next_role = model::Role::stopped;
+    connection.failed = connection.failed && !connection.running_on.empty();
+  }
+}
+
+}  // namespace
+
+void read_remote_marks(Reading& reading) {
+  for (const pugi::xml_node state : reading.cib.child("status").children("node_state")) {
+    const std::string_view mark = attr_view(state, cib::kRemoteMark);
+    const auto named = reading.node_by_name.find(attr(state, "uname"));
+    if (mark.empty() || named == reading.node_by_name.end()) {
+      continue;
+    }
+    reading.node(named->second).records_as_run = true;
+    if (reading.node(named->second).remote_resource >= 0) {
+      apply_remote_mark(reading, named->second, mark);
+    }
+  }
+}
+
+}  // namespace mainstay::scheduler
