@@ -76,7 +76,7 @@ class Cluster:
 
     def start_node(self):
         self._start("node1", "mainstayd", ["--membership=standalone", "--node-name=node1", f"--state-dir={self.directory}"], self.secret)
-        self.until(lambda: self.run("wait", check=False).returncode == 0)
+        self.until(lambda: self.run("status", "wait", check=False).returncode == 0)
 
     def start_remote(self, name, port, key=None, namespaces=()):
         starts = self.log(name).count("remoted_started")

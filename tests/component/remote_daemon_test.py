@@ -42,14 +42,14 @@ class RemoteDaemon(unittest.TestCase):
         return path
 
     def assert_undisturbed(self):
-        self.cluster.run("wait")
+        self.cluster.run("status", "wait")
         self.assertEqual(self.cluster.places()["A"], "far1")
         self.assertNotIn("resource=A action=stop", self.cluster.log())
         self.assertEqual(self.cluster.fenced(), [])
 
     def assert_refused(self, name, port, reason):
         self.cluster.add("resources", connection(name, port))
-        self.cluster.run("wait", check=False)
+        self.cluster.run("status", "wait", check=False)
         self.assertRegex(" ".join(self.cluster.run("status").stdout.split()), f"remote node {name} is offline[^*]*{reason}")
         self.assert_undisturbed()
         self.assertEqual(self.cluster.log("far1").count("remote_session_started"), 1)

@@ -7,7 +7,7 @@
 #include "core/ipc/protocol.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-  namespace control = mainstay::ipc;
+  namespace ipc = mainstay::ipc;
   const std::string_view input(reinterpret_cast<const char*>(data), size);  // NOLINT
   if (const auto request = ipc::decode_request(input)) {
     const std::string text = ipc::encode(*request);

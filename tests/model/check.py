@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""Checks cluster.pml exhaustively with Spin: the current rules hold, and each weakened rule is refuted.
+"""Checks cluster.pml and remote.pml exhaustively with Spin: the current rules hold, and each weakened rule is refuted.
 
 Usage: check.py [--night]. Exit 0 only if every case ends as expected, 77 without Spin.
 """
@@ -12,7 +12,7 @@ import subprocess
 import sys
 import tempfile
 
-MODEL = os.path.join(os.path.dirname(os.path.abspath(__file__)), "cluster.pml")
+HERE = os.path.dirname(os.path.abspath(__file__))
 TWO_NODE, DEVICE, THREE = "N=2 TWO_NODE", "N=2 QUORUM_DEVICE", "N=3"
 HOLDS, REFUTED = "holds", "refuted"
 
@@ -25,8 +25,14 @@ SMALL = (
     (REFUTED, f"{TWO_NODE} FAULTS=1 CHANGES=2 OLD_CONFIRMATION ONLY_FINAL_LOSS"),
     # Failed writes count as copies.
     (REFUTED, f"{DEVICE} FAULTS=2 CHANGES=1 OLD_FAILED_WRITES ONLY_FINAL_LOSS"),
+    (HOLDS, "REMOTE FAULTS=3 ACTIONS=6"),
+    # The lost holder of a remote node has sent it a start that the others never received.
+    (REFUTED, "REMOTE FAULTS=1 ACTIONS=3 NO_UNCERTAINTY"),
 )
 NIGHT = (
+    (HOLDS, "REMOTE FAULTS=8 ACTIONS=16"),
+    (REFUTED, "REMOTE FAULTS=1 ACTIONS=3 TRUST_SAME_LIFE"),
+    (REFUTED, "REMOTE FAULTS=1 ACTIONS=3 NO_FENCING"),
     *((HOLDS, f"{cluster} FAULTS=5 CHANGES=0") for cluster in (TWO_NODE, DEVICE)),
     (HOLDS, f"{THREE} FAULTS=4 CHANGES=0"),
     (HOLDS, f"{TWO_NODE} FAULTS=4 CHANGES=1"),
@@ -49,8 +55,9 @@ def verify(parameters, optimization):
         def run(*command):
             return subprocess.run(command, cwd=directory, check=True, stdout=subprocess.PIPE, text=True).stdout
 
-        shutil.copy(MODEL, directory)
-        run("spin", *(f"-D{name}" for name in parameters.split()), "-a", "cluster.pml")
+        model = "remote.pml" if "REMOTE" in parameters else "cluster.pml"
+        shutil.copy(os.path.join(HERE, model), directory)
+        run("spin", *(f"-D{name}" for name in parameters.split()), "-a", model)
         run("gcc", optimization, "-w", "-DSAFETY", "-DNOREDUCE", "-DMEMLIM=8000", "-o", "pan", "pan.c")
         output = run("./pan", "-b", "-m1000")
     states = re.search(r"(\S+) states, stored", output).group(1)
