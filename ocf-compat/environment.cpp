@@ -10,6 +10,8 @@
 #include <optional>
 #include <string_view>
 
+#include "core/base/bundle_loader.h"
+
 namespace mainstay::ocf {
 namespace {
 
@@ -165,7 +167,8 @@ std::vector<std::string> inheritable_environment() {
     }
   }
   for (char** entry = environ; *entry != nullptr; ++entry) {
-    if (std::string_view(*entry).starts_with("SBD_")) {
+    // The services of an image depend on the variables that the image sets.
+    if (is_in_bundle() || std::string_view(*entry).starts_with("SBD_")) {
       out.emplace_back(*entry);
     }
   }

@@ -1,13 +1,29 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/own_program.h"
 
+#include <cerrno>
 #include <system_error>
 
-namespace mainstay {
+#include "core/base/bundle_loader.h"
 
-std::filesystem::path own_program() {
+namespace mainstay {
+namespace {
+
+std::filesystem::path executed_file() {
   std::error_code failure;
   return std::filesystem::read_symlink("/proc/self/exe", failure);
+}
+
+}  // namespace
+
+bool is_in_bundle() {
+  static const bool is_loaded = executed_file().filename() == kBundleLoader;
+  return is_loaded;
+}
+
+std::filesystem::path own_program() {
+  return is_in_bundle() ? executed_file().parent_path() / program_invocation_short_name
+                        : executed_file();
 }
 
 std::string tools_directory() {

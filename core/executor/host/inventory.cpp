@@ -9,6 +9,7 @@
 #include "core/base/format.h"
 #include "core/executor/catalog.h"
 #include "core/executor/host/catalog_json.h"
+#include "core/executor/host/connection_agent.h"
 #include "core/executor/host/plugin_library.h"
 #include "core/executor/scripts.h"
 #include "core/model/agent_name.h"
@@ -157,7 +158,7 @@ Result<Inventory> take_inventory(const Places& places, bool with_types) {
 
 Result<AgentNames> list_agents(const Places& places) {
   std::string failure;
-  std::set<std::string> names;
+  std::set<std::string> names = {kConnectionAgent};
   const Result<Inventory> inventory = take_inventory(places, true);
   if (!inventory) {
     return inventory.error();
@@ -241,6 +242,9 @@ Result<agent::AgentInfo> describe_agent(const Places& places, const std::string&
     }
     return plugin ? Result<agent::AgentInfo>(std::move(plugin->info))
                   : within("plugin " + text, plugin.error());
+  }
+  if (text == kConnectionAgent) {
+    return describe_connection_agent();
   }
   Result<model::AgentName> name = model::AgentName::parse(text);
   if (!name) {

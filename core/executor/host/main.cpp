@@ -16,6 +16,7 @@
 #include "core/base/own_program.h"
 #include "core/base/secrets.h"
 #include "core/executor/host/action_runner.h"
+#include "core/executor/host/bundle_containers.h"
 #include "core/executor/host/confinement.h"
 #include "core/executor/host/health_checks.h"
 #include "core/executor/host/installed.h"
@@ -139,7 +140,8 @@ int serve_scripts(const Options& options) {
   });
   ShellRunner runner(installation, options.state_directory, services,
                      options.show_output ? ocf::showing_output(options.trace) : ocf::Adjustment());
-  HealthCheckRunner with_checks(runner);
+  BundleRunner with_bundles(runner);
+  HealthCheckRunner with_checks(with_bundles);
   SecretsRunner with_secrets(with_checks, options.secrets_directory);
   serve(socket, with_secrets);
 }

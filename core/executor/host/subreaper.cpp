@@ -9,7 +9,9 @@
 #include <csignal>
 #include <cstdio>
 
+#include "core/base/bundle_loader.h"
 #include "core/base/format.h"
+#include "core/base/own_program.h"
 #include "core/executor/host/confinement.h"
 #include "core/executor/host/service_record.h"
 #include "core/model/operation_codes.h"
@@ -84,9 +86,9 @@ void Subreaper::wrap(ProcessRequest& script, const std::string& cgroup) {
   }
   report_ = std::move(*report);
   script.fds.push_back({report_.get(), kReportFd});
-  // This path is valid even after a package upgrade has replaced the program's file.
-  script.arguments.insert(script.arguments.begin(),
-                          {"/proc/self/exe", std::string(kSubreaperMode), cgroup});
+  // /proc/self/exe is valid even after a package upgrade has replaced the program's file.
+  const std::string program = is_in_bundle() ? own_program().string() : "/proc/self/exe";
+  script.arguments.insert(script.arguments.begin(), {program, std::string(kSubreaperMode), cgroup});
 }
 
 std::vector<ProcessId> Subreaper::orphans() const {
