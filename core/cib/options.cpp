@@ -53,7 +53,7 @@ constexpr auto kOptions = std::to_array<Option>({
      "'stop', the node stops its resources and leaves the cluster. With 'panic', it resets itself "
      "immediately"},
     {kCluster, "fence-remote-without-quorum", Kind::boolean, "false", kScheduler,
-     "Not supported: this version does not run remote nodes. Whether a partition without quorum "
+     "Whether a partition without quorum "
      "may fence remote nodes"},
     {kCluster, "fencing-action", Kind::fencing_action, "reboot", kScheduler,
      "Action that the fence device performs on a node that must be fenced: reboot it or power it "
@@ -226,16 +226,16 @@ constexpr auto kOptions = std::to_array<Option>({
      "For promotable clones: the maximum number of promoted instances on one node",
      "master-node-max"},
     {kResource, "remote-addr", Kind::text, "", kScheduler,
-     "Not supported: this version does not run guest nodes. IP address or host name of the guest "
+     "IP address or host name of the guest "
      "node"},
     {kResource, "remote-connect-timeout", Kind::time, "60s", kScheduler,
-     "Not supported: this version does not run guest nodes. Timeout for connecting to the guest "
+     "Timeout for connecting to the guest "
      "node"},
     {kResource, "remote-node", Kind::text, "", kScheduler,
-     "Not supported: this version does not run guest nodes. Name of the guest node that this "
+     "Name of the guest node that this "
      "resource (a virtual machine) provides"},
     {kResource, "remote-port", Kind::integer, "3121", kScheduler,
-     "Not supported: this version does not run guest nodes. TCP port for the connection to the "
+     "TCP port for the connection to the "
      "guest node"},
     {kResource, "requires", Kind::requirement, "", kScheduler,
      "Condition for starting the resource. 'quorum' requires quorum. 'fencing' also requires that "

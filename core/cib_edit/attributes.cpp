@@ -9,6 +9,7 @@
 #include "core/base/check.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/defaults.h"
+#include "core/cib_edit/remote_nodes.h"
 
 namespace mainstay::cib_edit {
 namespace {
@@ -62,11 +63,9 @@ pugi::xml_node owner_of(const cib::Document& cib, const AttributePlace& place) {
   }
 }
 
-std::string id_for_set(const AttributePlace& place, const pugi::xml_node& owner) {
+std::string id_for_set(const AttributePlace& place, const std::string& owner_id) {
   const Row& row = row_of(place.section);
-  return place.set_id.empty()
-             ? row.before_id + std::string(owner.attribute("id").value()) + row.after_id
-             : place.set_id;
+  return place.set_id.empty() ? row.before_id + owner_id + row.after_id : place.set_id;
 }
 
 void name_new_pair(cib::Change& change, const std::string& id) {
@@ -119,14 +118,17 @@ Result<CibChange> set_attributes(const cib::Document& cib, const AttributePlace&
   MAINSTAY_CHECK(place.section != Section::status);
   const Row& row = row_of(place.section);
   const pugi::xml_node owner = owner_of(cib, place);
-  if (!owner && !place.owner.empty()) {
-    return place.section == Section::nodes || place.section == Section::utilization
-               ? no_such_node(place.owner)
-               : no_such_resource(place.owner);
+  const bool is_of_node = place.section == Section::nodes || place.section == Section::utilization;
+  const bool is_unlisted = !owner && is_of_node && is_node_name(cib, place.owner);
+  if (!owner && !is_unlisted && !place.owner.empty()) {
+    return is_of_node ? no_such_node(place.owner) : no_such_resource(place.owner);
   }
-  auto change = owner ? CibChange{} : set_defaults(cib, row.name, values);
-  if (owner) {
-    set_nvpairs(change->edits, cib, owner, row.set_tag, id_for_set(place, owner), values,
+  auto change = owner || is_unlisted ? CibChange{} : set_defaults(cib, row.name, values);
+  if (is_unlisted) {
+    add_remote_entry(change->edits, cib, place.owner, row.set_tag, id_for_set(place, place.owner),
+                     values);
+  } else if (owner) {
+    set_nvpairs(change->edits, cib, owner, row.set_tag, id_for_set(place, id_of(owner)), values,
                 place.set_id.empty() ? SetChoice::first : SetChoice::of_that_id);
   }
   if (change && !place.pair_id.empty()) {

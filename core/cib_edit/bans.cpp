@@ -8,6 +8,7 @@
 #include "core/base/unix_time.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/constraint_parts.h"
+#include "core/cib_edit/remote_nodes.h"
 #include "core/scheduler/read/date.h"
 
 namespace mainstay::cib_edit {
@@ -40,7 +41,7 @@ Result<CibChange> place(const cib::Document& cib, const Place& wanted,
     return fail(Errc::not_found,
                 "bundle/clone/group/resource '" + wanted.resource + "' does not exist");
   }
-  if (!find_node(cib, wanted.node)) {
+  if (!is_node_name(cib, wanted.node)) {
     return no_such_node(wanted.node);
   }
   CibChange change;

@@ -11,7 +11,6 @@
 #include <pugixml.hpp>
 
 #include "core/cib_edit/cib_index.h"
-#include "core/cib_edit/new_problems.h"
 
 namespace mainstay::cib_edit {
 namespace {
@@ -312,8 +311,6 @@ Result<CibChange> write_parts(const cib::Document& cib, pugi::xml_node bundle,
   change.warnings = std::move(writer).warnings();
   edit.xml = xml_text(bundle);
   change.edits.push_back(std::move(edit));
-  const Strings unsupported = newly_unsupported(cib, change.edits);
-  change.warnings.insert(change.warnings.end(), unsupported.begin(), unsupported.end());
   return change;
 }
 

@@ -108,7 +108,10 @@ pugi::xml_node find_by_id(const cib::Document& cib, const std::string& id) {
     const std::string_view name = node.name();
     const bool is_reference = name == "resource_ref" || name == "obj_ref" ||
                               (name == "role" && std::string_view(node.parent().name()) != "acls");
-    return !is_reference && id == node.attribute("id").value();
+    // The entry of a remote node has the ID of its connection.
+    const bool is_remote =
+        name == "node" && node.attribute("type").value() == std::string_view("remote");
+    return !is_reference && !is_remote && id == node.attribute("id").value();
   });
 }
 

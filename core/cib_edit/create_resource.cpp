@@ -461,11 +461,8 @@ Result<CibChange> create_resource(const cib::Document& cib, const CreateArgument
     return edit.error();
   }
   change.edits.push_back(*edit);
-  const bool is_node = agent.type == "remote" || arguments.meta.contains("remote-node");
-  for (const Words& more : {newly_shared_addresses(cib, change.edits),
-                            is_node ? newly_unsupported(cib, change.edits) : Words{}}) {
-    change.warnings.insert(change.warnings.end(), more.begin(), more.end());
-  }
+  const Strings shared = newly_shared_addresses(cib, change.edits);
+  change.warnings.insert(change.warnings.end(), shared.begin(), shared.end());
   change.expected = {
       {arguments.id, is_to_run(arguments) ? Expectation::Kind::runs : Expectation::Kind::stopped}};
   return change;

@@ -11,6 +11,7 @@
 #include "core/cib/duration.h"
 #include "core/cib/query.h"
 #include "core/cib_edit/cib_index.h"
+#include "core/cib_edit/remote_nodes.h"
 
 namespace mainstay::cib_edit {
 namespace {
@@ -215,7 +216,7 @@ Result<CibChange> add_fencing_level(const cib::Document& cib, const Strings& typ
     return target.error();
   }
   const auto node = target->attributes.find("target");
-  if (node != target->attributes.end() && !find_node(cib, node->second) && !force) {
+  if (node != target->attributes.end() && !is_node_name(cib, node->second) && !force) {
     Error error = no_such_node(node->second);
     error.context += ", use --force to override";
     return error;
@@ -336,7 +337,7 @@ Strings fencing_level_faults(const cib::Document& cib) {
   };
   for (const pugi::xml_node& each : section(cib, "fencing-topology").children("fencing-level")) {
     if (const std::string node = each.attribute("target").value();
-        !node.empty() && !find_node(cib, node)) {
+        !node.empty() && !is_node_name(cib, node)) {
       add("Node '" + node + "' does not exist");
     }
     std::istringstream devices(each.attribute("devices").value());

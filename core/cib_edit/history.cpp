@@ -12,6 +12,7 @@
 #include "core/cib/history.h"
 #include "core/cib_edit/active_history.h"
 #include "core/cib_edit/cib_index.h"
+#include "core/cib_edit/remote_nodes.h"
 #include "core/model/operation_codes.h"
 
 namespace mainstay::cib_edit {
@@ -227,7 +228,7 @@ Result<CibChange> forget_history(const cib::Document& cib, const Failures& which
       wanted.insert(primitive.attribute("id").value());
     }
   }
-  if (!node.empty() && !find_node(cib, node)) {
+  if (!node.empty() && !is_node_name(cib, node)) {
     return no_such_node(node);
   }
   CibChange change;

@@ -10,6 +10,7 @@
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/constraint_parts.h"
+#include "core/cib_edit/remote_nodes.h"
 #include "core/cib_edit/rule.h"
 
 namespace mainstay::cib_edit {
@@ -73,7 +74,7 @@ Status check_discovery(const std::string& value) {
 
 /// A CIB without nodes is a file that no cluster has used yet.
 Status check_node(const cib::Document& cib, const std::string& node, bool force) {
-  return force || find_node(cib, node) || node_names(cib).empty()
+  return force || is_node_name(cib, node) || node_names(cib).empty()
              ? Status(Done{})
              : fail(Errc::not_found, no_such_node(node).context + ", use --force to override");
 }

@@ -7,7 +7,6 @@
 
 #include "core/cib_edit/instance_limits.h"
 #include "core/cib_edit/shared_addresses.h"
-#include "core/cib_edit/unsupported.h"
 #include "core/scheduler/act/contradictions.h"
 #include "core/scheduler/read/reader.h"
 
@@ -52,10 +51,6 @@ Strings new_contradictions(const cib::Document& cib, const cib::Change& change) 
 
 Strings newly_shared_addresses(const cib::Document& cib, const cib::Change& change) {
   return new_sentences(cib, change, shared_addresses);
-}
-
-Strings newly_unsupported(const cib::Document& cib, const cib::Change& change) {
-  return new_sentences(cib, change, unsupported);
 }
 
 }  // namespace mainstay::cib_edit

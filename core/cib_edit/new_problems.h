@@ -13,7 +13,4 @@ Strings new_contradictions(const cib::Document& cib, const cib::Change& change);
 /// Sentences about addresses that would be another resource's, too.
 Strings newly_shared_addresses(const cib::Document& cib, const cib::Change& change);
 
-/// Sentences about what this release does not run.
-Strings newly_unsupported(const cib::Document& cib, const cib::Change& change);
-
 }  // namespace mainstay::cib_edit

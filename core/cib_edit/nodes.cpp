@@ -16,19 +16,12 @@
 namespace mainstay::cib_edit {
 namespace {
 
-std::string guest_of(const pugi::xml_node& resource, const char* name = "remote-node") {
-  return nvpair_value(resource, "meta_attributes", name);
-}
-
-pugi::xml_node find_guest(const cib::Document& cib, const std::string& which) {
-  return section(cib, "resources").find_node([&](const pugi::xml_node& node) {
-    return !guest_of(node).empty() && (guest_of(node) == which || id_of(node) == which ||
-                                       guest_of(node, "remote-addr") == which);
-  });
+std::string guest_of(const pugi::xml_node& resource) {
+  return nvpair_value(resource, "meta_attributes", "remote-node");
 }
 
 Status check_new_node(const cib::Document& cib, const std::string& name) {
-  return find_node(cib, name) || find_by_id(cib, name) || find_guest(cib, name)
+  return is_node_name(cib, name) || find_by_id(cib, name)
              ? Status(fail(Errc::already_exists, "'" + name + "' already exists"))
              : Done{};
 }
@@ -143,7 +136,8 @@ Status check_node_removal(const cib::Document& cib, const std::string& name, Loc
   return Done{};
 }
 
-Result<Strings> remote_node_as_resource(const cib::Document& cib, const Strings& args) {
+Result<Strings> remote_node_as_resource(const cib::Document& cib, const Strings& args,
+                                        const std::string& default_address) {
   if (args.empty()) {
     return usage_error("'cluster node add-remote' requires a node name");
   }
@@ -152,21 +146,14 @@ Result<Strings> remote_node_as_resource(const cib::Document& cib, const Strings&
   }
   const bool has_address = args.size() > 1 && args[1].find('=') == std::string::npos &&
                            !cib::is_one_of(args[1], {"op", "meta"});
-  Strings resource = {args[0], "ocf:pacemaker:remote", "server=" + args[has_address ? 1 : 0]};
+  Strings resource = {args[0], "ocf:pacemaker:remote",
+                      "server=" + (has_address ? args[1] : default_address)};
   resource.insert(resource.end(), args.begin() + (has_address ? 2 : 1), args.end());
   return resource;
 }
 
-Result<CibChange> remove_remote_node(const cib::Document& cib, const std::string& which) {
-  const pugi::xml_node found = section(cib, "resources").find_node([&](const pugi::xml_node& node) {
-    return node.attribute("type").value() == std::string_view("remote") &&
-           (id_of(node) == which || nvpair_value(node, "instance_attributes", "server") == which);
-  });
-  return found ? and_forget(delete_resource(cib, id_of(found)), cib, id_of(found))
-               : fail(Errc::not_found, "remote node '" + which + "' does not exist");
-}
-
-Result<CibChange> add_guest_node(const cib::Document& cib, const Strings& args) {
+Result<CibChange> add_guest_node(const cib::Document& cib, const Strings& args,
+                                 const std::string& default_address) {
   auto meta = args.size() < 2
                   ? usage_error("'cluster node add-guest' requires a node name and a resource ID")
                   : parse_options({args.begin() + 2, args.end()});
@@ -187,19 +174,19 @@ Result<CibChange> add_guest_node(const cib::Document& cib, const Strings& args) 
                                            "'remote-connect-timeout', 'remote-port'");
     }
   }
-  meta->emplace("remote-addr", args[0]);
+  meta->emplace("remote-addr", default_address);
   meta->emplace("remote-node", args[0]);
   return set_meta(cib, {args[1]}, *meta);
 }
 
-Result<CibChange> remove_guest_node(const cib::Document& cib, const std::string& which) {
-  const pugi::xml_node found = find_guest(cib, which);
+Result<CibChange> remove_remote_node(const cib::Document& cib, const RemoteNode& node) {
   const Options none = {{"remote-node", ""},
                         {"remote-addr", ""},
                         {"remote-port", ""},
                         {"remote-connect-timeout", ""}};
-  return found ? and_forget(set_meta(cib, {id_of(found)}, none), cib, guest_of(found))
-               : fail(Errc::not_found, "guest node '" + which + "' does not exist");
+  return and_forget(
+      node.is_guest() ? set_meta(cib, {node.resource}, none) : delete_resource(cib, node.resource),
+      cib, node.name);
 }
 
 }  // namespace mainstay::cib_edit

@@ -4,6 +4,7 @@
 
 #include "core/base/time.h"
 #include "core/cib_edit/cib_change.h"
+#include "core/cib_edit/remote_nodes.h"
 
 namespace mainstay::cib_edit {
 
@@ -16,14 +17,14 @@ CibChange forget_node(const cib::Document& cib, const std::string& name);
 Status check_node_removal(const cib::Document& cib, const std::string& name, LocalTime now);
 
 /// "NODE [ADDRESS] [NAME=VALUE]… [op …] [meta …]" as the words of `resource create`.
-Result<Strings> remote_node_as_resource(const cib::Document& cib, const Strings& args);
-/// By its name or address.
-Result<CibChange> remove_remote_node(const cib::Document& cib, const std::string& which);
+Result<Strings> remote_node_as_resource(const cib::Document& cib, const Strings& args,
+                                        const std::string& default_address);
 
 /// "NODE RESOURCE [NAME=VALUE]…".
-Result<CibChange> add_guest_node(const cib::Document& cib, const Strings& args);
-/// By its name, address or resource.
-Result<CibChange> remove_guest_node(const cib::Document& cib, const std::string& which);
+Result<CibChange> add_guest_node(const cib::Document& cib, const Strings& args,
+                                 const std::string& default_address);
+/// Deletes the connection of a remote node, or the options of a guest node, and the node's entry.
+Result<CibChange> remove_remote_node(const cib::Document& cib, const RemoteNode& node);
 
 /// Replaces a node's name in location constraints, rules on #uname, fencing levels and the
 /// parameters of fence devices. Warns of the references that it cannot update.

@@ -123,13 +123,6 @@ std::vector<pugi::xml_node> with_members(const pugi::xml_node& resource) {
   return all;
 }
 
-void warn_of_guest(CibChange& change, const cib::Document& cib, const Options& meta) {
-  if (meta.contains("remote-node")) {
-    const Strings unsupported = newly_unsupported(cib, change.edits);
-    change.warnings.insert(change.warnings.end(), unsupported.begin(), unsupported.end());
-  }
-}
-
 }  // namespace
 
 Result<CibChange> update_resource(const cib::Document& cib, const CreateArguments& arguments,
@@ -178,7 +171,6 @@ Result<CibChange> update_resource(const cib::Document& cib, const CreateArgument
               arguments.meta);
   const Strings shared = newly_shared_addresses(cib, change.edits);
   change.warnings.insert(change.warnings.end(), shared.begin(), shared.end());
-  warn_of_guest(change, cib, arguments.meta);
   change.expected = {{arguments.id}};
   return change;
 }
@@ -194,7 +186,6 @@ Result<CibChange> set_meta(const cib::Document& cib, const Strings& ids, const O
     set_nvpairs(change.edits, cib, resource, "meta_attributes", id + "-meta_attributes", values);
     change.expected.push_back({id});
   }
-  warn_of_guest(change, cib, values);
   return change;
 }
 

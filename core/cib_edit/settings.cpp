@@ -10,6 +10,7 @@
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/option_check.h"
+#include "core/cib_edit/remote_nodes.h"
 
 namespace mainstay::cib_edit {
 Result<CibChange> set_properties(const cib::Document& cib, const Options& values, bool force) {
@@ -94,6 +95,11 @@ Result<CibChange> set_node_attribute(const cib::Document& cib, const Strings& no
   Strings lost;
   for (const std::string& uname : nodes) {
     const pugi::xml_node node = find_node(cib, uname);
+    if (!node && is_node_name(cib, uname)) {
+      add_remote_entry(change.edits, cib, uname, "instance_attributes", "nodes-" + uname,
+                       {{name, value}});
+      continue;
+    }
     if (!node) {
       lost.push_back(no_such_node(uname).context);
       continue;

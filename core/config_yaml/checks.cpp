@@ -2,6 +2,7 @@
 #include "core/config_yaml/checks.h"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <set>
 
@@ -27,6 +28,10 @@ Namespaces namespaces_of(const Element& root) {
       names["node"].push_back(element.get("uname"));
     }
   });
+  // A CIB file without nodes accepts any node name.
+  if (!names["node"].empty()) {
+    std::ranges::move(remote_node_names(root), std::back_inserter(names["node"]));
+  }
   for (auto& [noun, list] : names) {
     std::ranges::sort(list);
   }
@@ -66,7 +71,7 @@ class ValueChecker {
     if (element.kind->is_set() && !element.is("operations")) {
       check_pairs(parent, element);
     } else if (element.is("node") && element.before == nullptr &&
-               !(may_add_nodes_ && element.has("id"))) {
+               !((may_add_nodes_ || element.get("type") == "remote") && element.has("id"))) {
       const std::string& name = element.get("uname");
       problems_.error(element.line,
                       formatted("node '{}' does not exist{}", name,

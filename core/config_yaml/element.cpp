@@ -240,4 +240,20 @@ bool is_secret(const Element& element, std::string_view attribute) {
          (element.is("recipient") && value.find("://") != std::string::npos);
 }
 
+std::vector<std::string> remote_node_names(const Element& root) {
+  std::vector<std::string> names;
+  for_each_element(root, [&names](const Element& element) {
+    if (!element.is("primitive")) {
+      return;
+    }
+    if (element.get("type") == "remote" && element.get("provider") == "pacemaker") {
+      names.push_back(element.id());
+    } else if (const Element* guest = find_pair(element, "meta_attributes", "remote-node")) {
+      names.push_back(guest->get("value"));
+    }
+  });
+  std::ranges::sort(names);
+  return names;
+}
+
 }  // namespace mainstay::config_yaml

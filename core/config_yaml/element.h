@@ -85,6 +85,9 @@ void for_each_element(AnyElement& element, const Visit& visit) {
 /// The first <nvpair> with that name in the sets of `owner` that have the tag, or null.
 const Element* find_pair(const Element& owner, std::string_view set_tag, std::string_view name);
 
+/// The sorted names of the remote and guest nodes that the resources below `root` define.
+std::vector<std::string> remote_node_names(const Element& root);
+
 /// The tree of a <configuration>, without ownership (see run_time_state.h).
 Element from_xml(const pugi::xml_node& configuration);
 std::string to_xml(const Element& element);

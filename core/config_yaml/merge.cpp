@@ -257,6 +257,29 @@ void drop_stale_constraints(Element& target, const ResourceIndex& before) {
   }
 }
 
+/// The entry of a remote or guest node is created when the file gives it attributes, and is deleted
+/// with the node.
+void update_remote_entries(Element& target, const Element& current) {
+  const std::vector<std::string> before = remote_node_names(current);
+  const std::vector<std::string> after = remote_node_names(target);
+  const auto is_stale = [&](const Element& node) {
+    return node.get("type") == "remote" && std::ranges::binary_search(before, node.get("uname")) &&
+           !std::ranges::binary_search(after, node.get("uname"));
+  };
+  const auto section =
+      std::ranges::find_if(target.children, [](const Element& each) { return each.is("nodes"); });
+  if (section == target.children.end()) {
+    return;
+  }
+  section->is_changed = std::erase_if(section->children, is_stale) > 0 || section->is_changed;
+  for (Element& node : section->children) {
+    if (node.before == nullptr && std::ranges::binary_search(after, node.get("uname"))) {
+      node.set("id", node.get("uname"));
+      node.set("type", "remote");
+    }
+  }
+}
+
 }  // namespace
 
 ResourceIndex index_resources(const Element& root) {
@@ -275,6 +298,7 @@ void merge(Element& file, const Element& current, Problems& problems) {
   merge_element(file, resources, problems);
   if (file.is_changed) {
     drop_stale_constraints(file, resources);
+    update_remote_entries(file, current);
     generate_ids(file, current);
   }
 }

@@ -16,6 +16,7 @@ interface Problem {
   severity: Severity; title: string; details: string[]; remedy: string; button: string; command: string[]; resource: string; node: string;
 }
 interface NodeRow {
+  kind: 'cluster' | 'remote' | 'guest';
   name: string; state: Badge; fencing: Badge; online: boolean; standby: boolean; maintenance: boolean; dc: boolean; load: number;
 }
 interface ResourceRow {

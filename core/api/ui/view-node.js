@@ -20,7 +20,8 @@ export function node(cluster, { name }) {
     const text = `${own[mode] ? 'End' : 'Start'} ${mode}`;
     return changeButton(text, `${text}: ${name}`, ['node', own[mode] ? `un${mode}` : mode, name]);
   };
-  const facts = ['Node', own.dc && 'designated controller (DC)', name === cluster.local_node && 'you are connected to this node'];
+  const kind = { cluster: 'Node', remote: 'Remote node', guest: 'Guest node' }[own.kind];
+  const facts = [kind, own.dc && 'designated controller (DC)', name === cluster.local_node && 'you are connected to this node'];
   return [
     heading([name, badge(own.state), badge(own.fencing)], facts.filter(Boolean).join(' · '),
       toggle('standby'), toggle('maintenance'),

@@ -19,7 +19,8 @@ function nodeTable(nodes) {
     h('svg', { 'aria-hidden': 'true' }, h('rect', { width: `${100 * load / most}%`, height: '100%' })), load);
   return limited('nodes', nodes, 32, (shown) => table(['Node', 'State', 'Resources', 'Fencing'], shown.map((node) => ({
     key: node.name,
-    cells: [[link('node', node.name), node.dc && tag('DC')], badge(node.state), loadBar(node.load), badge(node.fencing)],
+    cells: [[link('node', node.name), node.dc && tag('DC'), node.kind !== 'cluster' && tag(node.kind)],
+      badge(node.state), loadBar(node.load), badge(node.fencing)],
   }))));
 }
 

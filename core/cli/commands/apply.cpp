@@ -8,6 +8,7 @@
 #include "core/cli/context/planned.h"
 #include "core/cli/context/remote_session.h"
 #include "core/cli/nodes/confirmation.h"
+#include "core/cli/nodes/remote_hosts.h"
 #include "core/cli/operations/file_apply.h"
 #include "core/config_yaml/export.h"
 #include "core/config_yaml/schema.h"
@@ -126,6 +127,9 @@ int apply_config_file(const Invocation& invocation) {
   if (!as_json) {
     print(plan->has_edits() ? plan->text() : config_yaml::difference_text({}));
     std::fflush(stdout);
+  }
+  if (plan->has_edits() && cib_edit::has_remote_connections(plan->proposal.result)) {
+    provide_cluster_secret(invocation);
   }
   if (!plan->has_edits()) {
     record_once(invocation);

@@ -21,6 +21,7 @@
 #include "core/cli/context/cib_file.h"
 #include "core/cli/context/invocation.h"
 #include "core/cli/context/temporary_directory.h"
+#include "core/cli/nodes/remote_hosts.h"
 #include "core/report/config/verify.h"
 
 namespace mainstay::cli {
@@ -141,6 +142,9 @@ int push_file(const Invocation& invocation, const FileAndScope& request) {
   auto saved = read_saved(request.files[0], request.scope);
   if (!saved) {
     return print_error(saved.error());
+  }
+  if (cib_edit::has_remote_connections(*saved)) {
+    provide_cluster_secret(invocation);
   }
   const bool is_whole = request.scope.empty() || request.scope == "configuration";
   const Status pushed =

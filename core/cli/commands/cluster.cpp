@@ -9,21 +9,6 @@
 namespace mainstay::cli {
 namespace {
 
-Result<CommandResult> add_guest(const Snapshot& at, const CommandArgs& request) {
-  return answer(cib_edit::add_guest_node(at.cib, request.args));
-}
-Result<CommandResult> remove_guest(const Snapshot& at, const CommandArgs& request) {
-  return request.args.size() == 1 ? answer(cib_edit::remove_guest_node(at.cib, request.args[0]))
-                                  : usage_error(
-                                        "'cluster node remove-guest' requires the name, address or "
-                                        "resource ID of a guest node");
-}
-Result<CommandResult> remove_remote(const Snapshot& at, const CommandArgs& request) {
-  return request.args.size() == 1
-             ? answer(cib_edit::remove_remote_node(at.cib, request.args[0]))
-             : usage_error(
-                   "'cluster node remove-remote' requires the name or address of a remote node");
-}
 Result<CommandResult> clear_node(const Snapshot& at, const CommandArgs& request) {
   if (request.args.size() != 1) {
     return usage_error("'cluster node clear' requires exactly one node name");
@@ -57,10 +42,6 @@ Result<CommandResult> rename_in_cib(const Snapshot& at, const CommandArgs& reque
   return CommandResult(cib_edit::rename_node_references(at.cib, args[0], args[1]));
 }
 
-constexpr std::array kGuestOptions = {kSkipOffline, kUnusedConf};
-constexpr std::array kRemoteOptions = {
-    kSkipOffline, kUnusedConf, kFuture,
-    OptionSpec{"--no-stop", kFuture.text, OptionSpec::Kind::flag}};
 constexpr std::array kRenameOptions = {kUnusedConf};
 
 constexpr auto kClusterNodeCommands = command_table({
@@ -73,24 +54,6 @@ constexpr auto kClusterNodeCommands = command_table({
      "Replace the name of a node in constraints, rules, fencing levels and fence devices\n"
      "Run this command after 'cluster node rename-corosync'.",
      "OLD NEW", "mainstay cluster node rename-cib node3 db3", rename_in_cib, kRenameOptions},
-    {"remove-remote,delete-remote", "Remove a remote node and its connection resource",
-     "NODE|ADDRESS", "mainstay cluster node remove-remote node3", remove_remote, kRemoteOptions},
-    {.names = "add-guest",
-     .text = "Configure a resource as a guest node\n"
-             "This version stores the configuration but does not run resources on guest nodes.",
-     .args =
-         "NODE RESOURCE [remote-addr=ADDRESS] [remote-port=PORT] [remote-connect-timeout=DURATION]",
-     .example = "mainstay cluster node add-guest node3 vm1 remote-addr=192.0.2.13",
-     .run = add_guest,
-     .options = kGuestOptions,
-     .can_wait = true},
-    {.names = "remove-guest,delete-guest",
-     .text = "Remove a guest node and keep its resource",
-     .args = "NODE|ADDRESS|RESOURCE",
-     .example = "mainstay cluster node remove-guest node3",
-     .run = remove_guest,
-     .options = kGuestOptions,
-     .can_wait = true},
 });
 
 }  // namespace

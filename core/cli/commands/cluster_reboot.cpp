@@ -6,6 +6,7 @@
 
 #include "core/base/format.h"
 #include "core/cib_edit/cib_index.h"
+#include "core/cib_edit/remote_nodes.h"
 #include "core/cli/commands/groups.h"
 #include "core/cli/context/planned.h"
 #include "core/cli/nodes/confirmation.h"
@@ -35,11 +36,16 @@ Result<RebootRecords> requested_reboots(const Invocation& invocation, const Snap
   }
   RebootRecords records;
   for (const std::string& node : invocation.args) {
-    if (std::ranges::count(cib_edit::node_names(at.cib), node) == 0) {
-      return cib_edit::no_such_node(node);
+    if (std::ranges::count(cib_edit::cluster_node_names(at.cib), node) == 0) {
+      return cib_edit::is_node_name(at.cib, node)
+                 ? fail(Errc::unsupported,
+                        formatted("cannot reboot {}: a rolling reboot covers only cluster nodes. "
+                                  "Put the node in standby and reboot it yourself",
+                                  node))
+                 : cib_edit::no_such_node(node);
     }
   }
-  for (const std::string& node : cib_edit::node_names(at.cib)) {
+  for (const std::string& node : cib_edit::cluster_node_names(at.cib)) {
     if (invocation.args.empty() || std::ranges::count(invocation.args, node) > 0) {
       records.push_back({node, RebootStage::pending, invocation.force});
     }

@@ -3,12 +3,14 @@
 #include <unistd.h>
 
 #include "core/cib_edit/cib_index.h"
+#include "core/cib_edit/remote_nodes.h"
 #include "core/cli/commands/groups.h"
 #include "core/cli/context/invocation.h"
 #include "core/cli/context/planned.h"
 #include "core/cli/nodes/cluster.h"
 #include "core/cli/nodes/cluster_hosts.h"
 #include "core/cli/nodes/confirmation.h"
+#include "core/cli/nodes/remote_hosts.h"
 #include "core/cli/operations/preflight.h"
 
 namespace mainstay::cli {
@@ -25,7 +27,7 @@ Result<Strings> all_hosts(const Invocation& invocation) {
     return names_of(*conf);
   }
   const auto snapshot = CibAccess(invocation.socket, "").load();
-  Strings members = snapshot ? cib_edit::node_names(snapshot->cib) : Strings();
+  Strings members = snapshot ? cib_edit::cluster_node_names(snapshot->cib) : Strings();
   if (members.empty()) {
     return fail(Errc::not_found, std::string("No nodes found in ") +
                                      corosync_conf::kCorosyncConfPath +
@@ -110,7 +112,18 @@ bool confirm_destruction(const Invocation& invocation, const Strings& nodes) {
 }
 
 int destroy(const Invocation& invocation) {
-  return on_hosts(invocation, destroy_cluster, confirm_destruction);
+  const auto before = invocation.has("all") ? CibAccess(invocation.socket, "").load_now() : Error{};
+  const int code = on_hosts(invocation, destroy_cluster, confirm_destruction);
+  if (code == kDone && before) {
+    // Guests have stopped with the cluster. A key that remains on a host is useless without the
+    // secret.
+    for (const cib_edit::RemoteNode& node : cib_edit::remote_nodes(before->cib)) {
+      if (!node.is_guest()) {
+        tear_down_remote_host(invocation, node);
+      }
+    }
+  }
+  return code;
 }
 
 int kill_daemons(const Invocation& /*invocation*/) {
@@ -162,7 +175,8 @@ constexpr auto kClusterServiceCommands = command_table({
      "[NODE]…", "mainstay cluster disable node2", disable_at_boot, kAllHosts},
     {"destroy",
      "Stop the cluster on nodes and permanently remove its configuration\n"
-     "The command removes the CIB, corosync.conf and the corosync key. Without NODE or --all, the "
+     "The command removes the CIB, corosync.conf and the keys. With --all, it also stops "
+     "mainstay-remoted on the remote nodes of a running cluster. Without NODE or --all, the "
      "command applies to the local node.",
      "[NODE]…", "mainstay cluster destroy --all", destroy, kStopOptions},
     {"kill",

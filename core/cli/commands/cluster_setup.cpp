@@ -19,6 +19,7 @@
 #include "core/cli/nodes/confirmation.h"
 #include "core/cli/nodes/gates.h"
 #include "core/cli/nodes/quorum_device.h"
+#include "core/cli/nodes/remote_hosts.h"
 #include "core/cli/nodes/sbd.h"
 #include "core/cli/operations/preflight.h"
 #include "core/corosync_conf/conf_device.h"
@@ -285,8 +286,9 @@ int setup(const Invocation& invocation) {
     return write_conf_alone(invocation, *sections);
   }
   auto key = corosync_conf::make_authkey();
-  if (!key) {
-    return print_error(key.error());
+  const auto secret = key ? new_cluster_secret() : key.error();
+  if (!secret) {
+    return print_error(secret.error());
   }
   const auto way = way_of(invocation);
   if (!way) {
@@ -298,7 +300,7 @@ int setup(const Invocation& invocation) {
   }
   std::vector<HostFile> files = {corosync_conf_file(*sections)};
   if (!invocation.has("no-keys-sync")) {
-    files.insert(files.begin(), key_file(std::move(*key)));
+    files.insert(files.begin(), {key_file(std::move(*key)), *secret});
   }
   if (const auto known = known_hosts_file(names_of(*conf))) {
     files.push_back(*known);
@@ -448,6 +450,9 @@ int add_node(const Invocation& invocation) {
     return kFailed;
   }
   std::vector<HostFile> files = {key_file(std::move(*key))};
+  if (const auto secret = cluster_secret_here()) {
+    files.push_back(*secret);
+  }
   Afterwards then = afterwards(invocation);
   if (const Status has_device = add_device_files(files, then, *changed); !has_device) {
     return print_error(has_device.error());
@@ -519,11 +524,15 @@ int remove_nodes(const Invocation& invocation) {
   return code == kDone ? forget_gates(nodes, others) : code;
 }
 
-/// "corosync [FILE]".
+/// "corosync [FILE]" or "remote [NODE]…".
 int change_key(const Invocation& invocation) {
   const Strings& args = invocation.args;
+  if (!args.empty() && args.front() == "remote") {
+    return distribute_remote_keys(invocation, {args.begin() + 1, args.end()});
+  }
   if (args.empty() || args.front() != "corosync" || args.size() > 2) {
-    return print_usage_error("'cluster authkey' requires the arguments 'corosync [FILE]'");
+    return print_usage_error(
+        "'cluster authkey' requires the arguments 'corosync [FILE]' or 'remote [NODE]…'");
   }
   auto key = args.size() == 2 ? read_file(args[1], kLongestKey) : corosync_conf::make_authkey();
   if (!key) {
@@ -541,8 +550,7 @@ constexpr auto kSetupOptions = std::to_array<OptionSpec>({
     {"--local", "Set up only the local node", OptionSpec::Kind::flag},
     {"--start", "Start the cluster after the setup", OptionSpec::Kind::flag},
     {"--enable", "Start the cluster at boot", OptionSpec::Kind::flag},
-    {"--no-keys-sync",
-     "Keep the corosync key that is already on the nodes instead of sending a new one",
+    {"--no-keys-sync", "Keep the keys that are already on the nodes instead of sending new ones",
      OptionSpec::Kind::flag},
     {"--no-cluster-uuid", "Do not generate a cluster UUID", OptionSpec::Kind::flag},
     {"--overwrite", "Overwrite the file given with --corosync_conf if it exists",
@@ -550,6 +558,8 @@ constexpr auto kSetupOptions = std::to_array<OptionSpec>({
     kOtherConf,
     kVia,
 });
+
+constexpr std::array kAuthkeyOptions = {kSkipOffline};
 
 constexpr auto kAddOptions = std::to_array<OptionSpec>({
     {"--start", "Start the cluster on the new node", OptionSpec::Kind::flag},
@@ -600,9 +610,16 @@ constexpr auto kClusterSetupCommands = command_table({
          .options = kSetupOptions,
          .can_wait = true}),
     {"authkey",
-     "Replace the corosync key on all nodes\n"
-     "The cluster must be stopped on all nodes. Without FILE, the command generates a random key.",
-     "corosync [FILE]", "mainstay cluster authkey corosync", change_key},
+     "Replace the corosync key, or distribute the keys for remote nodes\n"
+     "With 'corosync', the cluster must be stopped on all nodes. Without FILE, the command "
+     "generates a random key.\n"
+     "With 'remote', the command copies /etc/pacemaker/authkey to the cluster nodes that lack it, "
+     "and creates it if none has it. On each remote or guest NODE, it then installs the node's key "
+     "and starts mainstay-remoted. --force replaces a different key on each NODE, or without NODE "
+     "on the cluster nodes.",
+     "corosync [FILE]\nremote [NODE]…",
+     "mainstay cluster authkey corosync\nmainstay cluster authkey remote node3", change_key,
+     kAuthkeyOptions},
 });
 
 }  // namespace

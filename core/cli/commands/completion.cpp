@@ -10,6 +10,7 @@
 
 #include "core/cib/options.h"
 #include "core/cib_edit/cib_index.h"
+#include "core/cib_edit/remote_nodes.h"
 #include "core/cli/commands/commands.h"
 #include "core/model/agent_name.h"
 
@@ -85,7 +86,7 @@ void add_arguments_of(const Command& command, const Snapshot& at, const std::str
     add_resources(cib_edit::section(at.cib, "resources"), found);
   }
   if (mentions("NODE")) {
-    const Strings nodes = cib_edit::node_names(at.cib);
+    const Strings nodes = cib_edit::all_node_names(at.cib);
     found.insert(found.end(), nodes.begin(), nodes.end());
   }
   if (command.sets) {

@@ -11,6 +11,7 @@
 #include "core/base/write_file.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/fencing_levels.h"
+#include "core/cib_edit/remote_nodes.h"
 #include "core/cib_edit/replacement.h"
 #include "core/cib_store/cib_store.h"
 #include "core/cli/commands/groups.h"
@@ -19,6 +20,7 @@
 #include "core/cli/nodes/archive.h"
 #include "core/cli/nodes/backup.h"
 #include "core/cli/nodes/cluster_hosts.h"
+#include "core/cli/nodes/remote_hosts.h"
 #include "core/executor/scripts.h"
 #include "core/report/config/constraint_text.h"
 #include "core/report/config/properties.h"
@@ -38,6 +40,7 @@ constexpr const char* kVersion = "version.txt";
 constexpr const char* kCib = "cib.xml";
 constexpr const char* kCorosyncConf = "corosync.conf";
 constexpr const char* kAuthkey = "corosync_authkey";
+constexpr const char* kRemoteSecret = "pacemaker_authkey";
 constexpr const char* kSecrets = "secrets/";  ///< only ours have them
 
 std::string archive_name(const std::string& word) {
@@ -86,6 +89,9 @@ int backup(const Invocation& invocation) {
   if (auto key = read_file(corosync_conf::kAuthkeyPath, corosync_conf::kMaxCorosyncConf)) {
     files[kAuthkey] = std::move(*key);
   }
+  if (const auto secret = cluster_secret_here()) {
+    files[kRemoteSecret] = secret->content;
+  }
   add_secrets(files);
   const auto archive = pack(files);
   if (!archive) {
@@ -133,6 +139,9 @@ Result<Restored> read_backup(const std::string& path, bool here_only) {
   }
   if (const auto key = files->find(kAuthkey); key != files->end()) {
     restored.files.push_back({"corosync authkey", corosync_conf::kAuthkeyPath, 0400, key->second});
+  }
+  if (const auto secret = files->find(kRemoteSecret); secret != files->end()) {
+    restored.files.push_back(*cluster_file(kClusterSecretLabel, secret->second));
   }
   for (const auto& [name, content] : *files) {
     if (name.starts_with(kSecrets)) {
@@ -213,7 +222,7 @@ Result<CommandResult> show_config(const Snapshot& at, const CommandArgs& /*asked
                ? ""
                : report::indented(report::resource_config_text(at.cib, ids).value_or(""), "  ");
   };
-  const std::string nodes = join(cib_edit::node_names(at.cib), " ");
+  const std::string nodes = join(cib_edit::cluster_node_names(at.cib), " ");
   return CommandResult(formatted(
       "Cluster Name: {}\nCorosync Nodes:\n {}\nPacemaker Nodes:\n {}\n\nResources:\n{}\n"
       "Stonith Devices:\n{}Fencing Levels:\n{}\n{}\n{}\nResources Defaults:\n{}Operations "

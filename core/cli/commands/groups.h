@@ -81,8 +81,10 @@ Command property_command();
 Command qdevice_command();
 // quorum_device.cpp
 CommandList quorum_device_commands();
-// resource_definition.cpp
+// remote_nodes.cpp
 CommandList remote_node_commands();
+int distribute_remote_keys(const Invocation& invocation, const Strings& nodes);
+// resource_definition.cpp
 CommandList status_resources_commands();
 CommandList resource_definition_commands();
 Command resource_command();

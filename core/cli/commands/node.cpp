@@ -3,6 +3,7 @@
 #include <array>
 
 #include "core/cib_edit/cib_index.h"
+#include "core/cib_edit/remote_nodes.h"
 #include "core/cib_edit/settings.h"
 #include "core/cli/commands/attributes.h"
 #include "core/cli/commands/formats.h"
@@ -17,7 +18,7 @@ namespace {
 Result<Strings> chosen_nodes(const Snapshot& at, const CommandArgs& request) {
   if (request.has("all")) {
     return request.args.empty()
-               ? Result<Strings>(cib_edit::node_names(at.cib))
+               ? Result<Strings>(cib_edit::all_node_names(at.cib))
                : fail(Errc::invalid_input, "Cannot specify both --all and a list of nodes");
   }
   return request.args.empty() ? Strings{cib_edit::local_node(at)} : request.args;

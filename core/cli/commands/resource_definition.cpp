@@ -10,13 +10,13 @@
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/clones.h"
-#include "core/cib_edit/nodes.h"
 #include "core/cib_edit/resources.h"
 #include "core/cli/agents/agent_verdict.h"
 #include "core/cli/agents/unit_activation.h"
 #include "core/cli/commands/groups.h"
 #include "core/cli/commands/resource_status.h"
 #include "core/cli/context/invocation.h"
+#include "core/cli/nodes/remote_hosts.h"
 #include "core/model/operation.h"
 #include "core/model/operation_codes.h"
 #include "core/report/config/resource_text.h"
@@ -96,24 +96,14 @@ int create_resource(const Invocation& invocation) {
   if (!info) {
     return print_error(info.error());
   }
+  if (!arguments->bundle.empty()) {
+    provide_cluster_secret(invocation);
+  }
   const Strings warnings =
       invocation.cib().is_file() ? Strings{} : unit_activation_warnings(snapshot->cib, *name);
   return execute_validated(invocation, *snapshot, arguments->id, *info, [&](const Snapshot& at) {
     return with_warnings(cib_edit::create_resource(at.cib, *arguments, *name, *info), warnings);
   });
-}
-
-int add_remote_node(const Invocation& invocation) {
-  const auto snapshot = invocation.cib().load();
-  const auto args = snapshot ? cib_edit::remote_node_as_resource(snapshot->cib, invocation.args)
-                             : snapshot.error();
-  if (!args) {
-    return is_usage_error(args.error()) ? print_usage_error(args.error().context)
-                                        : print_error(args.error());
-  }
-  Invocation connection = invocation;
-  connection.args = *args;
-  return create_resource(connection);
 }
 
 bool is_true(const Options& meta, const char* name) {
@@ -303,8 +293,7 @@ constexpr auto kCreateOptions = std::to_array<OptionSpec>({
     {"--after", "With --group, insert the resource after this member"},
     {"--disabled", "Create the resource disabled, so that the cluster does not start it",
      OptionSpec::Kind::flag},
-    {"--no-default-ops", "Of the default operations in the agent's metadata, add only the monitors",
-     OptionSpec::Kind::flag},
+    kNoDefaultOps,
     kAgentValidation,
     {"--future",
      "Accept 'group ID [before|after ID]' instead of --group, and apply a 'meta' after 'clone' or "
@@ -312,7 +301,6 @@ constexpr auto kCreateOptions = std::to_array<OptionSpec>({
      OptionSpec::Kind::flag},
 });
 
-constexpr std::array kAddRemoteOptions = {kSkipOffline, kCreateOptions[4], kUnusedConf};
 constexpr std::array kCloneOptions = {kFuture};
 
 constexpr std::array kUpdateOptions = {kAgentValidation};
@@ -322,17 +310,6 @@ constexpr const char* kCloneWords = "RESOURCE|GROUP [CLONE-ID] [meta] [NAME=VALU
 constexpr const char* kStatusText =
     "Show the state of resources and the nodes on which they run\n"
     "ID is a resource or a tag. With node=NODE, only the resources on that node are shown.";
-
-constexpr auto kRemoteNodeCommands = command_table({
-    {.names = "add-remote",
-     .text = "Add a Pacemaker Remote node to the configuration\n"
-             "mainstay stores the configuration but does not run resources on remote nodes.",
-     .args = "NODE [ADDRESS] [NAME=VALUE]… [op OPERATION NAME=VALUE…]… [meta NAME=VALUE…]",
-     .example = "mainstay cluster node add-remote node3 192.0.2.3",
-     .run = add_remote_node,
-     .options = kAddRemoteOptions,
-     .can_wait = true},
-});
 
 constexpr auto kStatusResourcesCommands = command_table({
     {.names = "resources",
@@ -471,10 +448,6 @@ constexpr auto kDebugCommands = command_table({
 });
 
 }  // namespace
-
-CommandList remote_node_commands() {
-  return kRemoteNodeCommands;
-}
 
 CommandList status_resources_commands() {
   return kStatusResourcesCommands;

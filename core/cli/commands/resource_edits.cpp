@@ -513,7 +513,8 @@ constexpr auto kBundleOptions = std::to_array<OptionSpec>(
 constexpr auto kBundleCommands = command_table({
     {.names = "create",
      .text = "Add a bundle to the configuration\n"
-             "mainstay stores the configuration of bundles but does not run them.",
+             "To run a resource inside the containers, use 'resource create … bundle ID'. That "
+             "requires the network option ip-range-start or control-port.",
      .args = "ID container [docker|podman|rkt] image=IMAGE [NAME=VALUE]… [network NAME=VALUE…] "
              "[port-map NAME=VALUE…]… [storage-map NAME=VALUE…]… [meta NAME=VALUE…]",
      .example =
@@ -700,8 +701,7 @@ constexpr auto kResourceCommands = command_table({
      .run = group_remove,
      .can_wait = true},
     {.names = "bundle",
-     .text = "Configure bundles (resources in containers)\n"
-             "mainstay stores the configuration of bundles but does not run them.",
+     .text = "Configure bundles (resources in containers)",
      .commands = kBundleCommands},
     {.names = "unclone",
      .text = "Remove the clone and keep the resource or group in it",

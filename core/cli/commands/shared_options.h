@@ -48,6 +48,9 @@ inline constexpr auto kYesAsForce = std::to_array<OptionSpec>(
     {{"--yes", "Confirm the command, like --force", OptionSpec::Kind::flag}});
 inline constexpr OptionSpec kFuture = {
     "--future", "Accepted for compatibility with pcs; has no effect", OptionSpec::Kind::flag};
+inline constexpr OptionSpec kNoDefaultOps = {
+    "--no-default-ops", "Of the default operations in the agent's metadata, add only the monitors",
+    OptionSpec::Kind::flag};
 inline constexpr OptionSpec kNoStop = {"--no-stop",
                                        "Do not wait for the resources to stop before deleting them",
                                        OptionSpec::Kind::flag};

@@ -62,6 +62,9 @@ std::vector<report::DaemonState> daemon_states(bool corosync) {
   if (::access("/run/systemd/system", F_OK) != 0) {
     return states;
   }
+  if (const auto remote = state_of_running_unit("mainstay-remoted")) {
+    return {*remote};
+  }
   const Strings units = corosync ? Strings{"corosync", "mainstayd"} : Strings{"mainstayd"};
   for (const std::string& unit : units) {
     const auto state = state_of_running_unit(unit);

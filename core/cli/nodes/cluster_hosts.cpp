@@ -12,6 +12,7 @@
 #include "core/base/write_file.h"
 #include "core/cli/context/cib_access.h"
 #include "core/cli/nodes/gates.h"
+#include "core/cli/nodes/remote_hosts.h"
 #include "core/cli/nodes/this_host.h"
 #include "core/corosync_conf/packaged_conf.h"
 #include "core/ipc/json_fields.h"
@@ -204,7 +205,8 @@ Result<Way> way_of(const Invocation& invocation) {
 
 HostOutcome do_here(const HostAction& action) {
   if (const auto* const file = std::get_if<HostFile>(&action)) {
-    if (file->label.starts_with("booth/")) {  // orders.sh also sets the owner of a key
+    // orders.sh also sets the owner of a key.
+    if (file->label.starts_with("booth/") || file->label == kClusterSecretLabel) {
       const RemoteCommand command = remote_file("", file->path, file->mode, file->content);
       Result<Process> writing =
           Process::start({.arguments = command.argv, .search_path = true, .input = command.input});
@@ -259,7 +261,8 @@ std::vector<RemoteOutcome> by_gates(const std::vector<api::HostRequest>& request
 /// 0.2.0 sent these over ssh, and its gate refuses them. Each can be repeated without harm.
 bool is_new_to_gates(const HostAction& action) {
   if (const auto* const file = std::get_if<HostFile>(&action)) {
-    return file->label.starts_with("secrets/") || file->label.ends_with("quorum device");
+    return file->label.starts_with("secrets/") || file->label.ends_with("quorum device") ||
+           file->label == kClusterSecretLabel;
   }
   const auto* const order = std::get_if<NodeCommand>(&action);
   return order != nullptr &&
@@ -274,6 +277,19 @@ void retry_over_ssh(RemoteOutcome& outcome, const HostAction& action,
     if (!again.front().error) {
       outcome = std::move(again.front());
     }
+  }
+}
+
+/// A node of 0.2.0 has no use for the secret, and must still be able to join a cluster.
+void excuse_older_release(RemoteOutcome& outcome, const HostAction& action) {
+  const auto* const file = std::get_if<HostFile>(&action);
+  // Only the refusal of an unknown file names its label.
+  if (file != nullptr && file->label == kClusterSecretLabel && outcome.error &&
+      outcome.error->context.find(file->label) != std::string::npos) {
+    print_warning(outcome.host +
+                  " runs an older release and did not store the secret for remote nodes. After its "
+                  "upgrade, run: mainstay cluster authkey remote");
+    outcome.error.reset();
   }
 }
 
@@ -314,6 +330,7 @@ std::vector<RemoteOutcome> do_everywhere(const Strings& nodes, const HostAction&
     if (way == Way::automatic) {
       retry_over_ssh(outcome, action, options);
     }
+    excuse_older_release(outcome, action);
     outcomes.push_back(std::move(outcome));
   }
   std::vector<RemoteOutcome> ordered;

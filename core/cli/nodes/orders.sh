@@ -6,6 +6,8 @@
 BOOT_ID=/proc/sys/kernel/random/boot_id
 QDEVICE=/etc/corosync/qdevice/net
 RECOVERY_SITES=/var/lib/mainstay/disaster-recovery
+REMOTE_SECRET=/etc/pacemaker/authkey
+REMOTE_KEY=/etc/mainstay/remote.key
 SBD_FILE=/etc/default/sbd
 [ ! -e /etc/sysconfig/sbd ] || SBD_FILE=/etc/sysconfig/sbd
 
@@ -32,6 +34,7 @@ destroy() {
   systemctl stop mainstayd 2>/dev/null
   systemctl stop corosync 2>/dev/null
   systemctl disable corosync-qdevice 2>/dev/null
+  [ ! -e "$REMOTE_KEY" ] || { systemctl disable --now mainstay-remoted 2>/dev/null; rm -f "$REMOTE_KEY"; }
   rm -rf "$QDEVICE" /var/lib/mainstay/cib/* /etc/corosync/corosync.conf /var/lib/corosync/ringid_* "$RECOVERY_SITES" "$@"
 }
 
@@ -51,7 +54,9 @@ write_file() {
   directory=$(dirname "$1")
   # boothd runs as hacluster, and reads its key again when the file changes.
   case $1 in /etc/booth/*) [ -d /etc/booth ] || install -d /etc/booth ;; esac
-  case $1:$2 in /etc/booth/*:0600) owner=hacluster:haclient ;; *) owner= ;; esac
+  # Pacemaker reads the secret as hacluster, which matters after a rollback.
+  case $1 in "$REMOTE_SECRET") [ -d "$directory" ] || install -d -m 750 -g haclient "$directory" ;; esac
+  case $1:$2 in /etc/booth/*:0600 | "$REMOTE_SECRET":*) owner=hacluster:haclient ;; *) owner= ;; esac
   umask 077
   mkdir -p "$directory" && temporary=$(mktemp "$1.XXXXXX") || return 1
   trap 'rm -f "$temporary"' EXIT
@@ -181,6 +186,27 @@ resume_reboot() {
       mainstay cluster rolling-reboot --resume
 }
 
+# digest_of FILE: prints nothing if the file is missing or empty.
+digest_of() { [ ! -s "$1" ] || sha256sum <"$1" | cut -d' ' -f1; }
+has_remote_unit() { [ "$(systemctl show -P LoadState mainstay-remoted)" != not-found ]; }
+
+# Prints the digest of the node key that the host has.
+check_remote() {
+  has_remote_unit || fail "the package mainstay-remote is not installed. Install it and run the command again"
+  ! is_active mainstayd pacemaker || fail "the host is a running cluster node. Remove it from its cluster first"
+  is_active mainstay-remoted || ! is_active pacemaker_remote ||
+    fail "Pacemaker Remote is running on the host. Run 'systemctl disable --now pacemaker_remote' there"
+  digest_of "$REMOTE_KEY"
+}
+
+# destroy_remote NODE: a wrong address must not stop another node.
+destroy_remote() {
+  [ ! -s "$REMOTE_KEY" ] || [ "$(cut -d' ' -f3 "$REMOTE_KEY")" = "$1" ] ||
+    fail "the host has the key of another node, so it was not changed"
+  ! has_remote_unit || systemctl disable --now --quiet mainstay-remoted || return
+  rm -f "$REMOTE_KEY"
+}
+
 verb=$1
 shift
 # shellcheck disable=SC2016 # the quoted programs are awk's
@@ -194,7 +220,7 @@ case $verb in
   start-for-good) systemctl enable --now mainstayd ;;
   stop-manager) systemctl stop mainstayd ;;
   stop-corosync) ! is_active corosync || systemctl stop corosync ;;
-  destroy) destroy /etc/corosync/authkey ;;
+  destroy) destroy /etc/corosync/authkey "$REMOTE_SECRET" ;;
   destroy-but-key) destroy ;;
   reload-corosync) reload_corosync ;;
   check-stopped)
@@ -225,6 +251,11 @@ case $verb in
   boot-id) cat "$BOOT_ID" ;;
   reboot) reboot_once "$1" ;;
   resume-reboot) resume_reboot ;;
+
+  secret-digest) digest_of "$REMOTE_SECRET" ;;
+  check-remote) check_remote ;;
+  start-remote) systemctl enable --now --quiet mainstay-remoted ;;
+  destroy-remote) destroy_remote "$1" ;;
 
   check-takeover)
     command -v mainstay >/dev/null || fail 'mainstay is not installed on this node'

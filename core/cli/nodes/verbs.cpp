@@ -10,8 +10,10 @@
 #include "core/cli/nodes/booth.h"
 #include "core/cli/nodes/quorum_device.h"
 #include "core/cli/nodes/recovery_sites.h"
+#include "core/cli/nodes/remote_hosts.h"
 #include "core/cli/nodes/sbd.h"
 #include "core/ipc/json_fields.h"
+#include "core/remote_key/remote_key.h"
 
 namespace mainstay::cli {
 namespace {
@@ -72,6 +74,10 @@ constexpr auto kVerbs = std::to_array<HostVerb>({
     {"boot-id", 0, true},
     {"reboot", 1},
     {"resume-reboot"},
+    {"secret-digest", 0, true},
+    {"check-remote", 0, true},
+    {"start-remote"},
+    {"destroy-remote", 1},
 });
 
 struct FilePlace {
@@ -82,6 +88,8 @@ struct FilePlace {
 constexpr auto kPlaces = std::to_array<FilePlace>({
     {"corosync.conf", "/etc/corosync/corosync.conf", 0644},
     {"corosync authkey", "/etc/corosync/authkey", 0400},
+    {kClusterSecretLabel, remote_key::kSecretFile, 0400},
+    {kNodeKeyLabel, remote_key::kNodeKeyFile, 0400},
     {"cib.xml", kStoredCib, 0600},
     {"known hosts", "/var/lib/mainstay/known-hosts", 0600},
     {"certificate for browsers", "/var/lib/mainstay-gate/browser.pem", 0600},

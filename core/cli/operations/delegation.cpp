@@ -10,6 +10,7 @@
 #include "core/base/format.h"
 #include "core/base/read_file.h"
 #include "core/cib_edit/cib_index.h"
+#include "core/cib_edit/remote_nodes.h"
 #include "core/cli/context/acting_user.h"
 #include "core/cli/nodes/root_service.h"
 #include "core/cli/operations/node_records.h"
@@ -58,7 +59,7 @@ Result<HostOutcome> perform_request(const Invocation& invocation, const std::str
     return fail(Errc::invalid_input,
                 "unknown request to mainstay-operations. Run the command as root");
   }
-  for (const std::string& node : cib_edit::node_names(at->cib)) {
+  for (const std::string& node : cib_edit::cluster_node_names(at->cib)) {
     if (const Status allowed = cib::may_fence(at->cib, node, *user); !allowed) {
       return allowed.error();
     }

@@ -11,6 +11,7 @@
 #include "core/base/read_file.h"
 #include "core/cib/digest.h"
 #include "core/cli/nodes/cluster_hosts.h"
+#include "core/cli/nodes/remote_hosts.h"
 #include "core/cli/nodes/this_host.h"
 #include "core/corosync_conf/packaged_conf.h"
 
@@ -115,6 +116,9 @@ operations::HostFacts inspect_host(const operations::HostQuestion& question) {
   if (const auto conf = cluster_conf_here()) {
     facts.conf_digest = settings_digest(*conf);
     facts.key_digest = corosync_key_digest(*conf);
+  }
+  if (const auto secret = cluster_secret_here()) {
+    facts.secret_digest = cib::md5_hex(secret->content);
   }
   facts.ended_ms = wall_now().time_since_epoch().count();
   return facts;

@@ -10,6 +10,7 @@
 #include "core/base/format.h"
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
+#include "core/cib_edit/remote_nodes.h"
 #include "core/cli/operations/host_inspection.h"
 #include "core/cli/operations/observation.h"
 #include "core/cli/operations/resource_inspection.h"
@@ -41,6 +42,7 @@ struct CheckScope {
   CorosyncLinks links = {};
   bool is_knet = true;
   bool needs_key = false;
+  bool needs_secret = false;
   std::string unprobed = {};  ///< why the ports are not probed
 };
 
@@ -237,6 +239,9 @@ Strings check_hosts(CheckReport& report, CheckScope scope, Way way) {
   const auto own = std::ranges::find_if(scope.members, is_this_host);
   report.add(operations::check_corosync_files(hosts, own == scope.members.end() ? "" : *own,
                                               scope.needs_key));
+  if (scope.needs_secret) {
+    report.add(operations::check_remote_secret(hosts, own == scope.members.end() ? "" : *own));
+  }
   report.add(operations::check_start_at_boot(hosts));
   return responding(hosts);
 }
@@ -262,7 +267,10 @@ Status check_cluster(CheckReport& report, const Snapshot& at, const Strings& nod
   }
   if (std::ranges::none_of(state->nodes, &model::NodeState::online)) {
     report.skipped[Check::failover] = "The cluster is not running on this node";
-  } else if (operations::cluster_nodes(*state).size() < 2) {
+    return Done{};
+  }
+  report.add(operations::check_remote_nodes(*state));
+  if (operations::cluster_nodes(*state).size() < 2) {
     report.skipped[Check::failover] = "The cluster has only one node";
   } else {
     report.add(operations::check_failover(cluster));
@@ -283,6 +291,7 @@ Result<CheckReport> check_nodes(const Invocation& invocation, const Strings& wor
       at->cluster->view.hosts.size() == at->cluster->view.configured.size()) {
     scope->unprobed = "Not needed: all nodes are corosync members over the only link";
   }
+  scope->needs_secret = at && cib_edit::has_remote_connections(at->cib);
   CheckReport report{.nodes = scope->nodes};
   Strings members = check_hosts(report, *scope, way);
   if (scope->members.empty() && at && at->cluster && words.empty()) {
@@ -303,7 +312,7 @@ Result<CheckReport> check_cib_only(const Invocation& invocation, const std::stri
   if (!at) {
     return at.error();
   }
-  CheckReport report{.nodes = cib_edit::node_names(at->cib)};
+  CheckReport report{.nodes = cib_edit::cluster_node_names(at->cib)};
   skip_checks(report,
               {Check::access, Check::versions, Check::names, Check::clocks, Check::ports,
                Check::corosync, Check::agents, Check::units, Check::fencing},

@@ -10,8 +10,8 @@
 #include "core/base/format.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/option_check.h"
-#include "core/cib_edit/unsupported.h"
 #include "core/report/config/verify.h"
+#include "core/report/node_kind.h"
 #include "core/report/plan/fencing_faults.h"
 #include "core/scheduler/read/reader.h"
 
@@ -85,8 +85,15 @@ Result<ImportFindings> judge_import(const cib::Document& cib,
   if (!state) {
     return state.error();
   }
-  ImportFindings findings{.differences = doubts_about_options(cib),
-                          .obstacles = cib_edit::unsupported(*state)};
+  ImportFindings findings{.differences = doubts_about_options(cib), .obstacles = {}};
+  for (const model::NodeState& node : state->nodes) {
+    if (node.type == model::NodeType::remote && is_wanted_online(*state, node)) {
+      findings.obstacles.push_back(
+          formatted("{} node {} runs Pacemaker Remote, to which mainstay cannot connect. Disable "
+                    "its connection, virtual machine or bundle for the takeover",
+                    node_kind_text(node_kind(*state, node)), node.name));
+    }
+  }
   for (const auto& [agent, why] : unknown_agents) {
     findings.obstacles.push_back(why);
   }

@@ -9,7 +9,6 @@
 #include "core/cib/node_names.h"
 #include "core/cib/validate.h"
 #include "core/cib_edit/shared_addresses.h"
-#include "core/cib_edit/unsupported.h"
 #include "core/report/plan/fencing_faults.h"
 #include "core/scheduler/act/contradictions.h"
 #include "core/scheduler/read/reader.h"
@@ -73,9 +72,6 @@ Verdict verify_state(const cib::Document& cib, const std::string& source,
     add(verdict, "unpack_constraints", "error", each.text() + "; " + each.remedy);
   }
   for (const std::string& sentence : cib_edit::shared_addresses(*state)) {
-    add(verdict, "unpack_resources", "warning", sentence);
-  }
-  for (const std::string& sentence : cib_edit::unsupported(*state)) {
     add(verdict, "unpack_resources", "warning", sentence);
   }
   return verdict;

@@ -12,6 +12,7 @@
 #include "core/fencing/fencing_config.h"
 #include "core/model/operation_codes.h"
 #include "core/report/config/verify.h"
+#include "core/report/node_kind.h"
 #include "core/report/operations/drill_record.h"
 #include "core/report/operations/reboot_steps.h"
 #include "core/report/plan/fencing_faults.h"
@@ -33,6 +34,8 @@ constexpr auto kUnitsOfAgents = std::to_array<std::pair<std::string_view, const 
     {"nfsserver", "nfs-server"},
     {"drbd", "drbd"},
 });
+
+constexpr std::size_t kMaxCheckedRemotes = 32;
 
 bool is_unit(const model::AgentName& agent) {
   return cib::is_one_of(agent.standard, {"systemd", "service"});
@@ -62,10 +65,23 @@ std::string requirement_key(const model::Resource& resource, int node) {
   return key;
 }
 
+/// Each target costs device queries, so the number of remote nodes is limited.
+std::vector<const model::NodeState*> checked_targets(const model::ClusterState& state) {
+  std::vector<const model::NodeState*> targets = cluster_nodes(state);
+  const std::size_t limit = targets.size() + kMaxCheckedRemotes;
+  for (const model::NodeState& node : state.nodes) {
+    if (targets.size() < limit && node.online &&
+        report::node_kind(state, node) == report::NodeKind::remote) {
+      targets.push_back(&node);
+    }
+  }
+  return targets;
+}
+
 std::vector<DeviceUse> device_uses(const cib::Document& cib, const model::ClusterState& state,
                                    const std::string& node) {
   std::vector<DeviceUse> uses;
-  for (const model::NodeState* target : cluster_nodes(state)) {
+  for (const model::NodeState* target : checked_targets(state)) {
     for (const fencing::Device& device :
          fencing::config_of(cib, state, target->name, fencing::Places::all).devices) {
       const fencing::Device here = fencing::as_on_node(device, node);
@@ -139,7 +155,7 @@ void check_unit(Findings& findings, const cib::Document& cib, const std::string&
 
 void check_device(Findings& findings, const model::ClusterState& state, const std::string& node,
                   const DeviceFact& fact) {
-  const model::NodeState* const target = node_named(state, fact.target);
+  const auto target = std::ranges::find(state.nodes, fact.target, &model::NodeState::name);
   if (!fact.failure.empty()) {
     findings.push_back(
         {Check::fencing, Severity::error, node,
@@ -148,7 +164,7 @@ void check_device(Findings& findings, const model::ClusterState& state, const st
          formatted("Check the agent, the network path from {} to the device, and the address and "
                    "credentials in: mainstay stonith config {}",
                    node, fact.device)});
-  } else if (fact.is_off && target != nullptr && target->online) {
+  } else if (fact.is_off && target != state.nodes.end() && target->online) {
     findings.push_back(
         {Check::fencing, Severity::error, node,
          formatted(
@@ -236,7 +252,9 @@ Inspections inspections_for(const cib::Document& cib, const model::ClusterState&
   std::set<std::string> units;
   for (int at = 0; at < std::ssize(state.resources); ++at) {
     const model::Resource& resource = state.resource(at);
-    if (!is_service(state, resource)) {
+    // The agent of a bundle's primitive is in the image.
+    if (report::is_bundled(state, resource) ? !resource.is_bundle_container
+                                            : !is_service(state, resource)) {
       continue;
     }
     for (const std::string& unit : units_of(resource.agent)) {
@@ -332,6 +350,33 @@ Findings check_failover(const Situation& cluster) {
     } else {
       std::ranges::copy(check_loss_of(cluster, node->name), std::back_inserter(findings));
     }
+  }
+  return findings;
+}
+
+Findings check_remote_nodes(const model::ClusterState& state) {
+  Findings findings;
+  std::size_t remotes = 0;
+  for (const model::NodeState& node : state.nodes) {
+    const report::NodeKind kind = report::node_kind(state, node);
+    remotes += kind == report::NodeKind::remote && node.online ? 1 : 0;
+    if (kind != report::NodeKind::cluster && kind != report::NodeKind::bundle && !node.online &&
+        report::is_wanted_online(state, node)) {
+      findings.push_back(
+          {Check::access, Severity::error, node.name,
+           formatted("the cluster is not connected to {} node {}", report::node_kind_text(kind),
+                     node.name),
+           formatted(
+               "Check that the host is running and accepts the connection's TCP port (3121). To "
+               "install its key and start its daemon, run: mainstay cluster authkey remote {}",
+               node.name)});
+    }
+  }
+  if (remotes > kMaxCheckedRemotes && state.options.fencing_enabled) {
+    findings.push_back({Check::fencing, Severity::warning, "",
+                        formatted("fence devices were queried for only {} of {} remote nodes",
+                                  kMaxCheckedRemotes, remotes),
+                        "Check the monitors of the other devices with: mainstay stonith status"});
   }
   return findings;
 }

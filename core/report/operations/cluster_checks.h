@@ -40,4 +40,7 @@ Findings check_configuration(const Situation& cluster);
 /// Forecasts the loss of each online node.
 Findings check_failover(const Situation& cluster);
 
+/// The remote and guest nodes to which a running cluster is not connected.
+Findings check_remote_nodes(const model::ClusterState& state);
+
 }  // namespace mainstay::operations

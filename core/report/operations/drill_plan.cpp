@@ -6,6 +6,7 @@
 
 #include "core/base/format.h"
 #include "core/cib_edit/cib_index.h"
+#include "core/report/node_kind.h"
 #include "core/report/operations/reboot_steps.h"
 
 namespace mainstay::operations {
@@ -73,6 +74,17 @@ report::Assumptions event_of(const DrillTarget& target) {
              ? report::Assumptions{.failure = target.resource + "@" + target.node}
          : target.fault == Fault::standby ? report::Assumptions{.standby = target.node}
                                           : report::Assumptions{.fenced = target.node};
+}
+
+const char* why_unsupported(const model::ClusterState& state, const model::Resource& instance) {
+  if (report::is_bundled(state, instance) || instance.meta.contains("remote-node") ||
+      state.nodes[static_cast<std::size_t>(instance.running_on[0])].type !=
+          model::NodeType::member) {
+    return "drills do not support bundles, guest nodes and resources on remote nodes";
+  }
+  return instance.id != instance.base && instance.unique
+             ? "drills do not support instances of globally unique clones"
+             : "";
 }
 
 std::string why_inapplicable(const Situation& cluster, const DrillPlan& plan) {
@@ -149,7 +161,12 @@ Result<DrillPlan> plan_drill(const Situation& cluster, DrillTarget target, bool 
   const bool is_of_resource = target.fault == Fault::resource;
   if (!(is_of_resource && target.node.empty()) &&
       node_named(cluster.state, target.node) == nullptr) {
-    return cib_edit::no_such_node(target.node);
+    return cluster.state.find_node(target.node) < 0
+               ? cib_edit::no_such_node(target.node)
+               : fail(Errc::unsupported,
+                      formatted("cannot run a drill on {}: drills cover only cluster nodes. Use "
+                                "'mainstay node standby' or 'mainstay stonith fence' instead",
+                                target.node));
   }
   const model::Resource* const instance =
       is_of_resource ? instance_to_fail(cluster.state, target) : nullptr;
@@ -164,8 +181,8 @@ Result<DrillPlan> plan_drill(const Situation& cluster, DrillTarget target, bool 
     target.node = cluster.state.nodes[static_cast<std::size_t>(instance->running_on[0])].name;
   }
   DrillPlan plan{std::move(target)};
-  if (instance != nullptr && instance->id != instance->base && instance->unique) {
-    plan.obstacle = "drills do not support instances of globally unique clones";
+  plan.obstacle = instance == nullptr ? "" : why_unsupported(cluster.state, *instance);
+  if (!plan.obstacle.empty()) {
     plan.is_inapplicable = true;
     return plan;
   }
@@ -202,7 +219,9 @@ std::vector<DrillTarget> drill_series(const Situation& cluster) {
     active.insert(nodes.begin(), nodes.end());
   }
   for (const std::string& node : active) {
-    series.push_back({Fault::standby, node});
+    if (node_named(cluster.state, node) != nullptr) {
+      series.push_back({Fault::standby, node});
+    }
   }
   for (const model::NodeState* node : cluster_nodes(cluster.state)) {
     series.push_back({Fault::fence, node->name});

@@ -33,7 +33,8 @@ bool add_decisions(Forecast& result, const model::ClusterState& state,
       continue;
     }
     is_active = true;
-    if (decision.verb == model::Decision::Verb::fence && decision.fence_action != "on") {
+    if (decision.verb == model::Decision::Verb::fence && decision.fence_action != "on" &&
+        node_named(state, decision.subject) != nullptr) {
       result.fenced.push_back(decision.subject);
     }
     if (decision.is_about_node() || !devices.contains(decision.subject)) {

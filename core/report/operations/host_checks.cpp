@@ -267,4 +267,23 @@ Findings check_start_at_boot(const Hosts& members) {
   return findings;
 }
 
+Findings check_remote_secret(const Hosts& members, const std::string& reference) {
+  Findings findings;
+  const Strings same = majority_of(members, &HostFacts::secret_digest, reference);
+  for (const auto& [node, facts] : members) {
+    if (std::ranges::count(same, node) == 0) {
+      findings.push_back({Check::corosync, Severity::error, node,
+                          facts.secret_digest.empty()
+                              ? formatted("{} has no /etc/pacemaker/authkey, so it cannot connect "
+                                          "to remote nodes or bundles",
+                                          node)
+                              : formatted("/etc/pacemaker/authkey on {} differs from that on {}",
+                                          node, join(same, ", ")),
+                          "On a node that has the correct file, or on any node if none has it, "
+                          "run: mainstay cluster authkey remote --force"});
+    }
+  }
+  return findings;
+}
+
 }  // namespace mainstay::operations

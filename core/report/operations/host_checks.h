@@ -41,4 +41,7 @@ Findings check_corosync_files(const Hosts& members, const std::string& reference
 /// Members that do not start the cluster at boot although others do.
 Findings check_start_at_boot(const Hosts& members);
 
+/// Whether all members have the same secret for remote nodes. `reference` breaks a tie.
+Findings check_remote_secret(const Hosts& members, const std::string& reference);
+
 }  // namespace mainstay::operations

@@ -9,8 +9,8 @@ namespace mainstay::operations {
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(HostQuestion, nodes, link_addresses)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(HostFacts, host_name, version, corosync_version, began_ms,
                                    ended_ms, utc_offset_s, own_addresses, nodes, link_addresses,
-                                   conf_digest, key_digest, runs_corosync, starts_at_boot,
-                                   bound_udp_ports)
+                                   conf_digest, key_digest, secret_digest, runs_corosync,
+                                   starts_at_boot, bound_udp_ports)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Path, from, to, port)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(PortQuestion::Link, port, addresses)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(PortQuestion, links, sends_from_port, timeout_ms)

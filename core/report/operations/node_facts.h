@@ -30,8 +30,9 @@ struct HostFacts {
   /// The answers to the question. Loopback and link-local addresses are left out.
   std::map<std::string, Strings> nodes = {};
   std::map<std::string, Strings> link_addresses = {};
-  std::string conf_digest = {};  ///< of the settings, without comments; empty: no cluster
-  std::string key_digest = {};   ///< empty: no key
+  std::string conf_digest = {};    ///< of the settings, without comments; empty: no cluster
+  std::string key_digest = {};     ///< empty: no key
+  std::string secret_digest = {};  ///< empty: no secret for remote nodes
   bool runs_corosync = false;
   bool starts_at_boot = false;
   std::vector<int> bound_udp_ports = {};

@@ -27,6 +27,12 @@ void add_provider(const ClusterState& state, const Resource& instance, Strings& 
   }
 }
 
+/// The bundle of a container, address or connection.
+const Resource* bundle_around(const ClusterState& state, const Resource& resource) {
+  const Resource* const parent = resource.parent < 0 ? nullptr : &state.resource(resource.parent);
+  return parent != nullptr && parent->variant == model::Variant::bundle ? parent : nullptr;
+}
+
 bool is_within(const ClusterState& state, int resource, int outer) {
   while (resource >= 0 && resource != outer) {
     resource = state.resource(resource).parent;
@@ -80,7 +86,11 @@ bool is_disabled(const ClusterState& state, const Resource& resource) {
 }
 
 bool is_service(const ClusterState& state, const Resource& resource) {
-  return resource.variant == model::Variant::primitive && !resource.removed &&
+  // A bundle provides its primitive, or else its containers.
+  const bool is_auxiliary =
+      resource.is_remote || (bundle_around(state, resource) != nullptr &&
+                             (!resource.is_bundle_container || resource.contained >= 0));
+  return resource.variant == model::Variant::primitive && !resource.removed && !is_auxiliary &&
          resource.agent.standard != "stonith" && !is_disabled(state, resource);
 }
 
@@ -91,9 +101,12 @@ Providers providers_of(const ClusterState& state) {
     if (!is_service(state, resource)) {
       continue;
     }
-    add_provider(state, resource, providers[{resource.base}]);
     const Resource& top = state.resource(state.top_of(index));
-    if (top.promotable && top.promoted_max > 0 && top.target_role != Role::unpromoted) {
+    add_provider(state, resource,
+                 providers[{resource.is_bundle_container ? bundle_around(state, resource)->base
+                                                         : resource.base}]);
+    const Resource& clone = top.bundled >= 0 ? state.resource(top.bundled) : top;
+    if (clone.promotable && clone.promoted_max > 0 && clone.target_role != Role::unpromoted) {
       Strings& promoted = providers[{top.base, true}];
       if (resource.role == Role::promoted && resource.pending_task != "promote" &&
           resource.pending_task != "demote") {

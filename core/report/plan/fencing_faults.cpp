@@ -99,12 +99,18 @@ Strings unfenceable_nodes(const cib::Document& cib, const model::ClusterState& s
     return {};
   }
   Strings faults;
-  for (const std::string& node : members_of(state)) {
-    const auto [impossible, doubtful] = forecast_fencing(cib, state, node, fencing::Places::all);
+  const auto add = [&faults](const FencingForecast& forecast) {
+    const auto& [impossible, doubtful] = forecast;
     if (!impossible.empty() || !doubtful.empty()) {
       faults.push_back(formatted("{}{}. If that node is lost, its resources cannot fail over",
                                  impossible, doubtful));
     }
+  };
+  for (const std::string& node : members_of(state)) {
+    add(forecast_fencing(cib, state, node, fencing::Places::all));
+  }
+  for (const auto& [node, forecast] : forecast_remote_fencing(cib, state)) {
+    add(forecast);
   }
   return faults;
 }

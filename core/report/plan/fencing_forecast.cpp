@@ -13,6 +13,7 @@
 #include "core/base/format.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/fencing/choice.h"
+#include "core/report/node_kind.h"
 
 namespace mainstay::report {
 namespace {
@@ -153,6 +154,29 @@ Strings apply_fencing_forecast(model::TransitionGraph& graph, const pugi::xml_no
     }
   }
   return warnings;
+}
+
+std::map<std::string, FencingForecast> forecast_remote_fencing(const cib::Document& cib,
+                                                               const model::ClusterState& state) {
+  constexpr std::size_t kExact = 32;
+  std::map<std::string, FencingForecast> forecasts;
+  std::vector<fencing::Device> devices;
+  for (const model::NodeState& node : state.nodes) {
+    if (node_kind(state, node) != NodeKind::remote || !is_wanted_online(state, node)) {
+      continue;
+    }
+    if (forecasts.size() == kExact) {
+      devices = fencing::config_of(cib, state, node.name, fencing::Places::all).devices;
+    }
+    const bool is_covered = std::ranges::any_of(devices, [&](const fencing::Device& device) {
+      return device.kind == fencing::DeviceKind::agent && !device.places.empty() &&
+             (!fencing::query_of(device).empty() || fencing::can_fence(device, node.name));
+    });
+    forecasts[node.name] = is_covered || !state.options.fencing_enabled
+                               ? FencingForecast()
+                               : forecast_fencing(cib, state, node.name, fencing::Places::all);
+  }
+  return forecasts;
 }
 
 }  // namespace mainstay::report

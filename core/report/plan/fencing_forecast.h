@@ -3,6 +3,7 @@
 // its end, so that `plan`, `verify` and `import` cannot promise more than the cluster does.
 #pragma once
 
+#include <map>
 #include <string>
 
 #include "core/cib/document.h"
@@ -30,5 +31,10 @@ FencingForecast forecast_fencing(const cib::Document& cib, const model::ClusterS
 /// impossible or doubtful one. `cib` is the <cib> element from which `state` was read.
 Strings apply_fencing_forecast(model::TransitionGraph& graph, const pugi::xml_node& cib,
                                const model::ClusterState& state);
+
+/// The forecast for each enabled remote node, by name. An exact forecast reads all devices. After
+/// the first 32 nodes, one is therefore made only if no device covers the node.
+std::map<std::string, FencingForecast> forecast_remote_fencing(const cib::Document& cib,
+                                                               const model::ClusterState& state);
 
 }  // namespace mainstay::report

@@ -9,6 +9,7 @@
 
 #include "core/cib_edit/bans.h"
 #include "core/cib_edit/cib_index.h"
+#include "core/cib_edit/remote_nodes.h"
 #include "core/report/plan/places.h"
 #include "core/scheduler/read/reader.h"
 #include "core/scheduler/schedule.h"
@@ -94,7 +95,7 @@ Result<Move> plan_move(const cib::Document& cib, LocalTime now, Move wanted) {
   }
   Move move = std::move(wanted);
   move.resource = cib_edit::id_of(cib_edit::outermost(resource));
-  if (!move.to.empty() && !cib_edit::find_node(cib, move.to)) {
+  if (!move.to.empty() && !cib_edit::is_node_name(cib, move.to)) {
     return cib_edit::no_such_node(move.to);
   }
   const Strings active = active_nodes(cib, *state, move.resource, move.promoted);

@@ -59,8 +59,18 @@ Result<pugi::xml_node> state_of(pugi::xml_node cib, const std::string& name) {
   return state;
 }
 
+bool is_remote_node(pugi::xml_node cib, const std::string& name) {
+  return state_of(cib, name).value_or({}).attribute("remote_node").as_bool();
+}
+
 Status assume_standby(pugi::xml_node cib, const std::string& name) {
   pugi::xml_node node = node_named(cib, name);
+  if (!node && is_remote_node(cib, name)) {
+    node = cib.child("configuration").child("nodes").append_child("node");
+    set(node, "id", name);
+    set(node, "uname", name);
+    set(node, "type", "remote");
+  }
   if (!node) {
     return fail(Errc::not_found, "node '" + name + "' does not exist");
   }
@@ -81,7 +91,7 @@ Status assume_down(pugi::xml_node cib, const std::string& name) {
 
 /// The scheduler reads requests to shut down or fence a node from its transient attributes.
 Status assume_request(pugi::xml_node cib, const std::string& name, const char* request) {
-  if (!node_named(cib, name)) {
+  if (!node_named(cib, name) && !is_remote_node(cib, name)) {
     return cib_edit::no_such_node(name);
   }
   auto state = state_of(cib, name);
@@ -178,6 +188,20 @@ Status assume_failure(pugi::xml_node cib, const std::string& text) {
   return Done{};
 }
 
+/// The cluster detects the loss of a remote or guest node as a failure of its connection.
+Status assume_lost(pugi::xml_node cib, const std::string& name) {
+  if (!is_remote_node(cib, name)) {
+    return assume_down(cib, name);
+  }
+  const auto state = scheduler::read_cluster_state(cib, LocalTime{});
+  const int connection = state ? state->find_resource(name) : -1;
+  if (connection < 0 || state->resource(connection).running_on.empty()) {
+    return Done{};
+  }
+  const std::string& holder = state->nodes[at(state->resource(connection).running_on[0])].name;
+  return assume_failure(cib, name + "@" + holder + "=1");
+}
+
 Status assume_quorum(pugi::xml_node cib, const std::string& text) {
   if (text != "yes" && text != "no") {
     return fail(Errc::invalid_input, "--quorum requires yes or no, not '" + text + "'");
@@ -191,7 +215,7 @@ Status assume_quorum(pugi::xml_node cib, const std::string& text) {
 Status assume(pugi::xml_node cib, const Assumptions& assumptions) {
   using Step = std::pair<const std::string&, Status (*)(pugi::xml_node, const std::string&)>;
   const std::array<Step, 4> steps = {Step{assumptions.standby, assume_standby},
-                                     {assumptions.node_down, assume_down},
+                                     {assumptions.node_down, assume_lost},
                                      {assumptions.failure, assume_failure},
                                      {assumptions.quorum, assume_quorum}};
   for (const auto& [value, step] : steps) {

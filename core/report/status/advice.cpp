@@ -147,7 +147,9 @@ void add_switched_off(const model::ClusterState& state, std::vector<Advice>& all
 
 Advice without_quorum(const StatusView& view) {
   const Strings missing = missing_nodes(view.state, false);
-  const std::size_t here = view.state.nodes.size() - missing.size();
+  const auto voters =
+      std::ranges::count(view.state.nodes, model::NodeType::member, &model::NodeState::type);
+  const auto here = voters - std::ssize(missing);
   return {
       formatted("This partition has no quorum, so {}. Check the cluster network (corosync-cfgtool "
                 "-s) and corosync's log. Offline nodes: {}. Only if {} powered "
@@ -157,8 +159,8 @@ Advice without_quorum(const StatusView& view) {
                     : "resources cannot run",
                 missing.empty() ? "none (quorum should return shortly)" : join(missing, ", "),
                 missing.size() == 1 ? "that node is" : "those nodes are"),
-      view.state.nodes.size() == 2 ? Strings{"quorum", "unblock", "--force"}
-                                   : Strings{"quorum", "expected-votes", std::to_string(here)}};
+      voters == 2 ? Strings{"quorum", "unblock", "--force"}
+                  : Strings{"quorum", "expected-votes", std::to_string(here)}};
 }
 
 int top_of(const model::ClusterState& state, int resource) {

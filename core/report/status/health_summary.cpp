@@ -7,6 +7,7 @@
 
 #include "core/base/format.h"
 #include "core/report/name_list.h"
+#include "core/report/node_kind.h"
 #include "core/report/status/advice.h"
 #include "core/report/status/resource_tree.h"
 
@@ -85,7 +86,7 @@ std::string hosts_text(const StatusView& view, Strings& missing) {
   Strings maintenance;
   std::size_t all = 0;
   for (const model::NodeState& node : view.state.nodes) {
-    if (node.type != model::NodeType::member) {
+    if (node.of_bundle || !is_wanted_online(view.state, node)) {
       continue;
     }
     ++all;

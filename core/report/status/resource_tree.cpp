@@ -75,7 +75,9 @@ void assess_primitive(const ClusterState& state, ResourceEntry& entry) {
     }
   }
   entry.state = leading_state(states, entry.is_enabled);
-  entry.is_down = entry.is_enabled && std::ranges::find(states, RunState::started) == states.end();
+  entry.is_connection = state.resource(entry.instances.front()).is_remote;
+  entry.is_down = entry.is_enabled && !entry.is_connection &&
+                  std::ranges::find(states, RunState::started) == states.end();
 }
 
 void assess_collective(const ClusterState& state, const ResourceTree& tree, ResourceEntry& entry) {
@@ -97,7 +99,9 @@ void assess_collective(const ClusterState& state, const ResourceTree& tree, Reso
   entry.state = leading_state(states, entry.is_enabled);
   const Resource& resource = state.resource(entry.instances.front());
   if (entry.variant == Variant::bundle) {  // One working replica is enough.
-    entry.is_down = entry.is_down && entry.state != RunState::started;
+    entry.is_down = resource.bundled >= 0
+                        ? tree.at(tree.entry_of[static_cast<std::size_t>(resource.bundled)]).is_down
+                        : entry.is_down && entry.state != RunState::started;
   }
   const bool lacks_promotion = resource.promotable && resource.promoted_max > 0 &&
                                entry.promoted.empty() && resource.target_role != Role::unpromoted &&
@@ -182,7 +186,7 @@ std::vector<const ResourceEntry*> ResourceTree::units() const {
   for (const ResourceEntry& entry : entries) {
     const bool is_unit = entry.parent < 0 ? entry.variant != Variant::group
                                           : at(top_of(entry.parent)).variant == Variant::group;
-    if (is_unit && !entry.is_removed) {
+    if (is_unit && !entry.is_removed && !entry.is_connection) {
       all.push_back(&entry);
     }
   }

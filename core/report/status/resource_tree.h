@@ -42,6 +42,7 @@ struct ResourceEntry {
   bool is_enabled = true;
   bool is_managed = true;  ///< false if any instance is unmanaged or in maintenance mode
   bool is_device = false;
+  bool is_connection = false;  ///< its failure is reported as that of a node
   bool is_removed = false;
   /// It is enabled, but no instance works, a member is down, or no instance is promoted.
   bool is_down = false;

@@ -5,6 +5,7 @@
 
 #include "core/base/json.h"
 #include "core/model/operation_codes.h"
+#include "core/report/node_kind.h"
 #include "core/report/status/advice.h"
 #include "core/report/status/agent_reports.h"
 #include "core/report/status/health_summary.h"
@@ -66,6 +67,7 @@ Json node_json(const model::ClusterState& state, const model::NodeState& node,
   }
   return {{"id", node.id},
           {"name", node.name},
+          {"kind", node_kind_text(node_kind(state, node))},
           {"online", node.online},
           {"pending", node.pending},
           {"unclean", node.unclean},

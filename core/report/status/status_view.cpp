@@ -11,7 +11,6 @@
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/shared_addresses.h"
-#include "core/cib_edit/unsupported.h"
 #include "core/report/status/advice.h"
 #include "core/report/status/agent_reports.h"
 #include "core/report/status/fencing_text.h"
@@ -199,12 +198,6 @@ Result<StatusView> make_status_view(const cib::Document& cib, const ipc::Cluster
   if (view.is_joining()) {
     forget_state(view.state);
   }
-  for (model::NodeState& node : view.state.nodes) {
-    // A running cluster never connects to a remote node, and does not fence it.
-    if (node.type == model::NodeType::remote && !cluster.dc.empty() && cluster.connected) {
-      node.online = node.unclean = false;
-    }
-  }
   view.cluster_name = cib_edit::property(cib, "cluster-name");
   view.version = cib.version().text();
   view.last_change = {.at = cib.attribute("cib-last-written"),
@@ -218,9 +211,6 @@ Result<StatusView> make_status_view(const cib::Document& cib, const ipc::Cluster
     view.cluster.notices.push_back(each.text());
   }
   for (std::string& sentence : cib_edit::shared_addresses(view.state)) {
-    view.cluster.notices.push_back(std::move(sentence));
-  }
-  for (std::string& sentence : cib_edit::unsupported(view.state)) {
     view.cluster.notices.push_back(std::move(sentence));
   }
   add_agents_notices(view);

@@ -9,6 +9,7 @@
 #include "core/base/format.h"
 #include "core/base/secrets.h"
 #include "core/cib_edit/cib_index.h"
+#include "core/report/node_kind.h"
 #include "core/report/status/agent_reports.h"
 #include "core/report/status/fencing_text.h"
 #include "core/report/status/health_summary.h"
@@ -68,15 +69,18 @@ Json node_rows(const StatusView& view, const FencingForecasts& forecasts) {
     const auto load = std::ranges::count_if(node.running, [&](int resource) {
       return view.state.resource(resource).agent.standard != "stonith";
     });
-    if (!node.of_bundle) {
-      rows.push_back({{"name", node.name},
-                      {"state", node_badge(view, node)},
-                      {"fencing", fencing_badge(view, node.name, forecasts)},
-                      {"online", node.online},
-                      {"standby", node.standby},
-                      {"maintenance", node.maintenance},
-                      {"dc", node.name == view.cluster.dc},
-                      {"load", load}});
+    if (const NodeKind kind = node_kind(view.state, node); kind != NodeKind::bundle) {
+      rows.push_back(
+          {{"name", node.name},
+           {"kind", node_kind_text(kind)},
+           {"state", node_badge(view, node)},
+           {"fencing", kind == NodeKind::guest ? badge("by its resource", "ok")
+                                               : fencing_badge(view, node.name, forecasts)},
+           {"online", node.online},
+           {"standby", node.standby},
+           {"maintenance", node.maintenance},
+           {"dc", node.name == view.cluster.dc},
+           {"load", load}});
     }
   }
   return rows;
@@ -187,12 +191,15 @@ const char* severity_of(RunState state) {
 Json cluster_page(const cib_edit::Snapshot& at, const StatusView& view) {
   const ResourceTree tree = resource_tree(view.state);
   const bool can_fence = view.state.options.fencing_enabled && view.state.nodes.size() > 1;
-  FencingForecasts forecasts;
+  FencingForecasts forecasts = forecast_remote_fencing(at.cib, view.state);
   for (const model::NodeState& node : view.state.nodes) {
     if (node.type == model::NodeType::member) {
       forecasts[node.name] =
           can_fence ? forecast_fencing(at.cib, view.state, node.name, fencing::Places::all)
                     : FencingForecast();
+    } else if (node_kind(view.state, node) == NodeKind::guest &&
+               is_wanted_online(view.state, node)) {
+      forecasts[node.name] = {};
     }
   }
   Strings actions = pending_fencings(view.cluster.fencings);

@@ -71,7 +71,9 @@ void add_node_rows(const model::NodeState& node, const FencingForecast& fencing,
         "If fencing fails, power the node off and then run: mainstay stonith confirm " + node.name;
   } else if (!node.online) {
     add("warning", " is offline", "It cannot take over resources.")->remedy =
-        "Run in a shell: mainstay cluster start " + node.name;
+        node.type == model::NodeType::member
+            ? "Run in a shell: mainstay cluster start " + node.name
+            : "Check the network, and run on that host: systemctl start mainstay-remoted";
   } else if (node.maintenance) {
     offer(
         add("warning", " is in maintenance mode", "Its resources are not monitored or recovered."),

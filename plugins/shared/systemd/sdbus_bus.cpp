@@ -221,8 +221,10 @@ class SdbusBus : public Bus {
       if (value.get<std::string>() == "stopping") {
         return true;
       }
-      const std::string daemon = "mainstayd.service";
-      return read_state(daemon, load(daemon, deadline), deadline).active_state == "deactivating";
+      const auto is_stopping = [&](const std::string& daemon) {
+        return read_state(daemon, load(daemon, deadline), deadline).active_state == "deactivating";
+      };
+      return is_stopping("mainstayd.service") || is_stopping("mainstay-remoted.service");
     });
   }
 

@@ -235,6 +235,9 @@ TEST(Commands, AllowOnlyTheseEffectsRemotely) {
                             "cluster config",
                             "cluster config show",
                             "cluster corosync",
+                            "cluster node add-guest",
+                            "cluster node remove-guest",
+                            "cluster node remove-remote",
                             "cluster rolling-reboot",
                             "cluster status",
                             "config export",
@@ -286,12 +289,27 @@ TEST(Commands, SupportADryRunForTheseEffects) {
   Strings paths;
   add_effectful(commands(), "", &Handler::supports_dry_run, paths);
   std::ranges::sort(paths);
-  EXPECT_EQ(
-      paths,
-      (Strings{"apply", "booth ticket cleanup", "cluster rolling-reboot", "cluster stop", "drill",
-               "resource clone", "resource create", "resource delete", "resource master",
-               "resource move", "resource promotable", "resource restart", "resource update",
-               "stonith create", "stonith delete", "stonith fence", "stonith update"}));
+  EXPECT_EQ(paths, (Strings{"apply",
+                            "booth ticket cleanup",
+                            "cluster node add-guest",
+                            "cluster node add-remote",
+                            "cluster node remove-guest",
+                            "cluster node remove-remote",
+                            "cluster rolling-reboot",
+                            "cluster stop",
+                            "drill",
+                            "resource clone",
+                            "resource create",
+                            "resource delete",
+                            "resource master",
+                            "resource move",
+                            "resource promotable",
+                            "resource restart",
+                            "resource update",
+                            "stonith create",
+                            "stonith delete",
+                            "stonith fence",
+                            "stonith update"}));
 }
 
 TEST(Commands, HaveNamesOfTheirOwn) {

@@ -149,16 +149,10 @@ INSTANTIATE_TEST_SUITE_P(
 
 INSTANTIATE_TEST_SUITE_P(
     OtherNodes, Grammar,
-    testing::Values(
-        Line{"cluster node add-guest vm A remote-port=3122", R"(name="remote-node" value="vm")"},
-        refused("cluster node add-guest node1 A", "'node1' already exists"),
-        refused("cluster node add-guest vm g", "Unable to find resource"),
-        refused("cluster node add-guest vm A port=1", "invalid guest option 'port'"),
-        refused("cluster node remove-guest A", "guest node 'A' does not exist"),
-        refused("cluster node remove-remote far", "remote node 'far' does not exist"),
-        Line{"cluster node clear node2", "uname=\"node1\"", "uname=\"node2\""},
-        refused("stonith update-scsi-devices f1 add /dev/b /dev/a", "f1 devices=/dev/a,/dev/b"),
-        refused("client local-auth", "can use the cluster without logging in")));
+    testing::Values(Line{"cluster node clear node2", "uname=\"node1\"", "uname=\"node2\""},
+                    refused("stonith update-scsi-devices f1 add /dev/b /dev/a",
+                            "f1 devices=/dev/a,/dev/b"),
+                    refused("client local-auth", "can use the cluster without logging in")));
 
 INSTANTIATE_TEST_SUITE_P(
     RolesAsOptions, Grammar,

@@ -55,6 +55,33 @@ TEST_F(Program, AnEffectfulHandlerSeesAnEarlierChange) {
   EXPECT_THAT(output.text, testing::HasSubstr(R"(name="standby" value="on")"));
 }
 
+TEST_F(Program, RefusesInvalidGuestAndRemoteNodes) {
+  use_running_cluster();
+  for (const auto& [line, error] : {std::pair("add-guest node1 Web", "'node1' already exists"),
+                                    {"add-guest vm none", "Unable to find resource"},
+                                    {"add-guest vm Web port=1", "invalid guest option 'port'"},
+                                    {"remove-guest Web", "guest node 'Web' does not exist"},
+                                    {"remove-remote far", "remote node 'far' does not exist"}}) {
+    output.report.error.reset();
+    ASSERT_EQ(run(cib_edit::args(std::string("cluster node ") + line)), kFailed) << line;
+    EXPECT_THAT(output.report.error->context, testing::HasSubstr(error));
+  }
+}
+
+TEST_F(Program, AcceptsAGuestThatHasNoNodeEntry) {
+  use_running_cluster();
+  for (const char* line : {"cluster node add-guest vm Web remote-port=3122", "resource ban bmc vm",
+                           "resource clear bmc", "node unstandby vm", "node utilization vm cpu=2",
+                           "node standby vm", "cluster cib scope=nodes"}) {
+    ASSERT_EQ(run(cib_edit::args(line)), kDone) << line;
+  }
+  EXPECT_THAT(output.text, testing::ContainsRegex(R"(uname="vm" type="remote".*"cpu")"));
+  ASSERT_EQ(run({"cluster", "node", "remove-guest", "Web"}), kDone);
+  output.text.clear();
+  ASSERT_EQ(run({"cluster", "cib"}), kDone);
+  EXPECT_THAT(output.text, testing::Not(testing::HasSubstr("remote")));
+}
+
 TEST_F(Program, ReportsAnErrorWithItsCode) {
   EXPECT_EQ(run({"stonith", "delete", "none"}), kFailed);
   ASSERT_TRUE(output.report.error);

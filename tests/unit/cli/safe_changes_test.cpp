@@ -139,13 +139,5 @@ TEST(ActiveHistory, KeepsANodeFromBeingRemoved) {
   EXPECT_FALSE(cib_edit::check_node_removal(online, "node1", {}));
 }
 
-TEST(UnsupportedNodes, AreConfiguredWithAWarning) {
-  const cib::Document cib = with_resources();
-  EXPECT_THAT(typed_change(cib, "cluster node add-guest guest1 A").warnings,
-              ElementsAre(HasSubstr("this version does not run remote or guest nodes")));
-  EXPECT_THAT(typed_change(cib, "resource bundle create X container podman image=i").warnings,
-              Contains(HasSubstr("this version does not run bundles")));
-}
-
 }  // namespace
 }  // namespace mainstay::cli

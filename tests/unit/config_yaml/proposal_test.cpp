@@ -57,6 +57,15 @@ class Proposals : public testing::Test {
   cib::Document cib = *cib::Document::parse(kCluster, "cluster");
 };
 
+TEST_F(Proposals, CreateAndDeleteTheEntryOfAGuestNode) {
+  EXPECT_THAT(apply("resources: {A: {agent: lsb:a, meta: {remote-node: vm}}}\nnodes: {vm: "
+                    "{attributes: {rack: 2}}}\nmissing-sections: delete"),
+              Not(HasSubstr("does not exist")));
+  EXPECT_EQ(at("//node[@id='vm'][@type='remote']//nvpair/@value"), "2");
+  apply("resources: {A: {agent: lsb:a}}");
+  EXPECT_FALSE(exists("vm"));
+}
+
 TEST_F(Proposals, KeepRunTimeStateAndUnknownParts) {
   const Export before = export_configuration(cib, View::configuration);
   EXPECT_THAT(before.warnings,

@@ -83,9 +83,7 @@ TEST(Verify, KnowsTheNodesThatResourcesStandFor) {
   };
   EXPECT_THAT(
       complaints_about(resources, {on("oslo"), on("faro"), on("bergen"), on("db-1"), on("riga")}),
-      ElementsAre(HasSubstr("node 'riga' is not a node of this cluster"),
-                  HasSubstr("'db' is a bundle"), HasSubstr("'bergen' is a remote"),
-                  HasSubstr("'faro' is a remote")));
+      ElementsAre(HasSubstr("node 'riga' is not a node of this cluster")));
 }
 
 test::Element address(const std::string& id, const std::string& ip) {

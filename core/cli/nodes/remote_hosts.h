@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+// The cluster's secret on the cluster nodes, and the key and daemon on the hosts of remote and
+// guest nodes. Functions that return an exit code have printed their progress and errors.
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "core/cib_edit/remote_nodes.h"
+#include "core/cli/context/invocation.h"
+#include "core/cli/nodes/procedure.h"
+
+namespace mainstay::cli {
+
+inline constexpr const char* kClusterSecretLabel = "pacemaker authkey";
+inline constexpr const char* kNodeKeyLabel = "remote node key";
+
+/// Errors: the kernel provides no random numbers.
+Result<HostFile> new_cluster_secret();
+/// Nothing if this host has no secret, or the user cannot read it.
+std::optional<HostFile> cluster_secret_here();
+
+/// False with -f, in a dry run, through the REST API, and for users other than root.
+bool may_change_hosts(const Invocation& invocation);
+
+/// Sends this node's secret to the cluster nodes that have none. Creates it if no node has one.
+/// A different secret on another node is an error, unless `replaces` is set.
+int share_cluster_secret(const Invocation& invocation, bool replaces = false);
+/// The same before a configuration change that requires the secret, if this node lacks it.
+/// A failure is only a warning.
+void provide_cluster_secret(const Invocation& invocation);
+
+/// Installs the node's key on its host, and enables and starts mainstay-remoted. Requires the
+/// secret. --force replaces another key, and --skip-offline skips an unreachable host.
+int set_up_remote_host(const Invocation& invocation, const cib_edit::RemoteNode& node);
+
+enum class Reach { reached, skipped, failed };
+/// Whether the node's host responds. Prints an error if not, or a warning with --skip-offline.
+Reach reach_remote_host(const Invocation& invocation, const cib_edit::RemoteNode& node);
+
+/// Stops and disables mainstay-remoted on the node's host, and deletes the node's key.
+int tear_down_remote_host(const Invocation& invocation, const cib_edit::RemoteNode& node);
+
+}  // namespace mainstay::cli
