@@ -1,12 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
 # What is installed besides programs, plugins and headers. systemd's folders are the same on every distribution.
-foreach(service mainstayd mainstay-gate mainstay-session@ mainstay-journals@ mainstay-operations@ mainstay-metrics@)
+foreach(service mainstayd mainstay-remoted mainstay-gate mainstay-session@ mainstay-journals@ mainstay-operations@ mainstay-metrics@)
   configure_file(${service}.service.in ${service}.service @ONLY)
   install(FILES ${CMAKE_CURRENT_BINARY_DIR}/${service}.service DESTINATION lib/systemd/system)
 endforeach()
 install(FILES mainstay-gate.socket mainstay-session.socket mainstay-journals.socket mainstay-metrics.socket mainstay-resources.target
   mainstay-operations.socket
   DESTINATION lib/systemd/system)
+install(FILES not-on-remote-node.conf DESTINATION lib/systemd/system/mainstayd.service.d)
 # The two families have their common rules in files of different names.
 if(EXISTS /etc/debian_version)
   set(pam debian)
@@ -24,7 +25,7 @@ install(DIRECTORY DESTINATION ${CMAKE_INSTALL_FULL_LOCALSTATEDIR}/lib/mainstay
 install(FILES completion/mainstay DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions)
 install(FILES completion/_mainstay DESTINATION ${CMAKE_INSTALL_DATADIR}/zsh/site-functions)
 install(FILES completion/mainstay.fish DESTINATION ${CMAKE_INSTALL_DATADIR}/fish/vendor_completions.d)
-install(FILES ${CMAKE_SOURCE_DIR}/docs/man/mainstay.8 ${CMAKE_SOURCE_DIR}/docs/man/mainstayd.8
+install(FILES ${CMAKE_SOURCE_DIR}/docs/man/mainstay.8 ${CMAKE_SOURCE_DIR}/docs/man/mainstayd.8 ${CMAKE_SOURCE_DIR}/docs/man/mainstay-remoted.8
   DESTINATION ${CMAKE_INSTALL_MANDIR}/man8)
 # The manual links to these files.
 install(FILES ${CMAKE_SOURCE_DIR}/README.md ${CMAKE_SOURCE_DIR}/ARCHITECTURE.md ${CMAKE_SOURCE_DIR}/CONTRIBUTING.md
@@ -37,4 +38,6 @@ mainstay_install_links(${CMAKE_INSTALL_FULL_MANDIR}/man8/mainstayd.8 DESTINATION
   NAMES mainstay-agent-host.8 mainstay-alert.8 mainstay-alert-webhook.8 mainstay-cib-writer.8 mainstay-corosync.8
         mainstay-gate.8 mainstay-generator.8 mainstay-journals.8 mainstay-metrics.8 mainstay-ocf.8 mainstay-quorum.8 mainstay-resources.8 mainstay-session.8
         mainstay-operations.8 mainstay-tls.8)
+mainstay_install_links(${CMAKE_INSTALL_FULL_MANDIR}/man8/mainstay-remoted.8 DESTINATION ${CMAKE_INSTALL_FULL_MANDIR}/man8
+  NAMES mainstay-remote-link.8)
 add_subdirectory(pacemaker)

@@ -15,7 +15,7 @@ endforeach()
 
 set(man ${CMAKE_INSTALL_FULL_MANDIR}/man8)
 install(FILES ${CMAKE_SOURCE_DIR}/docs/man/mainstay-pacemaker-compat.8 DESTINATION ${man} ${compat})
-set(pages ${tools} ${daemons} pacemaker var-lib-pacemaker-cib)
+set(pages ${tools} ${daemons} pacemaker pacemaker_remote var-lib-pacemaker-cib)
 list(TRANSFORM pages APPEND .8)
 mainstay_install_links(${man}/mainstay-pacemaker-compat.8 DESTINATION ${man} COMPONENT pacemaker-compat NAMES ${pages})
 
@@ -33,6 +33,7 @@ install(PROGRAMS pacemaker-unit DESTINATION ${CMAKE_INSTALL_PREFIX}/libexec/pace
 install(FILES mainstayd-is-pacemaker.conf DESTINATION ${units}/mainstayd.service.d ${compat})
 mainstay_install_links(${units}/var-lib-pacemaker-cib.mount DESTINATION ${units}/multi-user.target.wants
   COMPONENT pacemaker-compat NAMES var-lib-pacemaker-cib.mount)
+mainstay_install_links(${units}/mainstay-remoted.service DESTINATION ${units} COMPONENT pacemaker-compat NAMES pacemaker_remote.service)
 foreach(folder cib pengine)
   install(DIRECTORY DESTINATION ${CMAKE_INSTALL_FULL_LOCALSTATEDIR}/lib/pacemaker/${folder} ${compat})
 endforeach()

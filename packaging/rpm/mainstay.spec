@@ -29,7 +29,7 @@
 %endif
 
 %global selinux_module %{_datadir}/selinux/packages/targeted/mainstay.cil
-%global selinux_relabel if selinuxenabled; then load_policy && restorecon -iR %{_sbindir}/mainstayd %{_unitdir}/mainstayd.service /var/lib/mainstay /run/mainstay; fi
+%global selinux_relabel if selinuxenabled; then load_policy && restorecon -iR %{_sbindir}/mainstayd %{_sbindir}/mainstay-remoted %{_unitdir}/mainstayd.service %{_unitdir}/mainstay-remoted.service /var/lib/mainstay /run/mainstay; fi
 
 Name:           mainstay
 Version:        0.3.0
@@ -51,7 +51,10 @@ BuildRequires:  gtest-devel, gmock-devel, google-benchmark-devel, python3
 # Only an alert agent is written in it.
 %global __requires_exclude ^/usr/bin/python3$
 %{?systemd_requires}
-Requires:       bzip2, corosync, dbus, diffutils, iproute, openssh-clients, systemd, tar
+Requires:       bzip2, dbus, diffutils, iproute, openssh-clients, systemd, tar
+# The suggestion makes dnf prefer corosync.
+Requires:       (corosync or mainstay-remote)
+Suggests:       corosync
 Recommends:     fence-agents-all, python3, resource-agents
 Recommends:     (mainstay-selinux if selinux-policy-targeted)
 Suggests:       booth-site, corosync-qdevice, mainstay-agent-libvirt, mainstay-agent-mariadb, mainstay-agent-postgresql, mainstay-doc
@@ -61,6 +64,15 @@ mainstay starts and monitors resources on a Linux cluster, recovers them after
 a failure, and fails them over when a node is lost. It replaces Pacemaker, pcs
 and pcsd, and uses the same CIB and command syntax. Existing OCF and fence
 agents run unmodified. It runs on corosync, or standalone on a single node.
+
+%package remote
+Summary:        Remote and guest node service for mainstay clusters
+BuildArch:      noarch
+Requires:       mainstay >= %{version}
+
+%description remote
+The service mainstay-remoted, with which a host or virtual machine runs the
+resources of a mainstay cluster without corosync. It replaces pacemaker-remote.
 
 %package agent-postgresql
 Summary:        PostgreSQL monitoring plugin for mainstay
@@ -201,6 +213,20 @@ if [ "$1" = 0 ]; then
 fi
 # Resources run on.
 %systemd_postun_with_restart mainstayd.service mainstay-gate.service
+if systemctl --quiet is-active mainstay-remoted.service; then
+%systemd_postun_with_restart mainstay-remoted.service
+fi
+
+%post remote
+%systemd_post mainstay-remoted.service
+
+%preun remote
+%systemd_preun mainstay-remoted.service
+
+%postun remote
+if [ -d /run/systemd/system ]; then
+  systemctl daemon-reload
+fi
 
 %post selinux
 semodule --noreload --store targeted --priority 200 --install %{selinux_module} || exit
@@ -265,6 +291,8 @@ fi
 %config(noreplace) %{_sysconfdir}/mainstay/mainstay.conf
 %config(noreplace) %{_sysconfdir}/pam.d/mainstay
 %{_sbindir}/mainstayd
+# Cluster nodes run it in the containers of bundles.
+%{_sbindir}/mainstay-remoted
 %{_bindir}/mainstay
 %{_libexecdir}/mainstay
 %exclude %{_libexecdir}/mainstay/pacemaker-version
@@ -311,6 +339,11 @@ fi
 # The cluster's configuration is written here, and stays when the package is removed. Its group is made by %%post.
 %dir %attr(0750, root, root) %verify(not group) /var/lib/mainstay
 
+%files remote
+%{_unitdir}/mainstay-remoted.service
+%dir %{_unitdir}/mainstayd.service.d
+%{_unitdir}/mainstayd.service.d/not-on-remote-node.conf
+
 %files agent-postgresql
 %{_libdir}/mainstay/agents/pgsql.so
 
@@ -346,7 +379,9 @@ fi
 %{_libexecdir}/mainstay/pacemaker-version
 # Booth installs its agent here.
 %dir %{_usr}/lib/ocf/resource.d/pacemaker
-%{_unitdir}/mainstayd.service.d
+%dir %{_unitdir}/mainstayd.service.d
+%{_unitdir}/mainstayd.service.d/mainstayd-is-pacemaker.conf
+%{_unitdir}/pacemaker_remote.service
 %{_unitdir}/multi-user.target.wants/var-lib-pacemaker-cib.mount
 %{_unitdir}/pacemaker.service
 %{_unitdir}/var-lib-pacemaker-cib.mount
