@@ -8,7 +8,7 @@ set_target_properties(booth_netlink PROPERTIES PREFIX "" LIBRARY_OUTPUT_DIRECTOR
 # These modules are split into one test for each parameter.
 set(night_apache_parameters 0 1 2 3)
 set(night_fault_injection_parameters 2 3 without_fencing)
-set(night_generated_parity_parameters 2 3)
+set(night_generated_parity_parameters 2 3 remote)
 set(night_replication_parameters pgsql mariadb redis)
 set(night_storage_parameters drbd nfs scsi sbd watchdog gfs2)
 
@@ -51,12 +51,12 @@ set_tests_properties(lab_upgrade PROPERTIES TIMEOUT 1800)
 
 # These download packages into the same directory.
 set_tests_properties(night_automation night_clients night_corosync_settings night_drbd night_haproxy night_manual night_sbd night_take_over night_script_events
-  night_partial_agents night_replication_pgsql night_replication_mariadb night_replication_redis PROPERTIES RESOURCE_LOCK packages)
+  night_bundles night_partial_agents night_replication_pgsql night_replication_mariadb night_replication_redis PROPERTIES RESOURCE_LOCK packages)
 
 # These are long, and they need both processor cores or depend on timing.
 set_tests_properties(night_fast_failover night_nfs night_shell_agents night_script_events night_watchdog
   night_fault_injection_2 night_fault_injection_3 night_fault_injection_without_fencing
-  night_generated_parity_2 night_generated_parity_3
+  night_generated_parity_2 night_generated_parity_3 night_generated_parity_remote
   night_storage_drbd night_storage_nfs night_storage_scsi night_storage_sbd night_storage_watchdog night_storage_gfs2
   PROPERTIES RUN_SERIAL ON TIMEOUT 7200)
 

@@ -31,6 +31,7 @@ class Host:
         self.console = f"{self.folder}/console"
         self.pid = None
         self.boot_seconds = None
+        self.nspawn_environment = {}
         self._nspawn = None
         self._attached = False
 
@@ -68,7 +69,7 @@ class Host:
         if os.path.exists(notify_path):
             os.unlink(notify_path)
         self._notify.bind(notify_path)
-        environment = dict(os.environ, SYSTEMD_NSPAWN_UNIFIED_HIERARCHY="1", NOTIFY_SOCKET=notify_path)
+        environment = dict(os.environ, SYSTEMD_NSPAWN_UNIFIED_HIERARCHY="1", NOTIFY_SOCKET=notify_path, **self.nspawn_environment)
         self._boot_begin = time.monotonic()
         with open(self.console, "ab") as console:
             self._nspawn = subprocess.Popen(

@@ -7,6 +7,7 @@ import re
 import shutil
 from dataclasses import dataclass
 
+from .containers import install_pacemaker_remote
 from .errors import LabError
 from .process import poll
 from .running import AGENT_SOURCES
@@ -21,10 +22,11 @@ class Manager:
     name: str
     unit: str
     tools: str  # the directory of its crm_* commands
+    remote_unit: str
 
 
-PACEMAKER = Manager("Pacemaker", "pacemaker", "/usr/sbin")
-MAINSTAY = Manager("mainstay", "mainstayd", "/usr/libexec/mainstay/crm")
+PACEMAKER = Manager("Pacemaker", "pacemaker", "/usr/sbin", "pacemaker_remote")
+MAINSTAY = Manager("mainstay", "mainstayd", "/usr/libexec/mainstay/crm", "mainstay-remoted")
 
 
 def read_lines(path):
@@ -36,22 +38,45 @@ def read_lines(path):
 
 
 class ManagedCluster:
-    """The cluster does not start at boot, so a fenced node stays away until start() is called for it."""
+    """The cluster does not start at boot, so a fenced node stays away until start() is called for it.
+
+    Hosts named far* are remote nodes. `members` lists the nodes that are online, cluster nodes first."""
 
     def __init__(self, lab, manager):
         self.lab, self.manager = lab, manager
         self.members = []
+        self.remotes = [name for name in lab.hosts if name.startswith("far")]
+        self.cluster_nodes = [name for name in lab.hosts if name not in self.remotes]
 
     def set_up(self):
         for host in self.lab.hosts.values():
             os.makedirs(f"{host.root}/usr/lib/ocf/resource.d/lab")
             shutil.copy(f"{AGENT_SOURCES}/witness", f"{host.root}/usr/lib/ocf/resource.d/lab/Witness")
             shutil.copy(f"{AGENT_SOURCES}/fence_recorder", f"{host.root}/usr/sbin/fence_recorder")
+        for node in self.remotes:
+            install_pacemaker_remote(self.lab.hosts[node])
         self.lab.boot_all()
-        self.lab.hosts["node1"].run(f"mainstay cluster setup parity {' '.join(self.lab.hosts)}")
+        self.lab.hosts["node1"].run(f"mainstay cluster setup parity {' '.join(self.cluster_nodes)}")
         for host in self.lab.hosts.values():  # Pacemaker starts without the default stickiness of `cluster setup`.
-            host.run("rm /var/lib/mainstay/cib/cib.xml")
-        self.start(*self.lab.hosts)
+            host.run("rm -f /var/lib/mainstay/cib/cib.xml")
+        self.start(*self.cluster_nodes)
+        if self.remotes:
+            self._add_remotes()
+
+    def infrastructure_xml(self):
+        """The fence devices and the connections."""
+        devices = [self.lab.bmcs.devices_xml(nodes, "fence_recorder") for nodes in (self.cluster_nodes, self.remotes)]
+        return "".join(devices + [f'<primitive id="{node}" class="ocf" provider="pacemaker" type="remote"><operations>'
+                                  f'<op id="{node}-monitor" name="monitor" interval="5s" timeout="10s"/>'
+                                  f'<op id="{node}-start" name="start" interval="0" timeout="10s"/></operations></primitive>'
+                                  for node in self.remotes])
+
+    def _add_remotes(self):
+        """As for Pacemaker, the hosts get the whole secret."""
+        for node in self.remotes:
+            self.run(f"tar -cP /etc/pacemaker | ssh {node} 'tar -xP && systemctl start {self.manager.remote_unit}'")
+        self.run(f"cibadmin --replace --scope resources --xml-text '<resources>{self.infrastructure_xml()}</resources>'")
+        self.start(*self.remotes)
 
     def run(self, command, node=None, check=True):
         host = self.lab.hosts[node or self.members[0]]
@@ -63,10 +88,13 @@ class ManagedCluster:
     def start(self, *nodes):
         for node in nodes:
             self.lab.bmcs.boot(node)
-            self.run(f"systemctl start corosync {self.manager.unit}", node)
-        self.members = sorted({*self.members, *nodes})
+            units = self.manager.remote_unit if node in self.remotes else f"corosync {self.manager.unit}"
+            self.run(f"systemctl start {units}", node)
+        self.members = [name for name in self.cluster_nodes + self.remotes if name in (*self.members, *nodes)]
         for node in nodes:
-            self.wait(f"{node} to join", lambda node=node: self._sees_all_members(node))
+            if node in self.remotes and self.manager is PACEMAKER:  # It has given up after its failed starts.
+                self.run(f"crm_resource --cleanup -r {node}")
+            self.wait(f"{node} to join", lambda node=node: self._sees_all_members(self.members[0] if node in self.remotes else node))
 
     def stop(self, node):
         self.run(f"systemctl stop {self.manager.unit} && systemctl stop corosync", node)
@@ -109,6 +137,7 @@ class ManagedCluster:
             text = self.run("crm_mon -1 --output-as=xml", node).out
         except LabError:
             return False
-        nodes = re.findall(r'<node name="(\w+)" id="\d+" online="(\w+)"[^>]*pending="(\w+)" unclean="(\w+)"', text)
-        expected = [(name, str(name in self.members).lower(), "false", "false") for name in self.lab.hosts]
-        return sorted(nodes) == expected and 'current_dc present="true"' in text
+        nodes = re.findall(r'<node name="(\w+)" id="\w+" online="(\w+)"[^>]*pending="(\w+)" unclean="(\w+)"', text)
+        expected = [(name, str(name in self.members).lower(), "false", "false") for name in self.lab.hosts
+                    if name in self.cluster_nodes or f'<node name="{name}"' in text or name in self.members]
+        return sorted(nodes) == sorted(expected) and 'current_dc present="true"' in text

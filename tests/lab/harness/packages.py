@@ -29,6 +29,19 @@ def install(host, names, folder):
     host.run(f"DEBIAN_FRONTEND=noninteractive {' '.join(INSTALL)} --no-download {' '.join(names)}", timeout=1200)
 
 
+def unpack(host, names, folder):
+    """Only the files of these packages, before the boot. Their dependencies and conflicts are ignored."""
+    os.makedirs(folder, exist_ok=True)
+    for name in names:
+        if not glob.glob(f"{folder}/{name}_*.deb"):
+            try:
+                call("apt-get", "download", name, cwd=folder, timeout=900)
+            except LabError as error:
+                raise CannotRun(f"packages cannot be fetched: {error}") from error
+        call("bash", "-o", "pipefail", "-c", 'dpkg-deb --fsys-tarfile "$0" | tar -x --keep-directory-symlink -C "$1"',
+             glob.glob(f"{folder}/{name}_*.deb")[0], host.root)
+
+
 def install_before_boot(host, names):
     """For a virtual machine, whose disk has other packages than the machine's root. Disables the unit of the first package."""
     folder = f"{host.folder}/packages"

@@ -110,6 +110,8 @@ def commands(dice, cluster):
     absent = [name for name in cluster.lab.hosts if name not in cluster.members]
     if absent:
         return steps + 6 * [Step(f"start {absent[0]}", lambda each: each.start(absent[0]))]
+    if node in cluster.remotes:  # Pacemaker 2.1.5 fences a remote node that shuts down.
+        return steps
     return steps + [Step(f"stop {node}", lambda each: each.stop(node))]
 
 
@@ -126,7 +128,7 @@ def faults(dice, cluster):
     if all_there:
         node = dice.choice(cluster.members)
         # Of two nodes, the one without a fencing delay loses the race.
-        loser = node if len(cluster.members) > 2 else cluster.members[-1]
+        loser = node if len(cluster.cluster_nodes) > 2 or node in cluster.remotes else cluster.cluster_nodes[-1]
         steps += [Step(f"{node} loses power", lambda each: _lose_power(each, node)),
                   Step(f"the cable of {loser} is pulled", lambda each: _pull_cable(each, loser)),
                   Step(f"stonith_admin --reboot {node}", lambda each: _fence(each, node))]

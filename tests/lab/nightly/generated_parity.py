@@ -42,7 +42,7 @@ class Pair:
         cluster.start(*(node for node in self.nodes if node not in cluster.members))
         cluster.run("crm_attribute -t crm_config -n stop-all-resources -v true")
         cluster.wait("all resources to stop", lambda: not cluster.places())
-        devices = cluster.lab.bmcs.devices_xml(self.nodes, "fence_recorder")
+        devices = cluster.infrastructure_xml()
         cluster.run("cibadmin --replace --scope constraints --xml-text '<constraints/>'")
         cluster.run(f"cibadmin --replace --scope resources --xml-text '<resources>{devices}{resources}</resources>'")
         cluster.run(f"cibadmin --replace --scope constraints --xml-text '<constraints>{constraints}</constraints>'")
@@ -90,8 +90,10 @@ class Pair:
 
 
 @pytest.mark.requires("pacemakerd")
-@pytest.mark.parametrize("node_count", [2, 3])
-def test_generated_parity(request, open_lab, host_names, debs, node_count):
+@pytest.mark.hosts(debs=["mainstay", "mainstay-remote"])
+@pytest.mark.parametrize("host_names", [["node1", "node2"], ["node1", "node2", "node3"], ["node1", "node2", "far1"]],
+                         ids=["2", "3", "remote"])
+def test_generated_parity(request, open_lab, host_names, debs):
     options = request.config.option
     first_seed, runs = 1 if options.seed is None else options.seed, options.runs
     left, failed = list(range(first_seed, first_seed + runs)), []
@@ -114,7 +116,7 @@ def test_generated_parity(request, open_lab, host_names, debs, node_count):
                 except LabError as error:
                     print(f"  FAILED: {error}", flush=True)
                     failed.append(seed)
-                    folder = f"{ROOT}/out/lab/generated_parity/{node_count}-{seed}"
+                    folder = f"{ROOT}/out/lab/generated_parity/{request.node.callspec.id}-{seed}"
                     admin.save_journals(f"{folder}/mainstay", shown=0)
                     Narrator(beside).save_journals(f"{folder}/pacemaker", shown=0)
                     for cluster in (pair.ours, pair.theirs):
