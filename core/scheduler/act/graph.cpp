@@ -224,6 +224,7 @@ class GraphBuilder {
     if (action.task == task::kStop) {
       tell_lock(action, meta);
     }
+    add_physical_host(action, meta);
     if (out.task == task::kMonitor && action.interval == Duration(0)) {
       if (const std::string* timeout = probe_timeout(resource)) {
         meta["timeout"] = *timeout;
@@ -246,6 +247,27 @@ class GraphBuilder {
       out.meta["interval"] = std::to_string(action.interval.count());
     } else {
       out.meta.erase("interval");
+    }
+  }
+
+  /// An agent in a guest receives the current host of the guest for a stop or a demotion, and the
+  /// next host for a start, a promotion or a monitor.
+  void add_physical_host(const Action& action, model::Values& meta) const {
+    if (action.node < 0 || !plan_.is_guest(action.node)) {
+      return;
+    }
+    const int container = plan_.resource(plan_.node(action.node).remote_resource).container_index;
+    const std::string_view name = action.task == task::kNotify
+                                      ? std::string_view(action.meta.at("notify_operation"))
+                                      : action.task;
+    int host = -1;
+    if (name == task::kStop || name == task::kDemote) {
+      host = plan_.current(container);
+    } else if (name == task::kStart || name == task::kPromote || name == task::kMonitor) {
+      host = plan_.home(container);
+    }
+    if (host >= 0) {
+      meta["physical-host"] = plan_.node(host).name;
     }
   }
 

@@ -94,6 +94,19 @@ void put(const Plan& plan, model::Values& into, const std::string& what, Entries
   }
 }
 
+/// The names of all nodes, with each active guest replaced by its current host.
+std::string physical_hosts(const Plan& plan) {
+  std::string hosts;
+  for (int node = 0; node < plan.node_count(); ++node) {
+    const int host =
+        plan.is_guest(node)
+            ? plan.current(plan.resource(plan.node(node).remote_resource).container_index)
+            : -1;
+    append(hosts, plan.node(host < 0 ? node : host).name);
+  }
+  return hosts.empty() ? " " : hosts;
+}
+
 std::shared_ptr<const model::Values> tell(const Plan& plan, int clone, const News& news) {
   model::Values values;
   put(plan, values, "start", news.starts);
@@ -121,6 +134,11 @@ std::shared_ptr<const model::Values> tell(const Plan& plan, int clone, const New
   }
   values["notify_available_uname"] = available.empty() ? " " : available;
   values["notify_all_uname"] = all.empty() ? " " : all;
+  const model::Values& meta = plan.resource(clone).meta;
+  if (const auto target = meta.find("container-attribute-target");
+      target != meta.end() && target->second == "host") {
+    values["notify_all_hosts"] = physical_hosts(plan);
+  }
   return std::make_shared<const model::Values>(std::move(values));
 }
 

@@ -224,12 +224,7 @@ class Probes {
     return plan_.is_bundled(index) && plan_.resource(plan_.top(index)).variant == Variant::clone;
   }
 
-  bool holds_guest(int index) const {
-    return std::any_of(plan_.state.nodes.begin(), plan_.state.nodes.end(), [&](const auto& node) {
-      return node.remote_resource >= 0 &&
-             plan_.resource(node.remote_resource).container_index == index;
-    });
-  }
+  bool holds_guest(int index) const { return connection_of_container(plan_.state, index) >= 0; }
 
   void add_probe(int index, int node) {
     const int probe = plan_.want(index, task::kMonitor, node, false);

@@ -171,8 +171,9 @@ void ban_remote_nodes(Assignment& work, int resource) {
   // A bundle's connection avoids even nodes whose own connections were removed.
   const bool any = work.resource(resource).container_nested;
   for (int node = 0; node < work.node_count(); ++node) {
-    const bool remote = any ? work.node(node).type == model::NodeType::remote
-                            : work.node(node).remote_resource >= 0;
+    const bool remote =
+        any ? work.node(node).type == model::NodeType::remote
+            : std::ranges::count(work.state.resources, node, &Resource::remote_node) > 0;
     if (remote && weights.allowed[at(node)] != 0) {
       weights.score[at(node)] = -kInfinity;
     }

@@ -63,10 +63,14 @@ Placement place(const model::ClusterState& state, const PlacementRules& rules,
   if (state.options.placement_strategy != "default") {
     sort_resources(work, order);
   }
+  // A connection may have the name of a cluster node. Pacemaker then assigns it only if the cluster
+  // has a real remote node.
+  const bool has_remote_nodes =
+      std::ranges::count(state.nodes, model::NodeType::remote, &model::NodeState::type) > 0;
   for (const bool remote : {true, false}) {
     for (const int resource : order) {
       const model::Resource& r = state.resources[at(resource)];
-      if (r.is_remote == remote) {
+      if (r.is_remote == remote && (!remote || has_remote_nodes)) {
         assign(work, resource, remote ? r.partial_migration_target : -1, true);
       }
     }

@@ -124,6 +124,7 @@ void HistoryReading::reset_remote(bool active) {
   r.stop_if_failed = true;
   const bool guest = r.container_index >= 0;
   if (reading_.state.options.fencing_enabled && r.remote_node >= 0 && !guest &&
+      reading_.node(r.remote_node).type == model::NodeType::remote &&
       !reading_.node(r.remote_node).remote_was_fenced) {
     demand_fencing(reading_.state, r.remote_node, {Why::connection_failed});
   }

@@ -79,11 +79,12 @@ bool was_member(const Reading& reading, const std::string& name) {
   return state.attribute("in_ccm") || state.attribute("crmd");
 }
 
-/// One that is configured as a node, too, may lack the type there.
+/// As in Pacemaker, a <node> entry without a type stays a cluster node. The node of a replica is
+/// the exception, because Pacemaker would send its actions to a member that does not exist.
 void add_node(Reading& reading, const std::string& name, bool of_bundle) {
   for (NodeState& known : reading.state.nodes) {
     if (known.name == name) {
-      if (known.type == model::NodeType::member && !was_member(reading, name)) {
+      if (of_bundle && known.type == model::NodeType::member && !was_member(reading, name)) {
         known.type = model::NodeType::remote;
         known.unclean = false;
         known.attributes["#kind"] = "remote";
@@ -199,7 +200,9 @@ void link_connection(Reading& reading, int index) {
   }
   resource.remote_node = found->second;
   NodeState& node = reading.node(found->second);
-  node.remote_resource = index;
+  if (node.type == model::NodeType::remote) {
+    node.remote_resource = index;
+  }
   if (resource.container.empty()) {
     const auto& options = reading.state.options;
     node.unclean = options.startup_fencing && options.fencing_enabled;

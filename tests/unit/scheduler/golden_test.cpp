@@ -138,26 +138,6 @@ TEST(Simulate, ConnectsToABundleAnewAfterItsFencing) {
                                             "db-podman-0_start_0", "stonith-db-0-reboot"));
 }
 
-/// 2.1.5 does not connect to it: the story would differ from that for ever.
-TEST(Simulate, ConnectsToARemoteNodeThatIsConfiguredAsANodeToo) {
-  cli::SimulateOptions options;
-  options.file = testing::TempDir() + "/remote-node.xml";
-  options.execute = true;
-  const test::Cib cib{
-      .quorate = true,
-      .properties = {{"stonith-enabled", "false"}},
-      .nodes = {test::node(1, "oslo"), test::node(17, "faro")},
-      .resources = {test::primitive("faro", "ocf:pacemaker:remote"), test::primitive("web")},
-      .constraints = {test::location("l", "web", "faro", "100")},
-      .status = {test::node_state(1).with({{"uname", "oslo"}})}};
-  std::ofstream(options.file) << cib.xml();
-  std::ostringstream out;
-  std::ostringstream err;
-  EXPECT_EQ(cli::run_simulate(options, out, err), 0) << out.str() << err.str();
-  EXPECT_NE(out.str().find("web\t(ocf:heartbeat:Dummy):\t Started faro"), std::string::npos)
-      << out.str();
-}
-
 TEST(Simulate, RefusesWhatIsNoCib) {
   std::ostringstream out;
   std::ostringstream err;

@@ -82,6 +82,34 @@ TEST(Notifications, NameWhatMembersOfAClonedGroupDo) {
   EXPECT_EQ(told, (std::set<std::string>{"pre stop", "post stop", "post start"}));
 }
 
+TEST(Told, OfThePhysicalHostOfAGuest) {
+  const std::string story = "replicas-of-a-bundle-act-in-the-order-of-their-promotion";
+  EXPECT_EQ(told(story, "demote").at(0).at("physical-host"), "node1");
+  EXPECT_EQ(told(story, "promote").at(0).at("physical-host"), "node2");
+  EXPECT_FALSE(told("notified-promotion", "promote").at(0).contains("physical-host"));
+}
+
+TEST(Notifications, ListTheHostsOfActiveGuestsIfAttributesBelongToHosts) {
+  pugi::xml_document document;
+  ASSERT_TRUE(document.load_file(MAINSTAY_GOLDEN_DIR
+                                 "/replicas-of-a-bundle-act-in-the-order-of-their-promotion.xml"));
+  pugi::xml_node pair = document.select_node("//bundle/primitive")
+                            .node()
+                            .append_child("meta_attributes")
+                            .append_child("nvpair");
+  pair.append_attribute("name") = "notify";
+  pair.append_attribute("value") = "true";
+  std::set<std::string> hosts;
+  for (const model::GraphAction& action :
+       schedule(*read_cluster_state(document.child("cib"), LocalTime{})).actions) {
+    if (action.kind == model::ActionKind::resource && action.task == "notify") {
+      hosts.insert(action.meta.at("notify_all_hosts"));
+    }
+  }
+  EXPECT_EQ(hosts, std::set<std::string>{"node1 node2 node1 node2"});
+  EXPECT_FALSE(notifications_of("notified-promotion").at(0).contains("notify_all_hosts"));
+}
+
 TEST(Notifications, NameOnlyWhatWasFencedAfterFencing) {
   int told = 0;
   for (const model::Values& meta : notifications_of("what-restarts-hears-of-a-fenced-sibling")) {
