@@ -22,7 +22,7 @@ Planner real_planner(Explainer explain, Reasons* reasons) {
       if (explain == nullptr) {
         return scheduler::schedule_possible(*state);
       }
-      scheduler::PlacementTrace trace;
+      scheduler::PlacementTrace trace{scheduler::PlacementTrace::Detail::current_nodes};
       model::TransitionGraph graph = scheduler::schedule_possible(*state, &trace);
       *reasons = explain(*state, trace, graph);
       return graph;

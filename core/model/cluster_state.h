@@ -16,6 +16,7 @@
 #include "core/base/time.h"
 #include "core/model/agent_name.h"
 #include "core/model/constraints.h"
+#include "core/model/node_map.h"
 #include "core/model/policies.h"
 #include "core/model/reason.h"
 #include "core/model/score.h"
@@ -250,7 +251,7 @@ struct Resource {
   Role target_role = Role::unknown;
   /// Collectives name a node once for each member there that is not managed.
   std::vector<int> running_on;
-  std::vector<char> known_on;  ///< by node
+  NodeSet known_on;
   std::vector<int> dangling_migrations;
   int partial_migration_source = -1;
   int partial_migration_target = -1;
@@ -316,8 +317,13 @@ struct ClusterState {
   /// When the same CIB means something else only because time has passed; nothing: it never does.
   std::optional<WallTime> recheck_at;
   std::map<std::string, std::vector<std::string>> tags;
+  /// Indices in the order of the names, from index_names(). Later additions are searched linearly.
+  std::vector<int> resources_by_id;
+  std::vector<int> nodes_by_name;
 
   const Resource& resource(int index) const { return resources[static_cast<std::size_t>(index)]; }
+  /// Speeds up the two searches. Afterwards, no node or resource may be renamed or removed.
+  void index_names();
   int find_resource(const std::string& id) const;
   int find_node(std::string_view name_or_id) const;
   /// The outermost resource that holds this one.

@@ -48,8 +48,12 @@ model::TransitionGraph schedule(const model::ClusterState& given, PlacementTrace
                                 const Rules& rules) {
   const std::optional<model::ClusterState> changed = apply_lost_tickets(given);
   const model::ClusterState& state = changed ? *changed : given;
-  const Placement placement = place(state, rules.placement, trace);
-  return plan_transition(state, placement, rules.actions);
+  Placement placement = place(state, rules.placement, trace);
+  model::TransitionGraph graph = plan_transition(state, placement, rules.actions);
+  if (trace != nullptr) {
+    trace->placement = std::move(placement);
+  }
+  return graph;
 }
 
 model::TransitionGraph schedule(const model::ClusterState& given, PlacementTrace* trace) {
@@ -75,7 +79,7 @@ model::TransitionGraph schedule_possible(const model::ClusterState& given, Place
     possible.orderings.erase(possible.orderings.begin() + static_cast<std::ptrdiff_t>(each.place));
   });
   if (trace != nullptr) {
-    *trace = {};
+    *trace = {trace->detail};
   }
   return schedule(possible, trace);
 }

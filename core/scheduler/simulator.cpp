@@ -4,7 +4,7 @@
 // Pseudo-actions and what the cluster does about itself change nothing.
 #include "core/scheduler/simulator.h"
 
-#include <map>
+#include <set>
 #include <string_view>
 #include <unordered_map>
 
@@ -12,6 +12,7 @@
 
 #include "core/base/format.h"
 #include "core/cib/history.h"
+#include "core/scheduler/read/lookup.h"
 #include "core/scheduler/read/xml.h"
 
 namespace mainstay::scheduler {
@@ -163,34 +164,37 @@ class Simulator {
 SimulationResult simulate(pugi::xml_node cib, const model::TransitionGraph& graph, WallTime now) {
   SimulationResult result;
   Simulator simulator(cib, now);
-  std::map<int, bool> done;
+  std::unordered_multimap<int, int> dependents;
+  std::vector<std::size_t> missing;
+  // By round and index. An action that is released by a later one fires in the next round.
+  std::set<std::pair<int, int>> ready;
+  std::size_t runnable = 0;
   for (const GraphAction& action : graph.actions) {
-    if (action.runnable) {
-      done[action.id] = false;
+    const int index = static_cast<int>(missing.size());
+    missing.push_back(action.inputs.size());
+    if (!action.runnable) {
+      continue;
+    }
+    ++runnable;
+    for (const int input : action.inputs) {
+      dependents.emplace(input, index);
+    }
+    if (action.inputs.empty()) {
+      ready.emplace(0, index);
     }
   }
-  bool progress = true;
-  while (progress) {
-    progress = false;
-    for (std::size_t i = 0; i < graph.actions.size(); ++i) {
-      const GraphAction& action = graph.actions[i];
-      if (!action.runnable || done[action.id]) {
-        continue;
-      }
-      bool ready = true;
-      for (const int input : action.inputs) {
-        const auto it = done.find(input);
-        ready = ready && it != done.end() && it->second;
-      }
-      if (ready) {
-        simulator.perform(action);
-        done[action.id] = true;
-        result.fired.push_back(static_cast<int>(i));
-        progress = true;
+  while (!ready.empty()) {
+    const auto [round, index] = ready.extract(ready.begin()).value();
+    simulator.perform(graph.actions[at(index)]);
+    result.fired.push_back(index);
+    for (auto [each, end] = dependents.equal_range(graph.actions[at(index)].id); each != end;
+         ++each) {
+      if (--missing[at(each->second)] == 0) {
+        ready.emplace(each->second > index ? round : round + 1, each->second);
       }
     }
   }
-  result.finished = result.fired.size() == done.size();
+  result.finished = result.fired.size() == runnable;
   return result;
 }
 

@@ -9,6 +9,7 @@
 #include <pugixml.hpp>
 
 #include "core/base/memory.h"
+#include "core/scheduler/place/placement.h"
 #include "core/scheduler/read/reader.h"
 #include "core/scheduler/schedule.h"
 
@@ -26,7 +27,9 @@ double average(const char* file, int repeat) {
   const std::clock_t begin = std::clock();
   for (int round = 0; round < repeat; ++round) {
     const auto state = mainstay::scheduler::read_cluster_state(cib, now);
-    if (!state || mainstay::scheduler::schedule(*state).actions.size() > 10'000'000) {
+    using mainstay::scheduler::PlacementTrace;
+    PlacementTrace trace{PlacementTrace::Detail::current_nodes};  // as in the daemon
+    if (!state || mainstay::scheduler::schedule(*state, &trace).actions.size() > 10'000'000) {
       return -1;
     }
   }

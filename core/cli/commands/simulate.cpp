@@ -234,7 +234,8 @@ int simulate(cib::Document document, const SimulateOptions& options, std::ostrea
     err << (is_saved ? "" : "cannot write " + options.output_file + "\n");
     return is_saved ? 0 : EX_CANTCREAT;
   }
-  scheduler::PlacementTrace trace;
+  using Detail = scheduler::PlacementTrace::Detail;
+  scheduler::PlacementTrace trace{options.scores ? Detail::score_lines : Detail::current_nodes};
   const bool is_traced =
       options.scores || options.json || options.assignment || options.teller != nullptr;
   const model::TransitionGraph graph =
@@ -246,6 +247,7 @@ int simulate(cib::Document document, const SimulateOptions& options, std::ostrea
   if (const int failed = save_graph(options, graph, err); failed != 0) {
     return failed;
   }
+  *state = {};  // The revised state takes its memory.
   return options.execute ? carry_out(options, now, graph, document, teller, err) : 0;
 }
 

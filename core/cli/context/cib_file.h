@@ -10,7 +10,7 @@
 namespace mainstay::cli {
 
 /// Bytes. 10,000 resources on 32 nodes with their history are 137 MB.
-inline constexpr std::size_t kMostInFile = 160UL << 20U;
+inline constexpr std::size_t kMostInFile = cib::Document::kMaxBytes;
 
 /// Reads what is in it; "-" is the standard input. Errors name the file; Errc::invalid_input: it is
 /// damaged, Errc::limit_exceeded: larger than kMostInFile. Blocks.

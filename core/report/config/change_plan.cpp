@@ -103,7 +103,7 @@ Result<ChangePlan> plan_applied_change(const cib::Document& cib, const cib::Docu
   if (!before || !after) {
     return before ? after.error() : before.error();
   }
-  scheduler::PlacementTrace trace;
+  scheduler::PlacementTrace trace{scheduler::PlacementTrace::Detail::current_nodes};
   model::TransitionGraph graph = scheduler::schedule_possible(*after, &trace);
   Strings warnings = apply_fencing_forecast(graph, root, *after);
   std::ranges::copy(cib_edit::as_sentences(change.warnings), std::back_inserter(warnings));

@@ -80,8 +80,7 @@ class Stacks {
 
 bool awaits_probe(const model::ClusterState& state, const model::Resource& resource) {
   for (std::size_t node = 0; node < state.nodes.size(); ++node) {
-    if (state.nodes[node].online &&
-        (node >= resource.known_on.size() || resource.known_on[node] == 0)) {
+    if (state.nodes[node].online && !resource.known_on[static_cast<int>(node)]) {
       return true;
     }
   }

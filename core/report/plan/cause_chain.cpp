@@ -94,7 +94,7 @@ const ScoreReason* CauseChains::ban_of(int resource, int node) const {
       // A clone that may run nowhere also reaches its instance limit, which is not the cause.
       const bool is_worse = worst == nullptr || score->score < worst->score ||
                             (score->score == worst->score && worst->cause == ScoreCause::limit);
-      worst = score->node == node && score->score < 0 && is_worse ? score : worst;
+      worst = score->concerns(node) && score->score < 0 && is_worse ? score : worst;
     }
   }
   return worst;
@@ -105,19 +105,19 @@ CauseChains::Exclusions CauseChains::exclusions(int resource) const {
   Exclusions result;
   Strings parts;
   std::map<std::string, Strings> banned;
-  for (std::size_t node = 0; node < state_.nodes.size(); ++node) {
-    const std::string& name = state_.nodes[node].name;
-    const std::string trouble = condition(state_.nodes[node]);
-    if (state_.nodes[node].of_bundle && weights.allowed[node] == 0) {
+  for (int node = 0; node < weights.size(); ++node) {
+    const std::string& name = state_.nodes[at(node)].name;
+    const std::string trouble = condition(state_.nodes[at(node)]);
+    if (state_.nodes[at(node)].of_bundle && !weights[node].allowed) {
       continue;
     }
-    if (!trouble.empty() && trace_.placement.available[node] == 0) {
+    if (!trouble.empty() && !trace_.placement.available[node]) {
       parts.push_back(formatted("{} {}", name, trouble));
-    } else if (weights.allowed[node] == 0) {
+    } else if (!weights[node].allowed) {
       banned["for lack of a location constraint (symmetric-cluster=false)"].push_back(name);
-    } else if (weights.score[node] >= 0) {
+    } else if (weights[node].score >= 0) {
       ++result.eligible;
-    } else if (const ScoreReason* ban = ban_of(resource, static_cast<int>(node))) {
+    } else if (const ScoreReason* ban = ban_of(resource, node)) {
       banned[exclusion_phrase(state_, *ban)].push_back(name);
       if (ban->cause == ScoreCause::colocation && (result.next < 0 || will_run(result.next))) {
         result.next = ban->other;
@@ -176,7 +176,8 @@ CauseChains::Step CauseChains::why_there(int resource) const {
   }
   const ScoreReason* best = nullptr;
   for (const ScoreReason* score : scores_[at(resource)]) {
-    best = score->node == node && score->score > (best == nullptr ? 0 : best->score) ? score : best;
+    best =
+        score->concerns(node) && score->score > (best == nullptr ? 0 : best->score) ? score : best;
   }
   if (best == nullptr) {
     return {placed + ", which has the highest score."};

@@ -185,7 +185,7 @@ std::string DecisionText::worst_reason(int resource, int node) const {
   const ScoreReason* worst = nullptr;
   for (const ScoreReason* score : scores_[at(resource)]) {
     worst =
-        score->node == node && (worst == nullptr || score->score < worst->score) ? score : worst;
+        score->concerns(node) && (worst == nullptr || score->score < worst->score) ? score : worst;
   }
   return worst == nullptr || worst->score >= 0 ? "" : phrase(state_, *worst);
 }
@@ -201,14 +201,14 @@ std::string DecisionText::why_moved(int resource) const {
     return formatted("because {} {}", from.name, trouble);
   }
   const scheduler::Weights& weights = placement_.weights[at(resource)];
-  const int before = weights.score[at(r.running_on.front())];
+  const int before = weights[r.running_on.front()].score;
   if (before < 0) {
     const std::string ban = worst_reason(resource, r.running_on.front());
     return formatted("because its score on {} is {}{}", from.name, score_text(before),
                      ban.empty() ? "" : " (" + ban + ")");
   }
   const std::string& there = state_.nodes[at(to)].name;
-  const int after = weights.score[at(to)];
+  const int after = weights[to].score;
   if (after == before) {
     return formatted(
         "because {} and {} have the same score and the scheduler balances resources across nodes",
@@ -241,7 +241,7 @@ std::string DecisionText::why_stopped(int resource) const {
   if (const std::string trouble = condition(from); !trouble.empty()) {
     return formatted("because {} {} and no other node is eligible", from.name, trouble);
   }
-  const bool banned = placement_.weights[at(resource)].score[at(r.running_on.front())] < 0;
+  const bool banned = placement_.weights[at(resource)][r.running_on.front()].score < 0;
   const std::string ban = banned ? worst_reason(resource, r.running_on.front()) : "";
   return ban.empty() ? kNoNodeLeft
                      : formatted("{} ({} is excluded {})", kNoNodeLeft, from.name, ban);

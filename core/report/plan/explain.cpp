@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <map>
 
 #include "core/base/format.h"
 #include "core/base/json.h"
@@ -73,23 +74,38 @@ std::string decide_role(const Explanation& e) {
   return stays + "Its promotion score is " + e.promotion_score + ".";
 }
 
-/// What bans a clone from a node bans its instances, and what they hold.
-bool is_banned_by(const ClusterState& state, const Placement& placement, int index,
-                  const ScoreReason& reason) {
-  if (reason.score > -model::kInfinity ||
-      state.resources[at(reason.resource)].variant != model::Variant::clone ||
-      placement.weights[at(reason.resource)].score[at(reason.node)] >= 0) {
-    return false;
+using ReasonsByResource = std::vector<std::vector<const ScoreReason*>>;
+
+/// The sentences for each node. What bans a clone from a node bans its instances, and what they
+/// hold.
+std::vector<Strings> reasons_by_node(const ClusterState& state, const Placement& placement,
+                                     int index, const ReasonsByResource& all) {
+  std::vector<const ScoreReason*> reasons = all[at(index)];
+  for (int up = state.resource(index).parent; up >= 0; up = state.resource(up).parent) {
+    if (state.resource(up).variant == model::Variant::clone) {
+      std::ranges::copy_if(all[at(up)], std::back_inserter(reasons), [](const ScoreReason* reason) {
+        return reason->score <= -model::kInfinity;
+      });
+    }
   }
-  int parent = state.resources[at(index)].parent;
-  while (parent >= 0 && parent != reason.resource) {
-    parent = state.resources[at(parent)].parent;
+  std::ranges::sort(reasons);  // They point into the trace, so this restores its order.
+  std::vector<Strings> sentences(state.nodes.size());
+  for (const ScoreReason* reason : reasons) {
+    const std::string text = sentence(state, *reason);
+    for (int node = reason->node; reason->concerns(node); ++node) {
+      Strings& known = sentences[at(node)];
+      if ((reason->resource == index || placement.weights[at(reason->resource)][node].score < 0) &&
+          std::ranges::find(known, text) == known.end()) {
+        known.push_back(text);
+      }
+    }
   }
-  return parent >= 0;
+  return sentences;
 }
 
 Explanation explain_one(const ClusterState& state, int index,
-                        const scheduler::PlacementTrace& trace, const std::string& changes) {
+                        const scheduler::PlacementTrace& trace, const ReasonsByResource& reasons,
+                        const std::string& changes) {
   const Placement& placement = trace.placement;
   const Resource& resource = state.resources[at(index)];
   Explanation out;
@@ -107,28 +123,20 @@ Explanation explain_one(const ClusterState& state, int index,
     out.role_then = model::role_text(placement.role[at(index)]);
     out.promotion_score = score_text(placement.promotion[at(instance)]);
   }
-  const scheduler::Weights& weights = placement.weights[at(index)];
+  std::vector<Strings> sentences = reasons_by_node(state, placement, index, reasons);
   for (std::size_t i = 0; i < state.nodes.size(); ++i) {
-    if (state.nodes[i].of_bundle && weights.allowed[i] == 0) {
+    const scheduler::Weight weight = placement.weights[at(index)][static_cast<int>(i)];
+    if (state.nodes[i].of_bundle && !weight.allowed) {
       continue;
     }
     NodeVerdict verdict;
     verdict.node = state.nodes[i].name;
-    verdict.score = weights.score[i];
-    verdict.allowed = weights.allowed[i] != 0;
+    verdict.score = weight.score;
+    verdict.allowed = weight.allowed;
     if (const std::string trouble = condition(state.nodes[i]); !trouble.empty()) {
       verdict.condition = "It " + trouble + ".";
     }
-    for (const ScoreReason& reason : trace.reasons) {
-      if (at(reason.node) == i &&
-          (reason.resource == index || is_banned_by(state, placement, index, reason))) {
-        const std::string text = sentence(state, reason);
-        auto& known = verdict.reasons;
-        if (std::find(known.begin(), known.end(), text) == known.end()) {
-          known.push_back(text);
-        }
-      }
-    }
+    verdict.reasons = std::move(sentences[i]);
     out.nodes.push_back(std::move(verdict));
   }
   std::stable_sort(out.nodes.begin(), out.nodes.end(),
@@ -171,15 +179,22 @@ Result<std::vector<Explanation>> explain(const ClusterState& state, const std::s
   const model::TransitionGraph graph = scheduler::schedule_possible(state, &trace);
   const DecisionText words(state, state, trace);
   const CauseChains chains(state, graph, trace, reports);
+  ReasonsByResource reasons(state.resources.size());
+  for (const ScoreReason& reason : trace.reasons) {
+    reasons[at(reason.resource)].push_back(&reason);
+  }
+  std::multimap<std::string_view, const model::Decision*> decisions;
+  for (const model::Decision& decision : graph.decisions) {
+    decisions.emplace(decision.subject, &decision);
+  }
   std::vector<Explanation> out;
   out.reserve(primitives.size());
   for (const int index : primitives) {
     std::string changes;
-    for (const model::Decision& decision : graph.decisions) {
-      const bool concerns = decision.subject == state.resources[at(index)].id;
-      changes += concerns ? " " + words.sentence(decision) : "";
+    for (auto [each, end] = decisions.equal_range(state.resource(index).id); each != end; ++each) {
+      changes += " " + words.sentence(*each->second);
     }
-    out.push_back(explain_one(state, index, trace, changes));
+    out.push_back(explain_one(state, index, trace, reasons, changes));
     out.back().causes = chains.of(index);
     for (const model::FailedOperation& failed : state.failed_operations) {
       if (failed.resource == index) {

@@ -215,7 +215,7 @@ Result<std::string> plan_text(const model::ClusterState& before, pugi::xml_node 
   if (!state) {
     return state.error();
   }
-  scheduler::PlacementTrace trace;
+  scheduler::PlacementTrace trace{scheduler::PlacementTrace::Detail::current_nodes};
   model::TransitionGraph graph = scheduler::schedule_possible(*state, &trace);
   const Words warnings = apply_fencing_forecast(graph, cib, *state);
   return outline_text(outline_of(*state, graph, DecisionText(before, *state, trace)), warnings);
@@ -227,7 +227,7 @@ Result<std::string> plan_json(const model::ClusterState& before, pugi::xml_node 
   if (!state) {
     return state.error();
   }
-  scheduler::PlacementTrace trace;
+  scheduler::PlacementTrace trace{scheduler::PlacementTrace::Detail::current_nodes};
   model::TransitionGraph graph = scheduler::schedule_possible(*state, &trace);
   const Words warnings = apply_fencing_forecast(graph, cib, *state);
   graph.warnings.insert(graph.warnings.end(), warnings.begin(), warnings.end());

@@ -48,7 +48,7 @@ std::set<int> Printer::nodes_of_clone(int clone) const {
     // A configured node is known until a bundle takes it.
     const bool free = !node(n).of_bundle || (node(n).configured && clone < node(n).remote_resource);
     const bool counts = !node(n).of_removed && free;
-    const bool known = resource(clone).known_on[static_cast<std::size_t>(n)] != 0;
+    const bool known = resource(clone).known_on[n];
     if (counts && (state.options.symmetric || known)) {
       nodes.insert(n);
     }

@@ -196,6 +196,7 @@ class ActionTable {
 
   /// Relates two actions; false if such an edge exists.
   bool relate(int first, int then, Effects effects);
+  std::size_t edge_count() const { return edges_.size(); }
   Edge& edge(int index) { return edges_[at(index)]; }
   const Edge& edge(int index) const { return edges_[at(index)]; }
 

@@ -3,6 +3,7 @@
 // parameters, as another type, or is configured no longer, and so is restarted, reloaded,
 // rescheduled, cancelled or deleted. Any of these forgives earlier failures.
 #include <algorithm>
+#include <unordered_map>
 
 #include "core/model/operation_codes.h"
 #include "core/scheduler/act/plan.h"
@@ -59,6 +60,11 @@ void for_each_history(const Plan& plan, Visit visit) {
   }
 }
 
+bool has_agent(const HistoryResource& history, const model::Resource& resource) {
+  return history.standard == resource.agent.standard &&
+         history.provider == resource.agent.provider && history.type == resource.agent.type;
+}
+
 class ChangedParameters {
  public:
   ChangedParameters(Plan& plan, int node, const HistoryResource& history, int index)
@@ -73,8 +79,7 @@ class ChangedParameters {
       return;
     }
     const bool active = plan_.runs_on(index_, node_);
-    if (history_.standard != resource.agent.standard ||
-        history_.provider != resource.agent.provider || history_.type != resource.agent.type) {
+    if (!has_agent(history_, resource)) {
       change_agent(active);
     }
     if (active) {
@@ -304,36 +309,57 @@ bool is_looked_at(const model::NodeState& node) {
   return node.maintenance || (node.online && !node.shutdown && !node.unclean && !node.standby);
 }
 
-/// Whose operations a history shows: of what is called so, or was last called so in a history.
-using Shown = std::multimap<std::string_view, int>;
+/// The primitives that a history concerns: those that have its name, or last had it in a history.
+struct Namesakes {
+  std::vector<int> all;
+  std::multimap<int, int> active;  ///< by node
+  bool are_alike = true;  ///< All have one agent, and none requires the cleanup of its history.
+};
 
-Shown shown_by_name(const Plan& plan) {
-  Shown shown;
-  for (std::size_t i = 0; i < plan.state.resources.size(); ++i) {
-    const model::Resource& resource = plan.state.resources[i];
+std::unordered_map<std::string_view, Namesakes> namesakes_by_name(const Plan& plan) {
+  std::unordered_map<std::string_view, Namesakes> names;
+  for (int index = 0; index < static_cast<int>(plan.state.resources.size()); ++index) {
+    const model::Resource& resource = plan.resource(index);
+    const auto add = [&](Namesakes& group) {
+      group.all.push_back(index);
+      group.are_alike = group.are_alike &&
+                        resource.agent == plan.resource(group.all.front()).agent &&
+                        (!resource.removed || (!resource.unique && plan.in_clone(index)));
+      for (const int node : resource.running_on) {
+        group.active.emplace(node, index);
+      }
+    };
     if (resource.variant != model::Variant::primitive) {
       continue;
     }
-    shown.emplace(resource.id, static_cast<int>(i));
+    add(names[resource.id]);
     if (!resource.history_id.empty() && resource.history_id != resource.id) {
-      shown.emplace(resource.history_id, static_cast<int>(i));
+      add(names[resource.history_id]);
     }
   }
-  return shown;
+  return names;
 }
 
 }  // namespace
 
 void apply_changed_parameters(Plan& plan) {
-  const Shown shown = shown_by_name(plan);
+  auto names = namesakes_by_name(plan);
   for (int node = 0; node < plan.node_count(); ++node) {
     if (!is_looked_at(plan.node(node))) {
       continue;
     }
     for (const HistoryResource& history : plan.node(node).history) {
-      const auto [first, last] = shown.equal_range(history.id);
-      for (auto it = first; it != last; ++it) {
-        ChangedParameters(plan, node, history, it->second).apply();
+      const Namesakes& group = names[history.id];
+      if (group.all.size() > 1 && group.are_alike &&
+          has_agent(history, plan.resource(group.all.front()))) {
+        // The history cannot affect the instances on other nodes.
+        for (auto [each, end] = group.active.equal_range(node); each != end; ++each) {
+          ChangedParameters(plan, node, history, each->second).apply();
+        }
+        continue;
+      }
+      for (const int index : group.all) {
+        ChangedParameters(plan, node, history, index).apply();
       }
     }
   }

@@ -34,7 +34,37 @@ class Sum {
   }
 
  private:
+  std::optional<MemberIndex::Tally> tally_of(int index, std::string_view name, int node) const {
+    return plan_.members ? plan_.members->tally(plan_.table[index].resource, name, node)
+                         : std::nullopt;
+  }
+
+  /// of_group() without a search. No value if the order of the members matters.
+  std::optional<Flags> of_tallied_group(int index, int node) {
+    const Action& action = plan_.table[index];
+    const std::string_view own = begun_by(action.task);
+    const auto tally = tally_of(index, own, node);
+    if (!tally) {
+      return std::nullopt;
+    }
+    const bool is_incomplete = own != task::kStop && own != task::kDemote &&
+                               at(tally->present) < plan_.resource(action.resource).children.size();
+    const bool is_blocked = own != action.task && tally->runnable < tally->present;
+    if (is_incomplete && is_blocked && action.runnable) {
+      return std::nullopt;
+    }
+    Flags flags{.runnable = !is_incomplete && !is_blocked};
+    require_with({.optional = tally->required == 0}, index, flags);
+    if (is_blocked) {
+      imply(index, &Action::runnable);
+    }
+    return flags;
+  }
+
   Flags of_group(int index, int node) {
+    if (const std::optional<Flags> tallied = of_tallied_group(index, node)) {
+      return *tallied;
+    }
     Flags flags;
     const std::string_view name = plan_.table[index].task;
     for (const int member : plan_.resource(plan_.table[index].resource).children) {
@@ -65,14 +95,19 @@ class Sum {
     const int inner = plan_.resource(whole).bundled;
     const bool rises_or_falls =
         name == task::kPromote || name == task::kDemote || plan_.table[index].is_notice;
-    for (const int instance : inner >= 0 && rises_or_falls ? plan_.resource(inner).children
-                                                           : instances_of(plan_, whole)) {
-      const bool primitive = plan_.resource(instance).variant == Variant::primitive;
-      const int action = plan_.table.find(instance, name, primitive ? node : -1);
-      if (action >= 0) {
-        const Flags theirs = of(action, node);
-        require_with(theirs, index, flags);
-        any_runnable = any_runnable || theirs.runnable;
+    if (const auto tally = tally_of(index, name, node)) {
+      require_with({.optional = tally->required == 0}, index, flags);
+      any_runnable = tally->runnable > 0;
+    } else {
+      for (const int instance : inner >= 0 && rises_or_falls ? plan_.resource(inner).children
+                                                             : instances_of(plan_, whole)) {
+        const bool primitive = plan_.resource(instance).variant == Variant::primitive;
+        const int action = plan_.table.find(instance, name, primitive ? node : -1);
+        if (action >= 0) {
+          const Flags theirs = of(action, node);
+          require_with(theirs, index, flags);
+          any_runnable = any_runnable || theirs.runnable;
+        }
       }
     }
     flags.runnable = any_runnable;

@@ -82,7 +82,6 @@ class Circles {
     placement.node.assign(state.resources.size(), -1);
     placement.role.assign(state.resources.size(), model::Role::stopped);
     placement.managed.assign(state.resources.size(), 1);
-    placement.eligible.resize(state.resources.size());
     return placement;
   }
 

@@ -29,7 +29,7 @@ bool fits(const Plan& plan, int instance, Role role, bool now) {
 }
 
 int instance_on(const Plan& plan, int collective, int node, Role role, bool now) {
-  for (const int instance : instances_of(plan, collective)) {
+  for (const int instance : plan.members->candidates(collective, node, now)) {
     if (plan.location(instance, now) == node && fits(plan, instance, role, now)) {
       return instance;
     }
@@ -64,21 +64,12 @@ int matching_instance(const Plan& plan, int resource, int collective, Role role,
   if (node >= 0) {
     return instance_on(plan, collective, node, role, now);
   }
-  const auto& instances = instances_of(plan, collective);
-  const bool any = std::any_of(instances.begin(), instances.end(), [&](int instance) {
-    return plan.location(instance, now) >= 0 && fits(plan, instance, role, now);
-  });
-  if (!any) {
+  if (!plan.members->has_candidates(collective, now)) {
     return -1;  // most often: nothing of it is, or will be, anywhere
   }
-  const Weights& weights = plan.placement.weights[at(resource)];
-  for (const int n : sorted_nodes(plan.state, plan.placement, weights, -1)) {
-    const int found = instance_on(plan, collective, n, role, now);
-    if (found >= 0) {
-      return found;
-    }
-  }
-  return -1;
+  return find_on_best_node(
+      plan.state, plan.placement, plan.placement.weights[at(resource)],
+      [&](int each) { return instance_on(plan, collective, each, role, now); });
 }
 
 }  // namespace mainstay::scheduler

@@ -72,8 +72,8 @@ class InternalOrderings {
   }
 
   bool is_allowed(int index, int node) const {
-    const auto& allowed = plan_.placement.eligible[at(index)];
-    return allowed.empty() || allowed[at(node)] != 0;
+    const std::vector<Weights>& weights = plan_.placement.initial_weights;
+    return weights.empty() || weights[at(index)][node].allowed;
   }
 
   int load_stopped(int node) {

@@ -147,20 +147,16 @@ class AgainstFencing {
   }
 
  private:
-  bool is_known_there(int index) const {
-    const auto& known = plan_.resource(index).known_on;
-    return at(target_) < known.size() && known[at(target_)] != 0;
-  }
+  bool is_known_there(int index) const { return plan_.resource(index).known_on[target_]; }
 
   /// Whether it may be active there for all that is known. What one instance of an anonymous clone
   /// told is known of all, but not of those in a group, which may have told only half.
   bool is_unknown_there(int index) const {
-    const auto& allowed = plan_.placement.weights[at(index)].allowed;
     const int parent = plan_.resource(index).parent;
     const bool known = is_known_there(index) ||
                        (parent >= 0 && plan_.resource(parent).variant == model::Variant::clone &&
                         !plan_.resource(parent).unique && is_known_there(parent));
-    return !known && (at(target_) >= allowed.size() || allowed[at(target_)] != 0);
+    return !known && plan_.placement.weights[at(index)][target_].allowed;
   }
 
   void order_starts(int index) {

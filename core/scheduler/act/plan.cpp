@@ -299,8 +299,15 @@ bool Plan::set(int action, bool Action::*flag, bool value) {
   if (it.*flag == value) {
     return false;
   }
+  if (members) {
+    members->count(action, -1);
+  }
   it.*flag = value;
+  if (members) {
+    members->count(action, 1);
+  }
   ++changes_[slot_of(it.resource)];
+  changed_.push_back(action);
   return true;
 }
 
@@ -333,6 +340,7 @@ void Plan::leave_out(int index) {
   homes_[at(index)] = -1;
   next_roles_[at(index)] = Role::stopped;
   ++changes_[slot_of(index)];
+  changed_.push_back(-1);
   if (!it.children.empty()) {
     return;  // its own actions follow from theirs
   }

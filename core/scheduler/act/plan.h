@@ -4,6 +4,7 @@
 #pragma once
 
 #include <algorithm>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -12,6 +13,7 @@
 #include "core/model/transition_graph.h"
 #include "core/scheduler/act/action_rules.h"
 #include "core/scheduler/act/action_table.h"
+#include "core/scheduler/act/member_index.h"
 #include "core/scheduler/place/placement.h"
 
 namespace mainstay::scheduler {
@@ -39,6 +41,7 @@ struct Plan {
   std::vector<char> start_again;             ///< by resource: its start is sent whatever it did
   std::vector<std::vector<char>> excluded;   ///< by clone: nodes left out by exclusive discovery
   std::vector<std::vector<int>> containers;  ///< by bundle: its replicas'
+  std::optional<MemberIndex> members;        ///< during settle()
 
   const model::Resource& resource(int index) const { return state.resources[at(index)]; }
   const model::NodeState& node(int index) const { return state.nodes[at(index)]; }
@@ -94,6 +97,10 @@ struct Plan {
   /// resource; all actions of nobody are as one.
   unsigned changes_around(int action) const { return changes_[slot_of(table[action].resource)]; }
 
+  /// Increases with each such change and with each new edge.
+  std::size_t revision() const { return changed_.size() + table.edge_count(); }
+  /// The action of each such change, oldest first; -1 for leave_out().
+  const std::vector<int>& changed_actions() const { return changed_; }
   void order(const Endpoint& first, const Endpoint& then, Effects effects);
   void order(int first, std::string_view first_task, int then, std::string_view then_task,
              Effects effects) {
@@ -115,6 +122,7 @@ struct Plan {
   std::vector<model::Role> next_roles_;  ///< by resource
   std::vector<int> outermost_;           ///< by resource: what holds it, bundles too
   std::vector<unsigned> changes_;        ///< by outermost resource, and one for what is nobody's
+  std::vector<int> changed_;
 };
 
 /// The phases, in their order; see transition.cpp.
@@ -155,7 +163,7 @@ inline const std::vector<int>& instances_of(const Plan& plan, int collective) {
              ? plan.containers[at(collective)]
              : plan.resource(collective).children;
 }
-/// The instance of `collective` that shares a node with `resource`; -1: none.
+/// The instance of `collective` that shares a node with `resource`; -1: none. Only during settle().
 int matching_instance(const Plan& plan, int resource, int collective, model::Role role, bool now);
 /// Whether two collectives are ordered instance by instance.
 bool can_interleave(const Plan& plan, const Action& first, const Action& then);

@@ -59,9 +59,45 @@ class ProbeOrderings {
     }
   }
 
+  /// Marks the actions from which hold_restarts() may reach a stop or a demotion. In a cluster that
+  /// is
+  /// starting, which has the most probes, there are none.
+  void mark_paths_to_restarts() {
+    seen_.resize(at(plan_.table.size()));
+    leads_to_restart_.resize(seen_.size());
+    std::vector<int> open;
+    for (int index = 0; index < plan_.table.size(); ++index) {
+      const Action& action = plan_.table[index];
+      const std::string_view opposite = opposite_of(action.task);
+      if (action.resource >= 0 && !opposite.empty() &&
+          plan_.resource(action.resource).variant == Variant::primitive &&
+          !plan_.table.all(action.resource, opposite).empty()) {
+        open.push_back(index);
+      }
+    }
+    while (!open.empty()) {
+      const int index = open.back();
+      open.pop_back();
+      if (leads_to_restart_[at(index)]) {
+        continue;
+      }
+      leads_to_restart_[at(index)] = true;
+      const int member = plan_.table[index].resource;
+      for (const int each : plan_.table[index].before) {
+        const Edge& edge = plan_.table.edge(each);
+        if (has(edge.made, kFirstRequiresThen) ||
+            (member >= 0 && plan_.resource(member).parent == plan_.table[edge.first].resource)) {
+          open.push_back(edge.first);
+        }
+      }
+    }
+  }
+
   void hold_restarts(int probe, int index) {
-    seen_.resize(static_cast<std::size_t>(plan_.table.size()), 0);
-    if (seen_[at(index)] == round_) {
+    if (seen_.empty()) {
+      mark_paths_to_restarts();
+    }
+    if (seen_[at(index)] == round_ || !leads_to_restart_[at(index)]) {
       return;
     }
     seen_[at(index)] = round_;
@@ -135,6 +171,7 @@ class ProbeOrderings {
 
   Plan& plan_;
   std::vector<int> seen_;
+  std::vector<bool> leads_to_restart_;  ///< by action
   int round_ = 0;
 };
 

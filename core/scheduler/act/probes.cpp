@@ -3,6 +3,7 @@
 // an anonymous clone. Nothing starts before its probes are done; what a probe may find running
 // after all is not stopped for something that the probe would make unnecessary.
 #include <algorithm>
+#include <map>
 
 #include "core/model/operation_codes.h"
 #include "core/scheduler/act/plan.h"
@@ -22,21 +23,25 @@ class Probes {
           location.role != model::Role::unknown) {
         continue;
       }
+      model::NodeSet nodes(plan.node_count(), false);
       for (const auto& [node, score] : location.nodes) {
-        note(location.resource, node, location.discovery == "exclusive" ? 'e' : 'n');
+        nodes.set(node, true);
       }
+      note(location.resource, nodes, location.discovery == "exclusive" ? 'e' : 'n');
     }
     // What runs in a replica is looked for there, and nowhere else.
     for (const model::Resource& resource : plan.state.resources) {
       for (const model::BundleReplica& replica : resource.replicas) {
         if (replica.child >= 0) {
-          note(replica.child, replica.node, 'e');
+          discovery_[at(replica.child)].extend(plan.node_count(), 0);
+          discovery_[at(replica.child)].set(replica.node, 'e');
         }
       }
     }
   }
 
   void add() {
+    const std::vector<std::vector<int>> candidates = candidates_by_node();
     for (int node = 0; node < plan_.node_count(); ++node) {
       const model::NodeState& where = plan_.node(node);
       if (!plan_.is_online(node)) {
@@ -49,43 +54,77 @@ class Probes {
       if (plan_.is_unclean(node) || !where.rsc_discovery || is_being_probed(node)) {
         continue;
       }
-      for (const int index : plan_.placement.top_level) {
+      for (const int index : candidates[at(node)]) {
         probe(index, node);
       }
     }
   }
 
  private:
+  /// The top-level resources that may need a probe on each node, in the order of assignment.
+  std::vector<std::vector<int>> candidates_by_node() const {
+    const auto members = model::NodeSet::generate(plan_.node_count(),
+                                                  [&](int node) { return !plan_.is_remote(node); });
+    std::vector<std::vector<int>> candidates(plan_.state.nodes.size());
+    for (const int index : plan_.placement.top_level) {
+      unprobed_nodes(index, members).for_each_node(true, [&](int node) {
+        candidates[at(node)].push_back(index);
+      });
+    }
+    return candidates;
+  }
+
+  /// Includes each node on which probe() has an effect.
+  model::NodeSet unprobed_nodes(int index, const model::NodeSet& members) const {
+    const model::Resource& resource = plan_.resource(index);
+    if (resource.variant == Variant::group) {
+      model::NodeSet nodes(plan_.node_count(), false);
+      for (const int child : resource.children) {
+        nodes.update(unprobed_nodes(child, members), [](bool& any, bool own) { any = any || own; });
+      }
+      return nodes;
+    }
+    if (resource.variant != Variant::primitive) {
+      return {plan_.node_count(), true};
+    }
+    const bool needs_member = resource.is_remote || resource.agent.standard == "stonith";
+    auto nodes = resource.known_on.combined(members, [&](bool known, bool is_member) {
+      return !known && (is_member || !needs_member);
+    });
+    if (discovery_[at(index)].contains('e')) {
+      nodes.update(discovery_[at(index)],
+                   [](bool& needed, char mode) { needed = needed && mode == 'e'; });
+    }
+    return nodes;
+  }
+
   /// A connection that failed and comes back nowhere.
   bool is_lost(int node) const {
     const int connection = plan_.node(node).remote_resource;
     return connection >= 0 && plan_.home(connection) < 0;
   }
 
-  void note(int index, int node, char mode) {
+  void note(int index, const model::NodeSet& nodes, char mode) {
     auto& modes = discovery_[at(index)];
-    if (modes.empty()) {
-      modes.assign(plan_.state.nodes.size(), 0);
-    }
-    modes[at(node)] = modes[at(node)] == 'e' ? 'e' : mode;  // who looks there alone does look
+    modes.extend(plan_.node_count(), 0);
+    // Who looks there alone does look.
+    modes.update(nodes,
+                 [mode](char& own, bool is_named) { own = is_named && own != 'e' ? mode : own; });
     // A bundle's locations are about its containers, not about what runs in them.
     if (plan_.resource(index).variant != Variant::bundle) {
       for (const int child : plan_.resource(index).children) {
-        note(child, node, mode);
+        note(child, nodes, mode);
       }
     }
     for (const model::BundleReplica& replica : plan_.resource(index).replicas) {
-      note(replica.container, node, mode);
+      note(replica.container, nodes, mode);
       if (replica.ip >= 0) {
-        note(replica.ip, node, mode);
+        note(replica.ip, nodes, mode);
       }
     }
   }
 
-  char mode_of(int index, int node) const {
-    const auto& modes = discovery_[at(index)];
-    return modes.empty() ? '\0' : modes[at(node)];
-  }
+  char mode_of(int index, int node) const { return discovery_[at(index)][node]; }
 
   /// Controllers of old probed all at once, and said so.
   bool is_being_probed(int node) const {
@@ -97,8 +136,7 @@ class Probes {
   bool is_exclusive(int index) const {
     const auto is_named = [&](int which) {
       const auto& modes = discovery_[at(which)];
-      return plan_.resource(which).exclusive_discovery ||
-             std::find(modes.begin(), modes.end(), 'e') != modes.end();
+      return plan_.resource(which).exclusive_discovery || modes.contains('e');
     };
     return is_named(index) || is_named(plan_.top(index));
   }
@@ -137,23 +175,30 @@ class Probes {
       }
       return any;
     }
-    for (const int child : clone.children) {
-      if (is_known(child, node)) {
-        return probe(child, node);
-      }
-    }
-    for (const int child : clone.children) {
-      if (plan_.location(child, false) == node) {
-        return probe(child, node);
-      }
-    }
-    return !clone.children.empty() && probe(clone.children.front(), node);
+    return !clone.children.empty() && probe(probed_instances(index)[at(node)], node);
   }
 
-  bool is_known(int index, int node) const {
-    const auto& known = plan_.resource(index).known_on;
-    return at(node) < known.size() && known[at(node)] != 0;
+  /// By node: the first instance that is known there, else the first that is assigned there, else
+  /// the first of all.
+  const std::vector<int>& probed_instances(int clone) {
+    const std::vector<int>& children = plan_.resource(clone).children;
+    std::vector<int>& instances = probed_instances_[clone];
+    if (instances.empty()) {
+      instances.assign(plan_.state.nodes.size(), children.front());
+      std::for_each(children.rbegin(), children.rend(), [&](int child) {
+        if (const int node = plan_.location(child, false); node >= 0) {
+          instances[at(node)] = child;
+        }
+      });
+      std::for_each(children.rbegin(), children.rend(), [&](int child) {
+        plan_.resource(child).known_on.for_each_node(
+            true, [&](int node) { instances[at(node)] = child; });
+      });
+    }
+    return instances;
   }
+
+  bool is_known(int index, int node) const { return plan_.resource(index).known_on[node]; }
 
   bool probe_bundle(int index, int node);
 
@@ -247,7 +292,8 @@ class Probes {
   }
 
   Plan& plan_;
-  std::vector<std::vector<char>> discovery_;
+  std::vector<model::NodeMap<char>> discovery_;
+  std::map<int, std::vector<int>> probed_instances_;  ///< by anonymous clone and node
 };
 
 bool Probes::probe_bundle(int index, int node) {

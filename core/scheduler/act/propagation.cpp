@@ -5,9 +5,11 @@
 #include <algorithm>
 #include <deque>
 #include <limits>
+#include <map>
 #include <vector>
 
 #include "core/scheduler/act/notifications.h"
+#include "core/scheduler/act/open_edges.h"
 #include "core/scheduler/act/plan.h"
 #include "core/scheduler/place/colocation_order.h"
 #include "core/scheduler/read/lookup.h"
@@ -67,7 +69,8 @@ struct Snapshot {
 
 class Propagation {
  public:
-  explicit Propagation(Plan& plan) : plan_(plan) {}
+  explicit Propagation(Plan& plan)
+      : plan_(plan), edges_(plan), settled_at_(scheduler::at(plan.table.size())) {}
 
   void run() {
     for (int index = plan_.table.size() - 1; index >= 0; --index) {
@@ -102,6 +105,12 @@ class Propagation {
   Action& at(int index) { return plan_.table[index]; }
 
   void update_now(int then) {
+    // Each member of a collective updates the collective's action, which has an edge from each
+    // member.
+    const std::size_t revision = plan_.revision();
+    if (settled_at_[scheduler::at(then)] == revision && !at(then).counts) {
+      return;
+    }
     const Snapshot before(at(then));
     if (at(then).counts) {
       plan_.set(then, &Action::runnable, false);
@@ -109,8 +118,8 @@ class Propagation {
     }
     bool changed = false;
     // New edges may appear meanwhile; the newest are looked at first.
-    for (int i = static_cast<int>(at(then).before.size()) - 1; i >= 0; --i) {
-      const int edge = at(then).before[static_cast<std::size_t>(i)];
+    std::size_t remaining = at(then).before.size();
+    for (int edge = edges_.next(then, remaining); edge >= 0; edge = edges_.next(then, remaining)) {
       const Changes changes = visit(edge, then);
       changed = changed || changes.then;
       if (changes.first) {
@@ -118,6 +127,9 @@ class Propagation {
         update_following(first);
         update(first);
       }
+    }
+    if (plan_.revision() == revision) {
+      settled_at_[scheduler::at(then)] = revision;
     }
     if (at(then).counts) {
       changed = !(before == Snapshot(at(then)));
@@ -142,7 +154,11 @@ class Propagation {
     const Action& action = at(index);
     if (action.resource >= 0 && action.task == task::kStart &&
         plan_.resource(action.resource).variant == Variant::group) {
-      return plan_.location(action.resource, false);
+      auto& cached = group_nodes_[action.resource];
+      if (cached.first != left_out_) {
+        cached = {left_out_, plan_.location(action.resource, false)};
+      }
+      return cached.second;
     }
     return action.node;
   }
@@ -288,6 +304,10 @@ class Propagation {
       return update_pair(first, then, flags, effect);
     }
     Changes changes = update_pair(first, then, flags, effect);
+    if (const auto tally = plan_.members->tally(owner, at(then).task, node);
+        tally && tally->present == 0) {
+      return changes;
+    }
     if (variant == Variant::group) {
       for (const int member : plan_.resource(owner).children) {
         const int action = plan_.table.find(member, at(then).task, node);
@@ -330,6 +350,7 @@ class Propagation {
         if (!now && has(effects, kFirstBlocksThen | kFirstRequiresThen) &&
             plan_.location(instance, false) >= 0) {
           plan_.leave_out(instance);
+          ++left_out_;
           changes.then = true;
         }
         continue;
@@ -415,7 +436,12 @@ class Propagation {
   }
 
   Plan& plan_;
+  OpenEdges edges_;
   std::vector<Around> in_vain_;  ///< by edge: how it was around it when it last changed nothing
+  std::vector<std::size_t>
+      settled_at_;  ///< by action: the revision at its last update without effect
+  std::map<int, std::pair<std::size_t, int>> group_nodes_;  ///< by group: `left_out_` and its node
+  std::size_t left_out_ = 1;  ///< increases whenever a resource loses its node
   int depth_ = 0;
   std::deque<int> waiting_;
 };
@@ -439,7 +465,9 @@ std::vector<const model::ColocationConstraint*> rules::dependents_of(const Plan&
 }
 
 void settle(Plan& plan) {
+  plan.members.emplace(plan);
   Propagation(plan).run();
+  plan.members.reset();
 }
 
 }  // namespace mainstay::scheduler

@@ -24,8 +24,7 @@ int assign_clone(Assignment& work, int resource) {
     pull(work, link, resource);
   }
   record_scores(work, resource, ScoreLine::Stage::clone);
-  sort_like_merge(work.children(resource),
-                  [&](int a, int b) { return compare_instances(work, a, b); });
+  sort_like_merge(work.children(resource), InstanceOrder(work));
   work.rules.assign_instances(work, resource, std::vector<int>(work.children(resource)),
                               clone.clone_max, clone.clone_node_max);
   if (clone.promotable) {

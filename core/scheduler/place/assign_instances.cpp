@@ -3,6 +3,7 @@
 // far as other wishes leave room there; then the others take what is left; what is over clone-max
 // stays nowhere.
 #include <algorithm>
+#include <cstdint>
 
 #include "core/scheduler/place/assignment.h"
 
@@ -21,46 +22,83 @@ void save(const Assignment& work, int resource, WeightsByResource& saved) {
 }
 
 /// How often each node is taken by an instance of the collective around this one.
-std::vector<int>& counts_around(Assignment& work, int instance) {
+model::NodeMap<int>& counts_around(Assignment& work, int instance) {
   return work.instances[at(work.resource(instance).parent)];
 }
 
 bool parent_allows(const Assignment& work, int instance, int node) {
   const int parent = work.resource(instance).parent;
-  return work.weights(parent).allowed[at(node)] != 0;
+  return work.weights(parent)[node].allowed;
 }
 
 void count_instance(Assignment& work, int instance, int node) {
   if (node >= 0 && parent_allows(work, instance, node)) {
-    ++counts_around(work, instance)[at(node)];
+    auto& counts = counts_around(work, instance);
+    counts.set(node, counts[node] + 1);
   }
 }
 
-/// Whether the collective may be there at all, whatever of it is there already.
-bool is_open(const Assignment& work, int instance, int node) {
-  return work.is_available(node) && parent_allows(work, instance, node) &&
-         work.weights(work.resource(instance).parent).score[at(node)] >= 0;
+/// A node is closed if the collective may not be there at all.
+enum class Vacancy { closed, full, free };
+
+model::NodeMap<Vacancy> vacancies(Assignment& work, int instance, int per_node) {
+  const model::Resource& resource = work.resource(instance);
+  auto nodes = work.weights(resource.parent)
+                   .combined(work.placement.available, [](Weight weight, bool available) {
+                     return available && weight.is_eligible() ? Vacancy::free : Vacancy::closed;
+                   });
+  nodes.update(counts_around(work, instance), [&](Vacancy& vacancy, int count) {
+    if (vacancy == Vacancy::free && (resource.removed || count >= per_node)) {
+      vacancy = Vacancy::full;
+    }
+  });
+  return nodes;
 }
 
 void ban_full_nodes(Assignment& work, int instance, int per_node) {
-  Weights& weights = work.weights(instance);
-  for (int node = 0; node < work.node_count(); ++node) {
-    const bool open = is_open(work, instance, node);
-    if (weights.allowed[at(node)] == 0 || (open && !work.resource(instance).removed &&
-                                           counts_around(work, instance)[at(node)] < per_node)) {
-      continue;
-    }
-    weights.score[at(node)] = -kInfinity;
-    if (work.trace != nullptr && open) {
-      work.trace->reasons.push_back({model::ScoreCause::limit, instance, node, -kInfinity, "",
-                                     work.resource(instance).parent});
-    }
-    for (const int child : work.children(instance)) {
-      if (work.weights(child).allowed[at(node)] != 0) {
-        work.weights(child).score[at(node)] = -kInfinity;
-      }
-    }
+  model::NodeSet kept;
+  work.weights(instance).zip(vacancies(work, instance, per_node),
+                             [&](int begin, int end, Weight weight, Vacancy vacancy) {
+                               kept.extend(end, !weight.allowed || vacancy == Vacancy::free);
+                               if (weight.allowed && vacancy == Vacancy::full) {
+                                 record_reason(work, {.cause = model::ScoreCause::limit,
+                                                      .resource = instance,
+                                                      .node = begin,
+                                                      .score = -kInfinity,
+                                                      .other = work.resource(instance).parent,
+                                                      .nodes = end - begin});
+                               }
+                             });
+  work.change_weights(instance).update(kept, ban_unless);
+  for (const int child : work.children(instance)) {
+    work.change_weights(child).update(kept, ban_unless);
   }
+}
+
+/// Reserves the places that assign_early() is certain to try before `current`, and returns their
+/// number. Score lines list each attempt, so no attempt is skipped for them.
+std::int64_t reserve_better_places(Assignment& work, int instance, int current, int per_node) {
+  const InstancePulls* pulls = instance_pulls_of(work, instance);
+  const model::ClusterOptions& options = work.state.options;
+  if (pulls == nullptr || work.traces(PlacementTrace::Detail::score_lines) ||
+      options.placement_strategy != "default" || options.lacks_fencing() ||
+      options.stop_all_resources || !work.managed(instance) ||
+      work.next_role(instance) == model::Role::stopped ||
+      !work.rules.links_with_others(work, instance).empty()) {
+    return 0;
+  }
+  Weights open = work.weights(instance);
+  open.update(vacancies(work, instance, per_node), [](Weight& weight, Vacancy vacancy) {
+    ban_unless(weight, vacancy == Vacancy::free);
+  });
+  const model::NodeSet better = pulls->nodes_before(open, current);
+  std::int64_t reserved = 0;
+  auto& counts = counts_around(work, instance);
+  counts.zip(better, [&](int begin, int end, int count, bool is_better) {
+    reserved += is_better ? std::int64_t{end - begin} * (per_node - count) : 0;
+  });
+  counts.update(better, [&](int& count, bool is_better) { count = is_better ? per_node : count; });
+  return reserved;
 }
 
 int assign_instance(Assignment& work, int instance, int prefer, int per_node) {
@@ -84,8 +122,22 @@ int node_to_keep(Assignment& work, int instance, int optimum) {
     return -1;
   }
   const bool full =
-      parent_allows(work, instance, node) && counts_around(work, instance)[at(node)] >= optimum;
+      parent_allows(work, instance, node) && counts_around(work, instance)[node] >= optimum;
   return full ? -1 : node;
+}
+
+/// The scores of an abandoned attempt explain nothing. The attempt may have placed other resources.
+void discard_reasons(Assignment& work, int instance, std::size_t since) {
+  if (work.trace == nullptr) {
+    return;
+  }
+  auto& reasons = work.trace->reasons;
+  const auto is_own = [&](const ScoreReason& reason) {
+    return reason.resource == instance || work.resource(reason.resource).parent == instance;
+  };
+  reasons.erase(
+      std::remove_if(reasons.begin() + static_cast<std::ptrdiff_t>(since), reasons.end(), is_own),
+      reasons.end());
 }
 
 /// Tries to leave an instance where it runs. When its wishes send it elsewhere, that place is
@@ -93,22 +145,24 @@ int node_to_keep(Assignment& work, int instance, int optimum) {
 /// possible.
 bool assign_early(Assignment& work, int instance, int current, int per_node, int available) {
   const Weights& weights = work.weights(instance);
-  if (weights.allowed[at(current)] == 0 || weights.score[at(current)] < 0 ||
-      !work.is_available(current)) {
+  if (!weights[current].allowed || weights[current].score < 0 || !work.is_available(current)) {
     return false;
   }
   WeightsByResource saved;
   save(work, instance, saved);
-  const std::vector<int> counts = counts_around(work, instance);
+  const std::size_t reasons = work.trace == nullptr ? 0 : work.trace->reasons.size();
+  const model::NodeMap<int> counts = counts_around(work, instance);
   int chosen = -1;
-  for (int reserved = 0; reserved < available; ++reserved) {
+  for (auto reserved = reserve_better_places(work, instance, current, per_node);
+       reserved < available; ++reserved) {
     chosen = assign_instance(work, instance, current, per_node);
     if (chosen == current) {
       break;
     }
     for (const auto& [resource, before] : saved) {
-      work.weights(resource) = before;
+      work.change_weights(resource) = before;
     }
+    discard_reasons(work, instance, reasons);
     if (chosen < 0) {
       work.of(instance).assigned = false;
       break;
@@ -125,7 +179,7 @@ int optimal_per_node(Assignment& work, int collective, int maximum) {
   const Weights& weights = work.weights(collective);
   int nodes = 0;
   for (int node = 0; node < work.node_count(); ++node) {
-    nodes += weights.allowed[at(node)] != 0 && work.is_available(node) ? 1 : 0;
+    nodes += weights[node].allowed && work.is_available(node) ? 1 : 0;
   }
   return nodes > 0 ? std::max(1, maximum / nodes) : 1;
 }
@@ -134,8 +188,8 @@ int optimal_per_node(Assignment& work, int collective, int maximum) {
 
 void rules::assign_instances(Assignment& work, int collective, const std::vector<int>& instances,
                              int maximum, int per_node) {
-  auto& counts = work.instances[at(collective)];
-  std::fill(counts.begin(), counts.end(), 0);
+  work.instances[at(collective)] = {work.node_count(), 0};
+  prepare_instance_pulls(work, collective);
   const int optimum = optimal_per_node(work, collective, maximum);
   int assigned = 0;
   for (const int instance : instances) {
@@ -161,6 +215,7 @@ void rules::assign_instances(Assignment& work, int collective, const std::vector
       ++assigned;
     }
   }
+  work.instance_pulls.erase(collective);
 }
 
 }  // namespace mainstay::scheduler

@@ -25,37 +25,36 @@ void limit_role(Assignment& work, int resource) {
 
 /// Its current node, if that is as good as the best; not for instances of unique clones, which were
 /// given theirs before.
-int prefer_current(const Assignment& work, int resource, const std::vector<int>& nodes) {
+int prefer_current(const Assignment& work, int resource, int best) {
   const Weights& weights = work.weights(resource);
-  const int best = nodes.front();
+
   const int parent = work.resource(resource).parent;
   const bool unique_instance = parent >= 0 &&
                                work.resource(parent).variant == model::Variant::clone &&
                                work.resource(parent).unique;
   const int running = current_node(work, resource);
-  if (unique_instance || weights.score[at(best)] <= 0 || !work.is_available(best) || running < 0 ||
+  if (unique_instance || weights[best].score <= 0 || !work.is_available(best) || running < 0 ||
       !work.is_available(running) || work.late_score(running) < 0) {
     return best;
   }
-  const bool equal =
-      weights.allowed[at(running)] != 0 && weights.score[at(running)] == weights.score[at(best)];
+  const bool equal = weights[running].allowed && weights[running].score == weights[best].score;
   return equal ? running : best;
 }
 
 /// Must run before the assignment changes the load and the capacity of the chosen node.
-void record_tie(Assignment& work, int resource, const std::vector<int>& nodes, int chosen) {
+void record_tie(Assignment& work, int resource, BestNodes nodes, int chosen) {
   work.trace->ties.erase(resource);  // An instance may be assigned several times.
-  if (nodes.size() < 2) {
+  if (nodes.second < 0) {
     return;
   }
   const int current = current_node(work, resource);
-  const int rival = nodes[chosen == nodes.front() ? 1 : 0];
+  const int rival = chosen == nodes.first ? nodes.second : nodes.first;
   NodeCriterion criterion = deciding_criterion(work.state, work.placement, work.weights(resource),
                                                current, chosen, rival);
   if (criterion == NodeCriterion::score) {
     return;
   }
-  if (chosen != nodes.front()) {  // Only the current node and the roomiest one override the order.
+  if (chosen != nodes.first) {  // Only the current node and the roomiest one override the order.
     criterion = chosen == current ? NodeCriterion::current : NodeCriterion::capacity;
   }
   work.trace->ties[resource] = {rival, criterion};
@@ -65,16 +64,16 @@ void choose_node(Assignment& work, int resource, int prefer, bool stop_if_fail) 
   const int roomiest = ban_insufficient_capacity(work, resource);
   prefer = prefer < 0 ? roomiest : prefer;
   const Weights& weights = work.weights(resource);
-  const std::vector<int> nodes =
-      sorted_nodes(work.state, work.placement, weights, current_node(work, resource));
+  const BestNodes nodes =
+      best_nodes(work.state, work.placement, weights, current_node(work, resource));
   int chosen = -1;
-  if (!nodes.empty()) {
-    const bool suits = prefer >= 0 && weights.allowed[at(prefer)] != 0 &&
-                       weights.score[at(prefer)] >= weights.score[at(nodes.front())] &&
-                       weights.score[at(prefer)] >= 0 && work.is_available(prefer);
-    chosen = suits ? prefer : prefer_current(work, resource, nodes);
+  if (nodes.first >= 0) {
+    const bool suits = prefer >= 0 && weights[prefer].allowed &&
+                       weights[prefer].score >= weights[nodes.first].score &&
+                       weights[prefer].score >= 0 && work.is_available(prefer);
+    chosen = suits ? prefer : prefer_current(work, resource, nodes.first);
   }
-  if (work.trace != nullptr) {
+  if (work.traces(PlacementTrace::Detail::all_nodes)) {
     record_tie(work, resource, nodes, chosen);
   }
   assign_to(work, resource, chosen, false, stop_if_fail);
@@ -93,7 +92,7 @@ void foresee_remote_node(Assignment& work, int connection) {
   } else {
     outlook.shutdown = true;
   }
-  work.placement.available[at(node)] = is_available(work.node(node), outlook) ? 1 : 0;
+  work.placement.available.set(node, is_available(work.node(node), outlook));
 }
 
 }  // namespace
@@ -102,13 +101,18 @@ void foresee_remote_node(Assignment& work, int connection) {
 /// before optional ones.
 void rules::apply_colocations(Assignment& work, int resource) {
   const Links others = work.rules.links_with_others(work, resource);
-  const Links dependents = work.rules.links_with_this(work, resource);
+  const InstancePulls* pulls = instance_pulls_of(work, resource);
+  const Links dependents =
+      pulls != nullptr ? pulls->remaining() : work.rules.links_with_this(work, resource);
   for (const bool mandatory : {true, false}) {
     for (const int index : others) {
       const ColocationLink& link = work.colocations[index];
       if (link.mandatory() == mandatory) {
         follow(work, link, resource);
       }
+    }
+    if (mandatory && pulls != nullptr) {
+      pulls->apply(work, resource);
     }
     for (const int index : dependents) {
       const ColocationLink& link = work.colocations[index];

@@ -3,6 +3,7 @@
 #include "core/scheduler/place/assignment.h"
 
 #include <algorithm>
+#include <set>
 
 #include "core/scheduler/read/fenceable.h"
 
@@ -34,6 +35,25 @@ void collect_nodes(const Assignment& work, int resource, bool current, std::vect
   }
 }
 
+void index_nodes(Assignment& work) {
+  work.late_scores = model::NodeMap<int>::generate(work.node_count(),
+                                                   [&](int node) { return work.late_score(node); });
+  std::set<std::string_view, LessIgnoringCase> names;
+  std::vector<int> order;
+  for (int node = 0; node < work.node_count(); ++node) {
+    const std::string& name = own_value(work, node, "#uname");
+    work.nameless.extend(node + 1, name.empty());
+    work.has_unique_names = work.has_unique_names && (name.empty() || names.insert(name).second);
+    order.push_back(node);
+  }
+  std::stable_sort(order.begin(), order.end(),
+                   [&](int a, int b) { return work.node(a).name < work.node(b).name; });
+  work.placement.name_rank.resize(order.size());
+  for (int rank = 0; rank < work.node_count(); ++rank) {
+    work.placement.name_rank[at(order[at(rank)])] = rank;
+  }
+}
+
 void put(Assignment& work, int resource, int node) {
   work.assigned_node(resource) = node;
   ++work.placement.load[at(node)];
@@ -51,10 +71,10 @@ Assignment::Assignment(const model::ClusterState& cluster, const PlacementRules&
   placement.role.assign(count, Role::unknown);
   placement.managed.assign(count, 1);
   placement.left_out.assign(count, 0);
-  Weights base(hosts, 0, state.options.symmetric);
-  for (std::size_t node = 0; node < hosts; ++node) {
-    base.score[node] = state.nodes[node].base_score;
-  }
+  const auto base = Weights::generate(node_count(), [&](int index) {
+    return Weight{node(index).base_score, state.options.symmetric};
+  });
+
   placement.weights.assign(count, base);
   placement.promotion.assign(count, 0);
   placement.top_level = state.top_level;
@@ -71,23 +91,24 @@ Assignment::Assignment(const model::ClusterState& cluster, const PlacementRules&
     placement.role[index] = resource.next_role;
     placement.managed[index] = resource.managed && !resource.blocked ? 1 : 0;
     if (!resource.children.empty()) {
-      instances[index].assign(hosts, 0);
+      instances[index] = {node_count(), 0};
     }
     if (resource.is_remote && !resource.container.empty()) {
       // Where its container may be is said of that; the connection itself may be anywhere.
-      placement.weights[index].allowed.assign(hosts, 1);
+      placement.weights[index].update([](Weight& weight) { weight.allowed = true; });
     }
   }
   allow_bundle_nodes();
+  index_nodes(*this);
   for (std::size_t i = 0; i < state.locations.size(); ++i) {
     if (state.locations[i].role == Role::promoted) {
       promoted_locations.push_back(static_cast<int>(i));
     }
   }
   for (const model::NodeState& each : state.nodes) {
-    all_named = all_named && each.attributes.find("#uname") != each.attributes.end();
     placement.nodes.emplace_back(each);
-    placement.available.push_back(scheduler::is_available(each, placement.nodes.back()) ? 1 : 0);
+    placement.available.extend(placement.available.size() + 1,
+                               scheduler::is_available(each, placement.nodes.back()));
     auto& free = placement.free_capacity.emplace_back();
     for (const auto& [name, value] : each.utilization) {
       free[name] = std::atoi(value.c_str());
@@ -116,7 +137,8 @@ void Assignment::allow_bundle_nodes() {
       // Where nothing may run unless that is said, connections still know the nodes that are there.
       const bool connects = resource.is_remote && !resource.container.empty() && host.of_bundle &&
                             index >= host.remote_resource;
-      placement.weights[i].allowed[at(node)] = state.options.symmetric ? before : connects;
+      placement.weights[i].set(node,
+                               {host.base_score, state.options.symmetric ? before : connects});
     }
   }
   for (const Resource& bundle : state.resources) {
@@ -124,12 +146,10 @@ void Assignment::allow_bundle_nodes() {
       if (replica.child < 0) {
         continue;
       }
-      Weights& child = weights(replica.child);
-      std::fill(child.allowed.begin(), child.allowed.end(), 0);
-      child.allowed[at(replica.node)] = 1;
-      child.score[at(replica.node)] = 500;
-      weights(bundle.bundled).allowed[at(replica.node)] = 1;
-      weights(bundle.bundled).score[at(replica.node)] = -kInfinity;
+      Weights& child = change_weights(replica.child);
+      child.update([](Weight& weight) { weight.allowed = false; });
+      child.set(replica.node, {500, true});
+      change_weights(bundle.bundled).set(replica.node, {-kInfinity, true});
     }
   }
 }
@@ -194,13 +214,11 @@ int chosen_score(const Assignment& work, int resource) {
 }
 
 bool any_node_usable(const Assignment& work, const Weights& weights) {
-  for (std::size_t node = 0; node < weights.score.size(); ++node) {
-    if (weights.allowed[node] != 0 && weights.score[node] >= 0 &&
-        work.placement.available[node] != 0) {
-      return true;
-    }
-  }
-  return false;
+  bool any = false;
+  weights.zip(work.placement.available, [&](int, int, Weight weight, bool available) {
+    any = any || (available && weight.is_eligible());
+  });
+  return any;
 }
 
 void unassign(Assignment& work, int resource) {
@@ -228,7 +246,7 @@ void assign_to(Assignment& work, int resource, int node, bool force, bool stop_i
     return;
   }
   if (!force && node >= 0 &&
-      (work.weights(resource).score[at(node)] < 0 ||
+      (work.weights(resource)[node].score < 0 ||
        (!work.is_available(node) && !work.is_guest(node)))) {
     if (stop_if_fail) {
       work.next_role(resource) = Role::stopped;
@@ -240,21 +258,33 @@ void assign_to(Assignment& work, int resource, int node, bool force, bool stop_i
   if (node >= 0) {
     put(work, resource, node);
     // What just stays where it is was not chosen for its score.
-    work.chosen_score[at(resource)] = force ? 0 : work.weights(resource).score[at(node)];
+    work.chosen_score[at(resource)] = force ? 0 : work.weights(resource)[node].score;
   } else if (stop_if_fail) {
     work.next_role(resource) = Role::stopped;
     work.placement.left_out[at(resource)] = 1;
   }
 }
 
+void record_reason(Assignment& work, ScoreReason reason) {
+  if (work.trace == nullptr) {
+    return;
+  }
+  const auto concerns = [&](int node) { return reason.concerns(node); };
+  if (work.traces(PlacementTrace::Detail::all_nodes) ||
+      (reason.score < 0 && work.children(reason.resource).empty() &&
+       std::ranges::any_of(work.resource(reason.resource).running_on, concerns))) {
+    work.trace->reasons.push_back(std::move(reason));
+  }
+}
+
 void record_scores(Assignment& work, int resource, ScoreLine::Stage stage) {
-  if (work.trace == nullptr || work.resource(resource).removed) {
+  if (!work.traces(PlacementTrace::Detail::score_lines) || work.resource(resource).removed) {
     return;
   }
   const Weights& weights = work.weights(resource);
   for (int node = 0; node < work.node_count(); ++node) {
-    if (weights.allowed[at(node)] != 0) {
-      work.trace->lines.push_back({stage, resource, node, weights.score[at(node)]});
+    if (weights[node].allowed) {
+      work.trace->lines.push_back({stage, resource, node, weights[node].score});
     }
   }
   for (const int child : work.children(resource)) {
@@ -267,16 +297,15 @@ void record_difference(Assignment& work, const ColocationLink& link, int resourc
   if (work.trace == nullptr) {
     return;
   }
-  const Weights& now = work.weights(resource);
+
   const int other = cause == model::ScoreCause::colocation ? link.primary : link.dependent;
-  for (int node = 0; node < work.node_count(); ++node) {
-    const int old = before.score[at(node)];
-    const int score = now.score[at(node)];
-    if (old != score && now.allowed[at(node)] != 0) {
-      const int difference = score <= -kInfinity ? -kInfinity : score - old;
-      work.trace->reasons.push_back({cause, resource, node, difference, link.id, other, link.bond});
+  before.zip(work.weights(resource), [&](int begin, int end, Weight old, Weight now) {
+    if (old.score != now.score && now.allowed) {
+      const int difference = now.score <= -kInfinity ? -kInfinity : now.score - old.score;
+      record_reason(work,
+                    {cause, resource, begin, difference, link.id, other, link.bond, end - begin});
     }
-  }
+  });
 }
 
 }  // namespace mainstay::scheduler

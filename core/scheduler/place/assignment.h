@@ -5,11 +5,15 @@
 // this folder.
 #pragma once
 
+#include <map>
 #include <string>
+#include <string_view>
+#include <utility>
 #include <vector>
 
 #include "core/model/cluster_state.h"
 #include "core/scheduler/place/colocation.h"
+#include "core/scheduler/place/colocation_shortcuts.h"
 #include "core/scheduler/place/placement.h"
 #include "core/scheduler/place/placement_rules.h"
 
@@ -24,12 +28,31 @@ struct Progress {
   bool roles_chosen = false;
 };
 
+/// The instances of an assigned clone that have one node and are not blocked.
+struct PlacedInstances {
+  model::NodeSet nodes;
+  std::multimap<int, int> by_node;
+};
+
+/// For Weights::update() with a set of nodes.
+inline void ban_unless(Weight& weight, bool is_member) {
+  if (!is_member) {
+    weight.ban();
+  }
+}
+
 struct Assignment {
   Assignment(const model::ClusterState& cluster, const PlacementRules& by, PlacementTrace* record);
 
   const model::Resource& resource(int index) const { return state.resources[at(index)]; }
   const model::NodeState& node(int index) const { return state.nodes[at(index)]; }
-  Weights& weights(int index) { return placement.weights[at(index)]; }
+  Weights& change_weights(int index) {
+    chain_gains.invalidate(index);
+    return placement.weights[at(index)];
+  }
+  void set_score(int index, int node, int score) {
+    change_weights(index).set(node, {score, weights(index)[node].allowed});
+  }
   const Weights& weights(int index) const { return placement.weights[at(index)]; }
   Progress& of(int index) { return progress[at(index)]; }
   const Progress& of(int index) const { return progress[at(index)]; }
@@ -40,8 +63,11 @@ struct Assignment {
   model::Role next_role(int index) const { return placement.role[at(index)]; }
   bool managed(int index) const { return placement.managed[at(index)] != 0; }
   int node_count() const { return static_cast<int>(state.nodes.size()); }
-  bool is_available(int node) const { return placement.available[at(node)] != 0; }
+  bool is_available(int node) const { return placement.available[node]; }
   bool is_guest(int index) const;
+  bool traces(PlacementTrace::Detail detail) const {
+    return trace != nullptr && trace->detail >= detail;
+  }
   /// With which a node enters the allowed nodes of a resource later on.
   int late_score(int index) const;
 
@@ -54,13 +80,21 @@ struct Assignment {
   Colocations colocations;
   Placement placement;
   std::vector<Progress> progress;
-  std::vector<int> priority;                ///< by resource; promotable instances change theirs
-  std::vector<std::vector<int>> instances;  ///< by clone and node: how many are there
-  std::vector<int> chosen_score;            ///< by primitive: the score of its node when chosen
-  std::vector<char> reads_host;             ///< by resource: container-attribute-target is host
-  std::vector<int> promoted_locations;      ///< those of the role Promoted, in state.locations
-  bool all_named = true;                    ///< no remote node whose state was never recorded
-  std::vector<Weights> scratch;             ///< to be worked on and handed back
+  std::vector<int> priority;                   ///< by resource; promotable instances change theirs
+  std::vector<model::NodeMap<int>> instances;  ///< by clone and node: how many are there
+  std::vector<int> chosen_score;               ///< by primitive: the score of its node when chosen
+  std::vector<char> reads_host;                ///< by resource: container-attribute-target is host
+  std::vector<int> promoted_locations;         ///< those of the role Promoted, in state.locations
+  model::NodeSet nameless;  ///< remote nodes whose state was never recorded: all match each other
+  bool has_unique_names = true;     ///< no two other nodes have the same #uname
+  model::NodeMap<int> late_scores;  ///< late_score() of each node
+
+  // Caches.
+  ChainGains chain_gains;
+  std::map<int, PlacedInstances> placed;        ///< by clone, once it is assigned
+  std::map<int, InstancePulls> instance_pulls;  ///< by clone, while its instances are assigned
+  /// By clone and primitive: the nodes on which some instance was probed and none is active.
+  std::map<std::pair<int, std::string_view>, model::NodeSet> inactive_on;
 };
 
 /// Gives the resource (all its members) a node, after what it depends on. `prefer` is taken if no
@@ -83,11 +117,27 @@ bool reaches_fail_limit(const Assignment& work, int resource, int node);
 void add_score(Assignment& work, int resource, int node, int score, model::ScoreCause cause,
                const std::string& source);
 
-/// Negative: `a` goes first. Not a strict weak ordering: see sort_like_merge().
-int compare_instances(Assignment& work, int a, int b);
-/// The instance of `collective` that is (or will be) where `match` is; -1: none.
-int compatible_instance(const Assignment& work, int match, int collective, model::Role role,
-                        bool current);
+/// Compares the instances of one collective. The assignment must not change during its lifetime.
+class InstanceOrder {
+ public:
+  explicit InstanceOrder(Assignment& work) : work_(work) {}
+  /// Negative: `a` goes first. Not a strict weak ordering: see sort_like_merge().
+  int operator()(int a, int b);
+
+ private:
+  int compare_places(int a, int b, int node_a, int node_b);
+  int colocated_score(int instance);
+
+  Assignment& work_;
+  std::map<int, int> scores_;  ///< by instance
+  int sample_ = -1;            ///< the instance for which `all_nodes_` was computed
+  Weights all_nodes_;
+};
+
+/// The clone must be assigned.
+const PlacedInstances& placed_instances(Assignment& work, int clone);
+/// The instance of an assigned clone that will be where `match` will be; -1: none.
+int compatible_instance(Assignment& work, int match, int clone, model::Role role);
 /// Node scores of a clone's instances from the promotion scores that their agents set.
 void add_promotion_scores(Assignment& work, int clone);
 /// Chooses which instances are promoted.
@@ -117,6 +167,8 @@ int top_of(const Assignment& work, int resource);
 /// The score with which its node was chosen (its first member's, if it has members).
 int chosen_score(const Assignment& work, int resource);
 
+/// Adds a reason to the trace, if the trace has that much detail.
+void record_reason(Assignment& work, ScoreReason reason);
 void record_scores(Assignment& work, int resource, ScoreLine::Stage stage);
 /// Adds what changed in the scores of an end of a link since `before` to the trace.
 void record_difference(Assignment& work, const ColocationLink& link, int resource,
@@ -125,7 +177,7 @@ void record_difference(Assignment& work, const ColocationLink& link, int resourc
 /// A merge sort that asks `before(b, a)` only where glib's list sort would: comparisons of
 /// instances are not transitive, so the algorithm is part of the result.
 template <typename Compare>
-void sort_like_merge(std::vector<int>& list, const Compare& compare) {
+void sort_like_merge(std::vector<int>& list, Compare&& compare) {
   if (list.size() < 2) {
     return;
   }

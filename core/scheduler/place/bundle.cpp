@@ -24,20 +24,17 @@ void bind_to_host_connection(Assignment& work, const BundleReplica& replica) {
   link.primary = work.node(host).remote_resource;
   link.score = kInfinity;
   work.colocations.add(work.state, std::move(link));
+  work.chain_gains = {};
 }
 
 void assign_inner(Assignment& work, int clone, const BundleReplica& replica, bool stop_if_fail) {
-  Weights& weights = work.weights(replica.child);
-  for (int node = 0; node < work.node_count(); ++node) {
-    if (weights.allowed[at(node)] == 0) {
-      continue;
-    }
-    if (node != replica.node) {
-      weights.score[at(node)] = -kInfinity;
-    } else if (!reaches_fail_limit(work, replica.child, node)) {
-      weights.score[at(node)] = kInfinity;
-    }
+  Weights& weights = work.change_weights(replica.child);
+  Weight own = weights[replica.node];
+  if (own.allowed && !reaches_fail_limit(work, replica.child, replica.node)) {
+    own.score = kInfinity;
   }
+  weights.update([](Weight& weight) { weight.ban(); });
+  weights.set(replica.node, own);
   work.of(clone).assigning = true;
   assign(work, replica.child, replica.node, stop_if_fail);
   work.of(clone).assigning = false;
@@ -59,12 +56,9 @@ void assign_replica(Assignment& work, int clone, const BundleReplica& replica, i
 
 /// The clone inside may be on the replicas' nodes, and nowhere else.
 void assign_bundled_clone(Assignment& work, const Resource& bundle, int prefer, bool stop_if_fail) {
-  Weights& weights = work.weights(bundle.bundled);
-  for (int node = 0; node < work.node_count(); ++node) {
-    weights.score[at(node)] = -kInfinity;
-  }
+  work.change_weights(bundle.bundled).update([](Weight& weight) { weight.score = -kInfinity; });
   for (const BundleReplica& replica : bundle.replicas) {
-    weights.score[at(replica.node)] = 0;
+    work.set_score(bundle.bundled, replica.node, 0);
   }
   assign(work, bundle.bundled, prefer, stop_if_fail);
 }
@@ -83,7 +77,7 @@ int assign_bundle(Assignment& work, int resource, int prefer, bool stop_if_fail)
     for (const BundleReplica& replica : bundle.replicas) {
       containers.push_back(replica.container);
     }
-    sort_like_merge(containers, [&](int a, int b) { return compare_instances(work, a, b); });
+    sort_like_merge(containers, InstanceOrder(work));
     work.rules.assign_instances(work, resource, containers, bundle.clone_max,
                                 bundle.clone_node_max);
     for (const BundleReplica& replica : bundle.replicas) {

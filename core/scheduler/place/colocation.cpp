@@ -120,7 +120,7 @@ void follow(Assignment& work, const ColocationLink& link, int dependent) {
   apply_link(work, dependent, link.primary, link, true);
   record_difference(work, link, dependent, model::ScoreCause::colocation, before);
   if (reversible && !any_node_usable(work, work.weights(dependent))) {
-    work.weights(dependent) = old;
+    work.change_weights(dependent) = old;
   }
 }
 

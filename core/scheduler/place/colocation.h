@@ -65,8 +65,12 @@ struct PullMode {
   bool follow_primaries = false;  ///< else the dependents
   bool nonnegative = false;       ///< never below zero
   bool roll_back = false;         ///< no effect if it would leave no usable node
+  bool per_node = false;  ///< each node gets the result that it would get as the only allowed node
 };
 
+/// For each node, the best score of `source` on an available node that the link matches with it.
+model::NodeMap<int> preferences(const Assignment& work, int source, int target,
+                                const ColocationLink& link);
 /// The pull of one dependent on a primary that is about to be placed.
 void pull(Assignment& work, const ColocationLink& link, int primary);
 
@@ -76,6 +80,11 @@ int host_of(const Assignment& work, int guest, bool current);
 const std::string& own_value(const Assignment& work, int node, const std::string& attribute);
 /// Whether node_value() of a container's node is its host's.
 bool colocates_by_host(const Assignment& work, int resource);
+/// Whether the link matches each node that has a name with itself only, for these two resources.
+bool matches_by_name(const Assignment& work, const ColocationLink& link, int one, int other);
+/// The nodes that the link matches, for `dependent`, with the node `where` of `primary`.
+model::NodeSet matching_nodes(const Assignment& work, const ColocationLink& link, int dependent,
+                              int primary, int where);
 /// Whether two values are equal: case does not count.
 bool same_value(const std::string& a, const std::string& b);
 

@@ -31,31 +31,26 @@ int role_carrier(const Assignment& work, int resource) {
   return r.is_bundle_container && r.contained >= 0 ? r.contained : resource;
 }
 
+void add_on_nodes(Weights& weights, const model::NodeSet& nodes, int score) {
+  weights.update(nodes,
+                 [score](Weight& weight, bool is_member) { weight.add(is_member ? score : 0); });
+}
+
 void apply_to_scores(Assignment& work, int dependent, int primary, const ColocationLink& link) {
   const int where = work.assigned_node(primary);
   if (where < 0 && link.score < 0) {
     return;  // kept apart from something that is nowhere
   }
   Weights changed = work.weights(dependent);
-  static const std::string none;
-  const std::string& value =
-      where < 0 ? none : work.rules.node_value(work, where, link.node_attribute, primary);
-  for (int node = 0; node < work.node_count(); ++node) {
-    int& score = changed.score[at(node)];
-    if (changed.allowed[at(node)] == 0) {
-      continue;
-    }
-    if (where < 0) {
-      score = model::add_scores(-link.score, score);
-    } else if (same_value(work.rules.node_value(work, node, link.node_attribute, dependent),
-                          value)) {
-      score = link.score < kInfinity ? model::add_scores(link.score, score) : score;
-    } else if (link.score >= kInfinity) {
-      score = -kInfinity;
-    }
+  if (where < 0) {
+    changed.update([&](Weight& weight) { weight.add(-link.score); });
+  } else if (link.score >= kInfinity) {
+    changed.update(matching_nodes(work, link, dependent, primary, where), ban_unless);
+  } else {
+    add_on_nodes(changed, matching_nodes(work, link, dependent, primary, where), link.score);
   }
   if (link.mandatory() || any_node_usable(work, changed)) {
-    work.weights(dependent) = std::move(changed);
+    work.change_weights(dependent) = std::move(changed);
   }
 }
 
@@ -63,21 +58,17 @@ void apply_to_scores(Assignment& work, int dependent, int primary, const Colocat
 using NodesOfPrimary = std::map<int, int>;
 
 void intersect_nodes(Assignment& work, int dependent, const NodesOfPrimary& nodes) {
-  Weights& weights = work.weights(dependent);
-  for (int node = 0; node < work.node_count(); ++node) {
-    if (weights.allowed[at(node)] == 0) {
-      continue;
-    }
-    const auto found = nodes.find(node);
-    weights.score[at(node)] = found == nodes.end()
-                                  ? -kInfinity
-                                  : model::add_scores(weights.score[at(node)], found->second);
+  model::NodeMap<int> scores(work.node_count(), -kInfinity);
+  for (const auto& [node, score] : nodes) {
+    scores.set(node, score);
   }
+  work.change_weights(dependent).update(scores,
+                                        [](Weight& weight, int score) { weight.add(score); });
 }
 
 int apply_to_promoted(Assignment& work, int dependent, int clone, const ColocationLink& link) {
   if (work.of(dependent).assigned) {
-    const int partner = compatible_instance(work, dependent, clone, link.primary_role, false);
+    const int partner = compatible_instance(work, dependent, clone, link.primary_role);
     int change = partner >= 0 ? link.score : 0;
     if (partner < 0 && link.score >= kInfinity) {
       change = -kInfinity;
@@ -96,14 +87,8 @@ int apply_to_promoted(Assignment& work, int dependent, int clone, const Colocati
     if (link.score >= kInfinity) {
       continue;
     }
-    const std::string& value = work.rules.node_value(work, where, link.node_attribute, clone);
-    Weights& weights = work.weights(dependent);
-    for (int node = 0; node < work.node_count(); ++node) {
-      if (weights.allowed[at(node)] != 0 &&
-          same_value(value, work.rules.node_value(work, node, link.node_attribute, dependent))) {
-        weights.score[at(node)] = model::add_scores(weights.score[at(node)], link.score);
-      }
-    }
+    add_on_nodes(work.change_weights(dependent),
+                 matching_nodes(work, link, dependent, clone, where), link.score);
   }
   // Not for promoted with promoted: else the dependent's other instances could not start.
   if (link.score >= kInfinity &&
@@ -136,7 +121,7 @@ int apply_with_clone(Assignment& work, int dependent, int clone, const Colocatio
     return apply_to_promoted(work, dependent, clone, link);
   }
   if (interleaves(work, link)) {
-    const int partner = compatible_instance(work, dependent, clone, Role::unknown, false);
+    const int partner = compatible_instance(work, dependent, clone, Role::unknown);
     if (partner >= 0) {
       return apply_link(work, dependent, partner, link, true);
     }
@@ -146,14 +131,7 @@ int apply_with_clone(Assignment& work, int dependent, int clone, const Colocatio
     return 0;
   }
   if (link.score >= kInfinity) {
-    NodesOfPrimary nodes;
-    for (const int instance : work.children(clone)) {
-      const int where = location_of(work, instance, false);
-      if (where >= 0 && !any_blocked(work.state, instance)) {
-        nodes[where] = 0;
-      }
-    }
-    intersect_nodes(work, dependent, nodes);
+    work.change_weights(dependent).update(placed_instances(work, clone).nodes, ban_unless);
     return 0;
   }
   int change = 0;
@@ -178,13 +156,7 @@ int compatible_container(const Assignment& work, int dependent, const Resource& 
   if (where >= 0) {
     return container_on(work.is_guest(where) ? host_of(work, where, false) : where);
   }
-  for (const int node : sorted_nodes(work.state, work.placement, work.weights(dependent), -1)) {
-    const int container = container_on(node);
-    if (container >= 0) {
-      return container;
-    }
-  }
-  return -1;
+  return find_on_best_node(work.state, work.placement, work.weights(dependent), container_on);
 }
 
 int apply_with_bundle(Assignment& work, int dependent, int index, const ColocationLink& link) {

@@ -107,6 +107,9 @@ struct Collector {
       collect_members(group, origin, list);
       return;
     }
+    if (lists[at(resource)].empty()) {
+      return;
+    }
     // The chain of members does not reach past one that is unmanaged.
     for (const int member : group.children) {
       if (member == origin) {

@@ -3,6 +3,7 @@
 // by the score of each link on the way, rounded half away from zero. Pacemaker Explained,
 // "Colocation".
 #include <algorithm>
+#include <map>
 #include <optional>
 
 #include "core/scheduler/place/assignment.h"
@@ -17,24 +18,6 @@ using model::Variant;
 
 /// Marks a positive score that a pull would have made negative: it ends as 1.
 constexpr int kSpoiled = -100 * kInfinity;
-
-bool is_usable(const Assignment& work, const Weights& wishes, int node) {
-  return wishes.allowed[at(node)] != 0 && work.is_available(node);
-}
-
-/// The best score that a resource has on a usable node with that value of the attribute.
-int best_score(const Assignment& work, int source, const Weights& wishes,
-               const std::string& attribute, int node, int target) {
-  const std::string& value = work.rules.node_value(work, node, attribute, target);
-  int best = -kInfinity;
-  for (int each = 0; each < work.node_count(); ++each) {
-    if (is_usable(work, wishes, each) && wishes.score[at(each)] > best &&
-        same_value(value, work.rules.node_value(work, each, attribute, source))) {
-      best = wishes.score[at(each)];
-    }
-  }
-  return best;
-}
 
 /// Only the first member of a group has the group's locations; another member that was colocated
 /// explicitly brings them into its wishes.
@@ -52,20 +35,15 @@ std::optional<Weights> with_locations_of_group(const Assignment& work, const Col
       continue;
     }
     for (const auto& [node, score] : location.nodes) {
-      wishes.score[at(node)] =
-          wishes.allowed[at(node)] != 0 ? model::add_scores(wishes.score[at(node)], score) : score;
-      wishes.allowed[at(node)] = 1;
+      const Weight old = wishes[node];
+      wishes.set(node, {old.allowed ? model::add_scores(old.score, score) : score, true});
     }
   }
   return wishes;
 }
 
 bool allowed_on_one(const Weights& weights) {
-  int count = 0;
-  for (std::size_t node = 0; node < weights.score.size(); ++node) {
-    count += weights.allowed[node] != 0 && weights.score[node] >= 0 ? 1 : 0;
-  }
-  return count == 1;
+  return weights.count_if([](Weight weight) { return weight.is_eligible(); }) == 1;
 }
 
 /// Whether a node that an anti-colocated dependent cannot use should attract the primary: only if
@@ -87,48 +65,51 @@ int weighted(float factor, int score) {
 
 void add_matching(const Assignment& work, int source, int target, const ColocationLink& link,
                   float factor, bool nonnegative, Weights& nodes) {
-  const std::optional<Weights> changed = with_locations_of_group(work, link, source);
-  const Weights& wishes = changed ? *changed : work.weights(source);
-  const bool same_node = link.node_attribute == "#uname" && work.all_named &&
-                         !colocates_by_host(work, source) && !colocates_by_host(work, target);
-  for (int node = 0; node < work.node_count(); ++node) {
-    int& score = nodes.score[at(node)];
-    if (nodes.allowed[at(node)] == 0) {
-      continue;
+  nodes.update(preferences(work, source, target, link), [&](Weight& weight, int best) {
+    if (!weight.allowed || weight.score == kSpoiled || double_negative(work, link, factor, best)) {
+      return;
     }
-    int best = -kInfinity;
-    if (!same_node) {
-      best = best_score(work, source, wishes, link.node_attribute, node, target);
-    } else if (is_usable(work, wishes, node)) {
-      best = std::max(wishes.score[at(node)], -kInfinity);
-    }
-    if (double_negative(work, link, factor, best) || score == kSpoiled) {
-      continue;
-    }
-    const int sum = model::add_scores(weighted(factor, best), score);
-    if (nonnegative && sum < 0 && score >= 0) {
-      score = score > 0 ? kSpoiled : 0;
+    const int sum = model::add_scores(weighted(factor, best), weight.score);
+    if (nonnegative && sum < 0 && weight.score >= 0) {
+      weight.score = weight.score > 0 ? kSpoiled : 0;
     } else {
-      score = sum;
+      weight.score = sum;
+    }
+  });
+}
+
+/// Continues the pull with the resources that are colocated with `source`.
+void add_further(Assignment& work, int source, int target, float factor, PullMode mode,
+                 Weights& nodes) {
+  const Links further = mode.follow_primaries ? work.rules.links_with_others(work, source)
+                                              : work.rules.links_with_this(work, source);
+  mode.roll_back = true;
+  for (const int index : further) {
+    const ColocationLink& next = work.colocations[index];
+    const float scaled = factor * static_cast<float>(next.score) / static_cast<float>(kInfinity);
+    // The factor of a long chain of optional links reaches zero, and the rest has no effect.
+    if ((mode.follow_primaries || has_influence(work, next)) && (scaled != 0 || mode.nonnegative)) {
+      rules::add_colocated_scores(work, mode.follow_primaries ? next.primary : next.dependent,
+                                  target, &next, scaled, mode, nodes);
     }
   }
 }
 
-/// Lent weights, with any content: the pull of a long chain wants many, one after the other.
-struct Scratch {
-  explicit Scratch(Assignment& lender) : work(lender) {
-    if (!work.scratch.empty()) {
-      weights = std::move(work.scratch.back());
-      work.scratch.pop_back();
-    }
+/// Completes a pull with PullMode::per_node. `merged` is `nodes` with the preferences of `source`.
+void add_further_per_node(Assignment& work, int source, int target, float factor, PullMode mode,
+                          Weights merged, Weights& nodes) {
+  if (!mode.roll_back) {
+    nodes = merged;
   }
-  Scratch(const Scratch&) = delete;
-  Scratch& operator=(const Scratch&) = delete;
-  ~Scratch() { work.scratch.push_back(std::move(weights)); }
-
-  Assignment& work;
-  Weights weights;
-};
+  merged.update(work.placement.available, [](Weight& weight, bool available) {
+    weight = available && weight.is_eligible() ? weight : Weight{};
+  });
+  if (any_node_usable(work, merged)) {
+    add_further(work, source, target, factor, mode, merged);
+    nodes.update(merged,
+                 [](Weight& weight, Weight result) { weight = result.allowed ? result : weight; });
+  }
+}
 
 /// The member of a group that speaks for it.
 int spokesman(const Assignment& work, int group, bool initial) {
@@ -137,6 +118,42 @@ int spokesman(const Assignment& work, int group, bool initial) {
 }
 
 }  // namespace
+
+model::NodeMap<int> preferences(const Assignment& work, int source, int target,
+                                const ColocationLink& link) {
+  const std::optional<Weights> changed = with_locations_of_group(work, link, source);
+  auto scores =
+      (changed ? *changed : work.weights(source))
+          .combined(work.placement.available, [](Weight weight, bool available) {
+            return weight.allowed && available ? std::max(weight.score, -kInfinity) : -kInfinity;
+          });
+  if (matches_by_name(work, link, source, target)) {
+    if (work.nameless.contains(true)) {
+      int best = -kInfinity;
+      scores.zip(work.nameless, [&](int, int, int score, bool nameless) {
+        best = nameless ? std::max(best, score) : best;
+      });
+      scores.update(work.nameless,
+                    [&](int& score, bool nameless) { score = nameless ? best : score; });
+    }
+    return scores;
+  }
+  std::map<std::string_view, int, LessIgnoringCase> by_value;
+  for (const auto& [begin, end, score] : scores.runs()) {
+    for (int node = begin; node < end && score > -kInfinity; ++node) {
+      int& best =
+          by_value
+              .try_emplace(work.rules.node_value(work, node, link.node_attribute, source), score)
+              .first->second;
+      best = std::max(best, score);
+    }
+  }
+  return model::NodeMap<int>::generate(work.node_count(), [&](int node) {
+    const auto found =
+        by_value.find(work.rules.node_value(work, node, link.node_attribute, target));
+    return found == by_value.end() ? -kInfinity : found->second;
+  });
+}
 
 void rules::add_colocated_scores(Assignment& work, int source, int target,
                                  const ColocationLink* link, float factor, PullMode mode,
@@ -155,40 +172,24 @@ void rules::add_colocated_scores(Assignment& work, int source, int target,
     return;
   }
   work.of(source).merging = true;
-  Scratch copy(work);  // of what may be rolled back; all else is worked on in place
-  Weights& merged = mode.roll_back ? copy.weights : nodes;
-  if (link == nullptr) {
-    merged = work.weights(source);
-  } else if (mode.roll_back) {
-    merged = nodes;
-  }
-  const int subject = link == nullptr ? source : target;
+  Weights merged = link == nullptr ? work.weights(source) : nodes;
   if (link != nullptr) {
     add_matching(work, source, target, *link, factor, mode.nonnegative, merged);
   }
-  if (any_node_usable(work, merged)) {
-    const Links further = mode.follow_primaries ? work.rules.links_with_others(work, source)
-                                                : work.rules.links_with_this(work, source);
-    for (const int index : further) {
-      const ColocationLink& next = work.colocations[index];
-      if (!mode.follow_primaries && !has_influence(work, next)) {
-        continue;
-      }
-      const int other = mode.follow_primaries ? next.primary : next.dependent;
-      const float scaled = factor * static_cast<float>(next.score) / static_cast<float>(kInfinity);
-      PullMode optional = mode;
-      optional.roll_back = true;
-      rules::add_colocated_scores(work, other, subject, &next, scaled, optional, merged);
-    }
+  if (mode.per_node) {
+    add_further_per_node(work, source, target, factor, mode, std::move(merged), nodes);
+  } else if (any_node_usable(work, merged)) {
+    add_further(work, source, link == nullptr ? source : target, factor, mode, merged);
+    nodes = std::move(merged);
   } else if (mode.roll_back) {
     work.of(source).merging = false;
     return;
+  } else {
+    nodes = std::move(merged);
   }
   if (mode.nonnegative) {
-    std::replace(merged.score.begin(), merged.score.end(), kSpoiled, 1);
-  }
-  if (mode.roll_back) {
-    std::swap(nodes, copy.weights);
+    nodes.update(
+        [](Weight& weight) { weight.score = weight.score == kSpoiled ? 1 : weight.score; });
   }
   work.of(source).merging = false;
 }
@@ -202,8 +203,10 @@ void pull(Assignment& work, const ColocationLink& link, int primary) {
   mode.nonnegative = work.resource(primary).variant == Variant::clone;
   const float factor = static_cast<float>(link.score) / static_cast<float>(kInfinity);
   const Weights before = work.trace == nullptr ? Weights{} : work.weights(primary);
-  work.rules.add_colocated_scores(work, link.dependent, primary, &link, factor, mode,
-                                  work.weights(primary));
+  if (mode.nonnegative || !work.chain_gains.apply(work, link, primary)) {
+    work.rules.add_colocated_scores(work, link.dependent, primary, &link, factor, mode,
+                                    work.change_weights(primary));
+  }
   record_difference(work, link, primary, model::ScoreCause::attraction, before);
 }
 

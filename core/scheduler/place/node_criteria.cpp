@@ -3,6 +3,9 @@
 // locks, location constraints, stickiness, failures at migration-threshold, exclusive discovery.
 // Pacemaker Explained, "Resource Constraints" and "Failure Response".
 #include <algorithm>
+#include <optional>
+#include <set>
+#include <utility>
 
 #include "core/scheduler/place/assignment.h"
 #include "core/scheduler/read/history.h"
@@ -16,71 +19,92 @@ using model::Resource;
 using model::Role;
 using model::Variant;
 
-void record(Assignment& work, int resource, int node, int score, model::ScoreCause cause,
-            const std::string& source) {
-  if (work.trace != nullptr && score != 0) {
-    work.trace->reasons.push_back({cause, resource, node, score, source});
-  }
-}
+/// No value: the node is not concerned.
+using Additions = model::NodeMap<std::optional<int>>;
 
-void add_own_score(Assignment& work, int resource, int node, int score, model::ScoreCause cause,
-                   const std::string& source) {
-  Weights& weights = work.weights(resource);
-  int& own = weights.score[at(node)];
-  if (weights.allowed[at(node)] == 0) {
-    // A node that comes in later starts with what it is worth for everybody.
-    weights.allowed[at(node)] = 1;
-    own = cause == model::ScoreCause::location ? 0 : work.late_score(node);
+void add_own_scores(Assignment& work, int resource, const Additions& additions,
+                    model::ScoreCause cause, const std::string& source) {
+  // A node that comes in later starts with what it is worth for everybody.
+  const auto starts = additions.combined(work.late_scores, [&](std::optional<int> score, int late) {
+    return std::pair(score, !score || cause == model::ScoreCause::location ? 0 : late);
+  });
+  work.change_weights(resource).update(starts, [](Weight& weight, const auto& addition) {
+    if (addition.first) {
+      weight = {model::add_scores(weight.allowed ? weight.score : addition.second, *addition.first),
+                true};
+    }
+  });
+  for (const auto& [begin, end, score] : additions.runs()) {
+    if (work.trace != nullptr && score.value_or(0) != 0) {
+      record_reason(work, {.cause = cause,
+                           .resource = resource,
+                           .node = begin,
+                           .score = *score,
+                           .source = source,
+                           .nodes = end - begin});
+    }
   }
-  own = model::add_scores(own, score);
-  record(work, resource, node, score, cause, source);
 }
 
 /// Node -1: all nodes.
 void add_to_nodes(Assignment& work, int resource, int node, int score, model::ScoreCause cause,
                   const std::string& source) {
-  if (node >= 0) {
-    add_own_score(work, resource, node, score, cause, source);
-    return;
+  Additions additions(node, std::nullopt);
+  additions.extend(node < 0 ? work.node_count() : node + 1, score);
+  additions.extend(work.node_count(), std::nullopt);
+  add_own_scores(work, resource, additions, cause, source);
+}
+
+Additions additions_of(const Assignment& work, const LocationConstraint& location) {
+  Additions additions(work.node_count(), std::nullopt);
+  for (const auto& [node, score] : location.nodes) {
+    additions.set(node, score);
   }
-  for (int each = 0; each < work.node_count(); ++each) {
-    add_own_score(work, resource, each, score, cause, source);
-  }
+  return additions;
 }
 
 /// A location of a group counts once: for its first member; the others only come to know the node.
 void apply_location(Assignment& work, int resource, const LocationConstraint& location,
-                    bool with_score) {
+                    Additions additions) {
   const Resource& r = work.resource(resource);
   if (location.role == Role::unknown || location.role == work.next_role(resource)) {
-    for (const auto& [node, score] : location.nodes) {
-      add_own_score(work, resource, node, with_score ? score : 0, model::ScoreCause::location,
-                    location.id);
-    }
+    add_own_scores(work, resource, additions, model::ScoreCause::location, location.id);
   }
   if (r.variant == Variant::bundle) {
     for (const model::BundleReplica& replica : r.replicas) {
-      apply_location(work, replica.container, location, with_score);
+      apply_location(work, replica.container, location, additions);
       if (replica.ip >= 0) {
-        apply_location(work, replica.ip, location, with_score);
+        apply_location(work, replica.ip, location, additions);
       }
     }
     return;
   }
   for (const int child : r.children) {
-    apply_location(work, child, location, with_score);
+    apply_location(work, child, location, additions);
     if (r.variant == Variant::group && r.colocated) {
-      with_score = false;
+      additions.update([](std::optional<int>& score) { score = score ? std::optional(0) : score; });
     }
   }
 }
 
-bool failures_are_cleared(const Assignment& work, int resource, int node) {
-  const auto& demands = work.state.demands;
-  return std::any_of(demands.begin(), demands.end(), [&](const model::HistoryDemand& demand) {
-    return demand.kind == model::HistoryDemand::Kind::clear_failcount &&
-           demand.resource == resource && demand.node == node;
-  });
+/// Pairs of a resource and a node.
+using Failures = std::set<std::pair<int, int>>;
+
+/// Where a resource, or one inside it, has failures that are not about to be cleared.
+Failures lasting_failures(const Assignment& work) {
+  Failures failures;
+  for (int node = 0; node < work.node_count(); ++node) {
+    for (const auto& [resource, count] : work.node(node).failures) {
+      failures.emplace(resource, node);
+      failures.emplace(work.resource(resource).container_index, node);
+    }
+  }
+  for (const model::HistoryDemand& demand : work.state.demands) {
+    if (demand.kind == model::HistoryDemand::Kind::clear_failcount) {
+      failures.erase({demand.resource, demand.node});
+    }
+  }
+  return failures;
 }
 
 void apply_stickiness(Assignment& work, int resource) {
@@ -89,16 +113,16 @@ void apply_stickiness(Assignment& work, int resource) {
     return;
   }
   const int node = r.running_on.front();
-  if (work.state.options.symmetric || work.weights(resource).allowed[at(node)] != 0) {
-    add_own_score(work, resource, node, r.stickiness, model::ScoreCause::stickiness, r.id);
+  if (work.state.options.symmetric || work.weights(resource)[node].allowed) {
+    add_to_nodes(work, resource, node, r.stickiness, model::ScoreCause::stickiness, r.id);
   }
 }
 
-void apply_fail_limits(Assignment& work, int resource) {
+void apply_fail_limits(Assignment& work, int resource, const Failures& failures) {
   const Resource& r = work.resource(resource);
-  for (int node = 0; node < work.node_count(); ++node) {
-    if (!work.node(node).fail_counts.empty() && !failures_are_cleared(work, resource, node) &&
-        reaches_fail_limit(work, resource, node)) {
+  for (auto each = failures.lower_bound({resource, 0});
+       each != failures.end() && each->first == resource; ++each) {
+    if (const int node = each->second; reaches_fail_limit(work, resource, node)) {
       add_score(work, r.unique ? resource : top_of(work, resource), node, -kInfinity,
                 model::ScoreCause::fail_limit, r.id);
     }
@@ -117,20 +141,16 @@ void apply_shutdown_lock(Assignment& work, int resource) {
 }
 
 /// Per resource the nodes where it is looked for exclusively.
-using ExclusiveNodes = std::vector<std::vector<char>>;
+using ExclusiveNodes = std::vector<model::NodeSet>;
 
 /// As the scores of a location, this concerns whatever is in what it names.
-void note_exclusive(const Assignment& work, int resource, const LocationConstraint& location,
+void note_exclusive(const Assignment& work, int resource, const Additions& nodes,
                     ExclusiveNodes& named) {
-  // For a role it still is exclusive, but to none of the nodes that it names.
-  if (location.role == Role::unknown) {
-    named[at(resource)].resize(work.state.nodes.size(), 0);
-    for (const auto& [node, score] : location.nodes) {
-      named[at(resource)][at(node)] = 1;
-    }
-  }
+  named[at(resource)].extend(work.node_count(), false);
+  named[at(resource)].update(
+      nodes, [](bool& is_named, std::optional<int> score) { is_named = is_named || score; });
   for (const int child : work.resource(resource).children) {
-    note_exclusive(work, child, location, named);
+    note_exclusive(work, child, nodes, named);
   }
 }
 
@@ -140,14 +160,18 @@ void apply_exclusive_discovery(Assignment& work, int resource, const ExclusiveNo
       !work.resource(top_of(work, resource)).exclusive_discovery) {
     return;
   }
-  Weights& weights = work.weights(resource);
-  const std::vector<char>& own = named[at(resource)];
-  for (int node = 0; node < work.node_count(); ++node) {
-    if (weights.allowed[at(node)] != 0 && (own.empty() || own[at(node)] == 0)) {
-      weights.score[at(node)] = -kInfinity;
-      record(work, resource, node, -kInfinity, model::ScoreCause::discovery, "");
+  model::NodeSet own = named[at(resource)];
+  own.extend(work.node_count(), false);
+  work.weights(resource).zip(own, [&](int begin, int end, Weight weight, bool is_named) {
+    if (weight.allowed && !is_named) {
+      record_reason(work, {.cause = model::ScoreCause::discovery,
+                           .resource = resource,
+                           .node = begin,
+                           .score = -kInfinity,
+                           .nodes = end - begin});
     }
-  }
+  });
+  work.change_weights(resource).update(own, ban_unless);
   for (const int child : work.resource(resource).children) {
     apply_exclusive_discovery(work, child, named);
   }
@@ -156,8 +180,10 @@ void apply_exclusive_discovery(Assignment& work, int resource, const ExclusiveNo
 void apply_exclusive_discovery(Assignment& work) {
   ExclusiveNodes named(work.state.resources.size());
   for (const LocationConstraint& location : work.state.locations) {
-    if (location.discovery == "exclusive" && location.resource >= 0) {
-      note_exclusive(work, location.resource, location, named);
+    // For a role it still is exclusive, but to none of the nodes that it names.
+    if (location.discovery == "exclusive" && location.resource >= 0 &&
+        location.role == Role::unknown) {
+      note_exclusive(work, location.resource, additions_of(work, location), named);
     }
   }
   // A member of a group is not asked unless the group is looked for exclusively as well.
@@ -166,37 +192,47 @@ void apply_exclusive_discovery(Assignment& work) {
   }
 }
 
-void ban_remote_nodes(Assignment& work, int resource) {
-  Weights& weights = work.weights(resource);
-  // A bundle's connection avoids even nodes whose own connections were removed.
-  const bool any = work.resource(resource).container_nested;
-  for (int node = 0; node < work.node_count(); ++node) {
-    const bool remote =
-        any ? work.node(node).type == model::NodeType::remote
-            : std::ranges::count(work.state.resources, node, &Resource::remote_node) > 0;
-    if (remote && weights.allowed[at(node)] != 0) {
-      weights.score[at(node)] = -kInfinity;
+struct LocalNodes {
+  explicit LocalNodes(const Assignment& work)
+      : members(model::NodeSet::generate(
+            work.node_count(),
+            [&](int node) { return work.node(node).type == model::NodeType::member; })),
+        without_connection(work.node_count(), true) {
+    for (const Resource& resource : work.state.resources) {
+      if (resource.remote_node >= 0) {
+        without_connection.set(resource.remote_node, false);
+      }
     }
   }
+
+  model::NodeSet members;
+  model::NodeSet without_connection;
+};
+
+void ban_remote_nodes(Assignment& work, int resource, const LocalNodes& local) {
+  // A bundle's connection avoids even nodes whose own connections were removed.
+  work.change_weights(resource).update(
+      work.resource(resource).container_nested ? local.members : local.without_connection,
+      ban_unless);
 }
 
 /// Connections and fence devices run on members only, guests too (no nesting), except bundles; what
 /// is configured into a remote node's container runs there only. What is not managed may be
 /// anywhere.
-void avoid_remote_nodes(Assignment& work, int resource) {
+void avoid_remote_nodes(Assignment& work, int resource, const LocalNodes& local) {
   const Resource& r = work.resource(resource);
   if (!r.managed) {
     return;
   }
   if (r.is_remote || r.agent.standard == "stonith") {
-    ban_remote_nodes(work, resource);
+    ban_remote_nodes(work, resource, local);
   }
   if (r.container_index < 0) {
     return;
   }
   if (r.is_remote) {
     if (!r.container_nested) {
-      ban_remote_nodes(work, r.container_index);
+      ban_remote_nodes(work, r.container_index, local);
     }
     return;
   }
@@ -259,18 +295,20 @@ void apply_node_criteria(Assignment& work) {
   }
   for (const LocationConstraint& location : work.state.locations) {
     if (location.resource >= 0) {
-      apply_location(work, location.resource, location, true);
+      apply_location(work, location.resource, location, additions_of(work, location));
     }
   }
+  const Failures failures = lasting_failures(work);
   for (int i = 0; i < count; ++i) {
     if (work.resource(i).children.empty()) {
       apply_stickiness(work, i);
-      apply_fail_limits(work, i);
+      apply_fail_limits(work, i, failures);
     }
   }
   apply_exclusive_discovery(work);
+  const LocalNodes local(work);
   for (int i = 0; i < count && work.state.options.have_remotes; ++i) {
-    avoid_remote_nodes(work, i);
+    avoid_remote_nodes(work, i, local);
   }
 }
 

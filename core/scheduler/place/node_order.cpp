@@ -18,8 +18,7 @@ class NodeRanking {
 
   NodeRanking(const model::ClusterState& state, const Placement& placement, const Weights& weights,
               int current)
-      : state_(state),
-        placement_(placement),
+      : placement_(placement),
         weights_(weights),
         current_(current),
         balanced_(state.options.placement_strategy == "balanced"),
@@ -29,6 +28,10 @@ class NodeRanking {
     if (score(a) != score(b)) {
       return {NodeCriterion::score, score(a) > score(b)};
     }
+    return compare_tied(a, b);
+  }
+
+  Comparison compare_tied(int a, int b) const {
     if (!minimal_) {
       const int capacity = balanced_ ? compare_capacities(placement_, a, b) : 0;
       if (capacity != 0) {
@@ -41,15 +44,17 @@ class NodeRanking {
         return {NodeCriterion::current, a == current_};
       }
     }
-    return {NodeCriterion::name, state_.nodes[at(a)].name < state_.nodes[at(b)].name};
+    return {NodeCriterion::name, placement_.name_rank[at(a)] < placement_.name_rank[at(b)]};
+  }
+
+  /// Capacities in several dimensions have no consistent order, so the sort decides the result.
+  bool needs_sort() const { return balanced_; }
+
+  int score(int node) const {
+    return placement_.available[node] ? weights_[node].score : -model::kInfinity;
   }
 
  private:
-  int score(int node) const {
-    return placement_.available[at(node)] != 0 ? weights_.score[at(node)] : -model::kInfinity;
-  }
-
-  const model::ClusterState& state_;
   const Placement& placement_;
   const Weights& weights_;
   int current_;
@@ -84,15 +89,41 @@ int compare_capacities(const Placement& placement, int a, int b) {
 std::vector<int> sorted_nodes(const model::ClusterState& state, const Placement& placement,
                               const Weights& weights, int current) {
   std::vector<int> nodes;
-  for (std::size_t node = 0; node < state.nodes.size(); ++node) {
-    if (weights.allowed[node] != 0) {
-      nodes.push_back(static_cast<int>(node));
+  for (const auto& [begin, end, weight] : weights.runs()) {
+    for (int node = begin; node < end && weight.allowed; ++node) {
+      nodes.push_back(node);
     }
   }
   const NodeRanking ranking(state, placement, weights, current);
   std::stable_sort(nodes.begin(), nodes.end(),
                    [&](int a, int b) { return ranking.compare(a, b).is_first_better; });
   return nodes;
+}
+
+BestNodes best_nodes(const model::ClusterState& state, const Placement& placement,
+                     const Weights& weights, int current) {
+  const NodeRanking ranking(state, placement, weights, current);
+  if (ranking.needs_sort()) {
+    const std::vector<int> nodes = sorted_nodes(state, placement, weights, current);
+    const bool is_tie = nodes.size() > 1 && ranking.score(nodes[0]) == ranking.score(nodes[1]);
+    return {nodes.empty() ? -1 : nodes[0], is_tie ? nodes[1] : -1};
+  }
+  Weights effective = weights;
+  effective.update(placement.available, ban_unless);
+  int highest = -model::kInfinity;
+  for (const auto& run : effective.runs()) {
+    highest = run.value.allowed ? std::max(highest, run.value.score) : highest;
+  }
+  BestNodes best;
+  const auto beats = [&](int node, int other) {
+    return other < 0 || ranking.compare_tied(node, other).is_first_better;
+  };
+  effective.for_each_node({highest, true}, [&](int node) {
+    if (beats(node, best.second)) {
+      best = beats(node, best.first) ? BestNodes{node, best.first} : BestNodes{best.first, node};
+    }
+  });
+  return best;
 }
 
 }  // namespace mainstay::scheduler

@@ -45,6 +45,27 @@ bool colocates_by_host(const Assignment& work, int resource) {
   return work.reads_host[at(resource)] != 0 || is_inside_bundle(work, resource);
 }
 
+bool matches_by_name(const Assignment& work, const ColocationLink& link, int one, int other) {
+  return link.node_attribute == std::string_view("#uname") && work.has_unique_names &&
+         !colocates_by_host(work, one) && !colocates_by_host(work, other);
+}
+
+model::NodeSet matching_nodes(const Assignment& work, const ColocationLink& link, int dependent,
+                              int primary, int where) {
+  if (!matches_by_name(work, link, dependent, primary)) {
+    const std::string& value = work.rules.node_value(work, where, link.node_attribute, primary);
+    return model::NodeSet::generate(work.node_count(), [&](int node) {
+      return same_value(work.rules.node_value(work, node, link.node_attribute, dependent), value);
+    });
+  }
+  if (work.nameless[where]) {
+    return work.nameless;
+  }
+  model::NodeSet nodes(work.node_count(), false);
+  nodes.set(where, true);
+  return nodes;
+}
+
 const std::string& rules::node_value(const Assignment& work, int node, const std::string& attribute,
                                      int resource) {
   static const std::string none;

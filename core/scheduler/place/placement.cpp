@@ -56,9 +56,7 @@ Placement place(const model::ClusterState& state, const PlacementRules& rules,
                 PlacementTrace* trace) {
   Assignment work(state, rules, trace);
   apply_node_criteria(work);
-  for (const Weights& weights : work.placement.weights) {
-    work.placement.eligible.push_back(weights.allowed);
-  }
+  work.placement.initial_weights = work.placement.weights;
   auto& order = work.placement.top_level;
   if (state.options.placement_strategy != "default") {
     sort_resources(work, order);
@@ -78,9 +76,7 @@ Placement place(const model::ClusterState& state, const PlacementRules& rules,
   for (const int resource : order) {
     settle_roles(work, resource);
   }
-  if (trace != nullptr) {
-    trace->placement = work.placement;
-  }
+
   return std::move(work.placement);
 }
 

@@ -12,16 +12,18 @@
 
 namespace mainstay::scheduler {
 
-/// A score for every node; a node that is not allowed cannot be chosen and takes no score (opt-in
-/// clusters).
-struct Weights {
-  Weights() = default;
-  Weights(std::size_t nodes, int each, bool may)
-      : score(nodes, each), allowed(nodes, may ? 1 : 0) {}
+/// A node that is not allowed cannot be chosen and takes no score (opt-in clusters).
+struct Weight {
+  int score = 0;
+  bool allowed = false;
 
-  std::vector<int> score;
-  std::vector<char> allowed;
+  bool is_eligible() const { return allowed && score >= 0; }
+  /// These two change the score only if the node is allowed.
+  void add(int change) { score = allowed ? model::add_scores(score, change) : score; }
+  void ban() { add(-model::kInfinity); }
+  bool operator==(const Weight&) const = default;
 };
+using Weights = model::NodeMap<Weight>;
 
 /// How a node will be once the remote connections are where they are placed. For members this is
 /// what the state says.
@@ -43,12 +45,12 @@ struct Placement {
   std::vector<Weights> weights;   ///< by resource: what decided, for explanations
   std::vector<std::vector<int>> children;  ///< members; instances in the order of assignment
   std::vector<int> promotion;              ///< by resource: what promotion was decided by
-  /// By resource and node: whether locations and the like let it run there, before any assignment.
-  std::vector<std::vector<char>> eligible;
-  std::vector<int> top_level;  ///< in the order of assignment
+  std::vector<Weights> initial_weights;    ///< by resource: before any assignment
+  std::vector<int> top_level;              ///< in the order of assignment
   std::vector<NodeOutlook> nodes;
-  std::vector<int> load;        ///< by node: how many resources were given to it
-  std::vector<char> available;  ///< by node: whether it can be given any
+  std::vector<int> load;       ///< by node: how many resources were given to it
+  model::NodeSet available;    ///< the nodes that can be given any
+  std::vector<int> name_rank;  ///< by node: its position in the order of names
   std::vector<std::map<std::string, int>> free_capacity;  ///< by node: utilization that is left
 };
 
@@ -62,6 +64,30 @@ NodeCriterion deciding_criterion(const model::ClusterState& state, const Placeme
 /// The nodes that `weights` allow, best first; of equals, `current` (-1: none) goes first.
 std::vector<int> sorted_nodes(const model::ClusterState& state, const Placement& placement,
                               const Weights& weights, int current);
+
+struct BestNodes {
+  int first = -1;   ///< -1 if no node is allowed
+  int second = -1;  ///< -1 if no other node has the score of the first
+};
+/// The beginning of sorted_nodes(), usually without a sort.
+BestNodes best_nodes(const model::ClusterState& state, const Placement& placement,
+                     const Weights& weights, int current);
+
+/// The first result of `find(node)` that is not -1, in the order of sorted_nodes(); otherwise -1.
+template <typename Find>
+int find_on_best_node(const model::ClusterState& state, const Placement& placement,
+                      const Weights& weights, const Find& find) {
+  const int best = best_nodes(state, placement, weights, -1).first;
+  if (const int found = best < 0 ? -1 : find(best); found >= 0) {
+    return found;
+  }
+  for (const int node : sorted_nodes(state, placement, weights, -1)) {
+    if (const int found = find(node); found >= 0) {
+      return found;
+    }
+  }
+  return -1;
+}
 
 /// How two resources belong together.
 enum class Bond { constraint, group, bundle, container };
@@ -77,6 +103,9 @@ struct ScoreReason {
   std::string source{};
   int other = -1;                ///< what it is colocated with, or whose wishes pull it
   Bond bond = Bond::constraint;  ///< with that
+  int nodes = 1;                 ///< the number of consecutive nodes, beginning with `node`
+
+  bool concerns(int index) const { return index >= node && index < node + nodes; }
 };
 
 /// A line of crm_simulate --show-scores.
@@ -96,16 +125,22 @@ struct TieBreak {
 
 /// What happened on the way, for people. Only kept if somebody asks.
 struct PlacementTrace {
-  std::vector<ScoreLine> lines;
-  std::vector<ScoreReason> reasons;
-  std::map<int, TieBreak> ties;  ///< by resource
-  Placement placement;           ///< what came of it
+  enum class Detail {
+    current_nodes,  ///< the bans and penalties on the nodes where each resource is active
+    all_nodes,      ///< all reasons, and the ties
+    score_lines,    ///< also `lines`, whose number is at least resources times nodes
+  };
+  Detail detail = Detail::all_nodes;  ///< chosen by the caller
+  std::vector<ScoreLine> lines{};
+  std::vector<ScoreReason> reasons{};
+  std::map<int, TieBreak> ties{};  ///< by resource
+  Placement placement{};           ///< what came of it
 };
 
 struct PlacementRules;
 
 /// Assigns resources by priority, each after what it is colocated with. `trace`, if not null, is
-/// filled.
+/// filled, except for its placement.
 Placement place(const model::ClusterState& state, const PlacementRules& rules,
                 PlacementTrace* trace);
 

@@ -51,6 +51,8 @@ struct PlacementRules {
   decltype(&rules::pull_promoted) pull_promoted = rules::pull_promoted;
   decltype(&rules::assign_group) assign_group = rules::assign_group;
   decltype(&rules::assign_instances) assign_instances = rules::assign_instances;
+  /// Enables colocation_shortcuts.h, which is valid only for the default functions above.
+  bool shortcuts = true;
 };
 
 }  // namespace mainstay::scheduler

@@ -15,15 +15,6 @@ using model::Resource;
 using model::Role;
 using model::Variant;
 
-bool is_known_on(const Resource& resource, int node) {
-  return at(node) < resource.known_on.size() && resource.known_on[at(node)] != 0;
-}
-
-bool runs_on(const Resource& resource, int node) {
-  const auto& nodes = resource.running_on;
-  return std::find(nodes.begin(), nodes.end(), node) != nodes.end();
-}
-
 /// Calls `use` with the counterpart of a primitive in every instance.
 template <typename Use>
 void for_counterparts(const Assignment& work, int collective, const std::string& base,
@@ -33,34 +24,44 @@ void for_counterparts(const Assignment& work, int collective, const std::string&
     if (r.variant != Variant::primitive) {
       for_counterparts(work, child, base, use);
     } else if (r.base == base) {
-      use(child, r);
+      use(r);
     }
   }
 }
 
-bool promotion_score_applies(const Assignment& work, int primitive, int node) {
+/// The nodes on which the promotion score counts for this instance, if the instance may run there.
+model::NodeSet nodes_with_promotion_score(Assignment& work, int primitive) {
   const Resource& r = work.resource(primitive);
-  const Weights& weights = work.weights(primitive);
-  const bool allowed = weights.allowed[at(node)] != 0 && weights.score[at(node)] >= 0;
-  if (!r.unique) {
-    int active = -1;
-    bool probed = false;
-    for_counterparts(work, top_of(work, primitive), r.base, [&](int index, const Resource& other) {
-      active = active < 0 && runs_on(other, node) ? index : active;
-      probed = probed || is_known_on(other, node);
-    });
-    if (active == primitive || (active < 0 && probed)) {
-      return allowed;
-    }
+  if (r.running_on.empty() && !r.known_on.contains(true)) {
+    return {work.node_count(), true};
   }
-  const bool known_somewhere =
-      std::any_of(r.known_on.begin(), r.known_on.end(), [](char known) { return known != 0; });
-  const bool nothing_known = r.running_on.empty() && !known_somewhere;
-  return (nothing_known || is_known_on(r, node) || runs_on(r, node)) && allowed;
+  const auto unite = [](bool& own, bool other) { own = own || other; };
+  model::NodeSet nodes = r.known_on;
+  for (const int node : r.running_on) {
+    nodes.set(node, true);
+  }
+  if (r.unique) {
+    return nodes;
+  }
+  const int clone = top_of(work, primitive);
+  const auto [entry, is_new] =
+      work.inactive_on.try_emplace({clone, r.base}, work.node_count(), false);
+  model::NodeSet& inactive = entry->second;
+  if (is_new) {
+    for_counterparts(work, clone, r.base,
+                     [&](const Resource& other) { inactive.update(other.known_on, unite); });
+    for_counterparts(work, clone, r.base, [&](const Resource& other) {
+      for (const int node : other.running_on) {
+        inactive.set(node, false);
+      }
+    });
+  }
+  nodes.update(inactive, unite);
+  return nodes;
 }
 
 /// The value that the agent set on a node, of a group the sum; 0 if nobody set any (`is_default`).
-int promotion_score(const Assignment& work, int resource, int node, bool& is_default) {
+int promotion_score(Assignment& work, int resource, int node, bool& is_default) {
   const Resource& r = work.resource(resource);
   is_default = true;
   if (!work.children(resource).empty()) {
@@ -72,7 +73,8 @@ int promotion_score(const Assignment& work, int resource, int node, bool& is_def
     }
     return sum;
   }
-  if (!promotion_score_applies(work, resource, node)) {
+  if (!work.weights(resource)[node].is_eligible() ||
+      !nodes_with_promotion_score(work, resource)[node]) {
     return 0;
   }
   if (work.reads_host[at(resource)] != 0 && work.is_guest(node)) {
@@ -148,7 +150,7 @@ void require_tickets(Assignment& work, int clone) {
   }
 }
 
-int compare_for_promotion(Assignment& work, int a, int b) {
+int compare_for_promotion(const Assignment& work, InstanceOrder& instance_order, int a, int b) {
   const auto& order = work.placement.promotion;
   if (order[at(a)] != order[at(b)]) {
     return order[at(a)] > order[at(b)] ? -1 : 1;
@@ -158,7 +160,7 @@ int compare_for_promotion(Assignment& work, int a, int b) {
   if (role_a != role_b) {
     return role_a > role_b ? -1 : 1;
   }
-  return compare_instances(work, a, b);
+  return instance_order(a, b);
 }
 
 void sort_for_promotion(Assignment& work, int clone) {
@@ -171,8 +173,8 @@ void sort_for_promotion(Assignment& work, int clone) {
   for (const int instance : work.children(clone)) {
     const int node = location_of(work, instance, false);
     if (order[at(instance)] >= 0 && node >= 0) {
-      int& score = work.weights(clone).score[at(node)];
-      score = model::add_scores(order[at(instance)], score);
+      work.set_score(clone, node,
+                     model::add_scores(order[at(instance)], work.weights(clone)[node].score));
     }
   }
   work.rules.pull_promoted(work, clone);
@@ -184,11 +186,12 @@ void sort_for_promotion(Assignment& work, int clone) {
     } else if (node < 0) {
       order[at(instance)] = -kInfinity;
     } else if (order[at(instance)] >= 0) {
-      order[at(instance)] = work.weights(clone).score[at(node)];
+      order[at(instance)] = work.weights(clone)[node].score;
     }
   }
+  InstanceOrder instance_order(work);
   sort_like_merge(work.children(clone),
-                  [&](int a, int b) { return compare_for_promotion(work, a, b); });
+                  [&](int a, int b) { return compare_for_promotion(work, instance_order, a, b); });
   work.of(clone).merging = false;
 }
 
@@ -216,8 +219,8 @@ int promotable_on(Assignment& work, int instance, int clone) {
     return -1;
   }
   const bool full = work.managed(instance) &&
-                    work.instances[at(clone)][at(node)] >= work.resource(clone).promoted_node_max;
-  return work.weights(clone).allowed[at(node)] == 0 || full ? -1 : node;
+                    work.instances[at(clone)][node] >= work.resource(clone).promoted_node_max;
+  return !work.weights(clone)[node].allowed || full ? -1 : node;
 }
 
 bool is_placed(const Assignment& work, int resource) {
@@ -256,7 +259,7 @@ void rules::pull_promoted(Assignment& work, int clone) {
       mode.roll_back = true;
       mode.nonnegative = true;
       work.rules.add_colocated_scores(work, link.dependent, clone, &link, factor(link), mode,
-                                      work.weights(clone));
+                                      work.change_weights(clone));
     }
   }
 }
@@ -267,19 +270,19 @@ void add_promotion_scores(Assignment& work, int clone) {
   }
   work.of(clone).promotion_scores_added = true;
   for (const int instance : work.children(clone)) {
-    Weights& weights = work.weights(instance);
+    Weights& weights = work.change_weights(instance);
+    const model::NodeSet scored = work.children(instance).empty()
+                                      ? nodes_with_promotion_score(work, instance)
+                                      : model::NodeSet(work.node_count(), true);
     for (int node = 0; node < work.node_count(); ++node) {
-      if (weights.allowed[at(node)] == 0 || !work.is_available(node)) {
+      if (!weights[node].allowed || !work.is_available(node)) {
         continue;
       }
       bool is_default = true;
-      const int score = promotion_score(work, instance, node, is_default);
+      const int score = scored[node] ? promotion_score(work, instance, node, is_default) : 0;
       if (score > 0) {
-        weights.score[at(node)] = model::add_scores(weights.score[at(node)], score);
-        if (work.trace != nullptr) {
-          work.trace->reasons.push_back(
-              {model::ScoreCause::promotion, instance, node, score, "", -1});
-        }
+        weights.set(node, {model::add_scores(weights[node].score, score), true});
+        record_reason(work, {model::ScoreCause::promotion, instance, node, score});
       }
       work.priority[at(instance)] = std::max(work.priority[at(instance)], score);
     }
@@ -288,7 +291,7 @@ void add_promotion_scores(Assignment& work, int clone) {
 
 void choose_roles(Assignment& work, int clone) {
   auto& counts = work.instances[at(clone)];
-  std::fill(counts.begin(), counts.end(), 0);
+  counts = {work.node_count(), 0};
   for (const int instance : std::vector<int>(work.children(clone))) {
     set_priority(work, clone, instance);
   }
@@ -299,7 +302,7 @@ void choose_roles(Assignment& work, int clone) {
   for (const int instance : work.children(clone)) {
     const int node = location_of(work, instance, false);
     const int order = work.placement.promotion[at(instance)];
-    if (work.trace != nullptr) {
+    if (work.traces(PlacementTrace::Detail::score_lines)) {
       work.trace->lines.push_back({ScoreLine::Stage::promotion, instance, node, order});
     }
     int chosen = -1;
@@ -313,7 +316,7 @@ void choose_roles(Assignment& work, int clone) {
       set_unpromoted(work, instance);
       continue;
     }
-    ++counts[at(chosen)];
+    counts.set(chosen, counts[chosen] + 1);
     set_promoted(work, instance);
     ++promoted;
   }

@@ -177,7 +177,7 @@ int ban_insufficient_capacity(Assignment& work, int resource) {
   int roomiest = -1;
   bool any = false;
   for (int node = 0; node < work.node_count(); ++node) {
-    if (weights.allowed[at(node)] == 0 || weights.score[at(node)] < 0 || !work.is_available(node)) {
+    if (!weights[node].allowed || weights[node].score < 0 || !work.is_available(node)) {
       continue;
     }
     candidates.push_back(node);
@@ -205,16 +205,13 @@ void sort_resources(Assignment& work, std::vector<int>& resources) {
     mode.follow_primaries = true;
     work.rules.add_colocated_scores(work, resource, -1, nullptr, 1, mode, wishes[resource]);
   }
-  Weights worth(work.state.nodes.size(), 0, true);
-  for (int node = 0; node < work.node_count(); ++node) {
-    worth.score[at(node)] = work.late_score(node);
-  }
+  const auto worth = Weights::generate(work.node_count(), [&](int node) {
+    return Weight{work.late_score(node), true};
+  });
   const std::vector<int> nodes = sorted_nodes(work.state, work.placement, worth, -1);
   const auto score_on = [&](int resource, int node) {
-    const Weights& weights = wishes.at(resource);
-    return node < 0 || weights.score.empty() || weights.allowed[at(node)] == 0
-               ? -kInfinity
-               : weights.score[at(node)];
+    const Weight weight = wishes.at(resource)[node];
+    return weight.allowed ? weight.score : -kInfinity;
   };
   sort_like_merge(resources, [&](int a, int b) {
     if (work.priority[at(a)] != work.priority[at(b)]) {

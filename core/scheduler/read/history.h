@@ -87,7 +87,7 @@ class HistoryReading {
 };
 
 /// Asks for it, once.
-void demand(model::ClusterState& state, model::HistoryDemand wanted);
+void demand(Reading& reading, model::HistoryDemand wanted);
 /// Asks for a stop; where the node is down, only fencing can make sure of it (maintenance begins
 /// later).
 void demand_stop(Reading& reading, int resource, int node, const model::Reason& reason = {});

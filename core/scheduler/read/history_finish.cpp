@@ -49,7 +49,7 @@ void demand_stop(Reading& reading, int resource, int node, const model::Reason& 
       reading.resource(resource).managed) {
     demand_fencing(reading.state, node, {Why::stop_unrunnable});
   }
-  demand(reading.state, {HistoryDemand::Kind::stop, resource, node, reason});
+  demand(reading, {HistoryDemand::Kind::stop, resource, node, reason});
 }
 
 void stop_needed_containers(Reading& reading) {
@@ -204,7 +204,7 @@ void HistoryReading::know_here() {
     return;
   }
   for (int at = index_; at >= 0; at = reading_.resource(at).parent) {
-    reading_.resource(at).known_on[static_cast<std::size_t>(node_)] = 1;
+    reading_.resource(at).known_on.set(node_, true);
     if (reading_.resource(at).unique) {
       break;
     }
@@ -240,11 +240,10 @@ void HistoryReading::finish() {
     take_as_active(recorded);
   } else if (r.history_id.find(':') != std::string::npos) {
     r.history_id.clear();  // instance numbers of old histories, while stopped
-  } else {
-    for (HistoryDemand& known : reading_.state.demands) {
-      known.optional = known.optional || (known.kind == HistoryDemand::Kind::stop &&
-                                          known.resource == index_ && known.node == node_);
-    }
+  } else if (const auto stop =
+                 reading_.demand_positions.find({HistoryDemand::Kind::stop, index_, node_});
+             stop != reading_.demand_positions.end()) {
+    reading_.state.demands[stop->second].optional = true;
   }
   if (r.role == Role::stopped && r.partial_migration_source == node_ &&
       r.partial_migration_target >= 0) {

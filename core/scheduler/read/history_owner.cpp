@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // To which resource a node's history belongs: an entry of an anonymous clone goes to the instance
 // that is active there, else to a free one, else to one that is too many.
+#include <algorithm>
+#include <span>
+
 #include "core/scheduler/read/fenceable.h"
 #include "core/scheduler/read/parts.h"
 
@@ -75,8 +78,20 @@ int extra_member(Reading& reading, int clone, std::string_view base) {
 /// active there has its history already.
 int known_or_free_member(Reading& reading, int clone, std::string_view base, int node) {
   int free = -1;
-  bool taken = false;
-  for (const int instance : reading.resource(clone).children) {
+  const std::vector<int>& instances = reading.resource(clone).children;
+  Reading::ActiveInstances& active = reading.active_instances[clone];
+  for (; active.count < instances.size(); ++active.count) {
+    const Resource& instance = reading.resource(instances[active.count]);
+    if (instance.variant != Variant::primitive || instance.running_on.empty()) {
+      break;
+    }
+    active.nodes.insert(instance.running_on.front());
+  }
+  bool taken = active.nodes.contains(node);
+  for (const int instance : std::span(instances).subspan(active.count)) {
+    if (free >= 0 && instance > active.last_used) {
+      break;
+    }
     const int where = node_of_instance(reading, instance);
     if (where == node) {
       const int member = member_named(reading, instance, base);
@@ -101,7 +116,10 @@ int anonymous_instance(Reading& reading, int clone, std::string_view base, int n
                     reading.resource(found).requirement < model::Requires::fencing &&
                     !is_guest(reading.state, node) &&
                     reading.resource(clone).clone_max != reading.node_count();
-  return found >= 0 && !lost ? found : extra_member(reading, clone, base);
+  const int member = found >= 0 && !lost ? found : extra_member(reading, clone, base);
+  int& last_used = reading.active_instances[clone].last_used;
+  last_used = std::max(last_used, member);
+  return member;
 }
 
 /// Index of the clone around a resource, -1 if none.

@@ -49,7 +49,8 @@ int removed_resource(Reading& reading, const model::HistoryResource& history) {
   add_history_score(reading.state, index, -1, -model::kInfinity, model::ScoreCause::removed);
   for (int n = 0; n < reading.node_count(); ++n) {
     if (reading.node(n).online && counted_failures(reading, index, n) > 0) {
-      reading.state.demands.push_back(
+      demand(
+          reading,
           {model::HistoryDemand::Kind::clear_failcount, index, n, {model::Reason::Kind::removed}});
     }
   }
@@ -116,9 +117,11 @@ void link_removed_fillers(Reading& reading, int node) {
   for (const model::HistoryResource& history : reading.node(node).history) {
     for (const int index : history.resources) {
       Resource& resource = reading.resource(index);
+      if (!resource.removed_filler) {
+        continue;
+      }
       const auto container = reading.resource_by_id.find(history.container);
-      if (resource.removed_filler && resource.container_index < 0 &&
-          container != reading.resource_by_id.end()) {
+      if (resource.container_index < 0 && container != reading.resource_by_id.end()) {
         resource.container_index = container->second;
         reading.resource(container->second).fillers.push_back(index);
       }
@@ -128,8 +131,10 @@ void link_removed_fillers(Reading& reading, int node) {
 
 void read_node_history(Reading& reading, pugi::xml_node state, int node) {
   reading.node(node).history_known = true;
-  for (const pugi::xml_node xml :
-       state.child("lrm").child("lrm_resources").children("lrm_resource")) {
+  const auto histories = state.child("lrm").child("lrm_resources").children("lrm_resource");
+  reading.node(node).history.reserve(
+      static_cast<std::size_t>(std::distance(histories.begin(), histories.end())));
+  for (const pugi::xml_node xml : histories) {
     read_lrm_resource(reading, xml, node);
   }
   link_removed_fillers(reading, node);

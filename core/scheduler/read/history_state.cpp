@@ -30,19 +30,19 @@ int degraded_to_plain(int rc) {
 
 }  // namespace
 
-void demand(model::ClusterState& state, HistoryDemand wanted) {
-  for (HistoryDemand& known : state.demands) {
-    if (known.kind == wanted.kind && known.resource == wanted.resource &&
-        known.node == wanted.node) {
-      known.optional = false;
-      return;
-    }
+void demand(Reading& reading, HistoryDemand wanted) {
+  auto& demands = reading.state.demands;
+  const auto [position, is_new] = reading.demand_positions.try_emplace(
+      {wanted.kind, wanted.resource, wanted.node}, demands.size());
+  if (is_new) {
+    demands.push_back(std::move(wanted));
+  } else {
+    demands[position->second].optional = false;
   }
-  state.demands.push_back(std::move(wanted));
 }
 
 void HistoryReading::demand(HistoryDemand::Kind kind, const model::Reason& reason) {
-  scheduler::demand(reading_.state, {kind, index_, node_, reason});
+  scheduler::demand(reading_, {kind, index_, node_, reason});
 }
 
 /// What has a second entry, as the last failure, is listed once; what failed on a node that is gone
@@ -51,11 +51,7 @@ void HistoryReading::list_failure(const HistoryEntry& entry) {
   if (!reading_.node(node_).online) {
     return;
   }
-  const auto& listed = reading_.state.failed_operations;
-  if (!entry.key.empty() &&
-      std::any_of(listed.begin(), listed.end(), [&](const model::FailedOperation& one) {
-        return one.key == entry.key && one.node == node_;
-      })) {
+  if (!entry.key.empty() && !reading_.listed_failures.emplace(node_, entry.key).second) {
     return;
   }
   reading_.state.failed_operations.push_back(

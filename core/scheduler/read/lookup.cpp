@@ -1,9 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/scheduler/read/lookup.h"
 
+#include <strings.h>
+
 #include <algorithm>
 
 namespace mainstay::scheduler {
+
+bool LessIgnoringCase::operator()(std::string_view a, std::string_view b) const {
+  return a.size() != b.size() ? a.size() < b.size()
+                              : !a.empty() && ::strncasecmp(a.data(), b.data(), a.size()) < 0;
+}
 
 bool any_blocked(const model::ClusterState& state, int resource) {
   const model::Resource& it = state.resources[at(resource)];

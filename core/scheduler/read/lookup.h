@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstddef>
+#include <string_view>
 
 #include "core/model/cluster_state.h"
 
@@ -12,6 +13,11 @@ namespace mainstay::scheduler {
 constexpr std::size_t at(int index) {
   return static_cast<std::size_t>(index);
 }
+
+/// Orders node names and attribute values, in which case is not significant.
+struct LessIgnoringCase {
+  bool operator()(std::string_view a, std::string_view b) const;
+};
 
 /// The outermost resource that holds this one, or itself; but a bundle does not count: what is in
 /// it stands for itself.

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Node status: online, pending, unclean, standby, maintenance. With fencing, a node that left
 // without a clean shutdown is to be fenced; without, it is taken as gone.
-#include <strings.h>
 
 #include <algorithm>
 
@@ -153,11 +152,8 @@ void demand_fencing(model::ClusterState& state, int index, const model::Reason& 
 }
 
 int node_named(const Reading& reading, const std::string& name) {
-  const auto& nodes = reading.state.nodes;
-  const auto found = std::find_if(nodes.begin(), nodes.end(), [&](const model::NodeState& node) {
-    return ::strcasecmp(node.name.c_str(), name.c_str()) == 0;
-  });
-  return found == nodes.end() ? -1 : static_cast<int>(found - nodes.begin());
+  const auto found = reading.node_by_folded_name.find(name);
+  return found == reading.node_by_folded_name.end() ? -1 : found->second;
 }
 
 int node_of_state(const Reading& reading, pugi::xml_node state) {
@@ -165,11 +161,9 @@ int node_of_state(const Reading& reading, pugi::xml_node state) {
   if (id.empty()) {
     return -1;
   }
-  const auto& nodes = reading.state.nodes;
-  const auto found = std::find_if(nodes.begin(), nodes.end(),
-                                  [&](const model::NodeState& node) { return node.id == id; });
-  return found == nodes.end() ? node_named(reading, attr(state, "uname"))
-                              : static_cast<int>(found - nodes.begin());
+  const auto found = reading.node_by_id.find(id);
+  return found == reading.node_by_id.end() ? node_named(reading, attr(state, "uname"))
+                                           : found->second;
 }
 
 void read_node_states(Reading& reading) {

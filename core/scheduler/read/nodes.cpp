@@ -9,7 +9,7 @@ namespace mainstay::scheduler {
 namespace {
 
 /// Natural order: case is ignored, runs of digits compare as numbers.
-bool natural_less(const std::string& a, const std::string& b) {
+bool natural_less(std::string_view a, std::string_view b) {
   std::size_t i = 0;
   std::size_t j = 0;
   const auto digit = [](char c) { return std::isdigit(static_cast<unsigned char>(c)) != 0; };
@@ -23,13 +23,13 @@ bool natural_less(const std::string& a, const std::string& b) {
       while (y < b.size() && digit(b[y])) {
         ++y;
       }
-      const std::string left = a.substr(i, x - i);
-      const std::string right = b.substr(j, y - j);
-      const auto strip = [](const std::string& s) {
+      const std::string_view left = a.substr(i, x - i);
+      const std::string_view right = b.substr(j, y - j);
+      const auto strip = [](std::string_view s) {
         return s.substr(std::min(s.find_first_not_of('0'), s.size() - 1));
       };
-      const std::string p = strip(left);
-      const std::string q = strip(right);
+      const std::string_view p = strip(left);
+      const std::string_view q = strip(right);
       if (p != q) {
         return p.size() != q.size() ? p.size() < q.size() : p < q;
       }
@@ -91,6 +91,7 @@ void read_nodes(Reading& reading) {
     node.attributes.insert(values.begin(), values.end());
     name_site(reading, node);
     read_blocks(xml, "utilization", reading.ids, context, node.utilization);
+    reading.node_by_name.emplace(node.name, reading.node_count());
     reading.state.nodes.push_back(std::move(node));
   }
   add_remote_nodes(reading);
@@ -100,6 +101,8 @@ void read_nodes(Reading& reading) {
                    });
   for (int i = 0; i < reading.node_count(); ++i) {
     reading.node_by_name[reading.node(i).name] = i;
+    reading.node_by_folded_name.emplace(reading.node(i).name, i);
+    reading.node_by_id.emplace(reading.node(i).id, i);
   }
 }
 

@@ -2,7 +2,10 @@
 // The steps of reading a CIB, one file each. Private to this folder.
 #pragma once
 
+#include <set>
 #include <string>
+#include <tuple>
+#include <unordered_map>
 
 #include "core/scheduler/read/lookup.h"
 #include "core/scheduler/read/reading_rules.h"
@@ -32,8 +35,23 @@ struct Reading {
   Defaults operation_defaults;
   std::shared_ptr<const model::OperationDefaults> shared_operation_defaults;  ///< once needed
   model::ClusterState state;
-  std::map<std::string, int, std::less<>> resource_by_id;
+  struct NameHash : std::hash<std::string_view> {
+    using is_transparent = void;
+  };
+  std::unordered_map<std::string, int, NameHash, std::equal_to<>> resource_by_id;
+  /// The first instances of an anonymous clone, as far as each is a primitive that is active.
+  struct ActiveInstances {
+    std::size_t count = 0;
+    std::set<int> nodes;
+    int last_used = -1;  ///< No resource of the clone with a higher index has a history.
+  };
+  std::map<int, ActiveInstances> active_instances;             ///< by clone
+  std::set<std::pair<int, std::string_view>> listed_failures;  ///< by node and operation key
   std::map<std::string, int> node_by_name;
+  std::map<std::string, int, LessIgnoringCase> node_by_folded_name;  ///< the first of each name
+  std::map<std::string, int> node_by_id;                             ///< the first of each id
+  /// The positions in `state.demands` of the results of demand(), by kind, resource and node.
+  std::map<std::tuple<model::HistoryDemand::Kind, int, int>, std::size_t> demand_positions;
   std::vector<int> containers_to_stop;
   /// A live migration may have brought the resource from `source` to `node`.
   struct Arrival {

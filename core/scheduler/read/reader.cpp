@@ -40,6 +40,7 @@ Result<model::ClusterState> read_cluster_state(pugi::xml_node cib, LocalTime now
   apply_node_health(reading);
   read_constraints(reading);
   reading.state.recheck_at = reading.clock.next_change();
+  reading.state.index_names();
   return std::move(reading.state);
 }
 

@@ -82,17 +82,17 @@ bool was_member(const Reading& reading, const std::string& name) {
 /// As in Pacemaker, a <node> entry without a type stays a cluster node. The node of a replica is
 /// the exception, because Pacemaker would send its actions to a member that does not exist.
 void add_node(Reading& reading, const std::string& name, bool of_bundle) {
-  for (NodeState& known : reading.state.nodes) {
-    if (known.name == name) {
-      if (of_bundle && known.type == model::NodeType::member && !was_member(reading, name)) {
-        known.type = model::NodeType::remote;
-        known.unclean = false;
-        known.attributes["#kind"] = "remote";
-      }
-      known.of_bundle = known.of_bundle || of_bundle;
-      known.base_score = of_bundle ? -model::kInfinity : known.base_score;
-      return;
+  if (const auto [entry, is_new] = reading.node_by_name.emplace(name, reading.node_count());
+      !is_new) {
+    NodeState& known = reading.node(entry->second);
+    if (of_bundle && known.type == model::NodeType::member && !was_member(reading, name)) {
+      known.type = model::NodeType::remote;
+      known.unclean = false;
+      known.attributes["#kind"] = "remote";
     }
+    known.of_bundle = known.of_bundle || of_bundle;
+    known.base_score = of_bundle ? -model::kInfinity : known.base_score;
+    return;
   }
   NodeState node;
   node.id = name;
@@ -113,9 +113,7 @@ void add_pair(pugi::xml_node block, const char* name, const std::string& value) 
 }
 
 bool is_known(const Reading& reading, const std::string& name) {
-  const auto& nodes = reading.state.nodes;
-  return std::any_of(nodes.begin(), nodes.end(),
-                     [&](const NodeState& node) { return node.name == name; });
+  return reading.node_by_name.contains(name);
 }
 
 /// Resources of the history that were removed may have been connections.

@@ -171,7 +171,7 @@ int Builder::build(pugi::xml_node raw, int parent, const std::string& suffix,
                                         : Variant::clone;
   resource.agent = {attr(xml, "class"), attr(xml, "provider"), attr(xml, "type")};
   resource.is_remote = resource.agent.provider == "pacemaker" && resource.agent.type == "remote";
-  resource.known_on.assign(reading.state.nodes.size(), 0);
+  resource.known_on = {reading.node_count(), false};
   RuleContext context = reading.rule_context();
   context.agent = &resource.agent;
   add_attributes(xml, {"id", "class", "provider", "type", "template", "description"},
@@ -314,7 +314,7 @@ int add_removed_resource(Reading& reading, const std::string& id, const model::A
   resource.is_remote = agent.provider == "pacemaker" && agent.type == "remote";
   resource.unique = true;
   resource.removed = true;
-  resource.known_on.assign(reading.state.nodes.size(), 0);
+  resource.known_on = {reading.node_count(), false};
   Builder builder{reading};
   RuleContext context = reading.rule_context();
   context.agent = &resource.agent;

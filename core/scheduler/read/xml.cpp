@@ -87,6 +87,33 @@ pugi::xml_node IdIndex::resolve(pugi::xml_node node) const {
   return found ? found : node;
 }
 
+namespace {
+
+void read_pairs(pugi::xml_node block, const IdIndex& ids, model::Values& into) {
+  boost::container::small_vector<std::pair<std::string_view, const char*>, 16> pairs;
+  for (const pugi::xml_node raw : block.children("nvpair")) {
+    const pugi::xml_node pair = ids.resolve(raw);
+    const auto own_name = raw.attribute("name");
+    if (const auto value = pair.attribute("value")) {
+      pairs.emplace_back((own_name ? own_name : pair.attribute("name")).value(), value.value());
+    }
+  }
+  // A node can have thousands of fail counts, and each insertion moves all later names.
+  if (pairs.size() > decltype(pairs)::static_capacity) {
+    std::stable_sort(pairs.begin(), pairs.end(),
+                     [](const auto& a, const auto& b) { return a.first < b.first; });
+  }
+  for (const auto& [name, value] : pairs) {
+    if (::strcasecmp(value, "#default") == 0) {
+      into.erase(name);  // as if nobody had said anything yet
+    } else {
+      into.try_emplace(name, value);
+    }
+  }
+}
+
+}  // namespace
+
 void read_blocks(pugi::xml_node parent, const char* tag, const IdIndex& ids,
                  const RuleContext& context, model::Values& into, const std::string& first) {
   boost::container::small_vector<pugi::xml_node, 4> blocks;
@@ -109,17 +136,7 @@ void read_blocks(pugi::xml_node parent, const char* tag, const IdIndex& ids,
     if (rule && !rule_holds(ids.resolve(rule), context)) {
       continue;
     }
-    for (const pugi::xml_node raw : block.children("nvpair")) {
-      const pugi::xml_node pair = ids.resolve(raw);
-      const auto value = pair.attribute("value");
-      const auto own_name = raw.attribute("name");
-      const std::string_view name = (own_name ? own_name : pair.attribute("name")).value();
-      if (::strcasecmp(value.value(), "#default") == 0) {
-        into.erase(name);  // as if nobody had said anything yet
-      } else if (value) {
-        into.try_emplace(name, value.value());
-      }
-    }
+    read_pairs(block, ids, into);
   }
 }
 

@@ -106,9 +106,9 @@ int best_score(const Assignment& work, int source, const std::string& attribute,
   const std::string& value = node_value(work, node, attribute, source);
   int best = -kInfinity;
   for (int each = 0; each < work.node_count(); ++each) {
-    if (wishes.allowed[at(each)] != 0 && work.is_available(each) &&
+    if (wishes[each].allowed && work.is_available(each) &&
         same_value(value, node_value(work, each, attribute, source))) {
-      best = std::max(best, wishes.score[at(each)]);
+      best = std::max(best, wishes[each].score);
     }
   }
   return best;
@@ -126,8 +126,8 @@ int weighted(float factor, int score) {
 void add_matching(const Assignment& work, int source, const std::string& attribute, float factor,
                   bool nonnegative, Weights& nodes) {
   for (int node = 0; node < work.node_count(); ++node) {
-    int& score = nodes.score[at(node)];
-    if (nodes.allowed[at(node)] == 0) {
+    const int score = nodes[node].score;
+    if (!nodes[node].allowed) {
       continue;
     }
     const int best = best_score(work, source, attribute, node);
@@ -136,9 +136,9 @@ void add_matching(const Assignment& work, int source, const std::string& attribu
     }
     const int sum = model::add_scores(weighted(factor, best), score);
     if (nonnegative && sum < 0 && score >= 0) {
-      score = score > 0 ? kSpoiled : 0;
+      nodes.set(node, {score > 0 ? kSpoiled : 0, true});
     } else {
-      score = sum;
+      nodes.set(node, {sum, true});
     }
   }
 }
@@ -188,7 +188,8 @@ void add_colocated_scores(Assignment& work, int source, int target, const Coloca
     }
   }
   if (mode.nonnegative) {
-    std::replace(merged.score.begin(), merged.score.end(), kSpoiled, 1);
+    merged.update(
+        [](Weight& weight) { weight.score = weight.score == kSpoiled ? 1 : weight.score; });
   }
   nodes = std::move(merged);
   work.of(source).merging = false;
@@ -203,7 +204,8 @@ void pull_promoted(Assignment& work, int clone) {
       PullMode mode;
       mode.roll_back = link.score < kInfinity;
       const float factor = static_cast<float>(link.score) / static_cast<float>(kInfinity);
-      add_colocated_scores(work, link.primary, clone, &link, factor, mode, work.weights(clone));
+      add_colocated_scores(work, link.primary, clone, &link, factor, mode,
+                           work.change_weights(clone));
     }
   }
   rules::pull_promoted(work, clone);
@@ -259,7 +261,7 @@ class Distribution {
         counts_(work.instances[at(collective)]),
         maximum_(maximum),
         per_node_(per_node) {
-    std::fill(counts_.begin(), counts_.end(), 0);
+    counts_ = {work.node_count(), 0};
     int available = 0;
     for (int node = 0; node < work.node_count(); ++node) {
       available += allows(node) && work.is_available(node) ? 1 : 0;
@@ -289,13 +291,13 @@ class Distribution {
   }
 
  private:
-  bool allows(int node) const { return work_.weights(collective_).allowed[at(node)] != 0; }
+  bool allows(int node) const { return work_.weights(collective_)[node].allowed; }
 
   bool can_stay(int instance) const {
     const int node = current_node(work_, instance);
     return node >= 0 && !work_.of(instance).assigned && !work_.resource(instance).failed &&
            work_.is_available(node) && work_.late_score(node) >= 0 &&
-           !(allows(node) && counts_[at(node)] >= optimum_);
+           !(allows(node) && counts_[node] >= optimum_);
   }
 
   void insert(int ColocationLink::*end, Links& list, int link) const {
@@ -319,8 +321,8 @@ class Distribution {
   }
 
   void ban(int instance, int node) {
-    if (work_.weights(instance).allowed[at(node)] != 0) {
-      work_.weights(instance).score[at(node)] = -kInfinity;
+    if (work_.weights(instance)[node].allowed) {
+      work_.set_score(instance, node, -kInfinity);
     }
     for (const int child : work_.children(instance)) {
       ban(child, node);
@@ -330,7 +332,7 @@ class Distribution {
   void ban_full_nodes(int instance) {
     for (int node = 0; node < work_.node_count(); ++node) {
       if (work_.resource(instance).removed || !work_.is_available(node) || !allows(node) ||
-          work_.weights(collective_).score[at(node)] < 0 || counts_[at(node)] >= per_node_) {
+          work_.weights(collective_)[node].score < 0 || counts_[node] >= per_node_) {
         ban(instance, node);
       }
     }
@@ -341,29 +343,29 @@ class Distribution {
       return -1;
     }
     take_over_colocations(instance);
-    if (prefer >= 0 && (work_.weights(instance).allowed[at(prefer)] == 0 ||
-                        work_.weights(instance).score[at(prefer)] < 0)) {
+    if (prefer >= 0 &&
+        (!work_.weights(instance)[prefer].allowed || work_.weights(instance)[prefer].score < 0)) {
       return -1;
     }
     ban_full_nodes(instance);
     const Weights before = work_.weights(instance);
     const int chosen = assign(work_, instance, prefer, true);
     if (chosen >= 0 && prefer >= 0 && chosen != prefer) {
-      work_.weights(instance) = before;
+      work_.change_weights(instance) = before;
       if (work_.children(instance).empty()) {
         unassign(work_, instance);
       }
       return -1;
     }
     if (chosen >= 0 && allows(chosen)) {
-      ++counts_[at(chosen)];
+      counts_.set(chosen, counts_[chosen] + 1);
     }
     return chosen;
   }
 
   Assignment& work_;
   const int collective_;
-  std::vector<int>& counts_;
+  model::NodeMap<int>& counts_;
   const int maximum_;
   const int per_node_;
   int optimum_ = 1;
@@ -393,6 +395,7 @@ const PlacementRules kPlacement{
     .pull_promoted = pull_promoted,
     .assign_group = assign_group,
     .assign_instances = assign_instances,
+    .shortcuts = false,
 };
 
 }  // namespace mainstay::older

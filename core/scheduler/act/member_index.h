@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+// Summaries of the members of large collectives. Each edge to a group or clone needs them, and a
+// search through all members for each edge would be quadratic. Private to this folder.
+#pragma once
+
+#include <array>
+#include <map>
+#include <optional>
+#include <string_view>
+#include <tuple>
+#include <vector>
+
+#include "core/scheduler/act/action_table.h"
+
+namespace mainstay::scheduler {
+
+struct Plan;
+
+/// Valid while no action is added and flags change only through Plan::set().
+class MemberIndex {
+ public:
+  /// Numbers of members, judged by ActionTable::find().
+  struct Tally {
+    int present = 0;  ///< those that have the action
+    int required = 0;
+    int runnable = 0;
+  };
+
+  explicit MemberIndex(const Plan& plan);
+  MemberIndex(const MemberIndex&) = delete;
+  MemberIndex& operator=(const MemberIndex&) = delete;
+
+  /// Node -1: any node. No value unless the collective is a large group or clone of primitives.
+  std::optional<Tally> tally(int collective, std::string_view task, int node) const;
+  /// Adds an action with its current flags to its tallies, or subtracts it if `sign` is -1.
+  void count(int index, int sign);
+  /// The instances that may be on the node, now or after the transition, in their order.
+  const std::vector<int>& candidates(int collective, int node, bool now) const;
+  /// False if no instance is, or will be, on any node.
+  bool has_candidates(int collective, bool now) const;
+
+ private:
+  void add_member(int collective, int member);
+
+  const Plan& plan_;
+  std::vector<bool> is_tallied_;  ///< by resource
+  std::map<std::tuple<int, int, std::string_view>, Tally>
+      tallies_;  ///< by collective, node and task
+  std::vector<std::array<Tally*, 2>>
+      tallies_of_;  ///< by action: for any node, and for its own node
+  std::map<std::tuple<int, bool, int>, std::vector<int>>
+      instances_;  ///< by collective, `now` and node
+};
+
+}  // namespace mainstay::scheduler

@@ -1,0 +1,260 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/scheduler/place/colocation_shortcuts.h"
+
+#include <algorithm>
+#include <limits>
+#include <utility>
+
+#include "core/scheduler/place/assignment.h"
+
+namespace mainstay::scheduler {
+namespace {
+
+using model::kInfinity;
+using Filter = model::NodeMap<int>;
+
+constexpr int kNoRank = std::numeric_limits<int>::max();
+
+/// A later pull can make such a node eligible again.
+bool is_penalty(int score) {
+  return score < 0 && score > -kInfinity;
+}
+
+bool has_penalty(const Weights& weights) {
+  return weights.count_if(
+             [](Weight weight) { return weight.allowed && is_penalty(weight.score); }) > 0;
+}
+
+/// The resource whose scores pull through a link; -1 for an empty group.
+int pulling_resource(const Assignment& work, const ColocationLink& link) {
+  const model::Resource& dependent = work.resource(link.dependent);
+  if (dependent.variant != model::Variant::group) {
+    return link.dependent;
+  }
+  return dependent.children.empty() ? -1 : dependent.children.front();
+}
+
+/// Appends the filter of a link and those of all further dependents. `outer` is the filter that
+/// leads to the link. Returns false if a link is not a filter or is part of a loop.
+bool append_filters(Assignment& work, const ColocationLink& link, int instance, const Filter& outer,
+                    std::vector<Filter>& filters) {
+  const int source = pulling_resource(work, link);
+  if (link.score != kInfinity || source < 0 || work.of(source).merging ||
+      top_of(work, source) == top_of(work, instance)) {
+    return false;
+  }
+  Filter filter = preferences(work, source, instance, link);
+  filter.update(outer, [](int& score, int passed) { score = passed < 0 ? -kInfinity : score; });
+  if (filter.count_if(is_penalty) > 0) {
+    return false;
+  }
+  filters.push_back(filter);
+  if (filter.count_if([](int score) { return score >= 0; }) == 0) {
+    return true;
+  }
+  work.of(source).merging = true;
+  const bool is_filter =
+      std::ranges::all_of(work.rules.links_with_this(work, source), [&](int index) {
+        const ColocationLink& next = work.colocations[index];
+        return !has_influence(work, next) || append_filters(work, next, instance, filter, filters);
+      });
+  work.of(source).merging = false;
+  return is_filter;
+}
+
+}  // namespace
+
+bool ChainGains::apply(Assignment& work, const ColocationLink& link, int primary) {
+  const Weights& weights = work.weights(primary);
+  const auto is_left = [](Weight weight) { return weight.allowed && weight.score > -kInfinity; };
+  if (!work.rules.shortcuts || weights.count_if(is_left) != 1) {
+    return false;
+  }
+  const Weights::Run only = *std::ranges::find_if(weights.runs(), is_left, &Weights::Run::value);
+  if (only.value.score < 0 || !work.is_available(only.begin)) {
+    return false;
+  }
+  const std::optional<int> total =
+      work.nameless[only.begin] ? std::nullopt : gain(work, link, primary, only.begin);
+  if (total) {
+    work.set_score(primary, only.begin, model::add_scores(only.value.score, *total));
+  }
+  return total.has_value();
+}
+
+std::optional<int> ChainGains::gain(const Assignment& work, const ColocationLink& link, int primary,
+                                    int node) {
+  const int source = pulling_resource(work, link);
+  if (link.score != kInfinity || source < 0 || !matches_by_name(work, link, source, primary)) {
+    return std::nullopt;
+  }
+  Entry& entry = entries_[source];
+  entry.users.push_back(primary);
+  const int own = preferences(work, source, primary, link)[node];
+  if (own < 0) {
+    return is_penalty(own) ? std::nullopt : std::optional(0);
+  }
+  // The total has no value while it is computed, so a loop is treated as not being a filter.
+  const auto [total, is_new] = entry.by_node.try_emplace(node);
+  if (is_new) {
+    int sum = 0;
+    for (const int index : work.rules.links_with_this(work, source)) {
+      const ColocationLink& next = work.colocations[index];
+      const std::optional<int> part =
+          has_influence(work, next) ? gain(work, next, source, node) : 0;
+      if (!part) {
+        return std::nullopt;
+      }
+      sum = model::add_scores(sum, *part);
+    }
+    total->second = sum;
+  }
+  return total->second ? std::optional(model::add_scores(own, *total->second)) : std::nullopt;
+}
+
+void ChainGains::invalidate(int resource) {
+  if (const auto entry = entries_.extract(resource)) {
+    for (const int user : entry.mapped().users) {
+      invalidate(user);
+    }
+  }
+}
+
+InstancePulls::InstancePulls(Assignment& work, int clone) {
+  const Filter everywhere(work.node_count(), 0);
+  std::vector<Filter> filters;
+  bool are_filters = true;
+  for (const int index : work.colocations.with_this[at(clone)]) {
+    const ColocationLink& link = work.colocations[index];
+    if (!has_influence(work, link)) {
+      continue;
+    }
+    const std::size_t first = filters.size();
+    // Optional links are applied after all mandatory links, whatever their position.
+    are_filters = are_filters &&
+                  (!link.mandatory() ||
+                   append_filters(work, link, work.children(clone).front(), everywhere, filters));
+    if (are_filters && link.mandatory()) {
+      links_.push_back(index);
+      preferences_.push_back(filters[first]);
+    } else {
+      filters.resize(first);
+      remaining_.push_back(index);
+    }
+  }
+  rank_nodes(filters, work.node_count());
+}
+
+/// Of two nodes, the better one passes the first filter that only one of them passes.
+void InstancePulls::rank_nodes(const std::vector<Filter>& filters, int nodes) {
+  // No filter distinguishes the nodes of one segment.
+  std::vector<int> bounds{0, nodes};
+  for (const Filter& filter : filters) {
+    for (const Filter::Run& run : filter.runs()) {
+      bounds.push_back(run.end);
+    }
+  }
+  std::ranges::sort(bounds);
+  bounds.erase(std::unique(bounds.begin(), bounds.end()), bounds.end());
+  std::vector<std::vector<int>> passed(bounds.size() - 1);
+  std::vector<int> gains(passed.size());
+  for (std::size_t index = 0; index < filters.size(); ++index) {
+    for (const auto& [begin, end, score] : filters[index].runs()) {
+      auto segment =
+          static_cast<std::size_t>(std::ranges::lower_bound(bounds, begin) - bounds.begin());
+      for (; score >= 0 && bounds[segment] < end; ++segment) {
+        passed[segment].push_back(static_cast<int>(index));
+        gains[segment] = model::add_scores(gains[segment], score);
+      }
+    }
+  }
+  for (std::vector<int>& list : passed) {
+    list.push_back(kNoRank);
+  }
+  std::vector<std::vector<int>> sorted = passed;
+  std::sort(sorted.begin(), sorted.end());
+  for (std::size_t segment = 0; segment < passed.size(); ++segment) {
+    const auto rank =
+        std::lower_bound(sorted.begin(), sorted.end(), passed[segment]) - sorted.begin();
+    ranks_.extend(bounds[segment + 1], static_cast<int>(rank));
+    gains_.extend(bounds[segment + 1], gains[segment]);
+  }
+}
+
+void InstancePulls::apply(Assignment& work, int instance) const {
+  const Weights& weights = work.weights(instance);
+  if (has_penalty(weights)) {
+    for (const int link : links_) {
+      pull(work, work.colocations[link], instance);
+    }
+    return;
+  }
+  std::pair best{kNoRank, -1};
+  weights.zip(ranks_, [&](int node, int, Weight weight, int rank) {
+    best = weight.is_eligible() ? std::min(best, {rank, node}) : best;
+  });
+  if (best.second < 0) {
+    return;
+  }
+  const auto gets_banned = [&](int node) {
+    return weights[node].is_eligible() && ranks_[node] != best.first;
+  };
+  if (work.traces(PlacementTrace::Detail::all_nodes) ||
+      (work.trace != nullptr &&
+       std::ranges::any_of(work.resource(instance).running_on, gets_banned))) {
+    // The trace names each link. Only the filters that the best node passes have an effect.
+    for (std::size_t index = 0; index < links_.size(); ++index) {
+      if (preferences_[index][best.second] >= 0) {
+        pull(work, work.colocations[links_[index]], instance);
+      }
+    }
+    return;
+  }
+  model::NodeMap<int> changes;
+  for (const auto& [begin, end, rank] : ranks_.runs()) {
+    for (int node = begin; rank == best.first && node < end;) {
+      const auto run = std::ranges::upper_bound(gains_.runs(), node, {}, &Filter::Run::end);
+      changes.extend(node, -kInfinity);
+      node = std::min(end, run->end);
+      changes.extend(node, run->value);
+    }
+  }
+  changes.extend(work.node_count(), -kInfinity);
+  work.change_weights(instance).update(changes,
+                                       [](Weight& weight, int change) { weight.add(change); });
+}
+
+model::NodeSet InstancePulls::nodes_before(const Weights& weights, int node) const {
+  const int limit = has_penalty(weights) ? 0 : ranks_[node];
+  return weights.combined(
+      ranks_, [limit](Weight weight, int rank) { return weight.is_eligible() && rank < limit; });
+}
+
+bool has_only_links_of_clone(const Assignment& work, int instance) {
+  const model::Resource& parent = work.resource(work.resource(instance).parent);
+  return parent.variant == model::Variant::clone && parent.parent < 0 &&
+         work.resource(instance).variant == model::Variant::primitive &&
+         work.colocations.with_this[at(instance)].empty() &&
+         work.colocations.with_others[at(instance)].empty();
+}
+
+void prepare_instance_pulls(Assignment& work, int collective) {
+  // The weights of the dependents must not change, so an instance must not assign another resource.
+  const auto is_assigned = [&](int link) {
+    return work.of(work.colocations[link].primary).assigned;
+  };
+  const auto is_plain = [&](int instance) { return has_only_links_of_clone(work, instance); };
+  if (work.rules.shortcuts && !work.colocations.with_this[at(collective)].empty() &&
+      !work.children(collective).empty() &&
+      std::ranges::all_of(work.children(collective), is_plain) &&
+      std::ranges::all_of(work.colocations.with_others[at(collective)], is_assigned)) {
+    work.instance_pulls.try_emplace(collective, work, collective);
+  }
+}
+
+const InstancePulls* instance_pulls_of(const Assignment& work, int instance) {
+  const auto found = work.instance_pulls.find(work.resource(instance).parent);
+  return found == work.instance_pulls.end() ? nullptr : &found->second;
+}
+
+}  // namespace mainstay::scheduler
