@@ -18,10 +18,11 @@ BASE, VALUES = ["core/base"], ["core/base", "core/model", "core/agent"]
 CIB = VALUES + ["core/cib"]
 DECISIONS = CIB + ["core/scheduler", "core/fencing"]
 TEXT = DECISIONS + ["core/ipc", "core/cib_edit", "core/report"]
-NODE = ["core/cib_store", "core/corosync_conf", "core/membership", "core/executor"]
+NODE = ["core/cib_store", "core/corosync_conf", "core/membership", "core/executor", "core/remote_key"]
 LAYERS = {
     "core/base": [],
     "core/agent": BASE,
+    "core/remote_key": BASE,
     "core/model": BASE + ["core/agent"],
     "core/cib": VALUES,
     "core/cib_store": CIB,
@@ -36,8 +37,9 @@ LAYERS = {
     "core/config_yaml": CIB + ["core/cib_edit"],
     "core/report": TEXT,
     "core/metrics": TEXT,
-    "core/executor": VALUES + ["core/timer", "ocf-compat"],
+    "core/executor": VALUES + ["core/timer", "core/remote_key", "ocf-compat"],
     "core/daemon": DECISIONS + NODE + ["core/controller", "core/ipc", "core/metrics", "core/report"],
+    "core/remote": DECISIONS + NODE + ["core/controller", "core/ipc", "core/daemon"],
     "core/api": VALUES + ["core/ipc"],
     "core/cli": TEXT + NODE + ["core/api", "core/config_yaml", "ocf-compat"],
     "netlink": BASE,
@@ -61,9 +63,9 @@ LIBRARIES = {
                       "core/daemon/alerts/", "core/metrics/", "ocf-compat/", "core/controller/real_planner.cpp", "core/config_yaml/"),
     r"yaml-cpp/.*": ("core/config_yaml/yaml_parser.cpp",),
     r"boost/asio.*": ("core/base/async_process", "core/membership/", "core/executor/", "core/daemon/", "core/ipc/", "core/metrics/main.cpp",
-                      "core/api/", "core/cli/", "plugins/"),
+                      "core/api/", "core/cli/", "core/remote/", "plugins/"),
     r"boost/asio/ssl.*": ("core/api/transport/", "plugins/fence_redfish/"),
-    r"openssl/.*": ("core/api/transport/", "plugins/fence_redfish/"),
+    r"openssl/.*": ("core/remote/tls_link.cpp", "core/api/transport/", "plugins/fence_redfish/"),
     r"security/pam.*": ("core/api/session/password",),
     r"boost/dll.*": ("core/executor/host/",),
     r"sdbus-c\+\+/.*": ("plugins/",),
@@ -91,7 +93,7 @@ BANNED = [
     ("a shell as a helper", r"\b(system|popen)\s*\(", ("tests/",)),
     ("fork in a large process: posix_spawn", r"(?<![\w.>])v?fork\s*\(",
      # An agent host is small, and posix_spawn can neither detach a service nor set a parent-death signal.
-     ("core/agent/mainstay_agent_program.h", "core/agent/mainstay_agent_service.h", "tests/")),
+     ("core/agent/mainstay_agent_program.h", "core/agent/mainstay_agent_service.h", "core/remote/container_init.cpp", "tests/")),
     ("using namespace std", r"\busing\s+namespace\s+std\s*;", ()),
     ("raw new", r"(?<!operator )(?<!\()\bnew\s+[A-Za-z_:]", ("core/agent/",)),
     ("raw delete", r"(?<!operator )\bdelete\b\s*(\[\s*\])?\s*[A-Za-z_]", ("core/agent/",)),
