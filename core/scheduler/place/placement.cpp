@@ -56,17 +56,19 @@ Placement place(const model::ClusterState& state, const PlacementRules& rules,
                 PlacementTrace* trace) {
   Assignment work(state, rules, trace);
   apply_node_criteria(work);
-  for (const Weights& weights : work.placement.weights) {
-    work.placement.eligible.push_back(weights.allowed);
-  }
+  work.placement.initial_weights = work.placement.weights;
   auto& order = work.placement.top_level;
   if (state.options.placement_strategy != "default") {
     sort_resources(work, order);
   }
+  // A connection may have the name of a cluster node. Pacemaker then assigns it only if the cluster
+  // has a real remote node.
+  const bool has_remote_nodes =
+      std::ranges::count(state.nodes, model::NodeType::remote, &model::NodeState::type) > 0;
   for (const bool remote : {true, false}) {
     for (const int resource : order) {
       const model::Resource& r = state.resources[at(resource)];
-      if (r.is_remote == remote) {
+      if (r.is_remote == remote && (!remote || has_remote_nodes)) {
         assign(work, resource, remote ? r.partial_migration_target : -1, true);
       }
     }
@@ -74,9 +76,7 @@ Placement place(const model::ClusterState& state, const PlacementRules& rules,
   for (const int resource : order) {
     settle_roles(work, resource);
   }
-  if (trace != nullptr) {
-    trace->placement = work.placement;
-  }
+
   return std::move(work.placement);
 }
 
