@@ -72,7 +72,7 @@ class RemoteDaemon(unittest.TestCase):
 
     def test_acls_apply_with_the_name_of_the_node(self):
         self.cluster.run("acl", "role", "create", "reader", "read", "xpath", "/cib")
-        self.cluster.run("acl", "user", "create", "far1", "reader")
+        self.cluster.add("acls", '<acl_target id="acl-far1" name="far1"><role id="reader"/></acl_target>')
         self.cluster.run("acl", "enable")
         self.cluster.run("-n", "score", "-U", "7", tool="attrd_updater", on="far1")
         self.assertNotEqual(self.cluster.run("-N", "node1", "-n", "x", "-U", "7", tool="attrd_updater", on="far1", check=False).returncode, 0)
