@@ -53,6 +53,20 @@ const fencing::Device* device_of(const fencing::Attempt& attempt,
   return found == config.devices.end() ? nullptr : &*found;
 }
 
+/// Only a session shows whether fabric fencing has left a remote node's resources running.
+bool lacks_session(const Replica& replica, const std::string& name) {
+  const RemoteNode* node = replica.remote(name);
+  return (node == nullptr || node->state != RemoteNode::State::connected) &&
+         replica.is_remote(name) && !replica.is_guest(name);
+}
+
+/// A guest reaches the storage through its host. A node that already runs resources either has
+/// access, or must not regain it.
+bool keeps_its_access(const Replica& replica, const std::string& name) {
+  const RemoteNode* node = replica.remote(name);
+  return replica.is_guest(name) || (node != nullptr && node->may_have_survived);
+}
+
 bool completes_reboot(const fencing::Fencing& fencing, const fencing::Attempt& attempt) {
   return attempt.action == "on" && fencing.action != "on";
 }
@@ -91,6 +105,11 @@ std::map<std::string, std::string> FencingCoordinator::reasons_against_unfencing
           "another partition may have fenced it. The missing nodes must join or be fenced first";
     } else if (replica.fenced().contains(member.name)) {
       reasons[member.name] = "it may still be running resources";
+    }
+  }
+  for (const auto& [name, definition] : replica.remote_definitions()) {
+    if (lacks_session(replica, name)) {
+      reasons[name] = "it is not connected";
     }
   }
   return reasons;
@@ -190,13 +209,17 @@ void FencingCoordinator::advance() {
 
 Result<fencing::FencingConfig> FencingCoordinator::config_for(
     const fencing::Fencing& fencing) const {
+  const bool unfences = fencing.action == "on" && fencing.client == kCluster;
+  if (unfences && lacks_session(node_.replica(), fencing.target)) {
+    return Error{Errc::unavailable, "the node is not connected"};
+  }
   Result<fencing::FencingConfig> config =
       fencing::read_fencing_config(node_.cib(), fencing.target, node_.now().local());
   if (config) {
     config->defers_power_on = node_.replica().supports(Feature::deferred_power_on);
     config->is_target_remote = node_.replica().is_remote(fencing.target);
-    if (node_.replica().is_guest(fencing.target) && fencing.action == "on") {
-      config->devices.clear();  // A guest reaches the storage through its host.
+    if (unfences && keeps_its_access(node_.replica(), fencing.target)) {
+      config->devices.clear();
     }
     config->by_operator = fencing.client != kCluster;
     if (config->by_operator) {

@@ -22,10 +22,12 @@ void Controller::State::review_remotes() {
   if (replica_.remotes().empty() && remote_presence_.empty()) {
     return;
   }
+  // During a join round, this node may have quorum and the outdated state of its former partition.
+  const bool is_current = synced() || remote_situation_.controls;
   RemoteSituation now;
   if (is<Solo>() || (is<InCluster>() && !behind_)) {
     now = {.session = session_,
-           .controls = is<InCluster>() && controls_remotes(replica_, view_),
+           .controls = is<InCluster>() && is_current && controls_remotes(replica_, view_),
            .is_dc = !replica_.standing().empty() && replica_.standing().front() == self_.id,
            .standing = replica_.standing(),
            .lost = replica_.lost().size(),
@@ -97,6 +99,10 @@ void Controller::State::act(std::uint32_t from, WallTime sent, const RemoteConne
   const Replica::Connection connection = replica_.apply(message, name_of(from), sent);
   if (connection == Replica::Connection::reset) {
     dc_.await_probes(message.node);
+  }
+  if (connection != Replica::Connection::ignored && !replica_.report().blocked.empty()) {
+    fencer_.end_pauses();  // Its unfencing may have waited for this session.
+    dc_.replan();
   }
   if (from != self_.id) {
     return;

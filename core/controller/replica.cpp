@@ -358,8 +358,8 @@ void Replica::admit(const std::map<std::uint32_t, Member>& joiners,
     }
     if (standing_.empty()) {  // otherwise the running cluster has newer knowledge
       fenced_.insert(restart.fenced.begin(), restart.fenced.end());
-      for (const std::string& name : restart.idle_remotes) {
-        add_idle_remote(name);
+      for (const auto& [name, fenced_boot] : restart.idle_remotes) {
+        add_idle_remote(name, fenced_boot);
       }
       for (const fencing::Fencing& reboot : restart.power_ons) {
         power_ons_.emplace(reboot.target, reboot);
@@ -537,6 +537,9 @@ void Replica::apply(const OperationResult& result, WallTime sent) {
   note_arrival(result.action);
   if (!is_expected(result, cib::expected_rc(result.action.key))) {
     record_failure(result, sent);
+  }
+  if (const auto node = remotes_.find(result.action.node); node != remotes_.end()) {
+    node->second.may_have_survived = false;
   }
   follow_container(result);
   stop_connection_if_due(result.action.node);

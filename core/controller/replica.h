@@ -115,8 +115,8 @@ class Replica {
   bool is_remote(const std::string& name) const;
   bool is_guest(const std::string& name) const;
   bool is_being_fenced(const std::string& name) const;
-  /// Those that have no connection and run nothing.
-  std::set<std::string> idle_remotes() const;
+  /// Those that have no connection and run nothing, each with the boot that was fenced, if any.
+  std::map<std::string, std::string> idle_remotes() const;
   /// Whether that cluster node is a member or one of lost().
   bool is_present(const std::string& name) const;
 
@@ -243,7 +243,7 @@ class Replica {
   void relocate_guest(const std::string& container);
   void end_guest(const std::string& container);
   void lose_holder(const Member& member);
-  void add_idle_remote(const std::string& name);
+  void add_idle_remote(const std::string& name, const std::string& fenced_boot = {});
   void forget_remote(const std::string& name);
   void forget_remotes();
   void forget_if_unconfigured(const std::string& name);

@@ -47,11 +47,11 @@ bool Replica::is_being_fenced(const std::string& name) const {
   return found != fencings_.end() && found->second.action != "on";
 }
 
-std::set<std::string> Replica::idle_remotes() const {
-  std::set<std::string> names;
+std::map<std::string, std::string> Replica::idle_remotes() const {
+  std::map<std::string, std::string> names;
   for (const auto& [name, node] : remotes_) {
     if (node.is_clean && !node.is_active()) {
-      names.insert(name);
+      names[name] = node.was_fenced ? node.boot : "";
     }
   }
   return names;
@@ -111,6 +111,7 @@ Replica::Connection Replica::apply(const RemoteConnected& connected, const std::
     node.history = formatted("{}/{}", welcome.life, welcome.session);
     node.applied = 0;
   }
+  node.may_have_survived = welcome.runs_resources && (node.life.empty() || node.may_have_survived);
   node.boot = welcome.boot;
   node.life = welcome.life;
   node.session = welcome.session;
@@ -278,9 +279,9 @@ void Replica::lose_holder(const Member& member) {
   }
 }
 
-void Replica::add_idle_remote(const std::string& name) {
+void Replica::add_idle_remote(const std::string& name, const std::string& fenced_boot) {
   if (is_remote(name) && !remotes_.contains(name)) {
-    remotes_[name].is_clean = true;
+    remotes_[name] = {.boot = fenced_boot, .is_clean = true, .was_fenced = !fenced_boot.empty()};
     set_state(name, RemoteState::stopped);
   }
 }

@@ -22,7 +22,8 @@ struct RestartRecord {
   std::set<std::uint32_t> down{};  ///< nodes outside the ring that are known to run nothing
   std::string tickets{};           ///< see cib::tickets_text(); only if the ring has no other node
   std::vector<fencing::Fencing> power_ons{};  ///< see Replica::power_ons()
-  std::set<std::string> idle_remotes{};  ///< that run nothing; only if the ring has no other node
+  /// See Replica::idle_remotes(); only if the ring has no other node.
+  std::map<std::string, std::string> idle_remotes{};
   bool operator==(const RestartRecord&) const = default;
 };
 

@@ -2,6 +2,7 @@
 """A standalone mainstayd and real mainstay-remoted processes of one build, on loopback in namespaces of their own."""
 
 import os
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -54,6 +55,8 @@ class Cluster:
         self.directory = Path(tempfile.mkdtemp(dir="/run"))
         self.secret = self.directory / "authkey"
         self.secret.write_bytes(os.urandom(4096))
+        (self.directory / "plugins").mkdir()  # Each daemon loads all of its plugins once, which takes 0.1 s.
+        shutil.copy(self.build / "lib/mainstay/agents/dummy.so", self.directory / "plugins")
         self.processes = {}
         self.start_node()
 
@@ -69,7 +72,7 @@ class Cluster:
         with open(home / "log", "ab") as log:
             process = self.processes[name] = subprocess.Popen(
                 ["unshare", "--mount", *namespaces, "sh", "-c", 'mount --bind "$0" /run/resource-agents && exec "$@"', home / "agents",
-                 self.build / "bin" / program, f"--run-dir={home}", f"--agent-dir={self.build}/lib/mainstay/agents",
+                 self.build / "bin" / program, f"--run-dir={home}", f"--agent-dir={self.directory}/plugins",
                  f"--libexec-dir={self.build}/bin", *options], stderr=log, env={**os.environ, "PCMK_authkey_location": str(key)})
         (home / "pid").write_text(str(process.pid))
         return process

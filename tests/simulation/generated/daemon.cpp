@@ -83,9 +83,8 @@ struct Daemon::Performer {
     self.world_.loop.after(Duration{0}, [&node = self.node_] { node.reset(); });
   }
   void operator()(controller::Note& effect) const {
-    if (std::string_view(effect.event) == "action_lost" &&
-        render_fields(effect.fields).starts_with("action=\"stop ")) {
-      self.world_.oracle.on_unanswered_stop();
+    if (std::string_view(effect.event) == "action_lost") {
+      self.world_.oracle.on_unanswered(effect.fields.front().second);
     }
     if (self.world_.options.trace) {
       self.world_.trace("{}: {} {}", self.node_.name, effect.message, render_fields(effect.fields));

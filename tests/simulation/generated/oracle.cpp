@@ -76,8 +76,9 @@ void Oracle::on_action(const Node& node, const model::ActionRequest& request,
   }
 }
 
-void Oracle::on_unanswered_stop() {
-  if (!can_fence(world_.scenario)) {
+void Oracle::on_unanswered(const std::string& action) {
+  if ((action.starts_with("stop ") && !can_fence(world_.scenario)) ||
+      (action.starts_with("start ") && !world_.scenario.has("failure-timeout"))) {
     needs_cleanup_ = true;
     last_failure_ = std::max(last_failure_, world_.loop.now());
   }

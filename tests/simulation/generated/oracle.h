@@ -33,8 +33,8 @@ class Oracle {
   void on_fault(Duration duration);
   void on_action(const Node& node, const model::ActionRequest& request,
                  const model::ActionOutcome& outcome);
-  /// The cluster counts a stop as failed because the node's daemon did not report it in time.
-  void on_unanswered_stop();
+  /// The cluster counts an action as failed because the node's daemon did not report it in time.
+  void on_unanswered(const std::string& action);
   void on_fenced(const Node& node);
   /// The command has exited with status 0 and without a warning.
   void on_acknowledged(const Node& node, const Args& args);
