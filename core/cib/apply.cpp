@@ -77,7 +77,11 @@ Status Document::apply(const Change& change, const Origin& origin, WallTime now)
     tree().histories.clear();
     return done;
   }
-  if (transaction.removed_from_status()) {
+  const auto may_add_history = [](const Edit& edit) {
+    return edit.xml.find("lrm_resource") != std::string::npos ||
+           edit.path.find("status") != std::string::npos;
+  };
+  if (transaction.removed_from_status() || std::ranges::any_of(change, may_add_history)) {
     tree().histories.clear();
   }
   if (!transaction.changed_configuration()) {

@@ -85,6 +85,14 @@ const Document::Tree& TreeAccess::outline_of(const Document& document) {
   return document.is_at_rest() ? *document.outline_ : *document.tree_;
 }
 
+Document TreeAccess::resting_copy(const Document& document) {
+  Document copy;
+  copy.resting_ = document.compact_text();
+  copy.outline_ = document.is_at_rest() ? document.outline_ : make_outline(*document.tree_);
+  copy.tree_.reset();
+  return copy;
+}
+
 void set_attribute(pugi::xml_node node, const char* name, std::string value) {
   AttributeWriter(node).set(name, std::move(value));
 }
@@ -213,7 +221,9 @@ std::string Document::compact_text() const {
     return resting_;
   }
   std::string out;
+  out.reserve(std::max(tree_->text_size, tree_->laid_out.size()) / 8 * 9);
   print(out, tree().cib(), -1);
+  tree_->text_size = out.size();
   return out;
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/cib/print.h"
 
+#include <array>
 #include <cstddef>
 #include <string>
 
@@ -17,6 +18,39 @@ void indent(std::string& out, int level) {
   }
 }
 
+/// Attributes are most of a CIB, so a short one is appended in one piece. Returns false, without a
+/// change, if it is long or may need escaping.
+bool append_plain_attribute(std::string& out, const char* name, const char* value) {
+  static constexpr auto kPlain = [] {
+    std::array<bool, 256> plain{};
+    for (std::size_t byte = ' '; byte < plain.size(); ++byte) {
+      plain[byte] = byte != '&' && byte != '<' && byte != '>' && byte != '"';
+    }
+    return plain;
+  }();
+  constexpr std::size_t kLongest = 120;
+  std::array<char, kLongest + 4> text;
+  std::size_t size = 0;
+  const auto copy = [&](const char* from) {
+    while (size < kLongest && kPlain[static_cast<unsigned char>(*from)]) {
+      text[size++] = *from++;
+    }
+    return *from == '\0';
+  };
+  text[size++] = ' ';
+  if (!copy(name)) {
+    return false;
+  }
+  text[size++] = '=';
+  text[size++] = '"';
+  if (!copy(value)) {
+    return false;
+  }
+  text[size++] = '"';
+  out.append(text.data(), size);
+  return true;
+}
+
 void end_line(std::string& out, int level) {
   if (level >= 0) {
     out += '\n';
@@ -27,11 +61,11 @@ void end_line(std::string& out, int level) {
 
 void print_attributes(std::string& out, const pugi::xml_node& node) {
   for (auto attribute = node.first_attribute(); attribute; attribute = attribute.next_attribute()) {
-    out += ' ';
-    out += attribute.name();
-    out += "=\"";
-    append_escaped_attribute(out, attribute.value());
-    out += '"';
+    if (!append_plain_attribute(out, attribute.name(), attribute.value())) {
+      out.append(" ").append(attribute.name()).append("=\"");
+      append_escaped_attribute(out, attribute.value());
+      out += '"';
+    }
   }
 }
 

@@ -29,7 +29,9 @@ struct Document::Tree {
   /// Of that text as it was given; none after the first change and after rest.
   std::optional<Marks> marks;
   /// By uname. Emptied by everything that may remove history behind its back.
-  std::unordered_map<std::string, ResourceHistory> histories;
+  mutable std::unordered_map<std::string, ResourceHistory> histories;
+  mutable std::size_t text_size =
+      0;  ///< at the last compact_text(), to reserve memory for the next
 
   pugi::xml_node cib() const { return xml.document_element(); }
   pugi::xml_node configuration() const { return cib().child("configuration"); }
@@ -46,6 +48,7 @@ struct TreeAccess {
   /// Has at least the attributes of <cib>, crm_config, nodes, and every node_state without its
   /// history. Does not wake a document that rests.
   static const Document::Tree& outline_of(const Document& document);
+  static Document resting_copy(const Document& document);
 };
 
 /// The value of an attribute, empty if there is none.

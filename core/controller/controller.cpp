@@ -59,6 +59,10 @@ const cib::Document& Controller::cib() const {
 void Controller::explain_with(Explainer explain) {
   state_->explain_with(explain);
 }
+void Controller::plan_in_background(std::size_t above_elements) {
+  state_->plan_in_background(above_elements);
+}
+
 void Controller::rest() {
   state_->rest();
 }

@@ -43,6 +43,8 @@ class Controller {
 
   /// The real scheduler plans from now on, and as DC this node sends the reason of each stop.
   void explain_with(Explainer explain);
+  /// From now on, a CIB with more elements is scheduled by ComputePlan effects.
+  void plan_in_background(std::size_t above_elements);
 
   /// The whole behaviour. Effects are to be performed in their order. Equal histories give equal
   /// effects.

@@ -36,6 +36,7 @@ class Controller::State : private Context {
   std::vector<Effect> handle(const Event& event, Now now);
   using Context::cib;
   void explain_with(Explainer explain) { dc_.explain_with(explain); }
+  void plan_in_background(std::size_t above) { dc_.plan_in_background(above); }
   ClusterInfo info() const;
   void rest() { replica_.rest(); }
   std::vector<model::MonitorTimes> monitor_times() const { return local_.times(); }
@@ -58,6 +59,7 @@ class Controller::State : private Context {
   void on(const AgentsChanged& event);
   void on(const AttributeSet& event);
   void on(const TimerFired& event);
+  void on(const PlanComputed& event) { dc_.plan_computed(event.number); }
   void on(const ChangeCib& event);
   void on(const ReplaceCib& event);
   void on(const ChangeAttribute& event);

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/printable.h"
+#include "core/cib/excerpt.h"
 #include "core/cib/history.h"
 #include "core/cib/node_names.h"
 #include "core/cib/offline_nodes.h"
@@ -19,6 +20,10 @@ namespace {
 constexpr Duration kAnswerGrace{60'000};  ///< Pacemaker's cluster-delay
 constexpr std::size_t kNodeLimit = 64;    ///< actions in flight per node
 constexpr std::size_t kBatchLimit = 512;  ///< actions in flight in all
+
+constexpr Duration kSlowPlan{10'000};
+/// After so many, one plan is computed in the event loop, where no change can overtake it.
+constexpr int kMaxWastedPlans = 2;
 
 std::size_t limit_of(const cib::Document& cib, const std::string& option, std::size_t fallback) {
   const std::string text = cib::cluster_option(cib, option);
@@ -53,7 +58,62 @@ void DesignatedController::resign() {
 void DesignatedController::replan() {
   if (term_) {
     term_->outdated = true;
+    term_->used_attributes.reset();
   }
+}
+
+void DesignatedController::attribute_changed(const std::string& node, const std::string& name) {
+  if (!term_) {
+    return;
+  }
+  if (!term_->used_attributes) {
+    term_->used_attributes.emplace(node_.cib());
+  }
+  // The first attribute of an unknown node creates its node_state.
+  const bool changes_node =
+      scheduler::controls_node(name) || !cib::has_recorded_state(node_.cib(), node);
+  if (!changes_node && !term_->used_attributes->contains(name)) {
+    return;
+  }
+  if (!changes_node && term_->pending) {
+    term_->pending->plan.missed_attribute();
+  } else {
+    term_->outdated = true;
+  }
+}
+
+void DesignatedController::take_result(const OperationResult& result) {
+  if (term_ && term_->pending) {
+    term_->pending->plan.missed(result);
+  } else if (term_ && !(term_->transition && term_->transition->finish(result))) {
+    term_->outdated = true;
+  }
+}
+
+void DesignatedController::plan_computed(std::uint64_t number) {
+  if (term_ && term_->pending && number == log_.background_plans) {
+    term_->pending->is_computed = true;
+  }
+}
+
+/// Installs a background plan that is complete. If it is outdated, lead() only sends its
+/// notifications of past actions. A node that is alone has a deadline for its stops, and does not
+/// wait.
+bool DesignatedController::awaits_plan(bool alone) {
+  Term& own = *term_;
+  if (!own.pending || (!own.pending->is_computed && !alone)) {
+    return own.pending.has_value();
+  }
+  own.outdated = own.outdated || alone;
+  if (own.pending->is_computed) {
+    BackgroundPlan::Outcome outcome = own.pending->plan.take();
+    own.superseded = outcome.is_superseded;
+    own.wasted_plans = own.outdated || outcome.has_withheld ? own.wasted_plans + 1 : 0;
+    reasons_ = std::move(outcome.reasons);
+    install(std::move(outcome.transition));
+  }
+  own.pending.reset();
+  return false;
 }
 
 /// The action of the DC's plan that an operation in flight stands for.
@@ -64,6 +124,8 @@ const model::GraphAction* DesignatedController::wanted_action(const std::string&
 void DesignatedController::finish(const std::string& key, bool success) {
   if (term_ && term_->transition) {
     term_->transition->finish(key, success);
+  } else if (term_ && term_->pending) {
+    term_->pending->plan.missed_end(key, success);
   }
 }
 
@@ -118,10 +180,16 @@ void DesignatedController::lead(const Facts& facts, const std::vector<std::strin
   }
   own.sent_facts.reset();
   watch_lost();
-  watch_deadlines();
   watch_dampening();
   if (!own.undelivered.empty()) {
     return;  // their place in the order is not known yet
+  }
+  watch_deadlines();
+  if (awaits_plan(alone)) {
+    if (own.pending->slow_at <= node_.now().steady) {
+      report(silent_hosts);
+    }
+    return;
   }
   if (own.transition && own.transition->ended() && own.transition->moved() &&
       node_.replica().in_flight().empty()) {
@@ -142,12 +210,19 @@ void DesignatedController::lead(const Facts& facts, const std::vector<std::strin
     }
     plan(alone);
   }
+  if (own.pending) {
+    return;
+  }
   const bool is_provisional = awaits_probes();
   if (own.transition && !is_provisional && !std::exchange(own.logged, true)) {
     note_decisions();
   }
   const auto unheld = holds_starts_ ? Transition::Only::no_starts : Transition::Only::everything;
   dispatch(is_provisional ? Transition::Only::harmless : unheld);
+  if (own.superseded) {
+    own.outdated = true;
+    node_.arm(plan_timer, Duration{0});
+  }
   report(silent_hosts);
 }
 
@@ -239,7 +314,7 @@ std::optional<cib::Document> DesignatedController::document_for_plan(bool alone)
 }
 
 void DesignatedController::plan(bool alone) {
-  term_->outdated = false;
+  term_->outdated = term_->superseded = false;
   term_->transition.reset();  // the next one takes its memory
   log_.pace.planned(node_.now().steady);
   const bool exhausted = log_.pace.exhausted();
@@ -253,10 +328,30 @@ void DesignatedController::plan(bool alone) {
   for (const auto& [id, member] : node_.replica().lost()) {
     lost.insert(member.name);
   }
-  const std::optional<cib::Document> adjusted = document_for_plan(alone);
-  Result<Transition> made =
-      make_plan(planner_, adjusted ? *adjusted : node_.replica().document(),
-                node_.replica().in_flight(), lost, fencer_.state_for_plan(), node_.now().local());
+  std::optional<cib::Document> adjusted = document_for_plan(alone);
+  const InFlight& in_flight = node_.replica().in_flight();
+  auto compute = [planner = planner_, explain = explain_, in_flight, lost,
+                  fencings = fencer_.state_for_plan(),
+                  now = node_.now().local()](const cib::Document& document, Reasons& reasons) {
+    return make_plan(explain != nullptr ? real_planner(explain, &reasons) : planner, document,
+                     in_flight, lost, fencings, now);
+  };
+  if (alone || !inline_limit_ || term_->wasted_plans >= kMaxWastedPlans ||
+      !cib::has_more_elements(node_.cib(), *inline_limit_)) {
+    term_->wasted_plans = 0;
+    install(compute(adjusted ? *adjusted : node_.cib(), reasons_));
+    return;
+  }
+  BackgroundPlan background(
+      std::bind_front(std::move(compute),
+                      adjusted ? std::move(*adjusted) : cib::resting_copy(node_.cib())),
+      in_flight);
+  node_.emit(ComputePlan{++log_.background_plans, background.job()});
+  term_->pending = PendingPlan{std::move(background), node_.now().steady + kSlowPlan};
+  node_.arm(plan_timer, kSlowPlan);
+}
+
+void DesignatedController::install(Result<Transition> made) {
   if (!made) {
     if (log_.error != made.error().context) {
       log_.error = made.error().context;
@@ -364,6 +459,9 @@ void DesignatedController::report(const std::vector<std::string>& silent_hosts) 
   PlanReport report;
   if (own.transition) {
     report.blocked = own.transition->blocked();
+  } else if (own.pending) {
+    report.blocked = {
+        "the scheduler is still computing a transition. No new action starts until it is complete"};
   } else if (!log_.error.empty()) {
     report.blocked = {"the scheduler cannot compute a transition: " + log_.error};
   }
@@ -392,8 +490,9 @@ void DesignatedController::report(const std::vector<std::string>& silent_hosts) 
         std::to_string(lost_daemon_timeout(node_.cib()).count() / 1000) +
         " s (lost-daemon-timeout), active resources keep running and no others are started");
   }
-  report.idle = !own.outdated && own.undelivered.empty() && node_.replica().in_flight().empty() &&
-                node_.replica().fencings().empty() && (!own.transition || own.transition->ended());
+  report.idle = !own.outdated && !own.pending && own.undelivered.empty() &&
+                node_.replica().in_flight().empty() && node_.replica().fencings().empty() &&
+                (!own.transition || own.transition->ended());
   report.position = report.idle ? node_.replica().position() : 0;
   if (!own.sent_report || !(*own.sent_report == report)) {
     own.sent_report = report;

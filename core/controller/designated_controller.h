@@ -12,11 +12,13 @@
 #include <vector>
 
 #include "core/base/time.h"
+#include "core/controller/background_plan.h"
 #include "core/controller/context.h"
 #include "core/controller/fencing_coordinator.h"
 #include "core/controller/pace.h"
 #include "core/controller/plan.h"
 #include "core/controller/transition.h"
+#include "core/scheduler/used_attributes.h"
 
 namespace mainstay::controller {
 
@@ -29,7 +31,10 @@ class DesignatedController {
   DesignatedController(Context& node, FencingCoordinator& fencer, Planner planner, std::string uuid)
       : node_(node), fencer_(fencer), planner_(std::move(planner)), uuid_(std::move(uuid)) {}
 
-  void explain_with(Explainer explain) { planner_ = real_planner(explain, &reasons_); }
+  void explain_with(Explainer explain) { explain_ = explain; }
+  /// See Controller::plan_in_background().
+  void plan_in_background(std::size_t above_elements) { inline_limit_ = above_elements; }
+  void plan_computed(std::uint64_t number);
 
   /// Does all that is due. Nothing is planned until the replica has these `facts`. `silent_hosts`:
   /// the names of those that the cluster waits for. `alone`: this node has left its cluster, and
@@ -40,6 +45,10 @@ class DesignatedController {
 
   /// The current plan is out of date.
   void replan();
+  /// Causes a new plan if the scheduler can read this transient attribute.
+  void attribute_changed(const std::string& node, const std::string& name);
+  /// Advances the plan, or causes a new one if the result is not expected.
+  void take_result(const OperationResult& result);
   /// The action of the current plan that an operation in flight stands for; null if there is none.
   const model::GraphAction* wanted_action(const std::string& key) const;
   void finish(const std::string& key, bool success);
@@ -61,11 +70,20 @@ class DesignatedController {
     std::uint64_t serial = 0;
     std::optional<TimePoint> due;  ///< none: the write is ordered
   };
+  struct PendingPlan {
+    BackgroundPlan plan;
+    TimePoint slow_at;  ///< from then on, the wait is reported
+    bool is_computed = false;
+  };
   /// Exists only while this node is the DC.
   struct Term {
     bool outdated = true;  ///< something happened that the plan does not include
     std::optional<Transition> transition;
-    bool logged = false;                ///< its decisions
+    std::optional<PendingPlan> pending;  ///< There is no transition meanwhile.
+    bool superseded = false;             ///< see BackgroundPlan::Outcome
+    int wasted_plans = 0;  ///< consecutive background plans whose ready actions could not all start
+    std::optional<scheduler::UsedAttributes> used_attributes;  ///< a cache
+    bool logged = false;                                       ///< its decisions
     std::set<std::string> undelivered;  ///< keys of actions that are sent and not yet delivered
     std::map<std::string, TimePoint> deadlines;
     std::optional<Facts> sent_facts;
@@ -81,6 +99,7 @@ class DesignatedController {
   struct PlanLog {
     Pace pace;
     std::uint64_t plans = 0;
+    std::uint64_t background_plans = 0;
     std::set<model::Decision> decisions;
     std::vector<std::string> warnings;
     std::string error;
@@ -92,6 +111,8 @@ class DesignatedController {
   std::set<std::string> remotes_out_of_reach(bool alone) const;
   std::optional<cib::Document> document_for_plan(bool alone) const;
   void plan(bool alone);
+  void install(Result<Transition> made);
+  bool awaits_plan(bool alone);
   bool awaits_probes();
   void dispatch(Transition::Only only);
   void watch_lost();
@@ -105,6 +126,8 @@ class DesignatedController {
   Context& node_;
   FencingCoordinator& fencer_;
   Planner planner_;
+  Explainer explain_ = nullptr;
+  std::optional<std::size_t> inline_limit_;
   Reasons reasons_;  ///< of the last plan
   std::string uuid_;
   std::optional<Term> term_;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <variant>
@@ -113,6 +114,13 @@ struct ValuesChanged {
   std::vector<cib::ValueChange> changes;
 };
 
+/// Call `compute` outside the event loop, then report PlanComputed. The function shares no data
+/// with the controller until then. A newer ComputePlan replaces one that has not begun.
+struct ComputePlan {
+  std::uint64_t number = 0;
+  std::function<void()> compute;
+};
+
 /// A log line. Decisions are told as data; writing them is the daemon's business.
 struct Note {
   LogLevel level = LogLevel::info;
@@ -150,6 +158,6 @@ struct Relayed {
 using Effect = std::variant<Broadcast, RunAction, CancelAction, EndWatch, ListStarted, ArmTimer,
                             CancelTimer, StoreCib, KeepAside, Reply, Settled, Left, ResetHost,
                             Condition, Happened, Note, SaveRestartRecord, Observed, ValuesChanged,
-                            OpenLink, SendOnLink, CloseLink, BeatLinks, Relayed>;
+                            OpenLink, SendOnLink, CloseLink, BeatLinks, Relayed, ComputePlan>;
 
 }  // namespace mainstay::controller

@@ -81,6 +81,11 @@ struct TimerFired {
   std::uint64_t timer = 0;
 };
 
+/// The end of a ComputePlan effect.
+struct PlanComputed {
+  std::uint64_t number = 0;
+};
+
 /// The end of a StoreCib effect: everything up to `version` is on disk, or it failed.
 struct CibStored {
   cib::Version version;
@@ -162,6 +167,6 @@ using Event = std::variant<ViewChanged, Disconnected, Resumed, MessageArrived, O
                            ResourceChanged, StartedHere, AgentsChanged, AttributeSet, TimerFired,
                            CibStored, ChangeCib, ReplaceCib, ChangeAttribute, AwaitIdle, ClientGone,
                            RequestFencing, ConfirmFencing, ForgetFencings, ShutdownRequested,
-                           Restarted, StoreLost, Tick, LinkFrame, LinkClosed>;
+                           Restarted, StoreLost, Tick, LinkFrame, LinkClosed, PlanComputed>;
 
 }  // namespace mainstay::controller

@@ -292,15 +292,7 @@ void Controller::State::act(std::uint32_t, WallTime sent, const OperationResult&
     tell_of_attribute(action.node, count);
   }
   note_result(message);
-  const std::string& key = message.action.key;
-  const model::GraphAction* wanted = dc_.wanted_action(key);
-  // What a notification answers has no meaning: it is told to those that have died, too.
-  const bool success =
-      wanted != nullptr && (action.task == "notify" || is_expected(message, wanted->expected_rc));
-  dc_.finish(key, success);
-  if (!success) {
-    dc_.replan();
-  }
+  dc_.take_result(message);
 }
 
 void Controller::State::act(std::uint32_t, WallTime, const OperationCancelled& message) {
@@ -354,7 +346,7 @@ void Controller::State::act(std::uint32_t from, WallTime, const NodeAttribute& m
          {{"node", message.node}, {"name", message.name}, {"value", value.value_or("(deleted)")}});
     tell_of_attribute(message.node, message.name);
     if (replica_.position() != before) {
-      dc_.replan();
+      dc_.attribute_changed(message.node, message.name);
     }
   }
   const bool counted = value != message.value;

@@ -8,6 +8,7 @@
 
 #include "core/base/format.h"
 #include "core/controller/remote_node.h"
+#include "core/controller/replica.h"
 
 namespace mainstay::controller {
 namespace {
@@ -323,8 +324,8 @@ void Transition::release(std::vector<std::size_t> free) {
 std::optional<std::size_t> Transition::next_ready(const Room& room) const {
   std::optional<std::pair<int, std::size_t>> best;
   for (const auto& [node, waiting] : ready_) {
-    if (room.on(node)) {
-      best = std::min(best.value_or(*waiting.begin()), *waiting.begin());
+    if ((!best || *waiting.begin() < *best) && room.on(node)) {
+      best = *waiting.begin();
     }
   }
   return best ? std::optional(best->second) : std::nullopt;
@@ -391,6 +392,32 @@ void Transition::finish(const std::string& key, bool success) {
   } else {
     steps_[index].phase = Phase::failed;
   }
+}
+
+bool Transition::finish(const OperationResult& result) {
+  const model::GraphAction* wanted = action_of(result.action.key);
+  // What a notification answers has no meaning: it is told to those that have died, too.
+  const bool success = wanted != nullptr &&
+                       (result.action.task == "notify" || is_expected(result, wanted->expected_rc));
+  finish(result.action.key, success);
+  return success;
+}
+
+bool Transition::withhold(const std::set<std::string>& resources) {
+  std::set<std::string> names;
+  for (const std::string& resource : resources) {
+    names.insert(without_number(resource));
+  }
+  std::size_t dropped = 0;
+  for (auto& [node, waiting] : ready_) {
+    dropped += std::erase_if(waiting, [&](const auto& entry) {
+      const model::GraphAction& action = graph_.actions[entry.second];
+      return action.task == "promote" || action.task == "do_shutdown" ||
+             (names.contains(without_number(action.resource)) && !is_news(action, "post"));
+    });
+  }
+  std::erase_if(ready_, [](const auto& entry) { return entry.second.empty(); });
+  return dropped > 0;
 }
 
 bool Transition::ended() const {

@@ -83,6 +83,11 @@ class Transition {
   /// Ends it. Failed actions hold back whatever waits for them.
   void finish(const std::string& key, bool success);
 
+  /// The same by a result. Returns false if the graph does not expect that result.
+  bool finish(const OperationResult& result);
+  /// For a graph that is about to be replaced. Drops the ready actions of these resources, and all
+  /// ready promotions and shutdowns. Returns whether there were any.
+  bool withhold(const std::set<std::string>& resources);
   /// In flight before and asked for by nobody in this graph.
   const std::set<std::string>& unwanted() const { return unwanted_; }
   bool has_ready() const { return !ready_.empty(); }

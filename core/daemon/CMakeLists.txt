@@ -4,7 +4,7 @@ add_subdirectory(alerts)
 configure_file(install_paths.h.in ${CMAKE_BINARY_DIR}/generated/core/daemon/install_paths.h @ONLY)
 
 mainstay_library(daemon SOURCES audit.cpp cib_writer.cpp cluster_engine.cpp config_check.cpp control_socket.cpp daemon.cpp daemon_life.cpp
-  options.cpp peer.cpp service_manager.cpp versions.cpp watchdog.cpp history_log.cpp remote_links.cpp startup.cpp
+  options.cpp peer.cpp service_manager.cpp versions.cpp watchdog.cpp history_log.cpp remote_links.cpp startup.cpp worker.cpp
   DEPENDS mainstay_controller mainstay_executor mainstay_membership mainstay_corosync_conf mainstay_ipc mainstay_cib_store
           mainstay_alerts mainstay_metrics mainstay_report Boost::headers)
 mainstay_embed_script(mainstay_daemon identity.sh mainstay::daemon identity_script)

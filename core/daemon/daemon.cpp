@@ -143,6 +143,7 @@ void Daemon::create_controller(const model::View& view) {
   controller_.emplace(self, std::move(stored_), new_instance_id(self.name, executor::read_clocks()),
                       controller::Planner(), controller::kLevel, accepted_);
   controller_->explain_with(history::withdrawal_reasons);
+  controller_->plan_in_background(cib::kLargeCib);
   if (store_lost_) {
     perform(controller::StoreLost{});
   }
@@ -267,8 +268,15 @@ struct Daemon::Performer {
                 {.error = std::move(effect.error), .detail = std::move(effect.detail)});
   }
   void operator()(const controller::Settled&) const {
-    self.controller_->rest();
-    give_back_memory();
+    if (self.rest_policy_.is_due(self.controller_->cib(), executor::read_clocks().steady)) {
+      self.controller_->rest();
+      give_back_memory();
+    }
+  }
+  void operator()(controller::ComputePlan& effect) const {
+    self.planner_.run(std::move(effect.compute), [daemon = &self, number = effect.number] {
+      daemon->handle(controller::PlanComputed{number});
+    });
   }
   void operator()(const controller::Left& effect) const {
     if (effect.watchdog_withdrawn) {
@@ -432,7 +440,7 @@ void Daemon::on_request(std::uint64_t id, ipc::Request&& request, const Peer& pe
       [&](auto& asked) {
         using Asked = std::decay_t<decltype(asked)>;
         if constexpr (std::is_same_v<Asked, ipc::QueryStatus>) {
-          answer(id, status_for(peer));
+          answer(id, status_for(peer, asked));
         } else if constexpr (std::is_same_v<Asked, ipc::QueryTimes>) {
           ipc::Reply reply;
           reply.times = controller_ ? controller_->monitor_times() : reply.times;
@@ -470,14 +478,29 @@ void Daemon::on_request(std::uint64_t id, ipc::Request&& request, const Peer& pe
       request);
 }
 
-ipc::Reply Daemon::status_for(const Peer& peer) {
+ipc::Reply Daemon::status_for(const Peer& peer, const ipc::QueryStatus& query) {
   const cib::User& user = peer.user;
   const cib::Document& cib = controller_ ? controller_->cib() : stored_;
   const bool is_restricted = cib::is_restricted(cib, user);
-  ipc::Reply reply{.status = status(is_restricted), .cib = cib::readable_text(cib, user)};
+  ipc::Reply reply{.status = status(is_restricted), .is_cib_raw = query.accepts_raw_cib};
   if (!peer.remote_node.empty()) {
     reply.status->self = {0, peer.remote_node};
   }
+  using Scope = ipc::QueryStatus::Scope;
+  if (query.scope == Scope::membership) {
+    reply.status->private_attributes.clear();
+    reply.cib = "<cib/>";
+    return reply;
+  }
+  std::string node;
+  if (query.scope == Scope::node_attributes) {
+    node = query.node.empty() ? reply.status->self.name : query.node;
+    std::erase_if(reply.status->private_attributes,
+                  [&](const auto& each) { return each.first != node; });
+  }
+  reply.cib = is_restricted || query.scope == Scope::everything ? cib::readable_text(cib, user)
+                                                                : cib::attributes_text(cib, node);
+
   if (!is_restricted || count_markup(reply.cib) == count_markup(cib.compact_text())) {
     reply.detail = ipc::kNothingHidden;
   }

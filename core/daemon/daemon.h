@@ -24,9 +24,11 @@
 #include "core/daemon/history_log.h"
 #include "core/daemon/options.h"
 #include "core/daemon/remote_links.h"
+#include "core/daemon/rest_policy.h"
 #include "core/daemon/service_manager.h"
 #include "core/daemon/timer_table.h"
 #include "core/daemon/watchdog.h"
+#include "core/daemon/worker.h"
 #include "core/executor/executor.h"
 #include "core/executor/timer_service.h"
 #include "core/membership/membership.h"
@@ -92,7 +94,7 @@ class Daemon final : public membership::Listener {
   void notice(std::string text);
   void leave();
   ipc::ClusterStatus status(bool is_restricted = false);
-  ipc::Reply status_for(const Peer& peer);
+  ipc::Reply status_for(const Peer& peer, const ipc::QueryStatus& query);
   void tell_onlookers();
   void notice_agent_note(const std::string& resource, const std::string& note);
 
@@ -114,6 +116,8 @@ class Daemon final : public membership::Listener {
   ControlSocket socket_;
   Audit audit_;
   HistoryLog history_;
+  Worker planner_{parts_.io};
+  RestPolicy rest_policy_;
   ServiceManager manager_;
   Watchdog watchdog_;
   std::chrono::seconds told_watchdog_{0};  // what the cluster knows of it

@@ -108,7 +108,9 @@ void Daemon::beat() {
   const bool has_watchdog = watchdog_.timeout() > std::chrono::seconds(0);
   std::chrono::microseconds pause = has_watchdog ? Watchdog::kFeedInterval : kSlowestBeat;
   if (const auto timeout = manager_.timeout()) {
-    manager_.notify("WATCHDOG=1");
+    if (!planner_.is_stuck()) {
+      manager_.notify("WATCHDOG=1");
+    }
     pause = std::min(pause, *timeout / kBeats);
   }
   heartbeat_.expires_after(pause);

@@ -3,8 +3,10 @@
 
 #include <algorithm>
 #include <limits>
+#include <memory>
 
 #include "core/base/clock.h"
+#include "core/cib/excerpt.h"
 
 namespace mainstay::daemon {
 namespace {
@@ -19,12 +21,70 @@ constexpr std::chrono::seconds kAfterBurst{35};
 }  // namespace
 
 void HistoryLog::observe(const model::observed::Observation& observation, std::uint64_t position) {
+  const Entry entry{observation, position, moment_().now};
+  if (backlog_) {
+    backlog_->push_back(entry);
+    if (backlog_->size() > kMaxUnwrittenFacts) {
+      record_backlog();
+    }
+  } else if (std::holds_alternative<model::observed::Idle>(observation) && recorder_.is_busy() &&
+             cib::has_more_elements(moment_().cib, cib::kLargeCib)) {
+    write(kLinesPerBatch);
+    read_in_background(entry);
+  } else {
+    record(entry);
+  }
+}
+
+/// Reads the inventory for an Idle observation, or for a review.
+void HistoryLog::read_in_background(const std::optional<Entry>& idle) {
+  backlog_.emplace();
+  const LocalTime now = moment_().now;
+  const auto copy = std::make_shared<cib::Document>(cib::resting_copy(moment_().cib));
+  const auto inventory = std::make_shared<Result<history::Inventory>>(history::Inventory());
+  worker_.run(
+      [=] {
+        *inventory =
+            history::read_inventory(cib::Document(std::move(*copy)), now, idle.has_value());
+      },
+      [=, this, number = ++reads_] {
+        if (!backlog_ || number != reads_) {
+          return;
+        }
+        if (idle) {
+          record(*idle, inventory.get());
+        } else {
+          recorder_.review({.cib = moment_().cib, .now = now, .inventory = inventory.get()});
+        }
+        record_backlog();
+      });
+}
+
+/// The CIB shows only the state after the last observation, so an earlier Idle is dropped.
+void HistoryLog::record_backlog() {
+  const std::vector<Entry> entries =
+      std::exchange(backlog_, std::nullopt).value_or(std::vector<Entry>());
+  for (const Entry& entry : entries) {
+    if (!std::holds_alternative<model::observed::Idle>(entry.observation)) {
+      record(entry);
+    } else if (&entry == &entries.back()) {
+      observe(entry.observation, entry.position);
+    }
+  }
+  write_soon();
+}
+
+void HistoryLog::record(const Entry& entry, const Result<history::Inventory>* inventory) {
+  const auto& [observation, position, at] = entry;
+  history::Recorder::Moment moment = moment_();
+  moment.now = at;
+  moment.inventory = inventory;
   if (!recorder_.is_recording()) {
     checkpoint_due_ = Clock::now() + history::kCheckpointInterval;
   }
   position_ = position;
   ++recent_observations_;
-  recorder_.observe(observation, position, moment_());
+  recorder_.observe(observation, position, moment);
   if (recorder_.facts().size() > kMaxUnwrittenFacts) {
     recorder_.facts().clear();
     ++lines_;
@@ -39,7 +99,7 @@ void HistoryLog::observe(const model::observed::Observation& observation, std::u
 }
 
 void HistoryLog::tick() {
-  if (!recorder_.is_recording()) {
+  if (!recorder_.is_recording() || backlog_) {
     return;
   }
   const Clock::time_point now = Clock::now();
@@ -47,6 +107,10 @@ void HistoryLog::tick() {
     checkpoint_due_ = std::min(checkpoint_due_, now + kAfterBurst);
   }
   if (awaited_review_ && recorder_.needs_review()) {
+    if (cib::has_more_elements(moment_().cib, cib::kLargeCib)) {
+      read_in_background(std::nullopt);
+      return;
+    }
     recorder_.review(moment_());
   }
   awaited_review_ = recorder_.needs_review();
@@ -60,6 +124,8 @@ void HistoryLog::tick() {
 }
 
 void HistoryLog::close() {
+  record_backlog();
+  backlog_.reset();
   if (recorder_.is_recording()) {
     recorder_.observe(model::observed::Detached{}, position_, moment_());
   }

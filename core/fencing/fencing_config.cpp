@@ -14,8 +14,10 @@
 
 #include "core/base/format.h"
 #include "core/cib/duration.h"
+#include "core/cib/excerpt.h"
 #include "core/cib/history.h"
 #include "core/cib/query.h"
+#include "core/fencing/fencing_excerpt.h"
 #include "core/fencing/watchdog_record.h"
 #include "core/model/score.h"
 #include "core/scheduler/read/digests.h"
@@ -306,7 +308,11 @@ void add_target_as_executor(FencingConfig& config, const std::string& target) {
 
 Result<FencingConfig> read_fencing_config(const cib::Document& document, const std::string& target,
                                           LocalTime now) {
-  const Result<ClusterState> state = scheduler::read_cluster_state(document.root(), now);
+  pugi::xml_document excerpt;
+  const pugi::xml_node root = cib::has_more_elements(document, cib::kLargeCib)
+                                  ? fencing_excerpt(document.root(), target, excerpt)
+                                  : document.root();
+  const Result<ClusterState> state = scheduler::read_cluster_state(root, now);
   return state ? Result<FencingConfig>(config_of(document, *state, target)) : state.error();
 }
 

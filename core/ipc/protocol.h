@@ -24,8 +24,19 @@ namespace mainstay::ipc {
 inline constexpr const char* kDefaultSocket = "/run/mainstay/mainstayd.sock";
 inline constexpr std::size_t kMaxFrame = 320UL << 20U;
 
-/// The whole CIB and ClusterStatus.
-struct QueryStatus {};
+/// The CIB and ClusterStatus. The reply may contain more than `scope`, because an older daemon
+/// ignores the members of this request, and ACLs can only be applied to the whole CIB.
+struct QueryStatus {
+  enum class Scope {
+    everything,
+    all_attributes,   ///< cluster options and the attributes of all nodes
+    node_attributes,  ///< cluster options and the attributes of `node`
+    membership,       ///< an empty CIB and no private attributes
+  };
+  Scope scope = Scope::everything;
+  std::string node = {};        ///< empty: the local node
+  bool accepts_raw_cib = true;  ///< see Reply::is_cib_raw
+};
 /// How long this node's monitors take.
 struct QueryTimes {};
 /// What mainstayd has counted since it was started. Its detail: families of Prometheus' text.
@@ -98,6 +109,9 @@ struct Reply {
   std::optional<ClusterStatus> status = {};     ///< QueryStatus only
   std::string cib = {};                         ///< QueryStatus only: compact text
   std::vector<model::MonitorTimes> times = {};  ///< QueryTimes only
+  /// The CIB follows the JSON document and a newline. JSON escaping would take longer than parsing
+  /// it.
+  bool is_cib_raw = false;
 };
 
 std::string encode(const Request& request);

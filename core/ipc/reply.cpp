@@ -182,7 +182,8 @@ Reply reply_from(const Json& json) {
 }  // namespace
 
 std::string encode(const Reply& reply) {
-  Json json{{"detail", reply.detail}, {"cib", reply.cib}};
+  const bool is_raw = reply.is_cib_raw && reply.cib.starts_with('<');
+  Json json{{"detail", reply.detail}, {"cib", is_raw ? std::string() : reply.cib}};
   if (reply.error) {
     json["error"] = to_json(*reply.error);
   }
@@ -192,11 +193,17 @@ std::string encode(const Reply& reply) {
   for (const model::MonitorTimes& times : reply.times) {
     json["times"].push_back(to_json(times));
   }
-  return to_line(json);
+  return is_raw ? to_line(json) + '\n' + reply.cib : to_line(json);
 }
 
 Result<Reply> decode_reply(std::string_view json) {
-  return decode<Reply>(json, "reply", reply_from);
+  const std::size_t end = json.find("\n<");  // Valid JSON cannot contain this.
+  Result<Reply> reply = decode<Reply>(json.substr(0, end), "reply", reply_from);
+  if (reply && end != std::string_view::npos) {
+    reply->cib = json.substr(end + 1);
+    reply->is_cib_raw = true;
+  }
+  return reply;
 }
 
 std::size_t frame_length(std::string_view header) {

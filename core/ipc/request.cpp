@@ -142,10 +142,23 @@ Json to_json(const FenceNode& fence) {
           {"allows_any_host", fence.allows_any_host}};
 }
 
+constexpr std::array<const char*, 4> kScopes{"everything", "all-attributes", "node-attributes",
+                                             "membership"};
+
+/// 0.2.0 sends none of the fields. The scope of a later release is answered with everything.
+QueryStatus status_query_from(const Json& json) {
+  if (!json.contains("scope")) {
+    return {.accepts_raw_cib = false};
+  }
+  const auto* const scope = std::find(kScopes.begin(), kScopes.end(), text(json, "scope"));
+  return {static_cast<QueryStatus::Scope>(scope == kScopes.end() ? 0 : scope - kScopes.begin()),
+          text(json, "node"), flag(json, "raw_cib")};
+}
+
 Request request_from(const Json& json) {
   const std::string kind = text(json, "request");
   if (kind == "status") {
-    return QueryStatus{};
+    return status_query_from(json);
   }
   if (kind == "times") {
     return QueryTimes{};
@@ -198,7 +211,10 @@ Json request_json(const Request& request) {
       [](const auto& asked) -> Json {
         using Asked = std::decay_t<decltype(asked)>;
         if constexpr (std::is_same_v<Asked, QueryStatus>) {
-          return {{"request", "status"}};
+          return {{"request", "status"},
+                  {"scope", kScopes.at(static_cast<std::size_t>(asked.scope))},
+                  {"node", asked.node},
+                  {"raw_cib", asked.accepts_raw_cib}};
         } else if constexpr (std::is_same_v<Asked, QueryTimes>) {
           return {{"request", "times"}};
         } else if constexpr (std::is_same_v<Asked, QueryCounters>) {

@@ -63,6 +63,16 @@ struct ClusterOptions {
   bool lacks_fencing() const { return fencing_enabled && !have_fencing_device && !have_watchdog; }
 };
 
+/// A view of a terminated string, in half the memory of a std::string_view.
+struct TextRef {
+  TextRef(const char* terminated = "") : text(terminated) {}
+  operator std::string_view() const { return text; }
+  bool empty() const { return *text == '\0'; }
+  bool operator==(std::string_view other) const { return other == text; }
+
+  const char* text;
+};
+
 /// One lrm_rsc_op. There is one for each resource and node, so its texts, and those of
 /// HistoryResource, are views into the CIB's tree: it must outlive whoever reads them.
 struct HistoryEntry {
@@ -80,26 +90,26 @@ struct HistoryEntry {
   bool tells_node = false;       ///< it says on which node it was
   bool forgotten = false;        ///< a recurring failure that expired: to be started anew
   std::string_view exit_reason;
-  std::string_view magic;
-  std::string_view digest;
-  std::string_view restart_digest;
-  std::optional<std::string_view> restart_parameters;  ///< none: all of them
-  std::string_view secure_digest;
-  std::string_view secure_parameters;
-  std::string_view feature_set;  ///< of whoever recorded it
-  std::string_view migrate_source;
-  std::string_view migrate_target;
+  TextRef magic;
+  TextRef digest;
+  TextRef restart_digest;
+  std::optional<TextRef> restart_parameters;  ///< none: all of them
+  TextRef secure_digest;
+  TextRef secure_parameters;
+  TextRef feature_set;  ///< of whoever recorded it
+  TextRef migrate_source;
+  TextRef migrate_target;
 };
 
 /// One lrm_resource of a node, operations in the order in which they were done.
 struct HistoryResource {
   std::string_view id;
-  std::string_view standard;  ///< of the agent, as provider and type
-  std::string_view provider;
-  std::string_view type;
-  std::string_view container;
+  TextRef standard;  ///< of the agent, as provider and type
+  TextRef provider;
+  TextRef type;
+  TextRef container;
   std::vector<HistoryEntry> entries;
-  std::vector<int> resources;  ///< the resource (instance) that it was attached to
+  int resource = -1;  ///< the resource (instance) that it was attached to
 };
 
 enum class NodeType { member, remote };

@@ -20,7 +20,7 @@ mainstay_library(scheduler
     act/propagation.cpp act/recurring.cpp act/remote_orderings.cpp act/role_changes.cpp act/summary.cpp
     act/transition.cpp unsupported.cpp
     read/remote_marks.cpp
-    place/colocation_shortcuts.cpp act/member_index.cpp act/open_edges.cpp
+    place/colocation_shortcuts.cpp act/member_index.cpp act/open_edges.cpp used_attributes.cpp
   DEPENDS mainstay_base mainstay_model mainstay_cib PkgConfig::pugixml)
 mainstay_inline_freely(mainstay_scheduler)
 # g++ 12 sees moves of boost::container::small_vector that read too far where there are none.

@@ -116,7 +116,7 @@ def measure(arguments):
                 return daemon.is_calm() and daemon.started() == arguments.count
 
             daemon.until(all_started, 0, arguments.patience)
-            time.sleep(15)  # every monitor has had its first turn
+            time.sleep(35)  # every monitor has had its first turn, and the CIB is at rest
             processes = [pid, *children(pid)]
             first = [cpu_ticks(process) for process in processes]
             time.sleep(arguments.seconds)

@@ -95,6 +95,9 @@ void SimulatedCluster::give(std::uint32_t id, const controller::Event& event) {
     if (std::holds_alternative<controller::ResetHost>(effect)) {
       at(Duration{0}, [this, id] { switch_power(node_name(id), "reboot"); });
     }
+    if (const auto* plan = std::get_if<controller::ComputePlan>(&effect)) {
+      compute_plan(id, *plan);
+    }
     perform(id, effect);
   }
   check(id);
@@ -445,6 +448,21 @@ void SimulatedCluster::stall_order(bool stalled) {
       order_next(id);
     }
   }
+}
+
+void SimulatedCluster::delay_plans(Duration time) {
+  plan_time_ = time;
+  for (const std::uint32_t id : up_hosts()) {
+    hosts_[id].controller->plan_in_background(0);
+  }
+}
+
+void SimulatedCluster::compute_plan(std::uint32_t id, const controller::ComputePlan& plan) {
+  ++delayed_plans_;
+  on_host(plan_time_, id, [this, id, plan](Host&) {
+    plan.compute();
+    give(id, controller::PlanComputed{plan.number});
+  });
 }
 
 void SimulatedCluster::tick() {

@@ -88,6 +88,9 @@ class SimulatedCluster {
   void skew_clock(std::uint32_t id, Duration ahead) { hosts_.at(id).clock_ahead = ahead; }
   /// While it lasts, corosync delivers no messages and reports nothing.
   void stall_order(bool stalled);
+  /// The running daemons compute each plan outside their event loops, which takes this long.
+  void delay_plans(Duration time);
+  std::size_t delayed_plans() const { return delayed_plans_; }
   /// Every daemon gets a Tick.
   void tick();
   /// One more host enters the nodelist, with an empty disk. It is not booted.
@@ -226,6 +229,7 @@ class SimulatedCluster {
   void drop_waiting(std::uint32_t id, std::uint64_t call_id);
   void write_disk(std::uint32_t id, const controller::StoreCib& store);
   void let_go(std::uint32_t id);
+  void compute_plan(std::uint32_t id, const controller::ComputePlan& plan);
   void arm_timer(std::uint32_t id, const controller::ArmTimer& arm);
   void end_controller(Host& host);
   void forget_witnesses();
@@ -266,6 +270,8 @@ class SimulatedCluster {
   std::map<std::string, std::size_t> runs_;
   std::vector<std::string> violations_;
   std::deque<std::string> trace_;
+  Duration plan_time_{0};
+  std::size_t delayed_plans_ = 0;
   std::size_t kept_aside_ = 0;
   std::size_t broadcasts_ = 0;
 };

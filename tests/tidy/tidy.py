@@ -89,7 +89,7 @@ BANNED = [
     ("rand() instead of a seeded generator", r"\b(s?rand|drand48)\s*\(", ()),
     ("coroutines", r"\bco_(await|yield|return)\b", ()),
     ("threads", r"\bstd::(thread|jthread|async)\b|\bpthread_create\b",
-     ("core/executor/host/", "core/api/transport/connections.cpp", "plugins/", "tests/")),
+     ("core/executor/host/", "core/daemon/worker.", "core/api/transport/connections.cpp", "plugins/", "tests/")),
     ("a shell as a helper", r"\b(system|popen)\s*\(", ("tests/",)),
     ("fork in a large process: posix_spawn", r"(?<![\w.>])v?fork\s*\(",
      # An agent host is small, and posix_spawn can neither detach a service nor set a parent-death signal.

@@ -16,6 +16,7 @@
 #include <pugixml.hpp>
 
 #include "core/base/format.h"
+#include "core/base/memory.h"
 #include "core/base/write_file.h"
 #include "core/cib/history.h"
 #include "core/cib/patch.h"
@@ -46,7 +47,9 @@ void pause_before_retry(int attempt) {
 /// "3 actions: start Web on node1, …"; empty if the daemon does not respond quickly.
 std::string current_activity(const std::string& socket) {
   auto client = ipc::DaemonClient::connect(socket);
-  const auto reply = client ? client->call(ipc::QueryStatus{}, Duration(500)) : client.error();
+  const auto reply =
+      client ? client->call(ipc::QueryStatus{ipc::QueryStatus::Scope::membership}, Duration(500))
+             : client.error();
   if (!reply || !reply->status) {
     return "";
   }
@@ -81,20 +84,20 @@ Status with_same_author(cib::Document& file, Change change) {
 }  // namespace
 
 /// An edit made from what this host knew before it joined could undo or miss what others did.
-Result<Snapshot> CibAccess::load() const {
-  Result<Snapshot> snapshot = load_now();
+Result<Snapshot> CibAccess::load(const ipc::QueryStatus& query) const {
+  Result<Snapshot> snapshot = load_now(query);
   if (snapshot && snapshot->cluster && snapshot->cluster->connected && !snapshot->cluster->synced) {
     // A change of nothing is answered when the node has joined.
     if (const Status joined = send_request(ipc::ChangeCib{{}, origin()}); !joined) {
       return joined.error();
     }
-    return load_now();
+    return load_now(query);
   }
   return snapshot;
 }
 
-Result<Snapshot> CibAccess::load_now() const {
-  Result<Snapshot> snapshot = load_whole();
+Result<Snapshot> CibAccess::load_now(const ipc::QueryStatus& query) const {
+  Result<Snapshot> snapshot = load_whole(on_behalf_of.empty() ? query : ipc::QueryStatus{});
   if (!snapshot || on_behalf_of.empty()) {
     return snapshot;
   }
@@ -121,7 +124,7 @@ Status CibAccess::check_acls(
   return whole ? is_allowed(whole->cib, user) : whole.error();
 }
 
-Result<Snapshot> CibAccess::load_whole() const {
+Result<Snapshot> CibAccess::load_whole(const ipc::QueryStatus& query) const {
   if (is_file()) {
     auto read = may_begin_file && is_blank_file(file_) ? cib::Document() : read_cib_file(file_);
     if (!read) {
@@ -129,11 +132,13 @@ Result<Snapshot> CibAccess::load_whole() const {
     }
     return Snapshot{std::move(*read), std::nullopt, host_name(), local_now()};
   }
-  auto reply = ask(ipc::QueryStatus{});
+  auto reply = ask(query);
   if (!reply) {
     return reply.error();
   }
-  auto parsed = cib::Document::parse(reply->cib, "the cluster's CIB");
+  constexpr std::size_t kTreeAndState = 4;  // times the text
+  expect_memory(kTreeAndState * reply->cib.size());
+  auto parsed = cib::Document::parse(std::move(reply->cib), "the cluster's CIB");
   if (!parsed) {
     return parsed.error();
   }

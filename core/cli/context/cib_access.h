@@ -40,9 +40,10 @@ class CibAccess {
 
   bool is_file() const { return !file_.empty(); }
   /// Of the cluster: while its node is joining, this waits for some seconds.
-  Result<Snapshot> load() const;
+  /// Only a snapshot with the default `query` may be used for a change.
+  Result<Snapshot> load(const ipc::QueryStatus& query = {}) const;
   /// What there is at this moment.
-  Result<Snapshot> load_now() const;
+  Result<Snapshot> load_now(const ipc::QueryStatus& query = {}) const;
   /// The only way to send edits. Applies the change that `build` makes from `read`, on the
   /// condition that the configuration is still the one that was read. If another change came first,
   /// reads again and rebuilds, after a short random pause. Returns the change that was applied.
@@ -78,7 +79,7 @@ class CibAccess {
   Result<std::string> await_idle(std::optional<Duration> timeout, int interrupt = -1) const;
 
  private:
-  Result<Snapshot> load_whole() const;
+  Result<Snapshot> load_whole(const ipc::QueryStatus& query = {}) const;
   Result<Snapshot> whole_of(const Snapshot& readable) const;
   Status check_acls(
       const std::function<Status(const cib::Document&, const cib::User&)>& is_allowed) const;

@@ -10,6 +10,7 @@
 #include "core/cib_edit/attributes.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cli/crm/answer.h"
+#include "core/cli/crm/attribute_target.h"
 #include "core/cli/crm/name_pattern.h"
 #include "core/cli/crm/pacemaker_version.h"
 #include "core/cli/crm/tool.h"
@@ -58,14 +59,18 @@ void add_options(Run& run, UpdaterOptions& asked) {
   app.add_flag("-R,--refresh", asked.refresh, "Has no effect: attribute values are always current");
   app.add_option("-d,--delay", asked.delay,
                  "Dampening: time to wait for further changes before the value takes effect");
-  app.add_option("-N,--node", asked.node, "Node that the attribute belongs to")
-      .from_environment("OCF_RESKEY_CRM_meta_on_node");
+  app.add_option("-N,--node", asked.node, "Node that the attribute belongs to");
   app.add_flag("-A,--all", asked.all, "With --query: show the value on all nodes");
   app.add_flag("-p,--private", asked.is_private,
                "Make the attribute private: it is not written to the CIB");
   app.add_option("-s,-S,--set,--section,-l,--lifetime", asked.ignored,
                  "Accepted for compatibility; has no effect");
   app.add_flag("-q,--quiet", run.quiet, "Print only the values");
+}
+
+ipc::QueryStatus query_for(const UpdaterOptions& asked) {
+  using Scope = ipc::QueryStatus::Scope;
+  return {asked.all ? Scope::all_attributes : Scope::node_attributes, asked.node};
 }
 
 std::string node_in(const Snapshot& snapshot, const UpdaterOptions& asked) {
@@ -92,7 +97,7 @@ Options values_of(const Snapshot& snapshot, const std::string& node) {
 }
 
 int show(Run& run, const UpdaterOptions& asked) {
-  const auto snapshot = run.cluster().load_now();
+  const auto snapshot = run.cluster().load_now(query_for(asked));
   if (!snapshot) {
     return run.print_error(snapshot.error());
   }
@@ -125,7 +130,7 @@ Result<Words> names_to_update(const Run& run, const UpdaterOptions& asked) {
     return Words{asked.name};
   }
   const auto matches = name_pattern(asked.pattern);
-  const auto snapshot = matches ? run.cluster().load() : matches.error();
+  const auto snapshot = matches ? run.cluster().load(query_for(asked)) : matches.error();
   if (!snapshot) {
     return snapshot.error();
   }
@@ -216,6 +221,7 @@ int attrd_updater(int argc, char** argv) {
   UpdaterOptions asked;
   add_options(run, asked);
   const auto ended = run.parse(argc, argv);
+  asked.node = attribute_target(asked.node);
   return ended ? *ended : run.end(serve(run, asked));
 }
 

@@ -8,6 +8,7 @@
 #include "core/base/format.h"
 #include "core/cib_edit/attributes.h"
 #include "core/cli/crm/answer.h"
+#include "core/cli/crm/attribute_target.h"
 #include "core/cli/crm/name_pattern.h"
 #include "core/cli/crm/option_lists.h"
 #include "core/cli/crm/tool.h"
@@ -214,7 +215,13 @@ int serve(Run& run, AttributeOptions& asked) {
   if (changes && asked.name.empty() && asked.id.empty() && asked.pattern.empty()) {
     return run.print_error(fail(Errc::invalid_input, "no attribute name specified. Use --name"));
   }
-  const auto snapshot = run.cib().load();
+  asked.node = attribute_target(asked.node);
+  using Scope = ipc::QueryStatus::Scope;
+  const bool is_narrow =
+      *section == Section::status ||
+      (!changes && *section != Section::rsc_defaults && *section != Section::op_defaults);
+  const auto snapshot =
+      run.cib().load({is_narrow ? Scope::node_attributes : Scope::everything, asked.node});
   if (!snapshot) {
     return run.print_error(snapshot.error());
   }

@@ -36,7 +36,7 @@ int name_alone(Run& run) {
     print_to(stdout, "{}\n", told);
     return kOk;
   }
-  const auto snapshot = run.cluster().load_now();
+  const auto snapshot = run.cluster().load_now({ipc::QueryStatus::Scope::membership});
   print_to(stdout, "{}\n", snapshot ? local_node(*snapshot) : host_name());
   return kOk;
 }
@@ -52,7 +52,7 @@ int tell_name_of(Run& run, const ipc::ClusterStatus& cluster, std::uint32_t id) 
 }
 
 int answer(Run& run, Question question, std::uint32_t id) {
-  const auto snapshot = run.cluster().load_now();
+  const auto snapshot = run.cluster().load_now({ipc::QueryStatus::Scope::membership});
   if (!snapshot) {
     return run.print_error(snapshot.error());
   }

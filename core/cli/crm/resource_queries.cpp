@@ -211,7 +211,7 @@ int show_stack(Run& run, const ResourceRequest& request) {
 
 void print_operation(Run& run, const ClusterState& state, const model::NodeState& node,
                      const model::HistoryResource& history, const model::HistoryEntry& entry) {
-  const int index = history.resources.front();
+  const int index = history.resource;
   if (!run.as_xml()) {
     run.print(formatted("{}: {}\n", report::primitive_text(state, index),
                         report::operation_text(entry, node.name)));
@@ -258,7 +258,7 @@ int list_operations(Run& run, const ResourceRequest& request) {
       const bool is_wanted = (request.node.empty() || request.node == node.name) &&
                              (request.resource.empty() || request.resource == history.id);
       for (const model::HistoryEntry& entry : history.entries) {
-        if (is_wanted && !history.resources.empty()) {
+        if (is_wanted) {
           print_operation(run, state, node, history, entry);
         }
       }

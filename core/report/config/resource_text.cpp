@@ -6,6 +6,7 @@
 #include <set>
 #include <sstream>
 #include <string_view>
+#include <unordered_map>
 #include <utility>
 
 #include <pugixml.hpp>
@@ -52,21 +53,17 @@ std::string operations_text(const pugi::xml_node& primitive, const std::string& 
   return text.empty() ? text : indent + "Operations:\n" + text;
 }
 
-/// "VIP" for the history of VIP and of its instances "VIP:0", "VIP:1", …
-bool is_history_of(const pugi::xml_node& lrm_resource, const std::string& id) {
-  const std::string name = lrm_resource.attribute("id").value();
-  return name == id || name.starts_with(id + ":");
-}
+/// By primitive: the nodes on which its agent reports changes by itself.
+using WatchingNodes = std::unordered_map<std::string_view, std::set<std::string>>;
 
-/// Where the agent of a running resource tells of changes by itself, by what the cluster knows.
-std::set<std::string> watching_nodes(const pugi::xml_node& status, const std::string& id) {
-  std::set<std::string> nodes;
-  for (const pugi::xml_node state : status.children("node_state")) {
+WatchingNodes watching_nodes(const cib::Document& cib) {
+  WatchingNodes nodes;
+  for (const pugi::xml_node state : cib.root().child("status").children("node_state")) {
     for (const pugi::xml_node resource :
          state.child("lrm").child("lrm_resources").children("lrm_resource")) {
-      if (is_history_of(resource, id) &&
-          resource.find_child_by_attribute("lrm_rsc_op", cib::kWatched, "true")) {
-        nodes.insert(state.attribute("uname").value());
+      if (resource.find_child_by_attribute("lrm_rsc_op", cib::kWatched, "true")) {
+        const std::string_view instance = resource.attribute("id").value();
+        nodes[instance.substr(0, instance.find(':'))].insert(state.attribute("uname").value());
       }
     }
   }
@@ -74,7 +71,8 @@ std::set<std::string> watching_nodes(const pugi::xml_node& status, const std::st
 }
 
 /// How failures of a primitive are noticed.
-std::string monitoring_text(const pugi::xml_node& primitive, const std::string& indent) {
+std::string monitoring_text(const pugi::xml_node& primitive, const WatchingNodes& watching,
+                            const std::string& indent) {
   std::string intervals;
   for (const pugi::xml_node op : primitive.child("operations").children("op")) {
     const std::string_view interval = op.attribute("interval").value();
@@ -86,13 +84,12 @@ std::string monitoring_text(const pugi::xml_node& primitive, const std::string& 
   if (intervals.empty()) {
     return indent + "Monitoring: none\n";
   }
-  const auto nodes = watching_nodes(primitive.root().child("cib").child("status"),
-                                    primitive.attribute("id").value());
-  if (nodes.empty()) {
+  const auto nodes = watching.find(primitive.attribute("id").value());
+  if (nodes == watching.end()) {
     return formatted("{}Monitoring: polling every {}\n", indent, intervals);
   }
   return formatted("{}Monitoring: events (on {}) and polling every {}\n", indent,
-                   join({nodes.begin(), nodes.end()}, ", "), intervals);
+                   join({nodes->second.begin(), nodes->second.end()}, ", "), intervals);
 }
 
 /// " image=httpd replicas=2", without the id.
@@ -126,7 +123,8 @@ std::string containers_text(const pugi::xml_node& bundle, const std::string& ind
          mappings_text(bundle.child("storage"), "storage-mapping", "Storage Mapping", indent);
 }
 
-std::string element_text(const pugi::xml_node& element, const std::string& indent) {
+std::string element_text(const pugi::xml_node& element, const WatchingNodes& watching,
+                         const std::string& indent) {
   const std::string_view kind = element.name();
   const std::string id = element.attribute("id").value();
   const std::string inner = indent + "  ";
@@ -140,7 +138,7 @@ std::string element_text(const pugi::xml_node& element, const std::string& inden
     return line + set_text(element, "instance_attributes", "Attributes", inner) +
            set_text(element, "meta_attributes", "Meta Attributes", inner) +
            set_text(element, "utilization", "Utilization", inner) +
-           operations_text(element, inner) + monitoring_text(element, inner);
+           operations_text(element, inner) + monitoring_text(element, watching, inner);
   }
   const char* label = kind == "group" ? "Group" : kind == "bundle" ? "Bundle" : "Clone";
   std::string text = formatted("{}{}: {}\n", indent, label, id);
@@ -149,7 +147,7 @@ std::string element_text(const pugi::xml_node& element, const std::string& inden
   text += set_text(element, "meta_attributes", "Meta Attributes", inner);
   for (const pugi::xml_node child : element.children()) {
     if (cib_edit::is_resource(child)) {
-      text += element_text(child, inner);
+      text += element_text(child, watching, inner);
     }
   }
   return text;
@@ -183,18 +181,26 @@ void add_failures(const model::NodeState& node, const cib_edit::Failures& which,
 }  // namespace
 
 Result<std::string> resource_config_text(const cib::Document& cib, const Words& ids) {
+  const WatchingNodes watching = watching_nodes(cib);
+  std::unordered_map<std::string_view, pugi::xml_node> by_id;
+  cib_edit::section(cib, "resources").find_node([&](const pugi::xml_node& node) {
+    if (cib_edit::is_resource(node)) {
+      by_id.emplace(node.attribute("id").value(), node);
+    }
+    return false;
+  });
   std::string text;
   for (const std::string& id : ids) {
-    const pugi::xml_node found = cib_edit::find_resource(cib, id);
+    const pugi::xml_node found = by_id[id];
     if (!found) {
       return fail(Errc::not_found, "Unable to find resource '" + id + "'");
     }
-    text += element_text(found, "");
+    text += element_text(found, watching, "");
   }
   if (ids.empty()) {
     for (const pugi::xml_node element : cib_edit::section(cib, "resources").children()) {
       if (cib_edit::is_resource(element)) {
-        text += element_text(element, "");
+        text += element_text(element, watching, "");
       }
     }
   }

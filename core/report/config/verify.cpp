@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/report/config/verify.h"
 
+#include <algorithm>
 #include <array>
 
 #include <pugixml.hpp>
@@ -12,6 +13,7 @@
 #include "core/cib_edit/unsupported.h"
 #include "core/report/plan/fencing_faults.h"
 #include "core/scheduler/act/contradictions.h"
+#include "core/scheduler/read/lookup.h"
 #include "core/scheduler/read/reader.h"
 
 namespace mainstay::report {
@@ -28,6 +30,41 @@ constexpr std::array kNoFencing{
 void add(Verdict& verdict, const char* origin, const char* severity, const std::string& message) {
   (severity[0] == 'e' ? verdict.errors : verdict.warnings) = true;
   verdict.lines.push_back(formatted("({}) \t{}: {}", origin, severity, message));
+}
+
+/// Counts the primitives that no constraint limits, and all instances of an anonymous clone as one.
+void check_probe_count(Verdict& verdict, const model::ClusterState& state) {
+  constexpr std::size_t kManyProbes = 100'000;
+  const auto count_nodes = [&](auto predicate) {
+    return static_cast<std::size_t>(std::ranges::count_if(state.nodes, predicate));
+  };
+  const std::size_t members =
+      count_nodes([](const auto& node) { return node.type == model::NodeType::member; });
+  const std::size_t nodes =
+      count_nodes([](const auto& node) { return node.rsc_discovery && !node.of_bundle; });
+  std::vector<bool> is_limited(state.resources.size());
+  for (const model::LocationConstraint& location : state.locations) {
+    if (location.resource >= 0 &&
+        (location.discovery == "exclusive" || location.discovery == "never")) {
+      is_limited[scheduler::at(state.top_of(location.resource))] = true;
+    }
+  }
+  std::size_t probes = 0;
+  for (int index = 0; index < static_cast<int>(state.resources.size()); ++index) {
+    const model::Resource& resource = state.resource(index);
+    if (resource.variant == model::Variant::primitive &&
+        !is_limited[scheduler::at(state.top_of(index))] &&
+        (resource.unique || resource.id == resource.base || resource.id.ends_with(":0"))) {
+      probes += resource.is_remote || resource.agent.standard == "stonith" ? members : nodes;
+    }
+  }
+  if (probes > kManyProbes && state.options.startup_probes) {
+    add_warning(verdict, "unpack_constraints",
+                formatted("the cluster runs {} probes and keeps their results in the CIB, because "
+                          "it probes resources on all nodes. Limit the probes with "
+                          "resource-discovery=exclusive in location constraints",
+                          probes));
+  }
 }
 
 }  // namespace
@@ -66,6 +103,7 @@ Verdict verify_state(const cib::Document& cib, const std::string& source,
   for (const std::string& fault : fencing_faults(cib, *state)) {
     add_warning(verdict, "fencing", fault);
   }
+  check_probe_count(verdict, *state);
   for (const std::string& problem : state->problems) {
     add(verdict, "unpack_constraints", "error", problem);
   }

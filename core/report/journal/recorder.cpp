@@ -92,7 +92,9 @@ void Recorder::review(const Moment& moment) {
 /// While actions are in flight, the observations are more exact than the CIB.
 void Recorder::reconcile(const Moment& moment, bool is_idle) {
   is_reconfigured_ = false;
-  const Result<Inventory> current = read_inventory(moment.cib, moment.now, is_idle);
+  const Result<Inventory> current = moment.inventory != nullptr
+                                        ? *moment.inventory
+                                        : read_inventory(moment.cib, moment.now, is_idle);
   if (!current) {
     return;
   }

@@ -24,6 +24,7 @@ class Recorder {
     const cib::Document& cib;
     LocalTime now;
     Duration detection{0};  ///< the time that corosync takes to report a lost node
+    const Result<Inventory>* inventory = nullptr;  ///< if set, it is used instead of `cib`
   };
 
   void observe(const model::observed::Observation& observation, std::uint64_t position,
@@ -34,6 +35,8 @@ class Recorder {
   void heartbeat(WallTime now);
 
   bool is_recording() const { return members_.has_value(); }
+  /// Whether the next Idle reads the CIB.
+  bool is_busy() const { return is_busy_; }
   bool needs_review() const { return is_reconfigured_; }
   /// The caller removes the facts that it has written.
   std::deque<Fact>& facts() { return facts_; }

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 #include <set>
+#include <string_view>
+#include <unordered_map>
 
 #include "core/base/format.h"
 #include "core/model/operation_codes.h"
@@ -21,13 +23,20 @@ Strings missing_nodes(const model::ClusterState& state, bool only_lost) {
   return names;
 }
 
+/// What all instances of one primitive have in common.
+struct PrimitiveRecord {
+  std::vector<const model::FailedOperation*> failures;
+  bool runs = false;
+  bool has_advice = false;
+};
+
 /// Of the last of its failures, what its agent said: " (no space left on device)".
-std::string reason_text(const model::ClusterState& state, const std::string& base) {
+std::string reason_text(const PrimitiveRecord& record) {
   const model::FailedOperation* last = nullptr;
-  for (const model::FailedOperation& failed : state.failed_operations) {
-    if (!failed.exit_reason.empty() && state.resource(failed.resource).base == base &&
-        (last == nullptr || failed.last_change >= last->last_change)) {
-      last = &failed;
+  for (const model::FailedOperation* failed : record.failures) {
+    if (!failed->exit_reason.empty() &&
+        (last == nullptr || failed->last_change >= last->last_change)) {
+      last = failed;
     }
   }
   return last == nullptr ? "" : " (" + last->exit_reason + ")";
@@ -42,31 +51,24 @@ bool is_hopeless(const model::FailedOperation& failed, int node) {
 }
 
 /// The nodes that a resource keeps off, since it has failed there too often or for good.
-Strings closed_nodes(const model::ClusterState& state, int index) {
+Strings closed_nodes(const model::ClusterState& state, int index, const PrimitiveRecord& record) {
   const model::Resource& resource = state.resource(index);
   Strings closed;
   for (std::size_t node = 0; node < state.nodes.size(); ++node) {
     const bool too_often = resource.migration_threshold > 0 &&
                            state.nodes[node].failures_of(index) >= resource.migration_threshold;
-    if (too_often || std::any_of(state.failed_operations.begin(), state.failed_operations.end(),
-                                 [&](const model::FailedOperation& failed) {
-                                   return is_hopeless(failed, static_cast<int>(node)) &&
-                                          state.resource(failed.resource).base == resource.base;
-                                 })) {
+    if (too_often ||
+        std::ranges::any_of(record.failures, [&](const model::FailedOperation* failed) {
+          return is_hopeless(*failed, static_cast<int>(node));
+        })) {
       closed.push_back(state.nodes[node].name);
     }
   }
   return closed;
 }
 
-/// A clone runs where one of its instances does.
-bool runs(const model::ClusterState& state, const std::string& base) {
-  return std::any_of(state.resources.begin(), state.resources.end(), [&](const auto& each) {
-    return each.base == base && !each.running_on.empty();
-  });
-}
-
-std::string blocked_text(const model::ClusterState& state, int index) {
+std::string blocked_text(const model::ClusterState& state, int index,
+                         const PrimitiveRecord& record) {
   const model::Resource& resource = state.resource(index);
   if (!resource.blocked || !resource.failed || resource.running_on.empty()) {
     return "";
@@ -75,17 +77,17 @@ std::string blocked_text(const model::ClusterState& state, int index) {
   return formatted(
       "{} failed on {}{} and is blocked: the cluster does not recover it or start it on another "
       "node",
-      resource.base, state.nodes[node].name, reason_text(state, resource.base));
+      resource.base, state.nodes[node].name, reason_text(record));
 }
 
-std::string closed_text(const model::ClusterState& state, int index) {
+std::string closed_text(const model::ClusterState& state, int index,
+                        const PrimitiveRecord& record) {
   const std::string& base = state.resource(index).base;
-  const Strings closed = closed_nodes(state, index);
-  return closed.empty()
-             ? ""
-             : formatted("{} {} on {} because of a failure{}", base,
-                         runs(state, base) ? "cannot run" : "is stopped and cannot start",
-                         join(closed, ", "), reason_text(state, base));
+  const Strings closed = closed_nodes(state, index, record);
+  return closed.empty() ? ""
+                        : formatted("{} {} on {} because of a failure{}", base,
+                                    record.runs ? "cannot run" : "is stopped and cannot start",
+                                    join(closed, ", "), reason_text(record));
 }
 
 std::set<int> failed_resources(const model::ClusterState& state) {
@@ -105,6 +107,16 @@ std::set<int> failed_resources(const model::ClusterState& state) {
 /// instances of a clone.
 void add_failures(const model::ClusterState& state, std::vector<Advice>& all) {
   const std::set<int> failed = failed_resources(state);
+  if (failed.empty()) {
+    return;
+  }
+  std::unordered_map<std::string_view, PrimitiveRecord> records;
+  for (const model::Resource& resource : state.resources) {
+    records[resource.base].runs |= !resource.running_on.empty();
+  }
+  for (const model::FailedOperation& operation : state.failed_operations) {
+    records[state.resource(operation.resource).base].failures.push_back(&operation);
+  }
   for (const auto& text_of : {blocked_text, closed_text}) {
     for (const int index : failed) {
       const model::Resource& resource = state.resource(index);
@@ -112,12 +124,12 @@ void add_failures(const model::ClusterState& state, std::vector<Advice>& all) {
           resource.failure_ignored) {
         continue;
       }
-      const std::string text = text_of(state, index);
-      const Strings cleanup = {"resource", "cleanup", resource.base};
-      if (!text.empty() && std::none_of(all.begin(), all.end(), [&](const Advice& known) {
-            return known.command == cleanup;
-          })) {
-        all.push_back({text + ". After fixing the cause, run", cleanup});
+      PrimitiveRecord& record = records[resource.base];
+      const std::string text = record.has_advice ? "" : text_of(state, index, record);
+      if (!text.empty()) {
+        record.has_advice = true;
+        all.push_back(
+            {text + ". After fixing the cause, run", {"resource", "cleanup", resource.base}});
       }
     }
   }

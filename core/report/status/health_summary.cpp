@@ -115,10 +115,11 @@ std::string hosts_text(const StatusView& view, Strings& missing) {
 
 /// Of the services that are down, or of all.
 std::int64_t last_failure(const ClusterState& state, const Strings& down) {
+  const std::set<std::string_view> names(down.begin(), down.end());
   std::int64_t last = 0;
   for (const model::FailedOperation& failed : state.failed_operations) {
     const std::string& base = state.resource(failed.resource).base;
-    if (std::find(down.begin(), down.end(), base) != down.end()) {
+    if (names.contains(base)) {
       last = std::max(last, failed.last_change);
     }
   }

@@ -31,18 +31,24 @@ bool is_of(const std::string& key, const std::string& id) {
   return key.compare(0, key.find('#'), id) == 0;
 }
 
+/// The entries for which is_of() may hold. '$' follows '#'.
+template <typename Map>
+Map entries_near(const Map& failures, const std::string& id) {
+  return {failures.lower_bound(id), failures.lower_bound(id + '$')};
+}
+
 ResourceHistory history_of(const ClusterState& state, const NodeState& node,
                            const model::HistoryResource& recorded) {
   ResourceHistory history;
   history.recorded = &recorded;
   history.id = recorded.id;
-  if (!recorded.resources.empty()) {
-    const auto& resource = state.resources[static_cast<std::size_t>(recorded.resources.front())];
+  if (recorded.resource >= 0) {
+    const auto& resource = state.resources[static_cast<std::size_t>(recorded.resource)];
     history.removed = resource.removed && resource.parent < 0;
     history.migration_threshold = resource.migration_threshold;
   }
   history.fail_count = fail_count(node, history.id);
-  for (const auto& [key, when] : node.last_failures) {
+  for (const auto& [key, when] : entries_near(node.last_failures, history.id)) {
     if (is_of(key, history.id)) {
       history.last_failure = std::max(history.last_failure, when);
     }
@@ -113,10 +119,7 @@ std::vector<ResourceHistory> histories(const ClusterState& state, int node, cons
     return all;
   }
   for (const model::HistoryResource& recorded : known.history) {
-    const bool is_wanted =
-        std::any_of(recorded.resources.begin(), recorded.resources.end(),
-                    [&](int resource) { return is_selected(state, resource, only); });
-    if (!is_wanted && !only.resources.empty()) {
+    if (!is_selected(state, recorded.resource, only)) {
       continue;
     }
     ResourceHistory history = history_of(state, known, recorded);

@@ -151,7 +151,7 @@ void Printer::print_as(int index, const std::string& name, std::optional<int> gi
   if (where >= 0 && !listed && options.show_nodes) {
     text += " " + node(where).name;
   }
-  if (const int failure = probe_failure(index, where); r.role <= Role::stopped && failure != 0) {
+  if (const int failure = r.role <= Role::stopped ? probe_failure(index, where) : 0; failure != 0) {
     text += std::string(" (") + probe_text(failure) + ") ";
   }
   text += flags(

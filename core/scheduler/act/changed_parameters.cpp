@@ -51,10 +51,8 @@ template <class Visit>
 void for_each_history(const Plan& plan, Visit visit) {
   for (int node = 0; node < plan.node_count(); ++node) {
     for (const HistoryResource& history : plan.node(node).history) {
-      for (const int index : history.resources) {
-        if (plan.resource(index).variant == model::Variant::primitive) {
-          visit(node, history, index);
-        }
+      if (plan.resource(history.resource).variant == model::Variant::primitive) {
+        visit(node, history, history.resource);
       }
     }
   }

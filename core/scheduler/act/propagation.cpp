@@ -105,8 +105,7 @@ class Propagation {
   Action& at(int index) { return plan_.table[index]; }
 
   void update_now(int then) {
-    // Each member of a collective updates the collective's action, which has an edge from each
-    // member.
+    // An action with many inputs is updated once for each of them.
     const std::size_t revision = plan_.revision();
     if (settled_at_[scheduler::at(then)] == revision && !at(then).counts) {
       return;

@@ -86,8 +86,8 @@ bool only_secrets_changed(const model::ClusterState& state, const model::Resourc
   if (entry.secure_digest.empty()) {
     return false;
   }
-  const bool old = shows_declared_only(entry.feature_set.empty() ? state.options.feature_set
-                                                                 : entry.feature_set);
+  const bool old = shows_declared_only(entry.feature_set.empty() ? state.options.feature_set.c_str()
+                                                                 : entry.feature_set.text);
   if (!old && !is_masked(now, entry.secure_parameters)) {
     return false;
   }

@@ -104,14 +104,15 @@ struct Origin {
 /// From "STATUS:RC;ACTION:TRANSITION:EXPECTED:CONTROLLER".
 Origin origin_of(const HistoryEntry& entry) {
   Origin origin;
+  const std::string_view magic = entry.magic;
   constexpr std::size_t kNone = std::string_view::npos;
-  const std::size_t action = entry.magic.find(';');
-  const std::size_t number = action == kNone ? action : entry.magic.find(':', action);
-  const std::size_t rc = number == kNone ? number : entry.magic.find(':', number + 1);
-  const std::size_t who = rc == kNone ? rc : entry.magic.find(':', rc + 1);
+  const std::size_t action = magic.find(';');
+  const std::size_t number = action == kNone ? action : magic.find(':', action);
+  const std::size_t rc = number == kNone ? number : magic.find(':', number + 1);
+  const std::size_t who = rc == kNone ? rc : magic.find(':', rc + 1);
   if (who != kNone) {
-    origin.transition = parse_int(entry.magic.substr(number + 1, rc - number - 1), -1);
-    origin.controller = entry.magic.substr(who + 1);
+    origin.transition = parse_int(magic.substr(number + 1, rc - number - 1), -1);
+    origin.controller = magic.substr(who + 1);
   }
   return origin;
 }

@@ -60,10 +60,10 @@ int removed_resource(Reading& reading, const model::HistoryResource& history) {
 void read_lrm_resource(Reading& reading, pugi::xml_node xml, int node) {
   model::HistoryResource history;
   history.id = attr_view(xml, "id");
-  history.standard = attr_view(xml, "class");
-  history.provider = attr_view(xml, "provider");
-  history.type = attr_view(xml, "type");
-  history.container = attr_view(xml, "container");
+  history.standard = xml.attribute("class").value();
+  history.provider = xml.attribute("provider").value();
+  history.type = xml.attribute("type").value();
+  history.container = xml.attribute("container").value();
   const auto operations = xml.children("lrm_rsc_op");
   history.entries.reserve(
       static_cast<std::size_t>(std::distance(operations.begin(), operations.end())));
@@ -106,7 +106,7 @@ void read_lrm_resource(Reading& reading, pugi::xml_node xml, int node) {
   if (!source.empty()) {
     reading.arrivals.push_back({index, node, source});
   }
-  history.resources.push_back(index);
+  history.resource = index;
   auto& known = reading.node(node).history;
   known.push_back(std::move(history));
   HistoryReading(reading, index, node).run(known.back().entries);
@@ -115,16 +115,15 @@ void read_lrm_resource(Reading& reading, pugi::xml_node xml, int node) {
 /// What lived in a container that is still there is part of it, though it was removed.
 void link_removed_fillers(Reading& reading, int node) {
   for (const model::HistoryResource& history : reading.node(node).history) {
-    for (const int index : history.resources) {
-      Resource& resource = reading.resource(index);
-      if (!resource.removed_filler) {
-        continue;
-      }
-      const auto container = reading.resource_by_id.find(history.container);
-      if (resource.container_index < 0 && container != reading.resource_by_id.end()) {
-        resource.container_index = container->second;
-        reading.resource(container->second).fillers.push_back(index);
-      }
+    const int index = history.resource;
+    Resource& resource = reading.resource(index);
+    if (!resource.removed_filler) {
+      continue;
+    }
+    const auto container = reading.resource_by_id.find(std::string_view(history.container));
+    if (resource.container_index < 0 && container != reading.resource_by_id.end()) {
+      resource.container_index = container->second;
+      reading.resource(container->second).fillers.push_back(index);
     }
   }
 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The commands of Pacemaker that agents call, and agents that call them, unmodified.
+#include "core/base/format.h"
 #include "tests/component/daemon/operator.h"
 
 namespace mainstay {
@@ -12,7 +13,7 @@ using testing::StartsWith;
 class CrmTools : public test::Operator {
  protected:
   test::Answer tool(const std::string& words) const {
-    return call(MAINSTAY_TOOLS_DIRECTORY "/" + words);
+    return call(environment_ + " " MAINSTAY_TOOLS_DIRECTORY "/" + words);
   }
   void expect(const std::string& words, int code, const std::string& text) const {
     const test::Answer answer = tool(words);
@@ -20,6 +21,8 @@ class CrmTools : public test::Operator {
     EXPECT_EQ(answer.text, text) << words;
   }
   void expect_done(const std::string& words) const { expect(words, 0, ""); }
+
+  std::string environment_;
 };
 
 TEST_F(CrmTools, KeepTransientAttributes) {
@@ -36,6 +39,37 @@ TEST_F(CrmTools, KeepTransientAttributes) {
          "crm_attribute: Error performing operation: No such device or address\n");
   expect("attrd_updater -N nobody -n a -U 1", 105,
          "attrd_updater: the cluster has no node named nobody\n");
+}
+
+TEST_F(CrmTools, UseTheHostOfAContainerIfTheResourceRequestsIt) {
+  environment_ += " OCF_RESKEY_CRM_meta_on_node=db-0 OCF_RESKEY_CRM_meta_physical_host=node1";
+  expect("attrd_updater -n a -U 1", 105, "attrd_updater: the cluster has no node named db-0\n");
+  environment_ += " OCF_RESKEY_CRM_meta_container_attribute_target=host";
+  expect_done("attrd_updater -n a -U 1");
+  expect("crm_attribute -l reboot -n a -G -q", 0, "1\n");
+  expect_done("crm_attribute -N auto -l reboot -n a -v 2");
+  expect("attrd_updater -N node1 -n a -Q -q", 0, "2\n");
+  EXPECT_EQ(tool("attrd_updater -N db-0 -n a -Q").code, 105);
+}
+
+/// The daemon schedules such a CIB, and reads its inventory, in a thread.
+TEST_F(CrmTools, ReceiveOnlyAttributesOfALargeCib) {
+  std::string pairs;
+  for (int number = 0; number < 2'500; ++number) {
+    pairs += formatted("<nvpair id='p{0}' name='p{0}' value='1'/>", number);
+  }
+  ASSERT_TRUE(daemon_.ask(ipc::ChangeCib{
+      {{.path = "/cib/configuration/resources",
+        .xml =
+            "<template id='t' class='ocf' provider='heartbeat' type='Dummy'><utilization id='u'>" +
+            pairs + "</utilization></template>"}},
+      {}}));
+  type("resource create D ocf:heartbeat:Dummy --wait");
+  EXPECT_THAT(type("status"), HasSubstr("Started node1"));
+  expect_done("attrd_updater -n color -U green");
+  const auto reply = daemon_.ask(ipc::QueryStatus{ipc::QueryStatus::Scope::node_attributes});
+  EXPECT_THAT(reply->cib, HasSubstr("green"));
+  EXPECT_LT(reply->cib.size(), 2'000U);
 }
 
 TEST_F(CrmTools, KeepPrivateAttributesOutOfTheCib) {

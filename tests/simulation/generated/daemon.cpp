@@ -98,6 +98,13 @@ struct Daemon::Performer {
       self.node_.restart_record = std::move(effect.record);
     }
   }
+  void operator()(controller::ComputePlan& effect) const {
+    self.after(self.world_.random.milliseconds(0, self.world_.scenario.number("plan-time", 0)),
+               [&daemon = self, effect] {
+                 effect.compute();
+                 daemon.handle(controller::PlanComputed{effect.number});
+               });
+  }
   /// Compacting costs much time and must change nothing, so few scenarios do it.
   void operator()(controller::Settled& /*effect*/) const {
     if (self.world_.scenario.has("compact")) {
@@ -228,6 +235,9 @@ void Daemon::create_controller() {
                       text.empty() ? cib::Document() : *cib::Document::parse(text, node_.name),
                       formatted("{}-{}", node_.name, life_), controller::Planner(), level_,
                       cib::accepted_in(text));
+  if (world_.scenario.has("plan-time")) {
+    controller_->plan_in_background(0);
+  }
   if (node_.is_store_damaged) {
     handle(controller::StoreLost{});
   }

@@ -126,6 +126,7 @@ class Generator {
     choose_resources();
     choose_remotes();
     choose_steps();
+    maybe(40, "plan-time", {"20", "300", "2000"});
     return std::move(scenario_);
   }
 

@@ -37,6 +37,21 @@ Strings errors(const test::NvPairs& options, const test::Elements& constraints) 
 
 const test::NvPairs kNoFencing = {{"stonith-enabled", "false"}};
 
+TEST(Verify, SuggestsResourceDiscoveryForManyProbes) {
+  test::Cib cib{.epoch = 1, .properties = kNoFencing, .property_set_id = "o"};
+  for (int number = 0; number < 317; ++number) {
+    const std::string id = std::to_string(number);
+    cib.nodes.push_back(test::Element("node", {{"id", id}, {"uname", "node" + id}}));
+    cib.resources.push_back(test::primitive("r" + id));
+  }
+  EXPECT_THAT(verify_lines(cib), ElementsAre(HasSubstr("100489 probes")));
+  for (const std::string id : {"r0", "r1"}) {
+    cib.constraints.push_back(
+        test::location("l" + id, id, "node1", "0").with({{"resource-discovery", "exclusive"}}));
+  }
+  EXPECT_THAT(verify_lines(cib), IsEmpty());
+}
+
 TEST(Verify, NamesTheConstraintThatIsIgnored) {
   EXPECT_THAT(errors(kNoFencing, {test::location("Place", "Inside", "node1", "5")}),
               ElementsAre(HasSubstr("Ignoring constraint 'Place', or a part of it: 'Inside'")));

@@ -1,0 +1,179 @@
+// SPDX-License-Identifier: Apache-2.0
+// The structures and shortcuts for large clusters must give the results of the plain algorithms.
+#include <gtest/gtest.h>
+
+#include <filesystem>
+#include <random>
+#include <string>
+#include <vector>
+
+#include "core/cli/context/cib_file.h"
+#include "core/fencing/fencing_config.h"
+#include "core/fencing/fencing_excerpt.h"
+#include "core/scheduler/place/placement.h"
+#include "core/scheduler/place/placement_rules.h"
+#include "core/scheduler/read/reader.h"
+#include "core/scheduler/schedule.h"
+#include "core/scheduler/used_attributes.h"
+
+namespace mainstay::scheduler {
+namespace {
+
+using model::kInfinity;
+
+void compare_with_vector(unsigned seed) {
+  constexpr int kNodes = 9;
+  std::mt19937 random(seed);
+  std::vector<int> plain(kNodes);
+  model::NodeMap<int> map(kNodes, 0);
+  for (int step = 0; step < 200; ++step) {
+    const auto node = static_cast<int>(random() % kNodes);
+    plain[at(node)] = static_cast<int>(random() % 3);
+    map.set(node, plain[at(node)]);
+    const auto expected =
+        model::NodeMap<int>::generate(kNodes, [&](int each) { return plain[at(each)]; });
+    ASSERT_EQ(map.runs().size(), expected.runs().size());
+    for (int each = 0; each < kNodes; ++each) {
+      ASSERT_EQ(map[each], plain[at(each)]);
+    }
+  }
+  EXPECT_EQ(map[-1], 0);
+  EXPECT_EQ(map[kNodes], 0);
+}
+
+TEST(NodeMap, BehavesLikeAVectorAndKeepsItsRunsMinimal) {
+  for (unsigned seed = 0; seed < 10; ++seed) {
+    compare_with_vector(seed);
+  }
+}
+
+/// A clone, and primitives that are colocated with it and with each other.
+class RandomCluster {
+ public:
+  explicit RandomCluster(unsigned seed) : random_(seed) {
+    state.options.fencing_enabled = false;
+    state.options.have_quorum = true;
+    for (int index = 0; index < kNodes; ++index) {
+      model::NodeState& node = state.nodes.emplace_back();
+      node.name = "node" + std::to_string(index);
+      node.online = true;
+      node.standby = below(10) == 0;
+    }
+    add_resource(-1, -1);
+    state.resources[0].variant = model::Variant::clone;
+    state.resources[0].clone_max = kNodes - below(3);
+    state.resources[0].clone_node_max = 1 + below(2);
+    for (int instance = 0; instance < state.resources[0].clone_max; ++instance) {
+      add_resource(0, below(4) == 0 ? -1 : instance);
+    }
+    for (int count = 0; count < 8; ++count) {
+      add_dependent();
+    }
+  }
+
+  model::ClusterState state;
+
+ private:
+  static constexpr int kNodes = 6;
+
+  int below(int limit) { return static_cast<int>(random_() % at(limit)); }
+
+  int add_resource(int parent, int node) {
+    const auto index = static_cast<int>(state.resources.size());
+    (parent < 0 ? state.top_level : state.resources[at(parent)].children).push_back(index);
+    model::Resource& resource = state.resources.emplace_back();
+    resource.id = (parent < 0 ? "r" : "instance:") + std::to_string(index);
+    resource.parent = parent;
+    resource.stickiness = 1;
+    resource.running_on.assign(node < 0 ? 0 : 1, node);
+    return index;
+  }
+
+  void add_dependent() {
+    model::LocationConstraint& location = state.locations.emplace_back();
+    location.resource = add_resource(-1, below(kNodes));
+    for (int node = 0; node < kNodes; ++node) {
+      location.nodes.emplace_back(node, below(2) == 0 ? -kInfinity : below(50) - 1);
+    }
+    model::ColocationConstraint& link = state.colocations.emplace_back();
+    link.dependent = location.resource;
+    link.primary = below(2) == 0 ? 0 : state.top_level[state.top_level.size() - 2];
+    link.score = below(10) == 0 ? below(200) - 100 : kInfinity;
+    link.influence = below(10) != 0;
+  }
+
+  std::mt19937 random_;
+};
+
+std::vector<int> scores_of(const Placement& placement) {
+  std::vector<int> scores;
+  for (const Weights& weights : placement.weights) {
+    for (int node = 0; node < weights.size(); ++node) {
+      scores.push_back(weights[node].score);
+    }
+  }
+  return scores;
+}
+
+TEST(ColocationShortcuts, ChangeNeitherNodesNorScores) {
+  for (unsigned seed = 0; seed < 500; ++seed) {
+    const model::ClusterState state = RandomCluster(seed).state;
+    const Placement plain = place(state, {.shortcuts = false}, nullptr);
+    PlacementTrace trace;
+    for (const Placement& quick : {place(state, {}, nullptr), place(state, {}, &trace)}) {
+      ASSERT_EQ(quick.node, plain.node) << "seed " << seed;
+      ASSERT_EQ(scores_of(quick), scores_of(plain)) << "seed " << seed;
+    }
+  }
+}
+
+template <typename Check>
+void for_each_scenario(const Check& check) {
+  for (const auto& file : std::filesystem::directory_iterator(MAINSTAY_GOLDEN_DIR)) {
+    if (file.path().extension() == ".xml") {
+      SCOPED_TRACE(file.path().string());
+      check(*cli::read_cib_file(file.path()));
+    }
+  }
+}
+
+TEST(UsedAttributes, IncludeAllThatAffectATransition) {
+  int removed = 0;
+  for_each_scenario([&](const cib::Document& document) {
+    const UsedAttributes used(document);
+    cib::Document reduced = document;
+    for (const pugi::xpath_node& pair :
+         reduced.mutable_root().select_nodes("//transient_attributes/instance_attributes/nvpair | "
+                                             "//node/instance_attributes/nvpair")) {
+      if (!used.contains(pair.node().attribute("name").value())) {
+        pair.parent().remove_child(pair.node());
+        ++removed;
+      }
+    }
+    EXPECT_TRUE(schedule(*read_cluster_state(document.root(), {})) ==
+                schedule(*read_cluster_state(reduced.root(), {})));
+  });
+  EXPECT_GT(removed, 0);
+}
+
+TEST(FencingExcerpt, GivesTheDevicesOfTheWholeCib) {
+  int reduced = 0;
+  for_each_scenario([&](const cib::Document& document) {
+    const auto state = read_cluster_state(document.root(), {});
+    for (const model::NodeState& target : state->nodes) {
+      pugi::xml_document storage;
+      const pugi::xml_node excerpt =
+          fencing::fencing_excerpt(document.root(), target.name, storage);
+      const auto whole = fencing::config_of(document, *state, target.name);
+      const auto part = fencing::config_of(document, *read_cluster_state(excerpt, {}), target.name);
+      EXPECT_TRUE(part.devices == whole.devices) << target.name;
+      EXPECT_EQ(part.delay, whole.delay);
+      EXPECT_EQ(part.unfenced_attributes, whole.unfenced_attributes);
+      reduced += excerpt != document.root() && !part.devices.empty() ? 1 : 0;
+    }
+  });
+  EXPECT_GT(reduced, 50);
+}
+
+}  // namespace
+}  // namespace mainstay::scheduler
