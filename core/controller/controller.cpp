@@ -104,6 +104,15 @@ std::vector<Effect> Controller::State::handle(const Event& event, Now now) {
   }
   now_ = now;
   std::visit([this](const auto& what) { on(what); }, event);
+  const bool is_from_link =
+      std::holds_alternative<LinkFrame>(event) || std::holds_alternative<LinkClosed>(event);
+  if (is_from_link &&
+      is<InCluster>()) {  // These come by the thousand, and change no replicated state.
+    for (std::string& payload : transport_.take()) {
+      emit(Broadcast{std::move(payload)});
+    }
+    return std::exchange(out_, {});
+  }
   settle();
   tell_condition();
   record_progress();

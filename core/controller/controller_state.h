@@ -256,6 +256,7 @@ class Controller::State : private Context {
   RemoteSessions remotes_{*this, local_, transition_uuid_};
   RemoteDeadlines remote_deadlines_{*this};
   std::map<std::string, model::observed::Presence> remote_presence_;
+  bool have_remotes_arrived_ = false;
   bool beats_remotes_ = false;          ///< Timer::remote_heartbeat is armed
   std::vector<std::uint32_t> too_old_;  ///< not admitted in the last round
 

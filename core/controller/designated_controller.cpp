@@ -241,10 +241,14 @@ bool DesignatedController::awaits_probes() {
       term_->probed[id] = member.session;
     }
   }
-  std::erase_if(term_->unprobed_remotes, [this](const std::string& name) {
-    return !term_->outdated && term_->transition && !term_->transition->is_probing(name);
-  });
-  return awaits || !term_->unprobed_remotes.empty();
+  const auto is_probing = [this](const std::string& name) {
+    const RemoteNode* remote = node_.replica().remote(name);
+    return remote != nullptr && !remote->holder.empty() && term_->transition &&
+           term_->transition->is_probing(name);
+  };
+  std::set<std::string>& remotes = term_->unprobed_remotes;
+  remotes.erase(remotes.begin(), std::ranges::find_if(remotes, is_probing));
+  return awaits || !remotes.empty();
 }
 
 void DesignatedController::await_probes(const std::string& remote) {

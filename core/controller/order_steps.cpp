@@ -35,6 +35,8 @@ bool is_routine(const Message& message) {
              ? is_expected(*result, cib::expected_rc(result->action.key))
              : std::holds_alternative<RunActions>(message) ||
                    std::holds_alternative<RemoteReport>(message) ||
+                   std::holds_alternative<RemoteConnected>(message) ||
+                   std::holds_alternative<RemoteUnreachable>(message) ||
                    std::holds_alternative<Echo>(message) || std::holds_alternative<Stored>(message);
 }
 

@@ -62,6 +62,7 @@ void Controller::State::review_remotes() {
 /// Another partition may be waiting for the watchdogs of these nodes.
 void Controller::State::beat_remotes() {
   beats_remotes_ = false;
+  members_may_differ_ = std::exchange(have_remotes_arrived_, false) || members_may_differ_;
   if (remotes_.serves_watchdogs()) {
     on(Tick{});
   }
@@ -86,7 +87,10 @@ void Controller::State::note_presence(const std::string& name) {
   if (node == nullptr) {
     remote_presence_.erase(known);
   }
-  members_may_differ_ = members_may_differ_ || is_new || before != now || node == nullptr;
+  // An observation lists all nodes, so the arrivals of one second share one.
+  have_remotes_arrived_ = have_remotes_arrived_ || is_new || before != now;
+  members_may_differ_ = members_may_differ_ || (before != now && now != Presence::online);
+  record_may_differ_ = record_may_differ_ || before != now;
 }
 
 void Controller::State::apply_connection_results(std::uint32_t from, WallTime sent) {

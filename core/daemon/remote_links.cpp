@@ -65,9 +65,8 @@ void RemoteLinks::send(const PipeFrame& frame) {
 }
 
 void RemoteLinks::receive(const PipeFrame& frame) {
-  if (frame.kind == PipeFrame::Kind::beat) {
-    unanswered_beats_ = 0;
-  } else if (frame.kind == PipeFrame::Kind::frame) {
+  unanswered_beats_ = 0;  // The answer may be queued behind many frames.
+  if (frame.kind == PipeFrame::Kind::frame) {
     on_event_(controller::LinkFrame{frame.link, std::string(frame.data)});
   } else if (!frame.data.empty()) {
     on_event_(controller::LinkClosed{frame.link, static_cast<controller::LinkFault>(frame.data[0]),

@@ -5,7 +5,10 @@
 
 #include <algorithm>
 #include <csignal>
+#include <deque>
 #include <map>
+#include <optional>
+#include <set>
 
 #include <boost/asio/connect.hpp>
 #include <boost/asio/io_context.hpp>
@@ -33,6 +36,9 @@ constexpr Duration kLookupTimeout{15'000};
 constexpr std::size_t kMaxPerTick = 8UL << 20U;
 constexpr std::size_t kFrameCost = 512;
 
+/// More handshakes at once could take so long that they time out.
+constexpr std::size_t kMaxHandshakes = 32;
+
 class Dialer {
  public:
   explicit Dialer(boost::asio::io_context& io)
@@ -50,8 +56,9 @@ class Dialer {
   struct Link {
     std::shared_ptr<TlsLink> tls{};
     std::string place{};
-    std::unique_ptr<tcp::resolver> lookup{};  ///< while the name is resolved
-    std::size_t received = 0;                 ///< in this tick
+    std::unique_ptr<tcp::resolver> lookup{};       ///< while the name is resolved
+    std::size_t received = 0;                      ///< in this tick
+    std::optional<remote_key::Key> awaits_turn{};  ///< the key for its handshake
   };
 
   void perform(const PipeFrame& order) {
@@ -131,13 +138,27 @@ class Dialer {
                  "connection refused. Check that mainstay-remoted is running");
           } else if (error) {
             fail(id, LinkFault::silent, error.message());
-          } else {
-            tls->connect(key);
+          } else if (links_.contains(id)) {
+            links_.at(id).awaits_turn = key;
+            queue_.push_back(id);
+            begin_handshakes();
           }
         });
   }
 
+  /// A handshake counts until the node's first frame, or until the next tick.
+  void begin_handshakes() {
+    for (; !queue_.empty() && handshakes_.size() < kMaxHandshakes; queue_.pop_front()) {
+      if (const auto found = links_.find(queue_.front()); found != links_.end()) {
+        handshakes_.insert(found->first);
+        found->second.tls->connect(*std::exchange(found->second.awaits_turn, std::nullopt));
+      }
+    }
+  }
+
   void receive(std::uint64_t id, std::string_view frame) {
+    handshakes_.erase(id);
+    begin_handshakes();
     if ((links_.at(id).received += std::max(frame.size(), kFrameCost)) > kMaxPerTick) {
       fail(id, LinkFault::rejected, "the node sends too many messages");
     } else if (!frame.empty()) {
@@ -163,13 +184,15 @@ class Dialer {
     for (auto next = links_.begin(); next != links_.end();) {
       auto& [id, link] = *next++;
       link.received = 0;
-      if (link.tls->add_silence(kTick) >
-          (link.lookup ? kLookupTimeout : controller::link::kSilence)) {
+      if (!link.awaits_turn && link.tls->add_silence(kTick) >
+                                   (link.lookup ? kLookupTimeout : controller::link::kSilence)) {
         ++timeouts_[link.place];
         fail(id, LinkFault::silent,
              link.lookup ? "the name lookup timed out" : "the host does not respond");
       }
     }
+    handshakes_.clear();
+    begin_handshakes();
     ticker_.expires_after(kTick);
     ticker_.async_wait([this](const error_code&) { tick(); });
   }
@@ -178,6 +201,8 @@ class Dialer {
   boost::asio::steady_timer ticker_;
   std::shared_ptr<ipc::FrameSocket> pipe_;
   std::map<std::uint64_t, Link> links_;
+  std::deque<std::uint64_t> queue_;
+  std::set<std::uint64_t> handshakes_;
   std::map<std::string, std::size_t> timeouts_;  ///< by place
 };
 

@@ -66,7 +66,9 @@ void Administrator::remember_undo(const Node& node, const Args& args) {
       undo_.insert(split(formatted("{} {}", opposite, args[0] == "node" ? "--all" : args.at(2))));
     }
   }
-  if (line == "property set maintenance-mode=true") {
+  if (line.starts_with("resource delete")) {
+    undo_.erase({"resource", "enable", args.at(2)});
+  } else if (line == "property set maintenance-mode=true") {
     undo_.insert(split("property set maintenance-mode=false"));
   } else if (line == "attrd_updater standby on") {
     undo_.insert({"attrd_updater", "standby", "off", node.name});
