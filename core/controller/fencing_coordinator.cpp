@@ -64,7 +64,8 @@ bool lacks_session(const Replica& replica, const std::string& name) {
 /// access, or must not regain it.
 bool keeps_its_access(const Replica& replica, const std::string& name) {
   const RemoteNode* node = replica.remote(name);
-  return replica.is_guest(name) || (node != nullptr && node->may_have_survived);
+  return replica.is_guest(name) ||
+         (node != nullptr && node->may_have_survived && !replica.attribute(name, "#node-unfenced"));
 }
 
 bool completes_reboot(const fencing::Fencing& fencing, const fencing::Attempt& attempt) {

@@ -40,7 +40,7 @@ struct RemoteNode {
   /// Its holder was lost and may have sent it actions that no other member has received.
   bool is_uncertain = false;
   bool was_fenced = false;
-  /// It ran resources when the cluster first saw it, and is not probed yet. An earlier cluster may
+  /// It ran resources when the cluster first saw it. An earlier cluster may
   /// have cut it off from the storage.
   bool may_have_survived = false;
   bool was_silent = false;                    ///< the last session ended with a timeout

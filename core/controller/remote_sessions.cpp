@@ -5,6 +5,7 @@
 
 #include "core/base/format.h"
 #include "core/base/printable.h"
+#include "core/cib/duration.h"
 #include "core/cib/query.h"
 #include "core/controller/remote_policy.h"
 #include "core/fencing/device.h"
@@ -271,9 +272,16 @@ bool RemoteSessions::take(const std::string& name, const link::Report& report) {
       report.number > node_.replica().remotes().at(name).applied + link::kWindow) {
     return false;
   }
-  const auto* set = std::get_if<NodeAttribute>(&*content);
-  serves_watchdogs_ =
-      serves_watchdogs_ || (set != nullptr && set->name == fencing::kWatchdogAttribute);
+  if (const auto* set = std::get_if<NodeAttribute>(&*content);
+      set != nullptr && set->name == fencing::kWatchdogAttribute && set->value) {
+    serves_watchdogs_ = true;
+    const Duration needed = node_.view().gathering + link::kSilence;
+    if (cib::parse_duration(*set->value).value_or(needed) < needed) {
+      node_.note(LogLevel::warning, "remote_watchdog_short",
+                 "the watchdog of a remote node may reset it when a cluster node fails",
+                 {{"node", name}, {"required_ms", std::to_string(needed.count())}});
+    }
+  }
   node_.send(RemoteReport{name, peer.round, report.number, report.envelope});
   return true;
 }

@@ -149,7 +149,12 @@ void Controller::State::act(std::uint32_t from, WallTime sent, const RemoteRepor
   const std::optional<Message> content = checked_report(replica_, message.node, message.envelope);
   const Message* checked = content ? &*content : nullptr;
   if (const auto* result = std::get_if<OperationResult>(checked)) {
+    const bool was_unfenced =
+        result->action.task == "stop" && replica_.attribute(message.node, "#node-unfenced");
     act(from, sent, *result);
+    if (was_unfenced && !replica_.attribute(message.node, "#node-unfenced")) {
+      dc_.replan();
+    }
   } else if (const auto* cancelled = std::get_if<OperationCancelled>(checked)) {
     act(from, sent, *cancelled);
   } else if (const auto* attribute = std::get_if<NodeAttribute>(checked)) {

@@ -538,9 +538,7 @@ void Replica::apply(const OperationResult& result, WallTime sent) {
   if (!is_expected(result, cib::expected_rc(result.action.key))) {
     record_failure(result, sent);
   }
-  if (const auto node = remotes_.find(result.action.node); node != remotes_.end()) {
-    node->second.may_have_survived = false;
-  }
+  follow_survivor(result);
   follow_container(result);
   stop_connection_if_due(result.action.node);
 }

@@ -238,6 +238,8 @@ class Replica {
   void erase_remote_history(const std::string& name, bool keeps_attributes);
   void take_remote_as_down(const std::string& name, bool was_fenced);
   void clear_remote(const std::string& name);
+  bool has_actions(const std::string& node) const;
+  void follow_survivor(const OperationResult& result);
   void follow_container(const OperationResult& result);
   void end_guests(const std::string& host);
   void relocate_guest(const std::string& container);

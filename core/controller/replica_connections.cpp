@@ -104,10 +104,8 @@ void Replica::stop_connection_if_due(const std::string& name) {
     return;
   }
   RemoteNode& node = found->second;
-  const bool is_busy =
-      std::ranges::any_of(in_flight_, [&](const auto& entry) { return entry.second.node == name; });
   const bool is_connected = node.state == RemoteNode::State::connected;
-  if (is_connected ? is_busy : facts_.quorate && node.container.empty()) {
+  if (is_connected ? has_actions(name) : facts_.quorate && node.container.empty()) {
     return;
   }
   complete(in_flight_.at(std::exchange(node.stop, {})), model::kOcfOk);

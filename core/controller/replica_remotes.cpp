@@ -221,6 +221,25 @@ void Replica::clear_remote(const std::string& name) {
   remotes_.at(name).life.clear();
 }
 
+bool Replica::has_actions(const std::string& node) const {
+  return std::ranges::any_of(in_flight_,
+                             [&](const auto& entry) { return entry.second.node == node; });
+}
+
+/// Its unfencing was skipped, and is due when the node runs nothing.
+void Replica::follow_survivor(const OperationResult& result) {
+  const std::string& name = result.action.node;
+  const auto found = remotes_.find(name);
+  if (found == remotes_.end() || !found->second.may_have_survived) {
+    return;
+  }
+  if (result.action.task == "stop" && !has_actions(name) &&
+      !cib::may_run_resources(document_, name)) {
+    cib::set_transient_attribute(document_, name, "#node-unfenced", std::nullopt);
+  }
+  found->second.may_have_survived = attribute(name, "#node-unfenced").has_value();
+}
+
 void Replica::follow_container(const OperationResult& result) {
   const OrderedAction& action = result.action;
   const auto guest = guests_.find(action.resource);

@@ -46,7 +46,8 @@ def pairs(owner, **values):
 
 def connection(name, port, timeout=5):
     return (f'<primitive id="{name}" class="ocf" provider="pacemaker" type="remote">{pairs(name, server="127.0.0.1", port=port)}'
-            f'<operations><op id="{name}-m" name="monitor" interval="60s" timeout="{timeout}s"/></operations></primitive>')
+            f'<operations><op id="{name}-m" name="monitor" interval="60s" timeout="{timeout}s"/>'
+            f'<op id="{name}-s" name="start" interval="0" timeout="60s"/></operations></primitive>')
 
 
 class Cluster:

@@ -75,7 +75,8 @@ class RemoteDaemon(unittest.TestCase):
         self.cluster.add("acls", '<acl_target id="acl-far1" name="far1"><role id="reader"/></acl_target>')
         self.cluster.run("acl", "enable")
         self.cluster.run("-n", "score", "-U", "7", tool="attrd_updater", on="far1")
-        self.assertNotEqual(self.cluster.run("-N", "node1", "-n", "x", "-U", "7", tool="attrd_updater", on="far1", check=False).returncode, 0)
+        foreign = self.cluster.run("-N", "node1", "-n", "x", "-U", "7", tool="attrd_updater", on="far1", check=False)
+        self.assertNotEqual(foreign.returncode, 0)
         self.assertNotEqual(self.cluster.run("resource", "disable", "A", on="far1", check=False).returncode, 0)
         self.assert_undisturbed()
 
