@@ -102,15 +102,16 @@ class Benchmark(ManagedCluster):
         self.run(f"crm_resource --clear -r {FAR}")
 
     def lost_holder(self):
-        self.run(f"crm_resource --move -r {FAR} -N node2")  # node2 has no fencing delay
+        self.run(f"crm_resource --ban -r {FAR} -N node1")  # node2 has no fencing delay
         self.wait("the connection to move", lambda: self.holder() == "node2")
+        self.settle()
+        self.run(f"crm_resource --clear -r {FAR}")
         self.settle()
         begin = time.monotonic()
         self.lab.hosts["node2"].power_off()
         self.run(f"rm {WITNESS}/state-A", FAR)
         self.until("The connection's node and a resource fail together, until the resource runs again", begin, self.runs_script)
         self.await_fencing("node2")
-        self.run(f"crm_resource --clear -r {FAR}")
         self.start("node2")
 
     def cut_off(self):
@@ -149,6 +150,7 @@ class Benchmark(ManagedCluster):
         for host in self.lab.hosts.values():
             containers.install_podman(host)
         self.set_up()
+        self.run(f"crm_resource --meta -r {FAR} -p resource-stickiness -v 100")
         self.create("VIP", ADDRESS, 100)
         self.repeat(rounds, self.deleted_address, self.connect, self.move)
         self.memory()
