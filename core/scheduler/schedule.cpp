@@ -11,7 +11,6 @@
 #include "core/scheduler/read/lookup.h"
 #include "core/scheduler/read/tickets.h"
 #include "core/scheduler/rules.h"
-#include "core/scheduler/unsupported.h"
 
 namespace mainstay::scheduler {
 
@@ -48,17 +47,19 @@ model::TransitionGraph schedule(const model::ClusterState& given, PlacementTrace
                                 const Rules& rules) {
   const std::optional<model::ClusterState> changed = apply_lost_tickets(given);
   const model::ClusterState& state = changed ? *changed : given;
-  const Placement placement = place(state, rules.placement, trace);
-  return plan_transition(state, placement, rules.actions);
+  Placement placement = place(state, rules.placement, trace);
+  model::TransitionGraph graph = plan_transition(state, placement, rules.actions);
+  if (trace != nullptr) {
+    trace->placement = std::move(placement);
+  }
+  return graph;
 }
 
 model::TransitionGraph schedule(const model::ClusterState& given, PlacementTrace* trace) {
   return schedule(given, trace, {});
 }
 
-model::TransitionGraph schedule_possible(const model::ClusterState& given, PlacementTrace* trace) {
-  const std::optional<model::ClusterState> reduced = without_unsupported(given);
-  const model::ClusterState& state = reduced ? *reduced : given;
+model::TransitionGraph schedule_possible(const model::ClusterState& state, PlacementTrace* trace) {
   model::TransitionGraph graph = schedule(state, trace);
   if (!stands_still(graph)) {
     return graph;
@@ -75,7 +76,7 @@ model::TransitionGraph schedule_possible(const model::ClusterState& given, Place
     possible.orderings.erase(possible.orderings.begin() + static_cast<std::ptrdiff_t>(each.place));
   });
   if (trace != nullptr) {
-    *trace = {};
+    *trace = {trace->detail};
   }
   return schedule(possible, trace);
 }
