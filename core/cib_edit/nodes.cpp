@@ -26,11 +26,12 @@ Status check_new_node(const cib::Document& cib, const std::string& name) {
              : Done{};
 }
 
+/// A connected node without a status would be fenced. mainstayd removes that status when the
+/// connection has stopped.
 Result<CibChange> and_forget(Result<CibChange> change, const cib::Document& cib,
                              const std::string& node) {
-  if (change) {
-    const cib::Change more = forget_node(cib, node).edits;
-    change->edits.insert(change->edits.end(), more.begin(), more.end());
+  if (const pugi::xml_node entry = find_node(cib, node); change && entry) {
+    remove_element(change->edits, entry);
   }
   return change;
 }

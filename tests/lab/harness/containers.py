@@ -28,7 +28,7 @@ for name in bin sbin lib lib64; do ln -s usr/$name $name; done
 ln -s ../run var/run
 programs=$(echo /usr/bin/{{sh,bash,busybox}} /usr/sbin/{{pacemaker-remoted,crm_attribute,crm_node,crm_mon,attrd_updater}})
 cp -rL --parents $programs $(ldd $programs 2>/dev/null | awk '/=>/ {{ print $3 }} /^\\t[/]/ {{ print $1 }}' | sed 's,^/lib,/usr/lib,' |
-  sort -u) /usr/lib/ocf/lib /usr/lib/ocf/resource.d/pacemaker /usr/share/pacemaker /etc/passwd /etc/group .
+  sort -u) /usr/lib/ocf/lib /usr/lib/ocf/resource.d/{{pacemaker,heartbeat/.ocf-*}} /usr/share/pacemaker /etc/passwd /etc/group .
 ln -s pacemaker-remoted usr/sbin/pacemaker_remoted
 for name in $(busybox --list); do [ -e usr/bin/$name ] || ln -s busybox usr/bin/$name; done
 touch etc/libqb/force-filesystem-sockets

@@ -56,7 +56,7 @@ def individualise(root, name, hosts):
     write(root, "/root/.bashrc", f"PS1='root@{name}# '\n")
     keep_only_wanted_units(root)
     # With the last of them a package that is installed would have all manual pages indexed, for a minute on a busy machine.
-    for old in ("/etc/corosync/corosync.conf", "/etc/corosync/authkey", "/var/lib/man-db/auto-update"):
+    for old in ("/etc/corosync/corosync.conf", "/etc/corosync/authkey", "/etc/pacemaker/authkey", "/var/lib/man-db/auto-update"):
         if os.path.exists(root + old):
             os.unlink(root + old)
 

@@ -51,7 +51,7 @@ def test_promotable(lab, network, meta):
     cluster.cli("check", expect="0 errors")
     cluster.cli("explain db", expect=host)
     cluster.cli("--plan cluster rolling-reboot")
-    cluster.cli("config export >c.yaml && mainstay plan c.yaml", expect="No changes")
+    cluster.cli("config export >c.yaml && mainstay plan c.yaml", expect="matches the file")
     before = all_containers(lab)
 
     cluster.chapter("A restart of mainstayd and a failure of the service leave the containers running")

@@ -152,6 +152,7 @@ def test_keys_and_removal(lab, cluster):
     cluster.cli(f"node maintenance {FAR}")
     cluster.cli(f"cluster node remove-remote {FAR}", code=1, expect="would not stop")
     cluster.cli(f"node unmaintenance {FAR}")
+    cluster.cli(f"cluster node clear {FAR}", code=1, expect="remove-remote")
     cluster.cli(f"cluster node remove-remote {FAR}")
     cluster.shows(*ELSEWHERE, reject=("Remote", *TROUBLE))
     cluster.type(FAR, f"! test -e {KEY} && ! systemctl is-enabled mainstay-remoted && ip address", reject=VIP)
