@@ -83,9 +83,8 @@ struct Daemon::Performer {
     self.world_.loop.after(Duration{0}, [&node = self.node_] { node.reset(); });
   }
   void operator()(controller::Note& effect) const {
-    if (std::string_view(effect.event) == "action_lost" &&
-        render_fields(effect.fields).starts_with("action=\"stop ")) {
-      self.world_.oracle.on_unanswered_stop();
+    if (std::string_view(effect.event) == "action_lost") {
+      self.world_.oracle.on_unanswered(effect.fields.front().second);
     }
     if (self.world_.options.trace) {
       self.world_.trace("{}: {} {}", self.node_.name, effect.message, render_fields(effect.fields));
@@ -97,6 +96,13 @@ struct Daemon::Performer {
     if (controller::supports(self.level_, controller::Feature::seamless_restart)) {
       self.node_.restart_record = std::move(effect.record);
     }
+  }
+  void operator()(controller::ComputePlan& effect) const {
+    self.after(self.world_.random.milliseconds(0, self.world_.scenario.number("plan-time", 0)),
+               [&daemon = self, effect] {
+                 effect.compute();
+                 daemon.handle(controller::PlanComputed{effect.number});
+               });
   }
   /// Compacting costs much time and must change nothing, so few scenarios do it.
   void operator()(controller::Settled& /*effect*/) const {
@@ -228,6 +234,9 @@ void Daemon::create_controller() {
                       text.empty() ? cib::Document() : *cib::Document::parse(text, node_.name),
                       formatted("{}-{}", node_.name, life_), controller::Planner(), level_,
                       cib::accepted_in(text));
+  if (world_.scenario.has("plan-time")) {
+    controller_->plan_in_background(0);
+  }
   if (node_.is_store_damaged) {
     handle(controller::StoreLost{});
   }
