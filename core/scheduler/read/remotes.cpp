@@ -203,7 +203,8 @@ void link_connection(Reading& reading, int index) {
   }
   if (resource.container.empty()) {
     const auto& options = reading.state.options;
-    node.unclean = options.startup_fencing && options.fencing_enabled;
+    // The status of a removed node is erased before the history of its stopped connection.
+    node.unclean = options.startup_fencing && options.fencing_enabled && !node.of_removed;
   } else {
     node.attributes["#kind"] = "container";
   }
