@@ -126,7 +126,8 @@ def stack(size, kind, restart=False, cold=False):
             cluster.tie(dependent, primary)
     elif kind == "set":
         references = "".join(f'<resource_ref id="{name}"/>' for name in names)
-        cluster.constraints += [f'<rsc_colocation id="c" score="INFINITY"><resource_set id="s">{references}</resource_set></rsc_colocation>',
+        cluster.constraints += [f'<rsc_colocation id="c" score="INFINITY"><resource_set id="s">{references}</resource_set>'
+                                "</rsc_colocation>",
                                 f'<rsc_order id="o"><resource_set id="t">{references}</resource_set></rsc_order>']
     if not restart:
         cluster.attributes["node1"] = {"standby": "on"}
