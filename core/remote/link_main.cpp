@@ -159,7 +159,8 @@ class Dialer {
   void receive(std::uint64_t id, std::string_view frame) {
     handshakes_.erase(id);
     begin_handshakes();
-    if ((links_.at(id).received += std::max(frame.size(), kFrameCost)) > kMaxPerTick) {
+    links_.at(id).received += std::max(frame.size(), kFrameCost);
+    if (links_.at(id).received > kMaxPerTick) {
       fail(id, LinkFault::rejected, "the node sends too many messages");
     } else if (!frame.empty()) {
       report({PipeFrame::Kind::frame, id, frame});

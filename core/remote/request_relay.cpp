@@ -43,8 +43,8 @@ void RequestRelay::withdraw(std::uint64_t id) {
 
 void RequestRelay::take_reply(std::uint64_t id, const std::string& body) {
   if (pending_.erase(id) > 0) {
-    Result<ipc::Reply> reply = ipc::decode_reply(body);
-    outputs_.answer(id, reply ? std::move(*reply) : ipc::Reply{.error = reply.error()});
+    const Result<ipc::Reply> reply = ipc::decode_reply(body);
+    reply ? outputs_.answer(id, *reply) : outputs_.answer(id, {.error = reply.error()});
   }
 }
 

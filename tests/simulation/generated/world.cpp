@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/simulation/generated/world.h"
 
+#include "core/cib/query.h"
 #include "tests/simulation/generated/initial_cib.h"
 
 namespace mainstay::generated {
@@ -32,11 +33,11 @@ World::World(const Scenario& to_run, const RunOptions& run_options)
 }
 
 NodeSet World::with_remotes(NodeSet members) const {
+  const auto& daemon = nodes.at(*members.begin() - 1).daemon;
+  const controller::Controller* member = daemon ? daemon->controller() : nullptr;
   for (const auto& [id, remote] : remotes) {
-    const bool is_removed =
-        id == kFirstRemoteNode &&
-        nodes.at(*members.begin() - 1).stored_cib.find("<primitive id=\"" + remote.name) ==
-            std::string::npos;
+    const bool is_removed = id == kFirstRemoteNode && member != nullptr &&
+                            !cib::has_resource(member->cib(), remote.name);
     const bool has_host = remote.host() == nullptr || remote.host()->is_remote() ||
                           members.contains(remote.host()->id);
     if (remote.daemon && !remote.cut_off_since_boot && !is_removed && has_host) {
