@@ -48,6 +48,12 @@ def test_install_with_all_clients_and_remove(system, distribution):
     assert not list(system.root.glob("usr/**/*mainstay*"))
 
 
+@pytest.mark.parametrize("package, expected", [("mainstay", "corosync"), ("mainstay-remote", "mainstay-remote")])
+def test_only_cluster_nodes_get_corosync(system, package, expected):
+    system.dnf(f"install {package}")
+    assert {"corosync", "mainstay-remote"} & system.installed().keys() == {expected}
+
+
 def test_swap_from_pacemaker_and_back(system):
     system.dnf(f"install pacemaker {' '.join(CLIENTS)}")
     before = system.installed().keys()

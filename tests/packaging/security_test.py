@@ -42,6 +42,8 @@ def test_labels_of_the_packaged_files(file_contexts, mainstay, distribution):
     assert cluster_labels(file_contexts, files) == {
         f"{distribution.sbin}/mainstayd": "cluster_exec_t",
         "/usr/lib/systemd/system/mainstayd.service": "cluster_unit_file_t",
+        f"{distribution.sbin}/mainstay-remoted": "cluster_exec_t",
+        "/usr/lib/systemd/system/mainstay-remoted.service": "cluster_unit_file_t",
         "/var/lib/mainstay": "cluster_var_lib_t"}
     assert "/usr/share/selinux/packages/targeted/mainstay.cil" in files
     assert "/usr/lib/firewalld/services/mainstay.xml" in files

@@ -2,6 +2,7 @@
 """Remote and guest nodes: their commands, reports and failures. docs/remote-nodes.md describes the behavior."""
 
 import json
+import os
 import sys
 import time
 
@@ -214,6 +215,7 @@ def test_web_ui(lab, cluster):
     with browser.inside_network(lab.network.client), browser.Browser({"node1": "192.168.56.1"}) as page:
         page.log_in("https://node1:2224/", "hacluster", web_cluster.PASSWORD)
         page.wait_text("remote", "can be fenced")
+        os.makedirs(f"{ROOT}/out/browser", exist_ok=True)
         page.picture(f"{ROOT}/out/browser/remote-node.png")
         page.go(f"node/{FAR}")
         page.wait_text("Remote node", "web")
