@@ -5,6 +5,7 @@ After each step the same resources must run on the same nodes, in the same roles
 actions must have run. The evidence is what the agents recorded.
 """
 
+import itertools
 import random
 import re
 from concurrent.futures import ThreadPoolExecutor
@@ -51,11 +52,19 @@ class Pair:
         cluster.forget_fence_actions()
         cluster.run("crm_attribute -t crm_config -n stop-all-resources -v false")
 
+    def fenced_alike(self):
+        """Pacemaker 2.1.5 may fence a remote node again while it is down."""
+        ours, theirs = ([(action, len(list(repeats))) for action, repeats in itertools.groupby(each.fence_actions())]
+                        for each in (self.ours, self.theirs))
+        return len(ours) == len(theirs) and all(
+            action == other and (count == others or (count < others and action.split()[-1] in self.ours.remotes))
+            for (action, count), (other, others) in zip(ours, theirs))
+
     def differences(self):
         found = []
         for one, other in ((self.ours, self.theirs), (self.theirs, self.ours)):
             found += [f"only {one.manager.name}: {place}" for place in sorted(set(one.places()) - set(other.places()))]
-        if self.ours.fence_actions() != self.theirs.fence_actions():
+        if not self.fenced_alike():
             found += [f"{each.manager.name} fenced: {each.fence_actions()}" for each in (self.ours, self.theirs)]
         return found
 
