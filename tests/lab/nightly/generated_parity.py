@@ -82,6 +82,8 @@ class Pair:
 
         try:
             poll("both to agree", agree, AGREEMENT_S, POLL_S)
+        except NotComparable:
+            raise
         except LabError as error:
             raise LabError("\n    ".join([str(error), *self.differences()])) from error
 
