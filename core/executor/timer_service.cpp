@@ -18,9 +18,15 @@ TimePoint steady_now() {
 }
 
 Now read_clocks() {
-  const LocalTime local =
-      in_local_zone(std::chrono::time_point_cast<Duration>(std::chrono::system_clock::now()));
-  return {steady_now(), local.utc, local.offset};
+  using std::chrono::floor;
+  using std::chrono::seconds;
+  // Looking up the zone costs a system call, and the daemon reads the clocks for every event.
+  thread_local LocalTime last;
+  const WallTime now = std::chrono::time_point_cast<Duration>(std::chrono::system_clock::now());
+  if (floor<seconds>(now) != floor<seconds>(last.utc)) {
+    last = in_local_zone(now);
+  }
+  return {steady_now(), now, last.offset};
 }
 
 struct TimerService::State : std::enable_shared_from_this<State> {

@@ -30,7 +30,8 @@ def measure(build, command, cib):
     elif command.startswith("simulate"):
         arguments = [build / "bin/mainstay", *command.split(), "-x", cib]
     with tempfile.TemporaryFile() as output:
-        child = subprocess.Popen(["prlimit", f"--cpu={CPU_LIMIT}", *arguments], stdout=output, stderr=subprocess.DEVNULL)
+        child = subprocess.Popen(["prlimit", f"--cpu={CPU_LIMIT}", *arguments], stdout=output,
+                                 stderr=output if command == "verify" else subprocess.DEVNULL)
         _, child.returncode, usage = os.wait4(child.pid, 0)
         output.seek(0)
         line = output.readline()

@@ -70,8 +70,6 @@ class Operator : public testing::Test {
   }
 
   std::vector<std::string> daemon_options_;  ///< set them in a constructor
-
- private:
   test::DaemonProcess daemon_;
 };
 

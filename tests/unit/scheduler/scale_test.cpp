@@ -28,13 +28,13 @@ void compare_with_vector(unsigned seed) {
   model::NodeMap<int> map(kNodes, 0);
   for (int step = 0; step < 200; ++step) {
     const auto node = static_cast<int>(random() % kNodes);
-    plain[at(node)] = static_cast<int>(random() % 3);
-    map.set(node, plain[at(node)]);
-    const auto expected =
-        model::NodeMap<int>::generate(kNodes, [&](int each) { return plain[at(each)]; });
+    plain[static_cast<std::size_t>(node)] = static_cast<int>(random() % 3);
+    map.set(node, plain[static_cast<std::size_t>(node)]);
+    const auto expected = model::NodeMap<int>::generate(
+        kNodes, [&](int each) { return plain[static_cast<std::size_t>(each)]; });
     ASSERT_EQ(map.runs().size(), expected.runs().size());
     for (int each = 0; each < kNodes; ++each) {
-      ASSERT_EQ(map[each], plain[at(each)]);
+      ASSERT_EQ(map[each], plain[static_cast<std::size_t>(each)]);
     }
   }
   EXPECT_EQ(map[-1], 0);
@@ -76,11 +76,12 @@ class RandomCluster {
  private:
   static constexpr int kNodes = 6;
 
-  int below(int limit) { return static_cast<int>(random_() % at(limit)); }
+  int below(int limit) { return static_cast<int>(random_() % static_cast<std::size_t>(limit)); }
 
   int add_resource(int parent, int node) {
     const auto index = static_cast<int>(state.resources.size());
-    (parent < 0 ? state.top_level : state.resources[at(parent)].children).push_back(index);
+    (parent < 0 ? state.top_level : state.resources[static_cast<std::size_t>(parent)].children)
+        .push_back(index);
     model::Resource& resource = state.resources.emplace_back();
     resource.id = (parent < 0 ? "r" : "instance:") + std::to_string(index);
     resource.parent = parent;
