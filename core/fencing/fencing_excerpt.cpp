@@ -19,10 +19,13 @@ class Excerpt {
   bool copy(pugi::xml_node cib, pugi::xml_node into) {
     const pugi::xml_node configuration = cib.child("configuration");
     select_resources(configuration.child("resources"));
+    for (const pugi::xml_node node : configuration.child("nodes").children()) {
+      if (text_of(node, "type") != "remote") {
+        members_.insert(text_of(node, "uname"));
+      }
+    }
     copy_element(cib, into);
-    const pugi::xml_node entry =
-        configuration.child("nodes").find_child_by_attribute("uname", target_.c_str());
-    const bool has_target = ids_.contains(target_) || (entry && text_of(entry, "type") != "remote");
+    const bool has_target = ids_.contains(target_) || members_.contains(target_);
     return has_target &&
            !into.first_child().child("configuration").find_node([&](pugi::xml_node node) {
              return needs_other_resources(node);
@@ -75,7 +78,7 @@ class Excerpt {
              (!node.attribute("rsc") || is_selected(text_of(node, "rsc")));
     }
     if (parent == "nodes" || parent == "status") {
-      return text_of(node, "uname") == target_ ||
+      return text_of(node, "uname") == target_ || members_.contains(text_of(node, "uname")) ||
              (text_of(node, "type") != "remote" && text_of(node, "remote_node") != "true");
     }
     return true;
@@ -96,6 +99,7 @@ class Excerpt {
 
   const std::string& target_;
   std::unordered_set<std::string_view> ids_;
+  std::unordered_set<std::string_view> members_;
 };
 
 }  // namespace

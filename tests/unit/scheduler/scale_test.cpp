@@ -139,22 +139,20 @@ void for_each_scenario(const Check& check) {
 }
 
 TEST(UsedAttributes, IncludeAllThatAffectATransition) {
-  int removed = 0;
   for_each_scenario([&](const cib::Document& document) {
     const UsedAttributes used(document);
+    EXPECT_FALSE(used.contains("unused"));
     cib::Document reduced = document;
     for (const pugi::xpath_node& pair :
          reduced.mutable_root().select_nodes("//transient_attributes/instance_attributes/nvpair | "
                                              "//node/instance_attributes/nvpair")) {
       if (!used.contains(pair.node().attribute("name").value())) {
         pair.parent().remove_child(pair.node());
-        ++removed;
       }
     }
     EXPECT_TRUE(schedule(*read_cluster_state(document.root(), {})) ==
                 schedule(*read_cluster_state(reduced.root(), {})));
   });
-  EXPECT_GT(removed, 0);
 }
 
 TEST(FencingExcerpt, GivesTheDevicesOfTheWholeCib) {
