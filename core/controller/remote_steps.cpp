@@ -22,10 +22,12 @@ void Controller::State::review_remotes() {
   if (replica_.remotes().empty() && remote_presence_.empty()) {
     return;
   }
+  // During a join round, this node may have quorum and the outdated state of its former partition.
+  const bool is_current = synced() || remote_situation_.controls;
   RemoteSituation now;
   if (is<Solo>() || (is<InCluster>() && !behind_)) {
     now = {.session = session_,
-           .controls = is<InCluster>() && controls_remotes(replica_, view_),
+           .controls = is<InCluster>() && is_current && controls_remotes(replica_, view_),
            .is_dc = !replica_.standing().empty() && replica_.standing().front() == self_.id,
            .standing = replica_.standing(),
            .lost = replica_.lost().size(),
@@ -60,6 +62,7 @@ void Controller::State::review_remotes() {
 /// Another partition may be waiting for the watchdogs of these nodes.
 void Controller::State::beat_remotes() {
   beats_remotes_ = false;
+  members_may_differ_ = std::exchange(have_remotes_arrived_, false) || members_may_differ_;
   if (remotes_.serves_watchdogs()) {
     on(Tick{});
   }
@@ -84,7 +87,10 @@ void Controller::State::note_presence(const std::string& name) {
   if (node == nullptr) {
     remote_presence_.erase(known);
   }
-  members_may_differ_ = members_may_differ_ || is_new || before != now || node == nullptr;
+  // An observation lists all nodes, so the arrivals of one second share one.
+  have_remotes_arrived_ = have_remotes_arrived_ || is_new || before != now;
+  members_may_differ_ = members_may_differ_ || (before != now && now != Presence::online);
+  record_may_differ_ = record_may_differ_ || before != now;
 }
 
 void Controller::State::apply_connection_results(std::uint32_t from, WallTime sent) {
@@ -97,6 +103,10 @@ void Controller::State::act(std::uint32_t from, WallTime sent, const RemoteConne
   const Replica::Connection connection = replica_.apply(message, name_of(from), sent);
   if (connection == Replica::Connection::reset) {
     dc_.await_probes(message.node);
+  }
+  if (connection != Replica::Connection::ignored && !replica_.report().blocked.empty()) {
+    fencer_.end_pauses();  // Its unfencing may have waited for this session.
+    dc_.replan();
   }
   if (from != self_.id) {
     return;
@@ -139,7 +149,12 @@ void Controller::State::act(std::uint32_t from, WallTime sent, const RemoteRepor
   const std::optional<Message> content = checked_report(replica_, message.node, message.envelope);
   const Message* checked = content ? &*content : nullptr;
   if (const auto* result = std::get_if<OperationResult>(checked)) {
+    const bool was_unfenced =
+        result->action.task == "stop" && replica_.attribute(message.node, "#node-unfenced");
     act(from, sent, *result);
+    if (was_unfenced && !replica_.attribute(message.node, "#node-unfenced")) {
+      dc_.replan();
+    }
   } else if (const auto* cancelled = std::get_if<OperationCancelled>(checked)) {
     act(from, sent, *cancelled);
   } else if (const auto* attribute = std::get_if<NodeAttribute>(checked)) {

@@ -358,8 +358,8 @@ void Replica::admit(const std::map<std::uint32_t, Member>& joiners,
     }
     if (standing_.empty()) {  // otherwise the running cluster has newer knowledge
       fenced_.insert(restart.fenced.begin(), restart.fenced.end());
-      for (const std::string& name : restart.idle_remotes) {
-        add_idle_remote(name);
+      for (const auto& [name, fenced_boot] : restart.idle_remotes) {
+        add_idle_remote(name, fenced_boot);
       }
       for (const fencing::Fencing& reboot : restart.power_ons) {
         power_ons_.emplace(reboot.target, reboot);
@@ -538,6 +538,7 @@ void Replica::apply(const OperationResult& result, WallTime sent) {
   if (!is_expected(result, cib::expected_rc(result.action.key))) {
     record_failure(result, sent);
   }
+  follow_survivor(result);
   follow_container(result);
   stop_connection_if_due(result.action.node);
 }

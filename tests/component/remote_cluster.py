@@ -2,6 +2,7 @@
 """A standalone mainstayd and real mainstay-remoted processes of one build, on loopback in namespaces of their own."""
 
 import os
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -45,7 +46,8 @@ def pairs(owner, **values):
 
 def connection(name, port, timeout=5):
     return (f'<primitive id="{name}" class="ocf" provider="pacemaker" type="remote">{pairs(name, server="127.0.0.1", port=port)}'
-            f'<operations><op id="{name}-m" name="monitor" interval="60s" timeout="{timeout}s"/></operations></primitive>')
+            f'<operations><op id="{name}-m" name="monitor" interval="60s" timeout="{timeout}s"/>'
+            f'<op id="{name}-s" name="start" interval="0" timeout="60s"/></operations></primitive>')
 
 
 class Cluster:
@@ -54,6 +56,8 @@ class Cluster:
         self.directory = Path(tempfile.mkdtemp(dir="/run"))
         self.secret = self.directory / "authkey"
         self.secret.write_bytes(os.urandom(4096))
+        (self.directory / "plugins").mkdir()  # Each daemon loads all of its plugins once, which takes 0.1 s.
+        shutil.copy(self.build / "lib/mainstay/agents/dummy.so", self.directory / "plugins")
         self.processes = {}
         self.start_node()
 
@@ -69,7 +73,7 @@ class Cluster:
         with open(home / "log", "ab") as log:
             process = self.processes[name] = subprocess.Popen(
                 ["unshare", "--mount", *namespaces, "sh", "-c", 'mount --bind "$0" /run/resource-agents && exec "$@"', home / "agents",
-                 self.build / "bin" / program, f"--run-dir={home}", f"--agent-dir={self.build}/lib/mainstay/agents",
+                 self.build / "bin" / program, f"--run-dir={home}", f"--agent-dir={self.directory}/plugins",
                  f"--libexec-dir={self.build}/bin", *options], stderr=log, env={**os.environ, "PCMK_authkey_location": str(key)})
         (home / "pid").write_text(str(process.pid))
         return process
