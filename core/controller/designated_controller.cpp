@@ -108,9 +108,11 @@ bool DesignatedController::awaits_plan(bool alone) {
   if (own.pending->is_computed) {
     BackgroundPlan::Outcome outcome = own.pending->plan.take();
     own.superseded = outcome.is_superseded;
-    own.wasted_plans = own.outdated || outcome.has_withheld ? own.wasted_plans + 1 : 0;
     reasons_ = std::move(outcome.reasons);
     install(std::move(outcome.transition));
+    const bool is_wasted =
+        own.outdated || outcome.has_withheld || (own.superseded && awaits_probes());
+    own.wasted_plans = is_wasted ? own.wasted_plans + 1 : 0;
   }
   own.pending.reset();
   return false;
@@ -227,7 +229,7 @@ void DesignatedController::lead(const Facts& facts, const std::vector<std::strin
 }
 
 /// Until a restarted member is probed, the plan treats its resources as stopped and may move others
-/// for that reason.
+/// for that reason. A superseded plan may have missed the results of the probes.
 bool DesignatedController::awaits_probes() {
   bool awaits = false;
   for (const auto& [id, member] : node_.replica().members()) {
@@ -235,7 +237,7 @@ bool DesignatedController::awaits_probes() {
         term_->probed[id] == member.session) {
       continue;
     }
-    if (term_->transition->is_probing(member.name)) {
+    if (term_->superseded || term_->transition->is_probing(member.name)) {
       awaits = true;
     } else {
       term_->probed[id] = member.session;
@@ -244,7 +246,7 @@ bool DesignatedController::awaits_probes() {
   const auto is_probing = [this](const std::string& name) {
     const RemoteNode* remote = node_.replica().remote(name);
     return remote != nullptr && !remote->holder.empty() && term_->transition &&
-           term_->transition->is_probing(name);
+           (term_->superseded || term_->transition->is_probing(name));
   };
   std::set<std::string>& remotes = term_->unprobed_remotes;
   remotes.erase(remotes.begin(), std::ranges::find_if(remotes, is_probing));

@@ -246,6 +246,10 @@ void Replica::follow_container(const OperationResult& result) {
   if (guest == guests_.end()) {
     return;
   }
+  if (action.interval > Duration{0} && !is_expected(result, model::kOcfOk) &&
+      in_flight_.contains(remotes_.at(guest->second).start.key)) {
+    end_connection(guest->second);  // The container's recovery must not wait for the start timeout.
+  }
   std::string& host = remotes_.at(guest->second).host;
   const bool is_there = cib::may_run_resource(document_, action.node, action.resource);
   if (is_there && (action.task == "migrate_from" || host.empty())) {

@@ -53,6 +53,16 @@ bool is_probe(const model::GraphAction& action) {
          action.interval == Duration{0};
 }
 
+bool fences_guest(const model::GraphAction& action) {
+  return action.kind == model::ActionKind::pseudo && action.task == "stonith";
+}
+
+/// Pacemaker's graph starts a remote node's connection after the fencing of a guest, on which it
+/// cannot run. That fencing may wait for a probe on the remote node, which makes a cycle.
+bool is_needless_order(const model::GraphAction& first, const model::GraphAction& then) {
+  return fences_guest(first) && is_of_connection(then) && !then.meta.contains("container");
+}
+
 bool unfences(const model::GraphAction& action) {
   const auto how = action.meta.find("stonith_action");
   return how != action.meta.end() && how->second == "on";
@@ -132,7 +142,9 @@ void Transition::link() {
   }
   for (std::size_t index = 0; index < steps_.size(); ++index) {
     for (const int input : graph_.actions[index].inputs) {
-      if (const auto found = index_of.find(input); found != index_of.end()) {
+      if (const auto found = index_of.find(input);
+          found != index_of.end() &&
+          !is_needless_order(graph_.actions[found->second], graph_.actions[index])) {
         order(found->second, index);
       }
     }
@@ -175,8 +187,7 @@ void Transition::link_probes() {
 /// probes can prove that.
 void Transition::link_guest_fencing() {
   for (std::size_t fence = 0; fence < steps_.size(); ++fence) {
-    if (graph_.actions[fence].kind != model::ActionKind::pseudo ||
-        graph_.actions[fence].task != "stonith") {
+    if (!fences_guest(graph_.actions[fence])) {
       continue;
     }
     for (std::size_t index = 0; index < steps_.size(); ++index) {

@@ -23,14 +23,14 @@ SELF_EXPLANATORY = "These errors include their remedy:\n\n"
 ENTRY = re.compile(r"^(?:- |\| )(?:`` (.+?) ``|`([^`\n]+)`)(?: \|(.*)\|)?\n", re.M)
 
 ERROR_DIRECTORIES = ("api", "cib", "cib_edit", "cib_store", "cli", "controller", "corosync_conf", "daemon", "ipc", "model", "report",
-                     "scheduler", "config_yaml")
+                     "scheduler", "config_yaml", "remote_key")
 # The first pattern that occurs in the path of a source, relative to core/, selects the heading in errors.md.
 TOPICS = (
     ("Pacemaker's tools", r"^cli/crm/|mon_sections|cib_changes"),
     ("Fencing", r"stonith|fenc|sbd"),
     ("Booth and disaster recovery", r"booth|/dr\.|recovery_sites|tickets"),
     ("Remote management", r"^api/|/host\.|gates|ssh|verbs|journals|cluster_hosts"),
-    ("Nodes, corosync and quorum", r"corosync|/cluster|quorum|qdevice|uidgid|/nodes?\.|import"),
+    ("Nodes, corosync and quorum", r"corosync|/cluster|quorum|qdevice|uidgid|/nodes?\.|import|remote_key"),
     ("Constraints and rules", r"constraint|locations|/rule|resource_sets"),
     ("Tags, ACLs and alerts", r"tags|acls|^cib/access|alerts|labels"),
     ("Resources and agents", r"resource|agent|clones|groups|bundles|bans|operations|create_|secrets|moves|history|instance_limits"),
@@ -59,6 +59,7 @@ WARNING_SOURCES = {
     "cli/agents/unit_activation.cpp": ("warnings_about_unit",),
     "fencing/choice.cpp": ("why_none",),
     "controller/controller.cpp": ("notices", "condition"),
+    "controller/remote_policy.cpp": ("notice_about",),
     "controller/designated_controller.cpp": ("report",),
     "controller/durability.cpp": ("failures",),
     "controller/fencing_coordinator.cpp": ("retries_in_progress",),

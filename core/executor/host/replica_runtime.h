@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // The files that make a container a bundle replica, whatever its image contains.
 //
-//   bin/       a starter script for each program, the dynamic loader, and crm/ with the tools'
-//   names programs/  mainstay-remoted, mainstay-agent-host and mainstay lib/       their shared
-//   libraries key        the replica's key
+// - bin/: a starter script for each program, the dynamic loader, and crm/ with the tools' names
+// - programs/: mainstay-remoted, mainstay-agent-host and mainstay
+// - lib/: their shared libraries
+// - key: the replica's key
 //
 // They are copies, so that a package upgrade does not affect a running container, and SELinux can
 // label them for containers. There are no plugins: the image's own agents run.

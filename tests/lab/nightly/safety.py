@@ -121,9 +121,9 @@ def added_node(lab, admin):
 
 @case(hosts=2)
 def remote_node(lab, admin):
-    admin.type("node1", "mainstay resource create far ocf:pacemaker:remote server=192.168.56.99 --force")
+    admin.type("node1", "mainstay resource create far ocf:pacemaker:remote server=192.168.56.99 op start timeout=5s")
     wait_idle(admin, "node1")
-    admin.type("node1", "mainstay status", expect="far", reject=("UNCLEAN", "must be fenced", "Failed Resource Actions"))
+    admin.type("node1", "mainstay status", expect="remote node far is offline", reject=("UNCLEAN", "must be fenced"))
 
 
 @case(hosts=2)
