@@ -212,7 +212,7 @@ Result<fencing::FencingConfig> FencingCoordinator::config_for(
     const fencing::Fencing& fencing) const {
   const bool unfences = fencing.action == "on" && fencing.client == kCluster;
   if (unfences && lacks_session(node_.replica(), fencing.target)) {
-    return Error{Errc::unavailable, "the node is not connected"};
+    return Error{Errc::unavailable, "the node is not connected. Check mainstay-remoted there"};
   }
   Result<fencing::FencingConfig> config =
       fencing::read_fencing_config(node_.cib(), fencing.target, node_.now().local());

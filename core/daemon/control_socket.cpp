@@ -2,19 +2,18 @@
 #include "core/daemon/control_socket.h"
 
 #include <grp.h>
-#include <poll.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <chrono>
-#include <string_view>
 #include <utility>
 #include <variant>
 #include <vector>
 
 #include <boost/asio/buffer.hpp>
+#include <boost/asio/write.hpp>
 
 #include "core/base/async_process.h"
 #include "core/base/log.h"
@@ -39,24 +38,6 @@ ucred credentials_of(int fd) {
   socklen_t size = sizeof peer;
   ::getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &peer, &size);
   return peer;
-}
-
-/// Sends part of a large reply while the client keeps up, and returns the rest. With one socket
-/// buffer for each turn of a busy event loop, a large CIB would take seconds.
-std::string_view send_burst(int fd, std::string_view rest) {
-  constexpr std::size_t kSmallReply = 128UL << 10U;
-  constexpr int kPatienceMs = 2;
-  const auto end = std::chrono::steady_clock::now() + std::chrono::milliseconds(10);
-  pollfd writable{.fd = fd, .events = POLLOUT, .revents = 0};
-  while (rest.size() > kSmallReply && std::chrono::steady_clock::now() < end &&
-         ::poll(&writable, 1, kPatienceMs) > 0) {
-    const ssize_t sent = ::send(fd, rest.data(), rest.size(), MSG_DONTWAIT | MSG_NOSIGNAL);
-    if (sent <= 0) {
-      break;
-    }
-    rest.remove_prefix(static_cast<std::size_t>(sent));
-  }
-  return rest;
 }
 
 bool may_connect(int fd) {
@@ -89,6 +70,10 @@ class ControlSocket::Session : public std::enable_shared_from_this<Session> {
   /// directory on the network, for which the loop cannot wait.
   void identify() {
     const ucred peer = credentials_of(socket_.native_handle());
+    // A busy event loop writes once in a turn, so a large CIB needs a large buffer.
+    constexpr int kSendBuffer = 16 << 20;
+    ::setsockopt(socket_.native_handle(), SOL_SOCKET, SO_SNDBUFFORCE, &kSendBuffer,
+                 sizeof kSendBuffer);
     peer_.process = peer.pid;
     peer_.login = login_of(peer.pid);
     if (peer.uid == 0 || peer.uid == ::geteuid()) {
@@ -116,22 +101,11 @@ class ControlSocket::Session : public std::enable_shared_from_this<Session> {
   /// Writes a reply, then reads the next request, or ends the connection.
   void write(const ipc::Reply& reply, bool then_close) {
     out_ = ipc::frame(ipc::encode(reply));
-    write_rest(out_, then_close);
-  }
-
-  /// The owner is going away: nothing of it may be touched any more.
-  void detach() { owner_ = nullptr; }
-
- private:
-  void write_rest(std::string_view rest, bool then_close) {
-    rest = send_burst(socket_.native_handle(), rest);
-    socket_.async_write_some(boost::asio::buffer(rest.data(), rest.size()),
-                             [self = shared_from_this(), rest, then_close](
-                                 const boost::system::error_code& error, std::size_t size) {
-                               if (!error && size < rest.size()) {
-                                 self->write_rest(rest.substr(size), then_close);
-                                 return;
-                               }
+    const auto all_at_once = [size = out_.size()](const boost::system::error_code& error,
+                                                  std::size_t) { return error ? 0 : size; };
+    boost::asio::async_write(socket_, boost::asio::buffer(out_), all_at_once,
+                             [self = shared_from_this(), then_close](
+                                 const boost::system::error_code& error, std::size_t) {
                                self->forget_written();
                                if (error || then_close) {
                                  self->end();
@@ -141,6 +115,10 @@ class ControlSocket::Session : public std::enable_shared_from_this<Session> {
                              });
   }
 
+  /// The owner is going away: nothing of it may be touched any more.
+  void detach() { owner_ = nullptr; }
+
+ private:
   void end() {
     boost::system::error_code ignored;
     socket_.close(ignored);  // ends the wait for a hang-up, which keeps this session alive

@@ -29,7 +29,8 @@ RemoteLinks::~RemoteLinks() {
 Status RemoteLinks::start() {
   std::array<int, 2> ends{};
   if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0) {
-    return fail_errno("cannot create a socket for " + program_);
+    return fail(Errc::limit_exceeded,
+                "cannot create a socket for mainstay-remote-link. Check the limit of open files");
   }
   ipc::FrameSocket::Socket ours(io_, {}, ends[0]);
   const UniqueFd theirs(ends[1]);

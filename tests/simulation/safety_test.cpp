@@ -297,16 +297,23 @@ TEST_F(Safety, ADeviceNamedWatchdogRunsItsAgent) {
   EXPECT_EQ(cluster().runs("watchdog for node2", "reboot"), 1U);
 }
 
-TEST_F(Safety, RemoteNodesAndBundlesAreNeitherStartedNorFenced) {
+TEST_F(Safety, AnOlderMemberKeepsRemoteNodesFromBeingStartedFencedOrAdded) {
   const test::Element box(
       "bundle", {{"id", "box"}},
       {test::Element("podman", {{"image", "i"}, {"replicas", "2"}}),
        test::Element("network", {{"ip-range-start", "10.0.0.1"}}), monitored("inner")});
-  make({.resources = {test::primitive("far1", "ocf:pacemaker:remote"), box,
-                      monitored("vm", {{"remote-node", "guest1", "remote-node"}}), monitored("B"),
-                      device("xen", {{"pcmk_host_list", "far1"}})},
-        .constraints = {test::order("o", "box", "B")}});
+  install({.resources = {test::primitive("far1", "ocf:pacemaker:remote"), box,
+                         monitored("vm", {{"remote-node", "guest1", "remote-node"}}),
+                         monitored("B"), device("xen", {{"pcmk_host_list", "far1"}})},
+           .constraints = {test::order("o", "box", "B")}});
+  cluster().install(2, controller::level_of(controller::Feature::fencing));
+  cluster().boot_all();
+  all_is_well();
+  const std::uint64_t request =
+      cluster().change(1, {{.path = "/cib/configuration/resources",
+                            .xml = test::primitive("far2", "ocf:pacemaker:remote").xml()}});
   pass(Duration{60'000});
+  EXPECT_THAT(cluster().reply(request)->error->context, HasSubstr("Upgrade node2"));
   for (const char* resource : {"far1", "guest1", "box-0", "box-podman-0", "box-ip-10.0.0.1"}) {
     EXPECT_EQ(cluster().runs(resource, "monitor") + cluster().runs(resource, "start"), 0U)
         << resource;
