@@ -150,6 +150,7 @@ Links further_links(const Colocations& all, int source, int last, PullMode mode)
 /// A dependent never attracts its primary to nodes that it cannot have itself; the scores of
 /// further dependents count in full, whatever the links before them weigh; a group pulls through
 /// its first member and, once more, through what is with its last.
+// NOLINTNEXTLINE(readability-function-cognitive-complexity): it mirrors Pacemaker 2.1
 void add_colocated_scores(Assignment& work, int source, int target, const ColocationLink* link,
                           float factor, PullMode mode, Weights& nodes) {
   if (work.of(source).merging) {

@@ -70,12 +70,10 @@ TEST(Bundles, SayWhatIsWrongAndWhatWouldBeRight) {
             "bundle 'b' does not exist");
 }
 
-TEST(Bundles, AreNamedWhereverSomebodyMightCountOnThem) {
-  const auto change = create_bundle(two_nodes(), args(kWeb), false, false);
-  EXPECT_THAT(change->warnings,
-              Contains(HasSubstr("'web' is a bundle. It stays in the configuration")));
-  EXPECT_THAT(report::verify_cib(with_bundle(), "test", LocalTime{}).lines,
-              Contains(HasSubstr("'web' is a bundle. It stays in the configuration")));
+TEST(Bundles, AreNotReportedAsUnsupported) {
+  const auto no_warning = testing::Not(Contains(HasSubstr("'web' is a bundle")));
+  EXPECT_THAT(create_bundle(two_nodes(), args(kWeb), false, false)->warnings, no_warning);
+  EXPECT_THAT(report::verify_cib(with_bundle(), "test", LocalTime{}).lines, no_warning);
 }
 
 TEST(Bundles, AreMadeAgainByTheirCommands) {

@@ -29,8 +29,7 @@ TEST(Import, SaysWhatWillBeOtherwise) {
   const auto more = judge_import(cib, {{"ocf:x:y", "Agent 'ocf:x:y' is missing"}}, LocalTime{});
   EXPECT_THAT(more->differences,
               Contains(HasSubstr("'cluster-delay' is accepted for compatibility")));
-  EXPECT_THAT(more->obstacles,
-              ElementsAre(HasSubstr("'web' is a bundle"), "Agent 'ocf:x:y' is missing"));
+  EXPECT_THAT(more->obstacles, ElementsAre("Agent 'ocf:x:y' is missing"));
   EXPECT_THAT(
       import_text(cib, {"a", "b"}, *more),
       HasSubstr("nodes: a b; resources: 1; constraints: 0\nDifferences from Pacemaker:\n  * "));
