@@ -68,7 +68,8 @@ class OutsideTheTree(unittest.TestCase):
         host = (BUILD + "/bin/mainstay-agent-host", "--plugins", plugins, "--ocf-root", self.folder.name,
                 "--init-dir", self.folder.name + "/none")
         names = run(*host, "--list").split("\n")
-        self.assertEqual([name for name in names if name and not name.startswith("stonith:")], ["ocf:acme:web-cache"])
+        self.assertEqual([name for name in names if name and not name.startswith("stonith:")],
+                         ["ocf:acme:web-cache", "ocf:pacemaker:remote"])
         self.assertIn('<content type="boolean" default="false"/>', run(*host, "--describe", "ocf:acme:web-cache"))
 
     def check_project(self, language, *options):
