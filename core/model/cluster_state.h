@@ -96,7 +96,7 @@ struct HistoryEntry {
   std::optional<TextRef> restart_parameters;  ///< none: all of them
   TextRef secure_digest;
   TextRef secure_parameters;
-  TextRef feature_set;  ///< of whoever recorded it
+  TextRef feature_set;  ///< of the node that recorded it
   TextRef migrate_source;
   TextRef migrate_target;
 };
