@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Frames between a cluster node and a remote node, in both directions. What the decoder accepts must
-// read back unchanged, and no report may leave a CIB that a joining node cannot load.
+// Frames between a cluster node and a remote node, in both directions. What the decoder accepts
+// must read back unchanged, and no report may leave a CIB that a joining node cannot load.
 #include <cstdint>
 #include <string>
 
@@ -28,8 +28,10 @@ void apply_in_cluster(const link::Report& report) {
 }
 
 void check_frame(const std::string& frame) {
-  remote::RemoteController node({.boot = "boot", .life = "life", .started = [] { return std::vector<std::string>(); }});
-  for (const std::string& each : {link::to_frame(link::Open{}), link::to_frame(link::Resume{"history"}), frame}) {
+  remote::RemoteController node(
+      {.boot = "boot", .life = "life", .started = [] { return std::vector<std::string>(); }});
+  for (const std::string& each :
+       {link::to_frame(link::Open{}), link::to_frame(link::Resume{"history"}), frame}) {
     node.handle(LinkFrame{1, each, "far1"}, {});
   }
   if (const Result<link::Message> message = link::from_frame(frame)) {

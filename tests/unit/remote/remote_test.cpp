@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the simulations do not reach: invalid reports, relayed requests and the container's environment.
+// What the simulations do not reach: invalid reports, relayed requests and the container's
+// environment.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -15,7 +16,8 @@ using ::testing::ElementsAre;
 using ::testing::HasSubstr;
 using ::testing::Pair;
 
-controller::OperationResult stop_of(const std::string& resource, const std::string& node, const std::string& key) {
+controller::OperationResult stop_of(const std::string& resource, const std::string& node,
+                                    const std::string& key) {
   controller::OperationResult result;
   result.action.key = key;
   result.action.node = node;
@@ -29,7 +31,8 @@ TEST(RemoteReports, ANodeReportsOnlyAboutItself) {
   replica.admit({{1, {"node1", "session"}}}, {1}, controller::kLevel, {});
   replica.apply(controller::RunActions{{stop_of("A", "node1", "other").action}}, {});
   const auto is_valid = [&](const controller::Message& message) {
-    return controller::checked_report(replica, "far1", controller::encode({{}, {}, message})).has_value();
+    return controller::checked_report(replica, "far1", controller::encode({{}, {}, message}))
+        .has_value();
   };
   EXPECT_TRUE(is_valid(stop_of("A", "far1", "own")));
   EXPECT_TRUE(is_valid(controller::NodeAttribute{"far1", "score", "1"}));
@@ -45,8 +48,12 @@ TEST(RemoteReports, ANodeReportsOnlyAboutItself) {
 struct Relay : ::testing::Test {
   std::vector<std::uint64_t> links;
   std::map<std::uint64_t, std::string> answers;
-  RequestRelay relay{{.send = [this](std::uint64_t link, const std::string&) { links.push_back(link); },
-                      .answer = [this](std::uint64_t id, const ipc::Reply& reply) { answers[id] = reply.error ? reply.error->context : reply.detail; }}};
+  RequestRelay relay{
+      {.send = [this](std::uint64_t link, const std::string&) { links.push_back(link); },
+       .answer =
+           [this](std::uint64_t id, const ipc::Reply& reply) {
+             answers[id] = reply.error ? reply.error->context : reply.detail;
+           }}};
 };
 
 TEST_F(Relay, RepeatsAQueryButNotAChangeInANewSession) {
