@@ -15,6 +15,8 @@ void keep_freed_memory() {
   // Setting one of the two fixes the other, and at its default every larger vector is mapped anew.
   constexpr int kMostThatItTakes = 32 << 20;
   ::mallopt(M_MMAP_THRESHOLD, kMostThatItTakes);
+  // Each large allocation merges all fast bins, by which time they have left the CPU's cache.
+  ::mallopt(M_MXFAST, 0);
 }
 
 void give_back_memory() {

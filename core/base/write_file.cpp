@@ -45,7 +45,30 @@ mode_t usual_mode(const std::string& path) {
   return 0666U & ~mask;
 }
 
+Status move_into_place(const std::string& temporary, const std::string& path) {
+  if (::rename(temporary.c_str(), path.c_str()) != 0) {
+    Error failed = fail_errno("cannot rename " + temporary + " to " + path);
+    ::unlink(temporary.c_str());
+    return failed;
+  }
+  return Done{};
+}
+
 }  // namespace
+
+Status write_runtime_file(const std::string& path, std::string_view text) {
+  const std::string temporary = path + ".new";
+  const UniqueFd fd(
+      ::open(temporary.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW | O_CLOEXEC, 0600));
+  if (!fd) {
+    return fail_errno("cannot create " + temporary);
+  }
+  if (Status written = write_all(fd.get(), text, temporary); !written) {
+    ::unlink(temporary.c_str());
+    return written;
+  }
+  return move_into_place(temporary, path);
+}
 
 Status write_new_file(const std::string& path, std::string_view text, mode_t mode) {
   ::unlink(path.c_str());  // of a run that was killed
@@ -71,10 +94,8 @@ Status write_file(const std::string& path, std::string_view text, std::optional<
   if (Status written = write_new_file(temporary, text, mode ? *mode : usual_mode(path)); !written) {
     return written;
   }
-  if (::rename(temporary.c_str(), path.c_str()) != 0) {
-    Error failed = fail_errno("cannot rename " + temporary + " to " + path);
-    ::unlink(temporary.c_str());
-    return failed;
+  if (Status renamed = move_into_place(temporary, path); !renamed) {
+    return renamed;
   }
   const std::string directory = std::filesystem::path(path).parent_path().string();
   return sync_directory(directory.empty() ? "." : directory);

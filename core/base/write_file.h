@@ -19,8 +19,12 @@ namespace mainstay {
 Status write_file(const std::string& path, std::string_view text,
                   std::optional<mode_t> mode = std::nullopt);
 
-/// The first half, for who renames or links by itself: a file that is on disk, but perhaps not its
-/// name yet. What had that name is gone; after an error nothing has it.
+/// The same for a file that need not outlast the boot, at half the cost. Only its owner can read
+/// it. The directory must be private, and only one process may write the file.
+Status write_runtime_file(const std::string& path, std::string_view text);
+
+/// The first half of write_file(), for who renames or links by itself: a file that is on disk, but
+/// perhaps not its name yet. What had that name is gone; after an error nothing has it.
 Status write_new_file(const std::string& path, std::string_view text, mode_t mode);
 
 /// The other half: names that were made in the directory are on disk.

@@ -16,6 +16,21 @@ Document resting_copy(const Document& document) {
   return TreeAccess::resting_copy(document);
 }
 
+Result<Document> parse_compact_text(std::string text) {
+  Document document;
+  Document::Tree& tree = TreeAccess::of(document);
+  tree.laid_out = std::move(text);
+  if (!tree.xml.load_buffer_inplace(tree.laid_out.data(), tree.laid_out.size(), kParseFlags,
+                                    pugi::encoding_utf8) ||
+      std::string_view(tree.cib().name()) != "cib") {
+    return fail(Errc::invalid_input,
+                "mainstayd sent an invalid CIB. Restart mainstayd and report the bug");
+  }
+  tree.marks.emplace();  // The text has one line.
+  ensure_sections(tree.cib());
+  return document;
+}
+
 std::string attributes_text(const Document& document, const std::string& node) {
   const Document::Tree& tree = TreeAccess::outline_of(document);
   const auto is_wanted = [&](const pugi::xml_node& each) {

@@ -18,6 +18,10 @@ bool has_more_elements(const Document& document, std::size_t limit);
 /// A copy that is at rest, so that the thread that reads it builds its tree.
 Document resting_copy(const Document& document);
 
+/// Reads the compact text of a daemon. That text needs none of the checks of Document::parse(),
+/// which take as long as parsing. Errors: invalid_input if it is not the XML of a CIB.
+Result<Document> parse_compact_text(std::string text);
+
 /// The text of a CIB with only the cluster options, and the entry and the transient attributes of
 /// one node, or of all nodes if `node` is empty. A document at rest stays at rest. ACLs are
 /// ignored.

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <string_view>
+#include <unordered_set>
 
 #include <pugixml.hpp>
 
@@ -138,6 +139,26 @@ bool has_resource(const Document& document, const std::string& id) {
   return static_cast<bool>(resources.find_node([&](const pugi::xml_node& node) {
     return base == node.attribute("id").value() && node.name() == std::string_view("primitive");
   }));
+}
+
+std::vector<std::string> undefined_resources(const Document& document,
+                                             std::vector<std::string> ids) {
+  if (ids.empty()) {
+    return ids;
+  }
+  std::unordered_set<std::string_view> defined;
+  document.root()
+      .child("configuration")
+      .child("resources")
+      .find_node([&](const pugi::xml_node& node) {
+        if (node.name() == std::string_view("primitive")) {
+          defined.insert(value_of(node, "id"));
+        }
+        return false;
+      });
+  std::erase_if(ids,
+                [&](std::string_view id) { return defined.contains(id.substr(0, id.find(':'))); });
+  return ids;
 }
 
 bool has_recurring_history(const Document& document, const std::string& node,

@@ -40,6 +40,9 @@ std::size_t count_cluster_nodes(const Document& document);
 
 /// Whether there is a resource of that id; "VIP:0" is an instance of VIP.
 bool has_resource(const Document& document, const std::string& id);
+/// Those of `ids` for which has_resource() is false, at the cost of one call.
+std::vector<std::string> undefined_resources(const Document& document,
+                                             std::vector<std::string> ids);
 
 /// Whether the status section knows a result of that recurring operation on that node.
 bool has_recurring_history(const Document& document, const std::string& node,

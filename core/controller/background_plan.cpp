@@ -31,9 +31,11 @@ void BackgroundPlan::missed(const OperationResult& result) {
 BackgroundPlan::Outcome BackgroundPlan::take() {
   Outcome outcome{std::move(*job_->transition), std::move(job_->reasons)};
   Result<Transition>& transition = outcome.transition;
+  outcome.is_urgent = has_missed_attribute_ || !changed_resources_.empty();
   for (const auto& [key, result] : results_) {
     if (result && !(transition && transition->finish(*result))) {
       changed_resources_.insert(result->action.resource);
+      outcome.is_urgent = outcome.is_urgent || !has_found_active(*result);
     }
   }
   outcome.is_superseded = has_missed_attribute_ || !changed_resources_.empty();

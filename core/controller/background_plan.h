@@ -33,6 +33,7 @@ class BackgroundPlan {
     /// start, as if that event had come a moment later. All others must wait for the next
     /// transition.
     bool is_superseded = false;
+    bool is_urgent = false;     ///< the cause is not only probes that have found active resources
     bool has_withheld = false;  ///< see Transition::withhold()
   };
   /// The transition, after the missed events. Call it once, when the job is complete.

@@ -5,19 +5,52 @@
 #include <algorithm>
 #include <iterator>
 
+#include "core/cib/history.h"
 #include "core/cib/node_names.h"
+#include "core/controller/packed_messages.h"
+#include "core/controller/transition.h"
 
 namespace mainstay::controller {
 
 /// Timestamps in the CIB come from `sent`, and the DC compares them with its own clock to expire
 /// failures. They are therefore given in the DC's time. An Echo shows the sender's own clock.
-void Context::send(Message message, bool lasting) {
+Envelope Context::envelope_of(Message message) const {
   WallTime sent = now_.wall;
   if (!replica_.standing().empty() && !std::holds_alternative<Echo>(message)) {
     sent += clocks_.offset(replica_.standing().front());
   }
-  transport_.send(encode({.session = session_, .sent = sent, .message = std::move(message)}),
-                  lasting);
+  return {.session = session_, .sent = sent, .message = std::move(message)};
+}
+
+/// A join round may admit an older release before the message is delivered.
+bool Context::may_pack() const {
+  const auto* cluster = std::get_if<InCluster>(&phase_);
+  return cluster != nullptr && !cluster->admission && replica_.supports(Feature::packed_messages);
+}
+
+void Context::send(Message message, bool lasting) {
+  const Envelope envelope = envelope_of(std::move(message));
+  std::optional<std::string> packed = may_pack() ? pack(envelope) : std::nullopt;
+  transport_.send(packed ? std::move(*packed) : encode(envelope), lasting);
+}
+
+/// Each payload makes corosync pass its token around the ring 30 times, whatever its size.
+void Context::send_result(OperationResult result, std::size_t outstanding) {
+  constexpr std::size_t kWorthABatch = 16;
+  constexpr Duration kLongestDelay{20};
+  const bool is_good =
+      is_expected(result, cib::expected_rc(result.action.key)) || has_found_active(result);
+  const bool is_open = transport_.has_open_batch();
+  if ((!is_open && outstanding < kWorthABatch) || !may_pack() || !is_good) {
+    send(std::move(result));
+    return;
+  }
+  transport_.send_in_batch(*pack(envelope_of(std::move(result))));
+  if (outstanding == 0) {
+    transport_.close_batch();
+  } else if (!is_open) {
+    arm(result_batch, kLongestDelay);
+  }
 }
 
 void Context::emit(std::vector<Effect> effects) {

@@ -10,6 +10,7 @@
 
 #include "core/controller/effect.h"
 #include "core/controller/peer_clocks.h"
+#include "core/controller/phase.h"
 #include "core/controller/replica.h"
 #include "core/controller/transport.h"
 
@@ -38,7 +39,8 @@ enum Timer : std::uint64_t {
   heartbeat_overdue,
   remote_review,
   remote_deadline,
-  remote_heartbeat
+  remote_heartbeat,
+  result_batch
 };
 
 class Context {
@@ -55,6 +57,9 @@ class Context {
 
   /// Queues a message for all members. `lasting`: see Transport::send().
   void send(Message message, bool lasting = true);
+  /// The same for a result. If many other results of this node are `outstanding`, a good one waits
+  /// for them, at most until Timer::result_batch.
+  void send_result(OperationResult result, std::size_t outstanding);
   void emit(std::vector<Effect> effects);
   /// The Effect is made in its place.
   template <class Kind>
@@ -75,9 +80,14 @@ class Context {
   std::vector<Effect> out_;
   Transport transport_;
   Replica replica_;
+  Phase phase_;
   model::View view_;  ///< the last one; it has no nodes while corosync is not connected
   std::string session_;
   PeerClocks clocks_;
+
+ private:
+  Envelope envelope_of(Message message) const;
+  bool may_pack() const;
 };
 
 }  // namespace mainstay::controller

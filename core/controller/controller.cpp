@@ -39,6 +39,14 @@ std::string uuid_of(const std::string& instance) {
   return uuid;
 }
 
+/// A view has its place in the message order, and a deadline must not miss an answer.
+bool depends_on_all_messages(const Event& event) {
+  const auto* fired = std::get_if<TimerFired>(&event);
+  return fired != nullptr ? fired->timer == deadline || fired->timer == remote_deadline
+                          : std::holds_alternative<ViewChanged>(event) ||
+                                std::holds_alternative<Disconnected>(event);
+}
+
 }  // namespace
 
 Controller::Controller(model::Node self, cib::Document stored, std::string instance_id,
@@ -103,6 +111,12 @@ std::vector<Effect> Controller::State::handle(const Event& event, Now now) {
     return {};
   }
   now_ = now;
+  if (depends_on_all_messages(event)) {
+    receive_deferred(true);
+    if (is<Gone>()) {
+      return std::exchange(out_, {});
+    }
+  }
   std::visit([this](const auto& what) { on(what); }, event);
   const bool is_from_link =
       std::holds_alternative<LinkFrame>(event) || std::holds_alternative<LinkClosed>(event);
@@ -114,6 +128,7 @@ std::vector<Effect> Controller::State::handle(const Event& event, Now now) {
     return std::exchange(out_, {});
   }
   settle();
+  receive_deferred(false);
   tell_condition();
   record_progress();
   if (is_idle() && !cib().is_at_rest()) {
@@ -256,36 +271,6 @@ void Controller::State::note_silence() {
   }
 }
 
-void Controller::State::on(const MessageArrived& event) {
-  if (event.from == self_.id) {
-    note_delivery();
-  }
-  if (!is<Outside>() && !is<Solo>()) {
-    deliver(event.from, event.payload);
-  }
-}
-
-void Controller::State::deliver(std::uint32_t from, const std::string& payload) {
-  Result<std::optional<std::string>> message = transport_.receive(from, payload);
-  if (!message) {
-    note(LogLevel::warning, "message_refused",
-         "discarded an invalid cluster message. Check that all nodes run compatible releases",
-         {{"reason", message.error().context}});
-    return;
-  }
-  if (!*message) {
-    return;
-  }
-  Result<Envelope> envelope = decode(**message);
-  if (!envelope) {
-    note(LogLevel::warning, "message_refused",
-         "discarded an invalid cluster message. Check that all nodes run compatible releases",
-         {{"node", name_of(from)}, {"reason", envelope.error().context}});
-    return;
-  }
-  receive(from, std::move(*envelope));
-}
-
 void Controller::State::on(const OperationFinished& event) {
   if (event.outcome.call_id >= FencingCoordinator::kFirstCall) {
     std::optional<FenceStepEnded> ended = fencer_.agent_finished(event.outcome);
@@ -307,7 +292,7 @@ void Controller::State::on(const OperationFinished& event) {
     if (!replica_.supports(Feature::full_history)) {
       result->kinds.reset();
     }
-    send(std::move(*result));
+    send_result(std::move(*result), local_.awaited());
   }
 }
 
@@ -321,8 +306,8 @@ void Controller::State::on(const StartedHere& event) {
     return;
   }
   report_return(!event.resources.empty() || !arriving_.empty());
-  for (const std::string& resource : event.resources) {
-    if (cib::has_resource(cib(), resource) || cib::has_history(cib(), self_.name, resource)) {
+  for (const std::string& resource : cib::undefined_resources(cib(), event.resources)) {
+    if (cib::has_history(cib(), self_.name, resource)) {
       continue;
     }
     OrderedAction probe;
@@ -406,6 +391,9 @@ void Controller::State::on(const TimerFired& event) {
       break;
     case remote_heartbeat:
       beat_remotes();
+      break;
+    case result_batch:
+      transport_.close_batch();
       break;
     case store_watch:
       watch_disks();
@@ -675,6 +663,11 @@ ClusterInfo Controller::State::info() const {
     info.blocked.push_back(condition());
   }
   info.notices = notices();
+  info.defers_messages = !deferred_.empty();
+  if (info.defers_messages) {
+    info.blocked.emplace_back(
+        "this node applies the latest changes when the scheduler has computed the next transition");
+  }
   info.stale = stale_;
   info.private_attributes = replica_.private_attributes();
   info.dampened_attributes = dampened_attributes(replica_);

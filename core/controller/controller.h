@@ -24,6 +24,7 @@ namespace mainstay::controller {
 struct ClusterInfo : model::ClusterStatus {
   int level = 0;                     ///< what every member understands (see kLevel)
   bool may_restart = false;          ///< what runs here is left alone until a new mainstayd is back
+  bool defers_messages = false;      ///< messages have arrived that are not in cib() yet
   std::vector<std::string> notices;  ///< full sentences: who leaves, what is not on disk
   model::PrivateAttributes dampened_attributes;     ///< values that the CIB does not have yet
   std::vector<fencing::Fencing> fencings;           ///< under way

@@ -5,6 +5,7 @@
 // and leave_steps.cpp (shutdown).
 #pragma once
 
+#include <deque>
 #include <map>
 #include <optional>
 #include <set>
@@ -69,7 +70,9 @@ class Controller::State : private Context {
   void on(const ConfirmFencing& event);
   void on(const ForgetFencings& event);
   void on(const ShutdownRequested& event);
+  void on(const HandingOver& /*event*/) { transport_.close_batch(); }
   void deliver(std::uint32_t from, const std::string& payload);
+  void receive_deferred(bool is_urgent);
   void settle();
   bool is_idle() const;
   void forget_missing_agents();
@@ -260,7 +263,14 @@ class Controller::State : private Context {
   bool beats_remotes_ = false;          ///< Timer::remote_heartbeat is armed
   std::vector<std::uint32_t> too_old_;  ///< not admitted in the last round
 
-  Phase phase_;
+  struct Deferred {
+    std::uint32_t from = 0;
+    std::vector<Envelope> envelopes;
+    std::size_t bytes = 0;
+  };
+  std::deque<Deferred> deferred_;  ///< see DesignatedController::defers_messages()
+  std::size_t deferred_bytes_ = 0;
+
   std::uint64_t ballot_ = 0;                    ///< highest seen
   std::map<std::uint32_t, int> member_levels_;  ///< as offered in the last round
   bool was_in_cluster_ = false;  ///< this process may have started something, and others know it

@@ -22,8 +22,8 @@ constexpr std::size_t kNodeLimit = 64;    ///< actions in flight per node
 constexpr std::size_t kBatchLimit = 512;  ///< actions in flight in all
 
 constexpr Duration kSlowPlan{10'000};
-/// After so many, one plan is computed in the event loop, where no change can overtake it.
-constexpr int kMaxWastedPlans = 2;
+constexpr Duration kProbingTime{3'000};  ///< see continues_probes()
+constexpr int kMaxWastedPlans = 2;       ///< see defers_messages()
 
 std::size_t limit_of(const cib::Document& cib, const std::string& option, std::size_t fallback) {
   const std::string text = cib::cluster_option(cib, option);
@@ -86,7 +86,7 @@ void DesignatedController::take_result(const OperationResult& result) {
   if (term_ && term_->pending) {
     term_->pending->plan.missed(result);
   } else if (term_ && !(term_->transition && term_->transition->finish(result))) {
-    term_->outdated = true;
+    (has_found_active(result) ? term_->only_probes : term_->outdated) = true;
   }
 }
 
@@ -94,6 +94,11 @@ void DesignatedController::plan_computed(std::uint64_t number) {
   if (term_ && term_->pending && number == log_.background_plans) {
     term_->pending->is_computed = true;
   }
+}
+
+bool DesignatedController::defers_messages() const {
+  return term_ && term_->pending && !term_->outdated && term_->wasted_plans >= kMaxWastedPlans &&
+         node_.now().steady < term_->pending->slow_at;
 }
 
 /// Installs a background plan that is complete. If it is outdated, lead() only sends its
@@ -108,6 +113,7 @@ bool DesignatedController::awaits_plan(bool alone) {
   if (own.pending->is_computed) {
     BackgroundPlan::Outcome outcome = own.pending->plan.take();
     own.superseded = outcome.is_superseded;
+    own.probes_until = node_.now().steady + (outcome.is_urgent ? Duration{0} : kProbingTime);
     reasons_ = std::move(outcome.reasons);
     install(std::move(outcome.transition));
     const bool is_wasted =
@@ -197,6 +203,9 @@ void DesignatedController::lead(const Facts& facts, const std::vector<std::strin
       node_.replica().in_flight().empty()) {
     own.outdated = true;  // look once more at what came out
   }
+  if (continues_probes()) {
+    return;
+  }
   if (own.outdated) {
     dispatch(Transition::Only::late_news);  // the new plan will not know of it
     if (!own.undelivered.empty()) {
@@ -222,10 +231,27 @@ void DesignatedController::lead(const Facts& facts, const std::vector<std::strin
   const auto unheld = holds_starts_ ? Transition::Only::no_starts : Transition::Only::everything;
   dispatch(is_provisional ? Transition::Only::harmless : unheld);
   if (own.superseded) {
-    own.outdated = true;
+    own.only_probes = true;
     node_.arm(plan_timer, Duration{0});
   }
   report(silent_hosts);
+}
+
+/// After a restart, thousands of probes may find active resources, and only a few fit in flight. A
+/// large plan for each group of them would take minutes.
+bool DesignatedController::continues_probes() {
+  Term& own = *term_;
+  if (!own.only_probes || own.outdated) {
+    return false;
+  }
+  if (node_.now().steady >= own.probes_until || !own.transition ||
+      !own.transition->has_ready_probe()) {
+    own.outdated = true;
+    return false;
+  }
+  dispatch(Transition::Only::probes);
+  node_.emit(ArmTimer{plan_timer, own.probes_until});
+  return true;
 }
 
 /// Until a restarted member is probed, the plan treats its resources as stopped and may move others
@@ -320,7 +346,8 @@ std::optional<cib::Document> DesignatedController::document_for_plan(bool alone)
 }
 
 void DesignatedController::plan(bool alone) {
-  term_->outdated = term_->superseded = false;
+  term_->outdated = term_->superseded = term_->only_probes = false;
+  term_->probes_until = {};
   term_->transition.reset();  // the next one takes its memory
   log_.pace.planned(node_.now().steady);
   const bool exhausted = log_.pace.exhausted();
@@ -342,8 +369,7 @@ void DesignatedController::plan(bool alone) {
     return make_plan(explain != nullptr ? real_planner(explain, &reasons) : planner, document,
                      in_flight, lost, fencings, now);
   };
-  if (alone || !inline_limit_ || term_->wasted_plans >= kMaxWastedPlans ||
-      !cib::has_more_elements(node_.cib(), *inline_limit_)) {
+  if (alone || !inline_limit_ || !cib::has_more_elements(node_.cib(), *inline_limit_)) {
     term_->wasted_plans = 0;
     install(compute(adjusted ? *adjusted : node_.cib(), reasons_));
     return;
@@ -496,7 +522,7 @@ void DesignatedController::report(const std::vector<std::string>& silent_hosts) 
         std::to_string(lost_daemon_timeout(node_.cib()).count() / 1000) +
         " s (lost-daemon-timeout), active resources keep running and no others are started");
   }
-  report.idle = !own.outdated && !own.pending && own.undelivered.empty() &&
+  report.idle = !own.outdated && !own.only_probes && !own.pending && own.undelivered.empty() &&
                 node_.replica().in_flight().empty() && node_.replica().fencings().empty() &&
                 (!own.transition || own.transition->ended());
   report.position = report.idle ? node_.replica().position() : 0;

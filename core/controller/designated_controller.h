@@ -35,6 +35,9 @@ class DesignatedController {
   /// See Controller::plan_in_background().
   void plan_in_background(std::size_t above_elements) { inline_limit_ = above_elements; }
   void plan_computed(std::uint64_t number);
+  /// Whether ordered messages should wait for the plan that is being computed, because they have
+  /// overtaken the previous plans. For the protocol, that is only a slow delivery to this node.
+  bool defers_messages() const;
 
   /// Does all that is due. Nothing is planned until the replica has these `facts`. `silent_hosts`:
   /// the names of those that the cluster waits for. `alone`: this node has left its cluster, and
@@ -81,6 +84,9 @@ class DesignatedController {
     std::optional<Transition> transition;
     std::optional<PendingPlan> pending;  ///< There is no transition meanwhile.
     bool superseded = false;             ///< see BackgroundPlan::Outcome
+    /// Until then, the transition finishes its probes although some have found active resources.
+    TimePoint probes_until;
+    bool only_probes = false;  ///< it does so now
     int wasted_plans = 0;  ///< consecutive background plans whose ready actions could not all start
     std::optional<scheduler::UsedAttributes> used_attributes;  ///< a cache
     bool logged = false;                                       ///< its decisions
@@ -114,6 +120,7 @@ class DesignatedController {
   void install(Result<Transition> made);
   bool awaits_plan(bool alone);
   bool awaits_probes();
+  bool continues_probes();
   void dispatch(Transition::Only only);
   void watch_lost();
   void watch_deadlines();

@@ -149,6 +149,8 @@ struct ClientGone {
 
 /// This node is to leave in order: its resources are stopped or moved, then Effect Left is given.
 struct ShutdownRequested {};
+/// The daemon is about to exit for a restart, so no result may wait for a batch.
+struct HandingOver {};
 
 /// A frame has arrived on a link (link_protocol.h).
 struct LinkFrame {
@@ -163,10 +165,11 @@ struct LinkClosed {
   std::string reason = {};
 };
 
-using Event = std::variant<ViewChanged, Disconnected, Resumed, MessageArrived, OperationFinished,
-                           ResourceChanged, StartedHere, AgentsChanged, AttributeSet, TimerFired,
-                           CibStored, ChangeCib, ReplaceCib, ChangeAttribute, AwaitIdle, ClientGone,
-                           RequestFencing, ConfirmFencing, ForgetFencings, ShutdownRequested,
-                           Restarted, StoreLost, Tick, LinkFrame, LinkClosed, PlanComputed>;
+using Event =
+    std::variant<ViewChanged, Disconnected, Resumed, MessageArrived, OperationFinished,
+                 ResourceChanged, StartedHere, AgentsChanged, AttributeSet, TimerFired, CibStored,
+                 ChangeCib, ReplaceCib, ChangeAttribute, AwaitIdle, ClientGone, RequestFencing,
+                 ConfirmFencing, ForgetFencings, ShutdownRequested, Restarted, StoreLost, Tick,
+                 LinkFrame, LinkClosed, PlanComputed, HandingOver>;
 
 }  // namespace mainstay::controller

@@ -30,6 +30,7 @@ enum class Feature {
   deferred_power_on,  ///< a reboot succeeds when the target is off; it is switched on afterwards
   operator_fencing,   ///< an operator's request has its own times, and may be for any host
   remote_nodes,       ///< remote nodes, guest nodes and bundles run
+  packed_messages,    ///< actions and results have a compact form, and results share a payload
 };
 
 constexpr int level_of(Feature feature) {
@@ -54,6 +55,7 @@ constexpr int level_of(Feature feature) {
     case Feature::deferred_power_on:
     case Feature::operator_fencing:
     case Feature::remote_nodes:
+    case Feature::packed_messages:
       return 3;
   }
   return kLevel;

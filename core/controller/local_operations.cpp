@@ -97,6 +97,7 @@ Effect LocalOperations::run(OrderedAction action, Running running) {
 }
 
 Effect LocalOperations::run_awaited(const OrderedAction& action, std::uint64_t timer) {
+  ++awaited_;
   return run(action, {.awaited = std::make_unique<const OrderedAction>(action), .timer = timer});
 }
 
@@ -183,6 +184,7 @@ std::optional<OperationResult> LocalOperations::finished(const model::ActionOutc
   }
   const Running ran = std::move(found->second);
   running_.erase(found);
+  awaited_ -= ran.awaited ? 1 : 0;
   if (ran.timer == 0) {
     OperationResult result = result_of(*ran.awaited, outcome);
     if (outcome.run_as) {  // the history is to tell what runs here; the scheduler sees the change
@@ -391,6 +393,7 @@ std::vector<Effect> LocalOperations::abandon() {
     effects.emplace_back(CancelTimer{timer});
   }
   running_.clear();
+  awaited_ = 0;
   return effects;
 }
 

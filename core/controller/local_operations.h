@@ -76,6 +76,8 @@ class LocalOperations {
 
   std::size_t recurring() const { return recurring_.size(); }
   std::size_t running() const { return running_.size(); }
+  /// The ordered actions among those, without the repetitions of monitors.
+  std::size_t awaited() const { return awaited_; }
 
  private:
   /// Names what an action keeps; a key in a map looks into the action that it leads to.
@@ -122,6 +124,7 @@ class LocalOperations {
   std::uint64_t next_call_ = 1;
   std::uint64_t next_timer_ = kFirstTimer;
   std::map<std::uint64_t, Running> running_;
+  std::size_t awaited_ = 0;
   /// By their timer: a run, of which there are thousands a second, compares no names.
   std::unordered_map<std::uint64_t, Recurring> recurring_;
   TimerByKey timers_;

@@ -62,7 +62,8 @@ void Controller::State::observe(std::uint32_t from, const Envelope& envelope) {
   members_may_differ_ = members_may_differ_ || !is_routine(envelope.message);
   const bool has_senders_time = std::holds_alternative<Echo>(envelope.message) ||
                                 std::holds_alternative<Facts>(envelope.message);
-  if (has_senders_time && from != self_.id && !behind_ && replica_.supports(Feature::heartbeats)) {
+  if (has_senders_time && from != self_.id && !behind_ && deferred_.empty() &&
+      replica_.supports(Feature::heartbeats)) {
     clocks_.observe(from, envelope.sent - now_.wall);
   }
 }

@@ -9,6 +9,7 @@
 #include "core/base/format.h"
 #include "core/controller/remote_node.h"
 #include "core/controller/replica.h"
+#include "core/model/operation_codes.h"
 
 namespace mainstay::controller {
 namespace {
@@ -69,6 +70,11 @@ bool unfences(const model::GraphAction& action) {
 }
 
 }  // namespace
+
+bool has_found_active(const OperationResult& result) {
+  return result.action.task == "monitor" && result.action.interval == Duration{0} &&
+         (is_expected(result, model::kOcfOk) || is_expected(result, model::kOcfRunningPromoted));
+}
 
 std::string failed_fencing_text(const std::string& node, const std::string& reason) {
   return formatted(
@@ -345,6 +351,9 @@ std::optional<std::size_t> Transition::next_ready(const Room& room) const {
 std::optional<std::size_t> Transition::next_of(Only only, const Room& room) const {
   const auto fits = [&](const auto& entry) {
     const model::GraphAction& action = graph_.actions[entry.second];
+    if (only == Only::probes) {
+      return is_probe(action);
+    }
     if (only == Only::no_starts) {
       return is_of_connection(action) || (action.task != "start" && action.task != "promote");
     }

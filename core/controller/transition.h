@@ -63,6 +63,7 @@ class Transition {
     late_news,  ///< notifications of what has happened, which are sent although a new plan is due
     harmless,   ///< probes, monitors and fencing: nothing that starts or stops a resource
     no_starts,  ///< nothing that starts or promotes a resource
+    probes,
   };
   /// Hands out actions that may start now, the most urgent first, as long as `room` has place for
   /// them; what is given counts as in flight under the key that `name` gives.
@@ -91,6 +92,7 @@ class Transition {
   /// In flight before and asked for by nobody in this graph.
   const std::set<std::string>& unwanted() const { return unwanted_; }
   bool has_ready() const { return !ready_.empty(); }
+  bool has_ready_probe() const { return next_of(Only::probes, Room(1, 1, {})).has_value(); }
   /// Whether a probe on that node is in flight or ready to start.
   bool is_probing(const std::string& node) const;
   /// Nothing is in flight and nothing can start any more.
@@ -141,6 +143,9 @@ class Transition {
   std::vector<std::string> blocked_;
   bool moved_ = false;
 };
+
+/// Whether this is a probe that has found its resource active and healthy.
+bool has_found_active(const OperationResult& result);
 
 /// After "node1 must be fenced, and": why it is not, and what an operator can do.
 std::string failed_fencing_text(const std::string& node, const std::string& reason);

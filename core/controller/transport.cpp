@@ -30,7 +30,23 @@ std::uint64_t get(std::string_view bytes, std::size_t at) {
 }  // namespace
 
 void Transport::send(std::string message, bool lasting) {
+  close_batch();
   queue_.push_back({.message = std::move(message), .lasting = lasting, .id = next_id_++});
+}
+
+void Transport::send_in_batch(std::string_view message) {
+  if (!has_open_batch()) {
+    queue_.push_back({.id = next_id_++});
+  }
+  Outgoing& batch = queue_.back();
+  batch.message += message;
+  batch.is_open = batch.message.size() < kFullBatch;
+}
+
+void Transport::close_batch() {
+  if (!queue_.empty()) {
+    queue_.back().is_open = false;
+  }
 }
 
 std::optional<std::string> Transport::next_piece(Outgoing& outgoing) {
@@ -52,7 +68,7 @@ std::optional<std::string> Transport::next_piece(Outgoing& outgoing) {
 std::vector<std::string> Transport::take() {
   std::vector<std::string> payloads;
   for (Outgoing& outgoing : queue_) {
-    while (on_the_way_ < kWindow) {
+    while (on_the_way_ < kWindow && !outgoing.is_open) {
       std::optional<std::string> piece = next_piece(outgoing);
       if (!piece) {
         break;

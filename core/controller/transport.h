@@ -21,6 +21,7 @@ class Transport {
   /// Payload sizes: our pieces, and what may be on the way at once.
   static constexpr std::size_t kPiece = 512UL << 10U;
   static constexpr std::size_t kWindow = 2UL << 20U;
+  static constexpr std::size_t kFullBatch = 64UL << 10U;
   /// Largest message, sent or put together: a CIB of the largest size and its frame.
   static constexpr std::size_t kMaxMessage = 288UL << 20U;
 
@@ -29,6 +30,12 @@ class Transport {
   /// Queues a message. `lasting`: sent again from its start when a change of members voids its
   /// pieces; others are then dropped (their sender makes a newer one).
   void send(std::string message, bool lasting = true);
+
+  /// Appends a message to the open batch, or opens one. A batch is delivered as one message. It is
+  /// sent when it is full, and after close_batch() or send().
+  void send_in_batch(std::string_view message);
+  bool has_open_batch() const { return !queue_.empty() && queue_.back().is_open; }
+  void close_batch();
 
   /// Payloads to broadcast now.
   std::vector<std::string> take();
@@ -52,6 +59,7 @@ class Transport {
     std::uint64_t id = 0;
     std::size_t sent = 0;       ///< bytes handed out
     std::size_t delivered = 0;  ///< bytes that came back
+    bool is_open = false;       ///< a batch at the end of the queue
   };
   struct Incoming {
     std::uint64_t id = 0;

@@ -99,11 +99,13 @@ class ControlSocket::Session : public std::enable_shared_from_this<Session> {
   }
 
   /// Writes a reply, then reads the next request, or ends the connection.
-  void write(const ipc::Reply& reply, bool then_close) {
-    out_ = ipc::frame(ipc::encode(reply));
-    const auto all_at_once = [size = out_.size()](const boost::system::error_code& error,
-                                                  std::size_t) { return error ? 0 : size; };
-    boost::asio::async_write(socket_, boost::asio::buffer(out_), all_at_once,
+  void write(ipc::Reply reply, bool then_close) {
+    out_ = ipc::framed_parts(std::move(reply));
+    const auto all_at_once = [](const boost::system::error_code& error, std::size_t) {
+      return error ? 0 : ipc::kMaxFrame;
+    };
+    const std::array parts{boost::asio::buffer(out_[0]), boost::asio::buffer(out_[1])};
+    boost::asio::async_write(socket_, parts, all_at_once,
                              [self = shared_from_this(), then_close](
                                  const boost::system::error_code& error, std::size_t) {
                                self->forget_written();
@@ -130,11 +132,9 @@ class ControlSocket::Session : public std::enable_shared_from_this<Session> {
   /// The whole CIB may have been told.
   void forget_written() {
     constexpr std::size_t kLarge = 1UL << 20U;
-    const bool large = out_.size() > kLarge;
-    out_.clear();
-    out_.shrink_to_fit();  // assigning an empty string would keep the capacity
-    if (large) {
-      give_back_memory();
+    const auto written = std::exchange(out_, {});
+    if (owner_ != nullptr && written[0].size() + written[1].size() > kLarge) {
+      owner_->give_back_memory_later();
     }
   }
 
@@ -188,12 +188,12 @@ class ControlSocket::Session : public std::enable_shared_from_this<Session> {
   stream_protocol::socket socket_;
   AsyncProcess names_;
   Peer peer_;
-  std::string out_;
+  std::array<std::string, 2> out_;
   bool watching_ = false;
 };
 
 ControlSocket::ControlSocket(boost::asio::io_context& io, Handlers handlers)
-    : io_(io), handlers_(std::move(handlers)), acceptor_(io), accept_retry_(io) {}
+    : io_(io), handlers_(std::move(handlers)), acceptor_(io), accept_retry_(io), trim_(io) {}
 
 ControlSocket::~ControlSocket() {
   close();
@@ -242,6 +242,16 @@ void ControlSocket::accept_later() {
   }));
 }
 
+/// A client that polls would otherwise cause page faults for the same memory in every request.
+void ControlSocket::give_back_memory_later() {
+  trim_.expires_after(std::chrono::seconds(3));
+  trim_.async_wait([](const boost::system::error_code& error) {
+    if (!error) {
+      give_back_memory();
+    }
+  });
+}
+
 void ControlSocket::accept_next() {
   acceptor_.async_accept(while_alive_([this](const boost::system::error_code& error,
                                              stream_protocol::socket socket) {
@@ -269,7 +279,7 @@ void ControlSocket::accept_next() {
   }));
 }
 
-void ControlSocket::answer(std::uint64_t id, const ipc::Reply& reply) {
+void ControlSocket::answer(std::uint64_t id, ipc::Reply reply) {
   const auto request = requests_.find(id);
   if (request == requests_.end()) {
     return;
@@ -278,7 +288,7 @@ void ControlSocket::answer(std::uint64_t id, const ipc::Reply& reply) {
   requests_.erase(request);
   long_waits_.erase(id);
   if (session != sessions_.end()) {
-    session->second->write(reply, false);
+    session->second->write(std::move(reply), false);
   }
 }
 

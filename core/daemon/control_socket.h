@@ -45,7 +45,7 @@ class ControlSocket {
   /// Replaces a stale socket file; the caller holds the daemon's lock, so nobody else listens
   /// there.
   Status listen(const std::string& path);
-  void answer(std::uint64_t id, const ipc::Reply& reply);
+  void answer(std::uint64_t id, ipc::Reply reply);
   /// Stops accepting; replies under way are still written.
   void close();
 
@@ -53,12 +53,14 @@ class ControlSocket {
   class Session;
   void accept_next();
   void accept_later();
+  void give_back_memory_later();
   void drop(std::uint64_t session);
 
   boost::asio::io_context& io_;
   Handlers handlers_;
   boost::asio::local::stream_protocol::acceptor acceptor_;
   boost::asio::steady_timer accept_retry_;
+  boost::asio::steady_timer trim_;
   std::string path_;
   std::uint64_t next_id_ = 1;
   std::map<std::uint64_t, std::shared_ptr<Session>> sessions_;

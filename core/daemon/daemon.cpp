@@ -507,10 +507,10 @@ ipc::Reply Daemon::status_for(const Peer& peer, const ipc::QueryStatus& query) {
   return reply;
 }
 
-void Daemon::answer(std::uint64_t id, const ipc::Reply& reply) {
+void Daemon::answer(std::uint64_t id, ipc::Reply reply) {
   audit_.answered(id, reply);
-  socket_.answer(id, reply);
   links_.answer(id, reply);
+  socket_.answer(id, std::move(reply));
 }
 
 ipc::ClusterStatus Daemon::status(bool is_restricted) {
@@ -543,8 +543,14 @@ ipc::ClusterStatus Daemon::status(bool is_restricted) {
   cib::Version configuration = cib.version();
   configuration.num_updates = 0;
   if (std::exchange(notes_fit_, configuration) != configuration) {
-    std::erase_if(agent_notes_,
-                  [&](const auto& entry) { return !cib::has_resource(cib, entry.first); });
+    std::vector<std::string> noted;
+    noted.reserve(agent_notes_.size());
+    for (const auto& [resource, note] : agent_notes_) {
+      noted.push_back(resource);
+    }
+    for (const std::string& deleted : cib::undefined_resources(cib, std::move(noted))) {
+      agent_notes_.erase(deleted);
+    }
   }
   for (const auto& [resource, note] : agent_notes_) {
     status.notices.push_back(resource);

@@ -79,7 +79,7 @@ class Daemon final : public membership::Listener {
   void refuse(const controller::Event& event);
   ControlSocket::Handlers client_handlers();
   void on_request(std::uint64_t id, ipc::Request&& request, const Peer& peer);
-  void answer(std::uint64_t id, const ipc::Reply& reply);
+  void answer(std::uint64_t id, ipc::Reply reply);
   void run(controller::RunAction&& action);
   void on_finished(const std::string& resource, model::ActionOutcome outcome);
   void await_signal();

@@ -82,6 +82,7 @@ void Daemon::hand_over() {
     manager_.notify("STOPPING=1\nSTATUS=Waiting for running actions to complete");
   }
   if (changing_ == 0) {
+    handle(controller::HandingOver{});
     leave();
   }
 }

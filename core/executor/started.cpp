@@ -136,15 +136,16 @@ model::Values read_values(const Json& given) {
 }
 
 std::string text_of(const std::string& resource, const Started& entry) {
-  const Json text = {{"resource", resource},
-                     {"class", entry.agent.standard},
-                     {"provider", entry.agent.provider},
-                     {"type", entry.agent.type},
-                     {"parameters", to_json(entry.parameters)},
-                     {"meta", to_json(entry.meta)},
-                     {"shell", entry.force_shell},
-                     {"refused", entry.refused},
-                     {"unfinished", entry.unfinished}};
+  Json text;  // An initializer list would build an array for each field.
+  text["resource"] = resource;
+  text["class"] = entry.agent.standard;
+  text["provider"] = entry.agent.provider;
+  text["type"] = entry.agent.type;
+  text["parameters"] = to_json(entry.parameters);
+  text["meta"] = to_json(entry.meta);
+  text["shell"] = entry.force_shell;
+  text["refused"] = entry.refused;
+  text["unfinished"] = entry.unfinished;
   return to_line(text) + "\n";
 }
 
@@ -327,7 +328,7 @@ void StartedResources::keep(const std::string& resource, Started entry) {
     return;
   }
   if (!directory_.empty()) {
-    if (const Status written = write_file(file_of(resource), text_of(resource, entry), 0600);
+    if (const Status written = write_runtime_file(file_of(resource), text_of(resource, entry));
         !written) {
       log(LogLevel::error, "started_record_not_saved",
           "cannot save the resource's start parameters; they will be lost if mainstayd restarts",

@@ -35,7 +35,7 @@ struct Started {
 /// in /run, which is memory, so that nothing waits for a disk.
 class StartedResources {
  public:
-  static constexpr std::size_t kMaxCount = 10'000;
+  static constexpr std::size_t kMaxCount = 50'000;
   static constexpr std::size_t kMaxFile = 262'144;  ///< more than a packet to an agent host holds
 
   /// Reads what an earlier daemon left. An empty `directory`: entries live as long as this does.

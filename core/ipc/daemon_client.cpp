@@ -142,7 +142,7 @@ Result<Reply> DaemonClient::call(const Request& request, std::optional<Duration>
   if (!received) {
     return received.error();
   }
-  auto reply = decode_reply(body);
+  auto reply = decode_reply(std::move(body));
   if (reply && reply->error) {
     return *reply->error;
   }

@@ -3,6 +3,7 @@
 // frame, a frame being a 4-byte big-endian length and that many bytes.
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -117,7 +118,9 @@ struct Reply {
 std::string encode(const Request& request);
 std::string encode(const Reply& reply);
 Result<Request> decode_request(std::string_view json);
-Result<Reply> decode_reply(std::string_view json);
+Result<Reply> decode_reply(std::string json);
+/// frame(encode(reply)) in two parts, so that a large CIB is not copied.
+std::array<std::string, 2> framed_parts(Reply reply);
 
 /// Prefixes the frame's length.
 std::string frame(std::string_view body);

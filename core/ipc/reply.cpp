@@ -179,10 +179,21 @@ Reply reply_from(const Json& json) {
   return reply;
 }
 
-}  // namespace
+bool has_raw_cib(const Reply& reply) {
+  return reply.is_cib_raw && reply.cib.starts_with('<');
+}
 
-std::string encode(const Reply& reply) {
-  const bool is_raw = reply.is_cib_raw && reply.cib.starts_with('<');
+std::string frame_header(std::size_t length) {
+  std::string header;
+  for (const unsigned shift : {24U, 16U, 8U, 0U}) {
+    header += static_cast<char>((length >> shift) & 0xFFU);
+  }
+  return header;
+}
+
+/// All that precedes a raw CIB.
+std::string encode_head(const Reply& reply) {
+  const bool is_raw = has_raw_cib(reply);
   Json json{{"detail", reply.detail}, {"cib", is_raw ? std::string() : reply.cib}};
   if (reply.error) {
     json["error"] = to_json(*reply.error);
@@ -193,14 +204,26 @@ std::string encode(const Reply& reply) {
   for (const model::MonitorTimes& times : reply.times) {
     json["times"].push_back(to_json(times));
   }
-  return is_raw ? to_line(json) + '\n' + reply.cib : to_line(json);
+  return is_raw ? to_line(json) + '\n' : to_line(json);
 }
 
-Result<Reply> decode_reply(std::string_view json) {
+}  // namespace
+
+std::string encode(const Reply& reply) {
+  return has_raw_cib(reply) ? encode_head(reply) + reply.cib : encode_head(reply);
+}
+
+std::array<std::string, 2> framed_parts(Reply reply) {
+  const std::string head = encode_head(reply);
+  std::string cib = has_raw_cib(reply) ? std::move(reply.cib) : std::string();
+  return {frame_header(head.size() + cib.size()) + head, std::move(cib)};
+}
+
+Result<Reply> decode_reply(std::string json) {
   const std::size_t end = json.find("\n<");  // Valid JSON cannot contain this.
-  Result<Reply> reply = decode<Reply>(json.substr(0, end), "reply", reply_from);
+  Result<Reply> reply = decode<Reply>(std::string_view(json).substr(0, end), "reply", reply_from);
   if (reply && end != std::string_view::npos) {
-    reply->cib = json.substr(end + 1);
+    reply->cib = std::move(json.erase(0, end + 1));
     reply->is_cib_raw = true;
   }
   return reply;
@@ -215,11 +238,7 @@ std::size_t frame_length(std::string_view header) {
 }
 
 std::string frame(std::string_view body) {
-  std::string out;
-  out.reserve(body.size() + 4);
-  for (int shift = 24; shift >= 0; shift -= 8) {
-    out += static_cast<char>((body.size() >> static_cast<unsigned>(shift)) & 0xFFU);
-  }
+  std::string out = frame_header(body.size());
   out += body;
   return out;
 }

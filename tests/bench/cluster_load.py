@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""The resources of load.py on two booted nodes with fencing: the time to start all, to drain a node, and of commands on the DC."""
+"""The resources of load.py on two booted nodes with fencing: the times of large changes, and of commands on the DC."""
 
 import concurrent.futures
 import os
@@ -48,13 +48,19 @@ def measure_change(host, name, command):
     print_times("  status meanwhile", polls)
 
 
+def designated_controller(lab, admin):
+    return lab.hosts[admin.type("node1", "mainstay status").out.split("Current DC: ")[1].split()[0]]
+
+
 def measure(lab, admin, count):
     admin.shows_commands = False
     lab.boot_all()
     admin.type("node1", "mainstay cluster setup load node1 node2 --start --wait=90")
     admin.type_until("node1", "mainstay status", expect=r"Online: \[ node1 node2 \]")
     admin.configure_fencing(list(lab.hosts))
-    host = lab.hosts[admin.type("node1", "mainstay status").out.split("Current DC: ")[1].split()[0]]
+    host = designated_controller(lab, admin)
+    for each in lab.hosts.values():
+        each.run("mainstay cib >/root/empty.xml")
     resources = "".join(primitive(number, "Dummy") for number in range(count))
     with open(host.root + "/root/load.xml", "w", encoding="utf-8") as file:
         file.write(host.run("mainstay cib").out.replace("</resources>", resources + "</resources>"))
@@ -66,6 +72,13 @@ def measure(lab, admin, count):
         print_times(command, timed(host, f"{TOOLS}/{command}", 9))
     measure_change(host, "drain node2", "mainstay node standby node2")
     admin.type("node1", "mainstay status | grep -c 'Dummy.*Started node1'", expect=rf"^{count}$")
+    restart = "systemctl restart mainstayd; until mainstay status wait 500; do sleep 0.1; done"
+    print_times("restart mainstayd on node1", timed(lab.hosts["node1"], restart))
+    host = designated_controller(lab, admin)
+    measure_change(host, "probe all again", "mainstay resource refresh --force")
+    measure_change(host, "delete all", "mainstay cib push /root/empty.xml --config --force")
+    admin.type("node1", "ls /run/resource-agents | grep Dummy | wc -l", expect="^0$")
+    assert not lab.bmcs.switched, "a node was fenced"
 
 
 if __name__ == "__main__":

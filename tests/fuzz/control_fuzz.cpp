@@ -14,7 +14,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     const auto again = ipc::decode_request(text);
     MAINSTAY_CHECK(again.has_value() && ipc::encode(*again) == text);
   }
-  if (const auto reply = ipc::decode_reply(input)) {
+  if (const auto reply = ipc::decode_reply(std::string(input))) {
     const std::string text = ipc::encode(*reply);
     const auto again = ipc::decode_reply(text);
     MAINSTAY_CHECK(again.has_value() && ipc::encode(*again) == text);

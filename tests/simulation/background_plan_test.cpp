@@ -64,6 +64,54 @@ TEST_F(BackgroundPlans, ProgressDuringAStreamOfConfigurationChanges) {
   EXPECT_TRUE(moves_despite([this](int) { cluster().change_marked(2); }));
 }
 
+TEST_F(BackgroundPlans, AreNotRepeatedForEachProbeAfterARestart) {
+  Configuration with{.options = {{"node-action-limit", "2"}}, .delay = ""};
+  for (int number = 0; number < 40; ++number) {
+    with.resources.push_back(test::primitive("r" + std::to_string(number)));
+  }
+  make(with);
+  cluster().delay_plans(Duration{500});
+  cluster().restart_daemon(2);
+  cluster().run_for(Duration{60'000});
+  EXPECT_TRUE(cluster().settled());
+  EXPECT_LE(cluster().delayed_plans(), 5U);
+  EXPECT_EQ(cluster().runs("r0", "stop") + cluster().runs("r1", "stop"), 0U);
+}
+
+class OvertakenPlans : public BackgroundPlans {
+ protected:
+  /// Two plans are wasted, and the third has just begun.
+  void SetUp() override {
+    begin(Duration{8'000});
+    set(1, "standby", "on");
+    for (std::size_t plan = 1; plan <= 2; ++plan) {
+      cluster().run_for(Duration{500});
+      cluster().change_marked(2);
+      until([&] { return cluster().delayed_plans() > plan; });
+    }
+    cluster().change_marked(2);
+    cluster().run_for(Duration{500});
+    ASSERT_EQ(cluster().runs("A", "stop"), 0U) << "a plan was computed in the event loop";
+  }
+};
+
+TEST_F(OvertakenPlans, AreFollowedByOneThatChangesCannotOvertake) {
+  cluster().run_for(Duration{8'000});
+  EXPECT_EQ(cluster().runs("A", "stop"), 1U);
+  until([this] { return cluster().settled(); });
+}
+
+TEST_F(OvertakenPlans, DoNotDelayFencing) {
+  cluster().fence(2, "node3", "off");
+  cluster().run_for(Duration{1'000});
+  EXPECT_EQ(fenced(3, "off"), 1U);
+}
+
+TEST_F(OvertakenPlans, KeepTheOrderOfMessagesAndViews) {
+  cluster().crash(2);
+  until([this] { return cluster().settled() && active().size() == 1 && active() != Ids{1}; });
+}
+
 TEST_F(BackgroundPlans, AreNotMadeForAnAttributeUntilARuleNamesIt) {
   begin(Duration{100});
   set(1, "color", "green");

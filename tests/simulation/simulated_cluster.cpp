@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/cib/accepted.h"
+#include "core/controller/packed_messages.h"
 #include "core/controller/transport.h"
 #include "core/fencing/device.h"
 
@@ -720,8 +721,8 @@ void SimulatedCluster::note_order(Host& host, const std::string& payload) const 
   }
   const auto message = controller::Transport(0).receive(1, payload);
   if (message && *message) {
-    const auto envelope = controller::decode(**message);
-    host.order_given = envelope ? std::optional(envelope->sent) : std::nullopt;
+    const auto envelopes = controller::decode_all(**message);
+    host.order_given = envelopes ? std::optional(envelopes->front().sent) : std::nullopt;
   }
 }
 
@@ -788,7 +789,8 @@ void SimulatedCluster::check(std::uint32_t id) {
     if (theirs.dc != info.dc) {
       violate("two DCs: " + info.dc + " and " + theirs.dc);
     }
-    if (state.controller->cib().compact_text() != text) {
+    const bool has_applied_all = !info.defers_messages && !theirs.defers_messages;
+    if (has_applied_all && state.controller->cib().compact_text() != text) {
       violate("the CIBs of " + node_name(id) + " and " + node_name(other) + " differ:\n" +
               host.controller->cib().text() + "\n" + state.controller->cib().text());
     }

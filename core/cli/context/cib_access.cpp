@@ -18,6 +18,7 @@
 #include "core/base/format.h"
 #include "core/base/memory.h"
 #include "core/base/write_file.h"
+#include "core/cib/excerpt.h"
 #include "core/cib/history.h"
 #include "core/cib/patch.h"
 #include "core/cib_edit/attributes.h"
@@ -138,7 +139,7 @@ Result<Snapshot> CibAccess::load_whole(const ipc::QueryStatus& query) const {
   }
   constexpr std::size_t kTreeAndState = 4;  // times the text
   expect_memory(kTreeAndState * reply->cib.size());
-  auto parsed = cib::Document::parse(std::move(reply->cib), "the cluster's CIB");
+  auto parsed = cib::parse_compact_text(std::move(reply->cib));
   if (!parsed) {
     return parsed.error();
   }

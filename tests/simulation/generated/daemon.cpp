@@ -373,6 +373,9 @@ void Daemon::restart() {
 }
 
 void Daemon::leave() {
+  if (handing_over_ && !remote_) {
+    handle(controller::HandingOver{});
+  }
   if (std::exchange(leaving_, true)) {
     return;
   }

@@ -5,6 +5,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "core/controller/packed_messages.h"
 #include "core/controller/replica.h"
 
 namespace mainstay::controller {
@@ -147,6 +148,55 @@ TEST(Messages, AnotherWireVersionIsRefusedWithAReason) {
   const Result<Envelope> result = decode(bytes);
   ASSERT_FALSE(result);
   EXPECT_EQ(result.error().code, make_error_code(Errc::unsupported));
+}
+
+std::vector<Envelope> packable_messages() {
+  OrderedAction with_own = action();
+  with_own.own_parameters = {"ip"};
+  const WallTime sent{Duration{1'700'000'000'123}};
+  return {{"s/1", sent, RunActions{{action(), with_own}, {{"key", "reason"}}}},
+          {"s/2", sent,
+           OperationResult{with_own, -1, -2, model::OperationStatus::timed_out, "not UTF-8: \xff",
+                           Duration{5}, Duration{-6}, true,
+                           model::ParameterKinds{.restart = " a ", .secret = " b "}}},
+          {"", WallTime{}, OperationResult{}}};
+}
+
+TEST(PackedMessages, KeepEveryFieldAndTheirOrder) {
+  const std::vector<Envelope> sent = packable_messages();
+  std::string batch;
+  for (const Envelope& envelope : sent) {
+    batch += pack(envelope).value();
+  }
+  const auto received = decode_all(batch);
+  ASSERT_TRUE(received);
+  ASSERT_EQ(received->size(), sent.size());
+  for (std::size_t index = 0; index < sent.size(); ++index) {
+    EXPECT_EQ(encode((*received)[index]), encode(sent[index]));
+  }
+}
+
+/// Members of later releases must read these bytes.
+TEST(PackedMessages, HaveAFixedLayout) {
+  const OrderedAction small{"K",           "N", "R",          "T",     {"S", "P", "Y"}, Duration{3},
+                            Duration{129}, "F", {{"p", "q"}}, {{"o"}}, {{"m", "n"}}};
+  const OperationResult result{
+      small,       4,    7,           model::OperationStatus::cancelled, "E", Duration{5},
+      Duration{6}, true, {{"r", "s"}}};
+  EXPECT_EQ(pack({"X", WallTime{Duration{2}}, result}),
+            "\2\1X\2\1R\1T\1K\1N\1S\1P\1Y\3\201\1\1F\1\1p\1q\1\1\1o\1\1m\1n"
+            "\4\7\1\1E\5\6\1\1\1\1r\1s");
+}
+
+TEST(PackedMessages, AreRefusedIfTruncatedOrFollowedByOtherBytes) {
+  for (const Envelope& envelope : packable_messages()) {
+    const std::string good = pack(envelope).value();
+    for (std::size_t size = 0; size < good.size(); ++size) {
+      EXPECT_FALSE(decode_all(good.substr(0, size)));
+    }
+    EXPECT_FALSE(decode_all(good + encode(envelope)));
+  }
+  EXPECT_FALSE(decode_all("\1\1s\1" + std::string(8, '\xff') + "\1"));  // a huge count of actions
 }
 
 }  // namespace

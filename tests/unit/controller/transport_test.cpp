@@ -118,5 +118,28 @@ TEST(Transport, RefusesMalformedPayloads) {
   EXPECT_FALSE(receiver.receive(1, oversized));
 }
 
+TEST(Transport, KeepsAnOpenBatchThroughAChangeOfMembers) {
+  Transport sender(1);
+  Transport receiver(2);
+  sender.send_in_batch("b");
+  sender.restart();
+  sender.send_in_batch("c");
+  EXPECT_TRUE(sender.take().empty());
+  sender.close_batch();
+  EXPECT_EQ(pass_all(sender, receiver), std::vector<std::string>{"bc"});
+  EXPECT_EQ(sender.queued(), 0U);
+}
+
+TEST(Transport, SendsABatchThatIsFullOrFollowedByAnotherMessage) {
+  Transport sender(1);
+  sender.send_in_batch(big(Transport::kFullBatch));
+  EXPECT_EQ(sender.take().size(), 1U);
+  sender.send_in_batch("c");
+  sender.send("urgent");
+  const std::vector<std::string> last = sender.take();
+  ASSERT_EQ(last.size(), 2U);
+  EXPECT_TRUE(last[0].ends_with("c") && last[1].ends_with("urgent"));
+}
+
 }  // namespace
 }  // namespace mainstay::controller

@@ -34,6 +34,8 @@ TEST(Protocol, SendsARawCibOnlyToClientsThatAcceptIt) {
     EXPECT_EQ(encode(reply).ends_with(reply.cib), is_raw);
     EXPECT_EQ(decode_reply(encode(reply))->cib, reply.cib);
     EXPECT_EQ(encode(*decode_reply(encode(reply))), encode(reply));
+    const auto [head, rest] = framed_parts(reply);
+    EXPECT_EQ(head + rest, frame(encode(reply)));
   }
 }
 
