@@ -65,18 +65,24 @@ int depth_of(pugi::xml_node node) {
 
 /// Finds the element that has the id where `parent` is: anywhere in the configuration, or among
 /// the children elsewhere.
-pugi::xml_node find_taken(const pugi::xml_node& parent, const pugi::xml_node& added) {
-  const std::string_view id = value_of(added, "id");
+pugi::xml_node find_taken(const pugi::xml_node& parent, const pugi::xml_node& added, IdIndex& ids) {
+  const std::string id(value_of(added, "id"));
   if (id.empty()) {
     return {};
   }
   const bool unique = section_of(parent) == "configuration" && declares_id(added);
   if (!unique) {
-    return child_with(parent, added.name(), "id", id);
+    return ids.child(parent, added.name(), id);
   }
   pugi::xml_node top = parent;
   while (std::string_view(top.name()) != "configuration") {
     top = top.parent();
+  }
+  const std::vector<pugi::xml_node>* candidates = ids.candidates(id);
+  if (candidates != nullptr && std::ranges::none_of(*candidates, [&](const pugi::xml_node& node) {
+        return declares_id(node) && is_inside(node, top);
+      })) {
+    return {};
   }
   return top.find_node(
       [&](const pugi::xml_node& node) { return value_of(node, "id") == id && declares_id(node); });
@@ -113,7 +119,7 @@ Status Transaction::perform(const Edit& edit) {
   if (!steps) {
     return steps.error();
   }
-  const std::vector<pugi::xml_node> found = find_all(xml_.document_element(), *steps);
+  const std::vector<pugi::xml_node> found = find_all(xml_.document_element(), *steps, &ids_);
   if (edit.kind == Edit::Kind::remove_all) {
     for (const pugi::xml_node& node : found) {
       // One that lies below another has gone with it.
@@ -153,14 +159,14 @@ Status Transaction::create(const Edit& edit, pugi::xml_node parent) {
   if (!added) {
     return added.error();
   }
-  if (const pugi::xml_node taken = find_taken(parent, *added)) {
+  if (const pugi::xml_node taken = find_taken(parent, *added, ids_)) {
     return fail(Errc::already_exists,
                 formatted("ID '{}' is already used by a <{}> element. Choose another ID",
                           value_of(*added, "id"), taken.name()));
   }
   pugi::xml_node next;
   if (!edit.before.empty()) {
-    next = parent.find_child_by_attribute("id", edit.before.c_str());
+    next = ids_.child(parent, nullptr, edit.before);
     if (!next) {
       return fail(Errc::not_found,
                   formatted("no element with ID '{}' is a child of {}", edit.before, edit.path));
@@ -244,7 +250,7 @@ void Transaction::merge_children(pugi::xml_node into, const pugi::xml_node& from
     }
     const pugi::xml_attribute id = child.attribute("id");
     const pugi::xml_node old =
-        id ? child_with(into, child.name(), "id", id.value()) : into.child(child.name());
+        id ? ids_.child(into, child.name(), id.value()) : into.child(child.name());
     if (!old) {
       insert(into, child, {});
       continue;
@@ -279,6 +285,7 @@ void Transaction::set_attributes(
   for (const auto& [name, value] : attributes) {
     mainstay::cib::set_attribute(node, name.c_str(), value);
   }
+  ids_.changed(node);
 }
 
 pugi::xml_node Transaction::insert(pugi::xml_node parent, const pugi::xml_node& copied,
@@ -287,6 +294,7 @@ pugi::xml_node Transaction::insert(pugi::xml_node parent, const pugi::xml_node& 
       next ? parent.insert_copy_before(copied, next) : parent.append_copy(copied);
   undos_.push_back({Undo::Kind::remove, node, parent, {}, {}});
   note(node, false);
+  ids_.inserted(node);
   return node;
 }
 
@@ -348,6 +356,7 @@ void Transaction::keep() {
     removed_ = {};
   }
   undos_.clear();
+  ids_ = IdIndex(xml_.document_element());
 }
 
 }  // namespace mainstay::cib

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/cib/id_index.h"
 #include "core/cib/tree.h"
 
 namespace mainstay::cib {
@@ -56,6 +57,7 @@ class Transaction {
   void note(const pugi::xml_node& node, bool removal);
 
   pugi::xml_document& xml_;
+  IdIndex ids_{xml_.document_element()};
   pugi::xml_node removed_;  ///< holds what keep() will destroy
   std::vector<Undo> undos_;
   bool changed_configuration_ = false;

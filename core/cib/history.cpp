@@ -316,7 +316,6 @@ void forget_operation(Document& document, const std::string& node, const std::st
 
 void forget_failure(Document& document, const std::string& node, const std::string& resource) {
   Document::Tree& tree = TreeAccess::of(document);
-  tree.histories.clear();
   for_each_node_state(tree, node, [&](const pugi::xml_node& state) {
     pugi::xml_node resources = state.child("lrm").child("lrm_resources");
     pugi::xml_node next;
@@ -334,6 +333,7 @@ void forget_failure(Document& document, const std::string& node, const std::stri
       if (!history.first_child() && !history.attribute(kShutdownLock) &&
           !history.attribute(kArrivingFrom)) {
         resources.remove_child(history);
+        tree.histories.clear();
       }
     }
   });
@@ -355,11 +355,14 @@ void simplify_history(Document& document) {
 
 void forget_resource(Document& document, const std::string& node, const std::string& resource) {
   Document::Tree& tree = TreeAccess::of(document);
-  tree.histories.clear();
   for_each_node_state(tree, node, [&](const pugi::xml_node& state) {
     pugi::xml_node resources = state.child("lrm").child("lrm_resources");
     while (const pugi::xml_node old = child_with(resources, "lrm_resource", "id", resource)) {
       resources.remove_child(old);
+    }
+    if (const auto index = tree.histories.find(state.attribute("uname").value());
+        index != tree.histories.end()) {
+      index->second.erase(resource);
     }
   });
   document.count_status_update();

@@ -3,6 +3,7 @@
 #include "core/cib/offline_nodes.h"
 
 #include <algorithm>
+#include <map>
 #include <sstream>
 #include <string_view>
 
@@ -117,6 +118,7 @@ std::vector<SavedHistory> active_histories(const Document& document,
 
 void restore_histories(Document& document, const std::vector<SavedHistory>& histories) {
   Document::Tree& tree = TreeAccess::of(document);
+  std::map<std::string, ResourceHistory> present;  // by node
   for (const SavedHistory& saved : histories) {
     const pugi::xml_node state = find_node_state(tree, saved.node);
     if (!state) {
@@ -125,11 +127,17 @@ void restore_histories(Document& document, const std::vector<SavedHistory>& hist
     const pugi::xml_node lrm = child_or_new(state, "lrm");
     set_attribute(lrm, "id", std::string(value_of(state, "id")));
     pugi::xml_node resources = child_or_new(lrm, "lrm_resources");
-    const pugi::xml_node present = child_with(resources, "lrm_resource", "id", saved.resource);
+    ResourceHistory& index = present[saved.node];
+    if (index.empty()) {
+      for (const pugi::xml_node& history : lrm_resources_of(state)) {
+        index.emplace(value_of(history, "id"), history);
+      }
+    }
+    pugi::xml_node& history = index[saved.resource];
     pugi::xml_document copy;
-    if (!may_be_active(present) && copy.load_string(saved.xml.c_str())) {
-      resources.remove_child(present);
-      resources.append_copy(copy.first_child());
+    if (!may_be_active(history) && copy.load_string(saved.xml.c_str())) {
+      resources.remove_child(history);
+      history = resources.append_copy(copy.first_child());
       tree.histories.clear();
     }
   }

@@ -8,6 +8,8 @@
 
 #include <pugixml.hpp>
 
+#include "core/cib/id_index.h"
+
 namespace mainstay::cib {
 namespace {
 
@@ -118,6 +120,20 @@ std::vector<pugi::xml_node> next_step(const std::vector<pugi::xml_node>& from,
   return found;
 }
 
+std::vector<pugi::xml_node> next_step_among(std::vector<pugi::xml_node> candidates,
+                                            std::vector<pugi::xml_node> from,
+                                            const PathStep& step) {
+  std::ranges::sort(from);
+  std::erase_if(candidates, [&](const pugi::xml_node& node) {
+    pugi::xml_node above = matches(node, step) ? node.parent() : pugi::xml_node();
+    while (above && !std::ranges::binary_search(from, above)) {
+      above = step.anywhere ? above.parent() : pugi::xml_node();
+    }
+    return !above;
+  });
+  return candidates;
+}
+
 }  // namespace
 
 Result<std::vector<PathStep>> parse_path(std::string_view path) {
@@ -153,22 +169,28 @@ Result<std::vector<PathStep>> parse_path(std::string_view path) {
   return steps;
 }
 
-std::vector<pugi::xml_node> find_all(const pugi::xml_node& root,
-                                     const std::vector<PathStep>& steps) {
+std::vector<pugi::xml_node> find_all(const pugi::xml_node& root, const std::vector<PathStep>& steps,
+                                     IdIndex* index) {
   std::vector<pugi::xml_node> at;
   bool first = true;
   for (const PathStep& step : steps) {
+    const auto* candidates =
+        index != nullptr && step.attribute == "id" ? index->candidates(step.value) : nullptr;
+    const auto advance = [&](const std::vector<pugi::xml_node>& from) {
+      return candidates != nullptr ? next_step_among(*candidates, from, step)
+                                   : next_step(from, step);
+    };
     if (!first) {
-      at = next_step(at, step);
-    } else {
-      if (matches(root, step)) {
-        at.push_back(root);
-      }
-      if (step.anywhere) {
-        collect_below(root, step, at);
-      }
-      first = false;
+      at = advance(at);
+      continue;
     }
+    if (step.anywhere) {
+      at = advance({root});
+    }
+    if (matches(root, step)) {
+      at.insert(at.begin(), root);
+    }
+    first = false;
   }
   return at;
 }

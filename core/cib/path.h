@@ -14,6 +14,8 @@ class xml_node;
 
 namespace mainstay::cib {
 
+class IdIndex;
+
 struct PathStep {
   bool anywhere = false;  ///< after "//": any depth below
   std::string name;       ///< "*": any element
@@ -26,7 +28,8 @@ struct PathStep {
 Result<std::vector<PathStep>> parse_path(std::string_view path);
 
 /// Every element at the path, each once, `root` being the element that "/" leads to.
-std::vector<pugi::xml_node> find_all(const pugi::xml_node& root,
-                                     const std::vector<PathStep>& steps);
+/// With an index of that tree, their order is unspecified.
+std::vector<pugi::xml_node> find_all(const pugi::xml_node& root, const std::vector<PathStep>& steps,
+                                     IdIndex* index = nullptr);
 
 }  // namespace mainstay::cib
