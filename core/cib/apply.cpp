@@ -71,10 +71,11 @@ bool is_newer(const Version& a, const Version& b) {
 
 Status Document::apply(const Change& change, const Origin& origin, WallTime now) {
   const Version before = version();
+  tree().attributes.clear();
   Transaction transaction(tree().xml);
   if (Status done = perform_all(transaction, change); !done) {
     transaction.undo();
-    tree().histories.clear();
+    tree().forget_indexes();
     return done;
   }
   const auto may_add_history = [](const Edit& edit) {
@@ -82,7 +83,7 @@ Status Document::apply(const Change& change, const Origin& origin, WallTime now)
            edit.path.find("status") != std::string::npos;
   };
   if (transaction.removed_from_status() || std::ranges::any_of(change, may_add_history)) {
-    tree().histories.clear();
+    tree().forget_indexes();
   }
   if (!transaction.changed_configuration()) {
     transaction.keep();
@@ -92,7 +93,7 @@ Status Document::apply(const Change& change, const Origin& origin, WallTime now)
   if (std::vector<std::string> errors = errors_of(*this); !errors.empty()) {
     // Errors that stood there before do not stop a change: it may be the first step of the repair.
     transaction.undo();
-    tree().histories.clear();
+    tree().forget_indexes();
     std::vector<std::string> known = errors_of(*this);
     std::sort(known.begin(), known.end());
     std::erase_if(errors, [&](const std::string& error) {
@@ -107,7 +108,7 @@ Status Document::apply(const Change& change, const Origin& origin, WallTime now)
   const Version asked = version();
   if (asked < before) {
     transaction.undo();
-    tree().histories.clear();
+    tree().forget_indexes();
     return fail(Errc::conflict, formatted("cannot lower the CIB version from {} to {}",
                                           before.text(), asked.text()));
   }

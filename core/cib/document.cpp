@@ -258,7 +258,7 @@ pugi::xml_node Document::root() const {
 }
 
 pugi::xml_node Document::mutable_root() {
-  tree().histories.clear();
+  tree().forget_indexes();
   tree().forget_lines();
   return tree().cib();
 }

@@ -333,7 +333,7 @@ void forget_failure(Document& document, const std::string& node, const std::stri
       if (!history.first_child() && !history.attribute(kShutdownLock) &&
           !history.attribute(kArrivingFrom)) {
         resources.remove_child(history);
-        tree.histories.clear();
+        tree.forget_indexes();
       }
     }
   });
@@ -398,7 +398,7 @@ void update_node_state(Document& document, const NodeStateUpdate& update) {
 
 void forget_node_history(Document& document, const std::string& uname) {
   Document::Tree& tree = TreeAccess::of(document);
-  tree.histories.clear();
+  tree.forget_indexes();
   if (pugi::xml_node state = find_node_state(tree, uname)) {
     pugi::xml_node resources = state.child("lrm").child("lrm_resources");
     pugi::xml_node next;

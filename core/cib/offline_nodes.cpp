@@ -94,7 +94,7 @@ void forget_other_nodes(Document& document, const std::string& node) {
       status.remove_child(state);
     }
   }
-  tree.histories.clear();
+  tree.forget_indexes();
 }
 
 std::vector<SavedHistory> active_histories(const Document& document,
@@ -138,7 +138,7 @@ void restore_histories(Document& document, const std::vector<SavedHistory>& hist
     if (!may_be_active(history) && copy.load_string(saved.xml.c_str())) {
       resources.remove_child(history);
       history = resources.append_copy(copy.first_child());
-      tree.histories.clear();
+      tree.forget_indexes();
     }
   }
 }

@@ -334,7 +334,7 @@ Result<Document> patched(Document document, const std::string& patch) {
   }
   Document::Tree& tree = TreeAccess::of(document);
   tree.forget_lines();
-  tree.histories.clear();
+  tree.forget_indexes();
   std::vector<Placement> later;
   for (const bool removals : {true, false}) {  // nothing that is to be placed may go any more
     for (const pugi::xml_node& change : diff.children("change")) {

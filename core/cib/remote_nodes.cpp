@@ -84,7 +84,7 @@ void update_remote_state(Document& document, const std::string& node, std::strin
 void remove_node_state(Document& document, const std::string& node) {
   Document::Tree& tree = TreeAccess::of(document);
   tree.status().remove_child(find_node_state(tree, node));
-  tree.histories.clear();
+  tree.forget_indexes();
   document.count_status_update();
 }
 

@@ -48,15 +48,43 @@ std::string nvpair_id(const pugi::xml_node& attributes, const std::string& name)
   return id;
 }
 
+void index_attributes(Document::Tree& tree, const pugi::xml_node& set) {
+  if (const auto [index, is_new] = tree.attributes.try_emplace(set); is_new) {
+    for (const pugi::xml_node& pair : set.children("nvpair")) {
+      index->second.emplace(value_of(pair, "name"), pair);
+    }
+  }
+}
+
+pugi::xml_node find_pair(const Document::Tree& tree, const pugi::xml_node& set,
+                         const std::string& name) {
+  const auto index = tree.attributes.find(set);
+  if (index == tree.attributes.end()) {
+    return child_with(set, "nvpair", "name", name);
+  }
+  const auto found = index->second.find(name);
+  return found == index->second.end() ? pugi::xml_node() : found->second;
+}
+
+/// A pair with the same name may remain, so the index cannot just lose its entry.
+void remove_pair(Document::Tree& tree, pugi::xml_node set, const pugi::xml_node& pair) {
+  if (set.remove_child(pair)) {
+    tree.attributes.erase(set);
+  }
+}
+
 /// Without counting an update.
 void write_attribute(Document::Tree& tree, const std::string& uname, const std::string& name,
                      const std::string& value) {
   pugi::xml_node attributes = make_attribute_set(node_state(tree, uname));
-  pugi::xml_node pair = child_with(attributes, "nvpair", "name", name);
+  pugi::xml_node pair = find_pair(tree, attributes, name);
   if (!pair) {
     pair = attributes.append_child("nvpair");
     set_attribute(pair, "id", nvpair_id(attributes, name));
     set_attribute(pair, "name", name);
+    if (const auto index = tree.attributes.find(attributes); index != tree.attributes.end()) {
+      index->second.emplace(value_of(pair, "name"), pair);
+    }
   }
   set_attribute(pair, "value", value);
 }
@@ -142,16 +170,15 @@ void set_transient_attribute(Document& document, const std::string& uname, const
   if (value) {
     write_attribute(tree, uname, name, *value);
   } else if (pugi::xml_node attributes = attribute_set(find_node_state(tree, uname))) {
-    attributes.remove_child(child_with(attributes, "nvpair", "name", name));
+    remove_pair(tree, attributes, find_pair(tree, attributes, name));
   }
   document.count_status_update();
 }
 
 std::optional<std::string> transient_attribute(const Document& document, const std::string& uname,
                                                const std::string& name) {
-  const pugi::xml_node pair =
-      child_with(attribute_set(find_node_state(TreeAccess::outline_of(document), uname)), "nvpair",
-                 "name", name);
+  const Document::Tree& tree = TreeAccess::outline_of(document);
+  const pugi::xml_node pair = find_pair(tree, attribute_set(find_node_state(tree, uname)), name);
   if (!pair) {
     return std::nullopt;
   }
@@ -166,6 +193,7 @@ void count_failure(Document& document, const std::string& node, const std::strin
   const int after = infinite ? kInfinity : std::min(before + 1, kInfinity);
   const auto seconds = to_unix_seconds(when);
   Document::Tree& tree = TreeAccess::of(document);
+  index_attributes(tree, make_attribute_set(node_state(tree, node)));
   write_attribute(tree, node, name, after == kInfinity ? "INFINITY" : std::to_string(after));
   write_attribute(tree, node, std::string(kLastFailure) + what, std::to_string(seconds));
   document.count_status_update();
@@ -183,7 +211,7 @@ void clear_failures(Document& document, const std::string& node, const std::stri
     for (pugi::xml_node pair = attributes.child("nvpair"); pair; pair = next) {
       next = pair.next_sibling("nvpair");
       if (is_failure_of(value_of(pair, "name"), resource, wanted)) {
-        attributes.remove_child(pair);
+        remove_pair(TreeAccess::of(document), attributes, pair);
       }
     }
   });

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstddef>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -30,6 +31,9 @@ struct Document::Tree {
   std::optional<Marks> marks;
   /// By uname. Emptied by everything that may remove history behind its back.
   mutable std::unordered_map<std::string, ResourceHistory> histories;
+  /// The transient attributes by name, for each set in which a failure was counted: those can have
+  /// thousands. Emptied by every change of an attribute outside transient.cpp.
+  std::map<pugi::xml_node, std::unordered_map<std::string, pugi::xml_node>> attributes;
   mutable std::size_t text_size =
       0;  ///< at the last compact_text(), to reserve memory for the next
 
@@ -38,6 +42,10 @@ struct Document::Tree {
   pugi::xml_node status() const { return cib().child("status"); }
   /// 1-based; 0 when not known.
   int line_of(const pugi::xml_node& node) const;
+  void forget_indexes() {
+    histories.clear();
+    attributes.clear();
+  }
   void forget_lines() { marks.reset(); }
 };
 

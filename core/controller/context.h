@@ -40,7 +40,8 @@ enum Timer : std::uint64_t {
   remote_review,
   remote_deadline,
   remote_heartbeat,
-  result_batch
+  result_batch,
+  late_record
 };
 
 class Context {

@@ -39,12 +39,13 @@ std::string uuid_of(const std::string& instance) {
   return uuid;
 }
 
-/// A view has its place in the message order, and a deadline must not miss an answer.
+/// A view has its place in the message order. A deadline and the restart record must miss nothing.
 bool depends_on_all_messages(const Event& event) {
   const auto* fired = std::get_if<TimerFired>(&event);
   return fired != nullptr ? fired->timer == deadline || fired->timer == remote_deadline
                           : std::holds_alternative<ViewChanged>(event) ||
-                                std::holds_alternative<Disconnected>(event);
+                                std::holds_alternative<Disconnected>(event) ||
+                                std::holds_alternative<HandingOver>(event);
 }
 
 }  // namespace
@@ -394,6 +395,10 @@ void Controller::State::on(const TimerFired& event) {
       break;
     case result_batch:
       transport_.close_batch();
+      break;
+    case late_record:
+      is_record_late_ = false;
+      record_may_differ_ = true;
       break;
     case store_watch:
       watch_disks();

@@ -70,7 +70,7 @@ class Controller::State : private Context {
   void on(const ConfirmFencing& event);
   void on(const ForgetFencings& event);
   void on(const ShutdownRequested& event);
-  void on(const HandingOver& /*event*/) { transport_.close_batch(); }
+  void on(const HandingOver& event);
   void deliver(std::uint32_t from, const std::string& payload);
   void receive_deferred(bool is_urgent);
   void settle();
@@ -189,6 +189,7 @@ class Controller::State : private Context {
   void report_disk(Stored report);
   void answer_stored_changes();
   void watch_disks();
+  void review_restart_record(bool is_for_result);
   void save_restart_record();
 
   // fencing (fence_steps.cpp)
@@ -287,8 +288,9 @@ class Controller::State : private Context {
   std::optional<RestartRecord> predecessor_;  ///< until this process has joined
   std::optional<RestartRecord> saved_record_;
   bool record_may_differ_ = false;
-  bool store_lost_ = false;  ///< see StoreLost
-  NodeIds without_store_;    ///< members that offered that in the last round
+  bool is_record_late_ = false;  ///< Timer::late_record is armed
+  bool store_lost_ = false;      ///< see StoreLost
+  NodeIds without_store_;        ///< members that offered that in the last round
 
   std::optional<model::observed::Membership> observed_members_;  ///< none: not recording
   bool members_may_differ_ = false;

@@ -58,8 +58,10 @@ std::string change_summary(const SwapCib&) {
 
 /// What any valid message shows beside its content.
 void Controller::State::observe(std::uint32_t from, const Envelope& envelope) {
-  record_may_differ_ = record_may_differ_ || !is_routine(envelope.message);
-  members_may_differ_ = members_may_differ_ || !is_routine(envelope.message);
+  if (!is_routine(envelope.message)) {
+    members_may_differ_ = true;
+    review_restart_record(std::holds_alternative<OperationResult>(envelope.message));
+  }
   const bool has_senders_time = std::holds_alternative<Echo>(envelope.message) ||
                                 std::holds_alternative<Facts>(envelope.message);
   if (has_senders_time && from != self_.id && !behind_ && deferred_.empty() &&
@@ -289,9 +291,10 @@ void Controller::State::act(std::uint32_t, WallTime sent, const OperationResult&
   const OrderedAction& action = message.action;
   const std::string count =
       formatted("fail-count-{}#{}_{}", action.resource, action.task, action.interval.count());
-  const auto failures = replica_.attribute(action.node, count);
+  const bool may_count = !is_expected(message, cib::expected_rc(action.key));
+  const auto failures = may_count ? replica_.attribute(action.node, count) : std::nullopt;
   replica_.apply(message, sent);
-  if (replica_.attribute(action.node, count) != failures) {
+  if (may_count && replica_.attribute(action.node, count) != failures) {
     tell_of_attribute(action.node, count);
   }
   note_result(message);

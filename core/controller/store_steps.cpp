@@ -115,6 +115,22 @@ void Controller::State::watch_disks() {
   }
 }
 
+/// Thousands of failures at once must not each write all fail counts. A crash may then lose the
+/// counts of the last second.
+void Controller::State::review_restart_record(bool is_for_result) {
+  constexpr std::size_t kManyAttributes = 200;
+  if (!is_for_result || !saved_record_ || saved_record_->attributes.size() < kManyAttributes) {
+    record_may_differ_ = true;
+  } else if (!std::exchange(is_record_late_, true)) {
+    arm(late_record, std::chrono::seconds(1));
+  }
+}
+
+void Controller::State::on(const HandingOver& /*event*/) {
+  transport_.close_batch();
+  record_may_differ_ = true;
+}
+
 void Controller::State::save_restart_record() {
   if (!is<InCluster>() || !synced() || !std::exchange(record_may_differ_, false)) {
     return;

@@ -67,13 +67,11 @@ std::optional<std::string> Transport::next_piece(Outgoing& outgoing) {
 
 std::vector<std::string> Transport::take() {
   std::vector<std::string> payloads;
-  for (Outgoing& outgoing : queue_) {
-    while (on_the_way_ < kWindow && !outgoing.is_open) {
-      std::optional<std::string> piece = next_piece(outgoing);
-      if (!piece) {
-        break;
-      }
+  while (fully_sent_ < queue_.size() && on_the_way_ < kWindow && !queue_[fully_sent_].is_open) {
+    if (std::optional<std::string> piece = next_piece(queue_[fully_sent_])) {
       payloads.push_back(std::move(*piece));
+    } else {
+      ++fully_sent_;
     }
   }
   return payloads;
@@ -88,6 +86,7 @@ void Transport::acknowledge(std::uint64_t id, std::size_t bytes) {
   front.delivered += bytes;
   if (front.delivered >= front.message.size()) {
     queue_.pop_front();
+    fully_sent_ -= std::min<std::size_t>(fully_sent_, 1);
   }
 }
 
@@ -147,15 +146,18 @@ void Transport::restart() {
     kept.push_back(std::move(outgoing));
   }
   queue_ = std::move(kept);
+  fully_sent_ = 0;
 }
 
 void Transport::clear() {
   queue_.clear();
+  fully_sent_ = 0;
   incoming_.clear();
   on_the_way_ = 0;
 }
 
 void Transport::drop_queued() {
+  fully_sent_ = 0;
   std::erase_if(queue_, [](const Outgoing& outgoing) { return outgoing.sent == 0; });
 }
 

@@ -72,6 +72,7 @@ class Transport {
   std::uint32_t self_;
   std::uint64_t next_id_ = 1;
   std::deque<Outgoing> queue_;  ///< in order of sending; the front ones may be partly or fully sent
+  std::size_t fully_sent_ = 0;  ///< at least so many at its front are
   std::map<std::uint32_t, Incoming> incoming_;
   std::size_t on_the_way_ = 0;
 };

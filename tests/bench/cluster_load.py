@@ -75,8 +75,11 @@ def measure(lab, admin, count):
     restart = "systemctl restart mainstayd; until mainstay status wait 500; do sleep 0.1; done"
     print_times("restart mainstayd on node1", timed(lab.hosts["node1"], restart))
     host = designated_controller(lab, admin)
+    lab.hosts["node1"].run(f"cd /run/resource-agents && ls Dummy-* | head -n {count * 2 // 5} | xargs rm")
+    all_run = f"until [ $(ls /run/resource-agents | grep -c Dummy) = {count} ]; do sleep 0.5; done; mainstay status wait 500"
+    print_times(f"recover from {count * 2 // 5} failures", timed(lab.hosts["node1"], all_run))
     measure_change(host, "probe all again", "mainstay resource refresh --force")
-    measure_change(host, "delete all", "mainstay cib push /root/empty.xml --config --force")
+    measure_change(host, "delete all", "mainstay cib push /root/empty.xml --force")
     admin.type("node1", "ls /run/resource-agents | grep Dummy | wc -l", expect="^0$")
     assert not lab.bmcs.switched, "a node was fenced"
 

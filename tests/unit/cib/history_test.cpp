@@ -399,5 +399,31 @@ TEST(Digest, LeavesMetaAttributesOutButTheTimeoutOfRecurringOperations) {
             md5_hex(" <parameters CRM_meta_timeout=\"20000\" ip=\"1\"/>\n"));
 }
 
+TEST(FailCounts, FollowEveryOtherChangeOfTheAttributes) {
+  const std::string name = "fail-count-A#monitor_0";
+  Document document;
+  const auto counted = [&] {
+    count_failure(document, "node1", "A", "monitor", Duration{0}, WallTime{}, false);
+    EXPECT_EQ(transient_attribute(document, "node1", name),
+              transient_attribute(Document(document), "node1", name));
+    return transient_attribute(document, "node1", name);
+  };
+  EXPECT_EQ(counted(), "1");
+  EXPECT_EQ(counted(), "2");
+  clear_failures(document, "", "A", "", std::nullopt);
+  EXPECT_EQ(counted(), "1");
+  set_transient_attribute(document, "node1", name, std::nullopt);
+  EXPECT_EQ(counted(), "1");
+  forget_node_history(document, "node1");
+  EXPECT_EQ(counted(), "1");
+  const Edit rename{.kind = Edit::Kind::set_attributes,
+                    .path = "//nvpair[@name='" + name + "']",
+                    .attributes = {{"name", "other"}}};
+  ASSERT_TRUE(document.apply({rename}, {}, WallTime{}));
+  EXPECT_EQ(counted(), "1");
+  document.rest();
+  EXPECT_EQ(counted(), "2");
+}
+
 }  // namespace
 }  // namespace mainstay::cib
