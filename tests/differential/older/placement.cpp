@@ -147,10 +147,23 @@ Links further_links(const Colocations& all, int source, int last, PullMode mode)
   return mode.follow_primaries ? all.with_others[at(source)] : all.with_this[at(last)];
 }
 
+void add_further(Assignment& work, const Links& further, int target, float factor, PullMode mode,
+                 Weights& nodes) {
+  mode.roll_back = true;
+  for (const int index : further) {
+    const ColocationLink& next = work.colocations[index];
+    if (mode.follow_primaries || has_influence(work, next)) {
+      const int other = mode.follow_primaries ? next.primary : next.dependent;
+      const float full = static_cast<float>(next.score) / static_cast<float>(kInfinity);
+      work.rules.add_colocated_scores(work, other, target, &next, factor < 0 ? -full : full, mode,
+                                      nodes);
+    }
+  }
+}
+
 /// A dependent never attracts its primary to nodes that it cannot have itself; the scores of
 /// further dependents count in full, whatever the links before them weigh; a group pulls through
 /// its first member and, once more, through what is with its last.
-// NOLINTNEXTLINE(readability-function-cognitive-complexity): it mirrors Pacemaker 2.1
 void add_colocated_scores(Assignment& work, int source, int target, const ColocationLink* link,
                           float factor, PullMode mode, Weights& nodes) {
   if (work.of(source).merging) {
@@ -173,20 +186,10 @@ void add_colocated_scores(Assignment& work, int source, int target, const Coloca
     work.of(source).merging = false;
     return;
   }
-  const int last = group ? r.children.back() : source;
-  const Links further = further_links(work.colocations, source, last, mode);
   if (any_node_usable(work, merged)) {
-    for (const int index : further) {
-      const ColocationLink& next = work.colocations[index];
-      if (!mode.follow_primaries && !has_influence(work, next)) {
-        continue;
-      }
-      const int other = mode.follow_primaries ? next.primary : next.dependent;
-      const float full = static_cast<float>(next.score) / static_cast<float>(kInfinity);
-      PullMode optional = mode;
-      optional.roll_back = true;
-      add_colocated_scores(work, other, target, &next, factor < 0 ? -full : full, optional, merged);
-    }
+    const int last = group ? r.children.back() : source;
+    add_further(work, further_links(work.colocations, source, last, mode), target, factor, mode,
+                merged);
   }
   if (mode.nonnegative) {
     merged.update(
