@@ -21,6 +21,7 @@ mainstay_library(scheduler
     act/transition.cpp unsupported.cpp
     read/remote_marks.cpp
     place/colocation_shortcuts.cpp act/member_index.cpp act/open_edges.cpp used_attributes.cpp
+    read/name_index.cpp read/rule_matcher.cpp
   DEPENDS mainstay_base mainstay_model mainstay_cib PkgConfig::pugixml)
 mainstay_inline_freely(mainstay_scheduler)
 # g++ 12 sees moves of boost::container::small_vector that read too far where there are none.

@@ -33,23 +33,12 @@ pugi::xml_node child(pugi::xml_node parent, const char* name) {
   return found ? found : parent.append_child(name);
 }
 
-pugi::xml_node child_with(pugi::xml_node parent, const char* name, const char* key,
-                          const std::string& value) {
-  const pugi::xml_node found = parent.find_child_by_attribute(name, key, value.c_str());
-  if (found) {
-    return found;
-  }
-  pugi::xml_node made = parent.append_child(name);
-  made.append_attribute(key) = value.c_str();
-  return made;
-}
-
 class Simulator {
  public:
   Simulator(pugi::xml_node cib, WallTime now) : status_(child(cib, "status")), now_(now) {
     struct Walker : pugi::xml_tree_walker {
       bool for_each(pugi::xml_node& node) override {
-        newest = std::max(newest, parse_int(attr(node, "call-id"), 0));
+        newest = std::max(newest, parse_int(attr_view(node, "call-id"), 0));
         return true;
       }
       int newest = 0;
@@ -57,6 +46,9 @@ class Simulator {
     Walker walker;
     status_.traverse(walker);
     call_ = walker.newest;
+    for (const pugi::xml_node state : status_.children("node_state")) {
+      states_.emplace(attr(state, "uname"), state);
+    }
   }
 
   void perform(const GraphAction& action) {
@@ -70,7 +62,11 @@ class Simulator {
 
  private:
   pugi::xml_node state_of(const GraphAction& action) {
-    pugi::xml_node state = child_with(status_, "node_state", "uname", action.node);
+    pugi::xml_node& state = states_[action.node];
+    if (!state) {
+      state = status_.append_child("node_state");
+      set(state, "uname", action.node);
+    }
     if (!state.attribute("id")) {
       set(state, "id", action.node_id);  // Pacemaker overlooks a state without one
     }
@@ -154,6 +150,7 @@ class Simulator {
   }
 
   pugi::xml_node status_;
+  std::unordered_map<std::string, pugi::xml_node> states_;  ///< by the node's name
   std::unordered_map<std::string, Histories> histories_{};  ///< by the node's name
   WallTime now_;
   int call_ = 0;

@@ -19,9 +19,8 @@ void read_tags(Reading& reading) {
 }
 
 int constrained_resource(const Reading& reading, const std::string& name) {
-  const auto it = reading.resource_by_id.find(name);
-  if (it != reading.resource_by_id.end()) {
-    return it->second;
+  if (const int index = reading.resource_by_id.find(name); index >= 0) {
+    return index;
   }
   const auto& resources = reading.state.resources;
   const auto recorded = std::find_if(resources.begin(), resources.end(), [&](const auto& each) {

@@ -74,20 +74,36 @@ int extra_member(Reading& reading, int clone, std::string_view base) {
   return member_named(reading, extra, base);
 }
 
+/// Indexes the instances for which no later history can change node_of_instance().
+const Reading::ActiveInstances& index_active_instances(Reading& reading, int clone) {
+  const std::vector<int>& instances = reading.resource(clone).children;
+  Reading::ActiveInstances& active = reading.active_instances[clone];
+  for (; active.count < instances.size(); ++active.count) {
+    const Resource& instance = reading.resource(instances[active.count]);
+    const Resource& first =
+        instance.children.empty() ? instance : reading.resource(instance.children.front());
+    if (first.variant != Variant::primitive || first.running_on.empty()) {
+      break;
+    }
+    active.by_node.emplace(first.running_on.front(), instances[active.count]);
+  }
+  return active;
+}
+
 /// The member of an instance that is active there, else of a free one; -1: neither, or each that is
 /// active there has its history already.
 int known_or_free_member(Reading& reading, int clone, std::string_view base, int node) {
   int free = -1;
   const std::vector<int>& instances = reading.resource(clone).children;
-  Reading::ActiveInstances& active = reading.active_instances[clone];
-  for (; active.count < instances.size(); ++active.count) {
-    const Resource& instance = reading.resource(instances[active.count]);
-    if (instance.variant != Variant::primitive || instance.running_on.empty()) {
-      break;
+  const Reading::ActiveInstances& active = index_active_instances(reading, clone);
+  bool taken = false;
+  for (auto [each, end] = active.by_node.equal_range(node); each != end; ++each) {
+    const int member = member_named(reading, each->second, base);
+    if (member >= 0 && reading.resource(member).running_on.empty()) {
+      return member;
     }
-    active.nodes.insert(instance.running_on.front());
+    taken = taken || member >= 0;
   }
-  bool taken = active.nodes.contains(node);
   for (const int instance : std::span(instances).subspan(active.count)) {
     if (free >= 0 && instance > active.last_used) {
       break;
@@ -148,12 +164,10 @@ int bundled_instance(const Reading& reading, int bundle, int node) {
 }  // namespace
 
 int find_for_history(Reading& reading, std::string_view id, int node) {
-  auto it = reading.resource_by_id.find(id);
-  int exact = it == reading.resource_by_id.end() ? -1 : it->second;
+  int exact = reading.resource_by_id.find(id);
   const std::string_view base = without_instance(id);
   if (exact < 0) {
-    it = reading.resource_by_id.find(std::string(base) + ":0");
-    exact = it == reading.resource_by_id.end() ? -1 : it->second;
+    exact = reading.resource_by_id.find(std::string(base) + ":0");
     if (exact < 0) {
       return -1;
     }

@@ -120,10 +120,10 @@ void link_removed_fillers(Reading& reading, int node) {
     if (!resource.removed_filler) {
       continue;
     }
-    const auto container = reading.resource_by_id.find(std::string_view(history.container));
-    if (resource.container_index < 0 && container != reading.resource_by_id.end()) {
-      resource.container_index = container->second;
-      reading.resource(container->second).fillers.push_back(index);
+    const int container = reading.resource_by_id.find(std::string_view(history.container));
+    if (resource.container_index < 0 && container >= 0) {
+      resource.container_index = container;
+      reading.resource(container).fillers.push_back(index);
     }
   }
 }

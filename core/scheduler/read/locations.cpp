@@ -59,19 +59,24 @@ void add_by_rule(Reading& reading, pugi::xml_node rule, const Target& target,
                  LocationConstraint location) {
   location.role = location_role(attr(rule, "role"));
   const model::Resource& resource = reading.resource(target.resource);
-  for (int n = 0; n < reading.node_count(); ++n) {
-    RuleContext context = reading.rule_context();
-    context.node_attributes = &reading.node(n).attributes;
-    context.parameters = &resource.parameters.on(n);
-    context.meta = &resource.meta;
-    context.matches = target.matches;
-    if (!rule_holds(rule, context)) {
-      continue;
+  RuleContext context = reading.rule_context();
+  context.parameters = &resource.parameters.common;
+  context.meta = &resource.meta;
+  context.matches = target.matches;
+  const auto context_on = [&](int node) -> const RuleContext& {
+    context.node_attributes = &reading.node(node).attributes;
+    context.parameters = &resource.parameters.on(node);
+    return context;
+  };
+  const auto holds_on = [&](int node) { return rule_holds(rule, context_on(node)); };
+  const model::NodeSet nodes = resource.parameters.by_node.empty()
+                                   ? reading.rule_matcher.matching(rule, context)
+                                   : model::NodeSet::generate(reading.node_count(), holds_on);
+  nodes.for_each_node(true, [&](int node) {
+    if (const auto score = reading.rules.rule_score(reading.node(node), rule, context_on(node))) {
+      location.nodes.emplace_back(node, *score);
     }
-    if (const auto score = reading.rules.rule_score(reading.node(n), rule, context)) {
-      location.nodes.emplace_back(n, *score);
-    }
-  }
+  });
   add(reading, std::move(location));
 }
 

@@ -5,10 +5,11 @@
 #include <set>
 #include <string>
 #include <tuple>
-#include <unordered_map>
 
 #include "core/scheduler/read/lookup.h"
+#include "core/scheduler/read/name_index.h"
 #include "core/scheduler/read/reading_rules.h"
+#include "core/scheduler/read/rule_matcher.h"
 #include "core/scheduler/read/upgrade.h"
 #include "core/scheduler/read/xml.h"
 
@@ -35,14 +36,12 @@ struct Reading {
   Defaults operation_defaults;
   std::shared_ptr<const model::OperationDefaults> shared_operation_defaults;  ///< once needed
   model::ClusterState state;
-  struct NameHash : std::hash<std::string_view> {
-    using is_transparent = void;
-  };
-  std::unordered_map<std::string, int, NameHash, std::equal_to<>> resource_by_id;
-  /// The first instances of an anonymous clone, as far as each is a primitive that is active.
+  NameIndex resource_by_id;
+  RuleMatcher rule_matcher{state.nodes};
+  /// The first instances of an anonymous clone, as far as each, or its first member, is active.
   struct ActiveInstances {
     std::size_t count = 0;
-    std::set<int> nodes;
+    std::multimap<int, int> by_node;
     int last_used = -1;  ///< No resource of the clone with a higher index has a history.
   };
   std::map<int, ActiveInstances> active_instances;             ///< by clone

@@ -192,8 +192,11 @@ void add_guest_connections(Reading& reading) {
 
 void link_connection(Reading& reading, int index) {
   Resource& resource = reading.resource(index);
+  if (!resource.is_remote) {
+    return;
+  }
   const auto found = reading.node_by_name.find(resource.id);
-  if (!resource.is_remote || found == reading.node_by_name.end()) {
+  if (found == reading.node_by_name.end()) {
     return;
   }
   resource.remote_node = found->second;
@@ -218,10 +221,9 @@ void link_containers(Reading& reading) {
         resource.variant != model::Variant::primitive) {
       continue;
     }
-    const auto found = reading.resource_by_id.find(resource.container);
-    if (found != reading.resource_by_id.end()) {
-      resource.container_index = found->second;
-      reading.resource(found->second).fillers.push_back(static_cast<int>(i));
+    if (const int found = reading.resource_by_id.find(resource.container); found >= 0) {
+      resource.container_index = found;
+      reading.resource(found).fillers.push_back(static_cast<int>(i));
     }
   }
 }

@@ -24,6 +24,7 @@ bool is_resource_element(pugi::xml_node node) {
 /// What the configuration has of resources, in groups, clones and bundles too; templates count.
 struct Inventory {
   std::size_t elements = 0;
+  std::size_t cloned = 0;  ///< the elements inside clones
   bool has_fencing_device = false;
 };
 
@@ -36,7 +37,9 @@ void take_inventory(pugi::xml_node holder, Inventory& inventory) {
           inventory.has_fencing_device || attr_is(xml, "class", "stonith");
     } else if (is_resource_element(xml)) {
       ++inventory.elements;
+      const std::size_t before = inventory.elements;
       take_inventory(xml, inventory);
+      inventory.cloned += tag == "clone" ? inventory.elements - before : 0;
     }
   }
 }
@@ -337,7 +340,11 @@ void read_resources(Reading& reading) {
   Inventory inventory;
   take_inventory(resources, inventory);
   reading.state.options.have_fencing_device = inventory.has_fencing_device;
-  reading.state.resources.reserve(inventory.elements);
+  // Most clones have one instance for each node, and a guest has an implicit connection.
+  constexpr std::size_t kMaxEstimate = 50'000;
+  reading.state.resources.reserve(
+      inventory.elements +
+      std::min((inventory.cloned + 1) * reading.state.nodes.size(), kMaxEstimate));
   for (const pugi::xml_node xml : resources.children()) {
     const bool bundle = std::string_view(xml.name()) == "bundle";
     if (std::string fault = bundle ? fault_of_bundle(xml) : ""; !fault.empty()) {

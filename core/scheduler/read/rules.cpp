@@ -148,6 +148,8 @@ bool date_expression(pugi::xml_node expression, const RuleContext& context) {
   return (start || end) && (!start || is_at(*start)) && (!end || !is_after(*end));
 }
 
+}  // namespace
+
 bool expression_holds(pugi::xml_node node, const RuleContext& context) {
   const std::string name = node.name();
   if (name == "rule") {
@@ -175,8 +177,6 @@ bool expression_holds(pugi::xml_node node, const RuleContext& context) {
   }
   return false;
 }
-
-}  // namespace
 
 std::string expand_matches(const std::string& name, const RuleContext& context) {
   if (context.matches == nullptr) {

@@ -58,6 +58,8 @@ class IdIndex {
 };
 
 bool rule_holds(pugi::xml_node rule, const RuleContext& context);
+/// Evaluates one child element of a rule.
+bool expression_holds(pugi::xml_node node, const RuleContext& context);
 /// The name of an attribute with %0 to %9 replaced by what a pattern matched, if there is one.
 std::string expand_matches(const std::string& name, const RuleContext& context);
 
