@@ -55,20 +55,29 @@ model::NodeMap<Vacancy> vacancies(Assignment& work, int instance, int per_node) 
   return nodes;
 }
 
+void record_full_nodes(Assignment& work, int instance, const model::NodeMap<Vacancy>& nodes) {
+  work.weights(instance).zip(nodes, [&](int begin, int end, Weight weight, Vacancy vacancy) {
+    if (weight.allowed && vacancy == Vacancy::full) {
+      record_reason(work, {.cause = model::ScoreCause::limit,
+                           .resource = instance,
+                           .node = begin,
+                           .score = -kInfinity,
+                           .other = work.resource(instance).parent,
+                           .nodes = end - begin});
+    }
+  });
+}
+
 void ban_full_nodes(Assignment& work, int instance, int per_node) {
-  model::NodeSet kept;
-  work.weights(instance).zip(vacancies(work, instance, per_node),
-                             [&](int begin, int end, Weight weight, Vacancy vacancy) {
-                               kept.extend(end, !weight.allowed || vacancy == Vacancy::free);
-                               if (weight.allowed && vacancy == Vacancy::full) {
-                                 record_reason(work, {.cause = model::ScoreCause::limit,
-                                                      .resource = instance,
-                                                      .node = begin,
-                                                      .score = -kInfinity,
-                                                      .other = work.resource(instance).parent,
-                                                      .nodes = end - begin});
-                               }
-                             });
+  const model::NodeMap<Vacancy> nodes = vacancies(work, instance, per_node);
+  const auto is_full = [&](int node) { return nodes[node] == Vacancy::full; };
+  if (work.traces(PlacementTrace::Detail::all_nodes) ||
+      std::ranges::any_of(work.resource(instance).running_on, is_full)) {
+    record_full_nodes(work, instance, nodes);
+  }
+  const auto kept = work.weights(instance).combined(nodes, [](Weight weight, Vacancy vacancy) {
+    return !weight.allowed || vacancy == Vacancy::free;
+  });
   work.change_weights(instance).update(kept, ban_unless);
   for (const int child : work.children(instance)) {
     work.change_weights(child).update(kept, ban_unless);

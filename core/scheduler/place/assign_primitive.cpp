@@ -111,7 +111,7 @@ void rules::apply_colocations(Assignment& work, int resource) {
         follow(work, link, resource);
       }
     }
-    if (mandatory && pulls != nullptr) {
+    if (pulls != nullptr && pulls->are_mandatory() == mandatory) {
       pulls->apply(work, resource);
     }
     for (const int index : dependents) {

@@ -54,6 +54,38 @@ void index_nodes(Assignment& work) {
   }
 }
 
+/// The node of a replica, or of a removed connection, is allowed only for a few resources.
+void restrict_implicit_nodes(Assignment& work) {
+  const bool symmetric = work.state.options.symmetric;
+  // For each such node, the range of resource indices that can be allowed.
+  using Range = std::optional<std::pair<int, int>>;
+  const auto ranges = model::NodeMap<Range>::generate(work.node_count(), [&](int node) -> Range {
+    const model::NodeState& host = work.node(node);
+    // Resources that were there before a configured node became the bundle's know it, as banned.
+    if (host.of_bundle && symmetric) {
+      return std::pair(0, host.configured ? host.remote_resource : 0);
+    }
+    // Where nothing may run unless that is said, connections still know the nodes that are there.
+    if (host.of_bundle) {
+      return std::pair(host.remote_resource, static_cast<int>(work.state.resources.size()));
+    }
+    return host.of_removed ? Range({0, 0}) : std::nullopt;
+  });
+  if (ranges.count_if([](const Range& range) { return range.has_value(); }) == 0) {
+    return;
+  }
+  for (int index = 0; at(index) < work.state.resources.size(); ++index) {
+    const Resource& resource = work.resource(index);
+    const bool qualifies = symmetric ? resource.variant != Variant::bundle
+                                     : resource.is_remote && !resource.container.empty();
+    work.change_weights(index).update(ranges, [&](Weight& weight, const Range& range) {
+      if (range) {
+        weight.allowed = qualifies && index >= range->first && index < range->second;
+      }
+    });
+  }
+}
+
 void put(Assignment& work, int resource, int node) {
   work.assigned_node(resource) = node;
   ++work.placement.load[at(node)];
@@ -123,24 +155,7 @@ int Assignment::late_score(int index) const {
 }
 
 void Assignment::allow_bundle_nodes() {
-  for (int node = 0; node < node_count(); ++node) {
-    const model::NodeState& host = this->node(node);
-    if (!host.of_bundle && !host.of_removed) {
-      continue;
-    }
-    // Resources that were there before a configured node became the bundle's know it, as banned.
-    const int connection = host.of_bundle && host.configured ? host.remote_resource : -1;
-    for (std::size_t i = 0; i < placement.weights.size(); ++i) {
-      const Resource& resource = state.resources[i];
-      const int index = static_cast<int>(i);
-      const bool before = index < connection && resource.variant != Variant::bundle;
-      // Where nothing may run unless that is said, connections still know the nodes that are there.
-      const bool connects = resource.is_remote && !resource.container.empty() && host.of_bundle &&
-                            index >= host.remote_resource;
-      placement.weights[i].set(node,
-                               {host.base_score, state.options.symmetric ? before : connects});
-    }
-  }
+  restrict_implicit_nodes(*this);
   for (const Resource& bundle : state.resources) {
     for (const model::BundleReplica& replica : bundle.replicas) {
       if (replica.child < 0) {
@@ -214,11 +229,17 @@ int chosen_score(const Assignment& work, int resource) {
 }
 
 bool any_node_usable(const Assignment& work, const Weights& weights) {
-  bool any = false;
-  weights.zip(work.placement.available, [&](int, int, Weight weight, bool available) {
-    any = any || (available && weight.is_eligible());
-  });
-  return any;
+  auto available = work.placement.available.runs().begin();
+  for (const auto& [begin, end, weight] : weights.runs()) {
+    while (available->end <= begin) {
+      ++available;
+    }
+    // Available and unavailable runs alternate.
+    if (weight.is_eligible() && (available->value || available->end < end)) {
+      return true;
+    }
+  }
+  return false;
 }
 
 void unassign(Assignment& work, int resource) {
@@ -266,12 +287,12 @@ void assign_to(Assignment& work, int resource, int node, bool force, bool stop_i
 }
 
 void record_reason(Assignment& work, ScoreReason reason) {
-  if (work.trace == nullptr) {
+  if (!work.traces_reasons_of(reason.resource)) {
     return;
   }
   const auto concerns = [&](int node) { return reason.concerns(node); };
   if (work.traces(PlacementTrace::Detail::all_nodes) ||
-      (reason.score < 0 && work.children(reason.resource).empty() &&
+      (reason.score < 0 &&
        std::ranges::any_of(work.resource(reason.resource).running_on, concerns))) {
     work.trace->reasons.push_back(std::move(reason));
   }
@@ -294,7 +315,7 @@ void record_scores(Assignment& work, int resource, ScoreLine::Stage stage) {
 
 void record_difference(Assignment& work, const ColocationLink& link, int resource,
                        model::ScoreCause cause, const Weights& before) {
-  if (work.trace == nullptr) {
+  if (!work.traces_reasons_of(resource)) {
     return;
   }
 

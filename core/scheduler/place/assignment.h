@@ -68,6 +68,10 @@ struct Assignment {
   bool traces(PlacementTrace::Detail detail) const {
     return trace != nullptr && trace->detail >= detail;
   }
+  bool traces_reasons_of(int index) const {
+    return traces(children(index).empty() ? PlacementTrace::Detail::current_nodes
+                                          : PlacementTrace::Detail::all_nodes);
+  }
   /// With which a node enters the allowed nodes of a resource later on.
   int late_score(int index) const;
 

@@ -71,6 +71,9 @@ struct PullMode {
 /// For each node, the best score of `source` on an available node that the link matches with it.
 model::NodeMap<int> preferences(const Assignment& work, int source, int target,
                                 const ColocationLink& link);
+/// The product, rounded half away from zero. It is 0 only if an argument is 0.
+int weighted_score(float factor, int score);
+
 /// The pull of one dependent on a primary that is about to be placed.
 void pull(Assignment& work, const ColocationLink& link, int primary);
 

@@ -54,37 +54,34 @@ bool double_negative(const Assignment& work, const ColocationLink& link, float f
           !allowed_on_one(work.weights(link.dependent)));
 }
 
-int weighted(float factor, int score) {
-  const float exact = factor * static_cast<float>(score);
-  const int rounded = static_cast<int>(exact < 0 ? exact - 0.5F : exact + 0.5F);
-  if (rounded == 0 && score != 0) {
-    return factor > 0 ? 1 : (factor < 0 ? -1 : 0);
-  }
-  return rounded;
+Weights with_preferences(const Assignment& work, int source, int target, const ColocationLink& link,
+                         float factor, bool nonnegative, const Weights& nodes) {
+  model::NodeMap<int> changes = preferences(work, source, target, link);
+  changes.update([&](int& score) {
+    score = double_negative(work, link, factor, score) ? 0 : weighted_score(factor, score);
+  });
+  return nodes.combined(changes, [nonnegative](Weight weight, int change) {
+    if (!weight.allowed || weight.score == kSpoiled) {
+      return weight;
+    }
+    const int sum = model::add_scores(change, weight.score);
+    if (nonnegative && sum < 0 && weight.score >= 0) {
+      return Weight{weight.score > 0 ? kSpoiled : 0, true};
+    }
+    return Weight{sum, true};
+  });
 }
 
-void add_matching(const Assignment& work, int source, int target, const ColocationLink& link,
-                  float factor, bool nonnegative, Weights& nodes) {
-  nodes.update(preferences(work, source, target, link), [&](Weight& weight, int best) {
-    if (!weight.allowed || weight.score == kSpoiled || double_negative(work, link, factor, best)) {
-      return;
-    }
-    const int sum = model::add_scores(weighted(factor, best), weight.score);
-    if (nonnegative && sum < 0 && weight.score >= 0) {
-      weight.score = weight.score > 0 ? kSpoiled : 0;
-    } else {
-      weight.score = sum;
-    }
-  });
+Links further_links(const Assignment& work, int source, PullMode mode) {
+  return mode.follow_primaries ? work.rules.links_with_others(work, source)
+                               : work.rules.links_with_this(work, source);
 }
 
 /// Continues the pull with the resources that are colocated with `source`.
 void add_further(Assignment& work, int source, int target, float factor, PullMode mode,
                  Weights& nodes) {
-  const Links further = mode.follow_primaries ? work.rules.links_with_others(work, source)
-                                              : work.rules.links_with_this(work, source);
   mode.roll_back = true;
-  for (const int index : further) {
+  for (const int index : further_links(work, source, mode)) {
     const ColocationLink& next = work.colocations[index];
     const float scaled = factor * static_cast<float>(next.score) / static_cast<float>(kInfinity);
     // The factor of a long chain of optional links reaches zero, and the rest has no effect.
@@ -98,6 +95,10 @@ void add_further(Assignment& work, int source, int target, float factor, PullMod
 /// Completes a pull with PullMode::per_node. `merged` is `nodes` with the preferences of `source`.
 void add_further_per_node(Assignment& work, int source, int target, float factor, PullMode mode,
                           Weights merged, Weights& nodes) {
+  if (!mode.roll_back && further_links(work, source, mode).empty()) {
+    nodes = std::move(merged);
+    return;
+  }
   if (!mode.roll_back) {
     nodes = merged;
   }
@@ -118,6 +119,15 @@ int spokesman(const Assignment& work, int group, bool initial) {
 }
 
 }  // namespace
+
+int weighted_score(float factor, int score) {
+  const float exact = factor * static_cast<float>(score);
+  const int rounded = static_cast<int>(exact < 0 ? exact - 0.5F : exact + 0.5F);
+  if (rounded == 0 && score != 0 && factor != 0) {
+    return factor > 0 ? 1 : -1;
+  }
+  return rounded;
+}
 
 model::NodeMap<int> preferences(const Assignment& work, int source, int target,
                                 const ColocationLink& link) {
@@ -172,10 +182,9 @@ void rules::add_colocated_scores(Assignment& work, int source, int target,
     return;
   }
   work.of(source).merging = true;
-  Weights merged = link == nullptr ? work.weights(source) : nodes;
-  if (link != nullptr) {
-    add_matching(work, source, target, *link, factor, mode.nonnegative, merged);
-  }
+  Weights merged = link == nullptr ? work.weights(source)
+                                   : with_preferences(work, source, target, *link, factor,
+                                                      mode.nonnegative, nodes);
   if (mode.per_node) {
     add_further_per_node(work, source, target, factor, mode, std::move(merged), nodes);
   } else if (any_node_usable(work, merged)) {
@@ -202,7 +211,7 @@ void pull(Assignment& work, const ColocationLink& link, int primary) {
   mode.roll_back = true;
   mode.nonnegative = work.resource(primary).variant == Variant::clone;
   const float factor = static_cast<float>(link.score) / static_cast<float>(kInfinity);
-  const Weights before = work.trace == nullptr ? Weights{} : work.weights(primary);
+  const Weights before = work.traces_reasons_of(primary) ? work.weights(primary) : Weights{};
   if (mode.nonnegative || !work.chain_gains.apply(work, link, primary)) {
     work.rules.add_colocated_scores(work, link.dependent, primary, &link, factor, mode,
                                     work.change_weights(primary));

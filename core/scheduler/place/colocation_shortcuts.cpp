@@ -11,7 +11,6 @@ namespace mainstay::scheduler {
 namespace {
 
 using model::kInfinity;
-using Filter = model::NodeMap<int>;
 
 constexpr int kNoRank = std::numeric_limits<int>::max();
 
@@ -32,34 +31,6 @@ int pulling_resource(const Assignment& work, const ColocationLink& link) {
     return link.dependent;
   }
   return dependent.children.empty() ? -1 : dependent.children.front();
-}
-
-/// Appends the filter of a link and those of all further dependents. `outer` is the filter that
-/// leads to the link. Returns false if a link is not a filter or is part of a loop.
-bool append_filters(Assignment& work, const ColocationLink& link, int instance, const Filter& outer,
-                    std::vector<Filter>& filters) {
-  const int source = pulling_resource(work, link);
-  if (link.score != kInfinity || source < 0 || work.of(source).merging ||
-      top_of(work, source) == top_of(work, instance)) {
-    return false;
-  }
-  Filter filter = preferences(work, source, instance, link);
-  filter.update(outer, [](int& score, int passed) { score = passed < 0 ? -kInfinity : score; });
-  if (filter.count_if(is_penalty) > 0) {
-    return false;
-  }
-  filters.push_back(filter);
-  if (filter.count_if([](int score) { return score >= 0; }) == 0) {
-    return true;
-  }
-  work.of(source).merging = true;
-  const bool is_filter =
-      std::ranges::all_of(work.rules.links_with_this(work, source), [&](int index) {
-        const ColocationLink& next = work.colocations[index];
-        return !has_influence(work, next) || append_filters(work, next, instance, filter, filters);
-      });
-  work.of(source).merging = false;
-  return is_filter;
 }
 
 }  // namespace
@@ -120,23 +91,74 @@ void ChainGains::invalidate(int resource) {
   }
 }
 
-InstancePulls::InstancePulls(Assignment& work, int clone) {
-  const Filter everywhere(work.node_count(), 0);
+/// Appends the filter of a link and those of all further dependents. `outer` is the filter that
+/// leads to the link. Returns false if a link is not a filter or is part of a loop.
+bool InstancePulls::append_filters(Assignment& work, const ColocationLink& link, int instance,
+                                   float factor, const model::NodeMap<int>& outer,
+                                   std::vector<Filter>& filters) {
+  const int source = pulling_resource(work, link);
+  if (link.score < (are_mandatory_ ? kInfinity : 1) || source < 0 || work.of(source).merging ||
+      top_of(work, source) == top_of(work, instance)) {
+    return false;
+  }
+  model::NodeMap<int> scores = preferences(work, source, instance, link);
+  if (!are_mandatory_) {
+    factor = factor * static_cast<float>(link.score) / static_cast<float>(kInfinity);
+    add_to_bounds(scores, factor);
+  }
+  scores.update(outer, [](int& score, int passed) { score = passed < 0 ? -kInfinity : score; });
+  if (scores.count_if(is_penalty) > 0) {
+    return false;
+  }
+  filters.push_back({scores});
+  if (scores.count_if([](int score) { return score >= 0; }) == 0) {
+    return true;
+  }
+  work.of(source).merging = true;
+  const bool is_filter =
+      std::ranges::all_of(work.rules.links_with_this(work, source), [&](int index) {
+        const ColocationLink& next = work.colocations[index];
+        return !has_influence(work, next) ||
+               append_filters(work, next, instance, factor, scores, filters);
+      });
+  work.of(source).merging = false;
+  return is_filter;
+}
+
+void InstancePulls::add_to_bounds(const model::NodeMap<int>& scores, float factor) {
+  lowest_penalty_ = std::min(lowest_penalty_, -weighted_score(factor, -kInfinity));
+  for (const auto& [begin, end, score] : scores.runs()) {
+    const int gain = weighted_score(factor, score);
+    for (int node = begin; node < end && gain > 0; ++node) {
+      int& sum = possible_gains_[at(node)];
+      sum = model::add_scores(sum, gain);
+      highest_gain_ = std::max(highest_gain_, sum);
+    }
+  }
+}
+
+InstancePulls::InstancePulls(Assignment& work, int clone)
+    : possible_gains_(work.state.nodes.size()) {
+  const Links& all = work.colocations.with_this[at(clone)];
+  are_mandatory_ =
+      std::ranges::any_of(all, [&](int link) { return work.colocations[link].mandatory(); });
+  const model::NodeMap<int> everywhere(work.node_count(), 0);
   std::vector<Filter> filters;
   bool are_filters = true;
-  for (const int index : work.colocations.with_this[at(clone)]) {
+  for (const int index : all) {
     const ColocationLink& link = work.colocations[index];
     if (!has_influence(work, link)) {
       continue;
     }
     const std::size_t first = filters.size();
     // Optional links are applied after all mandatory links, whatever their position.
-    are_filters = are_filters &&
-                  (!link.mandatory() ||
-                   append_filters(work, link, work.children(clone).front(), everywhere, filters));
-    if (are_filters && link.mandatory()) {
+    const bool is_later = link.mandatory() != are_mandatory_;
+    are_filters =
+        are_filters && (is_later || append_filters(work, link, work.children(clone).front(), 1,
+                                                   everywhere, filters));
+    if (are_filters && !is_later) {
       links_.push_back(index);
-      preferences_.push_back(filters[first]);
+      filters[first].link = index;
     } else {
       filters.resize(first);
       remaining_.push_back(index);
@@ -150,7 +172,7 @@ void InstancePulls::rank_nodes(const std::vector<Filter>& filters, int nodes) {
   // No filter distinguishes the nodes of one segment.
   std::vector<int> bounds{0, nodes};
   for (const Filter& filter : filters) {
-    for (const Filter::Run& run : filter.runs()) {
+    for (const auto& run : filter.scores.runs()) {
       bounds.push_back(run.end);
     }
   }
@@ -159,7 +181,7 @@ void InstancePulls::rank_nodes(const std::vector<Filter>& filters, int nodes) {
   std::vector<std::vector<int>> passed(bounds.size() - 1);
   std::vector<int> gains(passed.size());
   for (std::size_t index = 0; index < filters.size(); ++index) {
-    for (const auto& [begin, end, score] : filters[index].runs()) {
+    for (const auto& [begin, end, score] : filters[index].scores.runs()) {
       auto segment =
           static_cast<std::size_t>(std::ranges::lower_bound(bounds, begin) - bounds.begin());
       for (; score >= 0 && bounds[segment] < end; ++segment) {
@@ -173,59 +195,70 @@ void InstancePulls::rank_nodes(const std::vector<Filter>& filters, int nodes) {
   }
   std::vector<std::vector<int>> sorted = passed;
   std::sort(sorted.begin(), sorted.end());
+  sorted.erase(std::unique(sorted.begin(), sorted.end()), sorted.end());
+  for (const std::vector<int>& list : sorted) {
+    Rank& rank = by_rank_.emplace_back();
+    for (const int index : list) {
+      if (index != kNoRank && filters[at(index)].link >= 0) {
+        rank.links.push_back(filters[at(index)].link);
+      }
+    }
+  }
   for (std::size_t segment = 0; segment < passed.size(); ++segment) {
     const auto rank =
         std::lower_bound(sorted.begin(), sorted.end(), passed[segment]) - sorted.begin();
     ranks_.extend(bounds[segment + 1], static_cast<int>(rank));
-    gains_.extend(bounds[segment + 1], gains[segment]);
+    model::NodeMap<int>& changes = by_rank_[static_cast<std::size_t>(rank)].changes;
+    changes.extend(bounds[segment], -kInfinity);
+    changes.extend(bounds[segment + 1], gains[segment]);
   }
+  for (Rank& rank : by_rank_) {
+    rank.changes.extend(nodes, -kInfinity);
+  }
+}
+
+bool InstancePulls::can_filter(const Weights& weights) const {
+  const auto can_recover = [&](Weight weight) {
+    return weight.is_eligible() && weight.score + highest_gain_ >= lowest_penalty_;
+  };
+  return !has_penalty(weights) && (are_mandatory_ || weights.count_if(can_recover) == 0);
 }
 
 void InstancePulls::apply(Assignment& work, int instance) const {
   const Weights& weights = work.weights(instance);
-  if (has_penalty(weights)) {
+  if (!can_filter(weights)) {
     for (const int link : links_) {
       pull(work, work.colocations[link], instance);
     }
     return;
   }
-  std::pair best{kNoRank, -1};
-  weights.zip(ranks_, [&](int node, int, Weight weight, int rank) {
-    best = weight.is_eligible() ? std::min(best, {rank, node}) : best;
+  int best = kNoRank;
+  weights.zip(ranks_, [&](int, int, Weight weight, int rank) {
+    best = weight.is_eligible() ? std::min(best, rank) : best;
   });
-  if (best.second < 0) {
+  if (best == kNoRank) {
     return;
   }
   const auto gets_banned = [&](int node) {
-    return weights[node].is_eligible() && ranks_[node] != best.first;
+    return weights[node].is_eligible() && ranks_[node] != best;
   };
-  if (work.traces(PlacementTrace::Detail::all_nodes) ||
+  if (!are_mandatory_ || work.traces(PlacementTrace::Detail::all_nodes) ||
       (work.trace != nullptr &&
        std::ranges::any_of(work.resource(instance).running_on, gets_banned))) {
-    // The trace names each link. Only the filters that the best node passes have an effect.
-    for (std::size_t index = 0; index < links_.size(); ++index) {
-      if (preferences_[index][best.second] >= 0) {
-        pull(work, work.colocations[links_[index]], instance);
-      }
+    // Only the filters that the best nodes pass have an effect. The trace names each of them.
+    for (const int link : by_rank_[at(best)].links) {
+      pull(work, work.colocations[link], instance);
     }
     return;
   }
-  model::NodeMap<int> changes;
-  for (const auto& [begin, end, rank] : ranks_.runs()) {
-    for (int node = begin; rank == best.first && node < end;) {
-      const auto run = std::ranges::upper_bound(gains_.runs(), node, {}, &Filter::Run::end);
-      changes.extend(node, -kInfinity);
-      node = std::min(end, run->end);
-      changes.extend(node, run->value);
-    }
-  }
-  changes.extend(work.node_count(), -kInfinity);
-  work.change_weights(instance).update(changes,
+  work.change_weights(instance).update(by_rank_[at(best)].changes,
                                        [](Weight& weight, int change) { weight.add(change); });
 }
 
 model::NodeSet InstancePulls::nodes_before(const Weights& weights, int node) const {
-  const int limit = has_penalty(weights) ? 0 : ranks_[node];
+  // A remaining link could make up for a finite penalty.
+  const int limit =
+      can_filter(weights) && (are_mandatory_ || remaining_.empty()) ? ranks_[node] : 0;
   return weights.combined(
       ranks_, [limit](Weight weight, int rank) { return weight.is_eligible() && rank < limit; });
 }

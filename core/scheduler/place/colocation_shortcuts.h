@@ -4,7 +4,8 @@
 //
 // Both rely on one property. If a link has the score INFINITY, and each score of its dependent is
 // -INFINITY or at least 0, the pull is a filter: it bans the nodes that the dependent cannot use
-// and adds to the others. It has no effect if no node would remain.
+// and adds to the others. It has no effect if no node would remain. A link with a finite positive
+// score is a filter too, if no node can gain enough to make up for its penalty.
 #pragma once
 
 #include <cstddef>
@@ -44,6 +45,8 @@ class InstancePulls {
  public:
   InstancePulls(Assignment& work, int clone);
 
+  /// Whether the filters are mandatory links. They are optional only if the clone has no others.
+  bool are_mandatory() const { return are_mandatory_; }
   /// Performs pull() for the filters.
   void apply(Assignment& work, int instance) const;
   /// The other links, in their order.
@@ -52,13 +55,32 @@ class InstancePulls {
   model::NodeSet nodes_before(const Weights& weights, int node) const;
 
  private:
-  void rank_nodes(const std::vector<model::NodeMap<int>>& filters, int nodes);
+  struct Filter {
+    model::NodeMap<int> scores;  ///< negative for the nodes that do not pass
+    int link = -1;               ///< -1 for an indirect dependent
+  };
+  /// Nodes that pass the same filters.
+  struct Rank {
+    std::vector<int> links;       ///< of the filters that they pass
+    model::NodeMap<int> changes;  ///< the effect of mandatory filters if this rank is the best
+  };
 
+  bool append_filters(Assignment& work, const ColocationLink& link, int instance, float factor,
+                      const model::NodeMap<int>& outer, std::vector<Filter>& filters);
+  void add_to_bounds(const model::NodeMap<int>& scores, float factor);
+  void rank_nodes(const std::vector<Filter>& filters, int nodes);
+  /// Whether the links act as filters on these weights.
+  bool can_filter(const Weights& weights) const;
+
+  bool are_mandatory_ = false;
   Links links_;
-  std::vector<model::NodeMap<int>> preferences_;  ///< for each of `links_`
   Links remaining_;
   model::NodeMap<int> ranks_;  ///< 0 is the best
-  model::NodeMap<int> gains_;  ///< the sum of the filters that each node passes
+  std::vector<Rank> by_rank_;
+  // Bounds for optional filters.
+  std::vector<int> possible_gains_;  ///< by node
+  int highest_gain_ = 0;
+  int lowest_penalty_ = model::kInfinity;
 };
 
 /// Fills Assignment::instance_pulls, if the collective is a clone whose instances are pulled alike.

@@ -47,8 +47,8 @@ class NodeRanking {
     return {NodeCriterion::name, placement_.name_rank[at(a)] < placement_.name_rank[at(b)]};
   }
 
-  /// Capacities in several dimensions have no consistent order, so the sort decides the result.
-  bool needs_sort() const { return balanced_; }
+  /// Capacities in several dimensions can compare in a cycle.
+  bool is_transitive() const { return !balanced_; }
 
   int score(int node) const {
     return placement_.available[node] ? weights_[node].score : -model::kInfinity;
@@ -74,14 +74,24 @@ int compare_capacities(const Placement& placement, int a, int b) {
   const auto& right = placement.free_capacity[at(b)];
   int result = 0;
   const auto compare = [&](int x, int y) { result += x > y ? -1 : (x < y ? 1 : 0); };
+  auto other = right.begin();
   for (const auto& [name, value] : left) {
-    const auto other = right.find(name);
-    compare(value, other == right.end() ? 0 : other->second);
-  }
-  for (const auto& [name, value] : right) {
-    if (!left.contains(name)) {
-      compare(0, value);
+    int theirs = 0;
+    for (int order = -1; order < 0 && other != right.end(); ++other) {
+      order = other->first.compare(name);
+      if (order > 0) {
+        break;
+      }
+      if (order == 0) {
+        theirs = other->second;
+      } else {
+        compare(0, other->second);
+      }
     }
+    compare(value, theirs);
+  }
+  for (; other != right.end(); ++other) {
+    compare(0, other->second);
   }
   return result;
 }
@@ -103,11 +113,6 @@ std::vector<int> sorted_nodes(const model::ClusterState& state, const Placement&
 BestNodes best_nodes(const model::ClusterState& state, const Placement& placement,
                      const Weights& weights, int current) {
   const NodeRanking ranking(state, placement, weights, current);
-  if (ranking.needs_sort()) {
-    const std::vector<int> nodes = sorted_nodes(state, placement, weights, current);
-    const bool is_tie = nodes.size() > 1 && ranking.score(nodes[0]) == ranking.score(nodes[1]);
-    return {nodes.empty() ? -1 : nodes[0], is_tie ? nodes[1] : -1};
-  }
   Weights effective = weights;
   effective.update(placement.available, ban_unless);
   int highest = -model::kInfinity;
@@ -123,7 +128,20 @@ BestNodes best_nodes(const model::ClusterState& state, const Placement& placemen
       best = beats(node, best.first) ? BestNodes{node, best.first} : BestNodes{best.first, node};
     }
   });
-  return best;
+  // Every sort puts the two nodes first if they beat all others. If not, the algorithm decides.
+  bool is_certain = true;
+  if (!ranking.is_transitive() && best.second >= 0) {
+    effective.for_each_node({highest, true}, [&](int node) {
+      is_certain = is_certain &&
+                   (node == best.first ||
+                    (beats(best.first, node) && (node == best.second || beats(best.second, node))));
+    });
+  }
+  if (is_certain) {
+    return best;
+  }
+  const std::vector<int> nodes = sorted_nodes(state, placement, weights, current);
+  return {nodes[0], nodes[1]};
 }
 
 }  // namespace mainstay::scheduler

@@ -3,6 +3,7 @@
 // instances; once placed, each instance's score, role locations and role colocations decide which
 // are promoted. Pacemaker Explained, "Promotable clones".
 #include <algorithm>
+#include <functional>
 
 #include "core/scheduler/place/assignment.h"
 #include "core/scheduler/read/xml.h"
@@ -93,6 +94,28 @@ int promotion_score(Assignment& work, int resource, int node, bool& is_default) 
   }
   is_default = false;
   return parse_score(found->second);
+}
+
+/// Includes each node for which promotion_score() can find an attribute.
+model::NodeSet nodes_with_promotion_attribute(const Assignment& work) {
+  const auto is_score = [](const auto& attribute) {
+    return attribute.first.starts_with("master-");
+  };
+  return model::NodeSet::generate(work.node_count(), [&](int node) {
+    return work.is_guest(node) || std::ranges::any_of(work.node(node).attributes, is_score);
+  });
+}
+
+/// The union of nodes_with_promotion_score() for the primitives of an instance.
+model::NodeSet scored_nodes(Assignment& work, int instance) {
+  if (work.children(instance).empty()) {
+    return nodes_with_promotion_score(work, instance);
+  }
+  model::NodeSet nodes(work.node_count(), false);
+  for (const int member : work.children(instance)) {
+    nodes.update(scored_nodes(work, member), [](bool& any, bool own) { any = any || own; });
+  }
+  return nodes;
 }
 
 void add_role_locations(Assignment& work, int instance, int constrained, int node) {
@@ -269,23 +292,27 @@ void add_promotion_scores(Assignment& work, int clone) {
     return;
   }
   work.of(clone).promotion_scores_added = true;
+  const model::NodeSet with_attribute = nodes_with_promotion_attribute(work);
   for (const int instance : work.children(clone)) {
     Weights& weights = work.change_weights(instance);
-    const model::NodeSet scored = work.children(instance).empty()
-                                      ? nodes_with_promotion_score(work, instance)
-                                      : model::NodeSet(work.node_count(), true);
-    for (int node = 0; node < work.node_count(); ++node) {
-      if (!weights[node].allowed || !work.is_available(node)) {
-        continue;
-      }
+    const auto usable =
+        weights.combined(work.placement.available,
+                         [](Weight weight, bool available) { return weight.allowed && available; });
+    const auto scored = usable.combined(scored_nodes(work, instance), std::logical_and())
+                            .combined(with_attribute, std::logical_and());
+    int& priority = work.priority[at(instance)];
+    if (scored.count_if(std::identity()) < usable.count_if(std::identity())) {
+      priority = std::max(priority, 0);  // The other nodes have the score 0.
+    }
+    scored.for_each_node(true, [&](int node) {
       bool is_default = true;
-      const int score = scored[node] ? promotion_score(work, instance, node, is_default) : 0;
+      const int score = promotion_score(work, instance, node, is_default);
       if (score > 0) {
         weights.set(node, {model::add_scores(weights[node].score, score), true});
         record_reason(work, {model::ScoreCause::promotion, instance, node, score});
       }
-      work.priority[at(instance)] = std::max(work.priority[at(instance)], score);
-    }
+      priority = std::max(priority, score);
+    });
   }
 }
 

@@ -22,13 +22,13 @@ int amount(const std::string& text) {
 /// Resources that must be on the same node, in the order in which they were found, and quick to
 /// ask.
 struct Chain {
-  explicit Chain(std::size_t resources) : known(resources, 0) {}
+  explicit Chain(std::size_t resources) : known(resources) {}
   std::vector<int> order;
-  std::vector<char> known;  ///< by resource
-  bool has(int resource) const { return known[at(resource)] != 0; }
+  std::vector<bool> known;  ///< by resource
+  bool has(int resource) const { return known[at(resource)]; }
   void add(int resource) {
     order.push_back(resource);
-    known[at(resource)] = 1;
+    known[at(resource)] = true;
   }
 };
 
@@ -142,6 +142,22 @@ void ban_full(Assignment& work, int resource, const std::vector<int>& nodes,
   }
 }
 
+int effective_score(Weight weight) {
+  return weight.allowed ? weight.score : -kInfinity;
+}
+
+/// Compares on the node with the lowest rank on which the scores differ. Negative: `a` is higher.
+int compare_on_best_node(const Weights& a, const Weights& b, const std::vector<int>& ranks) {
+  std::pair best{a.size(), 0};
+  a.zip(b, [&](int begin, int end, Weight left, Weight right) {
+    if (const int difference = effective_score(right) - effective_score(left); difference != 0) {
+      best = std::min(best,
+                      {*std::min_element(ranks.begin() + begin, ranks.begin() + end), difference});
+    }
+  });
+  return best.second;
+}
+
 }  // namespace
 
 void take_capacity(Assignment& work, int node, int resource) {
@@ -172,23 +188,25 @@ int ban_insufficient_capacity(Assignment& work, int resource) {
   for (const int each : chain.order) {
     sum_up(work, each, chain, together);
   }
-  const Weights& weights = work.weights(resource);
+  if (together.empty()) {
+    return -1;
+  }
   std::vector<int> candidates;
+  work.weights(resource).zip(
+      work.placement.available, [&](int begin, int end, Weight weight, bool available) {
+        for (int node = begin; node < end && available && weight.is_eligible(); ++node) {
+          candidates.push_back(node);
+        }
+      });
+  if (std::ranges::any_of(candidates, [&](int node) { return has_room(work, node, together); })) {
+    ban_full(work, resource, candidates, together);
+    return -1;
+  }
   int roomiest = -1;
-  bool any = false;
-  for (int node = 0; node < work.node_count(); ++node) {
-    if (!weights[node].allowed || weights[node].score < 0 || !work.is_available(node)) {
-      continue;
-    }
-    candidates.push_back(node);
-    any = any || has_room(work, node, together);
+  for (const int node : candidates) {
     if (roomiest < 0 || compare_capacities(work.placement, node, roomiest) < 0) {
       roomiest = node;
     }
-  }
-  if (any) {
-    ban_full(work, resource, candidates, together);
-    return -1;
   }
   Amounts alone;
   for (const auto& [name, value] : work.resource(resource).utilization) {
@@ -199,19 +217,23 @@ int ban_insufficient_capacity(Assignment& work, int resource) {
 }
 
 void sort_resources(Assignment& work, std::vector<int>& resources) {
-  std::map<int, Weights> wishes;
+  std::vector<Weights> wishes(work.state.resources.size());
   for (const int resource : resources) {
     PullMode mode;
     mode.follow_primaries = true;
-    work.rules.add_colocated_scores(work, resource, -1, nullptr, 1, mode, wishes[resource]);
+    work.rules.add_colocated_scores(work, resource, -1, nullptr, 1, mode, wishes[at(resource)]);
+    wishes[at(resource)].extend(work.node_count(), {});
   }
   const auto worth = Weights::generate(work.node_count(), [&](int node) {
     return Weight{work.late_score(node), true};
   });
-  const std::vector<int> nodes = sorted_nodes(work.state, work.placement, worth, -1);
+  std::vector<int> ranks(work.state.nodes.size());
+  int rank = 0;
+  for (const int node : sorted_nodes(work.state, work.placement, worth, -1)) {
+    ranks[at(node)] = rank++;
+  }
   const auto score_on = [&](int resource, int node) {
-    const Weight weight = wishes.at(resource)[node];
-    return weight.allowed ? weight.score : -kInfinity;
+    return effective_score(wishes[at(resource)][node]);
   };
   sort_like_merge(resources, [&](int a, int b) {
     if (work.priority[at(a)] != work.priority[at(b)]) {
@@ -222,14 +244,7 @@ void sort_resources(Assignment& work, std::vector<int>& resources) {
     if (here_a != here_b) {
       return here_a > here_b ? -1 : 1;
     }
-    for (const int node : nodes) {
-      const int score_a = score_on(a, node);
-      const int score_b = score_on(b, node);
-      if (score_a != score_b) {
-        return score_a > score_b ? -1 : 1;
-      }
-    }
-    return 0;
+    return compare_on_best_node(wishes[at(a)], wishes[at(b)], ranks);
   });
 }
 
