@@ -104,11 +104,15 @@ bool ActionTable::relate(int first, int then, Effects effects) {
       return false;
     }
   }
+  add_edge(first, then, effects);
+  return true;
+}
+
+void ActionTable::add_edge(int first, int then, Effects effects) {
   const int index = static_cast<int>(edges_.size());
   edges_.push_back({first, then, effects, effects});
   (*this)[first].after.push_back(index);
   (*this)[then].before.push_back(index);
-  return true;
 }
 
 }  // namespace mainstay::scheduler

@@ -196,6 +196,8 @@ class ActionTable {
 
   /// Relates two actions; false if such an edge exists.
   bool relate(int first, int then, Effects effects);
+  /// The same without the search for an existing edge.
+  void add_edge(int first, int then, Effects effects);
   std::size_t edge_count() const { return edges_.size(); }
   Edge& edge(int index) { return edges_[at(index)]; }
   const Edge& edge(int index) const { return edges_[at(index)]; }

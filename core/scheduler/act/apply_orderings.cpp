@@ -89,6 +89,23 @@ bool is_invalid(const Plan& plan, const Edge& edge) {
          closes_circle(plan, edge);
 }
 
+/// Orders each action that may enter the graph after those of all earlier instances.
+void complete_sequence(Plan& plan, const std::vector<int>& instances, std::string_view name) {
+  std::vector<int> earlier;
+  for (const int instance : instances) {
+    const std::size_t count = earlier.size();
+    for (const int action : plan.table.all(instance, name)) {
+      if (plan.table[action].optional && !plan.table[action].forced) {
+        continue;
+      }
+      for (std::size_t i = 0; i < count; ++i) {
+        plan.table.add_edge(earlier[i], action, kOrdered);
+      }
+      earlier.push_back(action);
+    }
+  }
+}
+
 }  // namespace
 
 void apply_orderings(Plan& plan) {
@@ -97,7 +114,13 @@ void apply_orderings(Plan& plan) {
     apply(plan, ordering);
   }
   settle(plan);
-  plan.orderings = std::vector<Ordering>();  // their memory is the graph's then
+  for (const int clone : plan.sequenced_clones) {
+    std::vector<int> instances = plan.resource(clone).children;
+    complete_sequence(plan, instances, task::kStart);
+    std::ranges::reverse(instances);
+    complete_sequence(plan, instances, task::kStop);
+  }
+  plan.orderings = std::deque<Ordering>();  // their memory is the graph's then
   for (int index = plan.table.size() - 1; index >= 0; --index) {
     for (const int edge : plan.table[index].before) {
       if (is_invalid(plan, plan.table.edge(edge))) {

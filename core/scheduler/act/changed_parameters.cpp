@@ -3,12 +3,13 @@
 // parameters, as another type, or is configured no longer, and so is restarted, reloaded,
 // rescheduled, cancelled or deleted. Any of these forgives earlier failures.
 #include <algorithm>
-#include <unordered_map>
+#include <deque>
 
 #include "core/model/operation_codes.h"
 #include "core/scheduler/act/plan.h"
 #include "core/scheduler/read/digests.h"
 #include "core/scheduler/read/history.h"
+#include "core/scheduler/read/name_index.h"
 
 namespace mainstay::scheduler {
 namespace {
@@ -309,55 +310,72 @@ bool is_looked_at(const model::NodeState& node) {
 
 /// The primitives that a history concerns: those that have its name, or last had it in a history.
 struct Namesakes {
-  std::vector<int> all;
-  std::multimap<int, int> active;  ///< by node
+  Indices all;
+  boost::container::small_vector<std::pair<int, int>, 1> active;  ///< node and resource, sorted
   bool are_alike = true;  ///< All have one agent, and none requires the cleanup of its history.
 };
 
-std::unordered_map<std::string_view, Namesakes> namesakes_by_name(const Plan& plan) {
-  std::unordered_map<std::string_view, Namesakes> names;
+/// `names` receives the position of each name in the result.
+std::deque<Namesakes> collect_namesakes(const Plan& plan, NameIndex& names) {
+  std::deque<Namesakes> groups;
   for (int index = 0; index < static_cast<int>(plan.state.resources.size()); ++index) {
     const model::Resource& resource = plan.resource(index);
-    const auto add = [&](Namesakes& group) {
+    const auto add = [&](std::string_view name) {
+      int& position = names[name];
+      if (position < 0) {
+        position = static_cast<int>(groups.size());
+        groups.emplace_back();
+      }
+      Namesakes& group = groups[at(position)];
       group.all.push_back(index);
       group.are_alike = group.are_alike &&
                         resource.agent == plan.resource(group.all.front()).agent &&
                         (!resource.removed || (!resource.unique && plan.in_clone(index)));
       for (const int node : resource.running_on) {
-        group.active.emplace(node, index);
+        group.active.emplace_back(node, index);
       }
     };
     if (resource.variant != model::Variant::primitive) {
       continue;
     }
-    add(names[resource.id]);
+    add(resource.id);
     if (!resource.history_id.empty() && resource.history_id != resource.id) {
-      add(names[resource.history_id]);
+      add(resource.history_id);
     }
   }
-  return names;
+  for (Namesakes& group : groups) {
+    std::sort(group.active.begin(), group.active.end());
+  }
+  return groups;
+}
+
+void apply_to_namesakes(Plan& plan, int node, const HistoryResource& history,
+                        const Namesakes& group) {
+  if (group.are_alike && has_agent(history, plan.resource(group.all.front()))) {
+    // The history cannot affect a resource that is not active on this node.
+    for (auto each = std::lower_bound(group.active.begin(), group.active.end(), std::pair(node, 0));
+         each != group.active.end() && each->first == node; ++each) {
+      ChangedParameters(plan, node, history, each->second).apply();
+    }
+    return;
+  }
+  for (const int index : group.all) {
+    ChangedParameters(plan, node, history, index).apply();
+  }
 }
 
 }  // namespace
 
 void apply_changed_parameters(Plan& plan) {
-  auto names = namesakes_by_name(plan);
+  NameIndex names;
+  const std::deque<Namesakes> groups = collect_namesakes(plan, names);
   for (int node = 0; node < plan.node_count(); ++node) {
     if (!is_looked_at(plan.node(node))) {
       continue;
     }
     for (const HistoryResource& history : plan.node(node).history) {
-      const Namesakes& group = names[history.id];
-      if (group.all.size() > 1 && group.are_alike &&
-          has_agent(history, plan.resource(group.all.front()))) {
-        // The history cannot affect the instances on other nodes.
-        for (auto [each, end] = group.active.equal_range(node); each != end; ++each) {
-          ChangedParameters(plan, node, history, each->second).apply();
-        }
-        continue;
-      }
-      for (const int index : group.all) {
-        ChangedParameters(plan, node, history, index).apply();
+      if (const int position = names.find(history.id); position >= 0) {
+        apply_to_namesakes(plan, node, history, groups[at(position)]);
       }
     }
   }

@@ -18,6 +18,14 @@ std::string_view task_of_member(const Plan& plan, int member, std::string_view n
   return plan.resource(member).variant == Variant::primitive ? begun_by(name) : name;
 }
 
+void set_membership(std::set<int>& set, int element, bool is_member) {
+  if (is_member) {
+    set.insert(element);
+  } else {
+    set.erase(element);
+  }
+}
+
 /// Whether the actions of collectives must be done and can be follows from those of their members.
 class Sum {
  public:
@@ -86,9 +94,50 @@ class Sum {
     return flags;
   }
 
-  Flags of_instances(int index, int node) {
-    Flags flags;
-    bool any_runnable = false;
+  std::optional<Flags> of_instance(int instance, std::string_view name, int node) {
+    const bool primitive = plan_.resource(instance).variant == Variant::primitive;
+    const int action = plan_.table.find(instance, name, primitive ? node : -1);
+    return action < 0 ? std::nullopt : std::optional(of(action, node));
+  }
+
+  /// Returns whether the instance has the action.
+  bool add_instance(int instance, std::string_view name, int node, Flags& sum) {
+    const std::optional<Flags> flags = of_instance(instance, name, node);
+    if (flags) {
+      sum.optional = sum.optional && flags->optional;
+      sum.runnable = sum.runnable || flags->runnable;
+    }
+    return flags.has_value();
+  }
+
+  /// Examines only the groups that have changed since the last call.
+  Flags sum_groups(MemberIndex::ClonedGroup& groups, std::string_view name) {
+    auto& [seen, required, runnable] = groups.summaries[name];
+    for (; seen < groups.changes.size(); ++seen) {
+      const int instance = groups.changes[seen];
+      if (const std::optional<Flags> flags = of_instance(instance, name, -1)) {
+        set_membership(required, instance, !flags->optional);
+        set_membership(runnable, instance, flags->runnable);
+      }
+    }
+    return {.optional = required.empty(), .runnable = !runnable.empty()};
+  }
+
+  /// The groups without an action on the node all have the same flags, so one represents them.
+  Flags sum_groups_on(int clone, const std::set<int>& on_node, std::string_view name, int node) {
+    Flags sum{.runnable = false};
+    for (const int instance : on_node) {
+      add_instance(instance, name, node, sum);
+    }
+    for (const int instance : plan_.resource(clone).children) {
+      if (!on_node.contains(instance) && add_instance(instance, name, node, sum)) {
+        break;
+      }
+    }
+    return sum;
+  }
+
+  Flags sum_instances(int index, int node) {
     const std::string_view name = original_task(plan_, index);
     const int whole = plan_.table[index].resource;
     // A bundle promotes, demotes and notifies what is in its containers, not the containers.
@@ -96,22 +145,26 @@ class Sum {
     const bool rises_or_falls =
         name == task::kPromote || name == task::kDemote || plan_.table[index].is_notice;
     if (const auto tally = tally_of(index, name, node)) {
-      require_with({.optional = tally->required == 0}, index, flags);
-      any_runnable = tally->runnable > 0;
-    } else {
-      for (const int instance : inner >= 0 && rises_or_falls ? plan_.resource(inner).children
-                                                             : instances_of(plan_, whole)) {
-        const bool primitive = plan_.resource(instance).variant == Variant::primitive;
-        const int action = plan_.table.find(instance, name, primitive ? node : -1);
-        if (action >= 0) {
-          const Flags theirs = of(action, node);
-          require_with(theirs, index, flags);
-          any_runnable = any_runnable || theirs.runnable;
-        }
-      }
+      return {.optional = tally->required == 0, .runnable = tally->runnable > 0};
     }
-    flags.runnable = any_runnable;
-    if (!any_runnable && node < 0) {
+    if (auto* groups = plan_.members ? plan_.members->cloned_group(whole) : nullptr) {
+      return node < 0 ? sum_groups(*groups, name)
+                      : sum_groups_on(whole, groups->by_node[node], name, node);
+    }
+    Flags sum{.runnable = false};
+    for (const int instance : inner >= 0 && rises_or_falls ? plan_.resource(inner).children
+                                                           : instances_of(plan_, whole)) {
+      add_instance(instance, name, node, sum);
+    }
+    return sum;
+  }
+
+  Flags of_instances(int index, int node) {
+    const Flags flags = sum_instances(index, node);
+    if (!flags.optional) {
+      imply(index, &Action::optional);
+    }
+    if (!flags.runnable && node < 0) {
       imply(index, &Action::runnable);
     }
     return flags;

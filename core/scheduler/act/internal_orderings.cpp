@@ -14,7 +14,8 @@ using model::Variant;
 
 class InternalOrderings {
  public:
-  explicit InternalOrderings(Plan& plan) : plan_(plan) {}
+  explicit InternalOrderings(Plan& plan)
+      : plan_(plan), lacks_load_milestone_(plan.node_count(), true) {}
 
   void add(int index) {
     switch (plan_.resource(index).variant) {
@@ -80,20 +81,27 @@ class InternalOrderings {
     const int made = plan_.milestone("load_stopped_" + plan_.node(node).name);
     plan_.table[made].node = node;
     plan_.table[made].optional = false;
+    lacks_load_milestone_.set(node, false);
     return made;
   }
 
   /// What leaves a node goes before what needs the room there.
   void order_around_load(int index) {
+    if (plan_.placement.initial_weights.empty()) {
+      return;  // The search for contradictions has no placement, and ignores milestones.
+    }
     for (const int node : plan_.resource(index).running_on) {
       plan_.order({-1, index, task::kStop}, {load_stopped(node), -1, {}}, kOnSameNodeOrTarget);
     }
-    for (int node = 0; node < plan_.node_count(); ++node) {
-      if (is_allowed(index, node)) {
-        const int room = load_stopped(node);
-        plan_.order({room, -1, {}}, {-1, index, task::kStart}, kOnSameNodeOrTarget);
-        plan_.order({room, -1, {}}, {-1, index, task::kMigrateTo}, kOnSameNodeOrTarget);
-      }
+    // As in Pacemaker, each allowed node gets a milestone. Only that of the chosen node is an
+    // input.
+    const auto missing = plan_.placement.initial_weights[at(index)].combined(
+        lacks_load_milestone_, [](Weight weight, bool lacks) { return weight.allowed && lacks; });
+    missing.for_each_node(true, [&](int node) { load_stopped(node); });
+    if (is_allowed(index, plan_.home(index))) {
+      const int room = load_stopped(plan_.home(index));
+      plan_.order({room, -1, {}}, {-1, index, task::kStart}, kOnSameNodeOrTarget);
+      plan_.order({room, -1, {}}, {-1, index, task::kMigrateTo}, kOnSameNodeOrTarget);
     }
   }
 
@@ -221,6 +229,7 @@ class InternalOrderings {
   void add_replica(int index, const model::BundleReplica& replica);
 
   Plan& plan_;
+  model::NodeSet lacks_load_milestone_;
 };
 
 /// Start and stop of a bundle itself are bound to its parts' alone.
@@ -282,7 +291,15 @@ void rules::order_new_member(Plan& plan, int member, int previous) {
 /// Instances start by number and stop in reverse. Only some of them may start or stop, so each is
 /// ordered with all that come after it. Pacemaker Explained, "Clone Options".
 void rules::order_instance(Plan& plan, const std::vector<int>& instances, std::size_t place) {
-  for (std::size_t later = place + 1; later < instances.size(); ++later) {
+  // A plain order between primitives changes no flags. Neighbors are therefore enough until the
+  // required actions are known.
+  const model::Resource& first = plan.resource(instances.front());
+  const bool is_deferred = first.variant == Variant::primitive && !first.allow_migrate;
+  if (is_deferred && place == 0) {
+    plan.sequenced_clones.push_back(first.parent);
+  }
+  const std::size_t end = is_deferred ? std::min(place + 2, instances.size()) : instances.size();
+  for (std::size_t later = place + 1; later < end; ++later) {
     plan.order(instances[place], task::kStart, instances[later], task::kStart, kOrdered);
     plan.order(instances[later], task::kStop, instances[place], task::kStop, kOrdered);
   }

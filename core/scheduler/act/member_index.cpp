@@ -18,7 +18,28 @@ MemberIndex::MemberIndex(const Plan& plan)
     for (const int member : instances_of(plan, index)) {
       add_member(index, member);
     }
+    if (whole.variant == model::Variant::clone && whole.children.size() > kQuickToSearch &&
+        plan.resource(whole.children.front()).variant == model::Variant::group) {
+      add_cloned_group(index);
+    }
   }
+}
+
+void MemberIndex::add_cloned_group(int clone) {
+  ClonedGroup& index = cloned_groups_[clone];
+  index.changes = plan_.resource(clone).children;
+  for (const int instance : index.changes) {
+    for (const int member : plan_.resource(instance).children) {
+      for (const int action : plan_.table.of(member)) {
+        index.by_node[plan_.table[action].node].insert(instance);
+      }
+    }
+  }
+}
+
+MemberIndex::ClonedGroup* MemberIndex::cloned_group(int clone) const {
+  const auto found = cloned_groups_.find(clone);
+  return found == cloned_groups_.end() ? nullptr : &found->second;
 }
 
 void MemberIndex::add_member(int collective, int member) {
@@ -54,6 +75,12 @@ std::optional<MemberIndex::Tally> MemberIndex::tally(int collective, std::string
 
 void MemberIndex::count(int index, int sign) {
   const Action& action = plan_.table[index];
+  for (int inner = action.resource; sign > 0 && inner >= 0; inner = plan_.resource(inner).parent) {
+    ClonedGroup* clone = cloned_group(plan_.resource(inner).parent);
+    if (clone != nullptr) {
+      clone->changes.push_back(inner);
+    }
+  }
   for (Tally* each : tallies_of_[at(index)]) {
     if (each != nullptr) {
       each->present += sign;

@@ -6,6 +6,7 @@
 #include <array>
 #include <map>
 #include <optional>
+#include <set>
 #include <string_view>
 #include <tuple>
 #include <vector>
@@ -26,12 +27,29 @@ class MemberIndex {
     int runnable = 0;
   };
 
+  /// A large clone of groups. The flags of a group are derived from its members on demand, so they
+  /// cannot be tallied in advance.
+  struct ClonedGroup {
+    /// The instances whose part in one action of the clone is required or runnable.
+    struct Summary {
+      std::size_t seen_changes = 0;
+      std::set<int> required;
+      std::set<int> runnable;
+    };
+
+    std::vector<int> changes;  ///< all instances, and then the instance of each changed action
+    std::map<int, std::set<int>> by_node;  ///< the instances with a member's action on the node
+    std::map<std::string_view, Summary> summaries;  ///< by task; a cache for flags_of()
+  };
+
   explicit MemberIndex(const Plan& plan);
   MemberIndex(const MemberIndex&) = delete;
   MemberIndex& operator=(const MemberIndex&) = delete;
 
   /// Node -1: any node. No value unless the collective is a large group or clone of primitives.
   std::optional<Tally> tally(int collective, std::string_view task, int node) const;
+  /// Null for any other resource.
+  ClonedGroup* cloned_group(int clone) const;
   /// Adds an action with its current flags to its tallies, or subtracts it if `sign` is -1.
   void count(int index, int sign);
   /// The instances that may be on the node, now or after the transition, in their order.
@@ -41,8 +59,10 @@ class MemberIndex {
 
  private:
   void add_member(int collective, int member);
+  void add_cloned_group(int clone);
 
   const Plan& plan_;
+  mutable std::map<int, ClonedGroup> cloned_groups_;
   std::vector<bool> is_tallied_;  ///< by resource
   std::map<std::tuple<int, int, std::string_view>, Tally>
       tallies_;  ///< by collective, node and task

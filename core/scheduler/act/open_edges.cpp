@@ -5,16 +5,20 @@ namespace mainstay::scheduler {
 
 bool OpenEdges::is_from_member(const Edge& edge) const {
   const int member = plan_.table[edge.first].resource;
-  return member >= 0 && plan_.resource(member).variant == model::Variant::primitive &&
+  return member >= 0 && plan_.resource(member).variant <= model::Variant::group &&
          plan_.resource(member).parent == plan_.table[edge.then].resource &&
          !has(edge.effects, ~(kFirstBlocksThen | kFirstRequiresThen | kFirstBringsThen));
 }
 
 void OpenEdges::reopen_changed() {
   for (; seen_changes_ < plan_.changed_actions().size(); ++seen_changes_) {
-    for (auto [each, end] = closed_.equal_range(plan_.changed_actions()[seen_changes_]);
-         each != end; each = closed_.erase(each)) {
-      each->second.first->open.insert(each->second.second);
+    const int action = plan_.changed_actions()[seen_changes_];
+    for (int member = action < 0 ? -1 : plan_.table[action].resource; member >= 0;
+         member = plan_.resource(member).parent) {
+      for (auto [each, end] = closed_.equal_range(member); each != end;
+           each = closed_.erase(each)) {
+        each->second.first->open.insert(each->second.second);
+      }
     }
   }
 }
@@ -38,7 +42,7 @@ int OpenEdges::next(int then, std::size_t& remaining) {
   remaining = *--position;
   if (const Edge& edge = plan_.table.edge(action.before[remaining]); is_from_member(edge)) {
     inputs.open.erase(position);
-    closed_.emplace(edge.first, std::pair(&inputs, remaining));
+    closed_.emplace(plan_.table[edge.first].resource, std::pair(&inputs, remaining));
   }
   return action.before[remaining];
 }

@@ -31,7 +31,7 @@ class OpenEdges {
 
   const Plan& plan_;
   std::map<int, Inputs> inputs_;                                ///< by action, if it has many
-  std::multimap<int, std::pair<Inputs*, std::size_t>> closed_;  ///< by the action of the member
+  std::multimap<int, std::pair<Inputs*, std::size_t>> closed_;  ///< by member
   std::size_t seen_changes_ = 0;
 };
 

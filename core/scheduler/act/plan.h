@@ -4,6 +4,7 @@
 #pragma once
 
 #include <algorithm>
+#include <deque>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -33,7 +34,7 @@ struct Plan {
   const Placement& placement;
   const ActionRules rules;
   ActionTable table;
-  std::vector<Ordering> orderings;           ///< until they are edges
+  std::deque<Ordering> orderings;            ///< until they are edges
   std::vector<NodeOutlook> nodes;            ///< as known now; once placed, as they will be
   std::vector<char> requires_reset;          ///< by node: a guest that must be recovered
   std::vector<char> reloading;               ///< by resource
@@ -41,7 +42,8 @@ struct Plan {
   std::vector<char> start_again;             ///< by resource: its start is sent whatever it did
   std::vector<std::vector<char>> excluded;   ///< by clone: nodes left out by exclusive discovery
   std::vector<std::vector<int>> containers;  ///< by bundle: its replicas'
-  std::optional<MemberIndex> members;        ///< during settle()
+  std::vector<int> sequenced_clones;   ///< ordered clones whose edges are completed after settle()
+  std::optional<MemberIndex> members;  ///< during settle()
 
   const model::Resource& resource(int index) const { return state.resources[at(index)]; }
   const model::NodeState& node(int index) const { return state.nodes[at(index)]; }

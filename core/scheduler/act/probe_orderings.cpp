@@ -36,6 +36,9 @@ class ProbeOrderings {
       }
     }
     before_stops();
+    for (const int clone : plan_.sequenced_clones) {
+      before_earlier_stops(clone);
+    }
   }
 
  private:
@@ -166,6 +169,20 @@ class ProbeOrderings {
           plan_.table.relate(probe, action, effects);
         }
       }
+    }
+  }
+
+  /// The same for the orderings that rules::order_instance() has deferred.
+  void before_earlier_stops(int clone) {
+    std::vector<int> stops;
+    for (const int instance : plan_.resource(clone).children) {
+      for (const int probe : plan_.table.all(instance, task::kMonitor)) {
+        for (const int stop : stops) {
+          plan_.table.add_edge(probe, stop, kOrdered);
+        }
+      }
+      const Indices own = plan_.table.all(instance, task::kStop);
+      stops.insert(stops.end(), own.begin(), own.end());
     }
   }
 

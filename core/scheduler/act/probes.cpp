@@ -61,13 +61,40 @@ class Probes {
   }
 
  private:
+  /// Each kind excludes more resources from probes than the previous one.
+  enum class NodeKind { member, remote, guest, replica };
+
+  NodeKind kind_of(int node) const {
+    if (plan_.node(node).of_bundle) {
+      return NodeKind::replica;
+    }
+    if (plan_.is_guest(node)) {
+      return NodeKind::guest;
+    }
+    return plan_.is_remote(node) ? NodeKind::remote : NodeKind::member;
+  }
+
+  static model::NodeSet nodes_of_bundle(const model::Resource& bundle,
+                                        const model::NodeMap<NodeKind>& kinds) {
+    model::NodeSet nodes;
+    for (const auto& run : kinds.runs()) {
+      nodes.extend(run.end, run.value != NodeKind::replica);
+    }
+    for (const model::BundleReplica& replica : bundle.replicas) {
+      if (replica.node >= 0) {
+        nodes.set(replica.node, true);
+      }
+    }
+    return nodes;
+  }
+
   /// The top-level resources that may need a probe on each node, in the order of assignment.
   std::vector<std::vector<int>> candidates_by_node() const {
-    const auto members = model::NodeSet::generate(plan_.node_count(),
-                                                  [&](int node) { return !plan_.is_remote(node); });
+    const auto kinds = model::NodeMap<NodeKind>::generate(plan_.node_count(),
+                                                          [&](int node) { return kind_of(node); });
     std::vector<std::vector<int>> candidates(plan_.state.nodes.size());
     for (const int index : plan_.placement.top_level) {
-      unprobed_nodes(index, members).for_each_node(true, [&](int node) {
+      unprobed_nodes(index, kinds).for_each_node(true, [&](int node) {
         candidates[at(node)].push_back(index);
       });
     }
@@ -75,22 +102,27 @@ class Probes {
   }
 
   /// Includes each node on which probe() has an effect.
-  model::NodeSet unprobed_nodes(int index, const model::NodeSet& members) const {
+  model::NodeSet unprobed_nodes(int index, const model::NodeMap<NodeKind>& kinds) const {
     const model::Resource& resource = plan_.resource(index);
     if (resource.variant == Variant::group) {
       model::NodeSet nodes(plan_.node_count(), false);
       for (const int child : resource.children) {
-        nodes.update(unprobed_nodes(child, members), [](bool& any, bool own) { any = any || own; });
+        nodes.update(unprobed_nodes(child, kinds), [](bool& any, bool own) { any = any || own; });
       }
       return nodes;
+    }
+    if (resource.variant == Variant::bundle) {
+      return nodes_of_bundle(resource, kinds);
     }
     if (resource.variant != Variant::primitive) {
       return {plan_.node_count(), true};
     }
-    const bool needs_member = resource.is_remote || resource.agent.standard == "stonith";
-    auto nodes = resource.known_on.combined(members, [&](bool known, bool is_member) {
-      return !known && (is_member || !needs_member);
-    });
+    NodeKind last = holds_guest(index) ? NodeKind::remote : NodeKind::guest;
+    if (resource.is_remote || resource.agent.standard == "stonith") {
+      last = NodeKind::member;
+    }
+    auto nodes = resource.known_on.combined(
+        kinds, [last](bool known, NodeKind kind) { return !known && kind <= last; });
     if (discovery_[at(index)].contains('e')) {
       nodes.update(discovery_[at(index)],
                    [](bool& needed, char mode) { needed = needed && mode == 'e'; });

@@ -23,18 +23,18 @@ using model::Variant;
 
 /// Whether what a collective consists of is not all held back from this.
 bool some_part_may(const Plan& plan, int whole, std::string_view name) {
-  std::vector<int> parts = plan.resource(whole).children;
+  const auto may = [&](int part) {
+    const int theirs = plan.table.find(part, name);
+    return theirs < 0 || plan.table[theirs].runnable;
+  };
   for (const model::BundleReplica& replica : plan.resource(whole).replicas) {
     for (const int part : {replica.ip, replica.container, replica.remote}) {
-      if (part >= 0) {
-        parts.push_back(part);
+      if (part >= 0 && may(part)) {
+        return true;
       }
     }
   }
-  return std::any_of(parts.begin(), parts.end(), [&](int part) {
-    const int theirs = plan.table.find(part, name);
-    return theirs < 0 || plan.table[theirs].runnable;
-  });
+  return std::ranges::any_of(plan.resource(whole).children, may);
 }
 
 constexpr int kMaxDepth = 2000;  ///< of recursion; what lies deeper waits in a queue
