@@ -23,6 +23,9 @@ using model::Variant;
 
 /// Whether what a collective consists of is not all held back from this.
 bool some_part_may(const Plan& plan, int whole, std::string_view name) {
+  if (const auto tally = plan.members->tally(whole, name, -1)) {
+    return tally->runnable > 0 || at(tally->present) < plan.resource(whole).children.size();
+  }
   const auto may = [&](int part) {
     const int theirs = plan.table.find(part, name);
     return theirs < 0 || plan.table[theirs].runnable;

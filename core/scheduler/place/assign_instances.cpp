@@ -38,26 +38,19 @@ void count_instance(Assignment& work, int instance, int node) {
   }
 }
 
-/// A node is closed if the collective may not be there at all.
-enum class Vacancy { closed, full, free };
-
-model::NodeMap<Vacancy> vacancies(Assignment& work, int instance, int per_node) {
-  const model::Resource& resource = work.resource(instance);
-  auto nodes = work.weights(resource.parent)
-                   .combined(work.placement.available, [](Weight weight, bool available) {
-                     return available && weight.is_eligible() ? Vacancy::free : Vacancy::closed;
-                   });
-  nodes.update(counts_around(work, instance), [&](Vacancy& vacancy, int count) {
-    if (vacancy == Vacancy::free && (resource.removed || count >= per_node)) {
-      vacancy = Vacancy::full;
-    }
-  });
-  return nodes;
+/// The nodes on which a collective may run.
+model::NodeSet open_nodes(const Assignment& work, int collective) {
+  return work.weights(collective)
+      .combined(work.placement.available,
+                [](Weight weight, bool available) { return available && weight.is_eligible(); });
 }
 
-void record_full_nodes(Assignment& work, int instance, const model::NodeMap<Vacancy>& nodes) {
-  work.weights(instance).zip(nodes, [&](int begin, int end, Weight weight, Vacancy vacancy) {
-    if (weight.allowed && vacancy == Vacancy::full) {
+void record_full_nodes(Assignment& work, int instance, const model::NodeSet& open, int limit) {
+  const auto full = open.combined(counts_around(work, instance), [limit](bool is_open, int count) {
+    return is_open && count >= limit;
+  });
+  work.weights(instance).zip(full, [&](int begin, int end, Weight weight, bool is_full) {
+    if (weight.allowed && is_full) {
       record_reason(work, {.cause = model::ScoreCause::limit,
                            .resource = instance,
                            .node = begin,
@@ -68,20 +61,41 @@ void record_full_nodes(Assignment& work, int instance, const model::NodeMap<Vaca
   });
 }
 
+/// The number of instances at which a node is full for this one.
+int node_limit(const Assignment& work, int instance, int per_node) {
+  return work.resource(instance).removed ? 0 : per_node;
+}
+
+/// Bans the nodes that are not open or are full. The counts come last, because they have the most
+/// runs.
+Weights on_vacant_nodes(Weights weights, const model::NodeSet& open,
+                        const model::NodeMap<int>& counts, int limit) {
+  weights.update(open, ban_unless);
+  weights.update(counts, [limit](Weight& weight, int count) { ban_unless(weight, count < limit); });
+  return weights;
+}
+
 void ban_full_nodes(Assignment& work, int instance, int per_node) {
-  const model::NodeMap<Vacancy> nodes = vacancies(work, instance, per_node);
-  const auto is_full = [&](int node) { return nodes[node] == Vacancy::full; };
+  const model::NodeSet open = open_nodes(work, work.resource(instance).parent);
+  const model::NodeMap<int>& counts = counts_around(work, instance);
+  const int limit = node_limit(work, instance, per_node);
+  const auto is_full = [&](int node) { return counts[node] >= limit; };
   if (work.traces(PlacementTrace::Detail::all_nodes) ||
       std::ranges::any_of(work.resource(instance).running_on, is_full)) {
-    record_full_nodes(work, instance, nodes);
+    record_full_nodes(work, instance, open, limit);
   }
-  const auto kept = work.weights(instance).combined(nodes, [](Weight weight, Vacancy vacancy) {
-    return !weight.allowed || vacancy == Vacancy::free;
-  });
-  work.change_weights(instance).update(kept, ban_unless);
-  for (const int child : work.children(instance)) {
-    work.change_weights(child).update(kept, ban_unless);
+  Weights& weights = work.change_weights(instance);
+  if (!work.children(instance).empty()) {
+    // The members get the bans that are added here, but not the other scores of their group.
+    Weights bans = weights;
+    bans.update([](Weight& weight) { weight.score = 0; });
+    bans = on_vacant_nodes(std::move(bans), open, counts, limit);
+    for (const int child : work.children(instance)) {
+      work.change_weights(child).update(bans,
+                                        [](Weight& weight, Weight ban) { weight.add(ban.score); });
+    }
   }
+  weights = on_vacant_nodes(std::move(weights), open, counts, limit);
 }
 
 /// Reserves the places that assign_early() is certain to try before `current`, and returns their
@@ -96,10 +110,9 @@ std::int64_t reserve_better_places(Assignment& work, int instance, int current, 
       !work.rules.links_with_others(work, instance).empty()) {
     return 0;
   }
-  Weights open = work.weights(instance);
-  open.update(vacancies(work, instance, per_node), [](Weight& weight, Vacancy vacancy) {
-    ban_unless(weight, vacancy == Vacancy::free);
-  });
+  const Weights open =
+      on_vacant_nodes(work.weights(instance), open_nodes(work, work.resource(instance).parent),
+                      counts_around(work, instance), node_limit(work, instance, per_node));
   const model::NodeSet better = pulls->nodes_before(open, current);
   std::int64_t reserved = 0;
   auto& counts = counts_around(work, instance);
@@ -187,9 +200,9 @@ bool assign_early(Assignment& work, int instance, int current, int per_node, int
 int optimal_per_node(Assignment& work, int collective, int maximum) {
   const Weights& weights = work.weights(collective);
   int nodes = 0;
-  for (int node = 0; node < work.node_count(); ++node) {
-    nodes += weights[node].allowed && work.is_available(node) ? 1 : 0;
-  }
+  weights.zip(work.placement.available, [&](int begin, int end, Weight weight, bool available) {
+    nodes += weight.allowed && available ? end - begin : 0;
+  });
   return nodes > 0 ? std::max(1, maximum / nodes) : 1;
 }
 

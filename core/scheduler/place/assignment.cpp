@@ -319,6 +319,11 @@ void record_difference(Assignment& work, const ColocationLink& link, int resourc
     return;
   }
 
+  const auto has_changed = [&](int node) { return before[node] != work.weights(resource)[node]; };
+  if (!work.traces(PlacementTrace::Detail::all_nodes) &&
+      std::ranges::none_of(work.resource(resource).running_on, has_changed)) {
+    return;
+  }
   const int other = cause == model::ScoreCause::colocation ? link.primary : link.dependent;
   before.zip(work.weights(resource), [&](int begin, int end, Weight old, Weight now) {
     if (old.score != now.score && now.allowed) {

@@ -95,7 +95,8 @@ struct Assignment {
 
   // Caches.
   ChainGains chain_gains;
-  std::map<int, PlacedInstances> placed;        ///< by clone, once it is assigned
+  std::map<int, PlacedInstances> placed;              ///< by clone, once it is assigned
+  std::map<int, std::vector<InstanceBatch>> batches;  ///< by clone, once it is assigned
   std::map<int, InstancePulls> instance_pulls;  ///< by clone, while its instances are assigned
   /// By clone and primitive: the nodes on which some instance was probed and none is active.
   std::map<std::pair<int, std::string_view>, model::NodeSet> inactive_on;

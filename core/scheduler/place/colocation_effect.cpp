@@ -135,8 +135,13 @@ int apply_with_clone(Assignment& work, int dependent, int clone, const Colocatio
     return 0;
   }
   int change = 0;
-  for (const int instance : work.children(clone)) {
-    change = model::add_scores(change, apply_link(work, dependent, instance, link, false));
+  for (const InstanceBatch& batch : instance_batches(work, clone)) {
+    if (apply_batch(work, dependent, batch, link)) {
+      continue;
+    }
+    for (const int instance : batch.instances) {
+      change = model::add_scores(change, apply_link(work, dependent, instance, link, false));
+    }
   }
   return change;
 }

@@ -207,7 +207,7 @@ void InstancePulls::rank_nodes(const std::vector<Filter>& filters, int nodes) {
   for (std::size_t segment = 0; segment < passed.size(); ++segment) {
     const auto rank =
         std::lower_bound(sorted.begin(), sorted.end(), passed[segment]) - sorted.begin();
-    ranks_.extend(bounds[segment + 1], static_cast<int>(rank));
+    ranks_.resize(at(bounds[segment + 1]), static_cast<int>(rank));
     model::NodeMap<int>& changes = by_rank_[static_cast<std::size_t>(rank)].changes;
     changes.extend(bounds[segment], -kInfinity);
     changes.extend(bounds[segment + 1], gains[segment]);
@@ -233,14 +233,16 @@ void InstancePulls::apply(Assignment& work, int instance) const {
     return;
   }
   int best = kNoRank;
-  weights.zip(ranks_, [&](int, int, Weight weight, int rank) {
-    best = weight.is_eligible() ? std::min(best, rank) : best;
-  });
+  for (const auto& [begin, end, weight] : weights.runs()) {
+    if (weight.is_eligible()) {
+      best = std::min(best, *std::min_element(ranks_.begin() + begin, ranks_.begin() + end));
+    }
+  }
   if (best == kNoRank) {
     return;
   }
   const auto gets_banned = [&](int node) {
-    return weights[node].is_eligible() && ranks_[node] != best;
+    return weights[node].is_eligible() && ranks_[at(node)] != best;
   };
   if (!are_mandatory_ || work.traces(PlacementTrace::Detail::all_nodes) ||
       (work.trace != nullptr &&
@@ -258,9 +260,60 @@ void InstancePulls::apply(Assignment& work, int instance) const {
 model::NodeSet InstancePulls::nodes_before(const Weights& weights, int node) const {
   // A remaining link could make up for a finite penalty.
   const int limit =
-      can_filter(weights) && (are_mandatory_ || remaining_.empty()) ? ranks_[node] : 0;
-  return weights.combined(
-      ranks_, [limit](Weight weight, int rank) { return weight.is_eligible() && rank < limit; });
+      can_filter(weights) && (are_mandatory_ || remaining_.empty()) ? ranks_[at(node)] : 0;
+  model::NodeSet before;
+  for (const auto& [begin, end, weight] : weights.runs()) {
+    for (int each = weight.is_eligible() ? begin : end; each < end; ++each) {
+      if (ranks_[at(each)] < limit) {
+        before.extend(each, false);
+        before.extend(each + 1, true);
+      }
+    }
+  }
+  before.extend(weights.size(), false);
+  return before;
+}
+
+const std::vector<InstanceBatch>& instance_batches(Assignment& work, int clone) {
+  std::vector<InstanceBatch>& batches = work.batches[clone];
+  if (!batches.empty()) {
+    return batches;
+  }
+  for (const int instance : work.children(clone)) {
+    const int node = work.assigned_node(instance);
+    const int size = node < 0 ? 0 : work.node_count();
+    if (batches.empty() || batches.back().matches.size() != size) {
+      batches.push_back({{}, {size, 0}});
+    }
+    InstanceBatch& batch = batches.back();
+    batch.instances.push_back(instance);
+    if (work.nameless[node]) {
+      batch.matches.update(work.nameless,
+                           [](int& count, bool nameless) { count += nameless ? 1 : 0; });
+    } else if (node >= 0) {
+      batch.matches.set(node, batch.matches[node] + 1);
+    }
+  }
+  return batches;
+}
+
+bool apply_batch(Assignment& work, int dependent, const InstanceBatch& batch,
+                 const ColocationLink& link) {
+  // A dependent that has a usable node keeps it, so no addition is rolled back.
+  if (!work.rules.shortcuts || batch.matches.size() == 0 || link.score < 0 ||
+      link.primary_role != model::Role::unknown ||
+      work.rules.effect_of(work, dependent, batch.instances.front(), link, false) !=
+          LinkEffect::location ||
+      !matches_by_name(work, link, dependent, batch.instances.front()) ||
+      !any_node_usable(work, work.weights(dependent))) {
+    return false;
+  }
+  work.change_weights(dependent).update(batch.matches, [&](Weight& weight, int count) {
+    for (; count > 0; --count) {
+      weight.add(link.score);
+    }
+  });
+  return true;
 }
 
 bool has_only_links_of_clone(const Assignment& work, int instance) {

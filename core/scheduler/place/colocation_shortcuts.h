@@ -75,13 +75,26 @@ class InstancePulls {
   bool are_mandatory_ = false;
   Links links_;
   Links remaining_;
-  model::NodeMap<int> ranks_;  ///< 0 is the best
+  std::vector<int> ranks_;  ///< by node; 0 is the best
   std::vector<Rank> by_rank_;
   // Bounds for optional filters.
   std::vector<int> possible_gains_;  ///< by node
   int highest_gain_ = 0;
   int lowest_penalty_ = model::kInfinity;
 };
+
+/// Consecutive instances of an assigned clone: either primitives that have a node, or others.
+struct InstanceBatch {
+  std::vector<int> instances;
+  model::NodeMap<int>
+      matches;  ///< for each node, the instances that match it by name; empty for the others
+};
+
+const std::vector<InstanceBatch>& instance_batches(Assignment& work, int clone);
+/// Performs apply_link() with a finite positive score for all instances of the batch. Returns
+/// false, without a change, if they must be applied one by one.
+bool apply_batch(Assignment& work, int dependent, const InstanceBatch& batch,
+                 const ColocationLink& link);
 
 /// Fills Assignment::instance_pulls, if the collective is a clone whose instances are pulled alike.
 void prepare_instance_pulls(Assignment& work, int collective);

@@ -40,6 +40,9 @@ bool can_be_unique(Reading& reading, pugi::xml_node cloned) {
 /// stopped instances.
 void limit_instances(Reading& reading, Resource& clone) {
   constexpr int kAlwaysCreated = 256;
+  if (clone.clone_max <= kAlwaysCreated) {
+    return;
+  }
   const std::int64_t fit = std::int64_t{nodes_so_far(reading)} * clone.clone_node_max;
   const auto limit = static_cast<int>(std::clamp<std::int64_t>(fit, kAlwaysCreated, kMaxInstances));
   if (clone.clone_max > limit) {
@@ -70,7 +73,10 @@ void read_clone(Reading& reading, pugi::xml_node cloned, Resource& clone) {
     return it == clone.meta.end() ? fallback : std::max(0, parse_int(it->second, 0));
   };
   clone.clone_node_max = number("clone-node-max", "clone-node-max", 1);
-  clone.clone_max = number("clone-max", "clone-max", std::max(1, nodes_so_far(reading)));
+  clone.clone_max = number("clone-max", "clone-max", -1);
+  if (clone.clone_max < 0) {
+    clone.clone_max = std::max(1, nodes_so_far(reading));
+  }
   clone.clone_min = number("clone-min", "clone-min", 0);
   clone.unique = read_bool(clone.meta, "globally-unique", clone.clone_node_max > 1);
   if (clone.unique && !can_be_unique(reading, cloned)) {

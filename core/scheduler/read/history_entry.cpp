@@ -155,7 +155,7 @@ HistoryEntry read_entry(pugi::xml_node xml) {
   entry.status = -2;  // neither this nor an exit code: no result at all
   entry.rc = -1;
   entry.call_id = -1;
-  for (const pugi::xml_attribute& given : xml.attributes()) {
+  for (auto given = xml.first_attribute(); !given.empty(); given = given.next_attribute()) {
     if (const Field* const field = find_field(given.name())) {
       field->read(entry, given.value());
     }

@@ -2,6 +2,7 @@
 // The structures and shortcuts for large clusters must give the results of the plain algorithms.
 #include <gtest/gtest.h>
 
+#include <array>
 #include <filesystem>
 #include <random>
 #include <string>
@@ -12,7 +13,9 @@
 #include "core/fencing/fencing_excerpt.h"
 #include "core/scheduler/place/placement.h"
 #include "core/scheduler/place/placement_rules.h"
+#include "core/scheduler/read/name_index.h"
 #include "core/scheduler/read/reader.h"
+#include "core/scheduler/read/rule_matcher.h"
 #include "core/scheduler/schedule.h"
 #include "core/scheduler/used_attributes.h"
 
@@ -47,10 +50,58 @@ TEST(NodeMap, BehavesLikeAVectorAndKeepsItsRunsMinimal) {
   }
 }
 
+TEST(NameIndex, KeepsAllNamesWhileItGrows) {
+  NameIndex names;
+  for (int index = 0; index < 1000; ++index) {
+    ASSERT_EQ(names.find(std::to_string(index)), -1);
+    names[std::to_string(index)] = index;
+    ASSERT_EQ(names.find(std::to_string(index / 2)), index / 2);
+  }
+  EXPECT_EQ(names["7"], 7);
+}
+
+constexpr std::array kRuleValues{"a", "A", "1", "01", "1.0", "2", ""};
+
+void add_random_rule(pugi::xml_node parent, std::mt19937& random) {
+  const auto any_of = [&](const auto& choices) { return choices[random() % choices.size()]; };
+  pugi::xml_node rule = parent.append_child("rule");
+  rule.append_attribute("boolean-op") = any_of(std::array{"and", "or"});
+  pugi::xml_node expression = rule.append_child("expression");
+  expression.append_attribute("attribute") = "rack";
+  expression.append_attribute("operation") = any_of(std::array{"eq", "ne", "lt", "gte", "defined"});
+  expression.append_attribute("type") = any_of(std::array{"", "string", "number", "version"});
+  expression.append_attribute("value-source") = any_of(std::array{"", "literal", "meta"});
+  expression.append_attribute("value") = any_of(kRuleValues);
+  if (random() % 2 == 0) {
+    add_random_rule(rule, random);
+  }
+}
+
+TEST(RuleMatcher, AgreesWithTheEvaluationOnEachNode) {
+  std::vector<model::NodeState> nodes(2 * kRuleValues.size() + 2);
+  for (std::size_t node = 1; node + 1 < nodes.size(); ++node) {
+    nodes[node].attributes["rack"] = kRuleValues[node % kRuleValues.size()];
+  }
+  RuleMatcher matcher(nodes);
+  const model::Values meta{{"a", "2"}};
+  for (unsigned seed = 0; seed < 1000; ++seed) {
+    std::mt19937 random(seed);
+    pugi::xml_document xml;
+    add_random_rule(xml.root(), random);
+    RuleContext context;
+    context.meta = &meta;
+    const model::NodeSet matching = matcher.matching(xml.first_child(), context);
+    for (int node = 0; at(node) < nodes.size(); ++node) {
+      context.node_attributes = &nodes[at(node)].attributes;
+      ASSERT_EQ(matching[node], rule_holds(xml.first_child(), context)) << "seed " << seed;
+    }
+  }
+}
+
 /// A clone, and primitives that are colocated with it and with each other.
 class RandomCluster {
  public:
-  explicit RandomCluster(unsigned seed) : random_(seed) {
+  explicit RandomCluster(unsigned seed, int score) : random_(seed) {
     state.options.fencing_enabled = false;
     state.options.have_quorum = true;
     for (int index = 0; index < kNodes; ++index) {
@@ -67,7 +118,7 @@ class RandomCluster {
       add_resource(0, below(4) == 0 ? -1 : instance);
     }
     for (int count = 0; count < 8; ++count) {
-      add_dependent();
+      add_dependent(score);
     }
   }
 
@@ -90,7 +141,7 @@ class RandomCluster {
     return index;
   }
 
-  void add_dependent() {
+  void add_dependent(int score) {
     model::LocationConstraint& location = state.locations.emplace_back();
     location.resource = add_resource(-1, below(kNodes));
     for (int node = 0; node < kNodes; ++node) {
@@ -99,7 +150,7 @@ class RandomCluster {
     model::ColocationConstraint& link = state.colocations.emplace_back();
     link.dependent = location.resource;
     link.primary = below(2) == 0 ? 0 : state.top_level[state.top_level.size() - 2];
-    link.score = below(10) == 0 ? below(200) - 100 : kInfinity;
+    link.score = below(10) == 0 ? below(200) - 100 : score;
     link.influence = below(10) != 0;
   }
 
@@ -117,8 +168,9 @@ std::vector<int> scores_of(const Placement& placement) {
 }
 
 TEST(ColocationShortcuts, ChangeNeitherNodesNorScores) {
-  for (unsigned seed = 0; seed < 500; ++seed) {
-    const model::ClusterState state = RandomCluster(seed).state;
+  constexpr std::array kScores{kInfinity, 500'000, 1000, 3};
+  for (unsigned seed = 0; seed < 2000; ++seed) {
+    const model::ClusterState state = RandomCluster(seed, kScores[seed % kScores.size()]).state;
     const Placement plain = place(state, {.shortcuts = false}, nullptr);
     PlacementTrace trace;
     for (const Placement& quick : {place(state, {}, nullptr), place(state, {}, &trace)}) {
