@@ -91,8 +91,8 @@ TEST(RuleMatcher, AgreesWithTheEvaluationOnEachNode) {
     RuleContext context;
     context.meta = &meta;
     const model::NodeSet matching = matcher.matching(xml.first_child(), context);
-    for (int node = 0; at(node) < nodes.size(); ++node) {
-      context.node_attributes = &nodes[at(node)].attributes;
+    for (int node = 0; scheduler::at(node) < nodes.size(); ++node) {
+      context.node_attributes = &nodes[scheduler::at(node)].attributes;
       ASSERT_EQ(matching[node], rule_holds(xml.first_child(), context)) << "seed " << seed;
     }
   }
