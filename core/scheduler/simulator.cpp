@@ -33,19 +33,23 @@ pugi::xml_node child(pugi::xml_node parent, const char* name) {
   return found ? found : parent.append_child(name);
 }
 
+int last_call_below(pugi::xml_node parent) {
+  struct Walker : pugi::xml_tree_walker {
+    bool for_each(pugi::xml_node& node) override {
+      newest = std::max(newest, parse_int(attr_view(node, "call-id"), 0));
+      return true;
+    }
+    int newest = 0;
+  };
+  Walker walker;
+  parent.traverse(walker);
+  return walker.newest;
+}
+
 class Simulator {
  public:
-  Simulator(pugi::xml_node cib, WallTime now) : status_(child(cib, "status")), now_(now) {
-    struct Walker : pugi::xml_tree_walker {
-      bool for_each(pugi::xml_node& node) override {
-        newest = std::max(newest, parse_int(attr_view(node, "call-id"), 0));
-        return true;
-      }
-      int newest = 0;
-    };
-    Walker walker;
-    status_.traverse(walker);
-    call_ = walker.newest;
+  Simulator(pugi::xml_node cib, WallTime now, int last_call)
+      : status_(child(cib, "status")), now_(now), call_(last_call) {
     for (const pugi::xml_node state : status_.children("node_state")) {
       states_.emplace(attr(state, "uname"), state);
     }
@@ -153,14 +157,36 @@ class Simulator {
   std::unordered_map<std::string, pugi::xml_node> states_;  ///< by the node's name
   std::unordered_map<std::string, Histories> histories_{};  ///< by the node's name
   WallTime now_;
-  int call_ = 0;
+  int call_;
 };
 
 }  // namespace
 
+int last_call_id(pugi::xml_node cib, const model::ClusterState& state) {
+  int last = 0;
+  for (const pugi::xml_node xml : cib.child("status").children()) {
+    const int node = state.find_node(attr_view(xml, "uname"));
+    if (node < 0 || !state.nodes[at(node)].history_known) {
+      last = std::max(last, last_call_below(xml));
+      continue;
+    }
+    for (const model::HistoryResource& history : state.nodes[at(node)].history) {
+      for (const model::HistoryEntry& entry : history.entries) {
+        last = std::max(last, entry.call_id);
+      }
+    }
+  }
+  return last;
+}
+
 SimulationResult simulate(pugi::xml_node cib, const model::TransitionGraph& graph, WallTime now) {
+  return simulate(cib, graph, now, last_call_below(cib.child("status")));
+}
+
+SimulationResult simulate(pugi::xml_node cib, const model::TransitionGraph& graph, WallTime now,
+                          int last_call) {
   SimulationResult result;
-  Simulator simulator(cib, now);
+  Simulator simulator(cib, now, last_call);
   std::unordered_multimap<int, int> dependents;
   std::vector<std::size_t> missing;
   // By round and index. An action that is released by a later one fires in the next round.

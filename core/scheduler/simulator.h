@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/base/time.h"
+#include "core/model/cluster_state.h"
 #include "core/model/transition_graph.h"
 
 namespace pugi {
@@ -22,5 +23,11 @@ struct SimulationResult {
 /// `cib` is the <cib> element of the copy; its status section is changed, as of `now`. Pure
 /// otherwise.
 SimulationResult simulate(pugi::xml_node cib, const model::TransitionGraph& graph, WallTime now);
+/// The same with the result of last_call_id(), which saves a pass over all histories.
+SimulationResult simulate(pugi::xml_node cib, const model::TransitionGraph& graph, WallTime now,
+                          int last_call);
+
+/// The highest call ID in the status section. `state` must have been read from `cib`.
+int last_call_id(pugi::xml_node cib, const model::ClusterState& state);
 
 }  // namespace mainstay::scheduler

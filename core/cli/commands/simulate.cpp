@@ -146,11 +146,13 @@ bool write_to(const std::string& path, const std::string& text) {
 }
 
 /// `document` becomes what the plan makes of it. The exit code.
-int carry_out(const SimulateOptions& options, const LocalTime& now,
+int carry_out(const SimulateOptions& options, const LocalTime& now, model::ClusterState state,
               const model::TransitionGraph& graph, cib::Document& document,
               SimulationPrinter& teller, std::ostream& err) {
   const pugi::xml_node cib = document.mutable_root();
-  const auto result = scheduler::simulate(cib, graph, now.utc);
+  const int last_call = scheduler::last_call_id(cib, state);
+  state = {};  // The revised state takes its memory.
+  const auto result = scheduler::simulate(cib, graph, now.utc, last_call);
   teller.carried_out(graph, result.fired);
   if (!result.finished) {
     err << "Transition failed: terminated\nAn invalid transition was produced\n";
@@ -159,7 +161,10 @@ int carry_out(const SimulateOptions& options, const LocalTime& now,
     err << "cannot write " << options.output_file << '\n';
     return EX_CANTCREAT;
   }
-  const auto revised = scheduler::read_cluster_state(cib, now, rules_of(options).reading);
+  scheduler::ReadingRules rules = rules_of(options).reading;
+  // The plain status text does not depend on constraints.
+  rules.with_constraints = options.teller != nullptr || options.details;
+  const auto revised = scheduler::read_cluster_state(cib, now, rules);
   if (!revised) {
     err << options.file << ": " << revised.error().context << '\n';
     return EX_DATAERR;
@@ -247,8 +252,8 @@ int simulate(cib::Document document, const SimulateOptions& options, std::ostrea
   if (const int failed = save_graph(options, graph, err); failed != 0) {
     return failed;
   }
-  *state = {};  // The revised state takes its memory.
-  return options.execute ? carry_out(options, now, graph, document, teller, err) : 0;
+  return options.execute ? carry_out(options, now, std::move(*state), graph, document, teller, err)
+                         : 0;
 }
 
 }  // namespace mainstay::cli

@@ -45,7 +45,9 @@ void apply_to_scores(Assignment& work, int dependent, int primary, const Colocat
   if (where < 0) {
     changed.update([&](Weight& weight) { weight.add(-link.score); });
   } else if (link.score >= kInfinity) {
-    changed.update(matching_nodes(work, link, dependent, primary, where), ban_unless);
+    // Unlike a function reference, a lambda is inlined in this frequent call.
+    changed.update(matching_nodes(work, link, dependent, primary, where),
+                   [](Weight& weight, bool matches) { ban_unless(weight, matches); });
   } else {
     add_on_nodes(changed, matching_nodes(work, link, dependent, primary, where), link.score);
   }

@@ -113,8 +113,11 @@ std::vector<int> sorted_nodes(const model::ClusterState& state, const Placement&
 BestNodes best_nodes(const model::ClusterState& state, const Placement& placement,
                      const Weights& weights, int current) {
   const NodeRanking ranking(state, placement, weights, current);
-  Weights effective = weights;
-  effective.update(placement.available, ban_unless);
+  const Weights effective =
+      weights.combined(placement.available, [](Weight weight, bool available) {
+        ban_unless(weight, available);
+        return weight;
+      });
   int highest = -model::kInfinity;
   for (const auto& run : effective.runs()) {
     highest = run.value.allowed ? std::max(highest, run.value.score) : highest;

@@ -131,11 +131,12 @@ void link_removed_fillers(Reading& reading, int node) {
 void read_node_history(Reading& reading, pugi::xml_node state, int node) {
   reading.node(node).history_known = true;
   const auto histories = state.child("lrm").child("lrm_resources").children("lrm_resource");
-  reading.node(node).history.reserve(
-      static_cast<std::size_t>(std::distance(histories.begin(), histories.end())));
+  // Neighbors usually have equally many histories. Counting them would take another pass.
+  reading.node(node).history.reserve(node > 0 ? reading.node(node - 1).history.size() : 0);
   for (const pugi::xml_node xml : histories) {
     read_lrm_resource(reading, xml, node);
   }
+  reading.node(node).history.shrink_to_fit();
   link_removed_fillers(reading, node);
 }
 

@@ -38,7 +38,9 @@ Result<model::ClusterState> read_cluster_state(pugi::xml_node cib, LocalTime now
   read_histories(reading);
   count_failures(reading);
   apply_node_health(reading);
-  read_constraints(reading);
+  if (rules.with_constraints) {
+    read_constraints(reading);
+  }
   reading.state.recheck_at = reading.clock.next_change();
   reading.state.index_names();
   return std::move(reading.state);

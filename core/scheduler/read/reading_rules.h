@@ -48,6 +48,8 @@ struct ReadingRules {
   decltype(&rules::stays_unmanaged) stays_unmanaged = rules::stays_unmanaged;
   decltype(&rules::colocated_pairs) colocated_pairs = rules::colocated_pairs;
   decltype(&rules::rule_score) rule_score = rules::rule_score;
+  /// Without the constraints, the state can be displayed but not scheduled.
+  bool with_constraints = true;
 };
 
 }  // namespace mainstay::scheduler
