@@ -33,30 +33,26 @@ pugi::xml_node child(pugi::xml_node parent, const char* name) {
   return found ? found : parent.append_child(name);
 }
 
-pugi::xml_node child_with(pugi::xml_node parent, const char* name, const char* key,
-                          const std::string& value) {
-  const pugi::xml_node found = parent.find_child_by_attribute(name, key, value.c_str());
-  if (found) {
-    return found;
-  }
-  pugi::xml_node made = parent.append_child(name);
-  made.append_attribute(key) = value.c_str();
-  return made;
+int last_call_below(pugi::xml_node parent) {
+  struct Walker : pugi::xml_tree_walker {
+    bool for_each(pugi::xml_node& node) override {
+      newest = std::max(newest, parse_int(attr_view(node, "call-id"), 0));
+      return true;
+    }
+    int newest = 0;
+  };
+  Walker walker;
+  parent.traverse(walker);
+  return walker.newest;
 }
 
 class Simulator {
  public:
-  Simulator(pugi::xml_node cib, WallTime now) : status_(child(cib, "status")), now_(now) {
-    struct Walker : pugi::xml_tree_walker {
-      bool for_each(pugi::xml_node& node) override {
-        newest = std::max(newest, parse_int(attr(node, "call-id"), 0));
-        return true;
-      }
-      int newest = 0;
-    };
-    Walker walker;
-    status_.traverse(walker);
-    call_ = walker.newest;
+  Simulator(pugi::xml_node cib, WallTime now, int last_call)
+      : status_(child(cib, "status")), now_(now), call_(last_call) {
+    for (const pugi::xml_node state : status_.children("node_state")) {
+      states_.emplace(attr(state, "uname"), state);
+    }
   }
 
   void perform(const GraphAction& action) {
@@ -70,7 +66,11 @@ class Simulator {
 
  private:
   pugi::xml_node state_of(const GraphAction& action) {
-    pugi::xml_node state = child_with(status_, "node_state", "uname", action.node);
+    pugi::xml_node& state = states_[action.node];
+    if (!state) {
+      state = status_.append_child("node_state");
+      set(state, "uname", action.node);
+    }
     if (!state.attribute("id")) {
       set(state, "id", action.node_id);  // Pacemaker overlooks a state without one
     }
@@ -154,16 +154,39 @@ class Simulator {
   }
 
   pugi::xml_node status_;
+  std::unordered_map<std::string, pugi::xml_node> states_;  ///< by the node's name
   std::unordered_map<std::string, Histories> histories_{};  ///< by the node's name
   WallTime now_;
-  int call_ = 0;
+  int call_;
 };
 
 }  // namespace
 
+int last_call_id(pugi::xml_node cib, const model::ClusterState& state) {
+  int last = 0;
+  for (const pugi::xml_node xml : cib.child("status").children()) {
+    const int node = state.find_node(attr_view(xml, "uname"));
+    if (node < 0 || !state.nodes[at(node)].history_known) {
+      last = std::max(last, last_call_below(xml));
+      continue;
+    }
+    for (const model::HistoryResource& history : state.nodes[at(node)].history) {
+      for (const model::HistoryEntry& entry : history.entries) {
+        last = std::max(last, entry.call_id);
+      }
+    }
+  }
+  return last;
+}
+
 SimulationResult simulate(pugi::xml_node cib, const model::TransitionGraph& graph, WallTime now) {
+  return simulate(cib, graph, now, last_call_below(cib.child("status")));
+}
+
+SimulationResult simulate(pugi::xml_node cib, const model::TransitionGraph& graph, WallTime now,
+                          int last_call) {
   SimulationResult result;
-  Simulator simulator(cib, now);
+  Simulator simulator(cib, now, last_call);
   std::unordered_multimap<int, int> dependents;
   std::vector<std::size_t> missing;
   // By round and index. An action that is released by a later one fires in the next round.

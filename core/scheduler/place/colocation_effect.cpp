@@ -45,7 +45,9 @@ void apply_to_scores(Assignment& work, int dependent, int primary, const Colocat
   if (where < 0) {
     changed.update([&](Weight& weight) { weight.add(-link.score); });
   } else if (link.score >= kInfinity) {
-    changed.update(matching_nodes(work, link, dependent, primary, where), ban_unless);
+    // Unlike a function reference, a lambda is inlined in this frequent call.
+    changed.update(matching_nodes(work, link, dependent, primary, where),
+                   [](Weight& weight, bool matches) { ban_unless(weight, matches); });
   } else {
     add_on_nodes(changed, matching_nodes(work, link, dependent, primary, where), link.score);
   }
@@ -135,8 +137,13 @@ int apply_with_clone(Assignment& work, int dependent, int clone, const Colocatio
     return 0;
   }
   int change = 0;
-  for (const int instance : work.children(clone)) {
-    change = model::add_scores(change, apply_link(work, dependent, instance, link, false));
+  for (const InstanceBatch& batch : instance_batches(work, clone)) {
+    if (apply_batch(work, dependent, batch, link)) {
+      continue;
+    }
+    for (const int instance : batch.instances) {
+      change = model::add_scores(change, apply_link(work, dependent, instance, link, false));
+    }
   }
   return change;
 }
