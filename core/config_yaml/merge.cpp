@@ -258,7 +258,7 @@ void drop_stale_constraints(Element& target, const ResourceIndex& before) {
 }
 
 /// The entry of a remote or guest node is created when the file gives it attributes, and is deleted
-/// with the node.
+/// with the node. An entry with an ID is complete, so without a type it is a cluster node.
 void update_remote_entries(Element& target, const Element& current) {
   const std::vector<std::string> before = remote_node_names(current);
   const std::vector<std::string> after = remote_node_names(target);
@@ -273,7 +273,8 @@ void update_remote_entries(Element& target, const Element& current) {
   }
   section->is_changed = std::erase_if(section->children, is_stale) > 0 || section->is_changed;
   for (Element& node : section->children) {
-    if (node.before == nullptr && std::ranges::binary_search(after, node.get("uname"))) {
+    if (node.before == nullptr && !node.has("id") &&
+        std::ranges::binary_search(after, node.get("uname"))) {
       node.set("id", node.get("uname"));
       node.set("type", "remote");
     }

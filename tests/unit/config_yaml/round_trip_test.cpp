@@ -126,11 +126,7 @@ void expect_round_trips(const std::filesystem::path& directory) {
   cib::Document previous;
   int count = 0;
   for (const std::filesystem::path& file : files) {
-    // YAML has no node type, so it cannot express a cluster node with the name of a connection.
-    const bool has_name_conflict =
-        file.stem() == "connection-with-the-name-of-a-cluster-node-does-not-start" ||
-        file.stem() == "failed-connection-does-not-fence-a-cluster-node";
-    if (file.extension() == ".xml" && !has_name_conflict) {
+    if (file.extension() == ".xml") {
       SCOPED_TRACE(file.filename());
       auto cib = cib::Document::parse(*read_file(file, cib::Document::kMaxBytes), file);
       ASSERT_TRUE(cib);
