@@ -131,6 +131,11 @@ Inventory inventory_of(const model::ClusterState& state, bool is_idle) {
         .stack = stacks.name_of(index),
         .when_down = state_when_down(state, resource, stacks.has_failure(index), is_idle),
         .is_cloned = resource.id != resource.base};
+    // The history also covers connections and the parts of bundles, which are not services.
+    if ((resource.is_remote || top.variant == model::Variant::bundle) &&
+        !operations::is_disabled(state, resource)) {
+      operations::add_provider(state, resource, providers[{resource.base}]);
+    }
     add_instances(state, resource, providers[{resource.base}],
                   inventory.try_emplace(resource.base, blank).first->second);
     if (top.promotable) {

@@ -13,20 +13,6 @@ using model::ClusterState;
 using model::Resource;
 using model::Role;
 
-void add_provider(const ClusterState& state, const Resource& instance, Strings& nodes) {
-  const bool is_changing = instance.start_pending || instance.pending_task == "stop";
-  if (is_changing || (instance.failed && !instance.failure_ignored)) {
-    return;
-  }
-  for (const int index : instance.running_on) {
-    const model::NodeState& node = state.nodes[static_cast<std::size_t>(index)];
-    const auto place = std::ranges::lower_bound(nodes, node.name);
-    if (node.online && (place == nodes.end() || *place != node.name)) {
-      nodes.insert(place, node.name);
-    }
-  }
-}
-
 /// The bundle of a container, address or connection.
 const Resource* bundle_around(const ClusterState& state, const Resource& resource) {
   const Resource* const parent = resource.parent < 0 ? nullptr : &state.resource(resource.parent);
@@ -92,6 +78,20 @@ bool is_service(const ClusterState& state, const Resource& resource) {
                              (!resource.is_bundle_container || resource.contained >= 0));
   return resource.variant == model::Variant::primitive && !resource.removed && !is_auxiliary &&
          resource.agent.standard != "stonith" && !is_disabled(state, resource);
+}
+
+void add_provider(const ClusterState& state, const Resource& instance, Strings& nodes) {
+  const bool is_changing = instance.start_pending || instance.pending_task == "stop";
+  if (is_changing || (instance.failed && !instance.failure_ignored)) {
+    return;
+  }
+  for (const int index : instance.running_on) {
+    const model::NodeState& node = state.nodes[static_cast<std::size_t>(index)];
+    const auto place = std::ranges::lower_bound(nodes, node.name);
+    if (node.online && (place == nodes.end() || *place != node.name)) {
+      nodes.insert(place, node.name);
+    }
+  }
 }
 
 Providers providers_of(const ClusterState& state) {

@@ -28,6 +28,9 @@ using Providers = std::map<Service, Strings>;
 
 /// An instance provides its service from the end of its start until its stop begins or it fails.
 Providers providers_of(const model::ClusterState& state);
+/// Adds the nodes on which the instance is available to the sorted `nodes`.
+void add_provider(const model::ClusterState& state, const model::Resource& instance,
+                  Strings& nodes);
 
 /// The names of the services that are down.
 Strings services_down(const Providers& providers);
