@@ -37,6 +37,7 @@ struct RemoteNode {
   std::uint64_t applied = 0;  ///< the number of the last report
 
   bool is_clean = false;  ///< it is known to run nothing, and has had no session since
+  bool is_new = false;    ///< it was clean when it was added, and has never had a session
   /// Its holder was lost and may have sent it actions that no other member has received.
   bool is_uncertain = false;
   bool was_fenced = false;

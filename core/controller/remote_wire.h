@@ -22,8 +22,8 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RemoteLost, node, round)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RemoteReturned, node, round)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RemoteNode, state, round, owner, holder, start, monitor, stop,
                                    container, host, is_replica, boot, life, session, history,
-                                   applied, is_clean, is_uncertain, was_fenced, may_have_survived,
-                                   was_silent, faults, reason)
+                                   applied, is_clean, is_new, is_uncertain, was_fenced,
+                                   may_have_survived, was_silent, faults, reason)
 
 inline void to_json(Json& json, const RemoteReport& report) {
   json = Json::array({report.node, report.round, report.number, bytes_to_json(report.envelope)});

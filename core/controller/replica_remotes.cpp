@@ -115,7 +115,7 @@ Replica::Connection Replica::apply(const RemoteConnected& connected, const std::
   node.boot = welcome.boot;
   node.life = welcome.life;
   node.session = welcome.session;
-  node.is_clean = node.was_fenced = false;
+  node.is_clean = node.is_new = node.was_fenced = false;
   node.reason.clear();
   set_state(name, RemoteState::connected);
   node.holder = from;
@@ -168,6 +168,11 @@ bool Replica::apply(const RemoteLost& lost) {
   RemoteNode* node = remote_in_round(lost.node, lost.round);
   if (node == nullptr || node->state != RemoteState::searching) {
     return false;
+  }
+  // A failed connection would restart a machine whose daemon may not be set up yet.
+  if (node->is_new && !node->container.empty()) {
+    take_remote_as_down(lost.node, false);
+    return true;
   }
   fail_connection(lost.node);
   if (node->container.empty() && (node->is_clean || !cib::is_fencing_enabled(document_))) {
@@ -304,7 +309,8 @@ void Replica::lose_holder(const Member& member) {
 
 void Replica::add_idle_remote(const std::string& name, const std::string& fenced_boot) {
   if (is_remote(name) && !remotes_.contains(name)) {
-    remotes_[name] = {.boot = fenced_boot, .is_clean = true, .was_fenced = !fenced_boot.empty()};
+    remotes_[name] = {
+        .boot = fenced_boot, .is_clean = true, .is_new = true, .was_fenced = !fenced_boot.empty()};
     set_state(name, RemoteState::stopped);
   }
 }
@@ -344,7 +350,7 @@ void Replica::reconfigure_remotes(bool are_new_ones_clean) {
   for (const auto& [name, definition] : remote_definitions_) {
     const auto known = before.find(name);
     const RemoteNode* node = remote(name);
-    if (known == before.end() && definition.kind == RemoteKind::remote && are_new_ones_clean) {
+    if (known == before.end() && definition.kind != RemoteKind::bundle && are_new_ones_clean) {
       add_idle_remote(name);
     } else if (node != nullptr && known != before.end() &&
                known->second.settings != definition.settings) {
