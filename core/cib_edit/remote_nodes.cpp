@@ -8,34 +8,45 @@
 #include <pugixml.hpp>
 
 #include "core/base/format.h"
+#include "core/cib/remote_nodes.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/create_resource.h"
 
 namespace mainstay::cib_edit {
 
-std::vector<RemoteNode> remote_nodes(const cib::Document& cib) {
-  std::vector<RemoteNode> nodes;
-  for (const pugi::xml_node resource : section(cib, "resources").children()) {
-    for (const pugi::xml_node primitive : primitives_of(resource)) {
-      const model::AgentName agent = agent_of(primitive);
-      const bool is_connection = agent.provider == "pacemaker" && agent.type == "remote";
-      const std::string name = is_connection
-                                   ? id_of(primitive)
-                                   : nvpair_value(primitive, "meta_attributes", "remote-node");
-      if (!name.empty()) {
-        const std::string address = is_connection
-                                        ? nvpair_value(primitive, "instance_attributes", "server")
-                                        : nvpair_value(primitive, "meta_attributes", "remote-addr");
-        nodes.push_back({name, address.empty() ? name : address, id_of(primitive)});
-      }
+Strings remote_node_names(const cib::Document& cib) {
+  Strings names;
+  for (const auto& [name, definition] : cib::remote_definitions(cib)) {
+    if (definition.kind != cib::RemoteDefinition::Kind::bundle) {
+      names.push_back(name);
     }
   }
-  return nodes;
+  return names;
+}
+
+RemoteNode remote_node_named(const cib::Document& cib, const std::string& name) {
+  const pugi::xml_node connection = find_resource(cib, name);
+  RemoteNode node{name, nvpair_value(connection, "instance_attributes", "server"), name};
+  if (agent_of(connection).type != "remote") {
+    const auto names_guest = [&](const pugi::xml_node& pair) {
+      return pair.attribute("name").value() == std::string_view("remote-node") &&
+             pair.attribute("value").value() == name;
+    };
+    const pugi::xml_node machine =
+        section(cib, "resources").find_node(names_guest).parent().parent();
+    node = {name, nvpair_value(machine, "meta_attributes", "remote-addr"), id_of(machine)};
+  }
+  node.address = node.address.empty() ? name : node.address;
+  return node;
 }
 
 Result<RemoteNode> find_remote_node(const cib::Document& cib, const std::string& which,
                                     bool is_guest) {
-  std::vector<RemoteNode> nodes = remote_nodes(cib);
+  const Strings names = remote_node_names(cib);
+  std::vector<RemoteNode> nodes;
+  for (const std::string& name : std::ranges::count(names, which) > 0 ? Strings{which} : names) {
+    nodes.push_back(remote_node_named(cib, name));
+  }
   std::erase_if(nodes, [&](const RemoteNode& node) { return node.is_guest() != is_guest; });
   for (const auto key : {&RemoteNode::name, &RemoteNode::resource, &RemoteNode::address}) {
     if (std::ranges::count(nodes, which, key) > 1) {
@@ -50,11 +61,6 @@ Result<RemoteNode> find_remote_node(const cib::Document& cib, const std::string&
                   : fail(Errc::not_found, "remote node '" + which + "' does not exist");
 }
 
-bool has_remote_connections(const cib::Document& cib) {
-  return !section(cib, "resources").first_element_by_path("bundle/primitive").empty() ||
-         !remote_nodes(cib).empty();
-}
-
 bool is_node_name(const cib::Document& cib, const std::string& name) {
   return find_node(cib, name) ||
          cib.root()
@@ -62,7 +68,7 @@ bool is_node_name(const cib::Document& cib, const std::string& name) {
              .find_child_by_attribute("node_state", "uname", name.c_str())
              .attribute("remote_node")
              .as_bool() ||
-         std::ranges::count(remote_nodes(cib), name, &RemoteNode::name) > 0;
+         std::ranges::count(remote_node_names(cib), name) > 0;
 }
 
 Strings cluster_node_names(const cib::Document& cib) {
@@ -78,9 +84,9 @@ Strings cluster_node_names(const cib::Document& cib) {
 Strings all_node_names(const cib::Document& cib) {
   const Strings members = cluster_node_names(cib);
   Strings names = members;
-  for (RemoteNode& node : remote_nodes(cib)) {
-    if (std::ranges::count(members, node.name) == 0) {
-      names.push_back(std::move(node.name));
+  for (std::string& name : remote_node_names(cib)) {
+    if (std::ranges::count(members, name) == 0) {
+      names.push_back(std::move(name));
     }
   }
   return names;

@@ -18,16 +18,15 @@ struct RemoteNode {
   bool is_guest() const { return resource != name; }
 };
 
-/// In the order of the configuration, without the replicas of bundles.
-std::vector<RemoteNode> remote_nodes(const cib::Document& cib);
+/// The remote and guest nodes of cib::remote_definitions(), sorted, without bundles.
+Strings remote_node_names(const cib::Document& cib);
+/// The address and the resource of a node that remote_node_names() lists.
+RemoteNode remote_node_named(const cib::Document& cib, const std::string& name);
 
 /// Finds a node of that kind by its name, else by its resource or address.
 /// Errors: Errc::not_found; Errc::conflict if several nodes have the address.
 Result<RemoteNode> find_remote_node(const cib::Document& cib, const std::string& which,
                                     bool is_guest);
-
-/// Whether the cluster connects to any remote node, guest node or bundle replica.
-bool has_remote_connections(const cib::Document& cib);
 
 /// Whether `name` is a cluster node, a remote or guest node, or a bundle replica that has run.
 bool is_node_name(const cib::Document& cib, const std::string& name);

@@ -3,6 +3,7 @@
 #include <cstdio>
 
 #include "core/base/format.h"
+#include "core/cib/remote_nodes.h"
 #include "core/cli/commands/commands.h"
 #include "core/cli/commands/groups.h"
 #include "core/cli/context/planned.h"
@@ -128,7 +129,7 @@ int apply_config_file(const Invocation& invocation) {
     print(plan->has_edits() ? plan->text() : config_yaml::difference_text({}));
     std::fflush(stdout);
   }
-  if (plan->has_edits() && cib_edit::has_remote_connections(plan->proposal.result)) {
+  if (plan->has_edits() && !cib::remote_definitions(plan->proposal.result).empty()) {
     provide_cluster_secret(invocation);
   }
   if (!plan->has_edits()) {

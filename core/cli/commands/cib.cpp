@@ -10,6 +10,7 @@
 #include "core/cib/node_names.h"
 #include "core/cib/patch.h"
 #include "core/cib/print.h"
+#include "core/cib/remote_nodes.h"
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_changes.h"
 #include "core/cib_edit/cib_index.h"
@@ -143,7 +144,7 @@ int push_file(const Invocation& invocation, const FileAndScope& request) {
   if (!saved) {
     return print_error(saved.error());
   }
-  if (cib_edit::has_remote_connections(*saved)) {
+  if (!cib::remote_definitions(*saved).empty()) {
     provide_cluster_secret(invocation);
   }
   const bool is_whole = request.scope.empty() || request.scope == "configuration";

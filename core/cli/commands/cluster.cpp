@@ -20,7 +20,7 @@ Result<CommandResult> clear_node(const Snapshot& at, const CommandArgs& request)
                                     "': it seems to be still in the cluster. Use 'mainstay cluster "
                                     "node remove' to remove it");
   }
-  if (std::ranges::count(cib_edit::remote_nodes(at.cib), name, &cib_edit::RemoteNode::name) > 0) {
+  if (std::ranges::count(cib_edit::remote_node_names(at.cib), name) > 0) {
     return fail(Errc::conflict, "cannot clear node '" + name +
                                     "': it is a remote or guest node. Use 'mainstay cluster node "
                                     "remove-remote' or 'remove-guest'");

@@ -117,8 +117,8 @@ int destroy(const Invocation& invocation) {
   if (code == kDone && before) {
     // Guests have stopped with the cluster. A key that remains on a host is useless without the
     // secret.
-    for (const cib_edit::RemoteNode& node : cib_edit::remote_nodes(before->cib)) {
-      if (!node.is_guest()) {
+    for (const std::string& name : cib_edit::remote_node_names(before->cib)) {
+      if (const auto node = cib_edit::remote_node_named(before->cib, name); !node.is_guest()) {
         tear_down_remote_host(invocation, node);
       }
     }

@@ -32,6 +32,32 @@ int print_any_error(const Error& error) {
   return is_usage_error(error) ? print_usage_error(error.context) : print_error(error);
 }
 
+/// Only a host that is another node is an error, because scripts for 0.2.0 add a node before its
+/// host is ready. The cluster does not fence a new node that it has never reached.
+Status prepare_host(const Invocation& invocation, const RemoteNode& node) {
+  if (!may_change_hosts(invocation)) {
+    print_warning(
+        formatted("the host of node {0} is not set up by this command. When the cluster has this "
+                  "configuration, run as root: mainstay cluster authkey remote {0}",
+                  node.name));
+    return Done{};
+  }
+  if (const auto way = way_of(invocation); !way) {
+    return way.error();
+  }
+  const Status shared = share_cluster_secret(invocation);
+  Status done = shared ? set_up_remote_host(invocation, node) : shared;
+  if (done || (shared && done.error().code == Errc::already_exists)) {
+    return done;
+  }
+  print_warning(done.error().context);
+  print_warning(formatted(
+      "the host of node {0} is not set up. If the whole cluster restarts before it is, "
+      "the node is fenced. Remove the cause, then run: mainstay cluster authkey remote {0}",
+      node.name));
+  return Done{};
+}
+
 /// Validates the change before it touches a host, and starts the daemon before it applies the
 /// change.
 int add_with_host(const Invocation& invocation, bool is_guest, const ChangeBuilder& build) {
@@ -50,14 +76,8 @@ int add_with_host(const Invocation& invocation, bool is_guest, const ChangeBuild
   if (!node) {
     return print_error(node.error());
   }
-  if (!may_change_hosts(invocation)) {
-    print_warning(
-        formatted("the host of node {0} is not set up by this command. When the cluster has this "
-                  "configuration, run as root: mainstay cluster authkey remote {0}",
-                  node->name));
-  } else if (share_cluster_secret(invocation) != kDone ||
-             set_up_remote_host(invocation, *node) != kDone) {
-    return kFailed;
+  if (const Status prepared = prepare_host(invocation, *node); !prepared) {
+    return print_error(prepared.error());
   }
   const int code = execute(invocation, *read, build);
   if (code == kDone && !is_guest) {
@@ -139,21 +159,20 @@ Result<Snapshot> drain_node(const Invocation& invocation, const RemoteNode& node
 }
 
 /// The daemon may stop only after the cluster has closed the connection.
-int release_host(const Invocation& invocation, const RemoteNode& node, Reach reach) {
+int release_host(const Invocation& invocation, const RemoteNode& node) {
   if (const auto now = invocation.cib().load()) {
     if (const auto warning = report::node_references_warning(now->cib, node.name)) {
       print_warning(*warning);
     }
   }
-  if (reach != Reach::reached) {
-    print_warning(
-        formatted("the host of node {} was not changed. Run there: systemctl disable --now "
-                  "mainstay-remoted && rm /etc/mainstay/remote.key",
-                  node.name));
-    return kDone;
+  if (may_change_hosts(invocation)) {
+    const auto idle = invocation.cib().await_idle(wait_timeout(invocation).value_or(kDrainTimeout));
+    if (!idle) {
+      return print_error(idle.error());
+    }
   }
-  const auto idle = invocation.cib().await_idle(wait_timeout(invocation).value_or(kDrainTimeout));
-  return idle ? tear_down_remote_host(invocation, node) : print_error(idle.error());
+  tear_down_remote_host(invocation, node);
+  return kDone;
 }
 
 int remove_with_host(const Invocation& invocation, bool is_guest) {
@@ -164,7 +183,9 @@ int remove_with_host(const Invocation& invocation, bool is_guest) {
     return print_error(node ? way.error() : node.error());
   }
   const auto build = [&](const Snapshot& at) {
-    return cib_edit::remove_remote_node(at.cib, *node);
+    // Another client may have removed the node and reused its resource during the drain.
+    const auto current = cib_edit::find_remote_node(at.cib, node->name, is_guest);
+    return current ? cib_edit::remove_remote_node(at.cib, *current) : current.error();
   };
   const bool is_live = !invocation.cib().is_file();
   const Status safe = is_live && !invocation.force
@@ -175,15 +196,10 @@ int remove_with_host(const Invocation& invocation, bool is_guest) {
           change ? look_before(invocation, *read, *change) : print_error(change.error())) {
     return *end;
   }
-  const Reach reach =
-      may_change_hosts(invocation) ? reach_remote_host(invocation, *node) : Reach::skipped;
-  if (reach == Reach::failed) {
-    return kFailed;
-  }
   const auto drained = is_live && !invocation.has("no-stop") ? drain_node(invocation, *node) : read;
   const int code = drained ? execute(without_conditions(invocation), *drained, build)
                            : print_error(drained.error());
-  return code == kDone ? release_host(invocation, *node, reach) : code;
+  return code == kDone ? release_host(invocation, *node) : code;
 }
 
 int remove_remote_node(const Invocation& invocation) {
@@ -208,7 +224,8 @@ constexpr auto kRemoteNodeCommands = command_table({
     {.names = "add-remote",
      .text = "Add a remote node: a host that runs resources without corosync\n"
              "The host must have the package mainstay-remote. The command installs the node's key "
-             "there and starts mainstay-remoted. --force replaces a key that the host already has.",
+             "there and starts mainstay-remoted. If it cannot, it adds the node with a warning. "
+             "--force replaces a key that the host already has.",
      .args = "NODE [ADDRESS] [NAME=VALUE]… [op OPERATION NAME=VALUE…]… [meta NAME=VALUE…]",
      .example = "mainstay cluster node add-remote node3 192.0.2.3",
      .run = with_dry_run(add_remote_node),
@@ -226,7 +243,8 @@ constexpr auto kRemoteNodeCommands = command_table({
     {.names = "add-guest",
      .text = "Make the virtual machine of a resource a guest node\n"
              "The machine must be running and have the package mainstay-remote. The command "
-             "installs the node's key there and starts mainstay-remoted.",
+             "installs the node's key there and starts mainstay-remoted. If it cannot, it adds the "
+             "node with a warning.",
      .args =
          "NODE RESOURCE [remote-addr=ADDRESS] [remote-port=PORT] [remote-connect-timeout=DURATION]",
      .example = "mainstay cluster node add-guest node3 vm1 remote-addr=192.0.2.13",
@@ -256,19 +274,25 @@ int distribute_remote_keys(const Invocation& invocation, const Strings& nodes) {
   if (!read) {
     return print_error(read.error());
   }
-  const std::vector<RemoteNode> known = cib_edit::remote_nodes(read->cib);
+  const Strings known = cib_edit::remote_node_names(read->cib);
   for (const std::string& name : nodes) {
-    if (std::ranges::count(known, name, &RemoteNode::name) == 0) {
+    if (std::ranges::count(known, name) == 0) {
       return print_error(fail(Errc::not_found, "remote node '" + name + "' does not exist"));
     }
   }
-  if (share_cluster_secret(invocation, invocation.force && nodes.empty()) != kDone) {
-    return kFailed;
+  if (const Status shared = share_cluster_secret(invocation, invocation.force && nodes.empty());
+      !shared) {
+    return print_error(shared.error());
   }
   int code = kDone;
   for (const std::string& name : nodes) {
-    code = std::max(
-        code, set_up_remote_host(invocation, *std::ranges::find(known, name, &RemoteNode::name)));
+    const Status done =
+        set_up_remote_host(invocation, cib_edit::remote_node_named(read->cib, name));
+    if (!done && done.error().code == Errc::unavailable && invocation.has("skip-offline")) {
+      print_warning(done.error().context + ". Skipping this node (--skip-offline)");
+    } else if (!done) {
+      code = print_error(done.error());
+    }
   }
   return code;
 }

@@ -67,6 +67,18 @@ Status write_with_directory(const HostFile& file) {
                  : write_file(file.path, file.content, file.mode);
 }
 
+bool is_first_key(const HostFile& file) {
+  return file.label == kFirstSecretLabel || file.label == kFirstNodeKeyLabel;
+}
+
+RemoteCommand write_command(const std::string& node, const HostFile& file) {
+  RemoteCommand command = remote_file(node, file.path, file.mode, file.content);
+  if (is_first_key(file)) {
+    command.argv.emplace_back("exclusive");
+  }
+  return command;
+}
+
 Result<Process> begin_here(const HostAction& order) {
   const auto command = command_for(std::get<NodeCommand>(order));
   return command ? Process::start({.arguments = *command, .search_path = true})
@@ -206,8 +218,9 @@ Result<Way> way_of(const Invocation& invocation) {
 HostOutcome do_here(const HostAction& action) {
   if (const auto* const file = std::get_if<HostFile>(&action)) {
     // orders.sh also sets the owner of a key.
-    if (file->label.starts_with("booth/") || file->label == kClusterSecretLabel) {
-      const RemoteCommand command = remote_file("", file->path, file->mode, file->content);
+    if (file->label.starts_with("booth/") || file->label == kClusterSecretLabel ||
+        is_first_key(*file)) {
+      const RemoteCommand command = write_command("", *file);
       Result<Process> writing =
           Process::start({.arguments = command.argv, .search_path = true, .input = command.input});
       return end_here(writing);
@@ -223,7 +236,7 @@ namespace {
 
 RemoteCommand over_ssh(const std::string& node, const HostAction& action) {
   if (const auto* const file = std::get_if<HostFile>(&action)) {
-    return remote_file(node, file->path, file->mode, file->content);
+    return write_command(node, *file);
   }
   return {node, command_for(std::get<NodeCommand>(action)).value_or({"false"}), ""};
 }

@@ -7,6 +7,8 @@ BOOT_ID=/proc/sys/kernel/random/boot_id
 QDEVICE=/etc/corosync/qdevice/net
 RECOVERY_SITES=/var/lib/mainstay/disaster-recovery
 REMOTE_SECRET=/etc/pacemaker/authkey
+# The checksum of a secret that mainstay wrote. debian/mainstay.postrm reads it too.
+OWN_SECRET=/var/lib/mainstay/authkey.sha256
 REMOTE_KEY=/etc/mainstay/remote.key
 SBD_FILE=/etc/default/sbd
 [ ! -e /etc/sysconfig/sbd ] || SBD_FILE=/etc/sysconfig/sbd
@@ -14,6 +16,11 @@ SBD_FILE=/etc/default/sbd
 fail() {
   echo "$1" >&2
   exit 1
+}
+# The host belongs to another node or cluster.
+taken() {
+  echo "$1" >&2
+  exit 3
 }
 # require PROGRAM PACKAGE
 require() { command -v "$1" >/dev/null || fail "the package $2 is not installed. Install it and run the command again"; }
@@ -49,7 +56,27 @@ reload_corosync() {
   done
 }
 
-# write_file PATH MODE SIZE: from stdin. A broken connection ends the input too, so the size is compared.
+# A secret from Pacemaker or the administrator stays.
+remove_own_secret() {
+  ! sha256sum --check --status "$OWN_SECRET" 2>/dev/null || rm -f "$REMOTE_SECRET" || return
+  rm -f "$OWN_SECRET"
+}
+
+# publish TEMPORARY PATH [exclusive]: unlike a rename, a link fails if another command was first.
+publish() {
+  previous=$(digest_of "$2")
+  if [ -z "$3" ] || { [ -e "$2" ] && [ ! -s "$2" ]; }; then
+    mv -f "$1" "$2" || return
+  elif ! ln "$1" "$2" && ! cmp -s "$1" "$2"; then
+    [ ! -e "$2" ] || taken "$2 already has another key"
+    return 1
+  fi
+  if [ "$2" = "$REMOTE_SECRET" ] && [ "$(digest_of "$2")" != "$previous" ] && [ -d "${OWN_SECRET%/*}" ]; then
+    sha256sum "$2" >"$OWN_SECRET" && sync "$OWN_SECRET"
+  fi
+}
+
+# write_file PATH MODE SIZE [exclusive]: from stdin. A broken connection ends the input too, so the size is compared.
 write_file() {
   directory=$(dirname "$1")
   # boothd runs as hacluster, and reads its key again when the file changes.
@@ -61,7 +88,7 @@ write_file() {
   mkdir -p "$directory" && temporary=$(mktemp "$1.XXXXXX") || return 1
   trap 'rm -f "$temporary"' EXIT
   cat >"$temporary" && [ "$(wc -c <"$temporary")" -eq "$3" ] && chmod "$2" "$temporary" &&
-    { [ -z "$owner" ] || chown "$owner" "$temporary"; } && sync "$temporary" && mv -f "$temporary" "$1" && sync "$directory"
+    { [ -z "$owner" ] || chown "$owner" "$temporary"; } && sync "$temporary" && publish "$temporary" "$1" "$4" && sync "$directory"
 }
 
 # edit_known_hosts AWK-ARGUMENT...: awk reads the file twice. Readers always see a whole file.
@@ -190,19 +217,31 @@ resume_reboot() {
 digest_of() { [ ! -s "$1" ] || sha256sum <"$1" | cut -d' ' -f1; }
 has_remote_unit() { [ "$(systemctl show -P LoadState mainstay-remoted)" != not-found ]; }
 
-# Prints the digest of the node key that the host has.
+# Prints nothing without a session. A host that has the cluster's secret has no key file with its name.
+connected_as() { systemctl show -P StatusText mainstay-remoted | sed -n 's/^In the cluster as //p'; }
+
+# check_remote NODE: with a new key, another node would fail its next connection and be fenced.
 check_remote() {
-  has_remote_unit || fail "the package mainstay-remote is not installed. Install it and run the command again"
-  ! is_active mainstayd pacemaker || fail "the host is a running cluster node. Remove it from its cluster first"
-  is_active mainstay-remoted || ! is_active pacemaker_remote ||
+  ! is_active mainstayd pacemaker || taken "the host is a running cluster node. Remove it from its cluster first"
+  has_remote_unit || fail "the package mainstay-remote is not installed"
+  if is_active mainstay-remoted; then
+    node=$(connected_as)
+    [ "${node:-$1}" = "$1" ] || taken "the host is connected with the key of another node, $node. Check the address, or remove that node first"
+  elif is_active pacemaker_remote; then
     fail "Pacemaker Remote is running on the host. Run 'systemctl disable --now pacemaker_remote' there"
-  digest_of "$REMOTE_KEY"
+  fi
 }
 
-# destroy_remote NODE: a wrong address must not stop another node.
+# destroy_remote NODE: a wrong address must not stop another node, and another client may have added the node again.
 destroy_remote() {
   [ ! -s "$REMOTE_KEY" ] || [ "$(cut -d' ' -f3 "$REMOTE_KEY")" = "$1" ] ||
-    fail "the host has the key of another node, so it was not changed"
+    taken "the host has the key of another node, so it was not changed"
+  tries=0
+  while is_active mainstay-remoted && [ -n "$(connected_as)" ]; do
+    tries=$((tries + 1))
+    [ $tries -lt 15 ] || taken "a cluster is still connected to the host as node $(connected_as), so the host was not changed"
+    sleep 0.2
+  done
   ! has_remote_unit || systemctl disable --now --quiet mainstay-remoted || return
   rm -f "$REMOTE_KEY"
 }
@@ -220,7 +259,7 @@ case $verb in
   start-for-good) systemctl enable --now mainstayd ;;
   stop-manager) systemctl stop mainstayd ;;
   stop-corosync) ! is_active corosync || systemctl stop corosync ;;
-  destroy) destroy /etc/corosync/authkey "$REMOTE_SECRET" ;;
+  destroy) destroy /etc/corosync/authkey && remove_own_secret ;;
   destroy-but-key) destroy ;;
   reload-corosync) reload_corosync ;;
   check-stopped)
@@ -253,7 +292,8 @@ case $verb in
   resume-reboot) resume_reboot ;;
 
   secret-digest) digest_of "$REMOTE_SECRET" ;;
-  check-remote) check_remote ;;
+  await-secret) timeout 10 sh -c "until [ -s $REMOTE_SECRET ]; do sleep 0.1; done" ;;
+  check-remote) check_remote "$1" ;;
   start-remote) systemctl enable --now --quiet mainstay-remoted ;;
   destroy-remote) destroy_remote "$1" ;;
 

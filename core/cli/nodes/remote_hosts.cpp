@@ -9,12 +9,13 @@
 #include "core/base/format.h"
 #include "core/cli/context/planned.h"
 #include "core/cli/context/remote_session.h"
-#include "core/cli/nodes/cluster.h"
 #include "core/cli/nodes/cluster_hosts.h"
 #include "core/remote_key/remote_key.h"
 
 namespace mainstay::cli {
 namespace {
+
+constexpr int kHostIsTaken = 3;  ///< the exit status of `taken` in orders.sh
 
 /// As digest_of in orders.sh prints it.
 std::string key_file_digest(const HostFile& file) {
@@ -33,9 +34,58 @@ Way chosen_way(const Invocation& invocation) {
   return way_of(invocation).value_or(Way::automatic);
 }
 
-RemoteOutcome query_host(const Invocation& invocation, const cib_edit::RemoteNode& node,
-                         const char* verb) {
-  return do_everywhere({host_of_node(node)}, NodeCommand{verb}, {}, chosen_way(invocation)).front();
+/// Prints `done` for each host on which the action succeeds, and returns the last failure.
+Status apply_to_hosts(const Invocation& invocation, const Strings& hosts, const HostAction& action,
+                      const std::string& done = {}) {
+  Status status = Done{};
+  for (const RemoteOutcome& outcome : do_everywhere(hosts, action, {}, chosen_way(invocation))) {
+    if (outcome.error) {
+      status = fail(outcome.exit_status == kHostIsTaken ? Errc::already_exists : Errc::unavailable,
+                    outcome.error->context);
+    } else if (!done.empty()) {
+      print_notice(outcome.host + ": " + done);
+    }
+  }
+  return status;
+}
+
+Status send_secret(const Invocation& invocation, const Strings& hosts, const HostFile& secret,
+                   bool replaces) {
+  const std::string digest = key_file_digest(secret);
+  Strings lacking;
+  for (const RemoteOutcome& outcome :
+       do_everywhere(hosts, NodeCommand{"secret-digest"}, {}, chosen_way(invocation))) {
+    if (outcome.error) {
+      return fail(Errc::unavailable,
+                  formatted("cannot compare the secret for remote nodes: {}. Use --skip-offline to "
+                            "skip unreachable cluster nodes",
+                            outcome.error->context));
+    }
+    if (outcome.output.empty() || (outcome.output != digest && replaces)) {
+      lacking.push_back(outcome.host);
+    } else if (outcome.output != digest) {
+      return fail(
+          Errc::already_exists,
+          formatted("{} on {} differs from that on this node, or this node has none. On a node "
+                    "that has the correct file, run: mainstay cluster authkey remote --force",
+                    secret.path, outcome.host));
+    }
+  }
+  if (lacking.empty()) {
+    return Done{};
+  }
+  const HostFile file = replaces ? secret : *cluster_file(kFirstSecretLabel, secret.content);
+  const char* const done = "secret for remote nodes stored";
+  // If several commands create a secret at once, the first host decides which one continues.
+  const Status first = apply_to_hosts(invocation, {lacking.front()}, file, done);
+  return first ? apply_to_hosts(invocation, {lacking.begin() + 1, lacking.end()}, file, done)
+               : first;
+}
+
+/// Waits for the secret that a concurrent command is distributing.
+std::optional<HostFile> await_secret() {
+  do_here(NodeCommand{"await-secret"});
+  return cluster_secret_here();
 }
 
 }  // namespace
@@ -56,110 +106,73 @@ bool may_change_hosts(const Invocation& invocation) {
          ::geteuid() == 0;
 }
 
-int share_cluster_secret(const Invocation& invocation, bool replaces) {
-  if (::access(remote_key::kNodeKeyFile, F_OK) == 0 && !cluster_secret_here()) {
-    return print_error(
-        fail(Errc::unsupported,
-             "a remote node cannot create or distribute keys. Run the command on a cluster node"));
+Status share_cluster_secret(const Invocation& invocation, bool replaces) {
+  if (const auto own = cluster_secret_here()) {
+    return send_secret(invocation, hosts_for(invocation), *own, replaces);
   }
-  const auto way = way_of(invocation);
-  const std::optional<HostFile> own = cluster_secret_here();
-  const Result<HostFile> secret = own ? *own : new_cluster_secret();
-  if (!way || !secret) {
-    return print_error(way ? secret.error() : way.error());
+  if (::access(remote_key::kNodeKeyFile, F_OK) == 0) {
+    return fail(
+        Errc::unsupported,
+        "a remote node cannot create or distribute keys. Run the command on a cluster node");
   }
-  const auto outcomes =
-      do_everywhere(hosts_for(invocation), NodeCommand{"secret-digest"}, {}, *way);
-  if (!all_well(outcomes,
-                "unable to compare the secret for remote nodes (--skip-offline skips unreachable "
-                "nodes)")) {
-    return kFailed;
-  }
-  const std::string digest = key_file_digest(*secret);
-  Strings lacking;
-  for (const RemoteOutcome& outcome : outcomes) {
-    if (outcome.output.empty() || (outcome.output != digest && replaces && own)) {
-      lacking.push_back(outcome.host);
-    } else if (outcome.output != digest) {
-      return print_error(fail(
-          Errc::conflict,
-          formatted("{} on {} differs from that on this node, or this node has none. On a node "
-                    "that has the correct file, run: mainstay cluster authkey remote --force",
-                    secret->path, outcome.host)));
-    }
-  }
-  return lacking.empty() ? kDone : execute({send_file(lacking, *secret)}, *way);
+  const Strings hosts = hosts_for(invocation);
+  const Result<HostFile> created = new_cluster_secret();
+  const Status sent = created ? send_secret(invocation, hosts, *created, false) : created.error();
+  const auto arrived =
+      !sent && sent.error().code == Errc::already_exists ? await_secret() : std::nullopt;
+  return arrived ? send_secret(invocation, hosts, *arrived, false) : sent;
 }
 
 void provide_cluster_secret(const Invocation& invocation) {
   // A daemon with another socket is not the one that reads this host's files.
   if (may_change_hosts(invocation) && invocation.socket == ipc::kDefaultSocket &&
-      !cluster_secret_here() && share_cluster_secret(invocation) != kDone) {
-    print_warning(
-        "remote nodes, guest nodes and bundles require a secret on all cluster nodes. To create "
-        "it, run: mainstay cluster authkey remote");
+      !cluster_secret_here()) {
+    if (const Status shared = share_cluster_secret(invocation); !shared) {
+      print_warning(shared.error().context);
+      print_warning(
+          "remote nodes, guest nodes and bundles require a secret on all cluster nodes. To create "
+          "it, run: mainstay cluster authkey remote");
+    }
   }
 }
 
-Reach reach_remote_host(const Invocation& invocation, const cib_edit::RemoteNode& node) {
-  const RemoteOutcome outcome = query_host(invocation, node, "show-conf");
-  if (!outcome.error) {
-    return Reach::reached;
-  }
-  if (invocation.has("skip-offline")) {
-    print_warning(outcome.error->context +
-                  ". Skipping this node (--skip-offline); it remains unchanged");
-    return Reach::skipped;
-  }
-  print_error(fail(
-      Errc::unavailable,
-      formatted(
-          "cannot reach the host of node {}: {}. To continue without that host, use --skip-offline",
-          node.name, outcome.error->context)));
-  return Reach::failed;
-}
-
-int set_up_remote_host(const Invocation& invocation, const cib_edit::RemoteNode& node) {
-  const Reach reach = reach_remote_host(invocation, node);
-  if (reach == Reach::skipped) {
-    print_notice("When the host is reachable, run: mainstay cluster authkey remote " + node.name);
-    return kDone;
-  }
-  if (reach == Reach::failed) {
-    return kFailed;
-  }
-  const auto secret = remote_key::read(remote_key::kSecretFile);
+Status set_up_remote_host(const Invocation& invocation, const cib_edit::RemoteNode& node) {
+  const Strings host = {host_of_node(node)};
+  const Status checked = apply_to_hosts(invocation, host, NodeCommand{"check-remote", {node.name}});
+  const auto secret = checked ? remote_key::read(remote_key::kSecretFile) : checked.error();
   if (!secret) {
-    return print_error(secret.error());
+    return secret.error();
   }
-  const RemoteOutcome checked = query_host(invocation, node, "check-remote");
-  if (!all_well({checked}, "unable to set up node " + node.name)) {
-    return kFailed;
+  const HostFile key = *cluster_file(invocation.force ? kNodeKeyLabel : kFirstNodeKeyLabel,
+                                     remote_key::file_text(remote_key::derive(*secret, node.name)));
+  const Status stored = apply_to_hosts(invocation, host, key, "key stored");
+  if (!stored && stored.error().code == Errc::already_exists) {
+    return fail(Errc::already_exists,
+                formatted("{} has the key of another node or cluster in {}. Remove the "
+                          "host from its cluster, or use --force to replace the key",
+                          host.front(), key.path));
   }
-  const HostFile key =
-      *cluster_file(kNodeKeyLabel, remote_key::file_text(remote_key::derive(*secret, node.name)));
-  if (!checked.output.empty() && checked.output != key_file_digest(key) && !invocation.force) {
-    return print_error(fail(Errc::conflict,
-                            formatted("{} has the key of another node or cluster in {}. Remove the "
-                                      "host from its cluster, or use --force to replace the key",
-                                      checked.host, key.path)));
-  }
-  return execute({send_file({checked.host}, key),
-                  {.announced = {},
-                   .hosts = {checked.host},
-                   .action = NodeCommand{"start-remote"},
-                   .done = "mainstay-remoted enabled and started",
-                   .failure = "unable to start mainstay-remoted"}},
-                 chosen_way(invocation));
+  return stored ? apply_to_hosts(invocation, host, NodeCommand{"start-remote"},
+                                 "mainstay-remoted enabled and started")
+                : stored;
 }
 
-int tear_down_remote_host(const Invocation& invocation, const cib_edit::RemoteNode& node) {
-  return execute({{.announced = {},
-                   .hosts = {host_of_node(node)},
-                   .action = NodeCommand{"destroy-remote", {node.name}},
-                   .done = "mainstay-remoted stopped and disabled, key deleted",
-                   .failure = "unable to stop mainstay-remoted"}},
-                 chosen_way(invocation));
+void tear_down_remote_host(const Invocation& invocation, const cib_edit::RemoteNode& node) {
+  if (may_change_hosts(invocation)) {
+    const Status done =
+        apply_to_hosts(invocation, {host_of_node(node)}, NodeCommand{"destroy-remote", {node.name}},
+                       "mainstay-remoted stopped and disabled, key deleted");
+    if (!done) {
+      print_warning(done.error().context);
+    }
+    if (done || done.error().code == Errc::already_exists) {
+      return;
+    }
+  }
+  print_warning(
+      formatted("the host of node {} was not changed. Run there: systemctl disable --now "
+                "mainstay-remoted && rm /etc/mainstay/remote.key",
+                node.name));
 }
 
 }  // namespace mainstay::cli

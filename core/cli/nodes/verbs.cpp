@@ -75,7 +75,8 @@ constexpr auto kVerbs = std::to_array<HostVerb>({
     {"reboot", 1},
     {"resume-reboot"},
     {"secret-digest", 0, true},
-    {"check-remote", 0, true},
+    {"await-secret", 0, true},
+    {"check-remote", 1, true},
     {"start-remote"},
     {"destroy-remote", 1},
 });
@@ -90,6 +91,8 @@ constexpr auto kPlaces = std::to_array<FilePlace>({
     {"corosync authkey", "/etc/corosync/authkey", 0400},
     {kClusterSecretLabel, remote_key::kSecretFile, 0400},
     {kNodeKeyLabel, remote_key::kNodeKeyFile, 0400},
+    {kFirstSecretLabel, remote_key::kSecretFile, 0400},
+    {kFirstNodeKeyLabel, remote_key::kNodeKeyFile, 0400},
     {"cib.xml", kStoredCib, 0600},
     {"known hosts", "/var/lib/mainstay/known-hosts", 0600},
     {"certificate for browsers", "/var/lib/mainstay-gate/browser.pem", 0600},

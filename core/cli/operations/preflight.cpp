@@ -8,6 +8,7 @@
 #include <pugixml.hpp>
 
 #include "core/base/format.h"
+#include "core/cib/remote_nodes.h"
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/remote_nodes.h"
@@ -291,7 +292,7 @@ Result<CheckReport> check_nodes(const Invocation& invocation, const Strings& wor
       at->cluster->view.hosts.size() == at->cluster->view.configured.size()) {
     scope->unprobed = "Not needed: all nodes are corosync members over the only link";
   }
-  scope->needs_secret = at && cib_edit::has_remote_connections(at->cib);
+  scope->needs_secret = at && !cib::remote_definitions(at->cib).empty();
   CheckReport report{.nodes = scope->nodes};
   Strings members = check_hosts(report, *scope, way);
   if (scope->members.empty() && at && at->cluster && words.empty()) {

@@ -174,8 +174,7 @@ def test_first_cluster(lab, admin):
     admin.chapter("Purged: nothing is left")
     admin.type("node2", "apt purge --yes mainstay")
     nothing_runs(admin)
-    # Pacemaker uses the same key file for remote nodes, so a purge must not delete it.
-    left = [" ".join(entry) for entry in before["node2"].differences() if entry[1] != "/etc/pacemaker/authkey"]
+    left = [" ".join(entry) for entry in before["node2"].differences()]
     admin.claim(not left, f"node2 has the same files as before {', '.join(left)}")
 
 
