@@ -188,6 +188,11 @@ std::optional<Message> checked_report(const Replica& replica, const std::string&
 
 std::vector<std::string> remote_notices(const Replica& replica) {
   std::vector<std::string> notices;
+  if (!replica.supports(Feature::remote_nodes) && !replica.members().empty() &&
+      !replica.remote_definitions().empty()) {
+    notices.emplace_back(
+        "remote nodes, guest nodes and bundles do not start while a node runs an earlier release");
+  }
   std::size_t count = 0;
   for (const auto& [name, node] : replica.remotes()) {
     if (std::string notice = notice_about(name, node);
