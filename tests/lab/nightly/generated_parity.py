@@ -26,7 +26,13 @@ AGREEMENT_S = 30
 
 
 class NotComparable(LabError):
-    """Pacemaker 2.1.5 is idle, but its scheduler still plans actions. This occurs after it demotes an instance that once crashed."""
+    """The run shows a known fault of Pacemaker 2.1.5."""
+
+
+def has_stale_monitor(cluster):
+    """Whether the unpromoted role's monitor has found a promoted instance on a remote node. No generated step causes that."""
+    failure = "//node_state[@remote_node]//lrm_rsc_op[@id='P_last_failure_0'][@interval!=0][@rc-code=8]"
+    return cluster.run(f'cibadmin --query --xpath "{failure}"', check=False).code == 0
 
 
 class Pair:
@@ -76,7 +82,8 @@ class Pair:
                 self.theirs.settle()
             except LabError as error:
                 if re.search(r"Pending actions:(\s+Action \d+: P:\d+_\w+\s+on \w+)+\s*$", str(error)):
-                    raise NotComparable(str(error)) from error
+                    # This occurs after it demotes an instance that once crashed.
+                    raise NotComparable("Pacemaker is idle, but its scheduler still plans actions") from error
                 raise
             return not self.differences()
 
@@ -85,6 +92,8 @@ class Pair:
         except NotComparable:
             raise
         except LabError as error:
+            if has_stale_monitor(self.theirs) and not has_stale_monitor(self.ours):
+                raise NotComparable("Pacemaker promoted on a remote node without cancelling the previous monitor") from error
             raise LabError("\n    ".join([str(error), *self.differences()])) from error
 
     def run(self, seed):
@@ -120,8 +129,8 @@ def test_generated_parity(request, open_lab, host_names, debs):
                 print(f"run {seed}", flush=True)
                 try:
                     pair.run(seed)
-                except NotComparable:
-                    print(f"  not compared: {NotComparable.__doc__}", flush=True)
+                except NotComparable as fault:
+                    print(f"  not compared: {fault}", flush=True)
                     left.append(next(spare_seeds))
                     return
                 except LabError as error:
