@@ -1,15 +1,20 @@
 # SPDX-License-Identifier: Apache-2.0
-"""A fenced cluster of the hosts named node*, and the host far1, which can become a remote or guest node."""
+"""A fenced cluster of the hosts named node*, and the hosts named far*, which can become remote or guest nodes."""
 
+import contextlib
 import json
+import os
 import shutil
+import sys
 
-from . import files
+from . import CannotRun, files, web_cluster
 from .narrator import Narrator
 from .process import poll
-from .running import AGENT_SOURCES
+from .running import AGENT_SOURCES, ROOT
 
 FAR = "far1"
+DEBS = ["mainstay", "mainstay-remote"]
+SECRET, KEY = "/etc/pacemaker/authkey", "/etc/mainstay/remote.key"
 TOOLS = "/usr/libexec/mainstay/crm"
 ACTIONS = "/var/log/actions"
 # Logs every action except recurring monitors.
@@ -24,7 +29,7 @@ class RemoteCluster(Narrator):
 
     def __init__(self, lab):
         super().__init__(lab)
-        self.nodes = [name for name in lab.hosts if name != FAR]
+        self.nodes = [name for name in lab.hosts if not name.startswith("far")]
         self.shell = self.nodes[0]
         for host in lab.hosts.values():
             files.write(host.root, "/usr/lib/ocf/resource.d/lab/Logged", LOGGED, 0o755)
@@ -52,6 +57,28 @@ class RemoteCluster(Narrator):
 
     def node_of(self, resource):
         return next(node["name"] for node in self.status()["nodes"] if resource in node["resources"])
+
+    def check_reports(self, node, kind, resource):
+        """The node and a resource on it appear in the JSON status, the explanation and the metrics. No outage is reported."""
+        assert {each["name"]: each["kind"] for each in self.status()["nodes"]}[node] == kind
+        self.type_until(self.shell, "mainstay events", expect=node, reject="ongoing", timeout=10)
+        self.cli(f"explain {resource}", expect=node)
+        self.type(self.shell, "systemctl start mainstay-metrics.socket && curl -s localhost:9664/metrics | grep 'pacemaker_.* 1$'",
+                  expect=(f'node="{node}",status="online",type="remote"', f'node="{node}",resource="{resource}"'))
+
+    @contextlib.contextmanager
+    def web_ui(self):
+        """Yields a browser that is logged in on node1."""
+        sys.path.append(f"{ROOT}/tests/browser")
+        try:
+            import browser
+        except ImportError as error:
+            raise CannotRun(f"cannot control a browser: {error}") from error
+        self.type("node1", f"echo hacluster:{web_cluster.PASSWORD} | chpasswd; systemctl start mainstay-gate.socket")
+        os.makedirs(f"{ROOT}/out/browser", exist_ok=True)
+        with browser.inside_network(self.lab.network.client), browser.Browser({"node1": "192.168.56.1"}) as page:
+            page.log_in("https://node1:2224/", "hacluster", web_cluster.PASSWORD)
+            yield page
 
     def actions(self, host=FAR):
         return self.lab.hosts[host].run(f"cat {ACTIONS}").out

@@ -5,10 +5,9 @@ import pytest
 
 from harness import containers
 from harness.process import poll
-from harness.remote_cluster import ACTIONS, FAR, RemoteCluster
+from harness.remote_cluster import ACTIONS, DEBS, FAR, SECRET, RemoteCluster
+from harness.running import ROOT
 
-DEBS = ["mainstay", "mainstay-remote"]
-SECRET = "/etc/pacemaker/authkey"
 AGENTS = "storage-map source-dir=/usr/lib/ocf/resource.d/lab target-dir=/usr/lib/ocf/resource.d/lab"
 ADDRESSES = "network ip-range-start=192.168.56.60 host-interface=eth1 host-netmask=24"
 HOST_NETWORK = "network=host run-command=/usr/sbin/pacemaker_remoted network control-port=3122"
@@ -95,6 +94,29 @@ def test_on_a_remote_node(lab):
     cluster.type(FAR, "systemctl stop mainstay-remoted")
     assert not all_containers(lab)
     assert not lab.bmcs.switched
+
+
+@pytest.mark.requires("chromedriver")
+@pytest.mark.hosts("node1", "node2", FAR, debs=DEBS)
+def test_reports_of_replicas_and_guests(lab):
+    cluster = with_podman(lab)
+    cluster.start()
+    create_bundle(cluster, f"replicas=2 {ADDRESSES}")
+    cluster.cli(f"resource create vm ocf:lab:Machine {lab.bmcs.parameters(FAR)} --wait")
+    cluster.cli(f"cluster node add-guest {FAR} vm --wait")
+    cluster.cli(f"resource create app ocf:heartbeat:Dummy && mainstay constraint location app prefers {FAR}")
+    cluster.shows(*RUNNING, f"app.*Started {FAR}")
+    cluster.cli("config export | tee c.yaml && mainstay plan c.yaml", expect=(f"remote-node: {FAR}", containers.IMAGE, "matches the file"))
+    with cluster.web_ui() as page:
+        page.wait_text(FAR, "guest", "db")
+        page.picture(f"{ROOT}/out/browser/guest-node.png")
+        page.go(f"node/{FAR}")
+        page.wait_text("Guest node", "app")
+        page.go("resource/db")
+        page.wait_text("inner")
+        page.picture(f"{ROOT}/out/browser/bundle.png")
+    cluster.check_reports(FAR, "guest", "app")
+    cluster.check_reports("db-0", "bundle", "inner")
 
 
 @pytest.mark.hosts("alone")

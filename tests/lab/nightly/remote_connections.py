@@ -6,10 +6,9 @@ import re
 import pytest
 
 from harness import containers, files
-from harness.remote_cluster import FAR, RemoteCluster
+from harness.remote_cluster import DEBS, FAR, RemoteCluster
 from harness.virtual_host import VirtualHost
 
-DEBS = ["mainstay", "mainstay-remote"]
 COUNT = 200
 # Each daemon has a port, a run directory and a directory for the agents' state files.
 START_DAEMONS = f"""mkdir -p /run/plugins /run/resource-agents && cp /usr/lib/*/mainstay/agents/dummy.so /run/plugins

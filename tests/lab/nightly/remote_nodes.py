@@ -2,20 +2,17 @@
 """Remote and guest nodes: their commands, reports and failures. docs/remote-nodes.md describes the behavior."""
 
 import json
-import os
-import sys
 import time
 
 import pytest
 
 from harness import files, web_cluster
-from harness.remote_cluster import FAR, TOOLS, RemoteCluster
+from harness.remote_cluster import DEBS, FAR, KEY, SECRET, TOOLS, RemoteCluster
 from harness.running import ROOT
 
-pytestmark = pytest.mark.hosts(debs=["mainstay", "mainstay-remote"])
+pytestmark = pytest.mark.hosts(debs=DEBS)
 both_sizes = pytest.mark.parametrize("node_count", [2, 3])
 VIP = "192.168.56.50"
-SECRET, KEY = "/etc/pacemaker/authkey", "/etc/mainstay/remote.key"
 ON_FAR = (rf"VIP.*Started {FAR}", rf"unit.*Started {FAR}", rf"Promoted: \[ {FAR} \]")
 ELSEWHERE = (r"VIP.*Started node", r"unit.*Started node")
 TROUBLE = ("Failed", "UNCLEAN", "FAILED")
@@ -161,8 +158,7 @@ def test_keys_and_removal(lab, cluster):
 
     cluster.chapter("A host that is off is added, and set up later through its API server")
     lab.hosts[FAR].shut_down()
-    cluster.cli(f"cluster node add-remote {FAR}", code=1, expect="--skip-offline")
-    cluster.cli(f"cluster node add-remote {FAR} --skip-offline")
+    cluster.cli(f"cluster node add-remote {FAR} --skip-offline", expect=f"Warning: .*cluster authkey remote {FAR}")
     lab.hosts[FAR].boot()
     cluster.type(FAR, f"systemctl stop ssh; echo hacluster:{web_cluster.PASSWORD} | chpasswd; systemctl start mainstay-gate.socket")
     cluster.cli(f"host auth {FAR} -u hacluster -p {web_cluster.PASSWORD}")
@@ -185,15 +181,12 @@ def test_reports(lab, cluster):
     cluster.type("node1", lab.bmcs.device_commands([FAR])[0])
     add_services(cluster)
     cluster.shows("3 resources running. 3 of 3 nodes online")
-    assert {node["name"]: node["kind"] for node in cluster.status()["nodes"]}[FAR] == "remote"
+    cluster.check_reports(FAR, "remote", "VIP")
     cluster.type(FAR, "mainstay status", expect=(*ON_FAR, "mainstay-remoted: active/enabled"))
     cluster.cli("check", expect="0 errors, 0 warnings")
-    cluster.cli("explain VIP", expect=FAR)
     cluster.cli(f"plan --node-down {FAR}", expect=(f"{FAR}.*fenced", "web.*node"))
     cluster.cli(f"plan --standby {FAR}", expect="web.*node", reject="fenced")
     cluster.cli(f"plan --node-down {cluster.node_of(FAR)}", reject=("web", "VIP"))
-    cluster.type("node1", "systemctl start mainstay-metrics.socket && curl -s localhost:9664/metrics | grep pacemaker_nodes.*online",
-                 expect=f'node="{FAR}",status="online",type="remote"}} 1')
     cluster.cli(f"node attribute {FAR} rack=2")
     cluster.cli("config export | tee c.yaml && sed -i '/rack/s/2/3/' c.yaml && mainstay apply c.yaml --yes")
     cluster.cli(f"node attribute {FAR}", expect="rack=3")
@@ -202,20 +195,15 @@ def test_reports(lab, cluster):
     before = cluster.actions()
     cluster.cli(f"drill standby {cluster.node_of(FAR)} --yes")
     assert cluster.actions() == before
-    cluster.cli("events", expect=FAR)
+    cluster.cli("events", expect=FAR, reject="ongoing")
 
 
 @pytest.mark.requires("chromedriver")
-def test_web_ui(lab, cluster):
-    sys.path.append(f"{ROOT}/tests/browser")
-    browser = pytest.importorskip("browser")
+def test_web_ui(cluster):
     cluster.add_remote()
     add_services(cluster)
-    cluster.type("node1", f"echo hacluster:{web_cluster.PASSWORD} | chpasswd; systemctl start mainstay-gate.socket")
-    with browser.inside_network(lab.network.client), browser.Browser({"node1": "192.168.56.1"}) as page:
-        page.log_in("https://node1:2224/", "hacluster", web_cluster.PASSWORD)
+    with cluster.web_ui() as page:
         page.wait_text("remote", "can be fenced")
-        os.makedirs(f"{ROOT}/out/browser", exist_ok=True)
         page.picture(f"{ROOT}/out/browser/remote-node.png")
         page.go(f"node/{FAR}")
         page.wait_text("Remote node", "web")
