@@ -76,6 +76,7 @@ def test_watchdog(lab, admin):
     lab.boot_all()
     run(FAR, "modprobe softdog && echo 'MAINSTAY_REMOTED_OPTIONS=--watchdog=/dev/watchdog --watchdog-timeout=15' >/etc/mainstay/remote.env")
     run("node1", "systemctl start mainstayd && mainstay property set stonith-watchdog-timeout=30s")
+    run("node1", lab.bmcs.device_commands(["node1"])[0])  # Nothing starts until the cluster itself has fencing.
     run("node1", f"mainstay cluster node add-remote {FAR} op monitor interval=60s timeout=10s")
     run("node1", f"mainstay resource create A ocf:heartbeat:Dummy && mainstay constraint location A prefers {FAR}=100")
     run("node1", "mainstay status resources", expect=f"A.*Started {FAR}")
