@@ -28,7 +28,7 @@ void give_back_memory() {
 
 void expect_memory(std::size_t bytes) {
   constexpr std::size_t kHugePage = 2UL << 20U;
-  constexpr std::size_t kWorthIt = 32 * kHugePage;
+  constexpr std::size_t kWorthIt = 8 * kHugePage;
   if (bytes < kWorthIt) {
     return;
   }

@@ -90,7 +90,8 @@ Result<ImportFindings> judge_import(const cib::Document& cib,
     if (node.type == model::NodeType::remote && is_wanted_online(*state, node)) {
       findings.obstacles.push_back(
           formatted("{} node {} runs Pacemaker Remote, to which mainstay cannot connect. Disable "
-                    "its connection, virtual machine or bundle for the takeover",
+                    "its connection, virtual machine or bundle for the takeover. Set "
+                    "startup-fencing=false for that time, or a disabled remote node is fenced",
                     node_kind_text(node_kind(*state, node)), node.name));
     }
   }
