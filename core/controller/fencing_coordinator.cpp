@@ -132,7 +132,7 @@ Fencings FencingCoordinator::state_for_plan() {
   std::optional<TimePoint> next;
   for (const auto& [target, pause] : pauses_) {
     const fencing::PastFencing* last = last_of(node_.replica().past_fencings(), target);
-    fencings.failed[target] = last == nullptr ? "" : last->reason;
+    fencings.failed[target] = last == nullptr ? "the journal has the reason" : last->reason;
     if (pause.until) {
       next = std::min(next.value_or(*pause.until), *pause.until);
     }

@@ -32,6 +32,8 @@ using daemon::PipeFrame;
 
 constexpr Duration kTick{250};
 constexpr Duration kLookupTimeout{15'000};
+/// An overloaded host accepts the connection but is slow. Each new attempt would add to its load.
+constexpr Duration kFirstReplyTimeout{10'000};
 /// What a remote node may send in one tick. A frame counts as at least kFrameCost bytes.
 constexpr std::size_t kMaxPerTick = 8UL << 20U;
 constexpr std::size_t kFrameCost = 512;
@@ -59,6 +61,7 @@ class Dialer {
     std::unique_ptr<tcp::resolver> lookup{};       ///< while the name is resolved
     std::size_t received = 0;                      ///< in this tick
     std::optional<remote_key::Key> awaits_turn{};  ///< the key for its handshake
+    Duration timeout = kLookupTimeout;             ///< the longest silence at its current stage
   };
 
   void perform(const PipeFrame& order) {
@@ -126,6 +129,7 @@ class Dialer {
     Link& link = links_.at(id);
     link.lookup.reset();
     link.tls->reset_silence();
+    link.timeout = controller::link::kSilence;
     if (endpoints.size() > 1) {  // An address that does not respond must not hide the others.
       const auto first = static_cast<std::ptrdiff_t>(timeouts_[link.place] % endpoints.size());
       std::rotate(endpoints.begin(), endpoints.begin() + first, endpoints.end());
@@ -140,6 +144,7 @@ class Dialer {
             fail(id, LinkFault::silent, error.message());
           } else if (links_.contains(id)) {
             links_.at(id).awaits_turn = key;
+            links_.at(id).timeout = kFirstReplyTimeout;
             queue_.push_back(id);
             begin_handshakes();
           }
@@ -159,6 +164,7 @@ class Dialer {
   void receive(std::uint64_t id, std::string_view frame) {
     handshakes_.erase(id);
     begin_handshakes();
+    links_.at(id).timeout = controller::link::kSilence;
     links_.at(id).received += std::max(frame.size(), kFrameCost);
     if (links_.at(id).received > kMaxPerTick) {
       fail(id, LinkFault::rejected, "the node sends too many messages");
@@ -185,8 +191,7 @@ class Dialer {
     for (auto next = links_.begin(); next != links_.end();) {
       auto& [id, link] = *next++;
       link.received = 0;
-      if (!link.awaits_turn && link.tls->add_silence(kTick) >
-                                   (link.lookup ? kLookupTimeout : controller::link::kSilence)) {
+      if (!link.awaits_turn && link.tls->add_silence(kTick) > link.timeout) {
         ++timeouts_[link.place];
         fail(id, LinkFault::silent,
              link.lookup ? "the name lookup timed out" : "the host does not respond");

@@ -8,6 +8,7 @@ import signal
 import socket
 import subprocess
 import sys
+import threading
 import unittest
 from pathlib import Path
 
@@ -102,6 +103,15 @@ class RemoteDaemon(unittest.TestCase):
         self.far1.send_signal(signal.SIGSTOP)
         self.cluster.until(lambda: self.cluster.places().get("A") == "node1", pause=0.1)
         self.assertEqual(self.cluster.fenced(), ["far1"])
+
+    def test_a_slow_node_completes_its_first_handshake(self):
+        far2 = self.cluster.start_remote("far2", FIRST_PORT + 1, self.key_file("far2"))
+        self.cluster.until(lambda: "event=remoted_started" in self.cluster.log("far2"))
+        far2.send_signal(signal.SIGSTOP)
+        self.cluster.add("resources", connection("far2", FIRST_PORT + 1))
+        threading.Timer(4, far2.send_signal, [signal.SIGCONT]).start()  # A session may be silent for only 3 s.
+        self.cluster.until(lambda: "node=far2 event=remote_connected" in self.cluster.log(), pause=0.1)
+        self.assertFalse("does not respond" in self.cluster.log())
 
     def test_orderly_shutdown_and_return(self):
         self.far1.terminate()
