@@ -1,9 +1,20 @@
 # SPDX-License-Identifier: Apache-2.0
+# The linker would also give the product's libraries the unoptimized copies of all inline functions.
+add_compile_options($<$<CONFIG:Release>:-O1>)
+
+add_library(mainstay_scenarios STATIC
+  command_generator.cpp generator.cpp initial_cib.cpp option_values.cpp scenario.cpp shrink.cpp step_generator.cpp)
+target_link_libraries(mainstay_scenarios PUBLIC mainstay_test_support)
+mainstay_compile_together(mainstay_scenarios)
+mainstay_test(simulation_options LABEL simulation SOURCES option_values_test.cpp DEPENDS mainstay_scenarios)
+
 add_executable(simulation_generated
-  administrator.cpp cib_command.cpp cluster_command.cpp corosync.cpp daemon.cpp executor.cpp faults.cpp fence_agent.cpp node.cpp
-  resource_agent.cpp generator.cpp initial_cib.cpp main.cpp oracle.cpp run.cpp scenario.cpp shrink.cpp status_check.cpp
-  votequorum.cpp world.cpp expectations.cpp links.cpp)
-target_link_libraries(simulation_generated PRIVATE mainstay_cli mainstay_controller mainstay_executor mainstay_remote mainstay_test_support)
+  administrator.cpp cib_command.cpp cluster_command.cpp daemon.cpp executor.cpp faults.cpp fence_agent.cpp node.cpp
+  resource_agent.cpp world.cpp
+  action_log.cpp causes.cpp configuration.cpp oracle.cpp order_check.cpp plans.cpp recovery_check.cpp run.cpp status_check.cpp waivers.cpp
+  corosync.cpp expectations.cpp links.cpp main.cpp votequorum.cpp)
+target_link_libraries(simulation_generated PRIVATE
+  mainstay_scenarios mainstay_cli mainstay_controller mainstay_executor mainstay_remote PkgConfig::pugixml)
 set_target_properties(simulation_generated PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 mainstay_compile_together(simulation_generated)
 

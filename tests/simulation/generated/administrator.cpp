@@ -21,6 +21,7 @@ constexpr auto kOpposites = std::to_array<std::pair<std::string_view, std::strin
     {"resource disable", "resource enable"},
     {"resource unmanage", "resource manage"},
     {"resource ban", "resource clear"},
+    {"resource move-with-constraint", "resource clear"},
 });
 
 bool is_member(const Node& node) {
@@ -32,7 +33,7 @@ bool is_member(const Node& node) {
 
 void Administrator::run(Node& node, const Args& args) {
   if (node.is_remote()) {
-    run_on_remote(node, join(args, " "));
+    run_on_remote(node, args);
   } else if (node.is_up() && world_.corosync.is_listed(node.id)) {
     remember_undo(node, args);
     execute(node, args, [] {});
@@ -40,7 +41,11 @@ void Administrator::run(Node& node, const Args& args) {
 }
 
 /// There, these commands stand for systemctl.
-void Administrator::run_on_remote(Node& node, const std::string& command) {
+void Administrator::run_on_remote(Node& node, const Args& args) {
+  const std::string command = join(args, " ");
+  if (command == "restart" || args[0] == "cluster") {
+    world_.causes.on_command(node, args);
+  }
   if (command == "restart") {
     node.restart_daemon();
   } else if (command == "cluster start") {
@@ -53,31 +58,28 @@ void Administrator::run_on_remote(Node& node, const std::string& command) {
 
 void Administrator::remember_undo(const Node& node, const Args& args) {
   const std::string line = join(args, " ");
-  // Shrinking may remove the setting that defines a resource.
-  const auto has_resource = [this](const std::string& id) {
-    const Args all = single_resources(world_.scenario);
-    if (world_.remotes.contains(node_id(id))) {
-      return true;
-    }
-    return id == kPromotable ? world_.scenario.has("promotable") : std::ranges::count(all, id) > 0;
-  };
   for (const auto& [restriction, opposite] : kOpposites) {
-    if (line.starts_with(restriction) && (args[0] == "node" || has_resource(args.at(2)))) {
+    if (line.starts_with(restriction)) {
       undo_.insert(split(formatted("{} {}", opposite, args[0] == "node" ? "--all" : args.at(2))));
     }
   }
-  if (line.starts_with("resource delete")) {
-    undo_.erase({"resource", "enable", args.at(2)});
-  } else if (line == "property set maintenance-mode=true") {
+  if (line == "property set maintenance-mode=true") {
     undo_.insert(split("property set maintenance-mode=false"));
+  } else if (line.starts_with("resource meta") && args.back() == "maintenance=true") {
+    undo_.insert({"resource", "meta", args[2], "maintenance=false"});
   } else if (line == "attrd_updater standby on") {
     undo_.insert({"attrd_updater", "standby", "off", node.name});
   }
 }
 
 void Administrator::execute(Node& node, const Args& args, const std::function<void()>& on_success) {
+  world_.oracle.on_command(node, args);
   if (args[0] == "downgrade") {
     node.level = controller::level_of(controller::Feature::fencing);
+  } else if (args == Args{"restart", "--all"}) {
+    for (Node& each : world_.nodes) {
+      each.restart_daemon();
+    }
   } else if (args[0] == "restart" || args[0] == "upgrade") {
     node.level = args[0] == "upgrade" ? controller::kLevel : node.level;
     node.restart_daemon();
@@ -133,7 +135,14 @@ void Administrator::send_request(Node& node, const Args& args,
 void Administrator::insist(const Args& args) {
   undo_.insert(args);
   const auto member = std::ranges::find_if(world_.nodes, is_member);
-  if (member != world_.nodes.end()) {
+  if (member == world_.nodes.end()) {
+    return;
+  }
+  // The resource may have been deleted, or never have existed.
+  if (args[0] == "resource" && args.size() > 2 &&
+      Configuration(member->daemon->controller()->cib()).primitives_in(args[2]).empty()) {
+    undo_.erase(args);
+  } else {
     execute(*member, args, [this, args] { undo_.erase(args); });
   }
 }
@@ -186,7 +195,7 @@ bool Administrator::repair() {
   }
   // A node that cannot stop a resource waits for the cleanup before it leaves.
   if (world_.oracle.take_cleanup_request()) {
-    insist({"resource", "cleanup"});
+    insist({"resource", overlooks_failures(world_.scenario) ? "refresh" : "cleanup"});
   } else if (all_joined && !undo_.empty()) {
     insist(Args(*undo_.begin()));
   }

@@ -23,8 +23,10 @@ class Administrator {
   void on_stopped(const Node& node);
   bool has_stopped(NodeId id) const { return stopped_.contains(id); }
 
-  /// Whether a command may keep resources from running, or from being recovered.
-  bool restricts_resources() const { return !undo_.empty(); }
+  /// Whether the node may have the transient attribute `standby`.
+  bool has_set_standby(NodeId id) const {
+    return undo_.contains({"attrd_updater", "standby", "off", node_name(id)});
+  }
   bool is_busy() const { return running_procedures_ > 0; }
 
   /// Does the next part of the work that the cluster cannot do by itself. Returns true if none is
@@ -34,7 +36,7 @@ class Administrator {
  private:
   void execute(Node& node, const Args& args, const std::function<void()>& on_success);
   void send_request(Node& node, const Args& args, const std::function<void()>& on_success);
-  void run_on_remote(Node& node, const std::string& command);
+  void run_on_remote(Node& node, const Args& args);
   void remember_undo(const Node& node, const Args& args);
   bool repair_node(Node& node);
 

@@ -26,9 +26,11 @@ Result<cib_edit::CibChange> build_by_catalog(const cib_edit::Snapshot& snapshot,
   for (const std::string& arg : args) {
     const auto named = std::ranges::find_if(
         candidates, [&](const cli::Command& each) { return cli::is_called(each, arg); });
-    if (named != candidates.end()) {
+    if (named != candidates.end() && requested.args.empty()) {
       chosen = &*named;
       candidates = named->commands;
+    } else if (arg == "--force") {
+      requested.force = true;
     } else if (arg.starts_with("--")) {
       requested.options[arg.substr(2)] = "true";
     } else {
@@ -43,6 +45,22 @@ Result<cib_edit::CibChange> build_by_catalog(const cib_edit::Snapshot& snapshot,
                 : answer.error();
 }
 
+/// `resource rename OLD NEW` stands for the `apply` of a file in which the ID was replaced.
+Result<cib_edit::CibChange> rename_resource(const cib::Document& cib, const Args& args) {
+  const std::string text = cib.configuration_text();
+  const std::string_view end = "</configuration>";
+  const std::size_t begin = text.find("<configuration");
+  std::string xml = text.substr(begin, text.find(end) + end.size() - begin);
+  const std::string old_id = formatted("\"{}\"", args.at(2));
+  if (xml.find(old_id) == std::string::npos) {
+    return fail(Errc::not_found, "no such resource");
+  }
+  for (std::size_t at = 0; (at = xml.find(old_id, at)) != std::string::npos;) {
+    xml.replace(at + 1, args[2].size(), args.at(3));
+  }
+  return cib_edit::CibChange{{{cib::Edit::Kind::replace, "/cib/configuration", xml}}, {}, {}};
+}
+
 /// The commands that are named here have their handlers in core/cli, which needs agents or sockets.
 Result<cib_edit::CibChange> build_change(const cib_edit::Snapshot& snapshot, const Args& args) {
   if (args[0] == "crm_node") {
@@ -55,11 +73,13 @@ Result<cib_edit::CibChange> build_change(const cib_edit::Snapshot& snapshot, con
   if (args[0] == "resource" && args[1] == "delete") {
     return cib_edit::delete_resource(snapshot.cib, args[2]);
   }
+  if (args[0] == "resource" && args[1] == "rename") {
+    return rename_resource(snapshot.cib, args);
+  }
   if (args[0] == "resource" && args[1] == "update") {
-    cib_edit::CreateArguments arguments;
-    arguments.id = args[2];
-    arguments.parameters = *parse_options(without_first(args, 3));
-    return cib_edit::update_resource(snapshot.cib, arguments, std::nullopt);
+    Args words = without_first(args, 2);
+    words.insert(words.begin() + 1, "ocf:test:Service");
+    return cib_edit::update_resource(snapshot.cib, *cib_edit::parse_create(words), std::nullopt);
   }
   return build_by_catalog(snapshot, args);
 }
@@ -166,6 +186,22 @@ cib_edit::Snapshot read_snapshot(const Node& node) {
   ipc::ClusterStatus status;
   static_cast<model::ClusterStatus&>(status) = controller.info();
   return {controller.cib(), std::move(status), node.name, node.clock().local()};
+}
+
+Result<std::string> after_commands(const std::string& cib, const std::vector<Args>& commands) {
+  if (commands.empty()) {
+    return cib;
+  }
+  cib_edit::Snapshot file{*cib::Document::parse(cib, "the initial CIB")};
+  for (const Args& args : commands) {
+    const Result<cib_edit::CibChange> change = build_change(file, args);
+    const Status applied = change ? file.cib.apply(change->edits, {}, {}) : change.error();
+    if (!applied) {
+      return fail(Errc::invalid_input,
+                  formatted("`{}` fails: {}", join(args, " "), applied.error().context));
+    }
+  }
+  return file.cib.configuration_text();
 }
 
 void run_cib_command(World& world, Node& node, const Args& args, std::function<void()> on_success) {

@@ -16,6 +16,9 @@ struct World;
 /// What a command on this node reads. The node's daemon must have a controller.
 cib_edit::Snapshot read_snapshot(const Node& node);
 
+/// The text of the CIB after the commands have edited it as a file.
+Result<std::string> after_commands(const std::string& cib, const std::vector<Args>& commands);
+
 /// Calls `on_success` if the command exits with status 0.
 void run_cib_command(World& world, Node& node, const Args& args, std::function<void()> on_success);
 

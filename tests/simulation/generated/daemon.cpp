@@ -90,7 +90,11 @@ struct Daemon::Performer {
       self.world_.trace("{}: {} {}", self.node_.name, effect.message, render_fields(effect.fields));
     }
   }
-  void operator()(const controller::Observed&) const {}
+  void operator()(controller::Observed& effect) const {
+    if (const auto* ended = std::get_if<model::observed::ActionEnded>(&effect.what)) {
+      self.world_.oracle.on_recorded(ended->result);
+    }
+  }
   void operator()(const controller::ValuesChanged&) const {}
   void operator()(controller::SaveRestartRecord& effect) const {
     if (controller::supports(self.level_, controller::Feature::seamless_restart)) {
@@ -232,7 +236,7 @@ void Daemon::create_controller() {
   const std::string& text = node_.stored_cib;
   controller_.emplace(model::Node{node_.id, node_.name},
                       text.empty() ? cib::Document() : *cib::Document::parse(text, node_.name),
-                      formatted("{}-{}", node_.name, life_), controller::Planner(), level_,
+                      formatted("{}-{}", node_.name, life_), world_.plans.planner(), level_,
                       cib::accepted_in(text));
   if (world_.scenario.has("plan-time")) {
     controller_->plan_in_background(0);
@@ -271,6 +275,7 @@ void Daemon::on_view(const model::View& view) {
 void Daemon::run(const model::ActionRequest& request) {
   const int changes = request.action == "monitor" ? 0 : 1;
   changing_actions_ += changes;
+  world_.oracle.on_request(node_, request);
   executor_.run(request, [this, changes](model::ActionOutcome outcome) {
     changing_actions_ -= changes;
     handle(controller::OperationFinished{std::move(outcome)});
@@ -346,6 +351,7 @@ void Daemon::resume() {
 void Daemon::shut_down() {
   after(Duration{0}, [this] {
     handing_over_ = false;
+    world_.announce("shutdown", node_.id);
     for (const model::ActionRequest& request : std::exchange(postponed_, {})) {
       run(request);
     }

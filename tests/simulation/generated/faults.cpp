@@ -5,12 +5,16 @@
 #include <map>
 #include <string>
 
+#include "tests/simulation/generated/initial_cib.h"
 #include "tests/simulation/generated/world.h"
 
 namespace mainstay::generated {
 namespace {
 
-using Injector = void (*)(World&, Node&, const Step&);
+struct FaultKind {
+  void (*inject)(World&, Node&, const Step&);
+  Reach reach;
+};
 
 std::string subject_of(const Step& step) {
   return step.args.size() > 1 ? step.args[1] : "";
@@ -40,7 +44,7 @@ void damage_store(World& world, Node& node, const Step& step) {
   const auto is_copy = [&](const Node& each) {
     return !world.corosync.is_listed(each.id) || each.stored_cib == node.stored_cib;
   };
-  if (!world.scenario.has("old-level") && std::ranges::all_of(world.nodes, is_copy)) {
+  if (!predates_0_3(world.scenario) && std::ranges::all_of(world.nodes, is_copy)) {
     node.stored_cib.clear();
     node.is_store_damaged = true;
   }
@@ -139,42 +143,43 @@ void skew_clock(World& /*world*/, Node& node, const Step& step) {
 }  // namespace
 
 bool inject_fault(World& world, Node& node, const Step& step) {
-  static const std::map<std::string, Injector> injectors = {
-      {"power-loss", lose_power},
-      {"store-damage", damage_store},
-      {"blackout", black_out},
-      {"breakdown", break_down},
-      {"partition", partition},
-      {"site-partition", isolate_site},
-      {"unreachable", mark<Fault::unreachable>},
-      {"wrong-key", mark<Fault::wrong_key>},
-      {"daemon-crash", crash_daemon},
-      {"daemon-hang", hang_daemon},
-      {"corosync-crash", crash_corosync},
-      {"corosync-hang", hang_corosync},
-      {"disk-full", mark<Fault::disk_full>},
-      {"disk-hang", mark<Fault::disk_hang>},
-      {"agent-error", mark<Fault::agent_error>},
-      {"agent-hang", mark<Fault::agent_hang>},
-      {"agent-missing", remove_agent},
-      {"service-crash", kill_service},
-      {"device-unreachable", mark<Fault::device_error>},
-      {"device-error", mark_all<Fault::device_error>},
-      {"device-hang", mark_all<Fault::device_hang>},
-      {"clock-skew", skew_clock},
-      {"quorum-device-loss", lose_quorum_device},
+  static const std::map<std::string, FaultKind> kinds = {
+      {"power-loss", {lose_power, Reach::node}},
+      {"store-damage", {damage_store, Reach::node}},
+      {"blackout", {black_out, Reach::cluster}},
+      {"breakdown", {break_down, Reach::node}},
+      {"partition", {partition, Reach::cluster}},
+      {"site-partition", {isolate_site, Reach::cluster}},
+      {"unreachable", {mark<Fault::unreachable>, Reach::node}},
+      {"wrong-key", {mark<Fault::wrong_key>, Reach::node}},
+      {"daemon-crash", {crash_daemon, Reach::daemon}},
+      {"daemon-hang", {hang_daemon, Reach::node}},
+      {"corosync-crash", {crash_corosync, Reach::cluster}},
+      {"corosync-hang", {hang_corosync, Reach::cluster}},
+      {"disk-full", {mark<Fault::disk_full>, Reach::nothing}},
+      {"disk-hang", {mark<Fault::disk_hang>, Reach::nothing}},
+      {"agent-error", {mark<Fault::agent_error>, Reach::resource}},
+      {"agent-hang", {mark<Fault::agent_hang>, Reach::resource}},
+      {"agent-missing", {remove_agent, Reach::resource}},
+      {"service-crash", {kill_service, Reach::resource}},
+      {"device-unreachable", {mark<Fault::device_error>, Reach::resource}},
+      {"device-error", {mark_all<Fault::device_error>, Reach::resource}},
+      {"device-hang", {mark_all<Fault::device_hang>, Reach::resource}},
+      {"clock-skew", {skew_clock, Reach::nothing}},
+      {"quorum-device-loss", {lose_quorum_device, Reach::cluster}},
   };
-  const auto injector = injectors.find(step.args.front());
-  if (injector == injectors.end()) {
+  const auto kind = kinds.find(step.args.front());
+  if (kind == kinds.end()) {
     return false;
   }
-  const std::string& name = injector->first;
+  const std::string& name = kind->first;
   if (node.is_remote() &&
       (name.starts_with("corosync") || name.ends_with("partition") || name == "store-damage")) {
     return true;  // The trigger occurred on a node without corosync.
   }
   world.oracle.on_fault(step.duration);
-  injector->second(world, node, step);
+  world.causes.on_fault(node, step, kind->second.reach);
+  kind->second.inject(world, node, step);
   return true;
 }
 

@@ -8,7 +8,6 @@
 
 namespace mainstay::generated {
 
-/// The result has at least two faults and two commands.
 Scenario generate(std::uint64_t seed);
 
 }  // namespace mainstay::generated

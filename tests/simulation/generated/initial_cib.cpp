@@ -95,11 +95,18 @@ void add_services(const Scenario& scenario, test::Elements& resources) {
   if (scenario.has("group")) {
     resources.push_back(test::group("G", {service("B"), service("C")}));
   }
+  const bool notifies = scenario.has("clone-notify") || scenario.setting("promotable") == "notify";
+  if (scenario.has("clone")) {
+    const test::Element instance = scenario.setting("clone") == "group"
+                                       ? test::group("WX", {service("W"), service("X")})
+                                       : service("W");
+    resources.push_back(
+        test::clone("W-clone", instance).meta(non_empty({{"notify", notifies ? "true" : ""}})));
+  }
   if (scenario.has("promotable")) {
     const test::Element instance =
         with_monitor(service(kPromotable), kPromotable, kMonitorInterval - std::chrono::seconds(1),
                      {{"role", "Promoted"}});
-    const bool notifies = scenario.setting("promotable") == "notify";
     resources.push_back(
         test::clone("DB-clone", instance)
             .meta(non_empty({{"promotable", "true"}, {"notify", notifies ? "true" : ""}})));
@@ -203,6 +210,14 @@ std::string container_of(NodeId id) {
   return id == kReplicaNode ? "box-podman-0" : "";
 }
 
+std::string provider_of(NodeId id) {
+  return id == kReplicaNode ? "I" : id == kGuestNode ? container_of(id) : node_name(id);
+}
+
+bool predates_0_3(const Scenario& scenario) {
+  return scenario.number("old-level", 3) < 3;
+}
+
 bool has_fencing(const Scenario& scenario) {
   return scenario.setting("fencing") != "none";
 }
@@ -218,15 +233,26 @@ Args fabric_devices(const Scenario& scenario) {
                                     : Args{};
 }
 
-Args single_resources(const Scenario& scenario) {
+Args configured_services(const Scenario& scenario) {
   Args ids = scenario.has("group") ? Args{"A", "B", "C"} : Args{"A"};
-  if (scenario.has("guest")) {
-    ids.push_back(container_of(kGuestNode));
-  }
-  if (scenario.has("bundle")) {
-    ids.emplace_back("I");
+  const Options by_setting = {{"deletable", "D"},
+                              {"promotable", kPromotable},
+                              {"clone", "W"},
+                              {"guest", container_of(kGuestNode)},
+                              {"bundle", "I"}};
+  for (const auto& [setting, id] : by_setting) {
+    if (scenario.has(setting)) {
+      ids.push_back(id);
+    }
   }
   return ids;
+}
+
+std::string outermost_resource(const std::string& primitive) {
+  if (primitive == "B" || primitive == "C") {
+    return "G";
+  }
+  return primitive == kPromotable || primitive == "W" ? primitive + "-clone" : primitive;
 }
 
 std::string initial_cib(const Scenario& scenario) {

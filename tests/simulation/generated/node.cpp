@@ -115,6 +115,8 @@ void Node::halt() {
   }
   world_.trace("{} is down", name);
   services.clear();
+  world_.actions.on_daemon_ended(id);
+  world_.causes.on_membership_change();
   disarm_watchdog();
   if (!is_remote()) {
     world_.corosync.kill(id);
@@ -141,7 +143,10 @@ void Node::boot() {
 
 void Node::start_cluster() {
   if (up_ && (is_remote() || world_.corosync.is_listed(id))) {
-    wanted_ = true;
+    if (!std::exchange(wanted_, true)) {
+      world_.causes.on_membership_change();
+      has_promotion_score = false;
+    }
     start_units();
   }
 }
@@ -156,6 +161,7 @@ void Node::start_units() {
   }
   if (!daemon && !suffers(Fault::daemon_down)) {
     world_.trace("{} starts mainstayd", name);
+    disturb_for(kRestartSec);
     daemon = std::make_unique<Daemon>(world_, *this);
   }
   if (!daemon || (!is_remote() && !world_.corosync.is_running(id))) {
@@ -181,6 +187,7 @@ void Node::end_daemon() {
     world_.corosync.leave_group(id);
   }
   world_.links.close_all(*this, true);
+  world_.actions.on_daemon_ended(id);
   daemon.reset();
   std::erase_if(faults_, [](const auto& entry) { return entry.first.first == Fault::daemon_hang; });
 }
@@ -198,6 +205,10 @@ void Node::daemon_exited() {
   wanted_ = wanted_ && daemon->is_restarting();
   end_daemon();
   world_.loop.after(world_.random.milliseconds(20, 300), [this] { start_units(); });
+}
+
+void Node::disturb_for(Duration duration) {
+  disturbed_until = std::max(disturbed_until, world_.loop.now() + duration);
 }
 
 void Node::feed_watchdog() {

@@ -78,6 +78,9 @@ class Node {
   void daemon_exited();
   bool is_enabled() const { return wanted_; }
 
+  /// A fault or a restart may hide the node's state from the cluster for this long.
+  void disturb_for(Duration duration);
+
   void feed_watchdog();
   void disarm_watchdog() { watchdog_deadline_.reset(); }
 
@@ -90,6 +93,8 @@ class Node {
   bool deserves_fencing =
       false;  ///< A stop, or a monitor with on-fail=fence, failed since the boot.
   bool has_settled_with_quorum = false;  ///< The cluster has had the time to learn of its watchdog.
+  bool has_promotion_score = false;  ///< An agent has set it since the node last left the cluster.
+  TimePoint disturbed_until;
   std::string stored_cib;
   bool is_store_damaged = false;  ///< Until the next successful write.
   Duration clock_skew{0};

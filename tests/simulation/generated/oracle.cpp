@@ -5,18 +5,13 @@
 #include <utility>
 
 #include "tests/simulation/generated/initial_cib.h"
+#include "tests/simulation/generated/order_check.h"
+#include "tests/simulation/generated/recovery_check.h"
+#include "tests/simulation/generated/waivers.h"
 #include "tests/simulation/generated/world.h"
 
 namespace mainstay::generated {
 namespace {
-
-std::string list_of(const NodeSet& nodes) {
-  Args names;
-  for (const NodeId id : nodes) {
-    names.push_back(node_name(id));
-  }
-  return names.empty() ? "no node" : join(names, " and ");
-}
 
 /// The text that a command leaves in the configuration, if no generated command removes it again.
 std::string evidence_of(const Args& args) {
@@ -37,10 +32,12 @@ bool can_fence(const Scenario& scenario) {
 
 }  // namespace
 
-Oracle::Oracle(World& world) : world_(world), required_(single_resources(world.scenario)) {}
+bool overlooks_failures(const Scenario& scenario) {
+  return scenario.sets("enabled=false") || scenario.sets("on-fail=ignore");
+}
 
 void Oracle::report(const std::string& promise, const std::string& text) {
-  if (!violation_) {
+  if (!violation_ && !text.empty() && !is_waived(world_.scenario, promise)) {
     world_.trace("VIOLATION of {}: {}", promise, text);
     violation_ = {promise, text};
   }
@@ -49,6 +46,55 @@ void Oracle::report(const std::string& promise, const std::string& text) {
 void Oracle::on_fault(Duration duration) {
   had_fault_ = true;
   end_of_faults_ = std::max(end_of_faults_, world_.loop.now() + duration);
+  if (overlooks_failures(world_.scenario)) {
+    require_cleanup(end_of_faults_);
+  }
+}
+
+/// The marks of a resource are removed with it.
+void Oracle::on_command(Node& node, const Args& args) {
+  world_.causes.on_command(node, args);
+  if (args[0] == "resource" && (args[1] == "delete" || args[1] == "rename")) {
+    removed_.insert(args.at(2));
+    std::erase_if(acknowledged_, [&](const auto& entry) {
+      return std::ranges::count(split(entry.second), args[2]) > 0;
+    });
+  }
+}
+
+Action Oracle::action_of(const Node& node, const model::ActionRequest& request) const {
+  const auto meta = [&request](const char* name) {
+    return request.meta.contains(name) ? request.meta.at(name) : "";
+  };
+  return {.node = node.id,
+          .instance = request.resource,
+          .resource = primitive_of(request.resource),
+          .task = request.action,
+          .notification = request.action == "notify"
+                              ? meta("notify_type") + "-" + meta("notify_operation")
+                              : "",
+          .target = node_id(meta("migrate_target")),
+          .plan = world_.plans.of(request)};
+}
+
+void Oracle::on_request(const Node& node, const model::ActionRequest& request) {
+  if (request.interval == Duration{0}) {
+    report("one-action", concurrent_action(world_, action_of(node, request)));
+  }
+}
+
+void Oracle::before_action(const Node& node, const model::ActionRequest& request) {
+  if (request.action == "monitor") {
+    return;
+  }
+  const Action action = action_of(node, request);
+  report("order", broken_order(world_, action));
+  const auto service = node.services.find(request.resource);
+  if (service != node.services.end() &&
+      (action.task == "stop" || (action.task == "demote" && service->second.promoted)) &&
+      !world_.causes.explain_withdrawal(action)) {
+    report("needless-disruption", formatted("the {} has no cause", action.text()));
+  }
 }
 
 void Oracle::on_action(const Node& node, const model::ActionRequest& request,
@@ -56,6 +102,11 @@ void Oracle::on_action(const Node& node, const model::ActionRequest& request,
   const std::string& action = request.action;
   if (request.interval == Duration{0}) {
     journal_[node.id].push_back(action == "monitor" ? "probe" : action + ":" + request.resource);
+    Action begun = action_of(node, request);
+    begun.end = world_.loop.now() + outcome.took;
+    begun.succeeds = outcome.exit_code == model::kOcfOk;
+    world_.actions.on_begin(begun);
+    world_.causes.on_action(begun);
   }
   if (actions_forbidden_ && action != "monitor") {
     report("restart", formatted("a daemon restart causes {} of {} on {}", action, request.resource,
@@ -71,16 +122,36 @@ void Oracle::on_action(const Node& node, const model::ActionRequest& request,
   const bool bans = action == "start" && !world_.scenario.has("failure-timeout") &&
                     outcome.status != model::OperationStatus::not_installed;
   if (failed && (blocks || bans)) {
-    needs_cleanup_ = true;
-    last_failure_ = std::max(last_failure_, world_.loop.now() + outcome.took);
+    require_cleanup(world_.loop.now() + outcome.took);
+  }
+}
+
+void Oracle::require_cleanup(TimePoint after) {
+  needs_cleanup_ = true;
+  last_failure_ = std::max(last_failure_, after);
+}
+
+void Oracle::on_recorded(const model::ResourceEvent& result) {
+  const bool has_found_state = result.task == "monitor" && result.interval == Duration{0} &&
+                               result.status == model::OperationStatus::done &&
+                               result.rc != model::kOcfErrGeneric;
+  if (!model::is_failure(result) || has_found_state || result.task == "notify") {
+    return;
+  }
+  world_.causes.on_failure(result);
+  // With these options, one failure bans, blocks or stops the resource until a cleanup.
+  for (const char* option : {"migration-threshold=", "multiple-active=", "on-fail=block",
+                             "on-fail=stop", "on-fail=standby", "on-fail=ignore"}) {
+    if (world_.scenario.sets(option)) {
+      require_cleanup(world_.loop.now());
+    }
   }
 }
 
 void Oracle::on_unanswered(const std::string& action) {
   if ((action.starts_with("stop ") && !can_fence(world_.scenario)) ||
       (action.starts_with("start ") && !world_.scenario.has("failure-timeout"))) {
-    needs_cleanup_ = true;
-    last_failure_ = std::max(last_failure_, world_.loop.now());
+    require_cleanup(world_.loop.now());
   }
 }
 
@@ -107,20 +178,27 @@ void Oracle::on_fenced(const Node& node) {
   });
   // An added node is unseen, too, unless a running cluster of this release sees it being added.
   const bool may_be_unseen = node.id > node_count(world_.scenario) &&
-                             (world_.scenario.has("old-level") || world_.scenario.has("cold"));
+                             (predates_0_3(world_.scenario) || world_.scenario.has("cold"));
   if (!had_fault_ && !any_stopped && !may_be_unseen) {
     report("needless-fencing", formatted("{} is fenced without any fault", node.name));
+  }
+  if (node.is_up() && !may_be_unseen && !world_.causes.explain_fencing(node)) {
+    report("needless-disruption", formatted("the fencing of {} has no cause", node.name));
   }
 }
 
 void Oracle::on_acknowledged(const Node& node, const Args& args) {
-  // Until the upgrade is complete, changes are acknowledged by the rules of the earlier release.
-  const bool is_upgraded = node.daemon->controller()->info().level == controller::kLevel;
-  if (const std::string evidence = evidence_of(args); is_upgraded && !evidence.empty()) {
+  // Until the upgrade to 0.3.0 is complete, changes are acknowledged by weaker rules.
+  const bool is_upgraded = controller::supports(node.daemon->controller()->info().level,
+                                                controller::Feature::store_failures);
+  const bool is_removed =
+      std::ranges::any_of(args, [this](const std::string& id) { return removed_.contains(id); });
+  if (const std::string evidence = evidence_of(args);
+      is_upgraded && !is_removed && !evidence.empty()) {
     acknowledged_[evidence] = join(args, " ");
     check_stored(evidence);
     if (args[1] == "create") {
-      required_.push_back(args[2]);
+      created_.push_back(args[2]);
     }
   }
 }
@@ -141,19 +219,6 @@ void Oracle::check_stored(const std::string& evidence) {
   }
 }
 
-NodeSet Oracle::holders(const std::string& resource, bool promoted) const {
-  NodeSet found;
-  for (const Node* machine : world_.machines) {
-    const Node& node = *machine;
-    const auto service = node.services.find(resource);
-    if (service != node.services.end() && (service->second.promoted || !promoted) &&
-        node.reaches_data()) {
-      found.insert(node.id);
-    }
-  }
-  return found;
-}
-
 void Oracle::check_exclusive(const Node& changed) {
   if (!can_fence(world_.scenario)) {
     return;
@@ -163,10 +228,20 @@ void Oracle::check_exclusive(const Node& changed) {
       world_.corosync.nodelist().size() > 2 && !fabric_devices(world_.scenario).empty()) {
     return;
   }
-  for (const auto& [resource, service] : changed.services) {
-    const bool promoted = resource == kPromotable;
-    if (const NodeSet nodes = holders(resource, promoted); resource != kPing && nodes.size() > 1) {
-      report("split-brain", formatted("{} is {} on {}", resource, promoted ? "promoted" : "active",
+  for (const auto& [instance, service] : changed.services) {
+    const std::string resource = primitive_of(instance);
+    const bool promoted = resource == kPromotable && service.promoted;
+    const bool is_anonymous =
+        instance == kPromotable || instance == kPing || instance == "W" || instance == "X";
+    NodeSet nodes = world_.nodes_with(resource, promoted ? "Promoted" : "");
+    std::erase_if(nodes, [&, &name = instance](NodeId id) {
+      const Node& node = world_.node(id);
+      return !node.reaches_data() || !node.services.contains(name);
+    });
+    if (nodes.size() > 1 &&
+        (!is_anonymous ||
+         (promoted && nodes.size() > world_.scenario.largest("promoted-max", 1)))) {
+      report("split-brain", formatted("{} is {} on {}", instance, promoted ? "promoted" : "active",
                                       list_of(nodes)));
     }
   }
@@ -184,24 +259,18 @@ std::string Oracle::lost_change() const {
   return {};
 }
 
-std::string Oracle::missing_recovery(const NodeSet& nodes) const {
+std::string Oracle::missing_recovery(const Configuration& configuration,
+                                     const NodeSet& nodes) const {
   // Stopped nodes may have the only copies of a new resource; the final check requires it.
-  const bool are_all = nodes == world_.corosync.nodelist();
   const bool any_stopped = std::ranges::any_of(
       world_.nodes, [this](const Node& each) { return world_.administrator.has_stopped(each.id); });
-  Args resources = !are_all && any_stopped ? single_resources(world_.scenario) : required_;
-  if (world_.scenario.has("promotable")) {
-    resources.emplace_back(kPromotable);
-  }
-  const NodeSet online = world_.with_remotes(nodes);
-  for (const std::string& resource : resources) {
-    const bool promoted = resource == kPromotable;
-    NodeSet found = holders(resource, promoted);
-    std::erase_if(found, [&](NodeId id) { return !online.contains(id); });
-    if (found.size() != 1) {
-      return formatted("{} is {} on {}", resource, promoted ? "promoted" : "active",
-                       list_of(found));
+  for (const std::string& id : created_) {
+    if (!configuration.primitives.contains(id) && !any_stopped) {
+      return id + " is not configured";
     }
+  }
+  if (std::string missing = missing_resource(world_, configuration, nodes); !missing.empty()) {
+    return missing;
   }
   int level = controller::kLevel;
   for (const Node& node : world_.nodes) {

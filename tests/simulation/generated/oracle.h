@@ -8,9 +8,9 @@
 #include <utility>
 
 #include "core/base/time.h"
+#include "core/model/cluster_event.h"
 #include "core/model/operation.h"
-#include "tests/simulation/generated/scenario.h"
-#include "tests/simulation/generated/votequorum.h"
+#include "tests/simulation/generated/action_log.h"
 
 namespace mainstay::generated {
 
@@ -22,19 +22,29 @@ struct Violation {
   std::string text;
 };
 
+/// Whether the scenario has options with which the cluster does not react to a dead service.
+bool overlooks_failures(const Scenario& scenario);
+
 class Oracle {
  public:
-  explicit Oracle(World& world);
+  explicit Oracle(World& world) : world_(world) {}
 
-  /// Only the first violation is kept, and it ends the run.
+  /// Only the first violation is kept, and it ends the run. An empty text is no violation.
   void report(const std::string& promise, const std::string& text);
   const std::optional<Violation>& violation() const { return violation_; }
 
   void on_fault(Duration duration);
+  void on_command(Node& node, const Args& args);
+  /// The controller hands the action to the executor.
+  void on_request(const Node& node, const model::ActionRequest& request);
+  /// The agent is about to run.
+  void before_action(const Node& node, const model::ActionRequest& request);
   void on_action(const Node& node, const model::ActionRequest& request,
                  const model::ActionOutcome& outcome);
   /// The cluster counts an action as failed because the node's daemon did not report it in time.
   void on_unanswered(const std::string& action);
+  /// A member has received the result of an action.
+  void on_recorded(const model::ResourceEvent& result);
   void on_fenced(const Node& node);
   /// The command has exited with status 0 and without a warning.
   void on_acknowledged(const Node& node, const Args& args);
@@ -57,15 +67,17 @@ class Oracle {
   /// Names an acknowledged change that is not on every node's disk; empty if there is none.
   std::string lost_change() const;
   /// Names something that does not work yet on `nodes`; empty if they have recovered.
-  std::string missing_recovery(const NodeSet& nodes) const;
+  std::string missing_recovery(const Configuration& configuration, const NodeSet& nodes) const;
 
  private:
   void check_stored(const std::string& evidence);
-  NodeSet holders(const std::string& resource, bool promoted) const;
+  Action action_of(const Node& node, const model::ActionRequest& request) const;
+  void require_cleanup(TimePoint after);
 
   World& world_;
   std::optional<Violation> violation_;
-  Args required_;  ///< The resources that must run on exactly one node.
+  Args created_;   ///< The resources whose creation was acknowledged.
+  Names removed_;  ///< The resources that a command may have deleted or renamed.
   /// Text that the final configuration must contain, and the command that wrote it.
   std::map<std::string, std::string> acknowledged_;
   TimePoint end_of_faults_;

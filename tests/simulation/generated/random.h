@@ -27,6 +27,10 @@ class Random {
   T one_of(std::initializer_list<T> choices) {
     return choices.begin()[engine_() % choices.size()];
   }
+  template <class Range>
+  const auto& one_of(const Range& choices) {
+    return choices[engine_() % choices.size()];
+  }
 
  private:
   std::mt19937_64 engine_;

@@ -10,23 +10,50 @@
 namespace mainstay::generated {
 namespace {
 
-/// The ping agent and the promotable one maintain a transient attribute while they run.
-void publish_attribute(World& world, Node& node, const std::string& resource) {
-  const bool runs = node.services.contains(resource);
-  model::AttributeUpdate update;
-  if (resource == kPing) {
-    update = {.name = "pingd",
-              .value = runs ? std::optional("1000") : std::nullopt,
-              .dampening = Duration{runs ? world.scenario.number("dampen", 0) : 0}};
-  } else if (resource == kPromotable) {
-    const bool promoted = runs && node.services.at(resource).promoted;
-    update = {.name = "master-" + resource,
-              .value = runs ? std::optional(promoted ? "100" : "10") : std::nullopt};
-  } else {
-    return;
-  }
+void publish(Node& node, const model::AttributeUpdate& update) {
   Daemon& daemon = *node.daemon;
   daemon.after(Duration{0}, [&daemon, update] { daemon.handle(controller::AttributeSet{update}); });
+}
+
+/// The ping agent and the promotable one maintain a transient attribute. No score means "stopped".
+void publish_score(World& world, Node& node, const std::string& instance,
+                   const std::optional<std::string>& score) {
+  if (primitive_of(instance) == kPing) {
+    publish(node, {.name = "pingd",
+                   .value = score ? std::optional("1000") : std::nullopt,
+                   .dampening = Duration{score ? world.scenario.number("dampen", 0) : 0}});
+  } else if (primitive_of(instance) == kPromotable) {
+    node.has_promotion_score = score.has_value();
+    publish(node, {.name = "master-" + instance, .value = score});
+  }
+}
+
+void publish_state(World& world, Node& node, const std::string& instance) {
+  const auto service = node.services.find(instance);
+  publish_score(world, node, instance,
+                service == node.services.end()
+                    ? std::nullopt
+                    : std::optional(service->second.promoted ? "100" : "10"));
+}
+
+/// Like the pgsql agent, this one rules its node out as a demotion begins.
+void publish_early(World& world, Node& node, const model::ActionRequest& request, Duration took) {
+  static const Options scores = {{"start", "10"}, {"promote", "100"}, {"demote", "-INFINITY"}};
+  const auto score = scores.find(request.action);
+  if (score != scores.end() || request.action == "stop") {
+    const auto value = score == scores.end() ? std::nullopt : std::optional(score->second);
+    node.daemon->after_in_agent(took / world.random.between(2, 20),
+                                [&world, &node, instance = request.resource, value] {
+                                  publish_score(world, node, instance, value);
+                                });
+  }
+}
+
+/// With "silent-monitors", only the actions that change the role set the promotion score.
+void refresh_attribute(World& world, Node& node, const std::string& instance) {
+  if (!world.scenario.has("silent-monitors") || primitive_of(instance) != kPromotable) {
+    publish_state(world, node, instance);
+  }
 }
 
 int monitor_code(World& world, const Node& node, const std::string& resource) {
@@ -68,7 +95,7 @@ void complete_action(World& world, Node& node, const model::ActionRequest& reque
     migrate(world, node, request);
   }
   world.update_guests();
-  publish_attribute(world, node, resource);
+  (request.action == "notify" ? refresh_attribute : publish_state)(world, node, resource);
 }
 
 AgentRun run_working_agent(World& world, Node& node, const model::ActionRequest& request,
@@ -78,7 +105,7 @@ AgentRun run_working_agent(World& world, Node& node, const model::ActionRequest&
     AgentRun run(monitor_code(world, node, request.resource), took);
     if (request.interval > Duration{0}) {
       run.on_completion = [&world, &node, resource = request.resource] {
-        publish_attribute(world, node, resource);
+        refresh_attribute(world, node, resource);
       };
     }
     return run;
@@ -86,40 +113,56 @@ AgentRun run_working_agent(World& world, Node& node, const model::ActionRequest&
   if (action != "stop" && action != "notify" && !node.services.contains(request.resource)) {
     return {model::kOcfNotRunning, took};
   }
+  if (world.scenario.has("early-attributes")) {
+    publish_early(world, node, request, took);
+  }
   return {model::kOcfOk, took, [&world, &node, request] { complete_action(world, node, request); }};
 }
 
-AgentRun run_agent(World& world, Node& node, const model::ActionRequest& request, bool changes) {
+AgentRun run_agent(World& world, Node& node, const model::ActionRequest& request) {
   const std::string& resource = request.resource;
-  if (node.suffers(Fault::agent_missing, resource)) {
+  if (node.suffers(Fault::agent_missing, primitive_of(resource))) {
     return AgentRun::failed(model::OperationStatus::not_installed, model::kOcfErrInstalled,
                             Duration{1});
   }
-  const Duration took =
-      world.random.milliseconds(5, changes ? world.scenario.number("action-time", 80) : 80);
+  const bool changes = request.action != "monitor" && request.action != "notify";
+  const Duration took = world.random.milliseconds(
+      5, world.scenario.number(changes ? "action-time" : "check-time", 80));
   if (changes) {
     begin_action(world, node, request, took);
   }
-  if (node.suffers(Fault::agent_hang, resource)) {
+  if (node.suffers(Fault::agent_hang, primitive_of(resource))) {
     return AgentRun::failed(model::OperationStatus::timed_out, model::kOcfErrGeneric,
                             request.timeout);
   }
-  return node.suffers(Fault::agent_error, resource) ? AgentRun(model::kOcfErrGeneric, took)
-                                                    : run_working_agent(world, node, request, took);
+  return node.suffers(Fault::agent_error, primitive_of(resource))
+             ? AgentRun(model::kOcfErrGeneric, took)
+             : run_working_agent(world, node, request, took);
+}
+
+/// The name by which a step waits for the action.
+std::string trigger_of(const model::ActionRequest& request) {
+  if (request.action == "monitor" && request.interval == Duration{0}) {
+    return "probe";
+  }
+  return request.action == "reload-agent" ? "reload" : request.action;
 }
 
 }  // namespace
 
 AgentRun run_resource_agent(World& world, Node& node, const model::ActionRequest& request) {
-  const bool changes = request.action != "monitor" && request.action != "notify";
-  AgentRun run = run_agent(world, node, request, changes);
+  world.oracle.before_action(node, request);
+  AgentRun run = run_agent(world, node, request);
+  if (world.scenario.has("reloadable")) {
+    run.outcome.kinds = std::make_shared<model::ParameterKinds>(model::ParameterKinds{" size "});
+  }
   const bool fences =
       request.action == "stop" ||
       (request.interval > Duration{0} && request.resource == "A" && world.scenario.has("on-fail"));
   node.deserves_fencing =
       node.deserves_fencing || (fences && run.outcome.exit_code != model::kOcfOk);
   world.oracle.on_action(node, request, run.outcome);
-  world.announce(request.action, node.id);
+  world.announce(trigger_of(request), node.id, primitive_of(request.resource));
   return run;
 }
 

@@ -6,7 +6,9 @@
 #include "tests/simulation/generated/expectations.h"
 #include "tests/simulation/generated/faults.h"
 #include "tests/simulation/generated/initial_cib.h"
+#include "tests/simulation/generated/order_check.h"
 #include "tests/simulation/generated/status_check.h"
+#include "tests/simulation/generated/waivers.h"
 
 namespace mainstay::generated {
 namespace {
@@ -89,10 +91,20 @@ class Run {
   }
 
   std::optional<Violation> defect_of(const NodeSet& members) {
-    if (std::string missing = world_.oracle.missing_recovery(members); !missing.empty()) {
+    const Node& member = world_.node(*members.begin());
+    if (!member.daemon || member.daemon->controller() == nullptr) {
+      return Violation{"recovery", member.name + " is not a member"};
+    }
+    const Configuration configuration(member.daemon->controller()->cib());
+    if (std::string missing = world_.oracle.missing_recovery(configuration, members);
+        !missing.empty()) {
       return Violation{"recovery", std::move(missing)};
     }
-    if (std::string untrue = untrue_status(world_, members); !untrue.empty()) {
+    if (std::string broken = broken_colocation(world_, configuration, world_.with_remotes(members));
+        !broken.empty() && !is_waived(world_.scenario, "order")) {
+      return Violation{"order", std::move(broken)};
+    }
+    if (std::string untrue = untrue_status(world_, configuration, members); !untrue.empty()) {
       return Violation{"status", std::move(untrue)};
     }
     return std::nullopt;
@@ -131,16 +143,17 @@ class Run {
         members.empty() || std::ranges::any_of(members, [&](NodeId id) {
           return id <= node_count(world_.scenario) && !world_.node(id).is_store_damaged;
         });
-    // Until the upgrade is complete, failures are dated by the clock of their node.
+    // Until the upgrade to 0.3.0 is complete, failures are dated by the clock of their node.
     const bool mixes_clocks =
-        std::ranges::any_of(
-            members,
-            [&](NodeId id) { return world_.node(id).daemon->level() < controller::kLevel; }) &&
+        std::ranges::any_of(members,
+                            [&](NodeId id) {
+                              return !controller::supports(world_.node(id).daemon->level(),
+                                                           controller::Feature::heartbeats);
+                            }) &&
         std::ranges::any_of(members,
                             [&](NodeId id) { return world_.node(id).clock_skew != Duration{0}; });
     return !mixes_clocks && can_fence && has_configuration && !is_watchdog_unknown && !needs_peer &&
-           !is_remote_unfenceable && !world_.administrator.restricts_resources() &&
-           !world_.oracle.needs_cleanup();
+           !is_remote_unfenceable && !world_.oracle.needs_cleanup();
   }
 
   void recover_unattended() {
@@ -198,7 +211,8 @@ class Run {
     const NodeSet members = quorate_members();
     if (members != world_.corosync.nodelist() || world_.administrator.is_busy() ||
         !std::ranges::all_of(world_.nodes, is_current) || !world_.oracle.is_quiet() ||
-        world_.oracle.needs_cleanup() || defect_of(members)) {
+        world_.oracle.needs_cleanup() || !world_.causes.is_restart_seamless() ||
+        defect_of(members)) {
       return;
     }
     world_.trace("{} restarts mainstayd", node.name);

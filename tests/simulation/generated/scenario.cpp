@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/simulation/generated/scenario.h"
 
+#include <algorithm>
 #include <charconv>
 #include <optional>
 
@@ -11,6 +12,7 @@ namespace mainstay::generated {
 namespace {
 
 constexpr std::string_view kNodePrefix = "node";
+constexpr std::string_view kSetupPrefix = "setup ";
 constexpr const char* kTriggerNode = "there";
 
 std::uint64_t to_number(std::string_view text) {
@@ -57,6 +59,14 @@ NodeId node_id(std::string_view name) {
              : 0;
 }
 
+std::string list_of(const NodeSet& nodes) {
+  Args names;
+  for (const NodeId id : nodes) {
+    names.push_back(node_name(id));
+  }
+  return names.empty() ? "no node" : join(names, " and ");
+}
+
 std::string Scenario::setting(const std::string& name, const std::string& fallback) const {
   const auto found = settings.find(name);
   return found == settings.end() ? fallback : found->second;
@@ -64,6 +74,22 @@ std::string Scenario::setting(const std::string& name, const std::string& fallba
 
 std::uint32_t Scenario::number(const std::string& name, std::uint32_t fallback) const {
   return has(name) ? static_cast<std::uint32_t>(to_number(setting(name))) : fallback;
+}
+
+bool Scenario::sets(std::string_view prefix) const {
+  const auto has_it = [prefix](const Args& args) {
+    return std::ranges::any_of(args, [&](const auto& word) { return word.starts_with(prefix); });
+  };
+  const auto is_it = [prefix](const auto& setting) {
+    return prefix.starts_with(setting.first) &&
+           (setting.first + "=" + setting.second).starts_with(prefix);
+  };
+  return std::ranges::any_of(settings, is_it) || std::ranges::any_of(setup, has_it) ||
+         std::ranges::any_of(steps, has_it, &Step::args);
+}
+
+std::uint32_t Scenario::largest(const std::string& option, std::uint32_t least) const {
+  return sets(formatted("{}={}", option, least + 1)) ? largest(option, least + 1) : least;
 }
 
 Args split(std::string_view line) {
@@ -89,6 +115,9 @@ std::string to_text(const Scenario& scenario) {
     text += formatted(" {}={}", name, value);
   }
   text += '\n';
+  for (const Args& command : scenario.setup) {
+    text += formatted("{}{}\n", kSetupPrefix, join(command, " "));
+  }
   for (const Step& step : scenario.steps) {
     text += to_text(step) + '\n';
   }
@@ -109,6 +138,8 @@ Result<Scenario> parse_scenario(std::string_view text) {
       }
       scenario.settings = *settings;
       scenario.seed = to_number(scenario.settings.extract("seed").mapped());
+    } else if (line.starts_with(kSetupPrefix)) {
+      scenario.setup.push_back(split(line.substr(kSetupPrefix.size())));
     } else if (const std::optional<Step> step = parse_step(split(line))) {
       scenario.steps.push_back(*step);
     } else {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -15,6 +16,7 @@ namespace mainstay::generated {
 
 using NodeId = std::uint32_t;
 using Args = std::vector<std::string>;
+using NodeSet = std::set<NodeId>;
 
 /// The machines that are not cluster nodes. The replica's name is "box-0".
 inline constexpr NodeId kGuestNode = 9;
@@ -24,6 +26,8 @@ inline constexpr NodeId kFirstRemoteNode = 11;
 std::string node_name(NodeId id);
 /// Returns 0 if `name` is not a node name.
 NodeId node_id(std::string_view name);
+/// "node1 and node2", or "no node".
+std::string list_of(const NodeSet& nodes);
 
 /// A fault or an administrator command.
 struct Step {
@@ -38,12 +42,18 @@ struct Step {
 struct Scenario {
   std::uint64_t seed = 0;  ///< Decides latencies.
   Options settings = {};   ///< A missing setting has its simplest value.
+  std::vector<Args> setup =
+      {};  ///< Commands that complete the configuration before the first boot.
   std::vector<Step> steps = {};
   bool operator==(const Scenario&) const = default;
 
   std::string setting(const std::string& name, const std::string& fallback = {}) const;
   std::uint32_t number(const std::string& name, std::uint32_t fallback) const;
   bool has(const std::string& name) const { return settings.contains(name); }
+  /// Whether a setting or a command, at any time, has a "NAME=VALUE" that begins with `prefix`.
+  bool sets(std::string_view prefix) const;
+  /// The largest number that a command assigns to the option, and at least `least`.
+  std::uint32_t largest(const std::string& option, std::uint32_t least) const;
 };
 
 Args split(std::string_view line);

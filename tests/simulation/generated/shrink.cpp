@@ -29,6 +29,14 @@ void add_fewer_steps(const Scenario& scenario, Candidates& candidates) {
   }
 }
 
+void add_less_setup(const Scenario& scenario, Candidates& candidates) {
+  candidates.emplace_back(scenario).setup.clear();
+  for (std::ptrdiff_t index = 0; index < std::ssize(scenario.setup); ++index) {
+    std::vector<Args>& setup = candidates.emplace_back(scenario).setup;
+    setup.erase(setup.begin() + index);
+  }
+}
+
 void add_fewer_settings(const Scenario& scenario, Candidates& candidates) {
   // Watchdog fencing requires three nodes.
   const NodeId fewest = has_watchdog(scenario) ? 3 : 2;
@@ -68,7 +76,8 @@ void add_simpler_steps(const Scenario& scenario, Candidates& candidates) {
 Scenario shrink(Scenario scenario, const std::function<bool(const Scenario&)>& fails) {
   for (bool progress = true; progress;) {
     progress = false;
-    for (const auto add : {add_fewer_steps, add_fewer_settings, add_simpler_steps}) {
+    for (const auto add :
+         {add_fewer_steps, add_less_setup, add_fewer_settings, add_simpler_steps}) {
       // After a success the search resumes at the same position, because earlier ones just failed.
       for (std::size_t position = 0;;) {
         Candidates candidates;

@@ -6,6 +6,7 @@
 
 #include "core/report/status/status_view.h"
 #include "tests/simulation/generated/cib_command.h"
+#include "tests/simulation/generated/recovery_check.h"
 #include "tests/simulation/generated/world.h"
 
 namespace mainstay::generated {
@@ -24,7 +25,7 @@ Facts true_facts(World& world, const NodeSet& members) {
     const Node& node = world.node(id);
     facts.insert(node.name + " online");
     for (const auto& [resource, service] : node.services) {
-      facts.insert(running_fact(resource, service.promoted, node.name));
+      facts.insert(running_fact(primitive_of(resource), service.promoted, node.name));
     }
   }
   return facts;
@@ -61,7 +62,8 @@ std::string first_missing(const Facts& all, const Facts& some) {
 
 }  // namespace
 
-std::string untrue_status(World& world, const NodeSet& members) {
+std::string untrue_status(World& world, const Configuration& configuration,
+                          const NodeSet& members) {
   const Node& first = world.node(*members.begin());
   const cib_edit::Snapshot snapshot = read_snapshot(first);
   const std::string text = snapshot.cib.compact_text();
@@ -75,12 +77,22 @@ std::string untrue_status(World& world, const NodeSet& members) {
       return formatted("{} and {} have different states", first.name, node_name(id));
     }
   }
+  // In maintenance the cluster does not monitor, so it shows the last state that it knows.
+  if (!configuration.manages_everything()) {
+    return {};
+  }
   const auto view = report::make_status_view(snapshot.cib, *snapshot.cluster, snapshot.now);
   if (!view) {
     return view.error().context;
   }
   const Facts shown = shown_facts(view->state);
-  const Facts real = true_facts(world, members);
+  Facts real = true_facts(world, members);
+  for (const auto& [id, remote] : world.remotes) {
+    const std::string online = remote.name + " online";
+    if (!shown.contains(online) && may_stay_offline(world, configuration, members, id)) {
+      real.erase(online);
+    }
+  }
   if (const std::string fact = first_missing(shown, real); !fact.empty()) {
     return "status wrongly shows " + fact;
   }

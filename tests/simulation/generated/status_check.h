@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "tests/simulation/generated/votequorum.h"
+#include "tests/simulation/generated/configuration.h"
 
 namespace mainstay::generated {
 
@@ -12,6 +12,6 @@ struct World;
 
 /// Names a difference on one of `members`, which form a settled quorate partition; empty if there
 /// is none.
-std::string untrue_status(World& world, const NodeSet& members);
+std::string untrue_status(World& world, const Configuration& configuration, const NodeSet& members);
 
 }  // namespace mainstay::generated

@@ -13,8 +13,6 @@
 
 namespace mainstay::generated {
 
-using NodeSet = std::set<NodeId>;
-
 class Votequorum {
  public:
   /// `mode` is "two_node", "majority", "device", "auto_tie_breaker" or "last_man_standing".

@@ -2,6 +2,7 @@
 #include "tests/simulation/generated/world.h"
 
 #include "core/cib/query.h"
+#include "tests/simulation/generated/cib_command.h"
 #include "tests/simulation/generated/initial_cib.h"
 
 namespace mainstay::generated {
@@ -19,17 +20,26 @@ World::World(const Scenario& to_run, const RunOptions& run_options)
       corosync(*this),
       administrator(*this),
       oracle(*this) {
-  const std::string cib = initial_cib(scenario);
+  const Result<std::string> cib = after_commands(initial_cib(scenario), scenario.setup);
+  if (!cib) {
+    oracle.report("simulation", cib.error().context);
+  }
   for (NodeId id = 1; id <= node_count(scenario) + 1; ++id) {
     Node& added = nodes.emplace_back(*this, id);
-    if (id <= node_count(scenario)) {
-      added.stored_cib = cib;
+    if (id <= node_count(scenario) && cib) {
+      added.stored_cib = *cib;
     }
     machines.push_back(&added);
   }
   for (const NodeId id : remote_ids(scenario)) {
     machines.push_back(&remotes.try_emplace(id, *this, id).first->second);
   }
+  review_causes();
+}
+
+void World::review_causes() {
+  causes.forget_if_settled();
+  loop.after(std::chrono::seconds(1), [this] { review_causes(); });
 }
 
 NodeSet World::with_remotes(NodeSet members) const {
@@ -45,6 +55,19 @@ NodeSet World::with_remotes(NodeSet members) const {
     }
   }
   return members;
+}
+
+NodeSet World::nodes_with(const std::string& resource, const std::string& role) const {
+  NodeSet found;
+  for (const Node* machine : machines) {
+    for (const auto& [instance, service] : machine->services) {
+      if (instance.starts_with(resource) && primitive_of(instance) == resource &&
+          (role.empty() || service.promoted == (role == "Promoted"))) {
+        found.insert(machine->id);
+      }
+    }
+  }
+  return found;
 }
 
 void World::update_guests() {
@@ -77,8 +100,10 @@ NodeId World::run_until_event(const std::string& event, Duration limit) {
   return event_node_;
 }
 
-void World::announce(std::string_view event, NodeId where) {
-  if (event_node_ == 0 && event == awaited_event_) {
+void World::announce(std::string_view event, NodeId where, std::string_view resource) {
+  std::string_view awaited_resource = awaited_event_;
+  if (event_node_ == 0 && event == take_until(awaited_resource, ':') &&
+      (awaited_resource.empty() || awaited_resource == resource)) {
     event_node_ = where;
   }
 }

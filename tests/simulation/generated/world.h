@@ -9,7 +9,9 @@
 #include <string_view>
 
 #include "core/base/format.h"
+#include "tests/simulation/generated/action_log.h"
 #include "tests/simulation/generated/administrator.h"
+#include "tests/simulation/generated/causes.h"
 #include "tests/simulation/generated/corosync.h"
 #include "tests/simulation/generated/event_loop.h"
 #include "tests/simulation/generated/links.h"
@@ -32,6 +34,8 @@ struct World {
   bool exists(NodeId id) const { return (id >= 1 && id <= nodes.size()) || remotes.contains(id); }
   /// `members`, and the remote and guest nodes that should be online with them.
   NodeSet with_remotes(NodeSet members) const;
+  /// The machines on which a service of the primitive is active. An empty role is any role.
+  NodeSet nodes_with(const std::string& resource, const std::string& role) const;
   /// Call it when a service has started or ended: a guest runs while its container does.
   void update_guests();
 
@@ -39,7 +43,7 @@ struct World {
   void run_for(Duration duration);
   /// Waits for an event that a step names as its trigger. Returns its node, or 0 after `limit`.
   NodeId run_until_event(const std::string& event, Duration limit);
-  void announce(std::string_view event, NodeId where);
+  void announce(std::string_view event, NodeId where, std::string_view resource = {});
 
   template <class... Values>
   void trace(fmt::format_string<Values...> pattern, const Values&... values) const {
@@ -60,10 +64,14 @@ struct World {
   Links links{*this};
   Corosync corosync;
   Administrator administrator;
+  Plans plans{loop};
+  ActionLog actions{loop};
+  Causes causes{*this};
   Oracle oracle;
 
  private:
   bool run_one(TimePoint limit);
+  void review_causes();
 
   std::string awaited_event_;
   NodeId event_node_ = 0;

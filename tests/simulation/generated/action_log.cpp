@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tests/simulation/generated/action_log.h"
+
+#include <algorithm>
+#include <iterator>
+
+#include "core/base/format.h"
+
+namespace mainstay::generated {
+
+std::string Action::text() const {
+  return formatted("{} of {} on {}", notification.empty() ? task : notification + " notification",
+                   instance, node_name(node));
+}
+
+void ActionLog::on_begin(const Action& action) {
+  std::erase_if(recent_, [this](const Action& each) { return each.end <= loop_.now(); });
+  recent_.push_back(action);
+  if (!action.changes_state()) {
+    return;
+  }
+  begun_[action.plan].push_back(action);
+  auto& places = progress_[action.resource];
+  const Placement here{action.node, action.instance};
+  const TimePoint done = action.succeeds ? action.end : TimePoint::max();
+  if (action.task == "start") {
+    places[here] = {.started = done};
+  } else if (action.task == "migrate_to") {
+    places[{action.target, action.instance}] = {.started = done};
+  } else if (action.task == "promote" || action.task == "demote") {
+    places[here].promoted = action.task == "promote" ? done : TimePoint::max();
+  } else if (action.task == "stop") {
+    places[here] = {};
+    if (action.succeeds) {
+      places.erase(here);
+    }
+  }
+}
+
+void ActionLog::on_daemon_ended(NodeId node) {
+  for (const Action& action : running()) {
+    if (action.node == node && action.changes_state()) {
+      progress_[action.resource][{node, action.instance}] = {};
+    }
+  }
+  std::erase_if(recent_, [node](const Action& each) { return each.node == node; });
+}
+
+std::vector<Action> ActionLog::running() const {
+  std::vector<Action> found;
+  std::ranges::copy_if(recent_, std::back_inserter(found),
+                       [this](const Action& each) { return each.end > loop_.now(); });
+  return found;
+}
+
+NodeSet ActionLog::completed(const std::string& task, const std::string& resource) const {
+  NodeSet nodes;
+  if (const auto places = progress_.find(resource); places != progress_.end()) {
+    for (const auto& [place, progress] : places->second) {
+      if ((task == "start" ? progress.started : progress.promoted) <= loop_.now()) {
+        nodes.insert(place.first);
+      }
+    }
+  }
+  return nodes;
+}
+
+NodeSet ActionLog::unstopped(const std::string& resource) const {
+  NodeSet nodes;
+  if (const auto places = progress_.find(resource); places != progress_.end()) {
+    for (const auto& [place, progress] : places->second) {
+      nodes.insert(place.first);
+    }
+  }
+  return nodes;
+}
+
+}  // namespace mainstay::generated

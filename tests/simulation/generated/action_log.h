@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+// The agent actions as they really ran, and the roles that they gave to the resources.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "tests/simulation/generated/plans.h"
+
+namespace mainstay::generated {
+
+struct Action {
+  NodeId node = 0;
+  std::string instance;  ///< The name of the service, which has a number in a unique clone.
+  std::string resource;  ///< The ID of its primitive.
+  std::string task;
+  std::string notification = {};  ///< Such as "pre-start", if the task is "notify".
+  NodeId target = 0;              ///< Of a live migration.
+  const Plan* plan = nullptr;
+  TimePoint end = {};
+  bool succeeds = false;
+
+  bool changes_state() const { return task != "monitor" && task != "notify"; }
+  std::string text() const;
+};
+
+class ActionLog {
+ public:
+  explicit ActionLog(const EventLoop& loop) : loop_(loop) {}
+
+  void on_begin(const Action& action);
+  /// The agents of a node die with its daemon.
+  void on_daemon_ended(NodeId node);
+
+  std::vector<Action> running() const;
+  /// The actions of the plan that have begun and change a state.
+  const std::vector<Action>& begun_in(const Plan* plan) { return begun_[plan]; }
+  /// The nodes on which `task`, "start" or "promote", has succeeded and no action has begun to undo
+  /// it. The service may have died there since.
+  NodeSet completed(const std::string& task, const std::string& resource) const;
+  /// The nodes on which a start has begun and no stop has succeeded since.
+  NodeSet unstopped(const std::string& resource) const;
+
+ private:
+  struct Progress {
+    TimePoint started = TimePoint::max();
+    TimePoint promoted = TimePoint::max();
+  };
+  using Placement = std::pair<NodeId, std::string>;  ///< A node and an instance.
+
+  const EventLoop& loop_;
+  std::vector<Action> recent_;
+  std::map<const Plan*, std::vector<Action>> begun_;
+  std::map<std::string, std::map<Placement, Progress>> progress_;
+};
+
+}  // namespace mainstay::generated

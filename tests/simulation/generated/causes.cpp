@@ -1,0 +1,215 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tests/simulation/generated/causes.h"
+
+#include <algorithm>
+#include <array>
+#include <string_view>
+
+#include "tests/simulation/generated/initial_cib.h"
+#include "tests/simulation/generated/world.h"
+
+namespace mainstay::generated {
+namespace {
+
+using std::chrono::seconds;
+
+/// A monitor has noticed every change by then, and dampened attributes have been written.
+constexpr seconds kSettlingTime = kMonitorInterval + seconds(6);
+/// Corosync has detected the end of a fault by then, and the nodes have joined.
+constexpr seconds kRejoinTime{15};
+/// Well below every lost-daemon-timeout with which the cluster waits for a daemon.
+constexpr seconds kShortOutage{10};
+
+/// The commands that must not disturb any resource. So must those that only set a mark.
+constexpr auto kHarmless = std::to_array<std::string_view>({
+    "node maintenance",
+    "node unmaintenance",
+    "property set maintenance-mode",
+    "resource cleanup",
+    "resource manage",
+    "resource refresh",
+    "resource unmanage",
+    "stonith history",
+    "tag update",
+    "wait",
+});
+
+bool is_harmless(const Args& args) {
+  const std::string line = join(args, " ");
+  const bool sets_meta = line.starts_with("resource meta");
+  return std::ranges::any_of(kHarmless, [&](auto each) { return line.starts_with(each); }) ||
+         (args.back().starts_with("mark") && !line.starts_with("resource update")) ||
+         (sets_meta && args.back().starts_with("maintenance="));
+}
+
+}  // namespace
+
+void Causes::extend(Duration duration) {
+  last_activity_ = std::max(last_activity_, world_.loop.now() + duration);
+}
+
+void Causes::add_resource(const std::string& id) {
+  resources_.insert(id);
+  extend(Duration{0});
+}
+
+void Causes::add_node(Node& node, Duration duration) {
+  node.disturb_for(duration + kRejoinTime);
+  nodes_.insert(node.id);
+  moves_everything_ = true;
+  extend(duration);
+}
+
+void Causes::add_cluster(Duration duration) {
+  for (Node* machine : world_.machines) {
+    add_node(*machine, duration);
+  }
+}
+
+void Causes::on_membership_change() {
+  moves_everything_ = true;
+  extend(Duration{0});
+}
+
+/// The manual states these conditions for a restart that leaves the resources running.
+bool Causes::is_restart_seamless() const {
+  return !world_.scenario.sets("lost-daemon-timeout=0s") &&
+         !world_.scenario.sets("lost-daemon-timeout=5s") &&
+         std::ranges::all_of(world_.nodes, [](const Node& node) {
+           return !node.daemon ||
+                  controller::supports(node.daemon->level(), controller::Feature::seamless_restart);
+         });
+}
+
+void Causes::on_fault(Node& node, const Step& step, Reach reach) {
+  const Scenario& scenario = world_.scenario;
+  const bool is_tolerated = reach == Reach::daemon && step.duration <= kShortOutage && !has_any() &&
+                            world_.loop.now() > last_activity_ + seconds(1) &&
+                            is_restart_seamless() && !has_watchdog(scenario) && has_settled();
+  // Under these settings, the nodes that lose quorum with this one are fenced as well.
+  const bool spreads = has_watchdog(scenario) || scenario.sets("no-quorum-policy=fence") ||
+                       scenario.sets("no-quorum-policy=suicide");
+  if (is_tolerated || reach == Reach::nothing) {
+    extend(step.duration);
+  } else if (reach == Reach::resource) {
+    add_resource(step.args.back());
+    extend(step.duration);
+  } else if (reach == Reach::cluster || spreads) {
+    add_cluster(step.duration);
+  } else {
+    add_node(node, step.duration);
+  }
+}
+
+void Causes::on_command(Node& node, const Args& args) {
+  extend(Duration{0});
+  if (args[0] == "restart" || args[0] == "upgrade") {
+    if (!is_restart_seamless()) {
+      add_cluster(Duration{0});
+    }
+  } else if (is_harmless(args)) {
+    return;
+  } else if (args[0] == "cluster" && !node.is_remote()) {
+    add_cluster(Duration{0});
+  } else if (args[0] == "cluster") {
+    add_node(node, Duration{0});
+  } else if (args[0] == "stonith" && world_.exists(node_id(args.at(2)))) {
+    on_fault(world_.node(node_id(args[2])), {}, Reach::node);
+  } else if ((args[0] == "resource" || args[0] == "constraint") &&
+             std::ranges::count(args, "defaults") == 0) {
+    // A later node name is the subject of a location, and not a connection resource.
+    for (std::size_t index = 2; index < args.size(); ++index) {
+      if (index == 2 || node_id(args[index]) == 0) {
+        add_resource(args[index]);
+      }
+    }
+  } else {
+    moves_everything_ = true;
+  }
+}
+
+void Causes::on_failure(const model::ResourceEvent& failure) {
+  if (!has_any()) {
+    return;  // The cluster has made this failure up.
+  }
+  failed_.insert(primitive_of(failure.resource));
+  has_failed_node_ = has_failed_node_ || world_.scenario.sets("on-fail=standby");
+  if (failure.task == "stop" || world_.scenario.sets("on-fail=fence")) {
+    for (const NodeId id : {node_id(failure.node), node_id(failure.resource)}) {
+      if (world_.exists(id)) {
+        world_.node(id).deserves_fencing = true;
+        on_fault(world_.node(id), {}, Reach::node);
+      }
+    }
+  }
+}
+
+void Causes::on_action(const Action& action) {
+  extend(action.end - world_.loop.now());
+}
+
+bool Causes::has_settled() const {
+  return std::ranges::all_of(world_.machines, [this](const Node* node) {
+    if (node->is_remote()) {
+      return node->daemon != nullptr;
+    }
+    if (!world_.corosync.is_listed(node->id)) {
+      return true;
+    }
+    if (!node->daemon || node->daemon->controller() == nullptr) {
+      return false;
+    }
+    const controller::ClusterInfo info = node->daemon->controller()->info();
+    return info.idle && info.view.quorate && info.blocked.empty() &&
+           !node->daemon->has_open_requests();
+  });
+}
+
+/// A cause that concerns an unmanaged resource takes effect when the resource is managed again.
+void Causes::forget_if_settled() {
+  if (has_any() && world_.loop.now() > last_activity_ + kSettlingTime &&
+      !world_.plans.configurations().empty() &&
+      world_.plans.configurations().back().manages_everything() &&
+      !world_.administrator.is_busy() && has_settled()) {
+    world_.trace("the cluster has settled");
+    moves_everything_ = false;
+    resources_.clear();
+    nodes_.clear();
+  }
+}
+
+/// A resource without stickiness may move whenever another one does, to balance the nodes.
+bool Causes::explain_withdrawal(const Action& action) const {
+  if (moves_everything_ || has_failed_node_) {
+    return true;
+  }
+  Names named = resources_;
+  named.insert(failed_.begin(), failed_.end());
+  if (named.contains(container_of(kReplicaNode))) {
+    return true;
+  }
+  Names related{action.resource};
+  Names affected;
+  for (const Configuration& configuration : world_.plans.configurations()) {
+    related = configuration.related_to(std::move(related));
+    for (const std::string& id : named) {
+      const Args primitives = configuration.primitives_in(id);
+      affected.insert(primitives.begin(), primitives.end());
+    }
+  }
+  for (const Configuration& configuration : world_.plans.configurations()) {
+    for (const auto& [id, resource] : configuration.primitives) {
+      const bool may_move = affected.contains(id) || (!named.empty() && !resource.is_sticky());
+      if (may_move && (related.contains(id) || resource.provides_node)) {
+        return true;
+      }
+    }
+  }
+  return false;
+}
+
+bool Causes::explain_fencing(const Node& node) const {
+  return nodes_.contains(node.id) || node.deserves_fencing || !node.is_enabled();
+}
+
+}  // namespace mainstay::generated

@@ -1,0 +1,198 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tests/simulation/generated/order_check.h"
+
+#include <algorithm>
+
+#include "tests/simulation/generated/world.h"
+
+namespace mainstay::generated {
+namespace {
+
+/// Whether the node has been an ordinary part of the cluster since the plan was made.
+bool is_steady(World& world, NodeId id, const Plan& plan) {
+  const Node& node = world.node(id);
+  // A partition without quorum does not control remote nodes.
+  const auto is_undisturbed = [&](const Node& each) { return each.disturbed_until < plan.time; };
+  return node.daemon && is_undisturbed(node) &&
+         (!node.is_remote() || std::ranges::all_of(world.nodes, is_undisturbed));
+}
+
+/// No cluster can order an action after the events on a node that it cannot reach.
+bool can_await(World& world, const Action& action, NodeId other) {
+  return other == action.node ||
+         (is_steady(world, action.node, *action.plan) && is_steady(world, other, *action.plan));
+}
+
+/// Whether the action is a part of `task`. A live migration is a stop and a start in one.
+bool belongs_to(const Action& action, const std::string& task) {
+  return action.task == task || action.notification == "post-" + task ||
+         (action.task.starts_with("migrate") && (task == "start" || task == "stop"));
+}
+
+bool puts_before(const Ordering& ordering, const Action& earlier, const Action& later) {
+  const auto is_pair = [&](const Action& first, const Action& then) {
+    return first.resource == ordering.first && belongs_to(first, ordering.first_action) &&
+           then.resource == ordering.then && then.task == ordering.then_action;
+  };
+  return (!ordering.is_local || earlier.node == later.node) && is_pair(earlier, later);
+}
+
+/// With clone-min, the dependents of a clone wait only for some of its instances.
+bool awaits_all_instances(const Configuration& configuration, const Ordering& ordering) {
+  const Primitive& first = configuration.primitives.at(ordering.first);
+  return !first.is_cloned || !(first.has("clone-min=1") || first.has("clone-min=2"));
+}
+
+bool is_ordered(const Configuration& configuration, const Action& earlier, const Action& later) {
+  return std::ranges::any_of(configuration.orderings, [&](const Ordering& ordering) {
+    return puts_before(ordering, earlier, later) && awaits_all_instances(configuration, ordering);
+  });
+}
+
+bool is_serialized(const Configuration& configuration, const Action& one, const Action& other) {
+  return std::ranges::any_of(configuration.orderings, [&](const Ordering& ordering) {
+    return ordering.kind == Ordering::Kind::serialize && puts_before(ordering, one, other) &&
+           awaits_all_instances(configuration, ordering);
+  });
+}
+
+/// The orderings that every clone has without any constraint.
+bool is_implied(const Action& earlier, const Action& later) {
+  return earlier.resource == later.resource &&
+         (earlier.notification == "pre-" + later.task ||
+          later.notification == "post-" + earlier.task ||
+          (earlier.task == "demote" && later.task == "promote"));
+}
+
+/// Pacemaker plans nothing while an action runs. An ordering therefore protects a running action if
+/// it is in the configuration of either plan, whatever has been added or removed in between.
+std::string overtaken_action(World& world, const Action& action) {
+  for (const Action& running : world.actions.running()) {
+    if (running.plan == nullptr || running.plan->ignores_orderings ||
+        running.plan->time > action.plan->time || !can_await(world, action, running.node)) {
+      continue;
+    }
+    for (const Plan* plan : {running.plan, action.plan}) {
+      if (is_implied(running, action) || is_ordered(*plan->configuration, running, action) ||
+          is_serialized(*plan->configuration, action, running)) {
+        return formatted("the {} begins during the {}", action.text(), running.text());
+      }
+    }
+  }
+  return {};
+}
+
+std::string reversed_pair(World& world, const Action& action) {
+  for (const Action& begun : world.actions.begun_in(action.plan)) {
+    if (action.changes_state() && is_ordered(*action.plan->configuration, action, begun)) {
+      return formatted("the {} began before the {}", begun.text(), action.text());
+    }
+  }
+  return {};
+}
+
+bool requires_same_node(const Configuration& configuration, const Ordering& ordering) {
+  return ordering.is_local ||
+         std::ranges::any_of(configuration.colocations, [&](const Colocation& each) {
+           return each.dependent == ordering.then && each.primary == ordering.first &&
+                  each.score == "INFINITY" &&
+                  (each.dependent_role.empty() || ordering.then_action == "promote") &&
+                  (each.primary_role == "Promoted" || ordering.first_action == "start");
+         });
+}
+
+/// For a start or a promotion.
+std::string missing_predecessor(World& world, const Action& action, const Ordering& ordering) {
+  const NodeSet nodes = world.actions.completed(ordering.first_action, ordering.first);
+  const bool is_met = requires_same_node(*action.plan->configuration, ordering)
+                          ? nodes.contains(action.node)
+                          : !nodes.empty();
+  // A node that resumes after a hang runs the actions that the cluster has given up on.
+  return is_met || !is_steady(world, action.node, *action.plan)
+             ? ""
+             : formatted("the {} begins without the {} of {}", action.text(), ordering.first_action,
+                         ordering.first);
+}
+
+/// For a stop or a demotion. The dependents of a clone require only one of its instances.
+std::string abandoned_dependent(World& world, const Action& action, const Ordering& ordering) {
+  const Configuration& configuration = *action.plan->configuration;
+  const auto role_before = [](const std::string& task) { return task == "stop" ? "" : "Promoted"; };
+  const NodeSet providers = world.nodes_with(action.resource, role_before(action.task));
+  if (!providers.contains(action.node) || !configuration.manages(ordering.first) ||
+      (!ordering.is_local && providers.size() > 1) ||
+      configuration.primitives.at(action.resource).has("globally-unique=true")) {
+    return {};
+  }
+  for (const NodeId id : world.nodes_with(ordering.first, role_before(ordering.first_action))) {
+    if ((!ordering.is_local || id == action.node) && can_await(world, action, id) &&
+        !configuration.node_has(id, "maintenance")) {
+      return formatted("the {} begins before the {} of {} on {}", action.text(),
+                       ordering.first_action, ordering.first, node_name(id));
+    }
+  }
+  return {};
+}
+
+std::string unmet_condition(World& world, const Action& action) {
+  const bool withdraws = action.task == "stop" || action.task == "demote";
+  for (const Ordering& ordering : action.plan->configuration->orderings) {
+    if (ordering.kind == Ordering::Kind::mandatory && ordering.then == action.resource &&
+        ordering.then_action == action.task) {
+      const auto check = withdraws ? abandoned_dependent : missing_predecessor;
+      if (std::string text = check(world, action, ordering); !text.empty()) {
+        return text;
+      }
+    }
+  }
+  return {};
+}
+
+}  // namespace
+
+std::string broken_order(World& world, const Action& beginning) {
+  if (beginning.plan == nullptr || beginning.plan->ignores_orderings ||
+      beginning.task == "monitor") {
+    return {};
+  }
+  for (const auto check : {overtaken_action, reversed_pair, unmet_condition}) {
+    if (std::string text = check(world, beginning); !text.empty()) {
+      return text;
+    }
+  }
+  return {};
+}
+
+std::string concurrent_action(World& world, const Action& requested) {
+  if (requested.plan == nullptr || !requested.changes_state() ||
+      !is_steady(world, requested.node, *requested.plan)) {
+    return {};
+  }
+  for (const Action& running : world.actions.running()) {
+    if (running.node == requested.node && running.instance == requested.instance &&
+        running.changes_state()) {
+      return formatted("the {} is requested during the {}", requested.text(), running.text());
+    }
+  }
+  return {};
+}
+
+std::string broken_colocation(World& world, const Configuration& configuration,
+                              const NodeSet& online) {
+  for (const Colocation& colocation : configuration.colocations) {
+    if (!colocation.is_mandatory() || !configuration.manages_everything()) {
+      continue;
+    }
+    const NodeSet primaries = world.nodes_with(colocation.primary, colocation.primary_role);
+    for (const NodeId id : world.nodes_with(colocation.dependent, colocation.dependent_role)) {
+      if (online.contains(id) && primaries.contains(id) == colocation.separates()) {
+        return formatted("{} runs {} {} on {}", colocation.dependent,
+                         colocation.separates() ? "with" : "without", colocation.primary,
+                         node_name(id));
+      }
+    }
+  }
+  return {};
+}
+
+}  // namespace mainstay::generated

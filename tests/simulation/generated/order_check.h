@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+// The promises `order` and `one-action`. Each function names a violation, or returns an empty text.
+#pragma once
+
+#include <string>
+
+#include "tests/simulation/generated/action_log.h"
+
+namespace mainstay::generated {
+
+struct World;
+
+/// Call it before the action changes the world.
+std::string broken_order(World& world, const Action& beginning);
+/// Call it when the controller requests the action, because the executor would only queue it.
+std::string concurrent_action(World& world, const Action& requested);
+/// A colocation does not order actions, so it must hold only when `online` have settled.
+std::string broken_colocation(World& world, const Configuration& configuration,
+                              const NodeSet& online);
+
+}  // namespace mainstay::generated

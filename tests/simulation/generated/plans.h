@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+// Records the runs of the scheduler, so that the oracle can tell from which configuration an action
+// was planned, and with which other actions.
+#pragma once
+
+#include <deque>
+
+#include "core/controller/plan.h"
+#include "core/model/operation.h"
+#include "tests/simulation/generated/configuration.h"
+#include "tests/simulation/generated/event_loop.h"
+
+namespace mainstay::generated {
+
+struct Plan {
+  const Configuration* configuration = nullptr;
+  TimePoint time;
+  bool ignores_orderings = false;  ///< They form a loop, so the scheduler has dropped some.
+};
+
+class Plans {
+ public:
+  explicit Plans(const EventLoop& loop) : loop_(loop) {}
+
+  /// The real scheduler. It adds the number of its run to the meta attributes of each action.
+  controller::Planner planner();
+  /// Null for an action that the scheduler has not planned.
+  const Plan* of(const model::ActionRequest& request) const;
+  /// All that the scheduler has read so far.
+  const std::deque<Configuration>& configurations() const { return configurations_; }
+
+ private:
+  const EventLoop& loop_;
+  std::deque<Configuration> configurations_;
+  std::deque<Plan> plans_;
+};
+
+}  // namespace mainstay::generated

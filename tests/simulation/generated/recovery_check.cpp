@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tests/simulation/generated/recovery_check.h"
+
+#include <algorithm>
+
+#include "tests/simulation/generated/initial_cib.h"
+#include "tests/simulation/generated/world.h"
+
+namespace mainstay::generated {
+namespace {
+
+class Requirements {
+ public:
+  Requirements(World& world, const Configuration& configuration, const NodeSet& members)
+      : world_(world),
+        configuration_(configuration),
+        members_(members),
+        online_(world.with_remotes(members)) {}
+
+  std::string defect_of(const std::string& id) const {
+    const Primitive& resource = configuration_.primitives.at(id);
+    const NodeSet active = holders(id, "");
+    const bool is_wrong = active.empty() || (active.size() > 1 && !resource.is_cloned);
+    if (is_wrong && must_run(id)) {
+      return formatted("{} is active on {}", id, list_of(active));
+    }
+    if (id != kPromotable) {
+      return {};
+    }
+    const NodeSet promoted = holders(id, "Promoted");
+    const bool is_misplaced =
+        promoted.empty() || promoted.size() > world_.scenario.largest("promoted-max", 1);
+    return is_misplaced && must_be_promoted(id)
+               ? formatted("{} is promoted on {}", id, list_of(promoted))
+               : "";
+  }
+
+  bool must_run(const std::string& id) const {
+    const Primitive& resource = configuration_.primitives.at(id);
+    const bool has_no_instance = resource.has("clone-max=0") || resource.has("clone-node-max=0");
+    return !resource.has("target-role=Stopped") && !(resource.is_cloned && has_no_instance) &&
+           !configuration_.properties.contains("stop-all-resources=true") && !is_frozen(id) &&
+           !narrowed(id, "start", allowed_nodes(resource)).empty();
+  }
+
+ private:
+  NodeSet holders(const std::string& id, const std::string& role) const {
+    NodeSet nodes = world_.nodes_with(id, role);
+    std::erase_if(nodes, [this](NodeId node) {
+      return !online_.contains(node) || !world_.node(node).reaches_data();
+    });
+    return nodes;
+  }
+
+  bool must_be_promoted(const std::string& id) const {
+    const Primitive& resource = configuration_.primitives.at(id);
+    NodeSet nodes = holders(id, "");
+    std::erase_if(nodes, [&](NodeId node) {
+      return resource.unpromotable.contains(node) || !world_.node(node).has_promotion_score;
+    });
+    return must_run(id) && !resource.has("target-role=Unpromoted") &&
+           !resource.has("promoted-max=0") && !resource.has("promoted-node-max=0") &&
+           !narrowed(id, "promote", nodes).empty();
+  }
+
+  /// An unmanaged resource stays as it is, and can hold the related resources in place.
+  bool is_frozen(const std::string& id) const {
+    const auto holds_resources = [this](NodeId node) {
+      return configuration_.node_has(node, "maintenance") ||
+             (world_.scenario.sets("shutdown-lock=true") && !members_.contains(node)) ||
+             (node >= kGuestNode && !configuration_.manages(provider_of(node)));
+    };
+    return std::ranges::any_of(configuration_.related_to({id}), [&](const std::string& each) {
+      return !configuration_.manages(each) ||
+             std::ranges::any_of(world_.actions.unstopped(each), holds_resources);
+    });
+  }
+
+  /// Remote nodes are left out, because their availability depends on further resources.
+  NodeSet allowed_nodes(const Primitive& resource) const {
+    const Names& properties = configuration_.properties;
+    const bool is_opt_in = properties.contains("symmetric-cluster=false");
+    NodeSet nodes = members_;
+    std::erase_if(nodes, [&](NodeId node) {
+      return configuration_.node_has(node, "standby") ||
+             configuration_.node_has(node, "maintenance") ||
+             world_.administrator.has_set_standby(node) || is_unhealthy(node) ||
+             resource.banned.contains(node) || (is_opt_in && !resource.located.contains(node)) ||
+             (!resource.exclusive.empty() && !resource.exclusive.contains(node)) ||
+             (resource.needs_ping && !holders(kPing, "").contains(node));
+    });
+    return nodes;
+  }
+
+  bool is_unhealthy(NodeId node) const {
+    const auto has_any = [](const Names& pairs, const char* prefix) {
+      return std::ranges::any_of(pairs, [&](const auto& each) { return each.starts_with(prefix); });
+    };
+    return has_any(configuration_.properties, "node-health-strategy") &&
+           (has_any(configuration_.properties, "node-health-base=-") ||
+            (configuration_.nodes.contains(node) &&
+             has_any(configuration_.nodes.at(node), "#health")));
+  }
+
+  /// Removes the nodes on which the present places of other resources forbid the task.
+  NodeSet narrowed(const std::string& id, const std::string& task, NodeSet nodes) const {
+    for (const Ordering& ordering : configuration_.orderings) {
+      if (ordering.kind == Ordering::Kind::mandatory && ordering.then == id &&
+          ordering.then_action == task) {
+        const Primitive& first = configuration_.primitives.at(ordering.first);
+        const NodeSet ready =
+            holders(ordering.first, ordering.first_action == "promote" ? "Promoted" : "");
+        const std::size_t fewest = first.is_cloned && first.has("clone-min=2") ? 2 : 1;
+        std::erase_if(nodes, [&](NodeId node) {
+          return ready.size() < fewest || (ordering.is_local && !ready.contains(node));
+        });
+      }
+    }
+    for (const Colocation& colocation : configuration_.colocations) {
+      if (colocation.is_mandatory() && colocation.dependent == id &&
+          (colocation.dependent_role == "Promoted") == (task == "promote")) {
+        const NodeSet primaries = holders(colocation.primary, colocation.primary_role);
+        std::erase_if(
+            nodes, [&](NodeId node) { return primaries.contains(node) == colocation.separates(); });
+      }
+    }
+    return nodes;
+  }
+
+  World& world_;
+  const Configuration& configuration_;
+  const NodeSet& members_;
+  const NodeSet online_;
+};
+
+}  // namespace
+
+std::string missing_resource(World& world, const Configuration& configuration,
+                             const NodeSet& members) {
+  const Requirements requirements(world, configuration, members);
+  for (const auto& [id, resource] : configuration.primitives) {
+    if (std::string defect = resource.is_service ? requirements.defect_of(id) : "";
+        !defect.empty()) {
+      return defect;
+    }
+  }
+  return {};
+}
+
+bool may_stay_offline(World& world, const Configuration& configuration, const NodeSet& members,
+                      NodeId remote) {
+  const std::string id = provider_of(remote);
+  return !configuration.primitives.contains(id) ||
+         !Requirements(world, configuration, members).must_run(id);
+}
+
+}  // namespace mainstay::generated

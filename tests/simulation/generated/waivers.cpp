@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tests/simulation/generated/waivers.h"
+
+#include <algorithm>
+#include <array>
+
+namespace mainstay::generated {
+namespace {
+
+struct Waiver {
+  std::string_view option;
+  std::string_view promise;
+};
+
+constexpr auto kWaivers = std::to_array<Waiver>({
+    // A lost node is assumed to run nothing.
+    {"fencing=none", "split-brain"},
+    // An unseen node is assumed to run nothing.
+    {"startup-fencing=false", "split-brain"},
+    // The resource starts before a lost node is fenced.
+    {"requires=quorum", "split-brain"},
+    {"requires=nothing", "split-brain"},
+    // A failed action is taken for a successful one.
+    {"on-fail=ignore", "split-brain"},
+    {"on-fail=ignore", "order"},
+});
+
+}  // namespace
+
+bool is_waived(const Scenario& scenario, std::string_view promise) {
+  return std::ranges::any_of(kWaivers, [&](const Waiver& waiver) {
+    return waiver.promise == promise && scenario.sets(waiver.option);
+  });
+}
+
+}  // namespace mainstay::generated
