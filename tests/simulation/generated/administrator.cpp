@@ -152,6 +152,9 @@ void Administrator::on_stopped(const Node& node) {
 }
 
 bool Administrator::repair_node(Node& node) {
+  if (!node.is_up() && !container_of(node.id).empty() && node.host() == nullptr) {
+    return true;  // The check of the resources decides whether its container must run.
+  }
   if (!node.is_up()) {
     // A node that is merely booting has nothing switched off.
     const Args paths = fabric_devices(world_.scenario);

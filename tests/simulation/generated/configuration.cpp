@@ -94,6 +94,14 @@ void read_location(Configuration& configuration, pugi::xml_node element) {
   }
 }
 
+/// A constraint between a group and its own member has no meaning.
+bool is_reflexive(const Configuration& configuration, pugi::xml_node element) {
+  const bool is_order = std::string_view(element.name()) == "rsc_order";
+  const Args one = configuration.primitives_in(value_in(element, is_order ? "first" : "rsc"));
+  const Args other = configuration.primitives_in(value_in(element, is_order ? "then" : "with-rsc"));
+  return std::ranges::find_first_of(one, other) != one.end();
+}
+
 void read_order(Configuration& configuration, pugi::xml_node element) {
   using Kind = Ordering::Kind;
   const std::string word = value_in(element, "kind");
@@ -157,9 +165,11 @@ Configuration::Configuration(const cib::Document& document) {
   }
   for (const pugi::xml_node constraint : root.child("constraints").children()) {
     const std::string_view tag = constraint.name();
-    (tag == "rsc_location" ? read_location
-     : tag == "rsc_order"  ? read_order
-                           : read_colocation)(*this, constraint);
+    if (tag == "rsc_location") {
+      read_location(*this, constraint);
+    } else if (!is_reflexive(*this, constraint)) {
+      (tag == "rsc_order" ? read_order : read_colocation)(*this, constraint);
+    }
   }
 }
 

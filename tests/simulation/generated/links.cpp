@@ -37,6 +37,7 @@ void Links::open(Node& from, const controller::OpenLink& request) {
     const auto connection = std::make_shared<Connection>(
         Connection{{End{&from, request.link}, End{&to, ++accepted_}}, request.node});
     open_[from.id][request.link] = open_[to.id][accepted_] = connection;
+    connected_.insert(to.id);
     watch(connection);
   }
 }

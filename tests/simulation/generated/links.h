@@ -24,6 +24,7 @@ class Links {
   void open(Node& from, const controller::OpenLink& request);
   void send(const Node& from, std::uint64_t link, const std::string& frame);
   void close(const Node& from, std::uint64_t link);
+  bool was_ever_connected(NodeId remote) const { return connected_.contains(remote); }
   void beat(const Node& from);
   /// The node's daemon has ended. Its peers learn of that only if its kernel still runs.
   void close_all(const Node& of, bool has_kernel);
@@ -50,6 +51,7 @@ class Links {
 
   World& world_;
   std::map<NodeId, std::map<std::uint64_t, Shared>> open_;
+  NodeSet connected_;
   std::uint64_t accepted_ = 0;
 };
 

@@ -17,7 +17,8 @@ namespace {
 
 constexpr const char* kUsage =
     "usage: simulation_generated [--first=SEED] [--count=N] [--max-failures=N] [--promise=NAME]\n"
-    "                            [--with=SETTING] [--no-shrink] [--trace] [FILE]...\n";
+    "                            [--with=SETTING] [--no-shrink] [--trace] [--save-inputs=DIR] "
+    "[FILE]...\n";
 constexpr std::size_t kMaxFileSize = 65'536;
 
 /// The scenario that is running, for the report of a crash.
@@ -91,7 +92,10 @@ class Search {
 
   std::optional<Violation> run(const Scenario& scenario, bool trace) const {
     current_scenario() = "# CRASH\n" + to_text(scenario);
-    return run_scenario(scenario, {.run_directory = directory_, .trace = trace});
+    const bool saves = trace && options_.contains("save-inputs");
+    return run_scenario(scenario, {.run_directory = directory_,
+                                   .trace = trace,
+                                   .input_directory = saves ? options_.at("save-inputs") : ""});
   }
 
   void check(Scenario scenario, const std::string& source) {
@@ -124,7 +128,7 @@ class Search {
 
 int run_program(const Args& args) {
   const std::set<std::string> known = {"first",     "count", "max-failures", "promise",
-                                       "no-shrink", "trace", "with"};
+                                       "no-shrink", "trace", "with",         "save-inputs"};
   Options options;
   Args files;
   for (const std::string& arg : args) {

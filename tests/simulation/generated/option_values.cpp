@@ -28,6 +28,8 @@ constexpr auto kLimits = std::to_array<OptionLimit>({
     {resource, "remote-addr", "", kOfGuest},
     {resource, "remote-connect-timeout", "40s", "A simulated guest needs up to 12 s to boot"},
     {resource, "remote-node", "", kOfGuest},
+    {resource, "requires", "fencing nothing quorum",
+     "`unfencing` is the default with a fabric device, and cannot be met without one"},
     {resource, "resource-stickiness", "10 INFINITY",
      "A negative value moves the resource in every transition, as in Pacemaker"},
     {operation, "description", "slow", "Any text will do"},

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+// Every option in the table of options is either generated or left out for a stated reason.
 #include "tests/simulation/generated/option_values.h"
 
 #include <gtest/gtest.h>

@@ -176,8 +176,11 @@ void Oracle::on_fenced(const Node& node) {
   const bool any_stopped = std::ranges::any_of(world_.machines, [this](const Node* each) {
     return world_.administrator.has_stopped(each->id);
   });
-  // An added node is unseen, too, unless a running cluster of this release sees it being added.
-  const bool may_be_unseen = node.id > node_count(world_.scenario) &&
+  // An added node is unseen, too, unless a running cluster of 0.3.0 or later sees it being added.
+  // So is a remote node whose connection the configuration does not allow to start.
+  const bool may_be_unseen =
+      node.is_remote() ? !world_.links.was_ever_connected(node.id)
+                       : node.id > node_count(world_.scenario) &&
                              (predates_0_3(world_.scenario) || world_.scenario.has("cold"));
   if (!had_fault_ && !any_stopped && !may_be_unseen) {
     report("needless-fencing", formatted("{} is fenced without any fault", node.name));

@@ -114,13 +114,14 @@ std::string missing_predecessor(World& world, const Action& action, const Orderi
                          ordering.first);
 }
 
-/// For a stop or a demotion. The dependents of a clone require only one of its instances.
+/// For a stop or a demotion. The dependents of a clone require only one of its instances. Like
+/// Pacemaker, the scheduler does not demote an instance because its predecessor moves.
 std::string abandoned_dependent(World& world, const Action& action, const Ordering& ordering) {
   const Configuration& configuration = *action.plan->configuration;
   const auto role_before = [](const std::string& task) { return task == "stop" ? "" : "Promoted"; };
   const NodeSet providers = world.nodes_with(action.resource, role_before(action.task));
-  if (!providers.contains(action.node) || !configuration.manages(ordering.first) ||
-      (!ordering.is_local && providers.size() > 1) ||
+  if (!providers.contains(action.node) || ordering.first_action == "demote" ||
+      !configuration.manages(ordering.first) || (!ordering.is_local && providers.size() > 1) ||
       configuration.primitives.at(action.resource).has("globally-unique=true")) {
     return {};
   }

@@ -2,7 +2,10 @@
 #include "tests/simulation/generated/plans.h"
 
 #include <algorithm>
+#include <fstream>
 #include <utility>
+
+#include "core/base/format.h"
 
 namespace mainstay::generated {
 namespace {
@@ -18,6 +21,10 @@ bool reports_loop(const std::string& warning) {
 controller::Planner Plans::planner() {
   return [this, schedule = controller::real_planner()](const cib::Document& document,
                                                        LocalTime now) {
+    if (!directory_.empty()) {
+      std::ofstream(formatted("{}/{}.xml", directory_, loop_.now().time_since_epoch().count()))
+          << document.text();
+    }
     Result<model::TransitionGraph> graph = schedule(document, now);
     if (!graph) {
       return graph;

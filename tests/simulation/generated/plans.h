@@ -4,6 +4,8 @@
 #pragma once
 
 #include <deque>
+#include <string>
+#include <utility>
 
 #include "core/controller/plan.h"
 #include "core/model/operation.h"
@@ -20,7 +22,9 @@ struct Plan {
 
 class Plans {
  public:
-  explicit Plans(const EventLoop& loop) : loop_(loop) {}
+  /// If `directory` is not empty, the input of each run is saved in it.
+  Plans(const EventLoop& loop, std::string directory)
+      : loop_(loop), directory_(std::move(directory)) {}
 
   /// The real scheduler. It adds the number of its run to the meta attributes of each action.
   controller::Planner planner();
@@ -31,6 +35,7 @@ class Plans {
 
  private:
   const EventLoop& loop_;
+  std::string directory_;
   std::deque<Configuration> configurations_;
   std::deque<Plan> plans_;
 };

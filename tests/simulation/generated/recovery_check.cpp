@@ -117,7 +117,9 @@ class Requirements {
       }
     }
     for (const Colocation& colocation : configuration_.colocations) {
-      if (colocation.is_mandatory() && colocation.dependent == id &&
+      // A negative score of any size can outweigh the promotion score.
+      const bool binds = colocation.is_mandatory() || (task == "promote" && colocation.separates());
+      if (binds && colocation.dependent == id &&
           (colocation.dependent_role == "Promoted") == (task == "promote")) {
         const NodeSet primaries = holders(colocation.primary, colocation.primary_role);
         std::erase_if(

@@ -23,8 +23,9 @@
 namespace mainstay::generated {
 
 struct RunOptions {
-  std::string run_directory;  ///< Stands in for /run of all nodes.
-  bool trace = false;         ///< Prints every event on stdout.
+  std::string run_directory;         ///< Stands in for /run of all nodes.
+  bool trace = false;                ///< Prints every event on stdout.
+  std::string input_directory = {};  ///< Receives the scheduler's inputs, unless it is empty.
 };
 
 struct World {
@@ -64,7 +65,7 @@ struct World {
   Links links{*this};
   Corosync corosync;
   Administrator administrator;
-  Plans plans{loop};
+  Plans plans{loop, options.input_directory};
   ActionLog actions{loop};
   Causes causes{*this};
   Oracle oracle;
