@@ -188,8 +188,12 @@ class AgentExecutor::Engine {
     if (auto fitting = started_.fitted(job->request)) {
       job->asked = std::exchange(job->request, std::move(*fitting));
     }
-    started_.begins(job->request);
     job->agent = job->request.agent;
+    if (const Status recorded = started_.begins(job->request); !recorded) {
+      finished(job,
+               {model::OperationStatus::done, model::kOcfErrGeneric, recorded.error().context});
+      return;
+    }
     if (const auto known = answer_for_device(job->request)) {
       finished(job, {model::OperationStatus::done, *known, ""});
       return;
@@ -407,6 +411,13 @@ class AgentExecutor::Engine {
         job->request.agent.standard == "stonith" &&
         has_script(options_.scripts, job->request.agent)) {
       send_to(kFenceHost, job);
+      return;
+    }
+    if (auto next = started_.after_adoption(job->request, verdict.status, verdict.exit_code)) {
+      job->request = std::move(*next);
+      job->request.agent = job->agent;
+      job->attempts = 0;
+      activate(job);
       return;
     }
     if (std::string doubt = started_.doubt(job->request, verdict.status, verdict.exit_code);

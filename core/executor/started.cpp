@@ -219,7 +219,8 @@ std::optional<model::ActionRequest> StartedResources::fitted(
   const auto found = entries_.find(requested.resource);
   const Effect effect = effect_of(requested);
   if (found == entries_.end() || effect == Effect::starts || effect == Effect::reloads ||
-      is_as_started(requested, found->second)) {
+      is_as_started(requested, found->second) ||
+      requested.meta.contains(model::kAdoptsParameters)) {
     return std::nullopt;
   }
   const Started& entry = found->second;
@@ -248,6 +249,18 @@ bool StartedResources::is_over(const model::ActionRequest& fitting, model::Opera
           (status == model::OperationStatus::done && exit_code == model::kOcfNotRunning));
 }
 
+std::optional<model::ActionRequest> StartedResources::after_adoption(
+    const model::ActionRequest& action, model::OperationStatus status, int exit_code) const {
+  if (!action.meta.contains(model::kAdoptsParameters) ||
+      status == model::OperationStatus::cancelled ||
+      (status == model::OperationStatus::done && is_active(exit_code))) {
+    return std::nullopt;
+  }
+  model::ActionRequest ordinary = action;
+  ordinary.meta.erase(model::kAdoptsParameters);
+  return fitted(ordinary) ? std::optional(std::move(ordinary)) : std::nullopt;
+}
+
 std::string StartedResources::doubt(const model::ActionRequest& action,
                                     model::OperationStatus status, int exit_code) const {
   const auto found = entries_.find(action.resource);
@@ -266,28 +279,38 @@ std::string StartedResources::doubt(const model::ActionRequest& action,
                                        : "";
 }
 
-void StartedResources::begins(const model::ActionRequest& action) {
+Status StartedResources::begins(const model::ActionRequest& action) {
   const Effect effect = effect_of(action);
+  Status recorded = Done{};
   if (effect == Effect::starts) {
     Started entry = entry_of(action);
     entry.unfinished = action.action;
-    keep(action.resource, std::move(entry));
+    recorded = keep(action.resource, std::move(entry));
   } else if (effect == Effect::stops || effect == Effect::changes_role) {
-    set_unfinished(action.resource, action.action);
+    recorded = set_unfinished(action.resource, action.action);
+  }
+  // Fencing and stops make the cluster safer. A live migration has arrived already.
+  if (!recorded && (action.action == "start" || action.action == "promote") &&
+      action.agent.standard != "stonith") {
+    return within("cannot record the action before it runs", recorded.error());
   }
   if (effect == Effect::starts || effect == Effect::stops) {
     interrupted_.erase(action.resource);
   }
+  return Done{};
 }
 
-void StartedResources::set_unfinished(const std::string& resource, const std::string& action) {
-  if (const auto found = entries_.find(resource); found != entries_.end()) {
-    Started entry = found->second;
-    entry.unfinished = action;
-    keep(resource, std::move(entry));
+Status StartedResources::set_unfinished(const std::string& resource, const std::string& action) {
+  const auto found = entries_.find(resource);
+  if (found == entries_.end()) {
+    return Done{};
   }
+  Started entry = found->second;
+  entry.unfinished = action;
+  return keep(resource, std::move(entry));
 }
 
+/// The action has run, so a record that cannot be written is only logged.
 void StartedResources::ended(const model::ActionRequest& action, model::OperationStatus status,
                              int exit_code) {
   const Effect effect = effect_of(action);
@@ -295,51 +318,54 @@ void StartedResources::ended(const model::ActionRequest& action, model::Operatio
   const bool good = done && exit_code == model::kOcfOk;
   if ((effect == Effect::starts || effect == Effect::changes_role) && good) {
     interrupted_.erase(action.resource);
-    set_unfinished(action.resource, "");
+    static_cast<void>(set_unfinished(action.resource, ""));
   } else if (effect == Effect::starts) {
     // The source of a migration may have moved the resource here without this agent.
     if (is_refused(status, exit_code) && action.action != "migrate_from") {
       Started entry = entry_of(action);
       entry.refused = true;
-      keep(action.resource, std::move(entry));
+      static_cast<void>(keep(action.resource, std::move(entry)));
     }
   } else if (effect == Effect::probes) {
     if (done && is_active(exit_code)) {
-      keep(action.resource, entry_of(action));
+      static_cast<void>(keep(action.resource, entry_of(action)));
     } else if (done && exit_code == model::kOcfNotRunning) {
       forget(action.resource);
     }
   } else if (effect == Effect::reloads && good) {
-    keep(action.resource, entry_of(action));
+    static_cast<void>(keep(action.resource, entry_of(action)));
   } else if (effect == Effect::stops && good) {
     forget(action.resource);
   }
 }
 
-void StartedResources::keep(const std::string& resource, Started entry) {
+Status StartedResources::keep(const std::string& resource, Started entry) {
   const auto known = entries_.find(resource);
-  if (known != entries_.end() && known->second == entry) {
-    return;
+  if (known != entries_.end() && known->second == entry && !unsaved_.contains(resource)) {
+    return Done{};
   }
   if (known == entries_.end() && entries_.size() >= kMaxCount) {
     log(LogLevel::warning, "started_records_full",
         "cannot save the resource's start parameters: too many resources are active on this node",
         {{"resource", resource}, {"most", std::to_string(kMaxCount)}});
-    return;
+    return fail(Errc::limit_exceeded, "too many resources are active on this node");
   }
-  if (!directory_.empty()) {
-    if (const Status written = write_runtime_file(file_of(resource), text_of(resource, entry));
-        !written) {
-      log(LogLevel::error, "started_record_not_saved",
-          "cannot save the resource's start parameters; they will be lost if mainstayd restarts",
-          {{"resource", resource}, {"reason", written.error().context}});
-    }
+  Status written =
+      directory_.empty() ? Done{} : write_runtime_file(file_of(resource), text_of(resource, entry));
+  unsaved_.erase(resource);
+  if (!written) {
+    unsaved_.insert(resource);
+    log(LogLevel::error, "started_record_not_saved",
+        "cannot save the resource's start parameters; they will be lost if mainstayd restarts",
+        {{"resource", resource}, {"reason", written.error().context}});
   }
   entries_[resource] = std::move(entry);
+  return written;
 }
 
 void StartedResources::forget(const std::string& resource) {
   interrupted_.erase(resource);
+  unsaved_.erase(resource);
   if (entries_.erase(resource) > 0 && !directory_.empty()) {
     ::unlink(file_of(resource).c_str());
   }

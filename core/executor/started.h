@@ -9,6 +9,7 @@
 #include <unordered_map>
 #include <unordered_set>
 
+#include "core/base/result.h"
 #include "core/model/operation.h"
 
 namespace mainstay::executor {
@@ -48,6 +49,13 @@ class StartedResources {
   static bool is_over(const model::ActionRequest& fitting, model::OperationStatus status,
                       int exit_code);
 
+  /// A probe with model::kAdoptsParameters runs as it was requested. If it has not found the
+  /// resource active, this returns the probe that must follow, which looks for the instance that
+  /// was started. Call it before doubt().
+  std::optional<model::ActionRequest> after_adoption(const model::ActionRequest& action,
+                                                     model::OperationStatus status,
+                                                     int exit_code) const;
+
   /// Why this result of a probe does not prove the resource's state; empty if it does. The caller
   /// must then report a generic error, so that the cluster stops the resource here first. Call it
   /// before is_over() and ended().
@@ -55,7 +63,9 @@ class StartedResources {
                     int exit_code) const;
 
   /// Before an action runs: what is half started has to be stopped, too.
-  void begins(const model::ActionRequest& action);
+  /// An error means that a start or promotion could not be recorded. The action must then fail
+  /// without running, because the next daemon would have no evidence of it.
+  Status begins(const model::ActionRequest& action);
   /// After it ran, as `action` says.
   void ended(const model::ActionRequest& action, model::OperationStatus status, int exit_code);
   void forget(const std::string& resource);
@@ -64,8 +74,8 @@ class StartedResources {
 
  private:
   void read(const std::string& path);
-  void keep(const std::string& resource, Started entry);
-  void set_unfinished(const std::string& resource, const std::string& action);
+  Status keep(const std::string& resource, Started entry);
+  Status set_unfinished(const std::string& resource, const std::string& action);
   std::string file_of(const std::string& resource) const;
 
   std::string directory_;
@@ -73,6 +83,7 @@ class StartedResources {
   /// Resources whose unfinished action was left by an earlier daemon. The cluster has no record of
   /// that failure, so probes report it until the resource is stopped.
   std::unordered_set<std::string> interrupted_;
+  std::unordered_set<std::string> unsaved_;  ///< entries whose file could not be written
 };
 
 }  // namespace mainstay::executor

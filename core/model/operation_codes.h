@@ -49,6 +49,10 @@ inline constexpr int kOcfDegraded = number_of(agent::OcfExitCode::degraded);
 inline constexpr int kOcfDegradedPromoted = number_of(agent::OcfExitCode::degraded_promoted);
 inline constexpr int kOcfUnknown = 193;  ///< Pacemaker's: there is none yet
 
+/// A meta attribute of a probe: if the configured parameters find the resource active, they
+/// replace those with which it was started.
+inline constexpr const char* kAdoptsParameters = "mainstay-adopts-parameters";
+
 /// The text of an OCF exit code: "not running".
 const char* exit_code_text(int code);
 /// The text of an op-status: "complete".

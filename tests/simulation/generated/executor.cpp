@@ -49,7 +49,7 @@ void Executor::activate(Job& job) {
     job.requested = std::exchange(job.request, std::move(*fitting));
   }
   const model::ActionRequest& request = job.request;
-  started_.begins(request);
+  static_cast<void>(started_.begins(request));  // The run directory has no faults.
   const AgentRun run =
       request.agent.standard == "stonith"
           ? run_fence_agent(world_, node_, request, started_.entries().contains(request.resource))
@@ -69,6 +69,11 @@ void Executor::activate(Job& job) {
 void Executor::finish(const std::string& resource, model::ActionOutcome outcome) {
   std::deque<Job>& queue = queues_.at(resource);
   Job& job = queue.front();
+  if (auto next = started_.after_adoption(job.request, outcome.status, outcome.exit_code)) {
+    job.request = std::move(*next);
+    activate(job);
+    return;
+  }
   if (std::string doubt = started_.doubt(job.request, outcome.status, outcome.exit_code);
       !doubt.empty()) {
     outcome.status = model::OperationStatus::done;

@@ -37,7 +37,7 @@ class Started : public testing::Test {
   ~Started() override { std::filesystem::remove_all(directory_); }
 
   static void perform(StartedResources& started, const ActionRequest& request, int rc = 0) {
-    started.begins(request);
+    ASSERT_TRUE(started.begins(request));
     started.ended(request, OperationStatus::done, rc);
   }
   static Values parameters_of(const StartedResources& started, const ActionRequest& requested) {
@@ -72,7 +72,7 @@ TEST_F(Started, EverythingUntilTheNextStartConcernsWhatWasStarted) {
 
 TEST_F(Started, WhatIsHalfStartedIsStoppedAsThat) {
   StartedResources started("");
-  started.begins(action("start", old_));
+  ASSERT_TRUE(started.begins(action("start", old_)));
   EXPECT_EQ(parameters_of(started, action("stop", new_)), old_);
   started.ended(action("start", old_), OperationStatus::timed_out, 1);
   EXPECT_EQ(parameters_of(started, action("stop", new_)), old_);
@@ -170,10 +170,39 @@ TEST_F(Started, ReadsWhatAnEarlierReleaseWrote) {
   EXPECT_EQ(parameters_of(started, action("stop", new_)), old_);
 }
 
+TEST_F(Started, AStartOrPromotionThatCannotBeRecordedDoesNotRun) {
+  StartedResources started(directory());
+  perform(started, action("start", old_, "Running"));
+  std::filesystem::remove_all(directory());
+  for (int attempt = 0; attempt < 2; ++attempt) {
+    EXPECT_FALSE(started.begins(action("start", old_)));
+  }
+  EXPECT_FALSE(started.begins(action("promote", old_, "Running")));
+  EXPECT_TRUE(started.begins(action("demote", old_, "Running")));
+  EXPECT_TRUE(started.begins(action("stop", old_, "Running")));
+}
+
+TEST_F(Started, AProbeAdoptsOnlyParametersThatFindTheResource) {
+  StartedResources started("");
+  perform(started, action("start", old_));
+  ActionRequest probe = action("monitor", new_);
+  probe.meta[mainstay::model::kAdoptsParameters] = "true";
+  EXPECT_FALSE(started.fitted(probe));
+  for (const int rc : {1, 7}) {
+    const auto next = started.after_adoption(probe, OperationStatus::done, rc);
+    ASSERT_TRUE(next);
+    EXPECT_EQ(parameters_of(started, *next), old_);
+  }
+  EXPECT_FALSE(started.after_adoption(probe, OperationStatus::done, 0));
+  perform(started, probe);
+  EXPECT_EQ(parameters_of(started, action("stop", old_)), new_);
+}
+
 TEST_F(Started, KeepsABoundedNumber) {
   StartedResources started("");
   for (std::size_t i = 0; i <= StartedResources::kMaxCount; ++i) {
-    started.begins(action("start", old_, "R" + std::to_string(i)));
+    ASSERT_EQ(started.begins(action("start", old_, "R" + std::to_string(i))).has_value(),
+              i < StartedResources::kMaxCount);
   }
   EXPECT_EQ(started.entries().size(), StartedResources::kMaxCount);
   EXPECT_FALSE(
@@ -186,7 +215,7 @@ TEST_F(Started, AnActionThatADaemonLeftUnfinishedHasFailedUntilAStop) {
     {
       StartedResources dying(directory());
       perform(dying, action("start", old_));
-      dying.begins(action(interrupted, old_));
+      ASSERT_TRUE(dying.begins(action(interrupted, old_)));
     }
     StartedResources next(directory());
     for (const int rc : {0, 7}) {
