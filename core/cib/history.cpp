@@ -86,18 +86,8 @@ pugi::xml_node make_lrm_resource(Document::Tree& tree, const std::string& uname,
 }
 
 pugi::xml_node lrm_resource(Document::Tree& tree, const OperationRecord& record) {
-  pugi::xml_node& resource = history_of(tree, record.node)[record.resource];
-  if (!resource) {
-    resource = make_lrm_resource(tree, record.node, record.resource);
-  }
-  AttributeWriter attributes(resource);
-  attributes.set("type", record.agent.type);
-  attributes.set("class", record.agent.standard);
-  if (record.agent.provider.empty()) {
-    resource.remove_attribute("provider");
-  } else {
-    attributes.set("provider", record.agent.provider);
-  }
+  const pugi::xml_node resource = resource_history(tree, record.node, record.resource);
+  write_agent(resource, record.agent);
   return resource;
 }
 
@@ -229,6 +219,26 @@ void write_lock(pugi::xml_node resource, const OperationRecord& record) {
 
 }  // namespace
 
+pugi::xml_node resource_history(Document::Tree& tree, const std::string& uname,
+                                const std::string& id) {
+  pugi::xml_node& resource = history_of(tree, uname)[id];
+  if (!resource) {
+    resource = make_lrm_resource(tree, uname, id);
+  }
+  return resource;
+}
+
+void write_agent(pugi::xml_node history, const model::AgentName& agent) {
+  AttributeWriter attributes(history);
+  attributes.set("type", agent.type);
+  attributes.set("class", agent.standard);
+  if (agent.provider.empty()) {
+    history.remove_attribute("provider");
+  } else {
+    attributes.set("provider", agent.provider);
+  }
+}
+
 std::string operation_key(const std::string& resource, const std::string& operation,
                           Duration interval) {
   return formatted("{}_{}_{}", resource, operation, interval.count());
@@ -258,6 +268,9 @@ void record_operation(Document& document, const OperationRecord& record) {
   if (record.interval == Duration{0} && record.op_status != model::kOpPending &&
       record.operation != "notify") {
     pugi::xml_node(resource).remove_attribute(kArrivingFrom);
+  }
+  if (record.op_status != model::kOpPending && record.operation != "notify") {
+    pugi::xml_node(resource).remove_attribute(kUnprobed);
   }
   write_operation(resource, record);
   document.count_status_update();
@@ -331,7 +344,7 @@ void forget_failure(Document& document, const std::string& node, const std::stri
         history.remove_child(last);
       }
       if (!history.first_child() && !history.attribute(kShutdownLock) &&
-          !history.attribute(kArrivingFrom)) {
+          !history.attribute(kArrivingFrom) && !history.attribute(kUnprobed)) {
         resources.remove_child(history);
         tree.forget_indexes();
       }
@@ -384,6 +397,7 @@ void update_node_state(Document& document, const NodeStateUpdate& update) {
     state.remove_attribute(kPendingSince);
   }
   if (update.crmd_online) {
+    state.remove_attribute(kAbsent);
     set_attribute(state, "crmd", *update.crmd_online ? "online" : "offline");
   }
   set_attribute(state, "crm-debug-origin", kDebugOrigin);
@@ -407,6 +421,7 @@ void forget_node_history(Document& document, const std::string& uname) {
       if (history.attribute(kShutdownLock)) {
         history.remove_children();
         history.remove_attribute(kArrivingFrom);
+        history.remove_attribute(kUnprobed);
       } else {
         resources.remove_child(history);
       }

@@ -11,6 +11,7 @@
 #include "core/base/check.h"
 #include "core/cib/duration.h"
 #include "core/cib/options.h"
+#include "core/cib/status.h"
 #include "core/cib/tree.h"
 #include "core/cib/value_kind.h"
 #include "core/model/operation_codes.h"
@@ -171,6 +172,30 @@ bool has_recurring_history(const Document& document, const std::string& node,
 
 bool has_history(const Document& document, const std::string& node, const std::string& resource) {
   return static_cast<bool>(history_of(document, node, resource).child("lrm_rsc_op"));
+}
+
+bool is_recorded(const Document& document, const std::string& node, const std::string& resource,
+                 const std::string& transition_key) {
+  return !child_with(history_of(document, node, resource), "lrm_rsc_op", "transition-key",
+                     transition_key)
+              .empty();
+}
+
+bool is_unprobed(const Document& document, const std::string& node, const std::string& resource) {
+  return !history_of(document, node, resource).attribute(kUnprobed).empty();
+}
+
+bool may_hide_resources(const Document& document) {
+  const auto hides = [](const pugi::xml_node& location) {
+    return value_of(location, "resource-discovery") == "never" &&
+           value_of(location, "score") != "-INFINITY";
+  };
+  const auto disables_discovery = [](const pugi::xml_node& pair) {
+    return value_of(pair, "name") == "resource-discovery-enabled";
+  };
+  return !is_true(cluster_option(document, "enable-startup-probes")) ||
+         document.root().child("configuration").child("nodes").find_node(disables_discovery) ||
+         document.root().child("configuration").child("constraints").find_child(hides);
 }
 
 bool has_failed(const Document& document, const std::string& node, const std::string& resource) {

@@ -52,6 +52,16 @@ bool has_recurring_history(const Document& document, const std::string& node,
 /// Whether the status section knows anything of that resource on that node.
 bool has_history(const Document& document, const std::string& node, const std::string& resource);
 
+/// Whether the operation with this transition key is in that history.
+bool is_recorded(const Document& document, const std::string& node, const std::string& resource,
+                 const std::string& transition_key);
+
+/// See mark_unprobed().
+bool is_unprobed(const Document& document, const std::string& node, const std::string& resource);
+
+/// Whether the options let a resource run on a node on which it is not probed.
+bool may_hide_resources(const Document& document);
+
 /// Whether the history of that resource on that node has a failure, however old.
 bool has_failed(const Document& document, const std::string& node, const std::string& resource);
 

@@ -73,12 +73,22 @@ void update_remote_state(Document& document, const std::string& node, std::strin
   set_attribute(state, "remote_node", "true");
   set_attribute(state, "crm-debug-origin", kDebugOrigin);
   set_attribute(state, "node_fenced", was_fenced ? "1" : "0");
+  state.remove_attribute(kAbsent);
   if (mark.empty()) {
     state.remove_attribute(kRemoteMark);
   } else {
     set_attribute(state, kRemoteMark, std::string(mark));
   }
   document.count_status_update();
+}
+
+void mark_remote_unseen(Document& document, const std::string& node) {
+  set_attribute(node_state(TreeAccess::of(document), node), kRemoteUnseen, "true");
+}
+
+bool is_remote_unseen(const Document& document, const std::string& node) {
+  const pugi::xml_node state = find_node_state(TreeAccess::of(document), node);
+  return !state || state.attribute(kRemoteUnseen);
 }
 
 void remove_node_state(Document& document, const std::string& node) {

@@ -20,6 +20,10 @@ inline constexpr std::string_view kRemoteLost = "lost";
 /// The node is off. Its connection stays stopped until it responds.
 inline constexpr std::string_view kRemoteDown = "down";
 
+/// An attribute of a remote node's node_state in a copy for the scheduler: the cluster has had no
+/// session with the node, and does not know what it runs. The same holds without a node_state.
+inline constexpr const char* kRemoteUnseen = "mainstay-unseen";
+
 struct RemoteDefinition {
   enum class Kind { remote, guest, bundle };
   Kind kind = Kind::remote;
@@ -36,6 +40,8 @@ const RemoteDefinition* find_definition(const RemoteDefinitions& all, const std:
 /// Creates the node_state if it is missing. `mark` may be empty.
 void update_remote_state(Document& document, const std::string& node, std::string_view mark,
                          bool was_fenced);
+void mark_remote_unseen(Document& document, const std::string& node);
+bool is_remote_unseen(const Document& document, const std::string& node);
 void remove_node_state(Document& document, const std::string& node);
 
 /// A recurring operation: "RESOURCE_OPERATION_INTERVAL".

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "core/cib/tree.h"
+#include "core/model/agent_name.h"
 
 namespace mainstay::cib {
 
@@ -18,6 +19,13 @@ inline constexpr const char* kShutdownLock = "shutdown-lock";
 /// resource. It stays until the next action on this node has ended, whatever becomes of the
 /// source's history.
 inline constexpr const char* kArrivingFrom = "mainstay-arriving-from";
+/// Attribute of an lrm_resource: see mark_unprobed(). Its value is the cause.
+inline constexpr const char* kUnprobed = "mainstay-unprobed";
+inline constexpr const char* kAfterRefresh = "refresh";
+/// Attribute of <cib> in a copy for the scheduler: unprobed resources are treated as active.
+inline constexpr const char* kUnprobedAreActive = "unprobed-are-active";
+/// Attribute of a node_state: see set_absent().
+inline constexpr const char* kAbsent = "mainstay-absent";
 /// Attribute of a node_state: the second since when its host is in the ring without its daemon, if
 /// that never was there. Pacemaker writes such times into in_ccm from feature set 3.18.0 on, which
 /// tools of earlier ones take for "offline".
@@ -29,6 +37,11 @@ pugi::xml_node find_node_state(const Document::Tree& tree, const std::string& un
 /// The same, made if missing; its id is taken from <nodes>, else `id`, else the uname.
 pugi::xml_node node_state(Document::Tree& tree, const std::string& uname,
                           const std::string& id = {});
+
+/// The lrm_resource of that id, made if missing.
+pugi::xml_node resource_history(Document::Tree& tree, const std::string& uname,
+                                const std::string& id);
+void write_agent(pugi::xml_node history, const model::AgentName& agent);
 
 /// Calls `visit(pugi::xml_node)` for the node_state of `uname`, or for each if it is empty.
 template <class Visit>

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 mainstay_library(cib_edit
-  SOURCES acls.cpp active_history.cpp alerts.cpp attributes.cpp bans.cpp bundles.cpp cib_changes.cpp cib_index.cpp clones.cpp
+  SOURCES acls.cpp offline_nodes.cpp alerts.cpp attributes.cpp bans.cpp bundles.cpp cib_changes.cpp cib_index.cpp clones.cpp
           constraint_parts.cpp constraints.cpp create_arguments.cpp create_resource.cpp defaults.cpp fence_registration.cpp
           fencing_levels.cpp groups.cpp history.cpp instance_limits.cpp locations.cpp new_problems.cpp nodes.cpp operations.cpp
           option_check.cpp replacement.cpp resource_sets.cpp resources.cpp rule.cpp settings.cpp shared_addresses.cpp snapshot.cpp tags.cpp

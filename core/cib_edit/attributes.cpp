@@ -7,6 +7,7 @@
 #include <pugixml.hpp>
 
 #include "core/base/check.h"
+#include "core/cib/node_state.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/defaults.h"
 #include "core/cib_edit/remote_nodes.h"
@@ -48,8 +49,7 @@ pugi::xml_node owner_of(const cib::Document& cib, const AttributePlace& place) {
       const pugi::xml_node state = cib.root().child("status").find_child_by_attribute(
           "node_state", "uname", place.owner.c_str());
       // They end with the node's stay in the cluster: MariaDB's agent asks for the scores of all.
-      const bool is_gone = state.attribute("crmd").value() == std::string_view("offline");
-      return is_gone ? pugi::xml_node() : state.child("transient_attributes");
+      return cib::is_offline(state) ? pugi::xml_node() : state.child("transient_attributes");
     }
     case Section::nodes:
     case Section::utilization:

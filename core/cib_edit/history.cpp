@@ -9,9 +9,11 @@
 #include <pugixml.hpp>
 
 #include "core/cib/duration.h"
+#include "core/cib/evidence.h"
 #include "core/cib/history.h"
-#include "core/cib_edit/active_history.h"
+#include "core/cib/node_state.h"
 #include "core/cib_edit/cib_index.h"
+#include "core/cib_edit/offline_nodes.h"
 #include "core/cib_edit/remote_nodes.h"
 #include "core/model/operation_codes.h"
 
@@ -88,7 +90,7 @@ class NodeCleaner {
       if (!(everything || wanted.contains(without_instance(id))) || !quotable(id)) {
         continue;
       }
-      if (is_offline(state_) && may_be_active(history)) {
+      if (cib::is_offline(state_) && cib::may_be_active(history)) {
         kept.push_back(without_instance(id));
       } else {
         clean_history(history);

@@ -8,8 +8,8 @@
 
 #include "core/base/format.h"
 #include "core/cib/value_kind.h"
-#include "core/cib_edit/active_history.h"
 #include "core/cib_edit/cib_index.h"
+#include "core/cib_edit/offline_nodes.h"
 #include "core/cib_edit/resources.h"
 #include "core/scheduler/read/reader.h"
 

@@ -20,7 +20,6 @@ namespace {
 
 constexpr Duration kShortestSilence{5'000};                    ///< that makes the status stale
 constexpr Duration kLongestDampening = std::chrono::days{30};  ///< fits 32 bits on the wire
-constexpr Duration kProbeTimeout{20'000};                      ///< Pacemaker's default
 constexpr int kMaxTurns = 10'000;  ///< of settle(); only standing alone ever needs more than one
 
 /// Pacemaker's keys end in a UUID of 36 characters; this one names the process.
@@ -229,6 +228,9 @@ void Controller::State::send_barrier() {
 
 void Controller::State::on(const Restarted& event) {
   predecessor_ = decode_restart_record(event.record);
+  arriving_ = std::exchange(predecessor_->arriving, {});
+  inherited_remotes_ = std::exchange(predecessor_->shared_idle_remotes, {});
+  inherited_ring_ = predecessor_->ring;
 }
 
 void Controller::State::on(const StoreLost&) {
@@ -287,7 +289,7 @@ void Controller::State::on(const OperationFinished& event) {
   if (result && is<InCluster>() && result->action.interval == Duration{0} &&
       result->action.task != "notify" &&
       is_expected(*result, cib::expected_rc(result->action.key))) {
-    arriving_.erase(result->action.resource);
+    record_may_differ_ = arriving_.erase(result->action.resource) > 0 || record_may_differ_;
   }
   if (result && (is<InCluster>() || is<Solo>())) {
     if (!replica_.supports(Feature::full_history)) {
@@ -304,20 +306,35 @@ void Controller::State::on(const ResourceChanged& event) {
 /// No plan probes a deleted resource whose history was erased, by a join or by a refresh.
 void Controller::State::on(const StartedHere& event) {
   if (!is<InCluster>()) {
+    started_earlier_ = event.resources;
     return;
   }
   report_return(!event.resources.empty() || !arriving_.empty());
+  if (!replica_.supports(Feature::lasting_evidence) && cib::may_hide_resources(cib())) {
+    probe_hidden(event.resources);
+  }
   for (const std::string& resource : cib::undefined_resources(cib(), event.resources)) {
     if (cib::has_history(cib(), self_.name, resource)) {
       continue;
     }
-    OrderedAction probe;
-    probe.key = "0:0:7:" + transition_uuid_;
-    probe.node = self_.name;
-    probe.resource = resource;
-    probe.task = "monitor";
-    probe.timeout = kProbeTimeout;
-    emit(local_.order(probe, now_.steady));
+    emit(local_.order(probe_of_started(resource, self_.name, "0:0:7:" + transition_uuid_),
+                      now_.steady));
+  }
+}
+
+/// A cluster with an earlier release keeps no evidence of erased history. Its DC does not act on a
+/// resource that has an action in flight, and the empty edit makes it plan again.
+void Controller::State::probe_hidden(const std::vector<std::string>& started) {
+  RunActions run;
+  for (const std::string& resource : started) {
+    if (!cib::has_history(cib(), self_.name, resource)) {
+      run.actions.push_back(probe_of_started(
+          resource, self_.name, formatted("{}:0:7:{}", ++own_probes_, transition_uuid_)));
+    }
+  }
+  if (!run.actions.empty()) {
+    send(std::move(run));
+    send(EditCib{0, {}, {"mainstayd", "root", self_.name}});
   }
 }
 

@@ -76,6 +76,7 @@ class Controller::State : private Context {
   void settle();
   bool is_idle() const;
   void forget_missing_agents();
+  void probe_hidden(const std::vector<std::string>& started);
   void send_barrier();
   void note_delivery();
   void note_silence();
@@ -100,6 +101,7 @@ class Controller::State : private Context {
   void review_authority(const model::View& next, bool after_gap);
   bool can_raise_level() const;
   std::optional<RestartRecord> restart_to_offer() const;
+  std::vector<std::string> started_to_offer() const;
   void tell_of_hosts(const model::View& before);
   std::uint64_t view_fingerprint() const;
   void receive_offer(std::uint32_t from, const Offer& offer);
@@ -145,6 +147,7 @@ class Controller::State : private Context {
                      bool is_configuration);
   template <class Request>
   Status apply_and_record(std::uint32_t from, WallTime sent, const Request& message);
+  void note_arrival(const OrderedAction& action);
   void run_here(const OrderedAction& action);
   void refuse_here(const OrderedAction& action);
   void note_result(const OperationResult& result);
@@ -286,6 +289,10 @@ class Controller::State : private Context {
   bool stale_ = false;  ///< for longer than corosync needs to form a ring
 
   std::optional<RestartRecord> predecessor_;  ///< until this process has joined
+  std::vector<std::string> started_earlier_;  ///< by earlier daemons; until this one has joined
+  IdleRemotes inherited_remotes_;             ///< until all hosts of that ring have offered theirs
+  std::uint64_t inherited_ring_ = 0;
+  std::uint64_t own_probes_ = 0;
   std::optional<RestartRecord> saved_record_;
   bool record_may_differ_ = false;
   bool is_record_late_ = false;  ///< Timer::late_record is armed

@@ -9,7 +9,7 @@
 #include "core/cib/excerpt.h"
 #include "core/cib/history.h"
 #include "core/cib/node_names.h"
-#include "core/cib/offline_nodes.h"
+#include "core/cib/node_state.h"
 #include "core/cib/query.h"
 #include "core/controller/local_operations.h"
 #include "core/controller/remote_policy.h"
@@ -82,7 +82,18 @@ void DesignatedController::attribute_changed(const std::string& node, const std:
   }
 }
 
+void DesignatedController::give_up_delivered(std::uint32_t id) {
+  if (term_) {
+    term_->given_up.erase(id);
+  }
+}
+
 void DesignatedController::take_result(const OperationResult& result) {
+  if (term_ && !term_->pending) {
+    for (Replaced& earlier : term_->replaced) {
+      earlier.transition.finish(result);
+    }
+  }
   if (term_ && term_->pending) {
     term_->pending->plan.missed(result);
   } else if (term_ && !(term_->transition && term_->transition->finish(result))) {
@@ -98,7 +109,7 @@ void DesignatedController::plan_computed(std::uint64_t number) {
 
 bool DesignatedController::defers_messages() const {
   return term_ && term_->pending && !term_->outdated && term_->wasted_plans >= kMaxWastedPlans &&
-         node_.now().steady < term_->pending->slow_at;
+         node_.now().steady < term_->pending->defers_until;
 }
 
 /// Installs a background plan that is complete. If it is outdated, lead() only sends its
@@ -111,6 +122,7 @@ bool DesignatedController::awaits_plan(bool alone) {
   }
   own.outdated = own.outdated || alone;
   if (own.pending->is_computed) {
+    own.plan_time = node_.now().steady - own.pending->began;
     BackgroundPlan::Outcome outcome = own.pending->plan.take();
     own.superseded = outcome.is_superseded;
     own.probes_until = node_.now().steady + (outcome.is_urgent ? Duration{0} : kProbingTime);
@@ -194,7 +206,10 @@ void DesignatedController::lead(const Facts& facts, const std::vector<std::strin
   }
   watch_deadlines();
   if (awaits_plan(alone)) {
-    if (own.pending->slow_at <= node_.now().steady) {
+    if (own.pending->began + kSlowPlan <= node_.now().steady) {
+      if (defers_messages()) {
+        node_.emit(ArmTimer{plan_timer, own.pending->defers_until});
+      }
       report(silent_hosts);
     }
     return;
@@ -207,7 +222,7 @@ void DesignatedController::lead(const Facts& facts, const std::vector<std::strin
     return;
   }
   if (own.outdated) {
-    dispatch(Transition::Only::late_news);  // the new plan will not know of it
+    send_late_notifications();
     if (!own.undelivered.empty()) {
       return;
     }
@@ -235,6 +250,14 @@ void DesignatedController::lead(const Facts& facts, const std::vector<std::strin
     node_.arm(plan_timer, Duration{0});
   }
   report(silent_hosts);
+}
+
+/// The next transition will not have the notifications of actions that have ended.
+void DesignatedController::send_late_notifications() {
+  dispatch(Transition::Only::late_news);
+  for (Replaced& earlier : term_->replaced) {
+    dispatch(earlier.transition, earlier.number, Transition::Only::late_news);
+  }
 }
 
 /// After a restart, thousands of probes may find active resources, and only a few fit in flight. A
@@ -338,6 +361,11 @@ std::optional<cib::Document> DesignatedController::document_for_plan(bool alone)
   for (const std::string& name : remotes_out_of_reach(alone)) {
     cib::set_transient_attribute(adjusted(), name, "maintenance", "true");
   }
+  for (const auto& [name, remote] : node_.replica().remotes()) {
+    if (remote.life.empty() && !remote.is_clean) {
+      cib::mark_remote_unseen(adjusted(), name);
+    }
+  }
   if (!node_.replica().supports(Feature::remote_nodes) &&
       !node_.replica().remote_definitions().empty()) {
     adjusted().set_attribute(kRemotesUnsupported, "1");
@@ -348,6 +376,9 @@ std::optional<cib::Document> DesignatedController::document_for_plan(bool alone)
 void DesignatedController::plan(bool alone) {
   term_->outdated = term_->superseded = term_->only_probes = false;
   term_->probes_until = {};
+  if (term_->transition && term_->transition->owes_notifications()) {
+    term_->replaced.push_back({std::move(*term_->transition), log_.plans});
+  }
   term_->transition.reset();  // the next one takes its memory
   log_.pace.planned(node_.now().steady);
   const bool exhausted = log_.pace.exhausted();
@@ -361,13 +392,18 @@ void DesignatedController::plan(bool alone) {
   for (const auto& [id, member] : node_.replica().lost()) {
     lost.insert(member.name);
   }
+  for (const std::string& name : cib::absent_nodes(node_.cib())) {
+    if (is_unmanaged(node_.replica(), name)) {
+      lost.insert(name);
+    }
+  }
   std::optional<cib::Document> adjusted = document_for_plan(alone);
   const InFlight& in_flight = node_.replica().in_flight();
   auto compute = [planner = planner_, explain = explain_, in_flight, lost,
-                  fencings = fencer_.state_for_plan(),
+                  former = former_relations_, fencings = fencer_.state_for_plan(),
                   now = node_.now().local()](const cib::Document& document, Reasons& reasons) {
     return make_plan(explain != nullptr ? real_planner(explain, &reasons) : planner, document,
-                     in_flight, lost, fencings, now);
+                     in_flight, lost, fencings, now, former);
   };
   if (alone || !inline_limit_ || !cib::has_more_elements(node_.cib(), *inline_limit_)) {
     term_->wasted_plans = 0;
@@ -379,7 +415,8 @@ void DesignatedController::plan(bool alone) {
                       adjusted ? std::move(*adjusted) : cib::resting_copy(node_.cib())),
       in_flight);
   node_.emit(ComputePlan{++log_.background_plans, background.job()});
-  term_->pending = PendingPlan{std::move(background), node_.now().steady + kSlowPlan};
+  term_->pending = PendingPlan{std::move(background), node_.now().steady,
+                               node_.now().steady + std::max(kSlowPlan, 2 * term_->plan_time)};
   node_.arm(plan_timer, kSlowPlan);
 }
 
@@ -394,6 +431,11 @@ void DesignatedController::install(Result<Transition> made) {
   }
   log_.error.clear();
   term_->transition = std::move(*made);
+  for (Replaced& earlier : term_->replaced) {
+    earlier.transition.keep_only(term_->transition->unwanted());
+  }
+  std::erase_if(term_->replaced,
+                [](const Replaced& earlier) { return !earlier.transition.owes_notifications(); });
   ++log_.plans;
   term_->logged = false;
   arm_recheck();
@@ -445,19 +487,25 @@ void DesignatedController::note_decisions() {
 }
 
 void DesignatedController::dispatch(Transition::Only only) {
-  std::optional<Transition>& transition = term_->transition;
-  if (!transition || !transition->has_ready()) {
+  if (term_->transition) {
+    dispatch(*term_->transition, log_.plans, only);
+  }
+}
+
+void DesignatedController::dispatch(Transition& transition, std::uint64_t number,
+                                    Transition::Only only) {
+  if (!transition.has_ready()) {
     return;
   }
   const Room room(limit_of(node_.cib(), "batch-limit", kBatchLimit),
                   limit_of(node_.cib(), "node-action-limit", kNodeLimit),
                   node_.replica().in_flight());
-  const auto name = [this](const model::GraphAction& action) {
-    return std::to_string(action.id) + ":" + std::to_string(log_.plans) + ":" +
+  const auto name = [&](const model::GraphAction& action) {
+    return std::to_string(action.id) + ":" + std::to_string(number) + ":" +
            std::to_string(action.expected_rc) + ":" + uuid_;
   };
   RunActions run;
-  for (const Transition::Dispatch& next : transition->take_ready(room, name, only)) {
+  for (const Transition::Dispatch& next : transition.take_ready(room, name, only)) {
     const model::GraphAction& action = *next.action;
     term_->undelivered.insert(next.key);
     if (action.kind == model::ActionKind::fence) {
@@ -541,18 +589,23 @@ void DesignatedController::watch_lost() {
                 [this](std::uint32_t id) { return !node_.replica().lost().contains(id); });
   std::optional<TimePoint> next;
   for (const auto& [id, member] : node_.replica().lost()) {
-    const TimePoint due =
-        since.emplace(id, node_.now().steady).first->second + lost_daemon_timeout(node_.cib());
-    if (cib::is_in_maintenance(node_.cib(), member.name) || term_->given_up.contains(id)) {
+    const bool is_tolerated = cib::is_in_maintenance(node_.cib(), member.name);
+    const TimePoint due = since.emplace(id, node_.now().steady).first->second +
+                          (is_tolerated ? kAbsenceTimeout : lost_daemon_timeout(node_.cib()));
+    if (term_->given_up.contains(id) ||
+        (is_tolerated && (!node_.replica().supports(Feature::absent_nodes) ||
+                          member.session.empty() || cib::is_absent(node_.cib(), member.name)))) {
       continue;
     }
     if (due <= node_.now().steady) {
       term_->given_up.insert(id);
-      node_.note(LogLevel::error, "daemon_lost",
-                 "mainstayd on a node did not return within lost-daemon-timeout; treating the node "
-                 "as lost",
-                 {{"node", member.name}});
-      node_.send(GiveUp{id});
+      if (!is_tolerated) {
+        node_.note(LogLevel::error, "daemon_lost",
+                   "mainstayd on a node did not return within lost-daemon-timeout; treating the "
+                   "node as lost",
+                   {{"node", member.name}});
+      }
+      node_.send(GiveUp{id, is_tolerated});
     } else {
       next = std::min(next.value_or(due), due);
     }

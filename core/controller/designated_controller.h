@@ -25,6 +25,10 @@ namespace mainstay::controller {
 /// How long the cluster waits for a mainstayd whose host is a corosync member.
 Duration lost_daemon_timeout(const cib::Document& document);
 
+/// How long the cluster waits for an unreachable node in maintenance mode before it stops probing
+/// it.
+inline constexpr Duration kAbsenceTimeout{10'000};
+
 class DesignatedController {
  public:
   /// `node` and `fencer` outlive it. `uuid` ends the transition keys of this process.
@@ -48,6 +52,10 @@ class DesignatedController {
 
   /// The current plan is out of date.
   void replan();
+  /// Every member calls it after a change. `before` is from FormerRelations::before_change().
+  void relations_may_differ(const FormerRelations::Snapshot& before) {
+    former_relations_.after_change(before, node_.cib(), node_.replica().in_flight());
+  }
   /// Causes a new plan if the scheduler can read this transient attribute.
   void attribute_changed(const std::string& node, const std::string& name);
   /// Advances the plan, or causes a new one if the result is not expected.
@@ -61,6 +69,7 @@ class DesignatedController {
   void own_edit_applied(const cib::Change& change, const Status& done);
   /// A new mainstayd runs on that host, so the lost-daemon timeout begins again.
   void daemon_returned(std::uint32_t id) { log_.lost_since.erase(id); }
+  void give_up_delivered(std::uint32_t id);
   /// The history of that remote node was erased. Nothing starts or stops until it is probed.
   void await_probes(const std::string& remote);
   /// See RemoteDeadlines::is_any_uncertain().
@@ -75,19 +84,28 @@ class DesignatedController {
   };
   struct PendingPlan {
     BackgroundPlan plan;
-    TimePoint slow_at;  ///< from then on, the wait is reported
+    TimePoint began;
+    TimePoint defers_until;  ///< see defers_messages()
     bool is_computed = false;
+  };
+  /// An earlier transition that must still announce the end of its actions in flight, because the
+  /// current one does not have them.
+  struct Replaced {
+    Transition transition;
+    std::uint64_t number = 0;
   };
   /// Exists only while this node is the DC.
   struct Term {
     bool outdated = true;  ///< something happened that the plan does not include
     std::optional<Transition> transition;
+    std::vector<Replaced> replaced;
     std::optional<PendingPlan> pending;  ///< There is no transition meanwhile.
     bool superseded = false;             ///< see BackgroundPlan::Outcome
     /// Until then, the transition finishes its probes although some have found active resources.
     TimePoint probes_until;
     bool only_probes = false;  ///< it does so now
     int wasted_plans = 0;  ///< consecutive background plans whose ready actions could not all start
+    Duration plan_time{0};                                     ///< of the last background plan
     std::optional<scheduler::UsedAttributes> used_attributes;  ///< a cache
     bool logged = false;                                       ///< its decisions
     std::set<std::string> undelivered;  ///< keys of actions that are sent and not yet delivered
@@ -122,6 +140,8 @@ class DesignatedController {
   bool awaits_probes();
   bool continues_probes();
   void dispatch(Transition::Only only);
+  void dispatch(Transition& transition, std::uint64_t number, Transition::Only only);
+  void send_late_notifications();
   void watch_lost();
   void watch_deadlines();
   void watch_dampening();
@@ -139,6 +159,7 @@ class DesignatedController {
   std::string uuid_;
   std::optional<Term> term_;
   PlanLog log_;
+  FormerRelations former_relations_;
   bool holds_starts_ = false;
 };
 

@@ -64,7 +64,7 @@ struct ResourceChanged {
   std::string resource;
 };
 
-/// The answer to ListStarted.
+/// The answer to ListStarted. It is also given before the first view.
 struct StartedHere {
   std::vector<std::string> resources;
 };

@@ -6,8 +6,8 @@
 
 namespace mainstay::controller {
 
-/// The highest protocol level of this release. 0.1.0 has level 0, and 0.2.0 has level 2.
-inline constexpr int kLevel = 3;
+/// The highest protocol level of this release. 0.1.0 has level 0, 0.2.0 has 2, and 0.3.0 has 3.
+inline constexpr int kLevel = 4;
 
 enum class Feature {
   lost_daemon_grace,  ///< a lost mainstayd is waited for while its host is a corosync member
@@ -31,6 +31,10 @@ enum class Feature {
   operator_fencing,   ///< an operator's request has its own times, and may be for any host
   remote_nodes,       ///< remote nodes, guest nodes and bundles run
   packed_messages,    ///< actions and results have a compact form, and results share a payload
+
+  lasting_evidence,  ///< erased history and abandoned actions leave evidence of active resources
+  absent_nodes,      ///< an unreachable node in maintenance mode is not probed
+  inherited_state,   ///< a new cluster learns of idle remote nodes and of earlier fabric fencing
 };
 
 constexpr int level_of(Feature feature) {
@@ -57,6 +61,10 @@ constexpr int level_of(Feature feature) {
     case Feature::remote_nodes:
     case Feature::packed_messages:
       return 3;
+    case Feature::lasting_evidence:
+    case Feature::absent_nodes:
+    case Feature::inherited_state:
+      return 4;
   }
   return kLevel;
 }

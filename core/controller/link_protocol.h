@@ -22,6 +22,8 @@ inline constexpr Duration kHeartbeat{1'000};
 inline constexpr Duration kSilence{3'000};
 /// The largest frame from a remote node.
 inline constexpr std::size_t kMaxFromRemote = 1UL << 20U;
+/// Of Welcome::started, which must fit in a frame.
+inline constexpr std::size_t kMaxStarted = 4'000;
 /// A remote node has at most this many unacknowledged reports, and relayed requests, on a link.
 inline constexpr std::size_t kWindow = 64;
 

@@ -28,11 +28,6 @@ TimePoint at_next_beat(TimePoint due, Duration interval) {
   return TimePoint((since + beat - Duration{1}) / beat * beat);
 }
 
-bool changes_state(const std::string& task) {
-  return task == "start" || task == "stop" || task == "promote" || task == "demote" ||
-         task == "migrate_to" || task == "migrate_from";
-}
-
 bool wants_shell(const OrderedAction& action) {
   for (const char* name : {"agent-implementation", "agent_implementation"}) {
     const auto found = action.meta.find(name);
@@ -78,6 +73,17 @@ Duration start_delay(const OrderedAction& action) {
     std::from_chars(text.data(), text.data() + text.size(), value);
   }
   return std::clamp(Duration{value}, Duration{0}, kLongestDelay);
+}
+
+OrderedAction probe_of_started(std::string resource, std::string node, std::string key) {
+  constexpr Duration kTimeout{20'000};  // Pacemaker's default
+  OrderedAction probe;
+  probe.key = std::move(key);
+  probe.node = std::move(node);
+  probe.resource = std::move(resource);
+  probe.task = "monitor";
+  probe.timeout = kTimeout;
+  return probe;
 }
 
 Effect LocalOperations::run(OrderedAction action, Running running) {

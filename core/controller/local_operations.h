@@ -28,6 +28,10 @@ namespace mainstay::controller {
 /// in milliseconds.
 Duration start_delay(const OrderedAction& action);
 
+/// A probe without agent and parameters. The executor uses those with which it started the
+/// resource.
+OrderedAction probe_of_started(std::string resource, std::string node, std::string key);
+
 class LocalOperations {
  public:
   /// First timer id that is used here; all above it are ours.

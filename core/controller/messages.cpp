@@ -98,6 +98,12 @@ struct BodyWriter {
     if (offer.uses_remotes) {
       body["uses_remotes"] = true;
     }
+    if (!offer.started.empty()) {
+      body["started"] = offer.started;
+    }
+    if (!offer.idle_remotes.nodes.empty()) {
+      body["idle_remotes"] = offer.idle_remotes;
+    }
     if (offer.store_lost) {
       body["store_lost"] = true;
     }
@@ -180,7 +186,13 @@ struct BodyWriter {
   Json operator()(const Leaving&) const { return Json::object(); }
   Json operator()(const Facts& facts) const { return to_json(facts); }
   Json operator()(const PlanReport& report) const { return to_json(report); }
-  Json operator()(const GiveUp& given_up) const { return {{"node", given_up.node}}; }
+  Json operator()(const GiveUp& given_up) const {
+    Json body = {{"node", given_up.node}};
+    if (given_up.is_tolerated) {
+      body["tolerated"] = true;
+    }
+    return body;
+  }
   Json operator()(const Stored& stored) const {
     Json body = {{"version", version_to_json(stored.version)}};
     if (stored.ring) {
@@ -257,7 +269,9 @@ Offer read_offer(const Json& body) {
                      : std::nullopt,
       .store_lost = body.value("store_lost", false),
       .fenced = body.value("fenced", std::set<std::string>()),
-      .uses_remotes = body.value("uses_remotes", false)};
+      .uses_remotes = body.value("uses_remotes", false),
+      .started = body.value("started", std::vector<std::string>()),
+      .idle_remotes = body.value("idle_remotes", IdleRemotes())};
 }
 
 Stored read_stored(const Json& body) {
@@ -387,7 +401,7 @@ Message read_message(const std::string& type, const Json& body) {
     return read_plan_report(body);
   }
   if (type == "give_up") {
-    return GiveUp{body.at("node").get<std::uint32_t>()};
+    return GiveUp{body.at("node").get<std::uint32_t>(), body.value("tolerated", false)};
   }
   if (type == "stored") {
     return read_stored(body);

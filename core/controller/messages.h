@@ -15,6 +15,7 @@
 #include "core/base/time.h"
 #include "core/cib/accepted.h"
 #include "core/cib/document.h"
+#include "core/controller/action_kinds.h"
 #include "core/controller/features.h"
 #include "core/controller/remote_messages.h"
 #include "core/controller/restart_record.h"
@@ -47,6 +48,9 @@ struct Offer {
   bool store_lost = false;            ///< see StoreLost; earlier releases ignore it
   std::set<std::string> fenced = {};  ///< see Replica::fenced(); earlier releases ignore it
   bool uses_remotes = false;  ///< its cluster admits no member without Feature::remote_nodes
+  /// The resources that may be active on the sender. This and the next: earlier releases ignore it.
+  std::vector<std::string> started = {};
+  IdleRemotes idle_remotes = {};  ///< of an earlier mainstayd in this ring
 };
 
 /// The round ends here, without those who have not offered yet. From level 1 on.
@@ -93,10 +97,6 @@ struct RunActions {
   /// By key: why a role is withdrawn. Only logs use it, and earlier releases ignore it.
   std::map<std::string, std::string> reasons = {};
 };
-/// Whether the task ends a role of a resource on its node.
-inline bool is_withdrawal(std::string_view task) {
-  return task == "stop" || task == "demote" || task == "migrate_to";
-}
 
 /// The end of an ordered action, or a changed result of a recurring one. `action.node` ran it.
 struct OperationResult {
@@ -161,6 +161,7 @@ struct Leaving {};
 /// The DC has waited long enough for the mainstayd of a host that is in the ring. From level 1 on.
 struct GiveUp {
   std::uint32_t node = 0;
+  bool is_tolerated = false;  ///< Feature::absent_nodes: the node only becomes absent
 };
 /// The sender has the configuration up to that version on disk. From level 2 on.
 struct Stored {

@@ -47,6 +47,14 @@ cib::AffectedValues affected_values(const cib::Document& document, const SwapCib
   return cib::AffectedValues(document);
 }
 
+bool may_configure(const EditCib& edit) {
+  return !std::ranges::all_of(
+      edit.change, [](const cib::Edit& each) { return each.path.starts_with("/cib/status"); });
+}
+bool may_configure(const SwapCib&) {
+  return true;
+}
+
 std::string change_summary(const EditCib& edit) {
   return cib::change_text(edit.change);
 }
@@ -131,7 +139,11 @@ Status Controller::State::apply_and_record(std::uint32_t from, WallTime sent,
   if (from == self_.id && message.request != 0) {
     before = affected_values(cib(), message);
   }
+  const FormerRelations::Snapshot relations =
+      may_configure(message) ? FormerRelations::before_change(cib(), replica_.in_flight())
+                             : nullptr;
   Status done = replica_.apply(message, sent);
+  dc_.relations_may_differ(relations);
   if (done && before) {
     emit(ValuesChanged{message.request, before->changes_to(affected_values(cib(), message))});
   }
@@ -189,15 +201,24 @@ void Controller::State::act(std::uint32_t, WallTime sent, const RunActions& mess
     if (waits && remotes_.holds(action.node)) {
       remotes_.send(action.node, link::Run{action});
     }
-    if (waits && migration_target(action) == self_.name) {
-      arriving_.insert(action.resource);
+    if (waits) {
+      note_arrival(action);
     }
     if (waits && action.node == self_.name) {
-      behind_ ? refuse_here(action) : run_here(action);
+      // The DC may have planned before it received the request to shut down.
+      const bool is_unwanted = departure_ && (action.task == "start" || action.task == "promote");
+      behind_ || is_unwanted ? refuse_here(action) : run_here(action);
     }
   }
   if (std::any_of(message.actions.begin(), message.actions.end(), only_changes_status)) {
     align_monitors_with_history();
+  }
+}
+
+void Controller::State::note_arrival(const OrderedAction& action) {
+  if (migration_target(action) == self_.name && !is_of_connection(action)) {
+    arriving_.insert(action.resource);
+    record_may_differ_ = true;
   }
 }
 
@@ -419,6 +440,7 @@ void Controller::State::act(std::uint32_t, WallTime, const PlanReport& message) 
 
 void Controller::State::act(std::uint32_t, WallTime, const GiveUp& message) {
   replica_.apply(message);
+  dc_.give_up_delivered(message.node);
   dc_.replan();
 }
 

@@ -52,6 +52,16 @@ std::vector<model::AttributeUpdate> OwnAttributes::due(TimePoint now, const Know
   return told;
 }
 
+std::map<std::string, std::string> OwnAttributes::public_values() const {
+  std::map<std::string, std::string> values;
+  for (const auto& [name, wanted] : all_) {
+    if (wanted.value && !wanted.is_private) {
+      values.emplace(name, *wanted.value);
+    }
+  }
+  return values;
+}
+
 std::optional<TimePoint> OwnAttributes::next() const {
   std::optional<TimePoint> first;
   for (const auto& [name, wanted] : all_) {

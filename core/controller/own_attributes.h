@@ -38,6 +38,8 @@ class OwnAttributes {
     const auto found = all_.find(name);
     return found == all_.end() ? std::nullopt : found->second.value;
   }
+  /// The values that belong in the CIB.
+  std::map<std::string, std::string> public_values() const;
   /// When to ask again.
   std::optional<TimePoint> next() const;
   /// The cluster knows nothing of what it was told.

@@ -7,14 +7,17 @@
 #include <utility>
 
 #include "core/base/format.h"
+#include "core/cib/evidence.h"
 #include "core/cib/history.h"
 #include "core/cib/query.h"
+#include "core/controller/probe_order.h"
+#include "core/controller/replica.h"
 #include "core/model/operation_codes.h"
 
 namespace mainstay::controller {
 namespace {
 
-enum class Assume { never_there, running, stopped, unpromoted, promoted };
+enum class Assume { never_there, running, started, stopped, unpromoted, promoted };
 
 /// The action whose success says so.
 const char* task_of(Assume what) {
@@ -22,6 +25,7 @@ const char* task_of(Assume what) {
     case Assume::never_there:
       return "monitor";
     case Assume::running:
+    case Assume::started:
       return "start";
     case Assume::stopped:
       return "stop";
@@ -33,8 +37,11 @@ const char* task_of(Assume what) {
   return "";
 }
 
-/// Of a stop, demotion or promotion.
+/// Of a start, stop, demotion or promotion.
 Assume result_of(const OrderedAction& action) {
+  if (action.task == "start") {
+    return Assume::started;
+  }
   if (action.task == "stop") {
     return Assume::stopped;
   }
@@ -62,14 +69,15 @@ void assume(cib::Document& document, const OrderedAction& pending, Assume what) 
 /// has ended; until then its pending entry stands in the place of the stop that did it. Pacemaker
 /// never looks at that: it plans when nothing is in flight.
 bool follows_recovery(const OrderedAction& action) {
-  return action.task == "start" || action.task == "promote" || action.task == "migrate_from";
+  return is_activation(action.task);
 }
 
 }  // namespace
 
 Result<Transition> make_plan(const Planner& planner, const cib::Document& document,
                              const InFlight& in_flight, const std::set<std::string>& lost,
-                             const Fencings& fencings, LocalTime now) {
+                             const Fencings& fencings, LocalTime now,
+                             const FormerRelations& former) {
   const auto walk = [&](Result<model::TransitionGraph> graph) {
     return graph ? Result<Transition>(Transition(std::move(*graph), in_flight, lost, fencings))
                  : graph.error();
@@ -78,6 +86,9 @@ Result<Transition> make_plan(const Planner& planner, const cib::Document& docume
   const auto assumed = [&]() -> cib::Document& { return other ? *other : other.emplace(document); };
   InFlight undecided;  // may be wanted still or not
   for (const auto& [key, action] : in_flight) {
+    if (is_unrecorded(document, action)) {
+      cib::record_operation(assumed(), pending_record(action));
+    }
     if (action.task == "stop" && !action.resource.empty()) {
       if (cib::has_migrated(document, action.resource, action.node)) {
         assume(assumed(), action, Assume::stopped);  // else it would seem to run twice
@@ -88,6 +99,10 @@ Result<Transition> make_plan(const Planner& planner, const cib::Document& docume
     } else if (follows_recovery(action) &&
                cib::has_failed(document, action.node, action.resource)) {
       cib::forget_failure(assumed(), action.node, action.resource);
+    }
+    if (action.task == "start" && !is_of_connection(action)) {
+      undecided[key] = action;
+      assume(assumed(), action, Assume::stopped);  // else its group or clone would count as started
     }
     if (action.task == "promote") {
       undecided[key] = action;
@@ -109,7 +124,20 @@ Result<Transition> make_plan(const Planner& planner, const cib::Document& docume
   for (const auto& [key, action] : undecided) {
     assume(assumed(), action, result_of(action));
   }
-  return !undecided.empty() ? walk(planner(*other, now)) : std::move(transition);
+  if (!undecided.empty()) {
+    transition = walk(planner(*other, now));
+  }
+  if (transition) {
+    const cib::Document& input = other ? *other : document;
+    hold_for_actions_in_flight(*transition, input, in_flight, former);
+    order_after_probes(*transition, input, [&] {
+      cib::Document alternative = input;
+      cib::assume_unprobed_active(alternative);
+      return planner(alternative, now);
+    });
+    order_after_first_connections(*transition, input);
+  }
+  return transition;
 }
 
 }  // namespace mainstay::controller

@@ -10,6 +10,7 @@
 #include "core/base/result.h"
 #include "core/base/time.h"
 #include "core/cib/document.h"
+#include "core/controller/in_flight_order.h"
 #include "core/controller/transition.h"
 #include "core/model/transition_graph.h"
 
@@ -34,11 +35,13 @@ using Explainer = Reasons (*)(const model::ClusterState&, const scheduler::Place
 /// core/scheduler. With `explain`, each run replaces `*reasons`, which must outlive the planner.
 Planner real_planner(Explainer explain = nullptr, Reasons* reasons = nullptr);
 
-/// A stop, promotion or demotion in flight is wanted still (then the graph asks for it, and what
-/// follows it waits) or it is not; in the second case the plan starts from its success, because it
-/// cannot be taken back. Nothing is done on the `lost` nodes.
+/// A start, stop, promotion or demotion in flight is wanted still (then the graph asks for it, and
+/// what follows it waits) or it is not; in the second case the plan starts from its success,
+/// because it cannot be taken back. Nothing is done on the `lost` nodes. The transition has the
+/// additional orderings of in_flight_order.h and probe_order.h.
 Result<Transition> make_plan(const Planner& planner, const cib::Document& document,
                              const InFlight& in_flight, const std::set<std::string>& lost,
-                             const Fencings& fencings, LocalTime now);
+                             const Fencings& fencings, LocalTime now,
+                             const FormerRelations& former = {});
 
 }  // namespace mainstay::controller

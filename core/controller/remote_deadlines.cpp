@@ -17,7 +17,8 @@ void RemoteDeadlines::review(const std::string& name, bool is_dc, bool controls)
     searches_.erase(name);
     return;
   }
-  if (remote->is_uncertain && cib::is_fencing_enabled(node_.cib())) {
+  if (remote->is_uncertain && !can_become_absent(node_.replica(), name) &&
+      cib::is_fencing_enabled(node_.cib())) {
     uncertain_.insert(name);
   }
   Search& search = searches_[name];

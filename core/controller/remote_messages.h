@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <map>
 #include <string>
+#include <vector>
 
 namespace mainstay::controller {
 
@@ -29,6 +30,7 @@ struct Welcome {
   /// report. The number is 0 while the action runs.
   std::map<std::string, std::uint64_t> actions{};
   bool runs_resources = false;
+  std::vector<std::string> started{};  ///< the resources that may be active; 0.3.0 sends none
 };
 
 /// The sender has a session with the node.
@@ -43,7 +45,8 @@ struct RemoteUnreachable {
   LinkFault fault = LinkFault::closed;
   std::string reason{};
 };
-/// The DC has waited long enough for a session.
+/// The DC has waited long enough for a session. With Feature::absent_nodes, a node whose loss is
+/// tolerated only becomes absent.
 struct RemoteLost {
   std::string node{};
   std::uint64_t round = 0;

@@ -6,6 +6,7 @@
 #include "core/base/format.h"
 #include "core/base/printable.h"
 #include "core/cib/duration.h"
+#include "core/cib/node_state.h"
 #include "core/cib/query.h"
 #include "core/cib/value_kind.h"
 #include "core/controller/designated_controller.h"
@@ -106,6 +107,18 @@ bool is_unmanaged(const Replica& replica, const std::string& name) {
          cib::parse_boolean(replica.attribute(name, "maintenance").value_or("")).value_or(false);
 }
 
+bool tolerates_loss(const Replica& replica, const std::string& name) {
+  const RemoteNode& node = replica.remotes().at(name);
+  return is_unmanaged(replica, name) || node.monitor.on_fail == "ignore" ||
+         node.monitor.on_fail == "block";
+}
+
+bool can_become_absent(const Replica& replica, const std::string& name) {
+  const RemoteNode& node = replica.remotes().at(name);
+  return tolerates_loss(replica, name) && !node.life.empty() &&
+         !replica.in_flight().contains(node.start.key) && !replica.in_flight().contains(node.stop);
+}
+
 OpenLink link_to(const Replica& replica, const std::string& name, std::uint64_t link) {
   const RemoteNode& node = replica.remotes().at(name);
   OpenLink open{link, name, address_of(node), parameter_of(node, "port", link::kDefaultPort),
@@ -154,10 +167,16 @@ std::optional<Duration> search_timeout(const Replica& replica, const std::string
                ? Duration{0}
                : node.start.timeout;
   }
-  const bool is_tolerated = !may_use(replica, node, controls) || is_unmanaged(replica, name) ||
-                            node.monitor.on_fail == "ignore" || node.monitor.on_fail == "block";
-  if (is_tolerated && !replica.in_flight().contains(node.stop)) {
-    return std::nullopt;
+  if (!replica.in_flight().contains(node.stop)) {
+    if (!may_use(replica, node, controls)) {
+      return std::nullopt;
+    }
+    if (tolerates_loss(replica, name)) {
+      const bool is_due = replica.supports(Feature::absent_nodes) &&
+                          can_become_absent(replica, name) &&
+                          !cib::is_absent(replica.document(), name);
+      return is_due ? std::optional(kAbsenceTimeout) : std::nullopt;
+    }
   }
   const Duration timeout =
       std::max(node.monitor.key.empty() ? kDefaultSearch : node.monitor.timeout, kShortestSearch) -

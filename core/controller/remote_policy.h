@@ -26,6 +26,12 @@ bool may_use(const Replica& replica, const RemoteNode& node, bool controls);
 /// Whether the cluster leaves the node alone: by maintenance mode, or an unmanaged connection.
 bool is_unmanaged(const Replica& replica, const std::string& name);
 
+/// Whether one of Replica::remotes() is not fenced when its connection is lost.
+bool tolerates_loss(const Replica& replica, const std::string& name);
+
+/// Whether the cluster also has the complete history of that node. See cib::set_absent().
+bool can_become_absent(const Replica& replica, const std::string& name);
+
 /// The address and key of one of Replica::remotes().
 OpenLink link_to(const Replica& replica, const std::string& name, std::uint64_t link);
 
@@ -35,7 +41,7 @@ Duration knock_interval(const RemoteNode& node);
 /// How many members try to reach the node before `member` does.
 int rank_of(const Replica& replica, const std::string& name, const std::string& member);
 
-/// How long a search may take before the node is lost; none: there is no limit.
+/// How long a search may take before the node is lost or absent; none: there is no limit.
 std::optional<Duration> search_timeout(const Replica& replica, const std::string& name,
                                        bool controls);
 

@@ -16,7 +16,6 @@ namespace {
 constexpr Duration kStagger{1'000};  ///< between the first attempts of two members
 constexpr Duration kShortestRetry{20};
 constexpr Duration kRetryAfterRejection{5'000};
-constexpr Duration kDeletedProbeTimeout{20'000};
 constexpr std::size_t kMaxLinkReason = 500;
 
 }  // namespace
@@ -202,7 +201,9 @@ bool RemoteSessions::take(const std::string& name, const Welcome& welcome) {
   Peer& peer = peers_.at(name);
   const RemoteNode& remote = node_.replica().remotes().at(name);
   if ((peer.stage != Stage::opening && peer.stage != Stage::knocking) ||
-      !is_plain_name(welcome.boot) || !is_plain_name(welcome.life)) {
+      !is_plain_name(welcome.boot) || !is_plain_name(welcome.life) ||
+      welcome.started.size() > link::kMaxStarted ||
+      !std::ranges::all_of(welcome.started, is_plain_name)) {
     return false;
   }
   if (remote.was_fenced && remote.boot == welcome.boot && welcome.runs_resources) {
@@ -293,12 +294,8 @@ void RemoteSessions::probe_deleted(const std::string& name, const link::Started&
     if (run.actions.size() < link::kWindow && is_plain_name(resource) &&
         !cib::has_history(node_.cib(), name, resource) &&
         !cib::has_resource(node_.cib(), resource)) {
-      OrderedAction& probe = run.actions.emplace_back();
-      probe.key = formatted("{}:0:{}:{}", ++probes_, model::kOcfNotRunning, uuid_);
-      probe.node = name;
-      probe.resource = resource;
-      probe.task = "monitor";
-      probe.timeout = kDeletedProbeTimeout;
+      run.actions.push_back(probe_of_started(
+          resource, name, formatted("{}:0:{}:{}", ++probes_, model::kOcfNotRunning, uuid_)));
     }
   }
   if (!run.actions.empty()) {

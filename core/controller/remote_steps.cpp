@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/format.h"
+#include "core/cib/node_state.h"
 #include "core/controller/controller_state.h"
 #include "core/controller/remote_policy.h"
 
@@ -101,6 +102,9 @@ void Controller::State::apply_connection_results(std::uint32_t from, WallTime se
 
 void Controller::State::act(std::uint32_t from, WallTime sent, const RemoteConnected& message) {
   const Replica::Connection connection = replica_.apply(message, name_of(from), sent);
+  if (connection != Replica::Connection::ignored && tolerates_loss(replica_, message.node)) {
+    dc_.replan();  // It may have been absent or unseen.
+  }
   if (connection == Replica::Connection::reset) {
     dc_.await_probes(message.node);
   }
@@ -127,11 +131,14 @@ void Controller::State::act(std::uint32_t from, WallTime, const RemoteUnreachabl
 }
 
 void Controller::State::act(std::uint32_t, WallTime, const RemoteLost& message) {
-  if (replica_.apply(message)) {
+  if (!replica_.apply(message)) {
+    return;
+  }
+  if (!cib::is_absent(cib(), message.node)) {
     note(LogLevel::error, "remote_lost", "no cluster node can connect to a remote node",
          {{"node", message.node}});
-    dc_.replan();
   }
+  dc_.replan();
 }
 
 void Controller::State::act(std::uint32_t, WallTime, const RemoteReturned& message) {

@@ -14,8 +14,26 @@ inline void from_json(const Json& json, OrderedAction& action) {
   action = read_ordered_action(json);
 }
 
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Welcome, level, boot, life, session, history, acknowledged,
-                                   actions, runs_resources)
+inline void to_json(Json& json, const Welcome& welcome) {
+  json = {{"level", welcome.level},     {"boot", welcome.boot},
+          {"life", welcome.life},       {"session", welcome.session},
+          {"history", welcome.history}, {"acknowledged", welcome.acknowledged},
+          {"actions", welcome.actions}, {"runs_resources", welcome.runs_resources},
+          {"started", welcome.started}};
+}
+inline void from_json(const Json& json, Welcome& welcome) {
+  json.at("level").get_to(welcome.level);
+  json.at("boot").get_to(welcome.boot);
+  json.at("life").get_to(welcome.life);
+  json.at("session").get_to(welcome.session);
+  json.at("history").get_to(welcome.history);
+  json.at("acknowledged").get_to(welcome.acknowledged);
+  json.at("actions").get_to(welcome.actions);
+  json.at("runs_resources").get_to(welcome.runs_resources);
+  welcome.started = json.value("started", std::vector<std::string>());
+}
+
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(IdleRemotes, hosts, nodes)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RemoteConnected, node, welcome)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RemoteUnreachable, node, round, fault, reason)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RemoteLost, node, round)

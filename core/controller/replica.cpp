@@ -8,9 +8,10 @@
 
 #include "core/base/unix_time.h"
 #include "core/base/xml_escape.h"
+#include "core/cib/evidence.h"
 #include "core/cib/history.h"
 #include "core/cib/node_names.h"
-#include "core/cib/offline_nodes.h"
+#include "core/cib/node_state.h"
 #include "core/cib/query.h"
 #include "core/model/operation_codes.h"
 
@@ -19,10 +20,6 @@ namespace {
 
 std::string seconds_text(WallTime time) {
   return std::to_string(to_unix_seconds(time));
-}
-
-bool is_probe(const OrderedAction& action) {
-  return action.task == "monitor" && action.interval == Duration{0};
 }
 
 cib::OperationRecord record_of(const OrderedAction& action, int level) {
@@ -70,6 +67,19 @@ bool only_changes_status(const OrderedAction& action) {
   return action.task == "clear_failcount" || forgets_history(action);
 }
 
+cib::OperationRecord pending_record(const OrderedAction& action, int level) {
+  cib::OperationRecord record = record_of(action, level);
+  record.rc = model::kOcfUnknown;
+  record.op_status = model::kOpPending;
+  record.call_id = -1;
+  return record;
+}
+
+bool is_unrecorded(const cib::Document& document, const OrderedAction& action) {
+  return changes_state(action.task) && !is_of_connection(action) &&
+         !cib::is_recorded(document, action.node, action.resource, action.key);
+}
+
 Replica::Replica(cib::Document document, const cib::Accepted& accepted)
     : document_(std::move(document)),
       accepted_(accepted),
@@ -111,6 +121,7 @@ std::optional<bool> Replica::had_configuration(const cib::Version& version,
 void Replica::forget_cluster() {
   for (const auto& [id, member] : members_) {
     lose_holder(member);
+    abandon_actions(member.name);
   }
   standing_.clear();
   members_.clear();
@@ -200,7 +211,7 @@ void Replica::depart(const std::vector<std::uint32_t>& gone) {
     lose_executor(member.name);
     lose_holder(member);
     std::erase(standing_, id);
-    std::erase_if(in_flight_, [&](const auto& entry) { return entry.second.node == member.name; });
+    abandon_actions(member.name);
     if (!member.leaving && supports(Feature::protected_history)) {
       // The scheduler would take the loss for the requested shutdown, and not fence the node,
       // although an action may be unfinished there or a resource not probed yet.
@@ -259,6 +270,14 @@ void Replica::suspect_strangers(const std::vector<model::Node>& hosts) {
 }
 
 void Replica::apply(const GiveUp& given_up) {
+  if (given_up.is_tolerated) {
+    const auto found = lost_.find(given_up.node);
+    if (supports(Feature::absent_nodes) && found != lost_.end() &&
+        cib::is_in_maintenance(document_, found->second.name)) {
+      take_as_absent(found->second.name);
+    }
+    return;
+  }
   std::vector<model::Node> others;
   for (const auto& [id, member] : lost_) {
     if (id != given_up.node) {
@@ -286,6 +305,9 @@ void Replica::change_level(int level) {
   if (loses(Feature::protected_history)) {
     cib::forget_arrivals(document_);
   }
+  if (loses(Feature::lasting_evidence)) {
+    cib::forget_marks(document_);
+  }
   if (loses(Feature::deferred_power_on)) {
     power_ons_.clear();
   }
@@ -309,14 +331,8 @@ void Replica::change_level(int level) {
   level_ = level;
 }
 
-void Replica::forget_history(const std::string& node) {
-  if (supports(Feature::protected_history)) {
-    cib::forget_migration_targets(document_, node);
-  }
-  cib::forget_node_history(document_, node);
-}
-
-void Replica::admit(std::uint32_t id, const Member& member, const RestartRecord* restart) {
+void Replica::admit(std::uint32_t id, const Member& member, const RestartRecord* restart,
+                    const std::vector<std::string>& started) {
   const std::string& name = member.name;
   std::map<std::string, std::string> attributes;
   if (restart != nullptr) {
@@ -326,11 +342,11 @@ void Replica::admit(std::uint32_t id, const Member& member, const RestartRecord*
     forget_attributes(name);
     restarted_.erase(id);
   }
-  std::erase_if(in_flight_, [&](const auto& entry) { return entry.second.node == name; });
+  abandon_actions(name);
   lose_executor(name);
   lose_holder(member);
-  forget_history(name);
   take_as_member(id, member);
+  renew_history(name, started);
   for (const auto& [attribute, value] : attributes) {
     cib::set_transient_attribute(document_, name, attribute, value);
   }
@@ -342,7 +358,8 @@ void Replica::admit(std::uint32_t id, const Member& member, const RestartRecord*
 void Replica::admit(const std::map<std::uint32_t, Member>& joiners,
                     const std::vector<std::uint32_t>& standing, int level,
                     const cib::Accepted& accepted,
-                    const std::map<std::uint32_t, RestartRecord>& restarts) {
+                    const std::map<std::uint32_t, RestartRecord>& restarts,
+                    const std::map<std::uint32_t, std::vector<std::string>>& started) {
   if (standing_.empty() || !controller::supports(level, Feature::remote_nodes)) {
     forget_remotes();
   }
@@ -350,7 +367,8 @@ void Replica::admit(const std::map<std::uint32_t, Member>& joiners,
   accepted_ = accepted;
   for (const auto& [id, member] : joiners) {
     const auto restart = restarts.find(id);
-    admit(id, member, restart == restarts.end() ? nullptr : &restart->second);
+    admit(id, member, restart == restarts.end() ? nullptr : &restart->second,
+          started.contains(id) ? started.at(id) : std::vector<std::string>{});
   }
   for (const auto& [id, restart] : restarts) {
     for (const std::uint32_t other : restart.down) {
@@ -358,9 +376,7 @@ void Replica::admit(const std::map<std::uint32_t, Member>& joiners,
     }
     if (standing_.empty()) {  // otherwise the running cluster has newer knowledge
       fenced_.insert(restart.fenced.begin(), restart.fenced.end());
-      for (const auto& [name, fenced_boot] : restart.idle_remotes) {
-        add_idle_remote(name, fenced_boot);
-      }
+      learn_of_idle_remotes(restart.idle_remotes);
       for (const fencing::Fencing& reboot : restart.power_ons) {
         power_ons_.emplace(reboot.target, reboot);
       }
@@ -404,22 +420,7 @@ Status Replica::apply(const EditCib& edit, WallTime sent) {
   if (has_key && has_done(edit.once)) {
     return Done{};
   }
-  // A node that is not a member cannot be probed: its history is the only evidence of what it runs.
-  std::vector<cib::SavedHistory> evidence;
-  if (supports(Feature::protected_history) && cib::is_fencing_enabled(document_)) {
-    std::set<std::string> online;
-    for (const auto& [id, member] : members_) {
-      online.insert(member.name);
-    }
-    for (const auto& [name, node] : remotes_) {
-      if (node.state == RemoteNode::State::connected && !node.owner.empty()) {
-        online.insert(name);
-      }
-    }
-    evidence = cib::active_histories(document_, online);
-  }
-  Status done = document_.apply(edit.change, edit.origin, sent);
-  cib::restore_histories(document_, evidence);
+  Status done = edit_keeping_evidence(edit, sent);
   const std::set<std::uint32_t> were_down = down_;
   note_down_nodes();
   for (const std::uint32_t id : were_down) {
@@ -434,6 +435,7 @@ Status Replica::apply(const EditCib& edit, WallTime sent) {
     configuration_changed();
     list_nodes(sent);
     reconfigure_remotes(true);
+    review_absent_nodes();
     restore_connections();
   }
   return done;
@@ -450,6 +452,7 @@ Status Replica::apply(const SwapCib& swap, WallTime sent) {
     configuration_changed();
     list_nodes(sent);
     reconfigure_remotes(false);
+    review_absent_nodes();
   }
   return done;
 }
@@ -469,15 +472,8 @@ void Replica::note_arrival(const OrderedAction& action) {
 
 void Replica::apply(const RunActions& run, WallTime sent) {
   for (const OrderedAction& action : run.actions) {
-    if (action.task == "clear_failcount") {
-      cib::clear_failures(document_, action.node, action.resource, "", std::nullopt);
-      if (supports(Feature::full_history)) {
-        cib::forget_failure(document_, action.node, action.resource);
-      }
-      continue;
-    }
-    if (forgets_history(action)) {
-      cib::forget_resource(document_, action.node, action.resource);
+    if (only_changes_status(action)) {
+      clear_history(action);
       continue;
     }
     if (!accepts_actions(action.node)) {
@@ -504,10 +500,7 @@ void Replica::record_pending(const OrderedAction& action, WallTime sent) {
   if (action.resource.empty() || action.task == "cancel" || !leaves_pending_entry(action)) {
     return;
   }
-  cib::OperationRecord record = record_of(action, level_);
-  record.rc = model::kOcfUnknown;
-  record.op_status = model::kOpPending;
-  record.call_id = -1;
+  cib::OperationRecord record = pending_record(action, level_);
   record.last_rc_change = sent;
   cib::record_operation(document_, record);
 }
@@ -583,7 +576,10 @@ void Replica::apply(const OperationLost& lost, WallTime sent) {
   // This text is part of the replica's digest, so all releases must write the same one.
   result.exit_reason = "no answer from " + result.action.node;
   result.took = result.action.timeout;
-  if (result.action.resource.empty() || result.action.task == "cancel") {
+  const RemoteNode* node = remote(result.action.node);
+  const bool awaits_session = supports(Feature::absent_nodes) && is_probe(result.action) &&
+                              node != nullptr && node->state == RemoteNode::State::searching;
+  if (result.action.resource.empty() || result.action.task == "cancel" || awaits_session) {
     in_flight_.erase(found);
     ++position_;
     return;
@@ -599,7 +595,7 @@ void Replica::apply_shutdown(std::uint32_t from, WallTime sent) {
 void Replica::apply_leaving(std::uint32_t from) {
   Member& member = members_.at(from);
   member.leaving = true;
-  std::erase_if(in_flight_, [&](const auto& entry) { return entry.second.node == member.name; });
+  abandon_actions(member.name);
   if (!stays_behind(member)) {
     take_as_gone(from, member);
   }

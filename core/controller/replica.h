@@ -13,6 +13,8 @@
 
 #include "core/base/result.h"
 #include "core/cib/document.h"
+#include "core/cib/evidence.h"
+#include "core/cib/history.h"
 #include "core/cib/remote_nodes.h"
 #include "core/controller/messages.h"
 #include "core/controller/remote_node.h"
@@ -48,6 +50,10 @@ struct DampenedAttribute {
 bool forgets_history(const OrderedAction& action);
 /// Whether applying an ordered action to the replica completes it, so that no node runs it.
 bool only_changes_status(const OrderedAction& action);
+/// The history entry of an action in flight, at that protocol level.
+cib::OperationRecord pending_record(const OrderedAction& action, int level = kLevel);
+/// Whether an action in flight may change the state of its resource, and has no history entry.
+bool is_unrecorded(const cib::Document& document, const OrderedAction& action);
 
 class Replica {
  public:
@@ -127,14 +133,18 @@ class Replica {
   /// Members that are gone from the view.
   void depart(const std::vector<std::uint32_t>& gone);
   /// Members that start anew: nothing that was known about what runs there holds. From here on all
-  /// understand `level`. A joiner in `restarts` keeps its transient attributes.
+  /// understand `level`. A joiner in `restarts` keeps its transient attributes. The resources that
+  /// a joiner may run, by its history or by `started`, are marked for a probe.
   void admit(const std::map<std::uint32_t, Member>& joiners,
              const std::vector<std::uint32_t>& standing, int level, const cib::Accepted& accepted,
-             const std::map<std::uint32_t, RestartRecord>& restarts = {});
+             const std::map<std::uint32_t, RestartRecord>& restarts = {},
+             const std::map<std::uint32_t, std::vector<std::string>>& started = {});
 
   /// Members of the view that say nothing. Who was in the cluster before may still run what it ran
   /// then: it counts as lost. From level 2 on.
   void miss(const std::vector<std::uint32_t>& silent);
+  /// Adds those that are not in remotes() yet. See idle_remotes().
+  void learn_of_idle_remotes(const std::map<std::string, std::string>& nodes);
   /// Adds to fenced().
   void learn_of_fencings(const std::set<std::string>& nodes) {
     fenced_.insert(nodes.begin(), nodes.end());
@@ -204,12 +214,12 @@ class Replica {
   void record_failure(const OperationResult& result, WallTime sent);
   bool stays_behind(const Member& member) const;
   void change_level(int level);
-  void admit(std::uint32_t id, const Member& member, const RestartRecord* restart);
+  void admit(std::uint32_t id, const Member& member, const RestartRecord* restart,
+             const std::vector<std::string>& started);
   std::map<std::string, std::string> attributes_after(std::uint32_t id, const std::string& name,
                                                       const RestartRecord& restart) const;
   void forget_if_removed(std::uint32_t id);
   void note_arrival(const OrderedAction& action);
-  void forget_history(const std::string& node);
   void forget_attributes(const std::string& node);
   void take_as_down(const model::Node& node);
   void note_down_nodes();
@@ -230,12 +240,23 @@ class Replica {
   bool accepts_actions(const std::string& node) const;
   void record_pending(const OrderedAction& action, WallTime sent);
 
+  // the evidence of active resources (replica_evidence.cpp)
+  cib::Evidence evidence() const;
+  void abandon_actions(const std::string& node);
+  void forget_history(const std::string& node);
+  void renew_history(const std::string& node, const std::vector<std::string>& started);
+  void mark_unprobed(const std::vector<cib::ActiveResource>& resources, cib::Erasure erasure);
+  void clear_history(const OrderedAction& action);
+  Status edit_keeping_evidence(const EditCib& edit, WallTime sent);
+  void take_as_absent(const std::string& node);
+  void review_absent_nodes();
+
   // the state of remote nodes (replica_remotes.cpp)
   RemoteNode* remote_in_round(const std::string& name, std::uint64_t round);
   void set_state(const std::string& name, RemoteNode::State state);
   bool continues_history(const RemoteNode& node, const Welcome& welcome) const;
   bool drop_actions(const std::string& name);
-  void erase_remote_history(const std::string& name, bool keeps_attributes);
+  void renew_remote_history(const std::string& name, const Welcome& welcome);
   void take_remote_as_down(const std::string& name, bool was_fenced);
   void clear_remote(const std::string& name);
   bool has_actions(const std::string& node) const;

@@ -3,8 +3,8 @@
 // node, so every member computes them, and the connection's history always agrees with that state.
 #include <algorithm>
 
+#include "core/cib/evidence.h"
 #include "core/cib/history.h"
-#include "core/cib/offline_nodes.h"
 #include "core/cib/query.h"
 #include "core/controller/replica.h"
 #include "core/fencing/device.h"
@@ -46,8 +46,7 @@ void Replica::run_connection(const OrderedAction& action, WallTime sent) {
   }
   const auto found = remotes_.find(action.resource);
   const bool is_owner = found != remotes_.end() && found->second.owner == action.node;
-  const bool is_probe = action.task == "monitor" && action.interval == Duration{0};
-  if (!is_owner && !is_probe && action.task != "stop") {
+  if (!is_owner && !is_probe(action) && action.task != "stop") {
     cib::forget_resource(document_, action.node, action.resource);
     return;
   }
@@ -60,7 +59,7 @@ void Replica::run_connection(const OrderedAction& action, WallTime sent) {
   if (action.interval > Duration{0}) {
     found->second.monitor = action;
   }
-  complete(action, is_probe && !is_owner ? model::kOcfNotRunning : model::kOcfOk);
+  complete(action, is_probe(action) && !is_owner ? model::kOcfNotRunning : model::kOcfOk);
 }
 
 void Replica::start_connection(const OrderedAction& action, WallTime sent) {
@@ -84,7 +83,7 @@ void Replica::start_connection(const OrderedAction& action, WallTime sent) {
       container != action.meta.end() && node.container != container->second) {
     guests_.erase(std::exchange(node.container, container->second));
     guests_[node.container] = name;
-    node.host = cib::node_that_may_run(document_, node.container);
+    node.host = cib::node_that_may_run(document_, node.container, evidence());
     node.is_replica = !remote_definitions_.contains(name);
   }
   if (node.is_active()) {  // The session follows when the new owner reaches the node.
@@ -114,7 +113,7 @@ void Replica::stop_connection_if_due(const std::string& name) {
     return;
   }
   const bool is_leaving = attribute(name, "shutdown").has_value();
-  node.is_clean = !cib::may_run_resources(document_, name);
+  node.is_clean = !cib::may_run_resources(document_, name, evidence());
   if (is_leaving && node.is_clean) {
     take_remote_as_down(name, false);
     return;

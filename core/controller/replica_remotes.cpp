@@ -3,9 +3,10 @@
 #include <algorithm>
 
 #include "core/base/format.h"
+#include "core/cib/evidence.h"
 #include "core/cib/history.h"
-#include "core/cib/offline_nodes.h"
 #include "core/cib/query.h"
+#include "core/controller/remote_policy.h"
 #include "core/controller/replica.h"
 
 namespace mainstay::controller {
@@ -85,8 +86,9 @@ bool Replica::continues_history(const RemoteNode& node, const Welcome& welcome) 
 /// Their results will never be applied, so the next session must begin with probes.
 bool Replica::drop_actions(const std::string& name) {
   remotes_[name].history.clear();
-  return std::erase_if(in_flight_, [&](const auto& entry) { return entry.second.node == name; }) >
-         0;
+  const bool had_actions = has_actions(name);
+  abandon_actions(name);
+  return had_actions;
 }
 
 Replica::Connection Replica::apply(const RemoteConnected& connected, const std::string& from,
@@ -107,7 +109,8 @@ Replica::Connection Replica::apply(const RemoteConnected& connected, const std::
   bool is_reset = false;
   if (!continues_history(node, welcome)) {
     is_reset = drop_actions(name) || !node.life.empty() || was_lost;
-    erase_remote_history(name, node.life.empty() || node.boot == welcome.boot);
+    is_reset = is_reset || (supports(Feature::lasting_evidence) && !welcome.started.empty());
+    renew_remote_history(name, welcome);
     node.history = formatted("{}/{}", welcome.life, welcome.session);
     node.applied = 0;
   }
@@ -134,15 +137,16 @@ Replica::Connection Replica::apply(const RemoteConnected& connected, const std::
 }
 
 /// The attributes survive a restart of the daemon, as on a cluster node.
-void Replica::erase_remote_history(const std::string& name, bool keeps_attributes) {
+void Replica::renew_remote_history(const std::string& name, const Welcome& welcome) {
+  const RemoteNode& node = remotes_.at(name);
   std::map<std::string, std::string> attributes;
-  if (keeps_attributes) {
+  if (node.life.empty() || node.boot == welcome.boot) {
     attributes = cib::transient_attributes(document_, name);
     attributes.erase("shutdown");
   } else {
     forget_attributes(name);
   }
-  forget_history(name);
+  renew_history(name, welcome.started);
   for (const auto& [attribute, value] : attributes) {
     cib::set_transient_attribute(document_, name, attribute, value);
   }
@@ -168,6 +172,11 @@ bool Replica::apply(const RemoteLost& lost) {
   RemoteNode* node = remote_in_round(lost.node, lost.round);
   if (node == nullptr || node->state != RemoteState::searching) {
     return false;
+  }
+  if (supports(Feature::absent_nodes) && can_become_absent(*this, lost.node)) {
+    take_as_absent(lost.node);
+    changed_remotes_.insert(lost.node);
+    return true;
   }
   // A failed connection would restart a machine whose daemon may not be set up yet.
   if (node->is_new && !node->container.empty()) {
@@ -220,7 +229,8 @@ void Replica::take_remote_as_down(const std::string& name, bool was_fenced) {
 /// The node runs nothing.
 void Replica::clear_remote(const std::string& name) {
   drop_actions(name);
-  erase_remote_history(name, false);
+  forget_attributes(name);
+  forget_history(name);
   end_connection(name);
   remotes_.at(name).is_clean = true;
   remotes_.at(name).life.clear();
@@ -239,7 +249,7 @@ void Replica::follow_survivor(const OperationResult& result) {
     return;
   }
   if (result.action.task == "stop" && !has_actions(name) &&
-      !cib::may_run_resources(document_, name)) {
+      !cib::may_run_resources(document_, name, evidence())) {
     cib::set_transient_attribute(document_, name, "#node-unfenced", std::nullopt);
   }
   found->second.may_have_survived = attribute(name, "#node-unfenced").has_value();
@@ -256,7 +266,7 @@ void Replica::follow_container(const OperationResult& result) {
     end_connection(guest->second);  // The container's recovery must not wait for the start timeout.
   }
   std::string& host = remotes_.at(guest->second).host;
-  const bool is_there = cib::may_run_resource(document_, action.node, action.resource);
+  const bool is_there = cib::may_run_resource(document_, action.node, action.resource, evidence());
   if (is_there && (action.task == "migrate_from" || host.empty())) {
     host = action.node;
   } else if (!is_there && host == action.node) {
@@ -275,7 +285,7 @@ void Replica::end_guests(const std::string& host) {
 /// The container is not on its host. A live migration may have brought it to another node.
 void Replica::relocate_guest(const std::string& container) {
   const std::string name = guests_.at(container);
-  remotes_.at(name).host = cib::node_that_may_run(document_, container);
+  remotes_.at(name).host = cib::node_that_may_run(document_, container, evidence());
   changed_remotes_.insert(name);
   if (remotes_.at(name).host.empty()) {
     end_guest(container);
@@ -312,6 +322,12 @@ void Replica::add_idle_remote(const std::string& name, const std::string& fenced
     remotes_[name] = {
         .boot = fenced_boot, .is_clean = true, .is_new = true, .was_fenced = !fenced_boot.empty()};
     set_state(name, RemoteState::stopped);
+  }
+}
+
+void Replica::learn_of_idle_remotes(const std::map<std::string, std::string>& nodes) {
+  for (const auto& [name, fenced_boot] : nodes) {
+    add_idle_remote(name, fenced_boot);
   }
 }
 

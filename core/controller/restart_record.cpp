@@ -3,6 +3,7 @@
 #include "core/controller/restart_record.h"
 
 #include "core/controller/fence_wire.h"
+#include "core/controller/remote_wire.h"
 #include "core/controller/wire.h"
 
 namespace mainstay::controller {
@@ -20,6 +21,8 @@ std::string encode(const RestartRecord& record) {
                   {"ring", record.ring},
                   {"down", record.down},
                   {"idle_remotes", record.idle_remotes},
+                  {"shared_idle_remotes", record.shared_idle_remotes},
+                  {"arriving", record.arriving},
                   {"fenced", record.fenced},
                   {"power_ons", std::move(power_ons)},
                   {"tickets", bytes_to_json(record.tickets)}});
@@ -39,6 +42,8 @@ RestartRecord decode_restart_record(const std::string& bytes) {
       record.power_ons.push_back(read_fencing(reboot));
     }
     record.idle_remotes = json.value("idle_remotes", record.idle_remotes);
+    record.shared_idle_remotes = json.value("shared_idle_remotes", record.shared_idle_remotes);
+    record.arriving = json.value("arriving", record.arriving);
     return record;
   } catch (const std::exception&) {
     return {};

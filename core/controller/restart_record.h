@@ -13,9 +13,18 @@
 
 namespace mainstay::controller {
 
+/// Replica::idle_remotes(), as one host of a ring last saw them. Another host's daemon may have run
+/// longer, so a node is idle only if all hosts agree.
+struct IdleRemotes {
+  std::uint32_t hosts = 0;  ///< in the ring
+  std::map<std::string, std::string> nodes{};
+  bool operator==(const IdleRemotes&) const = default;
+};
+
 struct RestartRecord {
   std::map<std::string, std::string> attributes{};  ///< this node's transient attributes
   std::set<std::string> fenced{};                   ///< see Replica::fenced()
+  std::set<std::string> arriving{};  ///< resources that a live migration may have brought here
   /// The fields below are valid only while corosync still has this ring: no node outside it
   /// can have had contact with this one since.
   std::uint64_t ring = 0;
@@ -24,6 +33,7 @@ struct RestartRecord {
   std::vector<fencing::Fencing> power_ons{};  ///< see Replica::power_ons()
   /// See Replica::idle_remotes(); only if the ring has no other node.
   std::map<std::string, std::string> idle_remotes{};
+  IdleRemotes shared_idle_remotes{};  ///< if the ring has other nodes
   bool operator==(const RestartRecord&) const = default;
 };
 

@@ -6,8 +6,8 @@
 
 #include "core/base/format.h"
 #include "core/cib/accepted.h"
+#include "core/cib/evidence.h"
 #include "core/cib/history.h"
-#include "core/cib/offline_nodes.h"
 #include "core/cib/tickets.h"
 #include "core/controller/controller_state.h"
 
@@ -137,6 +137,7 @@ void Controller::State::save_restart_record() {
   }
   RestartRecord record{.attributes = cib::transient_attributes(cib(), self_.name),
                        .fenced = replica_.fenced(),
+                       .arriving = arriving_,
                        .ring = view_.ring_seq};
   for (const std::uint32_t id : replica_.down()) {
     const bool in_ring = std::any_of(view_.hosts.begin(), view_.hosts.end(),
@@ -148,6 +149,9 @@ void Controller::State::save_restart_record() {
   if (view_.hosts.size() == 1) {
     record.tickets = cib::tickets_text(cib());
     record.idle_remotes = replica_.idle_remotes();
+  } else {
+    record.shared_idle_remotes = {static_cast<std::uint32_t>(view_.hosts.size()),
+                                  replica_.idle_remotes()};
   }
   for (const auto& [target, reboot] : replica_.power_ons()) {
     // The successor repeats an "on" whose result is unknown.

@@ -25,6 +25,25 @@ auto rank(const Component& component) {
                          -static_cast<std::int64_t>(component.members.front()));
 }
 
+/// The cluster forgets whom it has fenced when all survivors reboot, but their disks still show
+/// that they were confirmed in a later ring. A joiner that has missed that ring was to be fenced.
+bool has_missed_ring(const Offer& joiner, const cib::Accepted& winner) {
+  const bool was_in_this_ring = joiner.restart && joiner.restart->ring != 0;
+  return !joiner.started.empty() && joiner.accepted.ring < winner.ring && !was_in_this_ring;
+}
+
+std::map<std::string, std::string> agreed_idle_remotes(
+    const std::map<std::uint32_t, Offer>& offers) {
+  std::map<std::string, std::string> agreed = offers.begin()->second.idle_remotes.nodes;
+  for (const auto& [id, offer] : offers) {
+    const IdleRemotes& idle = offer.idle_remotes;
+    std::erase_if(agreed, [&](const auto& node) {
+      return idle.hosts != offers.size() || !idle.nodes.contains(node.first);
+    });
+  }
+  return agreed;
+}
+
 }  // namespace
 
 bool SyncRound::complete() const {
@@ -126,6 +145,11 @@ SyncResult SyncRound::decide() const {
         name = model::distinct_name(name, id);
       }
       result.joiners[id] = {.name = name, .session = offer.session, .leaving = false};
+      result.started[id] = offer.started;
+      if (!won(id) && has_missed_ring(offer, result.accepted) &&
+          supports(result.level, Feature::inherited_state)) {
+        result.fenced.insert(name);
+      }
       if (offer.restart && supports(result.level, Feature::seamless_restart)) {
         result.restarts[id] = *offer.restart;
       }
@@ -133,6 +157,9 @@ SyncResult SyncRound::decide() const {
   }
   if (result.quorate || !supports(result.level, Feature::safe_unfencing)) {
     result.fenced.clear();  // a confirmed winner has newer knowledge
+  }
+  if (supports(result.level, Feature::inherited_state)) {
+    result.idle_remotes = agreed_idle_remotes(offers_);
   }
   if (components.size() > 1) {
     result.sender = *std::find_if(result.standing.begin(), result.standing.end(), won);

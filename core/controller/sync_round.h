@@ -29,7 +29,9 @@ struct SyncResult {
   std::map<std::uint32_t, RestartRecord> restarts;  ///< of joiners (Feature::seamless_restart)
   /// Nodes that a loser has fenced. A winner that is not confirmed may be one of them.
   std::set<std::string> fenced;
-  std::set<std::uint32_t> without_store;  ///< see StoreLost
+  std::map<std::uint32_t, std::vector<std::string>> started;  ///< of joiners; see Offer
+  std::map<std::string, std::string> idle_remotes;            ///< see IdleRemotes
+  std::set<std::uint32_t> without_store;                      ///< see StoreLost
 };
 
 class SyncRound {

@@ -123,6 +123,21 @@ std::optional<RestartRecord> Controller::State::restart_to_offer() const {
                              .fenced = predecessor_->fenced};
 }
 
+/// The executor's records are the evidence for earlier daemons, and the replica for this one.
+std::vector<std::string> Controller::State::started_to_offer() const {
+  std::set<std::string> names = arriving_;
+  names.insert(started_earlier_.begin(), started_earlier_.end());
+  for (cib::ActiveResource& active : cib::active_resources(cib(), self_.name)) {
+    names.insert(std::move(active.resource));
+  }
+  for (const auto& [key, action] : replica_.in_flight()) {
+    if (action.node == self_.name && changes_state(action.task) && !is_of_connection(action)) {
+      names.insert(action.resource);
+    }
+  }
+  return {names.begin(), names.end()};
+}
+
 /// Every member tells, as each sees for itself who is there.
 void Controller::State::tell_of_hosts(const model::View& before) {
   const auto tell = [this](const model::View& one, const model::View& other, bool present) {
@@ -161,7 +176,9 @@ Offer Controller::State::make_offer() const {
           .store_lost = store_lost_,
           .fenced = replica_.fenced(),
           .uses_remotes =
-              cluster != nullptr && replica_.idle_remotes().size() < replica_.remotes().size()};
+              cluster != nullptr && replica_.idle_remotes().size() < replica_.remotes().size(),
+          .started = started_to_offer(),
+          .idle_remotes = inherited_ring_ == view_.ring_seq ? inherited_remotes_ : IdleRemotes{}};
 }
 
 /// The round under way, if any.
@@ -265,6 +282,9 @@ void Controller::State::conclude_round(std::vector<std::uint32_t> silent) {
   }
   member_levels_ = result.levels;
   without_store_ = result.without_store;
+  if (!result.idle_remotes.empty()) {
+    inherited_remotes_ = {};
+  }
   for (const auto& [id, joiner] : result.joiners) {
     disks_.forget(id);
   }
@@ -283,7 +303,9 @@ void Controller::State::conclude_round(std::vector<std::uint32_t> silent) {
   if (joiner != result.joiners.end()) {
     begin_anew(joiner->second);
   }
-  replica_.admit(result.joiners, result.standing, result.level, result.accepted, result.restarts);
+  replica_.admit(result.joiners, result.standing, result.level, result.accepted, result.restarts,
+                 result.started);
+  replica_.learn_of_idle_remotes(result.idle_remotes);
   replica_.miss(silent);
   replica_.learn_of_fencings(result.fenced);
   if (result.sender == self_.id) {
@@ -383,6 +405,10 @@ void Controller::State::enter_cluster(bool knows_all, std::vector<std::uint32_t>
       InCluster{.knows_all = knows_all, .confirmed = knows_all, .strangers = std::move(strangers)};
   was_in_cluster_ = true;
   predecessor_.reset();
+  started_earlier_.clear();
+  for (const auto& [key, action] : replica_.in_flight()) {
+    note_arrival(action);
+  }
   fencer_.forget_undelivered();
   dc_.replan();
   attributes_.forget_told();

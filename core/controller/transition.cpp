@@ -3,6 +3,7 @@
 #include "core/controller/transition.h"
 
 #include <algorithm>
+#include <array>
 #include <string_view>
 #include <unordered_map>
 
@@ -17,8 +18,16 @@ namespace {
 /// A sentence that names thousands is read by nobody and told to everybody.
 constexpr std::size_t kNamedDependents = 20;
 
+bool is_same_notification(const model::GraphAction& wanted, const OrderedAction& running) {
+  return std::ranges::all_of(std::array{"notify_type", "notify_operation"}, [&](const char* name) {
+    return wanted.meta.contains(name) && running.meta.contains(name) &&
+           wanted.meta.at(name) == running.meta.at(name);
+  });
+}
+
 bool same_work(const model::GraphAction& wanted, const OrderedAction& running) {
-  return wanted.kind != model::ActionKind::pseudo && wanted.task == running.task &&
+  return (running.task != "notify" || is_same_notification(wanted, running)) &&
+         wanted.kind != model::ActionKind::pseudo && wanted.task == running.task &&
          wanted.resource == running.resource && wanted.node == running.node &&
          wanted.interval == running.interval && wanted.agent == running.agent &&
          wanted.parameters == running.parameters &&
@@ -35,23 +44,6 @@ std::string describe(const std::string& task, const std::string& resource, const
     text += " on " + node;
   }
   return text;
-}
-
-/// A notification before ("pre") or after ("post") what it tells of.
-bool is_news(const model::GraphAction& action, std::string_view when) {
-  const auto type = action.meta.find("notify_type");
-  return action.kind == model::ActionKind::resource && action.task == "notify" &&
-         type != action.meta.end() && type->second == when;
-}
-
-/// The instances of a clone that are told apart have numbers.
-std::string without_number(const std::string& resource) {
-  return resource.substr(0, resource.find(':'));
-}
-
-bool is_probe(const model::GraphAction& action) {
-  return action.kind == model::ActionKind::resource && action.task == "monitor" &&
-         action.interval == Duration{0};
 }
 
 bool fences_guest(const model::GraphAction& action) {
@@ -160,6 +152,86 @@ void Transition::link() {
 void Transition::order(std::size_t first, std::size_t then) {
   ++steps_[then].missing;
   steps_[first].dependents.push_back(then);
+  if (!inputs_.empty()) {
+    inputs_.resize(steps_.size());
+    inputs_[then].push_back(first);
+  }
+}
+
+std::vector<std::size_t> Transition::select(const Filter& is_meant) const {
+  std::vector<std::size_t> indices;
+  for (std::size_t index = 0; index < steps_.size(); ++index) {
+    const model::GraphAction& action = graph_.actions[index];
+    if (steps_[index].phase != Phase::done && action.kind == model::ActionKind::resource &&
+        is_meant(action)) {
+      indices.push_back(index);
+    }
+  }
+  return indices;
+}
+
+bool Transition::hold(const Filter& is_held) {
+  bool holds_any = false;
+  for (const std::size_t index : select(is_held)) {
+    if (steps_[index].phase != Phase::in_flight) {
+      steps_[index].phase = Phase::held;
+      unready(index);
+      holds_any = true;
+    }
+  }
+  return holds_any;
+}
+
+std::set<std::size_t> Transition::prerequisites_of(std::vector<std::size_t> indices) {
+  std::erase_if(indices, [this](std::size_t index) { return is_unobstructed(index); });
+  if (!indices.empty() && inputs_.empty()) {
+    inputs_.resize(steps_.size());
+    for (std::size_t index = 0; index < steps_.size(); ++index) {
+      for (const std::size_t dependent : steps_[index].dependents) {
+        inputs_[dependent].push_back(index);
+      }
+    }
+  }
+  std::set<std::size_t> found;
+  while (!indices.empty()) {
+    const std::size_t index = indices.back();
+    indices.pop_back();
+    for (const std::size_t input : inputs_[index]) {
+      if (found.insert(input).second) {
+        indices.push_back(input);
+      }
+    }
+  }
+  return found;
+}
+
+/// One pseudo-action joins the two lists, which keeps the number of edges linear.
+void Transition::add(const Barrier& barrier) {
+  if (barrier.firsts.empty() || barrier.thens.empty()) {
+    return;
+  }
+  const std::set<std::size_t> earlier = prerequisites_of(barrier.firsts);
+  const std::size_t joint = steps_.size();
+  graph_.actions.emplace_back().kind = model::ActionKind::pseudo;
+  steps_.emplace_back();
+  for (const std::size_t first : barrier.firsts) {
+    order(first, joint);
+  }
+  for (const std::size_t then : barrier.thens) {
+    if (steps_[then].phase == Phase::waiting && !earlier.contains(then)) {
+      order(joint, then);
+      unready(then);
+    }
+  }
+}
+
+bool Transition::owes_notifications() const {
+  return !keys_.empty() &&
+         !select([](const auto& action) { return is_notification(action, "post"); }).empty();
+}
+
+void Transition::keep_only(const std::set<std::string>& keys) {
+  std::erase_if(keys_, [&](const auto& entry) { return !keys.contains(entry.first); });
 }
 
 /// Unknown is not stopped. Pacemaker's graph orders only starts after probes, but a resource is
@@ -205,27 +277,38 @@ void Transition::link_guest_fencing() {
   }
 }
 
+/// By step: whether it follows a change of a resource's state, directly or not.
+std::vector<bool> Transition::steps_after_changes() const {
+  std::vector<bool> follows(steps_.size());
+  std::vector<std::size_t> open =
+      select([](const model::GraphAction& action) { return changes_state(action.task); });
+  while (!open.empty()) {
+    const std::size_t index = open.back();
+    open.pop_back();
+    for (const std::size_t dependent : steps_[index].dependents) {
+      if (!follows[dependent]) {
+        follows[dependent] = true;
+        open.push_back(dependent);
+      }
+    }
+  }
+  return follows;
+}
+
 void Transition::adopt(const InFlight& in_flight) {
+  // An action that must follow a change still to come is not the one that runs.
+  const std::vector<bool> comes_later =
+      in_flight.empty() ? std::vector<bool>() : steps_after_changes();
   std::unordered_multimap<std::string_view, std::size_t> of_resource;
   for (std::size_t index = 0; !in_flight.empty() && index < steps_.size(); ++index) {
     of_resource.emplace(graph_.actions[index].resource, index);
   }
   for (const auto& [key, running] : in_flight) {
     const auto [begin_of, end_of] = of_resource.equal_range(running.resource);
-    // A start that is to follow a stop is not the one that runs.
-    const auto comes_later = [&, begin = begin_of, end = end_of,
-                              &node = running.node](std::size_t index) {
-      return std::any_of(begin, end, [&](const auto& entry) {
-        const model::GraphAction& earlier = graph_.actions[entry.second];
-        const std::vector<std::size_t>& later = steps_[entry.second].dependents;
-        return earlier.kind != model::ActionKind::pseudo && earlier.node == node &&
-               std::find(later.begin(), later.end(), index) != later.end();
-      });
-    };
     std::optional<std::size_t> match;
     for (auto candidate = begin_of; candidate != end_of; ++candidate) {
       if (same_work(graph_.actions[candidate->second], running) &&
-          !comes_later(candidate->second)) {
+          !comes_later[candidate->second]) {
         match = std::min(match.value_or(candidate->second), candidate->second);
       }
     }
@@ -264,7 +347,7 @@ void Transition::pass_old_news() {
   }
   for (std::size_t index = 0; index < steps_.size(); ++index) {
     const model::GraphAction& action = graph_.actions[index];
-    if (steps_[index].phase == Phase::waiting && is_news(action, "pre") &&
+    if (steps_[index].phase == Phase::waiting && is_notification(action, "pre") &&
         !to_come.contains({action.meta.at("notify_operation"), without_number(action.resource)})) {
       complete(index);
     }
@@ -358,7 +441,7 @@ std::optional<std::size_t> Transition::next_of(Only only, const Room& room) cons
       return is_of_connection(action) || (action.task != "start" && action.task != "promote");
     }
     return only == Only::late_news
-               ? is_news(action, "post")
+               ? is_notification(action, "post")
                : action.task == "monitor" || action.kind == model::ActionKind::fence;
   };
   for (const auto& [node, waiting] : ready_) {
@@ -385,7 +468,12 @@ bool Transition::is_probing(const std::string& node) const {
 void Transition::begin(std::size_t index, const std::string& key) {
   steps_[index].phase = Phase::in_flight;
   keys_[key] = index;
-  moved_ = true;
+  // Otherwise the announcement of an action that cannot run would be repeated forever.
+  moved_ = moved_ || graph_.actions[index].task != "notify";
+  unready(index);
+}
+
+void Transition::unready(std::size_t index) {
   const model::GraphAction& action = graph_.actions[index];
   if (const auto waiting = ready_.find(action.node); waiting != ready_.end()) {
     waiting->second.erase({-action.priority, index});
@@ -420,7 +508,7 @@ bool Transition::finish(const OperationResult& result) {
   const bool success = wanted != nullptr &&
                        (result.action.task == "notify" || is_expected(result, wanted->expected_rc));
   finish(result.action.key, success);
-  return success;
+  return success && !last_keys_.contains(result.action.key);
 }
 
 bool Transition::withhold(const std::set<std::string>& resources) {
@@ -433,7 +521,7 @@ bool Transition::withhold(const std::set<std::string>& resources) {
     dropped += std::erase_if(waiting, [&](const auto& entry) {
       const model::GraphAction& action = graph_.actions[entry.second];
       return action.task == "promote" || action.task == "do_shutdown" ||
-             (names.contains(without_number(action.resource)) && !is_news(action, "post"));
+             (names.contains(without_number(action.resource)) && !is_notification(action, "post"));
     });
   }
   std::erase_if(ready_, [](const auto& entry) { return entry.second.empty(); });

@@ -5,6 +5,7 @@
 // Pure.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -86,6 +87,32 @@ class Transition {
 
   /// The same by a result. Returns false if the graph does not expect that result.
   bool finish(const OperationResult& result);
+  /// Makes finish() return false for that action in flight, so that a new transition follows.
+  void replan_after(const std::string& key) { last_keys_.insert(key); }
+
+  using Filter = std::function<bool(const model::GraphAction&)>;
+  /// These actions of resources do not start in this transition. Returns whether there are any.
+  bool hold(const Filter& is_held);
+  /// The indices in graph() of the actions of resources that wait or are in flight.
+  std::vector<std::size_t> select(const Filter& is_meant) const;
+  /// Whether that action waits for no other.
+  bool is_unobstructed(std::size_t index) const { return steps_[index].missing == 0; }
+  bool can_ever_start(const model::GraphAction& action) const;
+
+  /// Orders each of `thens` after all of `firsts`. Both are results of select().
+  struct Barrier {
+    std::vector<std::size_t> firsts{};
+    std::vector<std::size_t> thens{};
+  };
+  /// Leaves out those `thens` that are in flight, or that `firsts` wait for. Call it before
+  /// take_ready().
+  void add(const Barrier& barrier);
+
+  /// Whether notifications may become ready when the actions in flight end.
+  bool owes_notifications() const;
+  /// The other actions in flight never end in this transition.
+  void keep_only(const std::set<std::string>& keys);
+
   /// For a graph that is about to be replaced. Drops the ready actions of these resources, and all
   /// ready promotions and shutdowns. Returns whether there were any.
   bool withhold(const std::set<std::string>& resources);
@@ -97,13 +124,13 @@ class Transition {
   bool is_probing(const std::string& node) const;
   /// Nothing is in flight and nothing can start any more.
   bool ended() const;
-  /// Whether an action was ever handed out or adopted.
+  /// Whether an action other than a notification was ever handed out or adopted.
   bool moved() const { return moved_; }
   /// What will never run, one sentence per cause with what waits for it.
   const std::vector<std::string>& blocked() const { return blocked_; }
 
  private:
-  enum class Phase { waiting, in_flight, done, failed };
+  enum class Phase { waiting, held, in_flight, done, failed };
   struct Step {
     Phase phase = Phase::waiting;
     std::size_t missing = 0;  ///< inputs that are not done
@@ -116,12 +143,14 @@ class Transition {
   void link_probes();
   void link_guest_fencing();
   void order(std::size_t first, std::size_t then);
+  std::vector<bool> steps_after_changes() const;
   void adopt(const InFlight& in_flight);
   void pass_old_news();
   std::vector<std::size_t> complete(std::size_t index);
   void release(std::vector<std::size_t> free);
   bool is_held(const model::GraphAction& action) const;
-  bool can_ever_start(const model::GraphAction& action) const;
+  std::set<std::size_t> prerequisites_of(std::vector<std::size_t> indices);
+  void unready(std::size_t index);
   std::string why_not_fenced(const model::GraphAction& action) const;
   std::optional<std::size_t> next_ready(const Room& room) const;
   std::optional<std::size_t> next_of(Only only, const Room& room) const;
@@ -133,6 +162,8 @@ class Transition {
   std::vector<Step> steps_;             ///< of the graph's actions, in their order
   std::map<std::string, Ready> ready_;  ///< by node; no empty ones
   std::map<std::string, std::size_t> keys_;
+  std::set<std::string> last_keys_;               ///< see replan_after()
+  std::vector<std::vector<std::size_t>> inputs_;  ///< by step; empty until a Barrier needs them
   std::set<std::string> lost_;
   Fencings fencings_;
   std::set<std::string> held_;      ///< resources with unwanted operations in flight

@@ -4,7 +4,7 @@
 // node that leaves unmanaged resources active may stop its watchdog only after it has removed both.
 #include <utility>
 
-#include "core/cib/offline_nodes.h"
+#include "core/cib/evidence.h"
 #include "core/cib/query.h"
 #include "core/controller/controller_state.h"
 #include "core/fencing/watchdog_record.h"

@@ -19,6 +19,7 @@
 #include "core/base/write_file.h"
 #include "core/cib/node_names.h"
 #include "core/cib/query.h"
+#include "core/daemon/startup.h"
 #include "core/daemon/versions.h"
 #include "core/fencing/device.h"
 #include "core/fencing/watchdog_record.h"
@@ -152,6 +153,7 @@ void Daemon::create_controller(const model::View& view) {
   if (record ? !record->empty() : !parts_.executor.started().empty()) {
     perform(controller::Restarted{record.value_or("")});
   }
+  perform(controller::StartedHere{parts_.executor.started()});
 }
 
 void Daemon::on_view(const model::View& view) {
@@ -255,13 +257,7 @@ struct Daemon::Performer {
   }
   /// The run directory is in memory, so this does not wait for a disk.
   void operator()(const controller::SaveRestartRecord& effect) const {
-    const std::string path = self.restart_record_path();
-    if (const Status written = write_file(path, effect.record, 0600); !written) {
-      ::unlink(path.c_str());  // an outdated record would be believed
-      log(LogLevel::warning, "restart_record_failed",
-          "cannot save transient node attributes; they may be lost if mainstayd restarts",
-          {{"reason", written.error().context}});
-    }
+    save_restart_record(self.restart_record_path(), effect.record);
   }
   void operator()(controller::Reply& effect) const {
     self.answer(effect.request,

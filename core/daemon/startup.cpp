@@ -4,13 +4,16 @@
 #include <fcntl.h>
 #include <sys/file.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include <csignal>
 #include <filesystem>
 
+#include "core/base/log.h"
 #include "core/base/log_outlet.h"
 #include "core/base/memory.h"
 #include "core/base/secrets.h"
+#include "core/base/write_file.h"
 #include "core/executor/host_cgroup.h"
 
 namespace mainstay::daemon {
@@ -93,6 +96,15 @@ executor::AgentExecutorOptions executor_options(const Options& options) {
           .cgroup = executor::delegated_cgroup(),
           .started_directory = options.run_dir + "/started",
           .processes_directory = options.run_dir + "/processes"};
+}
+
+void save_restart_record(const std::string& path, const std::string& record) {
+  if (const Status written = write_file(path, record, 0600); !written) {
+    ::unlink(path.c_str());  // An outdated record would be believed.
+    log(LogLevel::warning, "restart_record_failed",
+        "cannot save transient node attributes; they may be lost if mainstayd restarts",
+        {{"reason", written.error().context}});
+  }
 }
 
 }  // namespace mainstay::daemon

@@ -23,4 +23,7 @@ Status make_directory(const std::string& path, mode_t mode);
 
 executor::AgentExecutorOptions executor_options(const Options& options);
 
+/// Writes the record for the next daemon. A failure is logged, and removes the previous record.
+void save_restart_record(const std::string& path, const std::string& record);
+
 }  // namespace mainstay::daemon

@@ -116,6 +116,12 @@ enum class NodeType { member, remote };
 /// The worst of a node's #health… attributes, where a health strategy looks at them.
 enum class Health { red, yellow, green };
 
+/// A resource that has lost its history on a node on which it may be active.
+struct UnprobedResource {
+  int resource = -1;          ///< for an anonymous clone, a member of any instance
+  bool is_refreshed = false;  ///< an administrator has erased the history
+};
+
 struct NodeState {
   std::string id;
   std::string name;
@@ -140,6 +146,7 @@ struct NodeState {
   bool history_known = false;
   bool records_as_run = false;  ///< its history has the parameters that each action really had
   bool rsc_discovery = true;
+  bool absent = false;  ///< see cib::set_absent()
   bool remote_requires_reset = false;
   bool remote_maintenance = false;
   bool remote_was_fenced = false;
@@ -153,6 +160,7 @@ struct NodeState {
   int fence_order = -1;      ///< in which place it was found
   std::vector<int> running;  ///< primitives
   std::vector<HistoryResource> history;
+  std::vector<UnprobedResource> unprobed;
 
   int failures_of(int resource) const {
     const auto found = failures.find(resource);

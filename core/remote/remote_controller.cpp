@@ -107,6 +107,8 @@ void RemoteController::open(const controller::LinkFrame& event, const link::Open
     link_ = event.link;
     ++sessions_;
   }
+  std::vector<std::string> started = host_.started();
+  started.resize(std::min(started.size(), link::kMaxStarted));
   send(event.link, controller::Welcome{.level = std::min(request.level, link::kLevel),
                                        .boot = host_.boot,
                                        .life = host_.life,
@@ -114,7 +116,8 @@ void RemoteController::open(const controller::LinkFrame& event, const link::Open
                                        .history = history_,
                                        .acknowledged = acknowledged_,
                                        .actions = actions_,
-                                       .runs_resources = runs_resources()});
+                                       .runs_resources = runs_resources(),
+                                       .started = std::move(started)});
 }
 
 void RemoteController::refuse(std::uint64_t link, const std::string& reason) {
@@ -226,6 +229,25 @@ void RemoteController::take(const link::Align& message) {
 void RemoteController::take(const link::Adopt& message) {
   attributes_.adopt(message.name, message.has_value ? std::optional(message.value) : std::nullopt,
                     message.is_private);
+  save_attributes(attributes_.public_values());
+}
+
+/// If the cluster's daemons restart at the same time, no other copy of the attributes remains.
+void RemoteController::save_attributes(std::map<std::string, std::string> values) {
+  values.erase("shutdown");
+  values.erase(fencing::kWatchdogAttribute);
+  if (values != saved_attributes_) {
+    saved_attributes_ = values;
+    out_.emplace_back(controller::SaveRestartRecord{
+        controller::encode(controller::RestartRecord{.attributes = std::move(values)})});
+  }
+}
+
+void RemoteController::on(const controller::Restarted& event) {
+  saved_attributes_ = controller::decode_restart_record(event.record).attributes;
+  for (const auto& [name, value] : saved_attributes_) {
+    attributes_.adopt(name, value, false);
+  }
 }
 
 void RemoteController::take(const link::Hint& message) {
@@ -244,6 +266,7 @@ void RemoteController::on(const controller::AttributeSet& event) {
              "cannot set a transient node attribute: it is invalid, or this node has too many",
              {{"name", event.update.name}}});
   }
+  save_attributes(attributes_.public_values());
 }
 
 void RemoteController::on(const controller::AgentsChanged&) {
@@ -335,6 +358,9 @@ void RemoteController::leave_if_due() {
              "shutdown_incomplete",
              "leaving the cluster although resources may still be active on this node",
              {{"reason", "the cluster has not connected"}}});
+  }
+  if (!runs_resources()) {
+    save_attributes({});
   }
   has_left_ = true;
   out_.emplace_back(

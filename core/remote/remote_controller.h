@@ -28,8 +28,8 @@ class RemoteController {
   };
   explicit RemoteController(Host host) : host_(std::move(host)) {}
 
-  /// Takes the events of links, the executor and timers, and ShutdownRequested; ignores the others.
-  /// An empty LinkFrame is a heartbeat. After Left, the process must exit.
+  /// Takes the events of links, the executor and timers, Restarted and ShutdownRequested. It
+  /// ignores the others. An empty LinkFrame is a heartbeat. After Left, the process must exit.
   std::vector<controller::Effect> handle(const controller::Event& event, Now now);
 
   /// The link on which requests can be relayed; 0 if there is no session.
@@ -57,6 +57,7 @@ class RemoteController {
   void on(const controller::AttributeSet& event);
   void on(const controller::AgentsChanged& event);
   void on(const controller::TimerFired& event);
+  void on(const controller::Restarted& event);
   void on(const controller::ShutdownRequested& event);
   template <class Other>
   void on(const Other&) {}
@@ -80,6 +81,7 @@ class RemoteController {
   void begin_history(std::string history);
   void report(controller::Message message, const std::string& key = {});
   void send_reports();
+  void save_attributes(std::map<std::string, std::string> values);
   void leave_if_due();
   bool runs_resources() const;
   void send(std::uint64_t link, const controller::link::Message& message);
@@ -90,6 +92,7 @@ class RemoteController {
   std::vector<controller::Effect> out_;
   controller::LocalOperations local_;
   controller::OwnAttributes attributes_;
+  std::map<std::string, std::string> saved_attributes_;
 
   std::string name_;
   std::uint64_t link_ = 0;

@@ -12,6 +12,16 @@
 
 namespace mainstay::remote {
 
+namespace {
+
+constexpr std::size_t kMaxRecord = 16UL << 20U;
+
+std::string record_path(const daemon::Options& options) {
+  return options.run_dir + "/remote-restart-record";
+}
+
+}  // namespace
+
 struct RemoteDaemon::Performer {
   RemoteDaemon& self;
 
@@ -38,6 +48,10 @@ struct RemoteDaemon::Performer {
   }
   void operator()(const controller::Note& effect) const {
     log(effect.level, effect.event, effect.message, effect.fields);
+  }
+  /// The run directory is in memory, so this does not wait for a disk.
+  void operator()(const controller::SaveRestartRecord& effect) const {
+    daemon::save_restart_record(record_path(self.options_), effect.record);
   }
   void operator()(const controller::Left& effect) const {
     if (effect.watchdog_withdrawn) {
@@ -90,6 +104,7 @@ Status RemoteDaemon::start(const std::string& address, std::uint16_t port) {
                              .watchdog = watchdog_.timeout(),
                              .relies_on_watchdog = watchdog_.is_relied_on()});
   watchdog_.set_quorum(watchdog_.is_relied_on());
+  handle(controller::Restarted{read_file(record_path(options_), kMaxRecord).value_or("")});
   executor_.on_change(
       [this](const std::string& resource) { handle(controller::ResourceChanged{resource}); });
   executor_.on_attribute(

@@ -12,6 +12,7 @@
 
 #include "core/base/format.h"
 #include "core/cib/history.h"
+#include "core/cib/node_state.h"
 #include "core/scheduler/read/lookup.h"
 #include "core/scheduler/read/xml.h"
 
@@ -82,16 +83,8 @@ class Simulator {
     if (how != action.meta.end() && how->second == "on") {
       return;
     }
-    pugi::xml_node state = state_of(action);
-    set(state, "in_ccm", "false");
-    set(state, "crmd", "offline");
-    set(state, "join", "down");
-    set(state, "expected", "down");
+    cib::write_as_down(state_of(action));
     histories_.erase(action.node);
-    while (state.remove_child("lrm")) {
-    }
-    while (state.remove_child("transient_attributes")) {
-    }
   }
 
   /// What a node's lrm_resource elements are about; of two about the same, the first.

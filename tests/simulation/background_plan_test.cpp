@@ -64,6 +64,16 @@ TEST_F(BackgroundPlans, ProgressDuringAStreamOfConfigurationChanges) {
   EXPECT_TRUE(moves_despite([this](int) { cluster().change_marked(2); }));
 }
 
+TEST_F(BackgroundPlans, ProgressDuringAStreamOfChangesHoweverLongTheyTake) {
+  begin(Duration{15'000});
+  set(1, "standby", "on");
+  for (int second = 0; second < 100 && cluster().runs("A", "stop") == 0; ++second) {
+    cluster().change_marked(2);
+    cluster().run_for(Duration{1'000});
+  }
+  EXPECT_EQ(cluster().runs("A", "stop"), 1U);
+}
+
 TEST_F(BackgroundPlans, AreNotRepeatedForEachProbeAfterARestart) {
   Configuration with{.options = {{"node-action-limit", "2"}}, .delay = ""};
   for (int number = 0; number < 40; ++number) {

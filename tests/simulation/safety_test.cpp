@@ -90,6 +90,19 @@ TEST_F(Safety, AFencedNodeDoesNotOverruleTheSurvivor) {
   EXPECT_EQ(history(2).size(), 1U);
 }
 
+TEST_F(Safety, ANodeThatShutsDownStartsNothing) {
+  make({.resources = {monitored("B")}, .constraints = {prefers("B", "node2")}});
+  settle();
+  const std::size_t starts = cluster().runs("B", "start");
+  cluster().set_behaviour("B", {.shortest = Duration{50}, .longest = Duration{50}});
+  cluster().break_resource("B");
+  until([this] { return cluster().runs("B", "stop") > 0; });
+  pass(Duration{50});  // The result of the stop precedes the request, and releases the start.
+  cluster().stop_daemon(2);
+  until([this] { return cluster().active_on("B") == Ids{1}; });
+  EXPECT_EQ(cluster().runs("B", "start"), starts + 1);
+}
+
 TEST_F(Safety, AFailedWriteIsNotACopy) {
   make({.nodes = 3});
   cluster().set_disk(2, Disk::full);

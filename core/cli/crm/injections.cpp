@@ -11,6 +11,7 @@
 
 #include "core/base/format.h"
 #include "core/base/unix_time.h"
+#include "core/cib/node_state.h"
 
 namespace mainstay::cli::crm {
 namespace {
@@ -80,14 +81,14 @@ Status change_node(pugi::xml_node cib, const model::ClusterState& state, const s
   if (!node) {
     return node.error();
   }
-  const bool is_member = fate != Fate::down;
-  set(*node, "in_ccm", fate == Fate::up ? "true" : "false");
-  set(*node, "crmd", is_member ? "online" : "offline");
-  set(*node, "join", is_member ? "member" : "down");
-  set(*node, "expected", is_member ? "member" : "down");
   if (fate == Fate::down) {
-    node->remove_children();  // what it knew ends with it
+    cib::write_as_down(*node);
+    return Done{};
   }
+  set(*node, "in_ccm", fate == Fate::up ? "true" : "false");
+  set(*node, "crmd", "online");
+  set(*node, "join", "member");
+  set(*node, "expected", "member");
   return Done{};
 }
 

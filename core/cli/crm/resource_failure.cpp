@@ -14,8 +14,8 @@ namespace mainstay::cli::crm {
 namespace {
 
 /// The history of the resource on the node; null if it is not active there.
-const model::HistoryResource* active_history(const model::ClusterState& state,
-                                             const std::string& resource, const std::string& node) {
+const model::HistoryResource* offline_nodes(const model::ClusterState& state,
+                                            const std::string& resource, const std::string& node) {
   const int index = state.find_node(node);
   const auto places = whereabouts(state, primitives_in(state, resource));
   if (index < 0 ||
@@ -68,7 +68,7 @@ int fail_resource(Run& run, const ResourceRequest& request) {
     return run.print_error(known.error());
   }
   const std::string node = request.node.empty() ? local_node(known->snapshot) : request.node;
-  const auto* const history = active_history(known->state, request.resource, node);
+  const auto* const history = offline_nodes(known->state, request.resource, node);
   if (history == nullptr) {
     return run.print_error(
         kNoSuch, formatted("cannot fail '{}': no primitive resource of that name is active on {}. "

@@ -7,6 +7,7 @@
 
 #include "core/base/format.h"
 #include "core/base/json.h"
+#include "core/cib/node_state.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/report/plan/decision_text.h"
 #include "core/report/plan/fencing_forecast.h"
@@ -83,9 +84,7 @@ Status assume_down(pugi::xml_node cib, const std::string& name) {
   if (!state) {
     return state.error();
   }
-  set(*state, "in_ccm", "false");
-  set(*state, "crmd", "offline");
-  set(*state, "join", "down");
+  cib::write_as_lost(*state);
   return Done{};
 }
 

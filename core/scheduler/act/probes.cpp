@@ -51,11 +51,16 @@ class Probes {
         }
         continue;
       }
-      if (plan_.is_unclean(node) || !where.rsc_discovery || is_being_probed(node)) {
+      if (plan_.is_unclean(node) || where.absent) {
         continue;
       }
-      for (const int index : candidates[at(node)]) {
-        probe(index, node);
+      if (where.rsc_discovery && !is_being_probed(node)) {
+        for (const int index : candidates[at(node)]) {
+          probe(index, node);
+        }
+      }
+      for (const model::UnprobedResource& unprobed : where.unprobed) {
+        require_probe(unprobed, node);
       }
     }
   }
@@ -230,6 +235,37 @@ class Probes {
     return instances;
   }
 
+  /// The primitive that stands for `index` in the instance of an anonymous clone on that node.
+  int probed_member(int index, int node) {
+    const int top = plan_.top(index);
+    if (plan_.resource(top).variant != Variant::clone || plan_.resource(top).unique ||
+        plan_.is_bundled(index)) {
+      return index;
+    }
+    const int instance = probed_instances(top)[at(node)];
+    for (const int member : plan_.resource(instance).children) {
+      if (plan_.resource(member).base == plan_.resource(index).base) {
+        return member;
+      }
+    }
+    return instance;
+  }
+
+  /// The options that save probes assume that the cluster remembers what it has started.
+  void require_probe(const model::UnprobedResource& unprobed, int node) {
+    const int index = probed_member(unprobed.resource, node);
+    if (is_known(index, node) || waits_for_guest(index, node)) {
+      return;
+    }
+    int probe = plan_.table.existing(index, task::kMonitor, Duration(0), node);
+    if (probe < 0) {
+      probe = add_probe(index, node);
+    }
+    if (unprobed.is_refreshed && (!plan_.resource(index).managed || plan_.node(node).maintenance)) {
+      plan_.table[probe].meta[model::kAdoptsParameters] = "true";
+    }
+  }
+
   bool is_known(int index, int node) const { return plan_.resource(index).known_on[node]; }
 
   bool probe_bundle(int index, int node);
@@ -303,7 +339,7 @@ class Probes {
 
   bool holds_guest(int index) const { return connection_of_container(plan_.state, index) >= 0; }
 
-  void add_probe(int index, int node) {
+  int add_probe(int index, int node) {
     const int probe = plan_.want(index, task::kMonitor, node, false);
     plan_.table[probe].optional = false;
     order_after_unfencing(plan_, index, node, probe, kOrdered);
@@ -321,6 +357,7 @@ class Probes {
                     ? kOrdered | kFirstBlocksThen
                     : Effects{kOrdered});
     plan_.order({probe, -1, {}}, {-1, top, task::kReload}, kOrdered);
+    return probe;
   }
 
   Plan& plan_;

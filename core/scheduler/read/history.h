@@ -37,6 +37,8 @@ class HistoryReading {
   void run(std::vector<model::HistoryEntry>& entries);
   /// For a node that is marked as the target of a migration. Call it after all histories are read.
   void take_arrival(const std::string& source);
+  /// For a resource without history on a node that cannot be probed.
+  void assume_active();
 
  private:
   model::Resource& resource() { return reading_.resource(index_); }
@@ -85,6 +87,11 @@ class HistoryReading {
   model::OnFail on_fail_ = model::OnFail::ignore;
   const model::HistoryEntry* last_failure_ = nullptr;
 };
+
+/// Adds the resource of an lrm_resource that the configuration does not have.
+int read_removed_resource(Reading& reading, pugi::xml_node xml);
+/// Call it after all histories are read.
+void read_unprobed(Reading& reading);
 
 /// Asks for it, once.
 void demand(Reading& reading, model::HistoryDemand wanted);

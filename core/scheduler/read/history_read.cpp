@@ -3,6 +3,7 @@
 // was removed from the configuration.
 #include <algorithm>
 
+#include "core/cib/status.h"
 #include "core/scheduler/read/history.h"
 
 namespace mainstay::scheduler {
@@ -33,30 +34,6 @@ void place_pending(std::vector<HistoryEntry>& entries) {
   }
 }
 
-int removed_resource(Reading& reading, const model::HistoryResource& history) {
-  const int index = add_removed_resource(
-      reading, std::string(history.id),
-      {std::string(history.standard), std::string(history.provider), std::string(history.type)});
-  reading.resource(index).removed_filler = !history.container.empty();
-  link_connection(reading, index);
-  if (reading.resource(index).remote_node >= 0) {
-    reading.node(reading.resource(index).remote_node).shutdown = true;
-  }
-  if (!reading.state.options.stop_removed_resources) {
-    reading.resource(index).managed = false;
-    return index;
-  }
-  add_history_score(reading.state, index, -1, -model::kInfinity, model::ScoreCause::removed);
-  for (int n = 0; n < reading.node_count(); ++n) {
-    if (reading.node(n).online && counted_failures(reading, index, n) > 0) {
-      demand(
-          reading,
-          {model::HistoryDemand::Kind::clear_failcount, index, n, {model::Reason::Kind::removed}});
-    }
-  }
-  return index;
-}
-
 void read_lrm_resource(Reading& reading, pugi::xml_node xml, int node) {
   model::HistoryResource history;
   history.id = attr_view(xml, "id");
@@ -71,7 +48,10 @@ void read_lrm_resource(Reading& reading, pugi::xml_node xml, int node) {
     history.entries.push_back(read_entry(op));
   }
   const std::string lock = reading.state.options.shutdown_lock ? attr(xml, "shutdown-lock") : "";
-  const std::string source = attr(xml, "mainstay-arriving-from");
+  const std::string source = attr(xml, cib::kArrivingFrom);
+  if (xml.attribute(cib::kUnprobed)) {
+    reading.unprobed.emplace_back(xml, node);
+  }
   if (history.entries.empty() && lock.empty() && source.empty()) {
     return;
   }
@@ -85,7 +65,7 @@ void read_lrm_resource(Reading& reading, pugi::xml_node xml, int node) {
     if (history.entries.empty() && source.empty()) {
       return;
     }
-    index = removed_resource(reading, history);
+    index = read_removed_resource(reading, xml);
   }
   if (!lock.empty()) {
     const Second since = std::strtoll(lock.c_str(), nullptr, 10);
@@ -130,6 +110,8 @@ void link_removed_fillers(Reading& reading, int node) {
 
 void read_node_history(Reading& reading, pugi::xml_node state, int node) {
   reading.node(node).history_known = true;
+  reading.node(node).absent = !state.attribute(cib::kAbsent).empty();
+  reading.node(node).records_as_run = attr_is(state, "crm-debug-origin", cib::kDebugOrigin);
   const auto histories = state.child("lrm").child("lrm_resources").children("lrm_resource");
   // Neighbors usually have equally many histories. Counting them would take another pass.
   reading.node(node).history.reserve(node > 0 ? reading.node(node - 1).history.size() : 0);
@@ -218,6 +200,29 @@ void call_started_unpromoted(Reading& reading) {
 
 }  // namespace
 
+int read_removed_resource(Reading& reading, pugi::xml_node xml) {
+  const int index = add_removed_resource(
+      reading, attr(xml, "id"), {attr(xml, "class"), attr(xml, "provider"), attr(xml, "type")});
+  reading.resource(index).removed_filler = !attr_view(xml, "container").empty();
+  link_connection(reading, index);
+  if (reading.resource(index).remote_node >= 0) {
+    reading.node(reading.resource(index).remote_node).shutdown = true;
+  }
+  if (!reading.state.options.stop_removed_resources) {
+    reading.resource(index).managed = false;
+    return index;
+  }
+  add_history_score(reading.state, index, -1, -model::kInfinity, model::ScoreCause::removed);
+  for (int n = 0; n < reading.node_count(); ++n) {
+    if (reading.node(n).online && counted_failures(reading, index, n) > 0) {
+      demand(
+          reading,
+          {model::HistoryDemand::Kind::clear_failcount, index, n, {model::Reason::Kind::removed}});
+    }
+  }
+  return index;
+}
+
 bool may_be_locked(const model::ClusterState& state, int index) {
   const Resource& resource = state.resources[at(index)];
   const int parent = resource.parent;
@@ -238,6 +243,7 @@ void read_histories(Reading& reading) {
   for (const auto& [resource, node, source] : reading.arrivals) {
     HistoryReading(reading, resource, node).take_arrival(source);
   }
+  read_unprobed(reading);
   stop_needed_containers(reading);
   forget_broken_locks(reading);
   call_started_unpromoted(reading);

@@ -180,6 +180,14 @@ void HistoryReading::take_pending(const HistoryEntry& entry) {
       demand_stop(reading_, index_, target);
     }
   }
+  // The entry has replaced the start or promotion that showed the role. Pacemaker never plans then.
+  if (reading_.node(node_).records_as_run && entry.interval == Duration(0)) {
+    if (entry.task == "demote") {
+      r.role = Role::promoted;
+    } else if (r.role < Role::started && entry.task != "migrate_from" && entry.task != "notify") {
+      set_active();
+    }
+  }
   if (r.pending_task.empty() && !is_probe(entry)) {
     r.pending_task = entry.task;
     r.pending_interval = entry.interval;

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/cib/node_state.h"
 #include "core/cib/status.h"
 #include "core/scheduler/read/parts.h"
 
@@ -12,75 +13,49 @@ namespace {
 
 using Why = model::Reason::Kind;
 
-/// in_ccm and crmd may be words or the second since when.
-bool membership_flag(const std::string& text, bool* seen, std::int64_t* since) {
-  *since = 0;
-  if (text.empty()) {
-    *seen = false;
-    return false;
-  }
-  *seen = true;
-  if (text == "online" || is_true(text)) {
-    return true;
-  }
-  const std::int64_t when = std::strtoll(text.c_str(), nullptr, 10);
-  *since = when > 1 ? when : 0;
-  return when > 0;
-}
-
-struct Signs {
-  bool seen = false;
-  bool member = false;
-  bool process = false;
-  std::int64_t member_since = 0;
-  std::int64_t process_since = 0;
-  std::string join;
-  std::string expected;
-};
-
-void judge_without_fencing(Reading& reading, int index, const Signs& signs) {
+void judge_without_fencing(Reading& reading, int index, const cib::Membership& signs) {
   model::NodeState& node = reading.node(index);
-  if (!signs.member) {
+  if (!signs.is_in_ring) {
     return;
   }
-  if (signs.process) {
+  if (signs.has_daemon) {
     node.online = signs.join == "member";
   } else if (node.expected_up) {
     demand_fencing(reading.state, index, {Why::node_unexpectedly_down});
   }
 }
 
-bool pending_too_long(Reading& reading, const Signs& signs) {
+bool pending_too_long(Reading& reading, const cib::Membership& signs) {
   const Duration limit = reading.state.options.node_pending_timeout;
-  return limit > Duration(0) && signs.member_since > 0 && !signs.process &&
-         reading.clock.reached(after(signs.member_since, limit));
+  return limit > Duration(0) && signs.in_ring_since > 0 && !signs.has_daemon &&
+         reading.clock.reached(after(signs.in_ring_since, limit));
 }
 
-void judge_with_fencing(Reading& reading, int index, const Signs& signs) {
+void judge_with_fencing(Reading& reading, int index, const cib::Membership& signs) {
   model::NodeState& node = reading.node(index);
-  node.online = signs.member;
+  node.online = signs.is_in_ring;
   const auto terminate = node.attributes.find("terminate");
   const bool requested = terminate != node.attributes.end() && terminate->second != "0" &&
                          (is_true(terminate->second) || parse_int(terminate->second, 0) > 0);
   if (node.shutdown) {
-    node.online = signs.process;
-  } else if (!signs.seen) {
+    node.online = signs.has_daemon;
+  } else if (!signs.is_recorded) {
     demand_fencing(reading.state, index, {Why::node_unseen});
   } else if (signs.join == "banned") {
     demand_fencing(reading.state, index, {Why::node_banned});
   } else if (requested) {
-    if (signs.member || signs.process || signs.join != "down") {
+    if (signs.is_in_ring || signs.has_daemon || signs.join != "down") {
       demand_fencing(reading.state, index, {Why::requested_node});
     }
   } else if (signs.expected == "down") {
     if (pending_too_long(reading, signs)) {
       demand_fencing(reading.state, index, {Why::node_pending_too_long});
-    } else if (signs.member || signs.process) {
+    } else if (signs.is_in_ring || signs.has_daemon) {
       node.pending = true;
     }
-  } else if (!signs.member) {
+  } else if (!signs.is_in_ring) {
     demand_fencing(reading.state, index, {Why::node_left});
-  } else if (!signs.process) {
+  } else if (!signs.has_daemon) {
     demand_fencing(reading.state, index, {Why::node_process_gone});
   } else if (signs.join == "pending" || signs.join == "down") {
     node.pending = true;
@@ -183,15 +158,7 @@ void read_node_states(Reading& reading) {
     node.unseen = false;
     node.unclean = false;
     apply_attributes(node);
-    Signs signs;
-    bool process_seen = false;
-    signs.member = membership_flag(attr(state, "in_ccm"), &signs.seen, &signs.member_since);
-    signs.process = membership_flag(attr(state, "crmd"), &process_seen, &signs.process_since);
-    if (signs.member_since == 0) {
-      signs.member_since = std::strtoll(attr(state, cib::kPendingSince).c_str(), nullptr, 10);
-    }
-    signs.join = attr(state, "join");
-    signs.expected = state.attribute("expected") ? attr(state, "expected") : "down";
+    const cib::Membership signs = cib::membership_of(state);
     const auto shutdown = node.attributes.find("shutdown");
     node.shutdown = shutdown != node.attributes.end() && shutdown->second != "0";
     node.expected_up = !node.shutdown && signs.expected == "member";

@@ -59,7 +59,8 @@ struct Reading {
     std::string source;
   };
   std::vector<Arrival> arrivals;
-  pugi::xml_document expanded;  ///< primitives merged with their templates
+  std::vector<std::pair<pugi::xml_node, int>> unprobed;  ///< marked lrm_resources, with their nodes
+  pugi::xml_document expanded;                           ///< primitives merged with their templates
 
   model::Resource& resource(int index) { return state.resources[at(index)]; }
   model::NodeState& node(int index) { return state.nodes[at(index)]; }
@@ -189,6 +190,8 @@ inline void add_history_score(model::ClusterState& state, int resource, int node
   state.history_scores.push_back({cause, resource, node, score});
 }
 
+/// Must precede the histories.
+void manage_unseen_connections(Reading& reading);
 /// Requires the histories.
 void read_remote_marks(Reading& reading);
 

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Applies the marks of core/cib/remote_nodes.h. A CIB that Pacemaker wrote has none.
+#include <algorithm>
+
 #include "core/cib/remote_nodes.h"
 #include "core/scheduler/read/parts.h"
 
@@ -33,6 +35,29 @@ void apply_remote_mark(Reading& reading, int index, std::string_view mark) {
 }
 
 }  // namespace
+
+/// A connection ends with the daemons that held it, so no probe can find it as Pacemaker's does.
+/// Without a new one, a healthy node would be fenced as unseen.
+void manage_unseen_connections(Reading& reading) {
+  const auto& nodes = reading.state.nodes;
+  if (reading.state.options.maintenance_mode ||
+      std::ranges::none_of(nodes, &model::NodeState::records_as_run)) {
+    return;
+  }
+  for (model::NodeState& node : reading.state.nodes) {
+    if (node.remote_resource < 0 || reading.resource(node.remote_resource).managed) {
+      continue;
+    }
+    const pugi::xml_node state = reading.cib.child("status").find_child_by_attribute(
+        "node_state", "uname", node.name.c_str());
+    if (!state || state.attribute(cib::kRemoteUnseen)) {
+      model::Resource& connection = reading.resource(node.remote_resource);
+      connection.managed = true;
+      connection.maintenance = false;
+      node.maintenance = true;
+    }
+  }
+}
 
 void read_remote_marks(Reading& reading) {
   for (const pugi::xml_node state : reading.cib.child("status").children("node_state")) {

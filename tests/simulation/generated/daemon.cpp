@@ -155,6 +155,7 @@ void Daemon::start_as_remote() {
       .started = [this] { return executor_.started().resources; },
       .watchdog = has_device ? kWatchdogTimeout : std::chrono::seconds(0),
       .relies_on_watchdog = node_.had_quorum});
+  handle(controller::Restarted{node_.restart_record.value_or("")});
   if (has_device) {
     feed_remote_watchdog();
   }
@@ -248,6 +249,7 @@ void Daemon::create_controller() {
   if (record ? !record->empty() : !executor_.started().resources.empty()) {
     handle(controller::Restarted{record.value_or("")});
   }
+  handle(executor_.started());
 }
 
 void Daemon::on_view(const model::View& view) {

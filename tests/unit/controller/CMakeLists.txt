@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 mainstay_test(unit_controller LABEL unit COST 40
   SOURCES cluster_test.cpp durability_test.cpp hint_pace_test.cpp latency_test.cpp local_operations_test.cpp messages_test.cpp own_attributes_test.cpp
-          packed_action_test.cpp replica_test.cpp simple_planner.cpp sync_round_test.cpp
+          packed_action_test.cpp plan_test.cpp replica_test.cpp simple_planner.cpp sync_round_test.cpp
           transition_test.cpp transport_test.cpp
-  ALONE sync_round_test.cpp
+  ALONE plan_test.cpp sync_round_test.cpp
   DEPENDS mainstay_simulated_cluster mainstay_controller mainstay_cib PkgConfig::pugixml
           nlohmann_json::nlohmann_json)

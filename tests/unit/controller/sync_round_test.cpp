@@ -40,6 +40,41 @@ TEST(SyncRound, AFreshClusterTakesTheNewestConfiguration) {
   EXPECT_EQ(result.joiners.size(), 3U);
 }
 
+TEST(SyncRound, RebootedSurvivorsSuspectANodeThatRanResourcesWithoutThem) {
+  const auto fenced_with = [](std::uint64_t ring, std::vector<std::string> started) {
+    Offer survivor = offer(1, 5);
+    Offer other = offer(2, 5, {2});
+    survivor.level = other.level = kLevel;
+    survivor.name = "survivor";
+    survivor.accepted.ring = 20;
+    other.accepted.ring = ring;
+    other.started = std::move(started);
+    SyncRound round(1, {1, 2});
+    round.add(1, survivor);
+    round.add(2, other);
+    return round.decide().fenced;
+  };
+  EXPECT_EQ(fenced_with(16, {"Fs"}), std::set<std::string>{"n"});
+  EXPECT_TRUE(fenced_with(16, {}).empty());
+  EXPECT_TRUE(fenced_with(20, {"Fs"}).empty());
+}
+
+TEST(SyncRound, ARemoteNodeIsIdleOnlyIfAllHostsOfTheRingAgree) {
+  using Nodes = std::map<std::string, std::string>;
+  const auto idle_with = [](std::uint32_t hosts) {
+    SyncRound round(1, {1, 2});
+    Offer each = offer(1, 5);
+    each.level = kLevel;
+    each.idle_remotes = {hosts, {{"far1", ""}, {"far2", ""}}};
+    round.add(1, each);
+    each.idle_remotes.nodes.erase("far2");
+    round.add(2, each);
+    return round.decide().idle_remotes;
+  };
+  EXPECT_EQ(idle_with(2), (Nodes{{"far1", ""}}));
+  EXPECT_EQ(idle_with(3), Nodes{});
+}
+
 TEST(SyncRound, QuorumBeatsANewerConfiguration) {
   SyncRound round(1, {1, 2, 3});
   round.add(1, offer(1, 9, {1}, false));

@@ -10,13 +10,6 @@
 
 namespace mainstay::cib_edit {
 
-/// Whether a <node_state> says that the node or its daemon has left the cluster.
-bool is_offline(const pugi::xml_node& node_state);
-
-/// Whether the resource of an <lrm_resource> may be active: true unless its latest operation is a
-/// successful stop, or a probe that did not find it.
-bool may_be_active(const pugi::xml_node& lrm_resource);
-
 /// The resources that may be active on `node` if it is offline; empty if it is online or unknown.
 Strings active_while_offline(const cib::Document& cib, const std::string& node);
 

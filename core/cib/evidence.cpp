@@ -1,0 +1,220 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cib/evidence.h"
+
+#include <algorithm>
+#include <map>
+#include <sstream>
+#include <string_view>
+
+#include <pugixml.hpp>
+
+#include "core/cib/history.h"
+#include "core/cib/status.h"
+#include "core/cib/tree.h"
+#include "core/model/operation_codes.h"
+
+namespace mainstay::cib {
+namespace {
+
+auto lrm_resources_of(const pugi::xml_node& state) {
+  return state.child("lrm").child("lrm_resources").children("lrm_resource");
+}
+
+pugi::xml_node history_in(const pugi::xml_node& state, const std::string& resource) {
+  return child_with(state.child("lrm").child("lrm_resources"), "lrm_resource", "id", resource);
+}
+
+pugi::xml_node last_action_of(const pugi::xml_node& history) {
+  return child_with(history, "lrm_rsc_op", "id", std::string(value_of(history, "id")) + "_last_0");
+}
+
+bool proves_stopped(const pugi::xml_node& entry) {
+  const std::string_view operation = value_of(entry, "operation");
+  const int rc = entry.attribute("rc-code").as_int(model::kOcfUnknown);
+  if (operation == "stop") {
+    return rc == model::kOcfOk && entry.attribute("op-status").as_int() == model::kOpDone;
+  }
+  if (operation != "monitor") {
+    return false;
+  }
+  if (entry.attribute("interval").as_llong() == 0) {
+    return rc == model::kOcfNotRunning || rc == model::kOcfErrInstalled;
+  }
+  // Only a monitor of the role Stopped expects this result. For any other it is a failure.
+  return rc == model::kOcfNotRunning &&
+         expected_rc(std::string(value_of(entry, "transition-key"))) == rc;
+}
+
+/// The operation with the highest call ID, or a pending one that may change the resource's state.
+pugi::xml_node latest_operation_of(const pugi::xml_node& history) {
+  pugi::xml_node latest;
+  for (const pugi::xml_node entry : history.children("lrm_rsc_op")) {
+    if (entry.attribute("op-status").as_int() == model::kOpPending) {
+      if (value_of(entry, "operation") != "monitor") {
+        return entry;
+      }
+    } else if (!latest ||
+               entry.attribute("call-id").as_llong() > latest.attribute("call-id").as_llong()) {
+      latest = entry;
+    }
+  }
+  return latest;
+}
+
+ActiveResource active_resource(std::string_view node, const pugi::xml_node& history) {
+  return {.node = std::string(node),
+          .resource = std::string(value_of(history, "id")),
+          .agent = {.standard = std::string(value_of(history, "class")),
+                    .provider = std::string(value_of(history, "provider")),
+                    .type = std::string(value_of(history, "type"))},
+          .is_unprobed = !history.attribute(kUnprobed).empty()};
+}
+
+bool is_connection(const pugi::xml_node& history) {
+  return value_of(history, "type") == "remote" && value_of(history, "provider") == "pacemaker";
+}
+
+}  // namespace
+
+bool may_be_active(const pugi::xml_node& history, Evidence evidence) {
+  const auto leaves_doubt = [](const pugi::xml_node& entry) {
+    return entry && !proves_stopped(entry);
+  };
+  return history.attribute(kArrivingFrom) || history.attribute(kUnprobed) ||
+         leaves_doubt(last_action_of(history)) ||
+         (evidence == Evidence::all_operations && leaves_doubt(latest_operation_of(history)));
+}
+
+bool may_run_resource(const Document& document, const std::string& node,
+                      const std::string& resource, Evidence evidence) {
+  return may_be_active(history_in(find_node_state(TreeAccess::of(document), node), resource),
+                       evidence);
+}
+
+bool may_run_resources(const Document& document, const std::string& node, Evidence evidence) {
+  const auto histories = lrm_resources_of(find_node_state(TreeAccess::of(document), node));
+  return std::any_of(histories.begin(), histories.end(), [evidence](const pugi::xml_node& history) {
+    return may_be_active(history, evidence);
+  });
+}
+
+std::string node_that_may_run(const Document& document, const std::string& resource,
+                              Evidence evidence) {
+  const pugi::xml_node found =
+      document.root().child("status").find_child([&](const pugi::xml_node& state) {
+        return may_be_active(history_in(state, resource), evidence);
+      });
+  return std::string(value_of(found, "uname"));
+}
+
+std::vector<ActiveResource> active_resources(const Document& document, const std::string& node) {
+  std::vector<ActiveResource> active;
+  for_each_node_state(TreeAccess::of(document), node, [&](const pugi::xml_node& state) {
+    for (const pugi::xml_node& history : lrm_resources_of(state)) {
+      if (!is_connection(history) && may_be_active(history)) {
+        active.push_back(active_resource(value_of(state, "uname"), history));
+      }
+    }
+  });
+  return active;
+}
+
+void mark_unprobed(Document& document, const std::vector<ActiveResource>& resources,
+                   Erasure erasure) {
+  Document::Tree& tree = TreeAccess::of(document);
+  for (const ActiveResource& each : resources) {
+    if (!tree.histories.contains(each.node) && !find_node_state(tree, each.node)) {
+      continue;
+    }
+    const pugi::xml_node history = resource_history(tree, each.node, each.resource);
+    if (history.child("lrm_rsc_op")) {
+      continue;
+    }
+    if (!each.agent.type.empty()) {
+      write_agent(history, each.agent);
+    }
+    set_attribute(history, kUnprobed, erasure == Erasure::refresh ? kAfterRefresh : "join");
+    document.count_status_update();
+  }
+}
+
+void assume_unprobed_active(Document& document) {
+  document.set_attribute(kUnprobedAreActive, "1");
+}
+
+void forget_marks(Document& document) {
+  Document::Tree& tree = TreeAccess::of(document);
+  for_each_node_state(tree, "", [](pugi::xml_node state) {
+    state.remove_attribute(kAbsent);
+    for (pugi::xml_node history : lrm_resources_of(state)) {
+      history.remove_attribute(kUnprobed);
+    }
+  });
+}
+
+std::vector<ActiveResource> forget_migration_targets(Document& document, const std::string& source,
+                                                     Evidence evidence) {
+  std::vector<ActiveResource> targets;
+  Document::Tree& tree = TreeAccess::of(document);
+  for (const pugi::xml_node& history : lrm_resources_of(find_node_state(tree, source))) {
+    const ActiveResource there =
+        active_resource(value_of(last_action_of(history), "migrate_target"), history);
+    if (!there.node.empty() && there.node != source &&
+        !may_run_resource(document, there.node, there.resource, evidence)) {
+      forget_resource(document, there.node, there.resource);
+      if (!is_connection(history)) {
+        targets.push_back(there);
+      }
+    }
+  }
+  return targets;
+}
+
+std::vector<SavedHistory> active_histories(const Document& document,
+                                           const std::set<std::string>& online, Evidence evidence) {
+  std::vector<SavedHistory> saved;
+  for (const pugi::xml_node& state : document.root().child("status").children("node_state")) {
+    const std::string node(value_of(state, "uname"));
+    if (online.contains(node)) {
+      continue;
+    }
+    for (const pugi::xml_node& history : lrm_resources_of(state)) {
+      if (may_be_active(history, evidence)) {
+        std::ostringstream xml;
+        history.print(xml, "", pugi::format_raw);
+        saved.push_back({node, std::string(value_of(history, "id")), xml.str()});
+      }
+    }
+  }
+  return saved;
+}
+
+void restore_histories(Document& document, const std::vector<SavedHistory>& histories,
+                       Evidence evidence) {
+  Document::Tree& tree = TreeAccess::of(document);
+  std::map<std::string, ResourceHistory> present;  // by node
+  for (const SavedHistory& saved : histories) {
+    const pugi::xml_node state = find_node_state(tree, saved.node);
+    if (!state) {
+      continue;
+    }
+    const pugi::xml_node lrm = child_or_new(state, "lrm");
+    set_attribute(lrm, "id", std::string(value_of(state, "id")));
+    pugi::xml_node resources = child_or_new(lrm, "lrm_resources");
+    ResourceHistory& index = present[saved.node];
+    if (index.empty()) {
+      for (const pugi::xml_node& history : lrm_resources_of(state)) {
+        index.emplace(value_of(history, "id"), history);
+      }
+    }
+    pugi::xml_node& history = index[saved.resource];
+    pugi::xml_document copy;
+    if (!may_be_active(history, evidence) && copy.load_string(saved.xml.c_str())) {
+      resources.remove_child(history);
+      history = resources.append_copy(copy.first_child());
+      tree.forget_indexes();
+    }
+  }
+}
+
+}  // namespace mainstay::cib

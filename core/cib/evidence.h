@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+// Decides from the status section whether a resource may be active on a node, and preserves that
+// evidence when operation history is erased.
+#pragma once
+
+#include <cstdint>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "core/cib/document.h"
+#include "core/model/agent_name.h"
+
+namespace pugi {
+class xml_node;
+}
+
+namespace mainstay::cib {
+
+/// The operations of a history that count as evidence. Only replicas use `last_action`: it is the
+/// rule of 0.3.0, and all members must compute the same state.
+enum class Evidence : std::uint8_t { all_operations, last_action };
+
+/// Whether the resource of an <lrm_resource> may be active. It is not if the element is null or
+/// empty, or if a stop or a probe has shown that and nothing has contradicted it since.
+bool may_be_active(const pugi::xml_node& history, Evidence evidence = Evidence::all_operations);
+
+/// The same by name.
+bool may_run_resource(const Document& document, const std::string& node,
+                      const std::string& resource, Evidence evidence = Evidence::all_operations);
+/// Whether that is true of any resource.
+bool may_run_resources(const Document& document, const std::string& node,
+                       Evidence evidence = Evidence::all_operations);
+/// The first node that may run the resource; empty if there is none.
+std::string node_that_may_run(const Document& document, const std::string& resource,
+                              Evidence evidence = Evidence::all_operations);
+
+struct ActiveResource {
+  std::string node{};
+  std::string resource{};
+  model::AgentName agent{};  ///< may be empty
+  bool is_unprobed = false;  ///< see mark_unprobed()
+};
+/// The resources that may be active on `node`, or on any node if it is empty. Connection resources
+/// are left out, because no agent runs them.
+std::vector<ActiveResource> active_resources(const Document& document, const std::string& node);
+
+/// Why a resource has lost its history.
+enum class Erasure : std::uint8_t { join, refresh };
+/// Marks those of the resources that have no history left. Until its next result on that node, a
+/// marked resource may be active there, and the scheduler probes it whatever the options are.
+/// Nodes without a node_state are skipped.
+void mark_unprobed(Document& document, const std::vector<ActiveResource>& resources,
+                   Erasure erasure);
+/// Makes the scheduler treat the marked resources as active. Only for a copy that is used for one
+/// plan.
+void assume_unprobed_active(Document& document);
+/// Removes the marks of mark_unprobed() and set_absent(), which earlier releases do not maintain.
+void forget_marks(Document& document);
+
+/// Call it before the history of `source` is erased. A live migration from there may have ended
+/// after its target stopped the resource, so the target must be probed again. Returns those
+/// targets.
+std::vector<ActiveResource> forget_migration_targets(Document& document, const std::string& source,
+                                                     Evidence evidence);
+
+/// A copy of one lrm_resource element.
+struct SavedHistory {
+  std::string node;
+  std::string resource;
+  std::string xml;
+};
+
+/// The histories of resources that may be active on nodes other than the `online` ones.
+std::vector<SavedHistory> active_histories(const Document& document,
+                                           const std::set<std::string>& online, Evidence evidence);
+
+/// Puts back those that are missing, unless their node's state was removed entirely.
+void restore_histories(Document& document, const std::vector<SavedHistory>& histories,
+                       Evidence evidence);
+
+}  // namespace mainstay::cib

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+// Resources that may be active on a node although they have no history there (core/cib/evidence.h).
+// A CIB that Pacemaker wrote has none.
+#include "core/cib/status.h"
+#include "core/scheduler/read/history.h"
+
+namespace mainstay::scheduler {
+namespace {
+
+/// The primitive whose results are recorded under this name, or -1. For an anonymous clone, this is
+/// a member of the first instance.
+int primitive_recorded_as(Reading& reading, const std::string& name, int node) {
+  const int exact = reading.resource_by_id.find(name);
+  const int index = exact >= 0 ? exact : reading.resource_by_id.find(name + ":0");
+  if (index < 0 || reading.resource(index).variant != model::Variant::primitive) {
+    return -1;
+  }
+  const int top = top_below_bundle(reading.state, index);
+  const model::Resource& around = reading.resource(top);
+  const bool is_anonymous = around.variant == model::Variant::clone && !around.unique;
+  if (reading.resource(index).removed) {
+    return exact;
+  }
+  if (is_anonymous != (exact < 0)) {
+    return -1;
+  }
+  return is_anonymous && around.parent >= 0 ? find_for_history(reading, name, node) : index;
+}
+
+}  // namespace
+
+void HistoryReading::assume_active() {
+  if (resource().role < model::Role::started) {
+    set_active();
+  }
+  finish();
+}
+
+void read_unprobed(Reading& reading) {
+  const bool assumes_active = is_true(attr(reading.cib, cib::kUnprobedAreActive));
+  for (const auto& [xml, node] : reading.unprobed) {
+    const std::string name = attr(xml, "id");
+    const bool is_probed = reading.node(node).online && !reading.node(node).absent;
+    const bool is_assumed = (assumes_active || !is_probed) && !xml.child("lrm_rsc_op");
+    int index = is_assumed ? find_for_history(reading, name, node)
+                           : primitive_recorded_as(reading, name, node);
+    if (index < 0) {
+      index = read_removed_resource(reading, xml);
+    }
+    if (is_assumed) {
+      HistoryReading(reading, index, node).assume_active();
+    } else if (is_probed) {
+      reading.node(node).unprobed.push_back(
+          {.resource = index, .is_refreshed = attr_is(xml, cib::kUnprobed, cib::kAfterRefresh)});
+    }
+  }
+}
+
+}  // namespace mainstay::scheduler
