@@ -325,11 +325,13 @@ void Controller::State::on(const StartedHere& event) {
 /// A cluster with an earlier release keeps no evidence of erased history. Its DC does not act on a
 /// resource that has an action in flight, and the empty edit makes it plan again.
 void Controller::State::probe_hidden(const std::vector<std::string>& started) {
+  constexpr std::uint64_t kFirstKey = 1'000'000;  // RemoteSessions uses the lower ones.
   RunActions run;
   for (const std::string& resource : started) {
     if (!cib::has_history(cib(), self_.name, resource)) {
-      run.actions.push_back(probe_of_started(
-          resource, self_.name, formatted("{}:0:7:{}", ++own_probes_, transition_uuid_)));
+      run.actions.push_back(
+          probe_of_started(resource, self_.name,
+                           formatted("{}:0:7:{}", kFirstKey + ++own_probes_, transition_uuid_)));
     }
   }
   if (!run.actions.empty()) {

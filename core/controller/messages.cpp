@@ -101,6 +101,9 @@ struct BodyWriter {
     if (!offer.started.empty()) {
       body["started"] = offer.started;
     }
+    if (offer.has_been_member) {
+      body["has_been_member"] = true;
+    }
     if (!offer.idle_remotes.nodes.empty()) {
       body["idle_remotes"] = offer.idle_remotes;
     }
@@ -271,6 +274,7 @@ Offer read_offer(const Json& body) {
       .fenced = body.value("fenced", std::set<std::string>()),
       .uses_remotes = body.value("uses_remotes", false),
       .started = body.value("started", std::vector<std::string>()),
+      .has_been_member = body.value("has_been_member", false),
       .idle_remotes = body.value("idle_remotes", IdleRemotes())};
 }
 

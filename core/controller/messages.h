@@ -48,8 +48,9 @@ struct Offer {
   bool store_lost = false;            ///< see StoreLost; earlier releases ignore it
   std::set<std::string> fenced = {};  ///< see Replica::fenced(); earlier releases ignore it
   bool uses_remotes = false;  ///< its cluster admits no member without Feature::remote_nodes
-  /// The resources that may be active on the sender. This and the next: earlier releases ignore it.
+  /// The resources that may be active on the sender. Earlier releases ignore this and the rest.
   std::vector<std::string> started = {};
+  bool has_been_member = false;   ///< on this boot, and has not left cleanly since
   IdleRemotes idle_remotes = {};  ///< of an earlier mainstayd in this ring
 };
 

@@ -26,10 +26,12 @@ auto rank(const Component& component) {
 }
 
 /// The cluster forgets whom it has fenced when all survivors reboot, but their disks still show
-/// that they were confirmed in a later ring. A joiner that has missed that ring was to be fenced.
+/// that they were confirmed in a later ring. A joiner that has missed that ring without leaving
+/// cleanly was to be fenced.
 bool has_missed_ring(const Offer& joiner, const cib::Accepted& winner) {
   const bool was_in_this_ring = joiner.restart && joiner.restart->ring != 0;
-  return !joiner.started.empty() && joiner.accepted.ring < winner.ring && !was_in_this_ring;
+  return joiner.has_been_member && !joiner.started.empty() && joiner.accepted.ring < winner.ring &&
+         !was_in_this_ring;
 }
 
 std::map<std::string, std::string> agreed_idle_remotes(

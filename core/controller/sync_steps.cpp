@@ -178,6 +178,7 @@ Offer Controller::State::make_offer() const {
           .uses_remotes =
               cluster != nullptr && replica_.idle_remotes().size() < replica_.remotes().size(),
           .started = started_to_offer(),
+          .has_been_member = was_in_cluster_ || predecessor_.has_value(),
           .idle_remotes = inherited_ring_ == view_.ring_seq ? inherited_remotes_ : IdleRemotes{}};
 }
 

@@ -42,6 +42,7 @@ class Planning : public ::testing::Test {
   }
   /// Applies the changes that the test has made to `cib_`.
   void configure() {
+    cib_.epoch = static_cast<int>(replica_.document().version().epoch) + 1;
     const auto before = FormerRelations::before_change(replica_.document(), replica_.in_flight());
     ASSERT_TRUE(replica_.apply(SwapCib{.xml = cib_.xml(), .origin = {}}, {}));
     former_.after_change(before, replica_.document(), replica_.in_flight());

@@ -41,13 +41,15 @@ TEST(SyncRound, AFreshClusterTakesTheNewestConfiguration) {
 }
 
 TEST(SyncRound, RebootedSurvivorsSuspectANodeThatRanResourcesWithoutThem) {
-  const auto fenced_with = [](std::uint64_t ring, std::vector<std::string> started) {
+  const auto fenced_with = [](std::uint64_t ring, std::vector<std::string> started,
+                              bool was_lost = true) {
     Offer survivor = offer(1, 5);
     Offer other = offer(2, 5, {2});
     survivor.level = other.level = kLevel;
     survivor.name = "survivor";
     survivor.accepted.ring = 20;
     other.accepted.ring = ring;
+    other.has_been_member = was_lost;
     other.started = std::move(started);
     SyncRound round(1, {1, 2});
     round.add(1, survivor);
@@ -56,6 +58,7 @@ TEST(SyncRound, RebootedSurvivorsSuspectANodeThatRanResourcesWithoutThem) {
   };
   EXPECT_EQ(fenced_with(16, {"Fs"}), std::set<std::string>{"n"});
   EXPECT_TRUE(fenced_with(16, {}).empty());
+  EXPECT_TRUE(fenced_with(16, {"Fs"}, false).empty());
   EXPECT_TRUE(fenced_with(20, {"Fs"}).empty());
 }
 
