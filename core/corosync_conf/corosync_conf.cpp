@@ -180,12 +180,12 @@ Result<std::string> render_corosync_conf(const CorosyncConf& conf) {
   if (conf.nodes.size() == 2) {
     text += "    two_node: 1\n";
   }
+  // All nodes get this file. Corosync refuses a logfile in a missing directory, and no directory
+  // for it exists on both Debian and Enterprise Linux.
   text +=
       "}\n"
       "\n"
       "logging {\n"
-      "    to_logfile: yes\n"
-      "    logfile: /var/log/corosync/corosync.log\n"
       "    to_syslog: yes\n"
       "    timestamp: on\n"
       "}\n";

@@ -76,6 +76,14 @@ publish() {
   fi
 }
 
+# corosync refuses to start if the directory of a logfile is missing, and a corosync.conf from another distribution names one.
+create_log_directories() {
+  sed -nE '/\.\./d; s,^[[:space:]]*logfile[[:space:]]*:[[:space:]]*(/var/log/.+)/[^/]+$,\1,p' /etc/corosync/corosync.conf |
+    while read -r logs; do
+      [ -d "$logs" ] || install -d -m 755 "$logs" || exit
+    done
+}
+
 # write_file PATH MODE SIZE [exclusive]: from stdin. A broken connection ends the input too, so the size is compared.
 write_file() {
   directory=$(dirname "$1")
@@ -88,7 +96,8 @@ write_file() {
   mkdir -p "$directory" && temporary=$(mktemp "$1.XXXXXX") || return 1
   trap 'rm -f "$temporary"' EXIT
   cat >"$temporary" && [ "$(wc -c <"$temporary")" -eq "$3" ] && chmod "$2" "$temporary" &&
-    { [ -z "$owner" ] || chown "$owner" "$temporary"; } && sync "$temporary" && publish "$temporary" "$1" "$4" && sync "$directory"
+    { [ -z "$owner" ] || chown "$owner" "$temporary"; } && sync "$temporary" && publish "$temporary" "$1" "$4" && sync "$directory" &&
+    { [ "$1" != /etc/corosync/corosync.conf ] || create_log_directories; }
 }
 
 # edit_known_hosts AWK-ARGUMENT...: awk reads the file twice. Readers always see a whole file.

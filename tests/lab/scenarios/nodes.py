@@ -1,6 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """A third host comes into a cluster of two and leaves it again, while the cluster works. A backup brings back what was."""
 
+import os
+import shutil
+
 import pytest
 
 VIP = "192.168.56.10"
@@ -11,8 +14,15 @@ def vip_on(node):
     return rf"\* VIP\s+\(ocf:heartbeat:IPaddr2\):\s+Started {node}\s*$"
 
 
+def use_log_directories_of_enterprise_linux(host):
+    shutil.rmtree(host.root + "/var/log/corosync")
+    os.makedirs(host.root + "/var/log/cluster", exist_ok=True)
+
+
 @pytest.mark.hosts("node1", "node2", "node3")
 def test_nodes(lab, admin):
+    for name in ("node2", "node3"):
+        use_log_directories_of_enterprise_linux(lab.hosts[name])
     lab.boot_all()
     admin.chapter("Two hosts")
     admin.type("node1", "mainstay cluster setup testcluster node1 node2 --start")
@@ -37,12 +47,16 @@ def test_nodes(lab, admin):
     admin.type("node1", "mainstay resource create Typo systemd:apche2", code=1, expect="unit does not exist.*--force")
 
     admin.chapter("A third comes")
+    admin.say("clusters that earlier releases set up have a logfile in a directory that only Debian has")
+    admin.type("node1", r"sed -i 's,^logging {,&\n    to_logfile: yes\n    logfile: /var/log/corosync/corosync.log,' "
+                        "/etc/corosync/corosync.conf")
     admin.type("node1", *lab.bmcs.device_commands(["node3"]))
     admin.type("node1", "mainstay cluster node add node3 --start",
                expect=("node3: successful distribution of the file 'corosync authkey'", "node1: Succeeded",
                        "node3: Starting Cluster"))
     admin.type_until("node3", "mainstay status", expect=(r"\* Online: \[ node1 node2 node3 \]", vip_on("node.")))
     admin.type("node2", CONF, expect="name: node3", reject="two_node")
+    admin.type("node3", "test -s /var/log/corosync/corosync.log")
     admin.type("node2", "corosync-quorumtool -s", expect="Expected votes: +3", reject="2Node")
     admin.type("node1", "mainstay cluster node add node3", code=1, expect="is already a member of the cluster")
     admin.type("node1", "mainstay resource move VIP node3")

@@ -25,8 +25,7 @@ TEST(CorosyncConf, TextOfTwoNodesIsExactlyThis) {
             "    node {\n        ring0_addr: 172.16.0.2\n        name: node2\n"
             "        nodeid: 2\n    }\n}\n\n"
             "quorum {\n    provider: corosync_votequorum\n    two_node: 1\n}\n\n"
-            "logging {\n    to_logfile: yes\n    logfile: /var/log/corosync/corosync.log\n"
-            "    to_syslog: yes\n    timestamp: on\n}\n");
+            "logging {\n    to_syslog: yes\n    timestamp: on\n}\n");
 }
 
 TEST(CorosyncConf, TwoNodeIsForTwoNodesOnly) {
