@@ -11,7 +11,7 @@ import socket
 import subprocess
 import time
 
-from . import files
+from . import files, optional_packages
 from .errors import LabError
 from .process import POLL_S, Answer, call
 
@@ -44,6 +44,8 @@ class Host:
             os.makedirs(f"{self.folder}/{part}")
         call("mount", "-t", "overlay", f"mainstay-lab-{self.name}", "-o",
              f"lowerdir={self.base_directory()},upperdir={self.folder}/up,workdir={self.folder}/work", self.root)
+        if self.base_directory() == "/":
+            optional_packages.purge(self.root)
         files.individualise(self.root, self.name, hosts)
         files.install_keys(self.root, self.name, hosts, keys)
 
@@ -54,8 +56,14 @@ class Host:
         for package in packages:
             call("cp", package, self.root + "/var/cache/mainstay-lab/")
             inside.append("/var/cache/mainstay-lab/" + os.path.basename(package))
+        # Without a policy, the scripts of the packages that are replaced try to stop their services, which fails in a chroot.
+        policy = "/usr/sbin/policy-rc.d"
+        has_policy = os.path.exists(self.root + policy)
+        files.write(self.root, policy, "#!/bin/sh\nexit 101\n", 0o755)
         call("unshare", "--mount", "sh", "-c", 'mount -t proc proc "$0/proc" && exec chroot "$0" dpkg -i "$@"', self.root,
              *inside, env=dict(os.environ, DEBIAN_FRONTEND="noninteractive"), timeout=180)
+        if not has_policy:
+            os.unlink(self.root + policy)
 
     def start_boot(self):
         """Powers the host on; wait_booted() waits until its systemd says that it is up."""

@@ -4,8 +4,9 @@
 import glob
 import os
 import shutil
+import tempfile
 
-from . import files
+from . import files, optional_packages
 from .errors import CannotRun, LabError
 from .process import call
 
@@ -13,10 +14,14 @@ INSTALL = ("apt-get", "install", "--yes", "--no-install-recommends")
 
 
 def fetch(names, folder):
-    """Puts these packages, and what they need beyond the machine's own, into the folder."""
+    """Puts these packages, and what they need beyond those of a new host, into the folder."""
     os.makedirs(f"{folder}/partial", exist_ok=True)
     try:
-        call(*INSTALL, "--download-only", "-o", f"Dir::Cache::archives={folder}", "-o", "Debug::NoLocking=1", *names, timeout=900)
+        with tempfile.NamedTemporaryFile("w", encoding="utf-8") as status:
+            status.write(optional_packages.status_of_a_host())
+            status.flush()
+            call(*INSTALL, "--download-only", "-o", f"Dir::Cache::archives={folder}", "-o", "Debug::NoLocking=1",
+                 "-o", f"Dir::State::status={status.name}", *names, timeout=900)
     except LabError as error:
         raise CannotRun(f"packages cannot be fetched: {error}") from error
 

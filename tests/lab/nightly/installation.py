@@ -67,7 +67,7 @@ def test_swap_keeps_the_node_running(lab, admin, tmp_path):
         shutil.copy(package, repository)
     shutil.copytree(rpms.as_repository(repository), host.root + "/root/repository")
     lab.boot_all()
-    host.run("dpkg --remove --force-depends pacemaker pacemaker-cli-utils pacemaker-common pcs crmsh; rm -rf /var/lib/pacemaker")
+    host.run("dpkg --remove --force-depends pacemaker pacemaker-cli-utils pacemaker-common; rm -rf /var/lib/pacemaker")
     dnf = "dnf --assumeyes --releasever=9 --nogpgcheck --repofrompath=local,/root/repository"
     admin.type("node1", f"{dnf} install pacemaker mainstay")
     start_address(admin)

@@ -79,6 +79,7 @@ def test_gate(lab, admin):
     lab.boot_all()
     for host in lab.hosts.values():
         host.run("systemctl disable --now ssh")
+    admin.type("node1", "command -v crm sbd", code=1)  # The cluster packages of the machine must not reach the hosts.
 
     admin.chapter("On every host")
     for name in lab.hosts:

@@ -42,7 +42,7 @@ def test_rpm_package(lab, admin):
     names = " ".join(files[name] for name in PACKAGES)
     # As on systems of such packages. Debian's Pacemaker would be overwritten.
     host.run("rpm --dbpath=/root/rpmdb --initdb && mkdir -p /usr/share/licenses")
-    host.run("dpkg --remove --force-depends pacemaker pacemaker-cli-utils pacemaker-common pcs crmsh; rm -rf /var/lib/pacemaker")
+    host.run("dpkg --remove --force-depends pacemaker pacemaker-cli-utils pacemaker-common; rm -rf /var/lib/pacemaker")
     host.run("rm -rf /etc/pacemaker")
     before = Footprint(host)
 
