@@ -4,6 +4,7 @@
 
 #include <array>
 #include <csignal>
+#include <filesystem>
 #include <optional>
 #include <string>
 
@@ -91,18 +92,38 @@ int update_seconds(const ActionContext& context) {
   return update < 1000 ? update : update / 1000;
 }
 
-/// The resource's crm_mon, if it is running. The PID file alone is not trusted:
-/// it can be stale, and any user can create it in /tmp.
-std::optional<agent::Process> find_daemon(const ActionContext& context) {
-  const pseudo::StateFile file = pid_file(context);
-  const int pid =
-      file.exists() ? leading_number<int>(read_file(file.path(), kMaxFile).value_or("")) : 0;
+/// The process, if it is a crm_mon with this PID file.
+std::optional<agent::Process> as_daemon(int pid, const pseudo::StateFile& file) {
   const auto daemon = agent::find_process(pid);
   const std::string command =
       read_file("/proc/" + std::to_string(pid) + "/cmdline", kMaxFile).value_or("");
   const std::size_t program = command.find(std::string("crm_mon") + '\0');
-  const bool is_ours = command.find(file.path() + '\0', program) != std::string::npos;
+  const bool is_ours = command.find('\0' + file.path() + '\0', program) != std::string::npos;
   return is_ours ? daemon : std::nullopt;
+}
+
+/// The resource's crm_mon, if it is running. The PID file alone is not trusted:
+/// it can be stale, and any user can create it in /tmp.
+std::optional<agent::Process> find_daemon(const ActionContext& context) {
+  const pseudo::StateFile file = pid_file(context);
+  return as_daemon(
+      file.exists() ? leading_number<int>(read_file(file.path(), kMaxFile).value_or("")) : 0, file);
+}
+
+/// Also finds a crm_mon whose PID file was removed, as the cleanup of /tmp does. A container can
+/// have a PID file with the same path.
+std::optional<agent::Process> search_daemon(const ActionContext& context) {
+  std::optional<agent::Process> daemon = find_daemon(context);
+  const pseudo::StateFile file = pid_file(context);
+  for (const pid_t pid : daemon ? std::vector<pid_t>() : agent::detail::all_pids()) {
+    std::error_code gone;
+    if (const auto found = as_daemon(pid, file);
+        found && std::filesystem::equivalent("/proc/" + std::to_string(pid) + "/ns/mnt",
+                                             "/proc/self/ns/mnt", gone)) {
+      daemon = found;
+    }
+  }
+  return daemon;
 }
 
 std::vector<std::string> start_command(const ActionContext& context) {
@@ -150,7 +171,7 @@ class ClusterMonAgent final : public agent::ResourceAgent {
   }
 
   ActionResult stop(const ActionContext& context) override {
-    if (const auto daemon = find_daemon(context)) {
+    while (const auto daemon = search_daemon(context)) {
       agent::send_signal(*daemon, SIGKILL);
       if (!agent::wait_for_exit(*daemon, agent::time_left(context))) {
         return ActionResult::failed("crm_mon is still running after SIGKILL");
@@ -162,7 +183,13 @@ class ClusterMonAgent final : public agent::ResourceAgent {
   }
 
   ActionResult monitor(const ActionContext& context) override {
-    return find_daemon(context) ? ActionResult::ok() : ActionResult::not_running();
+    if (find_daemon(context)) {
+      return ActionResult::ok();
+    }
+    // No stop follows a probe that reports "not running".
+    return context.is_probe() && search_daemon(context)
+               ? ActionResult::failed("crm_mon is running, but its PID file is missing")
+               : ActionResult::not_running();
   }
 
   ActionResult validate_all(const ActionContext& context) override {

@@ -15,6 +15,7 @@
 #include "plugins/filesystem/mount_watch.h"
 #include "plugins/filesystem/mounted_device.h"
 #include "plugins/shared/process/program.h"
+#include "plugins/shared/state/start_record.h"
 
 namespace mainstay::filesystem {
 namespace {
@@ -74,6 +75,10 @@ Reach reach_of(const std::vector<Mount>& mounts, const Mount& mount, bool is_bin
   return is_bind || others != 0 ? Reach::mount : Reach::filesystem;
 }
 
+state::StartRecord record_of(const ActionContext& context, const Settings& settings) {
+  return {context, {"Filesystem", settings.device, settings.directory}};
+}
+
 std::string describe(const Mount& mount) {
   return mount.source + " (" + mount.fstype + ")";
 }
@@ -104,11 +109,16 @@ std::variant<FilesystemAgent::Target, ActionResult> FilesystemAgent::prepare(
       target.mount_point = canonical;
     }
   }
+  if (const auto recorded = record_of(context, settings).read()) {
+    target.known = KnownMount::parse(*recorded);
+  }
+  target.is_expected = context.action() != "start" && !context.is_probe();
   return target;
 }
 
-bool FilesystemAgent::is_own(const Target& target, const std::vector<Mount>& mounts,
-                             const Mount& mount) {
+/// Whether the configured device leads to the mount now.
+bool FilesystemAgent::is_named(const Target& target, const std::vector<Mount>& mounts,
+                               const Mount& mount) {
   const Settings& settings = target.settings;
   if (settings.is_bind) {
     return is_bind_of(mounts, mount, target.device);
@@ -122,12 +132,50 @@ bool FilesystemAgent::is_own(const Target& target, const std::vector<Mount>& mou
   return may_be_of_type(mount, settings.fstype);
 }
 
-/// The first one at the mount point that is the resource's: there may be more on top of it.
+/// The names of the device and of the directory can lead elsewhere since the start, so a mount that
+/// they do not name may still be the resource's.
+bool FilesystemAgent::is_own(const Target& target, const std::vector<Mount>& mounts,
+                             const Mount& mount) {
+  const std::optional<KnownMount>& known = target.known;
+  const bool was_started = known && known->is_own;
+  if (was_started && known->is(mount)) {
+    return true;
+  }
+  if (mount.target != target.mount_point) {  // A parent directory may have been renamed.
+    return was_started && known->has_numbers_of(mount) && target.on_device &&
+           is_numbered_by_device(mount) && is_named(target, mounts, mount);
+  }
+  if (is_named(target, mounts, mount)) {
+    return true;
+  }
+  if (was_started || (known && known->is(mount))) {
+    return false;
+  }
+  // The script or an earlier release has mounted it, and left no record.
+  const Settings& settings = target.settings;
+  const bool has_device = target.on_device || settings.has_option("loop");
+  if (!has_device || settings.is_bind) {
+    return settings.is_bind && target.is_expected;
+  }
+  return is_numbered_by_device(mount) &&
+         (target.is_expected || share_uuid_or_label(mount.source, target.device));
+}
+
+/// The first mount that is the resource's: there may be more on top of it.
 const Mount* FilesystemAgent::find_own(const Target& target, const std::vector<Mount>& mounts) {
-  const auto found = std::find_if(mounts.begin(), mounts.end(), [&](const Mount& one) {
-    return one.target == target.mount_point && is_own(target, mounts, one);
-  });
+  const auto found = std::find_if(mounts.begin(), mounts.end(),
+                                  [&](const Mount& one) { return is_own(target, mounts, one); });
   return found == mounts.end() ? nullptr : &*found;
+}
+
+/// Keeps a later stop from unmounting the filesystem of another resource.
+void FilesystemAgent::remember_other(const ActionContext& context, const Target& target,
+                                     const std::vector<Mount>& mounts) {
+  if (const Mount* there = find_at(mounts, target.mount_point)) {
+    record_of(context, target.settings).write(KnownMount::of(*there, false).text());
+  } else if (target.known) {
+    record_of(context, target.settings).remove();
+  }
 }
 
 /// A device that another node has just made may not be known here yet.
@@ -179,6 +227,16 @@ ActionResult FilesystemAgent::start(const ActionContext& context) {
   }
   auto& target = std::get<Target>(prepared);
   const Settings& settings = target.settings;
+  const auto mounts = list_mounts();
+  if (!mounts) {
+    return ActionResult::failed(mounts.error().context);
+  }
+  const Mount* own = find_own(target, *mounts);
+  if (own == nullptr) {
+    remember_other(context, target, *mounts);
+  } else {
+    record_of(context, settings).write(KnownMount::of(*own, true).text());
+  }
   const CloneVerdict verdict = judge_clone(context, settings);
   if (verdict.refused) {
     return ActionResult::misconfigured("DANGER! " + settings.fstype + " on " + settings.device +
@@ -187,15 +245,11 @@ ActionResult FilesystemAgent::start(const ActionContext& context) {
   if (!verdict.warning.empty()) {
     context.log(LogSeverity::warning, verdict.warning);
   }
-  const auto mounts = list_mounts();
-  if (!mounts) {
-    return ActionResult::failed(mounts.error().context);
-  }
   if (!below(*mounts, target.mount_point).empty()) {
     return ActionResult::misconfigured("There is one or more mounts mounted under " +
                                        settings.directory + ".");
   }
-  if (const Mount* there = find_at(*mounts, target.mount_point)) {
+  if (const Mount* there = find_at(*mounts, own != nullptr ? own->target : target.mount_point)) {
     return is_own(target, *mounts, *there)
                ? ActionResult::ok()
                : ActionResult::failed(describe(*there) + " is already mounted at " +
@@ -230,6 +284,11 @@ ActionResult FilesystemAgent::start(const ActionContext& context) {
   const std::string fstype = settings.fstype == "none" ? "" : settings.fstype;
   const auto mounted = mount(settings.device, settings.directory, fstype, settings.options,
                              context.deadline() - kReserve);
+  // A helper that fails may still have mounted the filesystem.
+  const std::vector<Mount> now = list_mounts().value_or({});
+  if (const Mount* there = find_at(now, fs::canonical(settings.directory, error))) {
+    record_of(context, settings).write(KnownMount::of(*there, true).text());
+  }
   return mounted ? ActionResult::ok() : ActionResult::failed(mounted.error().context);
 }
 
@@ -314,6 +373,7 @@ ActionResult FilesystemAgent::stop(const ActionContext& context) {
   }
   const Mount* own = find_own(target, *mounts);
   if (own == nullptr) {
+    remember_other(context, target, *mounts);
     return ActionResult::ok();
   }
   constexpr int kWritingMonitor = 20;
@@ -321,7 +381,7 @@ ActionResult FilesystemAgent::stop(const ActionContext& context) {
     std::error_code ignored;  // it may be mounted read-only
     fs::remove(target.settings.status_file, ignored);
   }
-  std::vector<Mount> all = below(*mounts, target.mount_point);
+  std::vector<Mount> all = below(*mounts, own->target);
   if (!target.settings.is_bind) {
     const auto others = elsewhere(*mounts, *own);
     all.insert(all.end(), others.begin(), others.end());
@@ -337,8 +397,9 @@ ActionResult FilesystemAgent::stop(const ActionContext& context) {
     }
   }
   if (target.on_device) {
-    flush_buffers(target.device);
+    flush_buffers(is_block_device(own->source) ? own->source : target.device);
   }
+  record_of(context, target.settings).remove();
   return ActionResult::ok();
 }
 
@@ -372,14 +433,19 @@ ActionResult FilesystemAgent::monitor(const ActionContext& context) {
   if (!mounts) {
     return ActionResult::failed(mounts.error().context);
   }
-  const Mount* top = find_at(*mounts, target.mount_point);
-  if (find_own(target, *mounts) == nullptr) {
+  const Mount* own = find_own(target, *mounts);
+  const Mount* top = find_at(*mounts, own != nullptr ? own->target : target.mount_point);
+  if (own == nullptr) {
+    remember_other(context, target, *mounts);
     return ActionResult::not_running(
         top == nullptr ? ""
                        : describe(*top) + " is mounted at the mount point instead of " +
                              target.settings.device);
   }
-  if (!is_own(target, *mounts, *top)) {
+  if (!target.known || !target.known->is_own || !target.known->is(*own)) {
+    record_of(context, target.settings).write(KnownMount::of(*own, true).text());
+  }
+  if (top != own && !is_named(target, *mounts, *top)) {
     return ActionResult::failed(describe(*top) + " is mounted on top of the resource's filesystem");
   }
   return context.action() == "status" ? ActionResult::ok() : look_deeper(context, target);

@@ -2,12 +2,14 @@
 // The actions of the native Filesystem.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <variant>
 #include <vector>
 
 #include "core/agent/mainstay_agent.h"
 #include "core/base/result.h"
+#include "plugins/filesystem/known_mount.h"
 #include "plugins/filesystem/mounts.h"
 #include "plugins/filesystem/settings.h"
 #include "plugins/filesystem/users.h"
@@ -29,6 +31,9 @@ class FilesystemAgent final : public agent::ResourceAgent {
     std::string device;       ///< its tag resolved; the tag where there is no such device
     bool on_device = false;   ///< a block device, whether or not it is there
     std::string mount_point;  ///< the directory's true path; empty: not configured
+    std::optional<KnownMount> known;
+    /// The cluster considers the resource active, so an unknown mount is more likely its own.
+    bool is_expected = false;
   };
   using Clock = agent::ActionContext::Clock;
   /// How to unmount what is in use.
@@ -43,8 +48,11 @@ class FilesystemAgent final : public agent::ResourceAgent {
   static agent::ActionResult check_filesystem(const agent::ActionContext& context,
                                               const Target& target);
   static agent::ActionResult look_deeper(const agent::ActionContext& context, const Target& target);
+  static bool is_named(const Target& target, const std::vector<Mount>& mounts, const Mount& mount);
   static bool is_own(const Target& target, const std::vector<Mount>& mounts, const Mount& mount);
   static const Mount* find_own(const Target& target, const std::vector<Mount>& mounts);
+  static void remember_other(const agent::ActionContext& context, const Target& target,
+                             const std::vector<Mount>& mounts);
   static Status release(const agent::ActionContext& context, const Settings& settings,
                         const Mount& mount, Clock::time_point until);
   static Status release_until(const agent::ActionContext& context, const Settings& settings,

@@ -13,12 +13,6 @@
 namespace mainstay::filesystem {
 namespace {
 
-/// The kernel numbers filesystems that have no device by 0:N, and those that may have several, as
-/// btrfs.
-bool is_numbered_by_device(const Mount& mount) {
-  return major(mount.device) != 0;
-}
-
 /// Types that go by several names; none: it may be listed as anything ("fuse.glusterfs").
 std::string_view family_of(std::string_view fstype) {
   constexpr std::array<std::pair<std::string_view, std::string_view>, 10> kFamilies = {
@@ -41,6 +35,12 @@ std::string_view family_of(std::string_view fstype) {
 }
 
 }  // namespace
+
+/// The kernel numbers filesystems that have no device by 0:N, and those that may have several, as
+/// btrfs.
+bool is_numbered_by_device(const Mount& mount) {
+  return major(mount.device) != 0;
+}
 
 bool may_be_on_device(const Mount& mount, const std::string& device) {
   struct stat status {};

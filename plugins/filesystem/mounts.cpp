@@ -24,6 +24,7 @@ struct Release {
   void operator()(libmnt_context* one) const { mnt_free_context(one); }
   void operator()(libmnt_table* one) const { mnt_unref_table(one); }
   void operator()(libmnt_iter* one) const { mnt_free_iter(one); }
+  void operator()(libmnt_cache* one) const { mnt_unref_cache(one); }
 };
 using Context = std::unique_ptr<libmnt_context, Release>;
 using Table = std::unique_ptr<libmnt_table, Release>;
@@ -170,6 +171,16 @@ std::optional<std::string> resolve(const std::string& device) {
   const std::unique_ptr<char, decltype(&std::free)> owned(path, &std::free);
   const std::string found = text_of(path);
   return found.empty() || found == device ? std::nullopt : std::optional(found);
+}
+
+bool share_uuid_or_label(const std::string& left, const std::string& right) {
+  const std::unique_ptr<libmnt_cache, Release> cache(mnt_new_cache());
+  return cache && std::ranges::any_of(std::array{"UUID", "LABEL"}, [&](const char* tag) {
+           const std::string value =
+               text_of(mnt_cache_find_tag_value(cache.get(), left.c_str(), tag));
+           return !value.empty() &&
+                  value == text_of(mnt_cache_find_tag_value(cache.get(), right.c_str(), tag));
+         });
 }
 
 bool has_helper(const std::string& fstype) {

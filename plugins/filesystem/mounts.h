@@ -41,6 +41,10 @@ bool is_covered(const Mount& mount);
 /// "UUID=…", "LABEL=…" to a path; other text stays. None: there is no such device.
 std::optional<std::string> resolve(const std::string& device);
 
+/// Whether two block devices hold filesystems with the same UUID or label, as a snapshot and its
+/// origin do, or a multipath map and its paths. It reads both devices.
+bool share_uuid_or_label(const std::string& left, const std::string& right);
+
 /// Whether that type has a program of its own to mount it.
 bool has_helper(const std::string& fstype);
 

@@ -10,12 +10,14 @@
 #include <algorithm>
 #include <memory>
 #include <set>
+#include <sstream>
 #include <utility>
 
 #include "netlink/announce.h"
 #include "netlink/holder_query.h"
 #include "netlink/kernel_netlink.h"
 #include "plugins/shared/network/outage.h"
+#include "plugins/shared/state/start_record.h"
 
 namespace mainstay::ipaddr2 {
 namespace {
@@ -89,6 +91,13 @@ Result<HolderAnswer> ask_holder(netlink::ArpSocket& arp, const netlink::Link& li
   }
   return HolderAnswer([shared = std::make_shared<netlink::HolderQuery>(std::move(*query))](
                           auto until) { return shared->answer(until); });
+}
+
+state::StartRecord record_of(const ActionContext& context) {
+  return {context,
+          {"IPaddr2", context.parameter("ip"), context.parameter("nic"),
+           context.parameter("cidr_netmask"),
+           context.is_true("unique_clone_address") ? context.meta("clone").value_or("") : ""}};
 }
 
 /// What to do about it depends on whose machine that is.
@@ -407,6 +416,7 @@ ActionResult Ipaddr2Agent::start(const ActionContext& context) {
   if (!before) {
     return failed("cannot look up the IP address", before.error());
   }
+  record_place(context, target);
   switch (*before) {
     case Served::ok:
       return ActionResult::ok();
@@ -425,9 +435,62 @@ ActionResult Ipaddr2Agent::start(const ActionContext& context) {
   return announce(context, target, target.settings.arp_count, target.settings.arp_background);
 }
 
+void Ipaddr2Agent::record_place(const ActionContext& context, const Target& target) {
+  std::string place =
+      std::to_string(target.link->index) + " " + std::to_string(target.choice.prefix);
+  // A monitor must not replace the place of the start.
+  if (context.action() == "start" || (place != recorded_place_ && !record_of(context).read())) {
+    record_of(context).write(place);
+  }
+  recorded_place_ = std::move(place);
+}
+
+Result<std::optional<netlink::Address>> Ipaddr2Agent::find_displaced(
+    const ActionContext& context) const {
+  int link = 0;
+  unsigned prefix = 0;
+  std::istringstream(record_of(context).read().value_or("")) >> link >> prefix;
+  const auto read = read_settings(context);
+  const auto* settings = std::get_if<Settings>(&read);
+  if (link == 0 || settings == nullptr || !settings->ip) {
+    return std::optional<netlink::Address>();
+  }
+  const auto opened = kernel_.open();
+  const auto addresses = opened ? (*opened)->addresses_of(*settings->ip, link) : opened.error();
+  if (!addresses && addresses.error().code != std::errc::no_such_device) {
+    return addresses.error();
+  }
+  for (const netlink::Address& address : addresses.value_or({})) {
+    if (address.prefix == prefix && !address.peer) {
+      return std::optional(address);
+    }
+  }
+  return std::optional<netlink::Address>();
+}
+
 ActionResult Ipaddr2Agent::stop(const ActionContext& context) {
   announcer_.cancel();
   context.delete_notice();
+  if (ActionResult removed = remove(context); removed.code != OcfExitCode::success) {
+    return removed;
+  }
+  const auto displaced = find_displaced(context);
+  if (!displaced) {
+    return failed("cannot look up the IP address", displaced.error());
+  }
+  if (*displaced) {
+    const auto opened = kernel_.open();
+    if (const Status removed = opened ? (*opened)->remove_address(**displaced) : opened.error();
+        !removed) {
+      return failed("cannot remove " + (*displaced)->ip.text(), removed.error());
+    }
+  }
+  record_of(context).remove();
+  recorded_place_.clear();
+  return ActionResult::ok();
+}
+
+ActionResult Ipaddr2Agent::remove(const ActionContext& context) {
   auto prepared = prepare(context);
   if (auto* result = std::get_if<ActionResult>(&prepared)) {
     return *result;
@@ -455,6 +518,22 @@ ActionResult Ipaddr2Agent::stop(const ActionContext& context) {
 }
 
 ActionResult Ipaddr2Agent::monitor(const ActionContext& context) {
+  ActionResult result = check(context);
+  // No stop follows a probe that reports "not running".
+  if (context.is_probe() && result.code == OcfExitCode::not_running) {
+    const auto displaced = find_displaced(context);
+    if (!displaced) {
+      return failed("cannot look up the IP address", displaced.error());
+    }
+    if (*displaced) {
+      return ActionResult::failed(
+          "the IP address is still on the interface on which it was started");
+    }
+  }
+  return result;
+}
+
+ActionResult Ipaddr2Agent::check(const ActionContext& context) {
   auto prepared = prepare(context);
   if (auto* result = std::get_if<ActionResult>(&prepared)) {
     return *result;
@@ -466,6 +545,7 @@ ActionResult Ipaddr2Agent::monitor(const ActionContext& context) {
   }
   switch (*now) {
     case Served::ok:
+      record_place(context, target);
       look_for_other_machine(context, target);
       return announce(context, target, target.settings.arp_count_refresh,
                       target.settings.arp_background);

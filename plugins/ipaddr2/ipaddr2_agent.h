@@ -63,6 +63,12 @@ class Ipaddr2Agent : public agent::ResourceAgent {
   static Status find_sources(netlink::Netlink& netlink, network::Surroundings& around);
   static Result<Served> served(const Target& target);
   static Result<std::optional<netlink::Address>> find_address(const Target& target);
+  /// The address at the place of its start, if the routes or the interface's name lead elsewhere
+  /// now.
+  Result<std::optional<netlink::Address>> find_displaced(const agent::ActionContext& context) const;
+  void record_place(const agent::ActionContext& context, const Target& target);
+  agent::ActionResult remove(const agent::ActionContext& context);
+  agent::ActionResult check(const agent::ActionContext& context);
   static netlink::Address wanted_address(const Target& target);
   /// The hardware address of another machine that has the address; none, too, if nobody can be
   /// asked.
@@ -81,6 +87,7 @@ class Ipaddr2Agent : public agent::ResourceAgent {
   HolderAnswer other_machine_;     ///< asked by one monitor, heard by the next
   std::string told_;               ///< the log, of another machine
   bool knows_neighbours_ = false;  ///< nobody else had the address
+  std::string recorded_place_;
 };
 
 }  // namespace mainstay::ipaddr2

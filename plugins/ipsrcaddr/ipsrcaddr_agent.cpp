@@ -254,7 +254,12 @@ class IpsrcaddrAgent final : public agent::ResourceAgent {
     around.main_routes = *routes;
     const auto choice = network::choose_interface(target.settings.search, around);
     const auto* chosen = std::get_if<network::Choice>(&choice);
-    if (chosen != nullptr && chosen->link) {
+    // The route to the address may lead to another interface since the start.
+    const bool is_in_use =
+        context.action() == "stop" && std::ranges::any_of(*routes, [&](const Route& route) {
+          return route.link == target.link && route.source == target.settings.address;
+        });
+    if (chosen != nullptr && chosen->link && !is_in_use) {
       target.link = *chosen->link;
     } else if (context.is_probe()) {
       return ActionResult::not_running();

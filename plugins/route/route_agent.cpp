@@ -2,12 +2,14 @@
 // The native ocf:heartbeat:Route.
 #include <algorithm>
 #include <array>
+#include <charconv>
 #include <memory>
 
 #include "netlink/kernel_netlink.h"
 #include "plugins/route/settings.h"
 #include "plugins/shared/network/kernel_watch.h"
 #include "plugins/shared/network/outage.h"
+#include "plugins/shared/state/start_record.h"
 
 namespace mainstay::route {
 namespace {
@@ -78,6 +80,13 @@ bool fits(const Route& wanted, const Route& there) {
          (!wanted.source || there.source == wanted.source);
 }
 
+/// Holds the index of the device, which stays the same if the device is renamed.
+state::StartRecord record_of(const ActionContext& context) {
+  return {context,
+          {"Route", context.parameter("destination"), context.parameter("device"),
+           context.parameter("gateway"), context.parameter("source"), context.parameter("table")}};
+}
+
 class RouteAgent final : public agent::ResourceAgent {
  public:
   ActionResult start(const ActionContext& context) override {
@@ -95,19 +104,15 @@ class RouteAgent final : public agent::ResourceAgent {
     if (auto* result = std::get_if<ActionResult>(&prepared)) {
       return *result;
     }
-    auto& target = std::get<Target>(prepared);
-    if (!target.settings.is_complete || target.device_is_missing) {
-      return ActionResult::ok();  // a route that is there is somebody else's
+    const auto& target = std::get<Target>(prepared);
+    ActionResult removed = remove(target);
+    if (removed.code == OcfExitCode::success && is_on_renamed_device(context, target)) {
+      removed = remove(as_started(context, target));
     }
-    const auto there = is_there(target);
-    if (!there) {
-      return ActionResult::failed(there.error().context);
+    if (removed.code == OcfExitCode::success) {
+      record_of(context).remove();
     }
-    if (!*there) {
-      return ActionResult::ok();
-    }
-    const auto removed = target.netlink->remove_route(target.settings.route);
-    return removed ? ActionResult::ok() : ActionResult::failed(removed.error().context);
+    return removed;
   }
 
   ActionResult monitor(const ActionContext& context) override {
@@ -119,6 +124,9 @@ class RouteAgent final : public agent::ResourceAgent {
     if (context.is_probe() && !target.settings.is_complete) {
       return ActionResult::not_running();
     }
+    if (context.is_probe() && is_on_renamed_device(context, target)) {
+      return ActionResult::failed("the route still exists on a device that has been renamed");
+    }
     const bool askable = target.settings.route.table != 0 && !target.device_is_missing;
     if (!askable) {
       return context.is_probe() ? ActionResult::not_running()
@@ -129,6 +137,9 @@ class RouteAgent final : public agent::ResourceAgent {
     const auto there = is_there(target);
     if (!there) {
       return ActionResult::failed(there.error().context);
+    }
+    if (*there && context.is_probe()) {
+      record_device(context, target);
     }
     return *there ? ActionResult::ok() : ActionResult::not_running();
   }
@@ -202,6 +213,42 @@ class RouteAgent final : public agent::ResourceAgent {
     return target;
   }
 
+  static void record_device(const ActionContext& context, const Target& target) {
+    if (target.settings.route.link != 0) {
+      record_of(context).write(std::to_string(target.settings.route.link));
+    }
+  }
+
+  /// The target with the device that had the configured name at the start.
+  static Target as_started(const ActionContext& context, Target target) {
+    if (const auto index = record_of(context).read()) {
+      std::from_chars(index->data(), index->data() + index->size(), target.settings.route.link);
+      target.device_is_missing = false;
+    }
+    return target;
+  }
+
+  static bool is_on_renamed_device(const ActionContext& context, const Target& target) {
+    const Target started = as_started(context, target);
+    return started.settings.route.link != target.settings.route.link &&
+           is_there(started).value_or(true);
+  }
+
+  static ActionResult remove(const Target& target) {
+    if (!target.settings.is_complete || target.device_is_missing) {
+      return ActionResult::ok();  // a route that is there is somebody else's
+    }
+    const auto there = is_there(target);
+    if (!there) {
+      return ActionResult::failed(there.error().context);
+    }
+    if (!*there) {
+      return ActionResult::ok();
+    }
+    const auto removed = target.netlink->remove_route(target.settings.route);
+    return removed ? ActionResult::ok() : ActionResult::failed(removed.error().context);
+  }
+
   static ActionResult add(const ActionContext& context) {
     auto prepared = prepare(context);
     if (auto* result = std::get_if<ActionResult>(&prepared)) {
@@ -211,6 +258,7 @@ class RouteAgent final : public agent::ResourceAgent {
     if (auto complaint = judge(context, target)) {
       return *complaint;
     }
+    record_device(context, target);
     const auto there = is_there(target);
     if (!there) {
       return ActionResult::failed(there.error().context);

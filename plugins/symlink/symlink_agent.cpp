@@ -6,6 +6,7 @@
 #include <string>
 
 #include "core/agent/mainstay_agent.h"
+#include "plugins/shared/state/start_record.h"
 #include "plugins/symlink/name_watch.h"
 
 namespace mainstay::symlinks {
@@ -85,6 +86,25 @@ class Link {
         target_(context.parameter("target")),
         suffix_(context.parameter("backup_suffix")) {}
 
+  /// The same link at the path that its directory had at the start. Nothing if that is unknown.
+  std::optional<Link> as_started(const ActionContext& context) const {
+    const auto recorded = record(context).read();
+    if (!recorded) {
+      return std::nullopt;
+    }
+    Link started = *this;
+    started.path_ = *recorded;
+    return started;
+  }
+
+  state::StartRecord record(const ActionContext& context) const {
+    return {context, {"symlink", path_.native(), target_.native()}};
+  }
+
+  void record_path(const ActionContext& context) const {
+    record(context).write(resolve(path_.parent_path()) / path_.filename());
+  }
+
   /// The result of every action if the native agent cannot use the parameters.
   std::optional<ActionResult> refusal(const ActionContext& context) const {
     if (path_.empty() || target_.empty()) {
@@ -142,6 +162,15 @@ class Link {
     return ActionResult::ok();
   }
 
+  ActionResult remove_if_present(const ActionContext& context) const {
+    const ActionResult before = status();
+    if (before.code == OcfExitCode::success) {
+      return remove(context);
+    }
+    // Another file at the path of the link is not the resource, so the resource is stopped.
+    return before.code == OcfExitCode::err_generic ? before : ActionResult::ok();
+  }
+
   agent::WatchStart watch(const agent::Watcher& watcher) const {
     return watch_name(path_.parent_path(), path_.filename(), watcher);
   }
@@ -158,7 +187,12 @@ class SymlinkAgent final : public agent::ResourceAgent {
  public:
   ActionResult start(const ActionContext& context) override {
     const ActionResult before = monitor(context);
-    return before.code == OcfExitCode::not_running ? Link(context).create() : before;
+    if (before.code != OcfExitCode::not_running) {
+      return before;
+    }
+    const Link link(context);
+    link.record_path(context);
+    return link.create();
   }
 
   ActionResult stop(const ActionContext& context) override {
@@ -166,18 +200,35 @@ class SymlinkAgent final : public agent::ResourceAgent {
     if (const auto refusal = link.refusal(context)) {
       return *refusal;
     }
-    const ActionResult before = link.status();
-    if (before.code == OcfExitCode::success) {
-      return link.remove(context);
+    ActionResult removed = link.remove_if_present(context);
+    if (const auto started = link.as_started(context);
+        started && removed.code == OcfExitCode::success) {
+      removed = started->remove_if_present(context);
     }
-    // Another file at the path of the link is not the resource, so the resource is stopped.
-    return before.code == OcfExitCode::err_generic ? before : ActionResult::ok();
+    if (removed.code == OcfExitCode::success) {
+      link.record(context).remove();
+    }
+    return removed;
   }
 
   ActionResult monitor(const ActionContext& context) override {
     const Link link(context);
-    const auto refusal = link.refusal(context);
-    return refusal ? *refusal : link.status();
+    if (const auto refusal = link.refusal(context)) {
+      return *refusal;
+    }
+    ActionResult result = link.status();
+    if (!context.is_probe()) {
+      return result;
+    }
+    const auto started = link.as_started(context);
+    if (result.code == OcfExitCode::success && !started) {
+      link.record_path(context);
+    } else if (result.code != OcfExitCode::success && started &&
+               started->status().code == OcfExitCode::success) {
+      // No stop follows a probe that reports "not running".
+      return ActionResult::failed("the link still exists in the directory in which it was created");
+    }
+    return result;
   }
 
   ActionResult validate_all(const ActionContext& context) override {

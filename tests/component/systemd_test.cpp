@@ -109,6 +109,23 @@ class SystemdUnits : public ::testing::Test {
   }
 };
 
+TEST_F(SystemdUnits, StopsTheUnitThatAnAliasNamedAtTheStart) {
+  write("mainstay-test-next.service", "[Service]\nExecStart=/bin/sleep infinity\n");
+  std::filesystem::create_directories("/run/resource-agents");
+  const auto point_alias_at = [](const std::string& name) {
+    return shell("ln -sf " + name + " " + kUnits +
+                 "mainstay-test-alias.service && systemctl daemon-reload");
+  };
+  ASSERT_EQ(point_alias_at("mainstay-test.service"), 0);
+  Resource unit("systemd", "mainstay-test-alias");
+  EXPECT_CODE(unit.run("start"), success);
+  ASSERT_EQ(point_alias_at("mainstay-test-next.service"), 0);
+  EXPECT_NE(unit.run("probe").code, OcfExitCode::not_running);
+  EXPECT_CODE(unit.run("stop"), success);
+  EXPECT_EQ(output_of("systemctl is-active mainstay-test mainstay-test-next"),
+            "inactive\ninactive\n");
+}
+
 TEST_F(SystemdUnits, LivesUnderTheCluster) {
   Resource unit("systemd", "mainstay-test");
   EXPECT_CODE(unit.run("probe"), not_running);

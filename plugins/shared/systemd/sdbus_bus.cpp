@@ -337,7 +337,8 @@ class SdbusBus : public Bus {
     UnitState state{.load_state = std::get<2>(row),
                     .active_state = std::get<3>(row),
                     .sub_state = std::get<4>(row),
-                    .has_job = std::get<7>(row) != 0};
+                    .has_job = std::get<7>(row) != 0,
+                    .id = std::get<0>(row)};
     if (state.active_state == "active" || !unit.ends_with(".service")) {
       return state;
     }

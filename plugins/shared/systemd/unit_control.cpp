@@ -13,6 +13,7 @@
 #include "core/base/format.h"
 #include "core/base/read_file.h"
 #include "core/base/unique_fd.h"
+#include "plugins/shared/state/start_record.h"
 
 namespace mainstay::systemd {
 namespace {
@@ -125,6 +126,31 @@ Result<ActionResult> stopped_result(const ActionContext& context, Bus& bus, cons
              ? ActionResult::not_running(describe_stopped(unit, state))
              : ActionResult::failed(formatted("{}, but {} of its processes are still running",
                                               describe_stopped(unit, state), *count));
+}
+
+/// Holds the unit that an alias named at the start. Other names have no record.
+state::StartRecord record_of(const ActionContext& context, const std::string& unit) {
+  return {context, {"systemd", unit}};
+}
+
+bool is_alias(const std::string& unit, const UnitState& state) {
+  return !state.id.empty() && state.id != unit;
+}
+
+/// The result of a monitor for a stopped `unit`, if it is an alias that named another unit at the
+/// start and that unit has not stopped.
+Result<std::optional<ActionResult>> check_former_unit(const ActionContext& context, Bus& bus,
+                                                      const std::string& unit, Deadline deadline) {
+  const auto former = record_of(context, unit).read();
+  const auto state = former ? bus.unit_state(*former, deadline) : UnitState{};
+  if (!state) {
+    return state.error();
+  }
+  if (!former || activity(*state) == Activity::stopped) {
+    return std::optional<ActionResult>();
+  }
+  return std::optional(ActionResult::failed(
+      formatted("{} is no longer an alias of {}, which is still active", unit, *former)));
 }
 
 /// Removes the file; false if there is none.
@@ -274,6 +300,9 @@ ActionResult UnitControl::start(const ActionContext& context, const std::string&
     if (!before) {
       return before.error();
     }
+    if (is_alias(unit, *before)) {
+      record_of(context, unit).write(before->id);
+    }
     if (before->active_state == "failed") {
       // A failed unit was loaded without the drop-in. The reset unloads it unless it is referenced.
       reference.release();
@@ -316,6 +345,18 @@ ActionResult UnitControl::start(const ActionContext& context, const std::string&
 }
 
 ActionResult UnitControl::stop(const ActionContext& context, const std::string& unit) const {
+  ActionResult result = stop_unit(context, unit);
+  const state::StartRecord record = record_of(context, unit);
+  if (const auto former = record.read(); former && result.code == OcfExitCode::success) {
+    result = stop_unit(context, *former);
+    if (result.code == OcfExitCode::success) {
+      record.remove();
+    }
+  }
+  return result;
+}
+
+ActionResult UnitControl::stop_unit(const ActionContext& context, const std::string& unit) const {
   const Deadline deadline = own_deadline(context);
   auto removed = remove_drop_in(unit);
   if (!removed) {
@@ -371,8 +412,15 @@ ActionResult UnitControl::monitor(const ActionContext& context, const std::strin
     }
     switch (activity(*state)) {
       case Activity::running:
+        if (is_alias(unit, *state) && !record_of(context, unit).read()) {
+          record_of(context, unit).write(state->id);
+        }
         return ActionResult::ok();
       case Activity::stopped:
+        if (const auto former = check_former_unit(context, bus, unit, deadline);
+            !former || *former) {
+          return former ? Result<ActionResult>(**former) : former.error();
+        }
         if (context.is_probe() && state->load_state == "loaded") {
           prepare_directory(bus, unit, deadline);
         }

@@ -27,6 +27,7 @@ class UnitControl {
   Result<int> main_process(const std::string& unit, Deadline deadline) const;
 
  private:
+  agent::ActionResult stop_unit(const agent::ActionContext& context, const std::string& unit) const;
   /// Runs `work` on a fresh connection, again and again while systemd cannot be reached.
   template <class Value>
   Result<Value> with_bus(Deadline deadline, const std::function<Result<Value>(Bus&)>& work) const;

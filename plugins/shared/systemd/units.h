@@ -29,6 +29,7 @@ struct UnitState {
   std::string result = {};
   bool has_job = false;
   std::chrono::microseconds was_up{0};
+  std::string id = {};  ///< the unit's own name, which differs from that of an alias
   bool operator==(const UnitState&) const = default;
 };
 

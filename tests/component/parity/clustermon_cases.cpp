@@ -75,5 +75,15 @@ TEST(ClusterMon, SecondStartKeepsTheDaemon) {
   EXPECT_EQ(steps.size(), 3U);
 }
 
+TEST(ClusterMon, StopsTheDaemonAfterItsPidFileWasRemoved) {
+  const auto steps =
+      tell_natively(kClusterMon, {.name = "",
+                                  .story = {"start", "!mv /run/mon/pid /run/first", "probe", "stop",
+                                            "!! grep -qs . /proc/$(cat /run/first)/cmdline"}});
+  ASSERT_EQ(steps.size(), 3U);
+  EXPECT_EQ(steps[1]["code"], 1);
+  EXPECT_EQ(steps[2]["code"], 0);
+}
+
 }  // namespace
 }  // namespace mainstay::parity

@@ -238,10 +238,11 @@ TEST(FilesystemOnTheKernel, TakesNoOtherMountForItsOwn) {
            {file({{"device", "/run/2.img"}}), loop},
            {disk({{"device", "/run/2"}}), loop},
            {disk({{"device", "/run/2"}}), other_tmpfs}}) {
-    EXPECT_EQ(codes_of(parameters, {"!cp /run/disk.img /run/2.img && mkdir /run/mnt",
-                                    "!ln -s $(losetup -f --show /run/2.img) /run/2", "!" + other,
-                                    "probe", "start", "stop", "!umount /run/mnt", "start", "probe",
-                                    "stop", "!losetup -d $(readlink /run/2)"}),
+    EXPECT_EQ(codes_of(parameters,
+                       {"!truncate -s 8M /run/2.img && mkfs.ext4 -q /run/2.img && mkdir /run/mnt",
+                        "!ln -s $(losetup -f --show /run/2.img) /run/2", "!" + other, "probe",
+                        "start", "stop", "!umount /run/mnt", "start", "probe", "stop",
+                        "!losetup -d $(readlink /run/2)"}),
               (std::vector<int>{7, 1, 0, 0, 0, 0}))
         << json(parameters) << " " << other;
   }
@@ -261,6 +262,72 @@ TEST(FilesystemOnTheKernel, KnowsItsMountByEveryNameOfTheDevice) {
                      {made, "!mount --bind /run/source/below /run/mnt", "!rmdir /run/source/below",
                       "probe", "stop", "probe"}),
             (std::vector<int>{0, 0, 7}));
+}
+
+/// /run/disk, /run/image and /run/tree lead to one filesystem. /run/next leads to `next`.
+Story with_links(const std::string& next, Story story) {
+  story.insert(
+      story.begin(),
+      {"!" + next + " && ln -s $(losetup -f --show /run/next.img) /run/next",
+       "!ln -s $(losetup -f --show /run/disk.img) /run/first && cp -P /run/first /run/disk",
+       "!ln -s disk.img /run/image && ln -s source /run/tree && mkdir -p /run/mnt"});
+  story.insert(story.end(), {"!losetup -d $(readlink /run/first) $(readlink /run/next)",
+                             "!! findmnt -n -o TARGET | grep -E '/run/(mnt|real|renamed)'"});
+  return story;
+}
+const std::string kSnapshot = "cp /run/disk.img /run/next.img";
+const std::string kOtherFilesystem = "truncate -s 8M /run/next.img && mkfs.ext4 -q /run/next.img";
+const std::string kMoveLinks =
+    "!cp -P --remove-destination /run/next /run/disk && ln -sfn next.img /run/image && "
+    "ln -sfn source/below /run/tree";
+
+TEST(FilesystemOnTheKernel, UnmountsAfterTheNameOfTheDeviceHasChanged) {
+  for (const Parameters& parameters :
+       {disk(), file({{"device", "/run/image"}}), bind({{"device", "/run/tree"}})}) {
+    for (const std::string& change :
+         {kMoveLinks, std::string("!rm /run/disk /run/image /run/tree")}) {
+      EXPECT_EQ(
+          codes_of(parameters, with_links(kOtherFilesystem, {"start", change, "new-executor",
+                                                             "probe", "monitor", "stop", "probe"})),
+          (std::vector<int>{0, 0, 0, 0, 7}))
+          << json(parameters) << " " << change;
+    }
+  }
+}
+
+TEST(FilesystemOnTheKernel, UnmountsAfterTheLabelHasMoved) {
+  EXPECT_EQ(
+      codes_of(disk({{"device", "LABEL=" + disk_label()}}),
+               with_links(kOtherFilesystem,
+                          {"start", "!e2label /run/disk old && e2label /run/next " + disk_label(),
+                           "monitor", "stop", "probe"})),
+      (std::vector<int>{0, 0, 0, 7}));
+}
+
+TEST(FilesystemOnTheKernel, UnmountsAMountOfTheScriptAfterTheLinkHasMoved) {
+  EXPECT_EQ(
+      codes_of(disk(), with_links(kOtherFilesystem, {"probe", "other:start", kMoveLinks, "stop"})),
+      (std::vector<int>{7, 0, 0}));
+  EXPECT_EQ(codes_of(disk(), with_links(kSnapshot, {"other:start", kMoveLinks, "probe", "stop"})),
+            (std::vector<int>{0, 0, 0}));
+}
+
+TEST(FilesystemOnTheKernel, UnmountsAfterTheNameOfTheDirectoryHasChanged) {
+  for (const char* change :
+       {"!ln -sfn source /run/place", "!rm /run/place", "!mv /run/real /run/renamed"}) {
+    EXPECT_EQ(codes_of(disk({{"directory", "/run/place/mnt"}}),
+                       with_links(kOtherFilesystem, {"!mkdir /run/real && ln -s real /run/place",
+                                                     "start", change, "probe", "stop", "probe"})),
+              (std::vector<int>{0, 0, 0, 7}))
+        << change;
+  }
+}
+
+TEST(FilesystemOnTheKernel, LeavesTheMountThatHasReplacedItsOwn) {
+  EXPECT_EQ(codes_of(disk(), with_links(kOtherFilesystem,
+                                        {"start", "!umount /run/mnt && mount /run/next /run/mnt",
+                                         "monitor", "stop", "stop", "!umount /run/mnt"})),
+            (std::vector<int>{0, 7, 0, 0}));
 }
 
 /// The script ends everybody on the filesystem that the directory belongs to.

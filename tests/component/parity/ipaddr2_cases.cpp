@@ -223,5 +223,24 @@ TEST(Ipaddr2OnTheKernel, AnnouncesToTheNeighbour) {
       << learnt;
 }
 
+TEST(Ipaddr2OnTheKernel, RemovesTheAddressAfterItsInterfaceCanNoLongerBeFound) {
+  const std::string rename = "!ip link set eth0 down && ip link set eth0 name lan";
+  for (const auto& [parameters, change] : std::vector<std::pair<Parameters, std::string>>{
+           {with({}), "!ip route add 192.168.56.0/25 dev eth1"},
+           {with({}), "!ip route add 192.168.56.0/25 dev eth0"},
+           {with({}), "!ip route del 192.168.56.0/24"},
+           {with({{"cidr_netmask", "32"}}), "!ip route replace 192.168.56.0/24 dev eth1"},
+           {with({{"nic", "eth0"}, {"cidr_netmask", "24"}}), rename},
+           {with({{"nic", "eth0"}, {"cidr_netmask", "24"}}),
+            rename + " && ip link add eth0 up type veth peer name new-peer"}}) {
+    const json told = tell_natively(
+        kIpaddr2, {"", parameters, {"start", change, "new-executor", "probe", "stop"}});
+    ASSERT_EQ(told.size(), 3U) << change;
+    EXPECT_EQ(told[1]["code"], 1) << change;
+    EXPECT_EQ(told[2]["code"], 0) << change;
+    EXPECT_EQ(told[2]["state"].dump().find('"' + kIp + '"'), std::string::npos) << change;
+  }
+}
+
 }  // namespace
 }  // namespace mainstay::parity

@@ -276,5 +276,26 @@ TEST(IpsrcaddrOnTheKernel, IsStoppedWhereAnotherAddressIsPreferred) {
   EXPECT_EQ(told[3]["state"], told[1]["state"]);
 }
 
+TEST(RouteOnTheKernel, RemovesTheRouteFromARenamedDevice) {
+  const std::string rename = "!ip link set eth1 name lan";
+  if (apart(kRoute, [&] { return json(output_of(rename.substr(1) + " 2>&1")); }) != "") {
+    GTEST_SKIP() << "this kernel cannot rename an interface that is up";
+  }
+  const json told = tell_natively(
+      kRoute, {"", to("10.9.0.0/24", {{"device", "eth1"}}), {"start", rename, "probe", "stop"}});
+  ASSERT_EQ(told.size(), 3U);
+  EXPECT_EQ(told[1]["code"], 1);
+  EXPECT_EQ(told[2]["code"], 0);
+  EXPECT_EQ(told[2]["state"].dump().find("10.9.0.0"), std::string::npos) << told.dump(1);
+}
+
+TEST(IpsrcaddrOnTheKernel, IsStoppedAfterTheRouteToTheAddressHasChanged) {
+  const json told = tell_natively(
+      kIpsrcaddr, {"", of("10.1.0.50"), {"start", "!ip route add 10.1.0.0/25 dev eth0", "stop"}});
+  ASSERT_EQ(told.size(), 2U);
+  EXPECT_EQ(told[1]["code"], 0);
+  EXPECT_EQ(told[1]["state"].dump().find("10.1.0.50"), std::string::npos) << told.dump(1);
+}
+
 }  // namespace
 }  // namespace mainstay::parity

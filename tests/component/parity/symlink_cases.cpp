@@ -67,5 +67,16 @@ INSTANTIATE_TEST_SUITE_P(Symlink, Parity, ::testing::ValuesIn(all_of(kSymlink, k
                          name_of);
 INSTANTIATE_TEST_SUITE_P(Symlink, MetaData, ::testing::Values(&kSymlink));
 
+TEST(Symlink, RemovesTheLinkAfterTheNameOfItsDirectoryLeadsElsewhere) {
+  const auto steps = tell_natively(
+      kSymlink, {.name = "",
+                 .parameters = {{"link", "/run/current/link"}},
+                 .story = {"!mkdir /run/t && ln -s s /run/current", "start",
+                           "!ln -sfn t /run/current", "probe", "stop", "!test ! -L /run/s/link"}});
+  ASSERT_EQ(steps.size(), 3U);
+  EXPECT_EQ(steps[1]["code"], 1);
+  EXPECT_EQ(steps[2]["code"], 0);
+}
+
 }  // namespace
 }  // namespace mainstay::parity
