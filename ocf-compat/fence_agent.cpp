@@ -6,7 +6,6 @@
 #include <strings.h>
 
 #include <algorithm>
-#include <charconv>
 #include <csignal>
 #include <filesystem>
 #include <optional>
@@ -28,7 +27,6 @@ using std::chrono::milliseconds;
 
 constexpr std::string_view kPrefix = "fence_";
 constexpr int kUsualTries = 2;
-constexpr int kMaxTries = 20;
 constexpr milliseconds kPause{1'000};  ///< a device that was busy may be free by then
 constexpr std::size_t kMaxFenceReason = 300;
 constexpr std::size_t kMaxOutput = std::size_t{8} << 20U;  ///< a list of 100,000 virtual machines
@@ -36,17 +34,6 @@ constexpr std::size_t kMaxOutput = std::size_t{8} << 20U;  ///< a list of 100,00
 std::string value_of(const std::map<std::string, std::string>& values, const std::string& name) {
   const auto found = values.find(name);
   return found == values.end() ? std::string() : found->second;
-}
-
-bool knows_parameter(const agent::AgentInfo& info, std::string_view name) {
-  return std::any_of(info.parameters.begin(), info.parameters.end(),
-                     [name](const auto& it) { return it.name == name; });
-}
-
-/// For the cluster, not for the agent.
-bool is_of_cluster(std::string_view name) {
-  return name.starts_with("pcmk_") || name.starts_with("CRM_meta_") || name == "action" ||
-         name == "provides" || name == "stonith-timeout" || name == "crm_feature_set";
 }
 
 /// "port,alias" in each line; as Pacemaker, every word is taken as a name.
@@ -91,33 +78,6 @@ std::optional<agent::ActionResult> answer_of(const agent::AgentCall& call,
                   value_of(call.meta, agent::kTargetMeta)));
   }
   return agent::ActionResult{};
-}
-
-/// The parameter that tells the agent whom to fence; empty: nodename does.
-std::string target_parameter(const agent::AgentCall& call, const agent::AgentInfo& info) {
-  const std::string reported = value_of(call.parameters, "pcmk_host_argument");
-  if (!reported.empty()) {
-    return lower_case(reported) == "none" ? "" : reported;
-  }
-  for (const char* name : {"plug", "port"}) {
-    if (knows_parameter(info, name)) {
-      return name;
-    }
-  }
-  return {};
-}
-
-/// "plug" and "port" are one thing to an agent.
-bool is_target(const std::string& name, const std::string& parameter) {
-  const auto is_plug = [](const std::string& it) { return it == "plug" || it == "port"; };
-  return name == parameter || (is_plug(name) && is_plug(parameter));
-}
-
-int tries_of(const agent::AgentCall& call, const std::string& action) {
-  const std::string reported = value_of(call.parameters, "pcmk_" + action + "_retries");
-  int tries = 0;
-  std::from_chars(reported.data(), reported.data() + reported.size(), tries);
-  return tries < 1 ? kUsualTries : std::min(tries, kMaxTries);
 }
 
 /// An agent's lines, without the device's passwords: some agents print the commands that they run.
@@ -267,35 +227,13 @@ Result<agent::AgentInfo> describe_fence_agent(const Installation& installation,
 }
 
 Result<std::string> fence_options(const agent::AgentCall& call, const agent::AgentInfo& info) {
-  const std::string parameter = target_parameter(call, info);
-  bool says_itself = false;  // whom it fences
   std::string lines;
-  for (const auto& [name, value] : call.parameters) {
-    const bool names_target = is_target(name, parameter);
-    if (is_of_cluster(name) ||
-        (names_target && (value.empty() || lower_case(value) == "dynamic"))) {
-      continue;
-    }
+  for (const auto& [name, value] : agent::fence_parameters(call, info)) {
     if (value.find_first_of("\n\r") != std::string::npos) {
       return fail(Errc::invalid_input,
                   "the value of parameter " + name + " must not contain a line break");
     }
-    says_itself |= names_target;
     lines += formatted("{}={}\n", name, value);
-  }
-  if (const std::string target = value_of(call.meta, agent::kTargetMeta);
-      !target.empty() && agent::fence_action(call, info) != "list") {
-    if (value_of(call.parameters, "nodename").empty()) {
-      lines += formatted("nodename={}\n", target);
-    }
-    if (const std::string id = value_of(call.meta, agent::kNodeIdMeta);
-        !id.empty() && knows_parameter(info, "nodeid") && !call.parameters.contains("nodeid")) {
-      lines += formatted("nodeid={}\n", id);
-    }
-    if (!parameter.empty() && !says_itself) {
-      const std::string port = value_of(call.meta, agent::kPortMeta);
-      lines += formatted("{}={}\n", parameter, port.empty() ? target : port);
-    }
   }
   return lines + formatted("action={}\n", agent::renamed_fence_action(call, info));
 }
@@ -313,7 +251,7 @@ ShellOutcome run_fence_agent(const agent::AgentCall& call, const agent::AgentInf
   }
   const Clock::time_point deadline = Clock::now() + call.timeout;
   FenceLines lines(call);
-  for (int left = tries_of(call, agent::fence_action(call, info));; --left) {
+  for (int left = agent::configured_tries(call, info).value_or(kUsualTries);; --left) {
     ProcessRequest process = process_for(
         path, *options, std::chrono::duration_cast<milliseconds>(deadline - Clock::now()));
     process.on_group = on_group;

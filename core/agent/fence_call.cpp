@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <charconv>
 #include <utility>
 
 #include "core/agent/fence_meta.h"
@@ -51,6 +52,32 @@ bool runs_list(const std::map<std::string, std::string>& parameters, const Agent
          parameters.contains("pcmk_list_action");
 }
 
+/// For the cluster, not for the agent.
+bool is_of_cluster(std::string_view name) {
+  return name.starts_with("pcmk_") || name.starts_with("CRM_meta_") || name == "action" ||
+         name == "provides" || name == "stonith-timeout" || name == "crm_feature_set";
+}
+
+/// The parameter that tells the agent whom to fence; empty: nodename does.
+std::string target_parameter(const AgentCall& call, const AgentInfo& info) {
+  const std::string reported = value_of(call.parameters, "pcmk_host_argument");
+  if (!reported.empty()) {
+    return ::strcasecmp(reported.c_str(), "none") == 0 ? "" : reported;
+  }
+  for (const char* name : {"plug", "port"}) {
+    if (named(info.parameters, name) != nullptr) {
+      return name;
+    }
+  }
+  return {};
+}
+
+/// "plug" and "port" are one thing to an agent.
+bool is_target(const std::string& name, const std::string& parameter) {
+  const auto is_plug = [](const std::string& it) { return it == "plug" || it == "port"; };
+  return name == parameter || (is_plug(name) && is_plug(parameter));
+}
+
 ActionResult excluded(std::string reason) {
   return {OcfExitCode::err_unimplemented, std::move(reason)};
 }
@@ -88,6 +115,47 @@ std::string renamed_fence_action(const AgentCall& call, const AgentInfo& info) {
   const std::string action = fence_action(call, info);
   const std::string other = value_of(call.parameters, "pcmk_" + action + "_action");
   return other.empty() ? action : other;
+}
+
+std::vector<std::pair<std::string, std::string>> fence_parameters(const AgentCall& call,
+                                                                  const AgentInfo& info) {
+  const std::string parameter = target_parameter(call, info);
+  bool is_fixed = false;
+  std::vector<std::pair<std::string, std::string>> parameters;
+  for (const auto& [name, value] : call.parameters) {
+    const bool names_target = is_target(name, parameter);
+    if (!is_of_cluster(name) &&
+        !(names_target && (value.empty() || ::strcasecmp(value.c_str(), "dynamic") == 0))) {
+      is_fixed |= names_target;
+      parameters.emplace_back(name, value);
+    }
+  }
+  const std::string target = value_of(call.meta, kTargetMeta);
+  if (target.empty() || fence_action(call, info) == "list") {
+    return parameters;
+  }
+  if (value_of(call.parameters, "nodename").empty()) {
+    parameters.emplace_back("nodename", target);
+  }
+  if (const std::string id = value_of(call.meta, kNodeIdMeta);
+      !id.empty() && named(info.parameters, "nodeid") != nullptr &&
+      !call.parameters.contains("nodeid")) {
+    parameters.emplace_back("nodeid", id);
+  }
+  if (!parameter.empty() && !is_fixed) {
+    const std::string port = value_of(call.meta, kPortMeta);
+    parameters.emplace_back(parameter, port.empty() ? target : port);
+  }
+  return parameters;
+}
+
+std::optional<int> configured_tries(const AgentCall& call, const AgentInfo& info) {
+  constexpr int kMaxTries = 20;
+  const std::string text =
+      value_of(call.parameters, "pcmk_" + fence_action(call, info) + "_retries");
+  int tries = 0;
+  std::from_chars(text.data(), text.data() + text.size(), tries);
+  return tries < 1 ? std::nullopt : std::optional(std::min(tries, kMaxTries));
 }
 
 std::optional<ActionResult> result_without_agent(const AgentCall& call, const AgentInfo& info) {

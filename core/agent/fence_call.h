@@ -5,6 +5,8 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <utility>
+#include <vector>
 
 #include "core/agent/agent_call.h"
 #include "core/agent/agent_info.h"
@@ -18,6 +20,14 @@ std::string fence_action(const AgentCall& call, const AgentInfo& info);
 
 /// The action as the agent gets it.
 std::string renamed_fence_action(const AgentCall& call, const AgentInfo& info);
+
+/// The device's parameters for the agent, followed by those that name the target: nodename, nodeid,
+/// and the parameter that pcmk_host_argument selects, by default plug or port.
+std::vector<std::pair<std::string, std::string>> fence_parameters(const AgentCall& call,
+                                                                  const AgentInfo& info);
+
+/// The value of pcmk_ACTION_retries, which includes the first try. Nothing if it is not set.
+std::optional<int> configured_tries(const AgentCall& call, const AgentInfo& info);
 
 /// Whether a device without pcmk_host_list and pcmk_host_map can tell which nodes it fences. False
 /// for an agent that cannot list and always controls the same machine, such as a BMC.

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "core/base/format.h"
 #include "core/base/json.h"
 
 namespace mainstay::executor {
@@ -25,9 +26,24 @@ const NativeAgent* find_plugin(const Catalog& catalog, const model::ActionReques
   return found == catalog.agents.end() ? nullptr : &*found;
 }
 
+/// Whether the plugin can receive the target in the parameter that pcmk_host_argument names. A
+/// plugin without plugs serves a device with one machine, whose script also ignores them.
+bool takes_target_in(const NativeAgent& agent, const std::string& name) {
+  const auto has = [&](const std::string& it) {
+    return std::ranges::count(agent.parameters, it) > 0;
+  };
+  const bool is_plug = name == "plug" || name == "port" || name == "nodename";
+  return name.empty() || lower_case(name) == "none" || has(name) ||
+         (is_plug && !has("plug") && !has("port"));
+}
+
 /// The first parameter that the agent does not know; empty if it knows all.
 std::string unknown_parameter(const NativeAgent& agent, const model::ActionRequest& request) {
   for (const auto& [name, value] : request.parameters) {
+    if (agent.standard == "stonith" && name == "pcmk_host_argument" &&
+        !takes_target_in(agent, value)) {
+      return value;
+    }
     const bool of_the_cluster =
         name == "OCF_CHECK_LEVEL" || name.starts_with("CRM_meta_") || name == "crm_feature_set" ||
         (agent.standard == "stonith" && (name.starts_with("pcmk_") || name == "action"));

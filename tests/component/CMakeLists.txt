@@ -19,7 +19,7 @@ target_compile_definitions(component_agents PRIVATE TEST_SERVICES_ROOT="${CMAKE_
   BAD_PLUGIN_DIR="${CMAKE_BINARY_DIR}/tests/bad_plugins" TEST_PLUGIN_DIR="${CMAKE_BINARY_DIR}/tests/plugins" TEST_OCF_ROOT="${CMAKE_CURRENT_SOURCE_DIR}/ocf" TEST_SYSTEM_ROOT="${CMAKE_CURRENT_SOURCE_DIR}/system")
 add_dependencies(component_agents mainstay-agent-host mainstay_plugin_dummy mainstay_plugin_ipaddr2 mainstay_plugin_route
                  mainstay_plugin_ipsrcaddr mainstay_plugin_filesystem
-                 mainstay_plugin_stateful bad_plugins test_plugins)
+                 mainstay_plugin_stateful mainstay_plugin_fence_redfish mainstay_plugin_fence_ipmilan bad_plugins test_plugins)
 add_subdirectory(daemon)
 add_subdirectory(gate)
 

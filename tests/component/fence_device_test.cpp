@@ -81,5 +81,59 @@ TEST_F(FenceDevice, ReadsNoSecretOutsideItsOwnDirectory) {
   }
 }
 
+class NativeFenceDevice : public FenceDevice {
+ protected:
+  NativeFenceDevice() { start(TEST_PLUGIN_DIR, TEST_OCF_ROOT); }
+  model::ActionOutcome fence(model::Values parameters, const std::string& type = "fence_scribe") {
+    parameters.try_emplace("pcmk_host_map", "node1:443;node2:8443");
+    const fencing::Device device{
+        .id = "D", .agent = {"stonith", "", type}, .parameters = parameters};
+    model::ActionRequest off = fencing::request_for(device, "node2", "off", Duration{20'000});
+    off.call_id = ++last_call_;
+    std::filesystem::remove(directory_ + "/switched");
+    return perform(off);
+  }
+};
+
+TEST_F(NativeFenceDevice, ReceivesTheTargetAsTheScriptWould) {
+  for (const auto& [parameters, switched] : std::vector<std::pair<model::Values, std::string>>{
+           {{}, "443 8443\n"},
+           {{{"plug", "dynamic"}}, "443 8443\n"},
+           {{{"plug", "3"}}, "443 3\n"},
+           {{{"pcmk_host_map", ""}}, "443 node2\n"},
+           {{{"pcmk_host_argument", "none"}}, "443 default\n"},
+           {{{"pcmk_host_argument", "ipport"}}, "8443 default\n"},
+           {{{"pcmk_host_argument", "ipport"}, {"ipport", "dynamic"}}, "8443 default\n"},
+           {{{"pcmk_host_argument", "ipport"}, {"ipport", "1"}}, "1 default\n"}}) {
+    EXPECT_EQ(fence(parameters).exit_code, 0);
+    EXPECT_EQ(read_file("switched"), switched) << testing::PrintToString(parameters);
+  }
+}
+
+TEST_F(NativeFenceDevice, LeavesATargetParameterThatItLacksToTheScript) {
+  for (const std::string name : {"target", "port"}) {
+    EXPECT_EQ(fence({{"pcmk_host_argument", name}}).exit_code, 0);
+    EXPECT_EQ(read_file("switched"), "");
+    EXPECT_THAT(read_file("told"), testing::HasSubstr(name + "=8443\n"));
+  }
+}
+
+TEST_F(NativeFenceDevice, RepeatsAFailedActionAsConfigured) {
+  EXPECT_EQ(fence({{"fails", "1"}, {"pcmk_off_retries", "2"}}).exit_code, 1);
+  EXPECT_EQ(read_file("switched"), "443 8443\n443 8443\n");
+}
+
+TEST_F(NativeFenceDevice, DoesNotChooseBetweenTwoAddresses) {
+  start(AGENT_PLUGIN_DIR, TEST_OCF_ROOT);
+  for (const char* type : {"fence_redfish", "fence_ipmilan"}) {
+    const model::ActionOutcome outcome = fence({{"ip", "127.0.0.1"},
+                                                {"ipport", "9"},
+                                                {"pcmk_host_argument", "ipaddr"},
+                                                {"pcmk_host_map", "node2:127.0.0.2"}},
+                                               type);
+    EXPECT_EQ(outcome.exit_reason, "ip and ipaddr have different values") << type;
+  }
+}
+
 }  // namespace
 }  // namespace mainstay

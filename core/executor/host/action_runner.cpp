@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/executor/host/action_runner.h"
 
+#include <poll.h>
+
 #include <algorithm>
 #include <chrono>
 #include <utility>
@@ -79,6 +81,20 @@ bool is_over(const agent::AgentCall& call, agent::OcfExitCode code) {
          (call.action == "monitor" && code == agent::OcfExitCode::not_running);
 }
 
+/// As for a script, a failed action is repeated after a pause unless it has used most of the time.
+agent::ActionResult run_with_retries(agent::PluginInstance& plugin, const agent::AgentCall& call,
+                                     int tries, const agent::LogSink& log) {
+  constexpr std::chrono::milliseconds kPause{1'000};
+  while (true) {
+    agent::ActionResult result = plugin.run(call, log, {});
+    if (result.code != agent::OcfExitCode::err_generic || --tries <= 0 ||
+        call.deadline - std::chrono::steady_clock::now() - kPause < call.timeout * 3 / 10) {
+      return result;
+    }
+    ::poll(nullptr, 0, static_cast<int>(kPause.count()));
+  }
+}
+
 /// A plugin switches and reports the power; all other actions are the script's.
 agent::ActionResult run_fence_plugin(agent::PluginInstance& plugin, const agent::AgentCall& call,
                                      const agent::AgentInfo& info, const agent::LogSink& log) {
@@ -96,7 +112,13 @@ agent::ActionResult run_fence_plugin(agent::PluginInstance& plugin, const agent:
     return agent::ActionResult::decline("the native agent does not support the action " +
                                         own.action);
   }
-  agent::ActionResult result = plugin.run(own, log, {});
+  // The target must reach the plugin as it would reach the script. A default is another machine.
+  std::erase_if(own.parameters, [](const auto& item) { return !item.first.starts_with("pcmk_"); });
+  for (auto& [name, value] : agent::fence_parameters(call, info)) {
+    own.parameters[name] = std::move(value);
+  }
+  agent::ActionResult result =
+      run_with_retries(plugin, own, agent::configured_tries(call, info).value_or(1), log);
   const bool is_off = result.code == agent::OcfExitCode::not_running;
   if (own.action == "status" && (is_off || result.code == agent::OcfExitCode::success)) {
     return agent::result_of_status(call, is_off);

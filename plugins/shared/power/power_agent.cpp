@@ -83,6 +83,14 @@ Result<PowerAgent::Session> PowerAgent::open(const ActionContext& context) {
   if (!seconds_of(context, "power_wait") || !seconds_of(context, "power_timeout")) {
     return fail(Errc::unsupported, "power_wait or power_timeout is not a whole number");
   }
+  // The script uses the value that it reads last, which may be the target from pcmk_host_argument.
+  for (const auto& [name, alias] : {std::pair("ip", "ipaddr"), std::pair("username", "login"),
+                                    std::pair("password", "passwd")}) {
+    const auto value = context.configured(name);
+    if (value && context.configured(alias).value_or(*value) != *value) {
+      return fail(Errc::unsupported, formatted("{} and {} have different values", name, alias));
+    }
+  }
   const auto deadline = std::min(Clock::now() + kConnectTimeout, context.deadline() - kMargin);
   Result<std::unique_ptr<PowerSwitch>> device = connect(context, deadline);
   const Result<Power> state = device ? (*device)->read(deadline) : device.error();
