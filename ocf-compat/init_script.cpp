@@ -111,8 +111,10 @@ ShellOutcome run_init_script(const agent::AgentCall& call, const Installation& i
     return {true, agent::ActionResult::failed("")};
   }
   if (end->signal != 0) {
-    return {false, agent::ActionResult::failed("the init script was terminated by signal " +
-                                               std::to_string(end->signal))};
+    return {false,
+            agent::ActionResult::failed("the init script was terminated by signal " +
+                                        std::to_string(end->signal)),
+            true};
   }
   const OcfExitCode code = ocf_code_of(action, end->exit_status);
   return {false,

@@ -16,7 +16,8 @@ inline ProcessRequest script_request() {
           .own_group = true,
           .max_output = 65'536,
           .timeout = Duration{20'000},
-          .grace = Duration{1'000}};
+          .grace = Duration{1'000},
+          .abandon_after = Duration{200}};
 }
 
 }  // namespace mainstay::ocf

@@ -138,7 +138,7 @@ ShellOutcome run_shell_action(const agent::AgentCall& call, const Installation& 
   if (end->timed_out) {
     return {true, agent::ActionResult::failed(lines.reason())};
   }
-  return {false, result_of(*end, lines.reason())};
+  return {false, result_of(*end, lines.reason()), end->signal != 0};
 }
 
 Adjustment showing_output(bool trace) {

@@ -19,6 +19,7 @@ namespace mainstay::ocf {
 struct ShellOutcome {
   bool timed_out = false;
   agent::ActionResult result;
+  bool was_killed = false;  ///< by a signal
 };
 
 /// Changes how a script is run, just before its start. It may be empty.

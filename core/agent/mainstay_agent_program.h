@@ -180,12 +180,15 @@ class Launch {
     give_up(kExecution);
   }
 
+  /// In the parent: the errno in the number that a child has sent before it gave up.
+  static int error_of(int number) { return number / kSteps; }
+
   /// In the parent: the result for the number that a child has sent before it gave up.
   ActionResult failure(int number) const {
     const std::array<std::string, kSteps> steps = {"", " with the configured user and group",
                                                    " in the directory " + options_.directory,
                                                    " with the log file " + options_.log_file};
-    const int error = number / kSteps;
+    const int error = error_of(number);
     std::string reason = "cannot run " + program() +
                          steps.at(static_cast<std::size_t>(number % kSteps)) + ": " +
                          std::generic_category().message(error);
@@ -237,7 +240,12 @@ class Child {
     if (pid_ > 0) {
       ::kill(-pid_, SIGKILL);
       ::kill(pid_, SIGKILL);
-      while (::waitpid(pid_, nullptr, 0) < 0 && errno == EINTR) {
+      // A process that is stuck in the kernel must not keep the action from reporting its timeout.
+      constexpr int kExitLimitMs = 200;
+      const Descriptor pidfd(static_cast<int>(::syscall(SYS_pidfd_open, pid_, 0)));
+      pollfd exited{pidfd.get(), POLLIN, 0};
+      const int flags = pidfd && ::poll(&exited, 1, kExitLimitMs) == 0 ? WNOHANG : 0;
+      while (::waitpid(pid_, nullptr, flags) < 0 && errno == EINTR) {
       }
     }
   }

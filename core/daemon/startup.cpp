@@ -92,7 +92,8 @@ executor::AgentExecutorOptions executor_options(const Options& options) {
           .plugin_directory = options.agent_dir,
           .cgroup = executor::delegated_cgroup(),
           .started_directory = options.run_dir + "/started",
-          .processes_directory = options.run_dir + "/processes"};
+          .processes_directory = options.run_dir + "/processes",
+          .actions_directory = options.run_dir + "/actions"};
 }
 
 }  // namespace mainstay::daemon

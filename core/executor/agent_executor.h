@@ -21,6 +21,7 @@ struct AgentExecutorOptions {
   std::string cgroup = {};    ///< where hosts get cgroups of their own; empty: they get none
   std::string started_directory = {};    ///< see StartedResources
   std::string processes_directory = {};  ///< see ScriptServices; empty: scripts are only polled
+  std::string actions_directory = {};    ///< see ExclusiveRunner
 };
 
 /// Reads the catalog of plugins at once, in a process of its own; what is submitted before waits
@@ -52,8 +53,6 @@ class AgentExecutor final : public Executor {
   /// The process of a plugin's host ("" for the scripts'), 0 if it does not run. For tests and
   /// measurements.
   int host_pid(const std::string& plugin_file) const;
-  /// How many process groups of running scripts are known, and so end with their host. For tests.
-  std::size_t known_groups() const;
 
  private:
   class Engine;

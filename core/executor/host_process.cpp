@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/executor/host_process.h"
 
+#include <poll.h>
 #include <sys/socket.h>
 
 #include <array>
@@ -10,6 +11,7 @@
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/posix/stream_descriptor.hpp>
+#include <boost/asio/steady_timer.hpp>
 
 #include "core/base/log.h"
 #include "core/executor/spawn.h"
@@ -20,6 +22,8 @@ namespace {
 constexpr int kFdInChild = 3;
 // A host that talks without end must not keep the reactor from everything else.
 constexpr int kFramesPerTurn = 64;
+/// A killed agent host that takes longer to exit has a thread that is stuck in the kernel.
+constexpr Duration kExitLimit{2'000};
 
 using Descriptor = boost::asio::posix::stream_descriptor;
 
@@ -30,6 +34,7 @@ struct HostProcess::State : std::enable_shared_from_this<State> {
       : child(std::move(process)),
         socket(reactor, ours.release()),
         exit(reactor, ::dup(child.pidfd.get())),
+        exit_limit(reactor),
         listener(std::move(callbacks)) {}
 
   void watch_socket() {
@@ -44,6 +49,8 @@ struct HostProcess::State : std::enable_shared_from_this<State> {
     exit.async_wait(Descriptor::wait_read, [self = shared_from_this()](const auto& failure) {
       if (!failure && !self->gone) {
         self->end();
+      } else if (!failure && self->is_stuck) {
+        wait_for_child(self->child.pid);
       }
     });
   }
@@ -80,8 +87,29 @@ struct HostProcess::State : std::enable_shared_from_this<State> {
   void kill(const std::string& reason) {
     if (fault.empty()) {
       fault = reason;
+      exit_limit.expires_after(kExitLimit);
+      exit_limit.async_wait([self = shared_from_this()](const auto& failure) {
+        if (!failure && !self->gone && !self->has_exited(Duration{0})) {
+          self->give_up();
+          std::exchange(self->listener.on_gone, nullptr)(self->fault);
+        }
+      });
     }
     ::kill(child.pid, SIGKILL);
+  }
+
+  bool has_exited(Duration limit) const {
+    pollfd exited{child.pidfd.get(), POLLIN, 0};
+    return ::poll(&exited, 1, static_cast<int>(limit.count())) > 0;
+  }
+
+  /// The actions get their results now. Their records keep later actions from overlapping with the
+  /// stuck thread (host/exclusive_runner.h). The process is reaped if it ever exits.
+  void give_up() {
+    gone = is_stuck = true;
+    ::kill(-child.pid, SIGKILL);
+    cgroup.reset();
+    socket.close();
   }
 
   void end() {
@@ -95,6 +123,7 @@ struct HostProcess::State : std::enable_shared_from_this<State> {
     const std::string how = reap(child);
     cgroup.reset();
     child.pid = 0;
+    exit_limit.cancel();
     socket.close();
     exit.close();
     const auto told = std::exchange(listener.on_gone, nullptr);
@@ -109,7 +138,12 @@ struct HostProcess::State : std::enable_shared_from_this<State> {
   void abandon() {
     if (!gone) {
       gone = true;
+      exit_limit.cancel();
       ::kill(child.pid, SIGKILL);
+      if (!has_exited(kExitLimit)) {
+        give_up();
+        return;
+      }
       reap(child);
       cgroup.reset();
       socket.close();
@@ -121,10 +155,12 @@ struct HostProcess::State : std::enable_shared_from_this<State> {
   std::unique_ptr<HostCgroup> cgroup;
   Descriptor socket;
   Descriptor exit;
+  boost::asio::steady_timer exit_limit;
   Listener listener;
   std::string fault;
   std::array<char, kMaxFrame> buffer{};
   bool gone = false;
+  bool is_stuck = false;
 };
 
 Result<HostProcess> HostProcess::start(boost::asio::io_context& reactor,

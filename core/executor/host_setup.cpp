@@ -45,6 +45,9 @@ HostSlot::Setup host_setup(const AgentExecutorOptions& options, const Catalog& c
       setup.cgroup_parent = options.cgroup;
     }
   }
+  if (!options.actions_directory.empty()) {
+    setup.arguments.insert(setup.arguments.end(), {"--action-records", options.actions_directory});
+  }
   setup.arguments.insert(setup.arguments.end(),
                          {"--state-dir", options.state_directory, "--secrets-dir",
                           options.scripts.secrets_directory()});

@@ -208,7 +208,7 @@ fi
 if [ "$1" = 0 ]; then
   # As what resources were started is kept where they run on.
   rm -f /run/mainstay/mainstayd.lock /run/mainstay/restart-record
-  rmdir /run/mainstay/started /run/mainstay/processes /run/mainstay 2>/dev/null || :
+  rmdir /run/mainstay/actions /run/mainstay/started /run/mainstay/processes /run/mainstay 2>/dev/null || :
   rm -rf /run/mainstay-gate
 fi
 # Resources run on.

@@ -43,6 +43,8 @@ class ExecutorTest : public testing::Test {
     options.cgroup = cgroup;
     options.started_directory = started_directory;
     options.processes_directory = directory_ + "/processes";
+    options.actions_directory = directory_ + "/actions";
+    options_ = options;
     executor_.emplace(reactor_, timers_, options);
   }
 
@@ -74,6 +76,15 @@ class ExecutorTest : public testing::Test {
     }
   }
 
+  template <class Condition>
+  void run_for_at_most(Duration limit, Condition condition) {
+    const auto end = std::chrono::steady_clock::now() + limit;
+    while (!condition() && std::chrono::steady_clock::now() < end) {
+      reactor_.restart();
+      reactor_.run_one_until(end);
+    }
+  }
+
   model::ActionOutcome outcome_of(std::uint64_t id) {
     run_until([&] { return outcomes_.contains(id); });
     return outcomes_.at(id);
@@ -90,6 +101,7 @@ class ExecutorTest : public testing::Test {
   // For the next start():
   std::string cgroup;
   std::string started_directory;
+  executor::AgentExecutorOptions options_;  ///< of the current executor
   boost::asio::io_context reactor_;
   executor::TimerService timers_{reactor_};
   std::optional<executor::AgentExecutor> executor_;

@@ -146,8 +146,8 @@ TEST_F(ScriptServices, DoesNotWatchThePidFileOfASupervisedProcess) {
 TEST_F(ScriptServices, ReportsTheSignalThatTerminatedTheScript) {
   parameters_["signal"] = "TERM";
   EXPECT_EQ(act("start").exit_reason, "the agent was terminated by signal 15");
-  process("master");
-  process("worker");
+  EXPECT_FALSE(host::process_of_pid_file(directory_ + "/S.master"));
+  EXPECT_FALSE(host::process_of_pid_file(directory_ + "/S.worker"));
 }
 
 TEST_F(ScriptServices, StillReportsExitsInACrashLoop) {

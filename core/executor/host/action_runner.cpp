@@ -10,6 +10,8 @@
 #include "core/agent/fence_call.h"
 #include "core/executor/host/action_log.h"
 #include "core/executor/host/parameter_kinds.h"
+#include "core/executor/host/process_mark.h"
+#include "core/executor/host/subreaper.h"
 #include "ocf-compat/fence_agent.h"
 #include "ocf-compat/init_script.h"
 
@@ -211,7 +213,11 @@ executor::EndedFrame ShellRunner::run(executor::RunFrame&& frame, const ActionLi
   }
   const auto script = [&](const ocf::Adjustment& tracking) {
     const auto run = call.standard == "lsb" ? ocf::run_init_script : ocf::run_shell_action;
+    Subreaper subreaper;
     return run(call, installation_, link.on_group, log, [&](ProcessRequest& request) {
+      if (!tracking && MarkedThread::current_mark() != 0) {  // Tracking has its own subreaper.
+        subreaper.wrap(request, "");
+      }
       // The daemon's deadline does not move if leftovers had to be terminated first.
       const auto left =
           std::chrono::ceil<Duration>(call.deadline - std::chrono::steady_clock::now());
@@ -230,6 +236,9 @@ executor::EndedFrame ShellRunner::run(executor::RunFrame&& frame, const ActionLi
   answer.watched = is_watched;
   if (outcome.timed_out) {
     answer.ending = executor::Ending::timed_out;
+  }
+  if (outcome.was_killed) {
+    link.on_killed();
   }
   if (description) {
     answer.kinds = parameter_kinds(*description);

@@ -27,6 +27,8 @@ struct ActionLink {
   std::function<void(int)> on_group;
   std::function<void(model::AgentReport::Kind, std::vector<std::string>)> report;
   std::function<bool()> is_cancelled;
+  /// A signal has terminated the action's script, so its children may still act.
+  std::function<void()> on_killed = [] {};
 };
 
 /// Threading: run() is called from many threads, never for one resource twice at once.

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/executor/host/leftovers.h"
 
-#include <poll.h>
-
 #include <algorithm>
 #include <csignal>
 #include <set>
@@ -11,18 +9,6 @@ namespace mainstay::executor::host {
 namespace {
 
 constexpr Duration kTermGrace{2'000};
-
-void await_exit(const ProcessId& process, std::chrono::steady_clock::time_point limit) {
-  // Without a descriptor, poll() is a short pause.
-  constexpr Duration kLongestWait{50};
-  const UniqueFd descriptor = open_process(process);
-  if (!descriptor && !find_process(process)) {
-    return;
-  }
-  const auto left = std::chrono::ceil<Duration>(limit - std::chrono::steady_clock::now());
-  pollfd exit{descriptor.get(), POLLIN, 0};
-  ::poll(&exit, 1, static_cast<int>(std::clamp(left, Duration{0}, kLongestWait).count()));
-}
 
 }  // namespace
 

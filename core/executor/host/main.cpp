@@ -18,6 +18,7 @@
 #include "core/executor/host/action_runner.h"
 #include "core/executor/host/bundle_containers.h"
 #include "core/executor/host/confinement.h"
+#include "core/executor/host/exclusive_runner.h"
 #include "core/executor/host/health_checks.h"
 #include "core/executor/host/installed.h"
 #include "core/executor/host/inventory.h"
@@ -34,6 +35,7 @@ struct Options {
   std::string plugin;
   std::string cgroup;
   ScriptServices::Places services;
+  std::string action_records;
   std::string inspect;
   std::optional<std::string> catalog;
   std::string agent;
@@ -124,7 +126,8 @@ int serve_plugin(const Options& options) {
       });
   HealthCheckRunner with_checks(runner);
   SecretsRunner with_secrets(with_checks, options.secrets_directory);
-  serve(socket, with_secrets);
+  ExclusiveRunner exclusive(with_secrets, options.action_records, ExclusiveRunner::Agents::plugin);
+  serve(socket, exclusive);
 }
 
 int serve_scripts(const Options& options) {
@@ -143,7 +146,8 @@ int serve_scripts(const Options& options) {
   BundleRunner with_bundles(runner);
   HealthCheckRunner with_checks(with_bundles);
   SecretsRunner with_secrets(with_checks, options.secrets_directory);
-  serve(socket, with_secrets);
+  ExclusiveRunner exclusive(with_secrets, options.action_records, ExclusiveRunner::Agents::scripts);
+  serve(socket, exclusive);
 }
 
 int complain(const Error& error) {
@@ -250,6 +254,9 @@ int main_of(int argc, char** argv) {
       "With --shell: watch the processes that scripts start, and record them in this directory");
   app.add_option("--resource-cgroups", options.services.cgroup,
                  "With --process-records: the cgroup below which each resource gets its own");
+  app.add_option("--action-records", options.action_records,
+                 "With --fd: record the running actions in this directory, and kill the processes "
+                 "of interrupted ones");
   app.add_flag("--show-output", options.show_output, "Print the output of the agents on stderr");
   app.add_flag("--trace", options.trace,
                "With --show-output: also print debug messages and a trace");

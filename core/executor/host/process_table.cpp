@@ -2,10 +2,12 @@
 #include "core/executor/host/process_table.h"
 
 #include <fcntl.h>
+#include <poll.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <filesystem>
 #include <fstream>
@@ -13,6 +15,7 @@
 #include "core/agent/mainstay_agent_process.h"
 #include "core/base/child_process.h"
 #include "core/base/read_file.h"
+#include "core/base/time.h"
 
 namespace mainstay::executor::host {
 namespace {
@@ -30,7 +33,8 @@ std::optional<ProcessEntry> parse_process_stat(std::string_view text) {
   }
   return ProcessEntry{.id = {status->process.pid, status->process.start_time},
                       .parent = status->parent,
-                      .is_zombie = status->is_zombie};
+                      .is_zombie = status->is_zombie,
+                      .group = status->group};
 }
 
 std::optional<ProcessEntry> find_process(pid_t pid) {
@@ -43,18 +47,24 @@ std::optional<ProcessEntry> find_process(const ProcessId& id) {
   return found && found->id == id ? found : std::nullopt;
 }
 
-std::vector<ProcessEntry> children_of(pid_t parent) {
-  // Not every kernel has /proc/PID/task/TID/children.
-  std::vector<ProcessEntry> children;
+std::vector<ProcessEntry> living_processes() {
+  std::vector<ProcessEntry> living;
   std::error_code failure;
   for (std::filesystem::directory_iterator item("/proc", failure), end; !failure && item != end;
        item.increment(failure)) {
     const auto pid = leading_number<pid_t>(item->path().filename().string());
     const auto found = pid > 0 ? find_process(pid) : std::nullopt;
-    if (found && found->parent == parent && !found->is_zombie) {
-      children.push_back(*found);
+    if (found && !found->is_zombie) {
+      living.push_back(*found);
     }
   }
+  return living;
+}
+
+std::vector<ProcessEntry> children_of(pid_t parent) {
+  // Not every kernel has /proc/PID/task/TID/children.
+  std::vector<ProcessEntry> children = living_processes();
+  std::erase_if(children, [parent](const ProcessEntry& entry) { return entry.parent != parent; });
   return children;
 }
 
@@ -106,6 +116,18 @@ void signal_process(const ProcessId& id, int signal) {
   if (const UniqueFd descriptor = open_process(id)) {
     ::syscall(SYS_pidfd_send_signal, descriptor.get(), signal, nullptr, 0);
   }
+}
+
+void await_exit(const ProcessId& process, std::chrono::steady_clock::time_point limit) {
+  // Without a descriptor, poll() is a short pause.
+  constexpr Duration kLongestWait{50};
+  const UniqueFd descriptor = open_process(process);
+  if (!descriptor && !find_process(process)) {
+    return;
+  }
+  const auto left = std::chrono::ceil<Duration>(limit - std::chrono::steady_clock::now());
+  pollfd exit{descriptor.get(), POLLIN, 0};
+  ::poll(&exit, 1, static_cast<int>(std::clamp(left, Duration{0}, kLongestWait).count()));
 }
 
 }  // namespace mainstay::executor::host

@@ -4,6 +4,7 @@
 
 #include <sys/types.h>
 
+#include <chrono>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -24,6 +25,7 @@ struct ProcessEntry {
   ProcessId id = {};
   pid_t parent = 0;
   bool is_zombie = false;
+  pid_t group = 0;
 };
 
 /// Parses /proc/PID/stat. Nothing if the text is malformed.
@@ -34,6 +36,7 @@ std::optional<ProcessEntry> find_process(pid_t pid);
 /// Nothing also if the process ID now belongs to another process.
 std::optional<ProcessEntry> find_process(const ProcessId& id);
 
+std::vector<ProcessEntry> living_processes();
 /// The living children of `parent`.
 std::vector<ProcessEntry> children_of(pid_t parent);
 /// The living processes of the cgroup with this directory.
@@ -50,5 +53,7 @@ std::optional<ProcessId> process_of_pid_file(const std::string& path);
 UniqueFd open_process(const ProcessId& id);
 /// Never signals another process that has the same process ID.
 void signal_process(const ProcessId& id, int signal);
+/// Returns when the process has exited, at the limit, or after 50 ms.
+void await_exit(const ProcessId& process, std::chrono::steady_clock::time_point limit);
 
 }  // namespace mainstay::executor::host

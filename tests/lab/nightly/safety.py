@@ -7,6 +7,7 @@ import pytest
 
 from harness.events import journal_since
 from harness.faults import STORE
+from harness.files import write
 from harness.process import call
 from harness.writers import MAY_BE_LOST
 
@@ -247,6 +248,36 @@ def interrupted_start(lab, admin):
     admin.type("node1", "mainstay constraint location Slow avoids node1 && kill -KILL $(pidof mainstayd)")
     admin.type_until("node2", "ls /run/resource-agents", expect="Slow")
     admin.type("node1", "ls /run/half", code=2)
+
+
+def outlive_mainstay(admin, before_start=""):
+    """All of mainstay's processes on node1 die during a start, whose work continues in another session and as another user."""
+    work = "su nobody -s /bin/sh -c 'exec sleep 777'"
+    install_script(admin, "node2", "slow", "")
+    install_script(admin, "node1", "slow", r"s,^dummy_start() {,&\n  /root/work,")
+    write(admin.lab.hosts["node1"].root, "/root/work", f"#!/bin/sh\n(setsid sleep 777 &)\n{work}\n", 0o755)
+    if before_start:
+        admin.type("node1", before_start)
+        admin.type_until("node1", "mainstay status", expect=online("node1", "node2"))
+    admin.type("node1", "mainstay resource create Slow ocf:heartbeat:slow --disabled && mainstay constraint location Slow prefers node1=50")
+    admin.type("node1", "mainstay resource enable Slow")
+    admin.type_until("node1", "pgrep --count --full '^sleep 777'", expect="^2$")
+    admin.type("node1", "mainstay constraint location Slow avoids node1 && pids=$(pidof mainstayd mainstay-agent-host) && "
+                        "pids=\"$pids $(pgrep -x mainstay-reaper)\" && kill -STOP $pids && kill -KILL $pids")
+    admin.type_until("node2", "ls /run/resource-agents", expect="Slow")
+    admin.type("node1", "pgrep --list-full --full '^(sleep 777|/bin/sh /usr/lib/ocf.*slow)'", code=1)
+    nobody_was_fenced(admin.lab, admin)
+
+
+@case(hosts=2)
+def script_outlives_mainstay(lab, admin):
+    outlive_mainstay(admin)
+
+
+@case(hosts=2)
+def script_outlives_mainstay_without_cgroup(lab, admin):
+    write(lab.hosts["node1"].root, "/etc/systemd/system/mainstayd.service.d/test.conf", "[Service]\nDelegate=no\n")
+    outlive_mainstay(admin, "systemctl daemon-reload && mainstay cluster stop && mainstay cluster start")
 
 
 @case(hosts=2)
