@@ -7,12 +7,14 @@ import re
 import shutil
 from dataclasses import dataclass
 
+from . import files
 from .containers import install_pacemaker_remote
 from .errors import LabError
 from .process import poll
 from .running import AGENT_SOURCES
 
 FENCE_LOG, FAILURE_LOG, WITNESS = "/var/log/fenced", "/var/log/witness", "/run/witness"
+ACTION_LOG = "/var/log/witnessed"
 TIMEOUT_S = 150
 POLL_S = 0.5
 
@@ -123,6 +125,18 @@ class ManagedCluster:
         lines = sorted(line.split() for host in self.lab.hosts.values() for line in read_lines(host.root + FENCE_LOG))
         # mainstay splits a reboot, to fail over before the "on".
         return re.sub(r"off (\w+)\non \1", r"reboot \1", "\n".join(" ".join(words[-2:]) for words in lines)).splitlines()
+
+    def action_sequences(self):
+        """{(resource, node): its starts, stops, promotions and demotions in order}, since forget_actions()."""
+        sequences = {}
+        for name, host in self.lab.hosts.items():
+            for resource, action in map(str.split, read_lines(host.root + ACTION_LOG)):
+                sequences.setdefault((resource, name), []).append(action)
+        return sequences
+
+    def forget_actions(self):
+        for host in self.lab.hosts.values():
+            files.write(host.root, ACTION_LOG, "")
 
     def failures(self, node):
         """How many actions of the Witness agent have failed there."""

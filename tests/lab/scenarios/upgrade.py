@@ -7,10 +7,12 @@ support it. A client asks for the page every 5 ms: no request is lost but those 
 new release's daemon is killed again and again. The service network tells whether the address is ever on two hosts.
 
 The upgrade commands are read from docs/upgrading.md.
-This module upgrades from 0.2.0, and nightly/upgrade_from_first.py from 0.1.0. Both skip if --released lacks the packages.
+This module upgrades from 0.3.0, nightly/upgrade_from_second.py from 0.2.0, and nightly/upgrade_from_first.py from 0.1.0.
+They skip if --released lacks the packages.
 """
 
 import glob
+import os
 import platform
 import re
 import shutil
@@ -19,12 +21,14 @@ import time
 import pytest
 
 from harness.events import wait_for_answer
+from harness.managed_cluster import ACTION_LOG, read_lines
 from harness.manual import typed_lines
+from harness.running import AGENT_SOURCES
 
 PAGE = "docs/upgrading.md"
 VIP = "192.168.56.10"
 FIRST_RELEASE = "0.1.0"
-PREVIOUS_RELEASE = "0.2.0"
+PREVIOUS_RELEASE = "0.3.0"
 KILLS = 5  # of the daemon, on a cluster whose services stayed
 AGENT = "/usr/lib/x86_64-linux-gnu/mainstay/agents/hello.so"
 
@@ -62,7 +66,7 @@ class Upgrade:
     def tell(self):
         self.start_the_old_cluster()
         self.prepare(self.nodes[0])
-        begin = time.monotonic()
+        begin, actions = time.monotonic(), self.script_actions()
         if self.in_maintenance:
             self.admin.type(self.nodes[0], "mainstay property set maintenance-mode=true")
         active = self.last = self.lab.owners.wait_single()
@@ -77,6 +81,8 @@ class Upgrade:
             self.admin.configure_fencing(self.nodes)
             self.admin.type(active, "mainstay property set stonith-enabled=true")
         self.check_the_way(begin, active)
+        if not self.moving:
+            self.admin.claim(actions and self.script_actions() == actions, f"no script resource was restarted or demoted: {actions}")
         self.check_the_new_cluster()
 
     def start_the_old_cluster(self):
@@ -105,11 +111,23 @@ class Upgrade:
         self.admin.type(first, "mainstay constraint order VIP then Web")
         if not self.moving:
             self.admin.type(first, "mainstay resource create Own ocf:local:hello op monitor interval=1s")
+            self.start_script_resources(first)
         begin = time.monotonic()
         self.lab.client.start(VIP)
         self.lab.owners.start(VIP)
         self.lab.client.wait_answer(begin)
         self.settled(first)
+
+    def start_script_resources(self, node):
+        """Their agent logs each action that changes a role."""
+        for host in self.lab.hosts.values():
+            os.makedirs(f"{host.root}/usr/lib/ocf/resource.d/lab")
+            shutil.copy(f"{AGENT_SOURCES}/witness", f"{host.root}/usr/lib/ocf/resource.d/lab/Witness")
+        self.admin.type(node, "mainstay resource create Script ocf:lab:Witness colour=red meta resource-stickiness=100")
+        self.admin.type(node, "mainstay resource create Copies ocf:lab:Witness clone --wait")
+
+    def script_actions(self):
+        return [f"{line} on {name}" for name, host in self.lab.hosts.items() for line in read_lines(host.root + ACTION_LOG)]
 
     def prepare(self, node):
         self.admin.type_until(node, self.check, expect=r"Online: \[|: online", reject="OFFLINE")
