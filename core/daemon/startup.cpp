@@ -95,7 +95,8 @@ executor::AgentExecutorOptions executor_options(const Options& options) {
           .plugin_directory = options.agent_dir,
           .cgroup = executor::delegated_cgroup(),
           .started_directory = options.run_dir + "/started",
-          .processes_directory = options.run_dir + "/processes"};
+          .processes_directory = options.run_dir + "/processes",
+          .actions_directory = options.run_dir + "/actions"};
 }
 
 void save_restart_record(const std::string& path, const std::string& record) {
