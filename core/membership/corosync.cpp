@@ -33,6 +33,13 @@ using std::chrono::milliseconds;
 constexpr milliseconds kFirstRetry{100};
 constexpr milliseconds kLastRetry{1000};
 constexpr milliseconds kLeaveDeadline{2000};
+/// Longer than the interval of the controller's heartbeats, so that an idle cluster needs no ping.
+constexpr milliseconds kIdleTime{6000};
+constexpr milliseconds kPingInterval{1000};
+/// Pings are counted instead of time, so a stall of the whole machine costs at most one.
+constexpr int kMaxPings = 4;
+/// The requests with which the helper connects block while corosync forms a ring.
+constexpr int kMaxPingsBeforeView = 30;
 constexpr int kSocketInChild = 3;
 constexpr int kReadsPerTurn = 16;  // then timers and other sockets get theirs
 
@@ -47,7 +54,7 @@ std::string how_it_ended(int status) {
 class CorosyncMembership::State : public std::enable_shared_from_this<State> {
  public:
   State(boost::asio::io_context& io, std::string program)
-      : program_(std::move(program)), socket_(io), exit_(io), timer_(io) {}
+      : program_(std::move(program)), socket_(io), exit_(io), timer_(io), silence_(io) {}
   ~State() {
     if (child_ != 0) {
       ::kill(child_, SIGKILL);
@@ -75,10 +82,16 @@ class CorosyncMembership::State : public std::enable_shared_from_this<State> {
                       " bytes exceeds the limit of " + std::to_string(kMaxPayload) +
                       ". This is a bug in mainstay. Report it with 'mainstay cluster report'");
     }
+    if (unreported_loss_ && !leaving_) {
+      return Done{};  // It belongs to the lost history, like the payloads that were queued.
+    }
     if (!viewed_ || leaving_) {
       return fail(Errc::unavailable,
                   "cannot send a cluster message: this node is not connected to the cluster. Check "
                   "corosync with 'systemctl status corosync'");
+    }
+    if (silence_.expiry() > steady_timer::clock_type::now() + kPingInterval) {
+      ping_after(kPingInterval);
     }
     return send(PayloadFrame{payload});
   }
@@ -89,6 +102,7 @@ class CorosyncMembership::State : public std::enable_shared_from_this<State> {
     }
     leaving_ = true;
     timer_.cancel();
+    silence_.cancel();
     if (child_ != 0) {
       arm(kLeaveDeadline, &State::kill);
       if (!send(LeaveFrame{})) {
@@ -120,6 +134,13 @@ class CorosyncMembership::State : public std::enable_shared_from_this<State> {
   void connect();
   Status start_engine();
   void not_connected(const Error& reason);
+  void report_loss();
+
+  void ping_after(milliseconds delay) {
+    silence_.expires_after(delay);
+    silence_.async_wait(guarded(&State::on_silence));
+  }
+  void on_silence();
 
   void watch_socket() { socket_.async_wait(Descriptor::wait_read, guarded(&State::on_readable)); }
   void on_readable();
@@ -139,13 +160,16 @@ class CorosyncMembership::State : public std::enable_shared_from_this<State> {
   model::Node self_;
   pid_t child_ = 0;
   Descriptor socket_;
-  Descriptor exit_;     // readable when the child has ended
-  steady_timer timer_;  // to the next try, or to the end of leaving
+  Descriptor exit_;       // readable when the child has ended
+  steady_timer timer_;    // to the next try, or to the end of leaving
+  steady_timer silence_;  // to the next ping
+  int unanswered_pings_ = 0;
   FrameReader frames_;
   SendQueue queue_;
   std::size_t sent_ = 0;  // bytes of the queue's front
   bool flushing_ = false;
-  std::optional<Error> reason_;  // why the child ends, in its own words
+  std::optional<Error> reason_;           // why the child ends, in its own words
+  std::optional<Error> unreported_loss_;  // of the connection whose view the listener has
   milliseconds retry_delay_ = kFirstRetry;
   std::string last_complaint_;
   bool viewed_ = false;  // the listener has a view of this connection
@@ -157,6 +181,7 @@ class CorosyncMembership::State : public std::enable_shared_from_this<State> {
 void CorosyncMembership::State::connect() {
   if (const Status started = start_engine(); !started) {
     not_connected(started.error());
+    report_loss();
   }
 }
 
@@ -183,6 +208,8 @@ Status CorosyncMembership::State::start_engine() {
   exit_.assign(exit->release());
   exit_.async_wait(Descriptor::wait_read, guarded(&State::on_exit));
   watch_socket();
+  unanswered_pings_ = 0;
+  ping_after(kIdleTime);
   return Done{};
 }
 
@@ -198,6 +225,27 @@ void CorosyncMembership::State::not_connected(const Error& reason) {
   retry_delay_ = std::min(2 * retry_delay_, kLastRetry);
 }
 
+void CorosyncMembership::State::report_loss() {
+  if (const std::optional<Error> loss = std::exchange(unreported_loss_, {})) {
+    listener_->on_disconnected(*loss);
+  }
+}
+
+void CorosyncMembership::State::on_silence() {
+  if (child_ == 0 || leaving_) {
+    return;
+  }
+  if (++unanswered_pings_ > (viewed_ ? kMaxPings : kMaxPingsBeforeView)) {
+    log(LogLevel::error, "corosync_helper_hung",
+        "mainstay-corosync does not respond; replacing it");
+    reason_ = fail(Errc::timed_out, "mainstay-corosync did not respond");
+    kill();
+    return;
+  }
+  static_cast<void>(send(PingFrame{}));  // A helper with a full queue pings by itself.
+  ping_after(kPingInterval);
+}
+
 void CorosyncMembership::State::on_exit() {
   while (read_once() == More::now) {  // what it said before it ended counts
   }
@@ -205,24 +253,34 @@ void CorosyncMembership::State::on_exit() {
   socket_.close();
   exit_.close();
   timer_.cancel();
+  silence_.cancel();
   frames_ = {};
   queue_.clear();
   sent_ = 0;
   flushing_ = false;
   const bool was_member = std::exchange(viewed_, false);
+  // Neither the crash of a member nor a timeout shows that corosync is down.
+  const bool may_be_running = reason_ ? reason_->code == Errc::timed_out : was_member;
   const Error reason = std::exchange(reason_, {}).value_or(fail(Errc::unavailable, how));
   if (leaving_) {
     return;
   }
   not_connected(reason);
   if (was_member) {
-    listener_->on_disconnected(reason);
+    unreported_loss_ = reason;
+  }
+  if (!may_be_running) {
+    report_loss();
   }
 }
 
 // --- what it tells ---
 
 void CorosyncMembership::State::on_readable() {
+  unanswered_pings_ = 0;
+  if (!leaving_) {
+    ping_after(kIdleTime);
+  }
   More more = More::now;
   for (int count = 0; count < kReadsPerTurn && more == More::now; ++count) {
     more = read_once();
@@ -262,6 +320,8 @@ CorosyncMembership::State::More CorosyncMembership::State::read_once() {
 void CorosyncMembership::State::take(const Frame& frame) {
   if (const auto* end = std::get_if<EndFrame>(&frame)) {
     reason_ = end->reason;
+  } else if (std::holds_alternative<ViewFrame>(frame) && !leaving_) {
+    report_loss();
   }
   if (leaving_) {
     return;

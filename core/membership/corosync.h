@@ -20,6 +20,10 @@ namespace mainstay::membership {
 /// as long each time up to 1 s. What was queued for the lost history is dropped with it, and
 /// broadcast() says Errc::unavailable until the next view.
 ///
+/// mainstay-corosync hung or crashed: it is replaced, and broadcasts are dropped meanwhile. The
+/// listener gets on_disconnected() only just before the next view, or when corosync turns out to be
+/// down, because that call starts the deadline for stopping all local resources.
+///
 /// A second daemon of the same host in the group: the one that came later leaves and tries again.
 ///
 /// Nothing blocks, whatever corosync does: only the process that it starts speaks with corosync.

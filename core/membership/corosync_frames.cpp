@@ -99,6 +99,7 @@ void write(Writer& out, const PayloadFrame& frame) {
   out.rest(frame.payload);
 }
 void write(Writer&, const LeaveFrame&) {}
+void write(Writer&, const PingFrame&) {}
 void write(Writer& out, const ViewFrame& frame) {
   const model::View& view = frame.view;
   out.number(frame.self.id).text(frame.self.name);
@@ -159,6 +160,8 @@ Frame read(std::size_t kind, Reader& in) {
       const auto from = in.number<std::uint32_t>();
       return MessageFrame{from, in.rest()};
     }
+    case 5:
+      return PingFrame{};
     default: {
       const auto code = static_cast<Errc>(in.number<std::int32_t>());
       return EndFrame{fail(code, std::string(in.rest()))};

@@ -2,8 +2,8 @@
 // What mainstayd and its mainstay-corosync say to each other over a stream socket. Pure. Both are
 // of one release, which kProtocol makes sure of.
 //
-//   to mainstay-corosync:    payload, leave
-//   from mainstay-corosync:  view, message, end (its last word: why)
+//   to mainstay-corosync:    payload, leave, ping
+//   from mainstay-corosync:  view, message, ping, end (its last word: why)
 #pragma once
 
 #include <cstdint>
@@ -18,7 +18,7 @@
 namespace mainstay::membership {
 
 /// Changes with every change of a frame: a daemon that has outlived an upgrade must notice.
-inline constexpr int kProtocol = 2;
+inline constexpr int kProtocol = 3;
 /// Largest frame: a payload and what goes before it.
 inline constexpr std::size_t kMaxFrame = 1UL << 20U;
 
@@ -37,7 +37,9 @@ struct MessageFrame {
 struct EndFrame {
   Error reason;
 };
-using Frame = std::variant<PayloadFrame, LeaveFrame, ViewFrame, MessageFrame, EndFrame>;
+/// mainstay-corosync returns it to show that its loop is running.
+struct PingFrame {};
+using Frame = std::variant<PayloadFrame, LeaveFrame, ViewFrame, MessageFrame, EndFrame, PingFrame>;
 
 std::string encode(const Frame& frame);
 

@@ -25,6 +25,7 @@ namespace mainstay::membership {
 namespace {
 
 constexpr int kDaemon = 3;
+constexpr Duration kBusyPingInterval{500};
 
 TimePoint now() {
   return TimePoint(
@@ -87,7 +88,16 @@ class Engine {
     if (going && ready[0].revents != 0) {
       read_daemon();
     }
+    ping_if_busy();
     return going ? obey() : going;
+  }
+
+  /// The daemon's pings wait behind a payload that corosync does not accept yet.
+  void ping_if_busy() {
+    if (!connection_.takes_more() && next_ping_ <= now()) {
+      next_ping_ = now() + kBusyPingInterval;
+      send_event(PingFrame{});
+    }
   }
 
   int wait_ms() const {
@@ -121,6 +131,8 @@ class Engine {
       } else if (std::holds_alternative<LeaveFrame>(**frame)) {
         leaving_ = true;
         done = connection_.leave(now());
+      } else if (std::holds_alternative<PingFrame>(**frame)) {
+        send_event(PingFrame{});
       }
       if (!done) {
         return done;
@@ -132,6 +144,7 @@ class Engine {
   CorosyncLink& link_;
   Connection connection_;
   FrameReader frames_;
+  TimePoint next_ping_{};
   bool leaving_ = false;
 };
 

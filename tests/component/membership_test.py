@@ -166,6 +166,54 @@ class TwoHosts(LabTest):
         return int(re.search(r"wall=(\d+)", view)[1]) - int(logged.timestamp() * 1000)
 
 
+class HungHelper(LabTest):
+    def helper(self, probe):
+        with open(f"/proc/{probe.popen.pid}/task/{probe.popen.pid}/children", encoding="ascii") as children:
+            return int(children.read())
+
+    def disconnections(self, probe):
+        probe.tell("self")
+        probe.wait("^self")
+        return [line for line in probe.seen if line.startswith("disconnected")]
+
+    def test_is_replaced_even_if_nothing_is_sent(self):
+        first, second = self.joined_pair()
+        os.kill(self.helper(first), signal.SIGSTOP)
+        self.assertIn("did not respond", first.wait("^disconnected"))
+        first.wait(BOTH)
+        second.wait(BOTH)
+        self.assertEqual(*self.mark(first, first, second))
+
+    def test_is_not_confused_with_a_frozen_corosync(self):
+        """The replacement of the second helper measures the time. A disconnection would stop the node's resources."""
+        first, second = self.joined_pair()
+        waiting = self.helper(first)
+        os.kill(self.helper(second), signal.SIGSTOP)
+        for engine in self.engines.values():
+            engine.popen.send_signal(signal.SIGSTOP)
+        first.tell("send 20 1000000")
+        first.wait("^sent")
+        second.wait("event=corosync_helper_hung")
+        second.wait("event=corosync_connect_failed")
+        second.tell("send 1 1")
+        self.assertIn("count=1", second.wait("^(sent|refused)"))
+        self.assertEqual(self.disconnections(first) + self.disconnections(second), [])
+        for engine in self.engines.values():
+            engine.popen.send_signal(signal.SIGCONT)
+        second.wait("^disconnected")
+        second.wait(BOTH)
+        self.assertEqual(self.helper(first), waiting)
+
+    def test_does_not_hide_the_death_of_corosync(self):
+        first, _ = self.joined_pair()
+        os.kill(self.helper(first), signal.SIGSTOP)
+        self.engines[1].kill()
+        first.tell("send 1 1")
+        first.wait("^disconnected")
+        first.tell("send 1 1")
+        self.assertIn("not connected", first.wait("^(sent|refused)"))
+
+
 class FastReturn(LabTest):
     token_ms = 8000
 
