@@ -14,6 +14,7 @@
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_changes.h"
 #include "core/cib_edit/cib_index.h"
+#include "core/cib_edit/file_lineage.h"
 #include "core/cib_edit/replacement.h"
 #include "core/cib_edit/settings.h"
 #include "core/cli/agents/agent_verdict.h"
@@ -63,8 +64,8 @@ bool is_older(const cib::Version& one, const cib::Version& other) {
 }
 
 /// What was saved as the configuration or a section alone lacks the lines around it.
-Result<cib::Document> read_saved(const std::string& file, const std::string& scope) {
-  auto text = read_cib_text(file);
+Result<cib::Document> parse_saved(Result<std::string> text, const std::string& file,
+                                  const std::string& scope) {
   if (!text) {
     return text.error();
   }
@@ -81,7 +82,7 @@ Result<cib::Document> read_saved(const std::string& file, const std::string& sco
 /// What others have changed since `original` was saved stays.
 Status push_difference(const CibAccess& access, cib::Document changed, const std::string& original,
                        const std::string& scope) {
-  const auto before = read_saved(original, scope);
+  const auto before = parse_saved(read_cib_text(original), original, scope);
   if (!before) {
     return before.error();
   }
@@ -109,9 +110,29 @@ Status push_section(const CibAccess& access, const cib::Document& saved, const s
   return pushed ? Status(Done{}) : pushed.error();
 }
 
+/// mainstayd's own changes follow the start of a node at any time, so they must not fail a script.
+Status check_lineage(std::string_view text, const cib::Document& saved,
+                     const cib::Document& present, const std::string& file, Strings& warnings) {
+  if (!cib_edit::lacks_changes(text, saved, present)) {
+    return Done{};
+  }
+  if (present.root().attribute("update-client").value() == std::string_view("mainstayd")) {
+    warnings.push_back(
+        formatted("the push has overwritten changes that were made after {} was saved. "
+                  "Review them with 'mainstay config checkpoint'",
+                  file));
+    return Done{};
+  }
+  return fail(Errc::conflict,
+              formatted("cannot push {}: the cluster's CIB has changed since the file was saved. "
+                        "Repeat your change on a fresh copy, or overwrite the newer configuration "
+                        "with: mainstay cluster cib-push {} --config",
+                        file, file));
+}
+
 Status push_whole(const Invocation& invocation, cib::Document saved, const std::string& file,
-                  bool any_version) {
-  Strings renamed;
+                  std::string_view text, bool any_version) {
+  Strings warnings;
   if (!invocation.cib().is_file()) {
     const auto present = invocation.cib().load();
     if (!present) {
@@ -121,7 +142,7 @@ Status push_whole(const Invocation& invocation, cib::Document saved, const std::
     if (const Strings clashes = cib::clashing_names(saved, hosts); !clashes.empty()) {
       return fail(Errc::conflict, join(clashes, "; "));
     }
-    renamed = cib::other_names(saved, hosts);
+    warnings = cib::other_names(saved, hosts);
     if (!any_version && is_older(saved.version(), present->cib.version())) {
       return fail(
           Errc::conflict,
@@ -130,17 +151,27 @@ Status push_whole(const Invocation& invocation, cib::Document saved, const std::
                     "overwrite the newer configuration with: mainstay cluster cib-push {} --config",
                     file, saved.version().text(), present->cib.version().text(), file));
     }
+    const cib::Version version = present->cib.version();
+    if (!any_version && saved.version().admin_epoch == version.admin_epoch &&
+        cib_edit::has_lineage(text)) {
+      if (Status current = check_lineage(text, saved, present->cib, file, warnings); !current) {
+        return current;
+      }
+      saved.set_version(
+          version);  // The daemon then rejects the push if another change comes first.
+    }
   }
   Status replaced = any_version ? invocation.cib().overwrite(std::move(saved))
                                 : invocation.cib().replace(saved.text());
-  for (const std::string& sentence : replaced ? renamed : Strings{}) {
+  for (const std::string& sentence : replaced ? warnings : Strings{}) {
     print_warning(sentence);
   }
   return replaced;
 }
 
 int push_file(const Invocation& invocation, const FileAndScope& request) {
-  auto saved = read_saved(request.files[0], request.scope);
+  const Result<std::string> text = read_cib_text(request.files[0]);
+  auto saved = parse_saved(text, request.files[0], request.scope);
   if (!saved) {
     return print_error(saved.error());
   }
@@ -151,7 +182,7 @@ int push_file(const Invocation& invocation, const FileAndScope& request) {
   const Status pushed =
       !request.original.empty()
           ? push_difference(invocation.cib(), std::move(*saved), request.original, request.scope)
-      : is_whole ? push_whole(invocation, std::move(*saved), request.files[0],
+      : is_whole ? push_whole(invocation, std::move(*saved), request.files[0], *text,
                               invocation.force || !request.scope.empty())
                  : push_section(invocation.cib(), *saved, request.scope);
   if (!pushed) {

@@ -23,6 +23,7 @@
 #include "core/cib/patch.h"
 #include "core/cib_edit/attributes.h"
 #include "core/cib_edit/cib_index.h"
+#include "core/cib_edit/file_lineage.h"
 #include "core/cib_edit/instance_limits.h"
 #include "core/cib_edit/replacement.h"
 #include "core/cli/context/acting_user.h"
@@ -80,6 +81,11 @@ Status with_same_author(cib::Document& file, Change change) {
     }
   }
   return changed;
+}
+
+std::string edited_text(const std::string& file, const cib::Document& before,
+                        const cib::Document& after) {
+  return after.text() + cib_edit::lineage_comment(read_cib_text(file).value_or(""), before, after);
 }
 
 }  // namespace
@@ -230,7 +236,7 @@ Status CibAccess::apply(const Snapshot& read, const cib::Change& edits,
   cib::Document& changed = whole->cib;
   const Status applied =
       with_same_author(changed, [&] { return changed.apply(edits, origin(), wall_now()); });
-  return applied ? write(changed.text()) : applied;
+  return applied ? write(edited_text(file_, read.cib, changed)) : applied;
 }
 
 Result<CibChange> CibAccess::change(const Snapshot& read, const ChangeBuilder& build,
@@ -340,7 +346,7 @@ Status CibAccess::apply_patch(const Snapshot& read, cib::Document result) const 
     cib::Document changed = read.cib;
     const Status replaced = with_same_author(
         changed, [&] { return changed.replace_configuration(result, origin(), wall_now()); });
-    return replaced ? replace(changed.text()) : replaced;
+    return replaced ? replace(edited_text(file_, read.cib, changed)) : replaced;
   }
   result.set_version(read.cib.version());
   return result.configuration_text() == read.cib.configuration_text() ? Done{}

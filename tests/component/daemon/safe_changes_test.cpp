@@ -80,6 +80,39 @@ TEST_F(SafeChanges, KeepWhatOthersChangeWhileASectionIsEdited) {
   EXPECT_EQ(count("\"stopped\""), 1);
 }
 
+TEST_F(SafeChanges, RefuseAnEditedFileThatLacksAChangeOfTheCluster) {
+  const test::Answer prepared = shell(R"sh(set -e
+    for file in equal higher first; do mainstay cluster cib $file.xml; done
+    mainstay -f equal.xml node attribute node1 edit=1
+    for k in 1 2 3; do CIB_file=higher.xml crm_attribute -N node1 -n edit -v $k; done
+    mainstay -f first.xml node attribute node1 acknowledged=1
+    mainstay cluster cib-push first.xml)sh");
+  ASSERT_EQ(prepared.code, 0) << prepared.text;
+  for (const char* file : {"equal.xml", "higher.xml"}) {
+    refuse("cluster cib-push " + path(file), 1, "has changed since the file was saved");
+    EXPECT_EQ(count("name=\"acknowledged"), 1);
+  }
+  type("cluster cib-push --config " + path("equal.xml"));
+  EXPECT_EQ(count("name=\"acknowledged"), 0);
+}
+
+TEST_F(SafeChanges, AcceptRepeatedPushesOfOneFile) {
+  const test::Answer pushed = shell(R"sh(set -e
+    mainstay cluster cib f.xml
+    mainstay -f f.xml node attribute node1 a=one
+    mainstay -f f.xml node attribute node1 b=one
+    mainstay cluster cib-push f.xml
+    mainstay -f f.xml node attribute node1 c=one
+    mainstay cluster cib-push f.xml
+    sed -i s/one/two/ f.xml
+    mainstay cluster cib-push f.xml
+    mainstay -f f.xml node attribute node1 d=two
+    mainstay cluster cib-push f.xml)sh");
+  EXPECT_EQ(pushed.code, 0) << pushed.text;
+  EXPECT_THAT(pushed.text, Not(HasSubstr("Warning")));
+  EXPECT_EQ(count("\"two\""), 4);
+}
+
 TEST_F(SafeChanges, RefuseAReplacementThatLacksItsSection) {
   type("resource create A ocf:heartbeat:Dummy --disabled");
   type("cluster cib " + path("whole.xml"));
