@@ -21,4 +21,5 @@ mainstay_library(report
           journal/fact.cpp journal/inventory.cpp journal/recorder.cpp journal/splice.cpp journal/incidents.cpp journal/visibility.cpp
           journal/chronicle.cpp journal/incident_report.cpp journal/availability.cpp
           ui/cluster_page.cpp ui/constraint_row.cpp ui/policy_page.cpp ui/problem_rows.cpp ui/resource_page.cpp
+          status/promotion_reserve.cpp plan/waits.cpp
   DEPENDS mainstay_cib_edit mainstay_fencing mainstay_scheduler PkgConfig::pugixml)

@@ -100,7 +100,8 @@ Result<CommandResult> explain_resource(const Snapshot& at, const CommandArgs& re
   }
   const auto explained =
       report::explain(*state, request.args.front(),
-                      at.cluster ? at.cluster->private_attributes : model::PrivateAttributes());
+                      at.cluster ? at.cluster->private_attributes : model::PrivateAttributes(),
+                      at.cluster ? &*at.cluster : nullptr);
   if (!explained) {
     return explained.error();
   }

@@ -10,6 +10,7 @@
 #include "core/report/plan/decision_text.h"
 #include "core/report/plan/reason_text.h"
 #include "core/report/plan/score_text.h"
+#include "core/report/plan/waits.h"
 #include "core/report/status/status_text.h"
 #include "core/scheduler/schedule.h"
 
@@ -163,7 +164,8 @@ std::string causes_text(const std::vector<CauseLink>& causes) {
 }  // namespace
 
 Result<std::vector<Explanation>> explain(const ClusterState& state, const std::string& id,
-                                         const model::PrivateAttributes& reports) {
+                                         const model::PrivateAttributes& reports,
+                                         const model::ClusterStatus* cluster) {
   std::vector<int> primitives;
   for (std::size_t i = 0; i < state.resources.size(); ++i) {
     const Resource& resource = state.resources[i];
@@ -196,6 +198,9 @@ Result<std::vector<Explanation>> explain(const ClusterState& state, const std::s
     }
     out.push_back(explain_one(state, index, trace, reasons, changes));
     out.back().causes = chains.of(index);
+    if (cluster != nullptr) {
+      out.back().waits = waits_of(state, graph, *cluster, index);
+    }
     for (const model::FailedOperation& failed : state.failed_operations) {
       if (failed.resource == index) {
         std::ranges::move(failure_lines(state, failed, reports),
@@ -213,6 +218,7 @@ std::string explanation_text(const std::vector<Explanation>& explanations) {
     if (!one.promotion_score.empty()) {
       text += "  " + decide_role(one) + "\n";
     }
+    text += one.waits.empty() ? "" : "  Waiting for:\n    " + join(one.waits, "\n    ") + "\n";
     text += one.tie_break.empty() ? "" : "  Tie-break: " + one.tie_break + ".\n";
     text += causes_text(one.causes);
     for (const NodeVerdict& node : one.nodes) {
@@ -260,6 +266,7 @@ std::string explanation_json(const std::vector<Explanation>& explanations) {
                     {"failures", one.failures},
                     {"tie_break", one.tie_break},
                     {"causes", causes},
+                    {"waits", one.waits},
                     {"nodes", nodes}});
   }
   return to_document(json);

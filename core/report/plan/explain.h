@@ -8,6 +8,7 @@
 #include "core/base/result.h"
 #include "core/model/attribute.h"
 #include "core/model/cluster_state.h"
+#include "core/model/cluster_status.h"
 #include "core/report/plan/cause_chain.h"
 #include "core/scheduler/place/placement.h"
 
@@ -35,11 +36,14 @@ struct Explanation {
   std::vector<std::string> failures = {};  ///< its failed actions with their error output, as lines
   std::string tie_break = {};              ///< empty if the scores alone decided the node
   std::vector<CauseLink> causes = {};      ///< from this resource to the root cause
+  std::vector<std::string> waits = {};     ///< the actions and conditions that delay it
 };
 
 /// Every primitive of the resource with this id. Errors: there is no such resource. Pure.
+/// `cluster` is null for a CIB file.
 Result<std::vector<Explanation>> explain(const model::ClusterState& state, const std::string& id,
-                                         const model::PrivateAttributes& reports = {});
+                                         const model::PrivateAttributes& reports = {},
+                                         const model::ClusterStatus* cluster = nullptr);
 
 std::string explanation_text(const std::vector<Explanation>& explanations);
 std::string explanation_json(const std::vector<Explanation>& explanations);

@@ -8,6 +8,7 @@
 
 #include "core/base/format.h"
 #include "core/model/operation_codes.h"
+#include "core/report/status/promotion_reserve.h"
 
 namespace mainstay::report {
 namespace {
@@ -277,6 +278,14 @@ std::vector<Advice> advice(const StatusView& view) {
   add_unguarded_tickets(view.state, all);
   add_switched_off(view.state, all);
   add_failures(view.state, all);
+  for (const std::string& clone : clones_without_successor(view.state)) {
+    all.push_back(
+        {formatted("{} cannot fail over: no other running instance may be promoted. Check the "
+                   "replication. To see the promotion scores, run",
+                   clone),
+         {"explain", clone},
+         false});
+  }
   return all;
 }
 

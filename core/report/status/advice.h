@@ -10,7 +10,8 @@ namespace mainstay::report {
 
 struct Advice {
   std::string text;
-  Strings command;  ///< that mends it, without "mainstay"; empty: no command alone does
+  Strings command;           ///< that mends it, without "mainstay"; empty: no command alone does
+  bool raises_level = true;  ///< false: the exit code of `status --check` stays OK
 
   /// "… After fixing the cause, run: mainstay resource cleanup VIP"
   std::string sentence() const;

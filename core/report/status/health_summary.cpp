@@ -9,6 +9,7 @@
 #include "core/report/name_list.h"
 #include "core/report/node_kind.h"
 #include "core/report/status/advice.h"
+#include "core/report/status/promotion_reserve.h"
 #include "core/report/status/resource_tree.h"
 
 namespace mainstay::report {
@@ -226,9 +227,13 @@ HealthSummary health_summary(const StatusView& view) {
     verdict.state = down ? State::down : State::noted;
     verdict.level = Level::critical;
   } else if (!missing.empty() || !details.empty() || has_restricted_node(view.state) ||
-             !advice(view).empty()) {
+             std::ranges::any_of(advice(view), &Advice::raises_level)) {
     verdict.state = State::noted;
     verdict.level = Level::warning;
+  }
+  if (const Strings clones = clones_without_successor(view.state); !down && !clones.empty()) {
+    verdict.state = State::noted;
+    verdict.text += formatted(" {} cannot fail over.", listed(clones));
   }
   if (!view.cluster.in_flight.empty() || !view.cluster.fencings.empty()) {
     verdict.state = State::busy;

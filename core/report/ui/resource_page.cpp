@@ -115,7 +115,7 @@ Result<Json> resource_page(const cib_edit::Snapshot& at, const StatusView& view,
   // A group inside a clone exists only as instances, so its clone is explained.
   const bool is_primitive = tree.at(index).variant == model::Variant::primitive;
   const auto explained = explain(view.state, is_primitive ? id : tree.at(tree.top_of(index)).id,
-                                 view.cluster.private_attributes);
+                                 view.cluster.private_attributes, &view.cluster);
   const pugi::xml_node element = cib_edit::find_resource(at.cib, id);
   return Json{
       {"placement", placement_rows(view.state, tree, index)},
