@@ -196,6 +196,7 @@ void Controller::State::on(const Disconnected& event) {
   note(LogLevel::error, "corosync_lost",
        "lost the connection to corosync; resources keep running for now",
        {{"reason", event.reason}});
+  prepare_reconnection();
   phase_ = Outside{missed};
   behind_ = false;
   note_delivery();
@@ -229,6 +230,7 @@ void Controller::State::send_barrier() {
 
 void Controller::State::on(const Restarted& event) {
   predecessor_ = decode_restart_record(event.record);
+  predecessor_saved_ = event.saved;
 }
 
 void Controller::State::on(const StoreLost&) {

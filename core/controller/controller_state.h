@@ -192,6 +192,12 @@ class Controller::State : private Context {
   void review_restart_record(bool is_for_result);
   void save_restart_record();
 
+  // this node's transient attributes across a restart or a reconnection (restore_steps.cpp)
+  void prepare_reconnection();
+  std::map<std::string, std::string> attributes_to_restore() const;
+  void restore_attributes();
+  void adopt_restored_attributes();
+
   // fencing (fence_steps.cpp)
   void react_to_own_fencing();
   void report_return(bool runs_resources);
@@ -286,6 +292,7 @@ class Controller::State : private Context {
   bool stale_ = false;  ///< for longer than corosync needs to form a ring
 
   std::optional<RestartRecord> predecessor_;  ///< until this process has joined
+  WallTime predecessor_saved_{};
   std::optional<RestartRecord> saved_record_;
   bool record_may_differ_ = false;
   bool is_record_late_ = false;  ///< Timer::late_record is armed

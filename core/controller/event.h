@@ -38,6 +38,7 @@ struct Resumed {};
 /// `record`: its last SaveRestartRecord; empty if its release wrote none.
 struct Restarted {
   std::string record;
+  WallTime saved = {};  ///< when the record was written
 };
 
 /// Given before the first view if no stored configuration was readable. This node then joins only a

@@ -157,6 +157,7 @@ void Controller::State::go_solo(std::optional<Missed> missed) {
   phase_ = Solo{.missed = missed, .view = is<Outside>() ? std::nullopt : std::optional(view_)};
   transport_.clear();
   behind_ = false;  // alone, there is nothing to catch up with
+  predecessor_.reset();
   refuse_all(missed ? "corosync is down on this node" : "this node is shutting down");
   view_ = {.ring_seq = 0,
            .quorate = false,

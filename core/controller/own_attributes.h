@@ -38,6 +38,8 @@ class OwnAttributes {
     const auto found = all_.find(name);
     return found == all_.end() ? std::nullopt : found->second.value;
   }
+  /// Whether it was set, or is being deleted.
+  bool contains(const std::string& name) const { return all_.contains(name); }
   /// When to ask again.
   std::optional<TimePoint> next() const;
   /// The cluster knows nothing of what it was told.

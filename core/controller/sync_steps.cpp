@@ -314,6 +314,7 @@ void Controller::State::begin_anew(const Member& self) {
   }
   begin_departure_anew();
   emit(local_.abandon());
+  restore_attributes();
 }
 
 void Controller::State::lose_round(const SyncResult& result,
@@ -382,6 +383,7 @@ void Controller::State::enter_cluster(bool knows_all, std::vector<std::uint32_t>
   phase_ =
       InCluster{.knows_all = knows_all, .confirmed = knows_all, .strangers = std::move(strangers)};
   was_in_cluster_ = true;
+  adopt_restored_attributes();
   predecessor_.reset();
   fencer_.forget_undelivered();
   dc_.replan();

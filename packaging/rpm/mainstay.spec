@@ -198,6 +198,12 @@ if systemctl --quiet is-active mainstayd.service; then
   systemctl --no-block start mainstay-resources.target
 fi
 
+%triggerun -- mainstay < 0.3.0
+# 0.2.0 does not pass its transient node attributes to the next daemon. Its package restarts the daemon after this script.
+if systemctl --quiet is-active mainstayd.service; then
+  %{_libexecdir}/mainstay/mainstay-save-attributes || :
+fi
+
 %preun
 %systemd_preun mainstay-gate.socket mainstay-metrics.socket mainstayd.service
 if [ "$1" = 0 ] && [ -d /run/systemd/system ]; then

@@ -11,6 +11,7 @@ mainstay_test(simulation_recovery LABEL simulation COST 60
   DEPENDS mainstay_simulated_cluster mainstay_controller mainstay_cib PkgConfig::pugixml)
 mainstay_test(simulation_fencing LABEL simulation COST 20
   SOURCES fencing_test.cpp fencing_situations_test.cpp random_fencing_test.cpp safety_test.cpp background_plan_test.cpp result_batch_test.cpp
+          restore_test.cpp
   DEPENDS mainstay_simulated_cluster mainstay_controller mainstay_cib)
 mainstay_test(simulation_corosync LABEL simulation COST 40
   SOURCES corosync_test.cpp simulated_corosync.cpp simulated_corosync_cluster.cpp
