@@ -93,15 +93,13 @@ std::string next_generation_path(const std::string& directory) {
 }
 
 void write_copy(const std::string& directory, std::string_view stored) {
-  for (auto [name, rest] : {std::pair(kCopy, stored), std::pair(kSignature, std::string_view())}) {
-    const std::string path = directory + "/" + name;
+  const std::string path = directory + "/" + kCopy;
+  const std::string temporary = path + ".new";
+  if (!write_new_file(temporary, stored, kMode) || ::rename(temporary.c_str(), path.c_str()) != 0) {
     ::unlink(path.c_str());
-    const UniqueFd file(::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, kMode));
-    for (ssize_t count = 0;
-         file && !rest.empty() && (count = ::write(file.get(), rest.data(), rest.size())) > 0;) {
-      rest.remove_prefix(static_cast<std::size_t>(count));
-    }
   }
+  const UniqueFd signature(::open((directory + "/" + kSignature).c_str(),
+                                  O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW | O_CLOEXEC, kMode));
 }
 
 std::vector<Generation> past_generations(const std::string& directory) {
@@ -167,10 +165,10 @@ Status write_generation(const std::string& directory, std::string_view text, int
   if (::rename(temporary.c_str(), newest.c_str()) != 0) {
     return fail_errno("cannot rename " + temporary);
   }
+  write_copy(directory, stored);
   if (auto synced = sync_directory(directory); !synced) {
     return synced;
   }
-  write_copy(directory, stored);
   prune(generations(directory, kOldPrefix), static_cast<std::size_t>(std::max(keep, 1)));
   return Done{};
 }

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // mainstay-cib-writer DIRECTORY KEEP < configuration: exit 0 only when it is on disk.
 // mainstay-cib-writer DIRECTORY aside < configuration: in a file beside it, whose path it prints.
+#include <sys/prctl.h>
 #include <unistd.h>
 
 #include <array>
+#include <csignal>
 #include <cstdio>
 #include <cstdlib>
 #include <string>
@@ -17,6 +19,8 @@ int main(int argc, char** argv) {
     std::fputs("usage: mainstay-cib-writer DIRECTORY KEEP|aside\n", stderr);
     return 2;
   }
+  // A stopped writer that outlived its daemon would keep the next daemon from locking the store.
+  ::prctl(PR_SET_PDEATHSIG, SIGCONT);
   mainstay::leave_no_core();
   std::string text;
   std::array<char, 65536> buffer{};

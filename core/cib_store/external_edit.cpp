@@ -16,19 +16,21 @@ namespace {
 
 using Outcome = Reconciled::Outcome;
 
-/// The copy of the last stored configuration. An earlier release may have left an outdated one.
-std::optional<Loaded> last_stored(const std::string& directory) {
-  Result<Loaded> copy = load_generation(directory + "/" + kCopy);
-  if (!copy) {
-    return std::nullopt;
-  }
+std::optional<cib::Version> newest_checkpoint(const std::string& directory) {
   for (const Generation& past : past_generations(directory)) {
     if (const Result<Loaded> loaded = load_generation(past.path)) {
-      if (loaded->document.version() > copy->document.version()) {
-        return std::nullopt;
-      }
-      break;
+      return loaded->document.version();
     }
+  }
+  return std::nullopt;
+}
+
+/// The copy of the last stored configuration. An earlier release may have left an outdated one.
+std::optional<Loaded> last_stored(const std::string& directory,
+                                  const std::optional<cib::Version>& checkpoint) {
+  Result<Loaded> copy = load_generation(directory + "/" + kCopy);
+  if (!copy || checkpoint > copy->document.version()) {
+    return std::nullopt;
   }
   return std::move(*copy);
 }
@@ -58,13 +60,15 @@ std::string stored_text(const Loaded& loaded) {
   return with_digest(cib::with_accepted(loaded.document.configuration_text(), loaded.accepted));
 }
 
+Status store_copy(const std::string& directory, const std::string& stored) {
+  write_copy(directory, stored);
+  return sync_directory(directory);
+}
+
 Status replace_newest(const std::string& directory, const Loaded& loaded) {
   const std::string stored = stored_text(loaded);
-  Status written = write_file(directory + "/" + kNewest, stored, kMode);
-  if (written) {
-    write_copy(directory, stored);
-  }
-  return written;
+  const Status written = write_file(directory + "/" + kNewest, stored, kMode);
+  return written ? store_copy(directory, stored) : written;
 }
 
 /// The edit inherits the note on the last accepted configuration. It therefore takes precedence
@@ -94,14 +98,27 @@ Result<Reconciled> reconcile_external_edit(const std::string& directory) {
     return Reconciled{};
   }
   if (has_valid_digest(*text)) {
-    write_copy(directory, *text);  // An earlier release or a restored backup has none.
+    // An earlier release or a restored backup has no copy. A good one must survive a full disk.
+    std::error_code ignored;
+    if (read_file(directory + "/" + kCopy, cib::Document::kMaxBytes).value_or("") != *text ||
+        !std::filesystem::exists(directory + "/" + kSignature, ignored)) {
+      static_cast<void>(store_copy(directory, *text));  // The next write reports a bad disk.
+    }
     return Reconciled{};
   }
-  const std::optional<Loaded> last = last_stored(directory);
+  const std::optional<cib::Version> checkpoint = newest_checkpoint(directory);
+  const std::optional<Loaded> last = last_stored(directory, checkpoint);
   Result<cib::Document> edit = edit_in(directory, *text, last);
   if (edit) {
+    // Without the copy, the newest checkpoint is the configuration before the overwritten one.
+    const cib::Version version = without_updates(edit->version());
+    if (!last && version < checkpoint) {
+      return Reconciled{};
+    }
+    const Outcome outcome =
+        !last && version == checkpoint ? Outcome::adopted_in_doubt : Outcome::adopted;
     const Status adopted = adopt(directory, std::move(*edit), last);
-    return adopted ? Result<Reconciled>(Reconciled{Outcome::adopted}) : adopted.error();
+    return adopted ? Result<Reconciled>(Reconciled{outcome}) : adopted.error();
   }
   if (!last) {
     return Reconciled{};

@@ -23,8 +23,8 @@ inline constexpr const char* kSignature = "cib.xml.sig";
 bool has_valid_digest(std::string_view stored);
 std::string next_generation_path(const std::string& directory);
 
-/// Writes kCopy and kSignature without waiting for the disk. A failure is ignored: kNewest is the
-/// durable file, and each start of the daemon writes them again.
+/// Writes kCopy and kSignature, which are durable after the next sync_directory(). If that fails,
+/// an outdated copy is removed: kNewest is intact, and each start of the daemon tries again.
 void write_copy(const std::string& directory, std::string_view stored);
 
 }  // namespace mainstay::cib_store

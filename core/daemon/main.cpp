@@ -71,6 +71,11 @@ Result<Daemon::Store> open_store(const std::string& directory, bool corosync) {
   } else if (edit->outcome == cib_store::Reconciled::Outcome::adopted) {
     log(LogLevel::notice, "cib_file_adopted", "using a cib.xml that another program has written",
         {{"version", loaded->document.version().text()}});
+  } else if (edit->outcome == cib_store::Reconciled::Outcome::adopted_in_doubt) {
+    loaded->notices.push_back(
+        formatted("cib.xml was replaced by version {}, which may lack the last change. Check "
+                  "'mainstay config'",
+                  loaded->document.version().text()));
   } else if (edit->outcome == cib_store::Reconciled::Outcome::rejected) {
     loaded->notices.push_back(formatted(
         "cib.xml was edited or damaged, and is not used: {}. It was saved as {}. The last "

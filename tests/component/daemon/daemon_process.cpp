@@ -21,6 +21,8 @@
 
 extern char** environ;  // NOLINT(readability-redundant-declaration)
 
+#include "core/cib_store/cib_store.h"
+
 namespace mainstay::test {
 namespace {
 
@@ -56,6 +58,8 @@ DaemonProcess::~DaemonProcess() {
     signal(SIGTERM);
     wait();
   }
+  // The last writer may outlive the daemon, and holds the lock until it exits.
+  static_cast<void>(cib_store::lock_directory((directory_ / "state/cib").string()));
   std::filesystem::remove_all(directory_);
 }
 

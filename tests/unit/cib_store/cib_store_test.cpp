@@ -5,6 +5,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <sys/file.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
 #include <unistd.h>
 
 #include <csignal>
@@ -13,10 +15,23 @@
 #include <fstream>
 #include <iterator>
 #include <string>
+#include <vector>
 
 #include "core/base/child_process.h"
 #include "core/cib/accepted.h"
 #include "core/cib_store/external_edit.h"
+
+namespace {
+std::vector<ino_t> synced_inodes;  // NOLINT(*-avoid-non-const-global-variables): fsync() fills it
+}  // namespace
+
+/// Records each call, because only a power failure would show that one is missing.
+extern "C" int fsync(int fd) {
+  struct stat file {};
+  ::fstat(fd, &file);
+  synced_inodes.push_back(file.st_ino);
+  return static_cast<int>(::syscall(SYS_fsync, fd));
+}
 
 namespace mainstay::cib_store {
 namespace {
@@ -313,6 +328,38 @@ TEST_F(ExternalEdit, AStoreOfAnEarlierReleaseGetsItsCopyAndTrustsNoWrongDigest) 
   overwrite("cib.xml", " " + content("cib.xml"));
   EXPECT_EQ(reconcile_external_edit(directory_)->outcome, Outcome::unchanged);
   EXPECT_THAT(load_newest(directory_)->notices, SizeIs(1));
+}
+
+TEST_F(ExternalEdit, IsComparedWithTheCheckpointsIfTheStoreHasNoCopy) {
+  write(6);
+  store_accepted();
+  fs::remove(path("cib-last.xml"));
+  overwrite("cib.xml", edited(5));
+  EXPECT_EQ(reconcile_external_edit(directory_)->outcome, Outcome::unchanged);
+  EXPECT_EQ(load_newest(directory_)->document.version().epoch, 6U);
+  EXPECT_THAT(load_newest(directory_)->notices, SizeIs(1));
+  overwrite("cib.xml", edited(6));
+  start(Outcome::adopted_in_doubt);
+  fs::remove(path("cib-last.xml"));
+  overwrite("cib.xml", edited(7));
+  start(Outcome::adopted);
+}
+
+TEST_F(ExternalEdit, FindsTheCopyOnDiskAfterAPowerFailure) {
+  const auto inode = [this](const char* name) {
+    struct stat file {};
+    EXPECT_EQ(::stat(path(name).c_str(), &file), 0);
+    return file.st_ino;
+  };
+  synced_inodes.clear();
+  store_accepted();
+  EXPECT_THAT(synced_inodes,
+              testing::ElementsAre(inode("cib.xml"), inode("cib-last.xml"), inode(".")));
+  const ino_t copy = inode("cib-last.xml");
+  synced_inodes.clear();
+  start(Outcome::unchanged);
+  EXPECT_EQ(inode("cib-last.xml"), copy);
+  EXPECT_THAT(synced_inodes, IsEmpty());
 }
 
 TEST(Store, BelongsToAClusterUnlessAStandaloneNodeAcceptedIt) {
