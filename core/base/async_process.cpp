@@ -23,14 +23,31 @@ void AsyncProcess::run(const ProcessRequest& request, Finished finished) {
   finished_ = std::move(finished);
   if (const Status started = start(request); !started) {
     boost::asio::post(io_, while_alive_([this, error = started.error()] { finish(error); }));
+  } else if (request.timeout) {
+    kill_after(*request.timeout);
   }
+}
+
+void AsyncProcess::kill_after(Duration timeout) {
+  deadline_.expires_after(timeout);
+  deadline_.async_wait(while_alive_([this, pid = pid_](const boost::system::error_code& error) {
+    if (!error && pid == pid_) {
+      timed_out_ = true;
+      ::kill(own_group_ ? -pid_ : pid_, SIGKILL);
+    }
+  }));
 }
 
 void AsyncProcess::run_for_output(ProcessRequest request, Printed printed) {
   constexpr std::size_t kMaxPrinted = 64UL * 1024;
   request.errors = Stream::merged;
   request.max_output = kMaxPrinted;
-  run(request, [printed = std::move(printed)](const Result<ProcessResult>& result) {
+  run(request, [printed = std::move(printed),
+                program = request.arguments.front()](const Result<ProcessResult>& result) {
+    if (result && result->timed_out) {
+      printed(fail(Errc::timed_out, program + " timed out"));
+      return;
+    }
     if (!result || result->exit_status == 0) {
       printed(result ? Result<std::string>(result->output) : result.error());
       return;
@@ -72,12 +89,15 @@ void AsyncProcess::kill() {
     ::kill(own_group_ ? -pid_ : pid_, SIGKILL);
     wait_for_child(std::exchange(pid_, 0));
     exited_.close();
+    deadline_.cancel();
   }
 }
 
 void AsyncProcess::on_exit() {
   ProcessResult result = result_of_wait(wait_for_child(pid_));
   result.pid = std::exchange(pid_, 0);
+  result.timed_out = std::exchange(timed_out_, false) && result.signal == SIGKILL;
+  deadline_.cancel();
   result.output = content_of(std::exchange(output_, {}), max_output_);
   result.errors = content_of(std::exchange(errors_, {}), max_output_);
   exited_.close();

@@ -7,6 +7,7 @@
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/posix/stream_descriptor.hpp>
+#include <boost/asio/steady_timer.hpp>
 
 #include "core/base/process.h"
 #include "core/base/result.h"
@@ -22,11 +23,13 @@ class AsyncProcess {
   /// An error means that the program could not be run. The function may destroy this object.
   using Finished = std::function<void(const Result<ProcessResult>& result)>;
   /// Stdout and stderr together. If the program failed, the error is the first line of that.
+  /// Errc::timed_out: it was killed at its timeout.
   using Printed = std::function<void(const Result<std::string>& output)>;
 
-  explicit AsyncProcess(boost::asio::io_context& io) : io_(io), exited_(io) {}
+  explicit AsyncProcess(boost::asio::io_context& io) : io_(io), exited_(io), deadline_(io) {}
 
-  /// Only while none is running. The function is called once, from the loop.
+  /// Only while none is running. The function is called once, from the loop, when the program has
+  /// exited. At its timeout the program is killed, which does not end a hang in the kernel.
   void run(const ProcessRequest& request, Finished finished);
   void run_for_output(ProcessRequest request, Printed printed);
   bool running() const { return static_cast<bool>(finished_); }
@@ -35,11 +38,14 @@ class AsyncProcess {
 
  private:
   Status start(const ProcessRequest& request);
+  void kill_after(Duration timeout);
   void on_exit();
   void finish(const Result<ProcessResult>& result);
 
   boost::asio::io_context& io_;
   boost::asio::posix::stream_descriptor exited_;
+  boost::asio::steady_timer deadline_;
+  bool timed_out_ = false;
   pid_t pid_ = 0;
   bool own_group_ = false;
   std::size_t max_output_ = 0;

@@ -40,7 +40,7 @@ struct ProcessRequest {
   Stream errors = Stream::captured;
   std::size_t max_output = kMaxProcessOutput;  ///< of each stream; the rest is dropped
 
-  // AsyncProcess ignores the remaining members.
+  // AsyncProcess ignores the members after `timeout`.
   std::optional<Duration> timeout = {};
   Duration grace{0};  ///< between SIGTERM and SIGKILL at the timeout
   /// After SIGKILL, a process that hangs in the kernel is abandoned after this time. None: never.

@@ -3,6 +3,8 @@
 
 #include <utility>
 
+#include "core/base/log.h"
+
 namespace mainstay::daemon {
 
 CibWriter::CibWriter(boost::asio::io_context& io, Place place, Stored stored)
@@ -32,26 +34,34 @@ void CibWriter::next() {
     return;
   }
   if (!asides_.empty()) {
-    const Job job = std::move(asides_.front());
+    Job job = std::move(asides_.front());
     asides_.pop_front();
-    run(job);
+    run(std::move(job), place_.timeout);
   } else if (generation_) {
-    run(*std::exchange(generation_, std::nullopt));
+    run(*std::exchange(generation_, std::nullopt), place_.timeout);
   }
 }
 
-void CibWriter::run(const Job& job) {
+void CibWriter::run(Job job, Duration timeout) {
   constexpr int kAfterStandardOnes = 3;
+  ProcessRequest request{.arguments = {place_.program, place_.directory, job.kind},
+                         .fds = {{place_.lock.get(), kAfterStandardOnes}},
+                         .input = job.text,
+                         .timeout = timeout};
   program_.run_for_output(
-      {.arguments = {place_.program, place_.directory, job.kind},
-       .fds = {{place_.lock.get(), kAfterStandardOnes}},
-       .input = job.text},
-      [this, done = job.done](const Result<std::string>& output) {
+      std::move(request), [this, job = std::move(job), timeout](const Result<std::string>& output) {
+        if (!output && output.error().code == Errc::timed_out) {
+          log(LogLevel::warning, "store_timed_out",
+              "writing the configuration to disk timed out; retrying",
+              {{"timeout_ms", std::to_string(timeout.count())}});
+          run(job, 2 * timeout);
+          return;
+        }
         next();
         if (output) {
-          done(output->substr(0, output->find('\n')));
+          job.done(output->substr(0, output->find('\n')));
         } else {
-          done(within("cannot write the CIB to " + place_.directory, output.error()));
+          job.done(within("cannot write the CIB to " + place_.directory, output.error()));
         }
       });
 }

@@ -18,7 +18,8 @@
 namespace mainstay::daemon {
 
 /// Threading: reactor only. One process writes at a time, in the order of the calls; of several
-/// generations that wait only the newest is written.
+/// generations that wait only the newest is written. A process that exceeds its timeout is replaced
+/// by one with twice the time, so that a slow disk still completes the write.
 class CibWriter {
  public:
   static constexpr int kGenerationsKept = 10;
@@ -37,6 +38,8 @@ class CibWriter {
     std::string program;  ///< mainstay-cib-writer
     std::string directory;
     UniqueFd lock;  ///< cib_store::lock_directory()
+    /// Less than the time after which a client is warned that its change is not stored.
+    Duration timeout{20'000};
   };
 
   CibWriter(boost::asio::io_context& io, Place place, Stored stored);
@@ -55,7 +58,7 @@ class CibWriter {
   };
 
   void next();
-  void run(const Job& job);
+  void run(Job job, Duration timeout);
 
   Place place_;
   Stored stored_;

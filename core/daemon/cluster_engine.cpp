@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <sstream>
+#include <vector>
 
 #include "core/base/log.h"
 #include "core/base/read_file.h"
@@ -18,6 +19,16 @@ constexpr const char* kGeneratedUnits = "/run/systemd/generator/";
 constexpr std::chrono::seconds kRetry{5};
 
 constexpr const char* kTotem = "runtime.config.totem.";
+
+/// A job that systemctl has submitted continues when systemctl is killed.
+ProcessRequest limited(std::vector<std::string> arguments,
+                       Duration timeout = std::chrono::seconds(10)) {
+  return {.arguments = std::move(arguments), .search_path = true, .timeout = timeout};
+}
+
+bool has_timed_out(const Result<std::string>& output) {
+  return !output && output.error().code == Errc::timed_out;
+}
 
 }  // namespace
 
@@ -39,7 +50,7 @@ void ClusterEngine::bind(bool corosync) {
   if (!managed_ || bound == corosync) {
     return;
   }
-  systemctl_.run_for_output({.arguments = {"systemctl", "daemon-reload"}, .search_path = true},
+  systemctl_.run_for_output(limited({"systemctl", "daemon-reload"}, std::chrono::seconds(30)),
                             [](const Result<std::string>& done) {
                               if (!done) {
                                 log(LogLevel::warning, "daemon_reload_failed",
@@ -55,16 +66,16 @@ void ClusterEngine::revive() {
     return;
   }
   if (!systemctl_.running()) {
-    systemctl_.run_for_output(
-        {.arguments = {"systemctl", "start", "corosync.service"}, .search_path = true},
-        [this](const Result<std::string>& done) {
-          const std::string problem = done ? "" : done.error().context;
-          if (!problem.empty() && problem != problem_) {
-            log(LogLevel::error, "corosync_start_failed", "cannot start corosync; retrying",
-                {{"reason", problem}});
-          }
-          problem_ = problem;
-        });
+    systemctl_.run_for_output(limited({"systemctl", "start", "corosync.service"}),
+                              [this](const Result<std::string>& done) {
+                                const std::string problem =
+                                    done || has_timed_out(done) ? "" : done.error().context;
+                                if (!problem.empty() && problem != problem_) {
+                                  log(LogLevel::error, "corosync_start_failed",
+                                      "cannot start corosync; retrying", {{"reason", problem}});
+                                }
+                                problem_ = problem;
+                              });
   }
   retry_.expires_after(kRetry);
   retry_.async_wait(while_alive_([this](const boost::system::error_code& error) {
@@ -77,11 +88,19 @@ void ClusterEngine::revive() {
 void ClusterEngine::found() {
   let_go();
   if (!cmapctl_.running()) {
-    cmapctl_.run_for_output({.arguments = {"corosync-cmapctl", kTotem}, .search_path = true},
-                            [this](const Result<std::string>& settings) {
-                              until_missed_ = time_until_missed(settings.value_or(""));
-                            });
+    query_timeouts();
   }
+}
+
+void ClusterEngine::query_timeouts() {
+  cmapctl_.run_for_output(limited({"corosync-cmapctl", kTotem}),
+                          [this](const Result<std::string>& settings) {
+                            if (has_timed_out(settings)) {
+                              query_timeouts();
+                            } else {
+                              until_missed_ = time_until_missed(settings.value_or(""));
+                            }
+                          });
 }
 
 void ClusterEngine::let_go() {
@@ -93,9 +112,8 @@ void ClusterEngine::let_go() {
 void ClusterEngine::stop() {
   let_go();
   if (managed_ && !systemctl_.running()) {
-    systemctl_.run_for_output(
-        {.arguments = {"systemctl", "stop", "--no-block", "corosync.service"}, .search_path = true},
-        [](const Result<std::string>&) {});
+    systemctl_.run_for_output(limited({"systemctl", "stop", "--no-block", "corosync.service"}),
+                              [](const Result<std::string>&) {});
   }
 }
 
@@ -130,6 +148,18 @@ bool comes_back_at_once(std::string_view jobs, std::string_view service) {
     restarts = restarts || (unit == service && type == "restart");
   }
   return restarts;
+}
+
+void RestartQuery::run(std::function<void(bool is_restart)> done, int attempts) {
+  systemctl_.run_for_output(
+      limited({"systemctl", "list-jobs", "--plain", "--no-legend"}),
+      [this, done = std::move(done), attempts](const Result<std::string>& jobs) {
+        if (has_timed_out(jobs) && attempts > 1) {
+          run(done, attempts - 1);
+        } else {
+          done(jobs && comes_back_at_once(*jobs, service_));
+        }
+      });
 }
 
 }  // namespace mainstay::daemon

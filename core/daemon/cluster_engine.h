@@ -2,8 +2,10 @@
 // Whether this host's cluster engine is corosync, and corosync as a service beside ours.
 #pragma once
 
+#include <functional>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/steady_timer.hpp>
@@ -56,6 +58,8 @@ class ClusterEngine {
   Duration until_missed() const { return until_missed_; }
 
  private:
+  void query_timeouts();
+
   bool managed_;
   bool wanted_ = false;
   Duration until_missed_ = time_until_missed({});
@@ -69,5 +73,20 @@ class ClusterEngine {
 /// Whether systemd's jobs (`systemctl list-jobs --plain --no-legend`) bring mainstayd back at once
 /// while its cluster engine stays.
 bool comes_back_at_once(std::string_view jobs, std::string_view service = "mainstayd.service");
+
+/// Queries systemd whether it is restarting a service, because a stop sends the same signal.
+class RestartQuery {
+ public:
+  RestartQuery(boost::asio::io_context& io, std::string service)
+      : service_(std::move(service)), systemctl_(io) {}
+
+  /// Only while none is running. Without a reply the result is false, so resources are stopped.
+  void run(std::function<void(bool is_restart)> done, int attempts = 3);
+  bool running() const { return systemctl_.running(); }
+
+ private:
+  std::string service_;
+  AsyncProcess systemctl_;
+};
 
 }  // namespace mainstay::daemon

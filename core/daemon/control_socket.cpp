@@ -80,7 +80,10 @@ class ControlSocket::Session : public std::enable_shared_from_this<Session> {
       read_request();
       return;
     }
-    names_.run_for_output({.arguments = identity_command(peer.uid), .search_path = true},
+    names_.run_for_output({.arguments = identity_command(peer.uid),
+                           .search_path = true,
+                           .own_group = true,
+                           .timeout = std::chrono::seconds(15)},
                           [this, uid = peer.uid](const Result<std::string>& identity) {
                             auto user = user_of(uid, identity);
                             if (!user) {

@@ -15,10 +15,10 @@
 #include "core/base/log.h"
 #include "core/base/log_outlet.h"
 #include "core/base/memory.h"
-#include "core/base/read_file.h"
 #include "core/base/write_file.h"
 #include "core/cib/node_names.h"
 #include "core/cib/query.h"
+#include "core/daemon/predecessor.h"
 #include "core/daemon/versions.h"
 #include "core/fencing/device.h"
 #include "core/fencing/watchdog_record.h"
@@ -30,7 +30,6 @@ namespace mainstay::daemon {
 namespace {
 
 constexpr std::size_t kMaxNotices = 20;
-constexpr std::size_t kMaxRestartRecord = 16UL << 20U;
 constexpr const char* kNoCorosyncConf =
     "this node manages no resources: its stored configuration belongs to a cluster, but "
     "/etc/corosync/corosync.conf is missing or is the packaged example. Restore that file from "
@@ -74,7 +73,7 @@ Daemon::Daemon(const Parts& parts, Store store, bool corosync)
                                                                    engine_.until_missed());
                 }),
       engine_(parts_.io, manager_.is_systemd()),
-      list_jobs_(parts_.io),
+      list_jobs_(parts_.io, "mainstayd.service"),
       alert_agents_(parts_.io, parts_.options.libexec_dir + "/mainstay-alert"),
       signals_(parts_.io, SIGTERM, SIGINT, SIGHUP),
       heartbeat_(parts_.io) {}
@@ -147,10 +146,9 @@ void Daemon::create_controller(const model::View& view) {
   if (store_lost_) {
     perform(controller::StoreLost{});
   }
-  // Earlier releases write no record, but their started resources show that they ran on this boot.
-  Result<std::string> record = read_file(restart_record_path(), kMaxRestartRecord);
-  if (record ? !record->empty() : !parts_.executor.started().empty()) {
-    perform(controller::Restarted{record.value_or("")});
+  if (const auto restarted =
+          read_predecessor(parts_.options.run_dir, self.name, !parts_.executor.started().empty())) {
+    perform(*restarted);
   }
 }
 
@@ -255,7 +253,7 @@ struct Daemon::Performer {
   }
   /// The run directory is in memory, so this does not wait for a disk.
   void operator()(const controller::SaveRestartRecord& effect) const {
-    const std::string path = self.restart_record_path();
+    const std::string path = restart_record_path(self.parts_.options.run_dir);
     if (const Status written = write_file(path, effect.record, 0600); !written) {
       ::unlink(path.c_str());  // an outdated record would be believed
       log(LogLevel::warning, "restart_record_failed",

@@ -75,7 +75,6 @@ class Daemon final : public membership::Listener {
   void perform(const controller::Event& event);
   void create_controller(const model::View& view);
   void await_corosync_conf();
-  std::string restart_record_path() const { return parts_.options.run_dir + "/restart-record"; }
   void refuse(const controller::Event& event);
   ControlSocket::Handlers client_handlers();
   void on_request(std::uint64_t id, ipc::Request&& request, const Peer& peer);
@@ -120,10 +119,11 @@ class Daemon final : public membership::Listener {
   RestPolicy rest_policy_;
   ServiceManager manager_;
   Watchdog watchdog_;
-  std::chrono::seconds told_watchdog_{0};  // what the cluster knows of it
+  /// What the cluster knows of it. None at first: the previous daemon may have had a watchdog.
+  std::optional<std::chrono::seconds> told_watchdog_;
   std::optional<std::string> watchdog_obstacle_;
   ClusterEngine engine_;
-  AsyncProcess list_jobs_;
+  RestartQuery list_jobs_;
   alerts::AlertAgents alert_agents_;
   std::uint64_t alert_calls_ = 0;
   metrics::Counters counters_;

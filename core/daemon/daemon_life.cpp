@@ -48,18 +48,16 @@ void Daemon::on_signal(int signal) {
 /// A service manager ends a service by the same signal for a stop and for a restart. Where the
 /// cluster waits for a daemon that is gone, a restart need not stop anything.
 void Daemon::stop_or_hand_over() {
-  list_jobs_.run_for_output(
-      {.arguments = {"systemctl", "list-jobs", "--plain", "--no-legend"}, .search_path = true},
-      [this](const Result<std::string>& jobs) {
-        if (shutting_down_) {
-          return;
-        }
-        if (jobs && comes_back_at_once(*jobs) && controller_ && controller_->info().may_restart) {
-          hand_over();
-        } else {
-          shut_down();
-        }
-      });
+  list_jobs_.run([this](bool is_restart) {
+    if (shutting_down_) {
+      return;
+    }
+    if (is_restart && controller_ && controller_->info().may_restart) {
+      hand_over();
+    } else {
+      shut_down();
+    }
+  });
 }
 
 void Daemon::shut_down() {

@@ -80,14 +80,19 @@ struct InstalledAgents::State {
     });
   }
 
-  void read_catalog() {
+  /// One hung listing must not make the native agents unusable, which fails their resources.
+  void read_catalog(bool may_retry = true) {
     changed = false;
     watch_directories();
     reader.emplace(reactor, timers,
                    std::vector<std::string>{places.host_program, "--catalog", places.plugins},
-                   [this](Result<Catalog> catalog) {
+                   [this, may_retry](Result<Catalog> catalog) {
                      reader.reset();
-                     reported(std::move(catalog));
+                     if (may_retry && !catalog && catalog.error().code == Errc::timed_out) {
+                       read_catalog(false);
+                     } else {
+                       reported(std::move(catalog));
+                     }
                    });
   }
 

@@ -7,7 +7,6 @@
 #include "core/base/format.h"
 #include "core/base/log_outlet.h"
 #include "core/base/read_file.h"
-#include "core/daemon/cluster_engine.h"
 #include "core/daemon/startup.h"
 
 namespace mainstay::remote {
@@ -66,7 +65,7 @@ RemoteDaemon::RemoteDaemon(boost::asio::io_context& io, const daemon::Options& o
                                const ipc::Reply& reply) { socket_.answer(id, reply); }}),
       watchdog_(io, options.run_dir + "/had-quorum",
                 [this] { return controller_->may_feed_watchdog(executor::steady_now()); }),
-      list_jobs_(io),
+      list_jobs_(io, "mainstay-remoted.service"),
       signals_(io, SIGTERM, SIGINT) {}
 
 Status RemoteDaemon::start(const std::string& address, std::uint16_t port) {
@@ -176,17 +175,14 @@ void RemoteDaemon::await_signal() {
 
 /// systemd sends the same signal for a stop and for a restart. The cluster waits for a restart.
 void RemoteDaemon::stop_or_hand_over() {
-  const auto decide = [this](const Result<std::string>& jobs) {
-    is_handing_over_ = jobs && daemon::comes_back_at_once(*jobs, "mainstay-remoted.service");
+  list_jobs_.run([this](bool is_restart) {
+    is_handing_over_ = is_restart;
     if (!is_handing_over_) {
       shut_down();
     } else if (changing_ == 0) {
       exit();
     }
-  };
-  list_jobs_.run_for_output(
-      {.arguments = {"systemctl", "list-jobs", "--plain", "--no-legend"}, .search_path = true},
-      decide);
+  });
 }
 
 void RemoteDaemon::shut_down() {

@@ -7,7 +7,7 @@
 
 #include <boost/asio/signal_set.hpp>
 
-#include "core/base/async_process.h"
+#include "core/daemon/cluster_engine.h"
 #include "core/daemon/control_socket.h"
 #include "core/daemon/options.h"
 #include "core/daemon/service_manager.h"
@@ -51,7 +51,7 @@ class RemoteDaemon {
   RequestRelay relay_;
   daemon::ServiceManager manager_;
   daemon::Watchdog watchdog_;
-  AsyncProcess list_jobs_;
+  daemon::RestartQuery list_jobs_;
   boost::asio::signal_set signals_;
   std::optional<RemoteController> controller_;  ///< from start() on
 

@@ -99,6 +99,14 @@ class RemoteDaemon(unittest.TestCase):
         self.assert_undisturbed()
         self.assertIn('value="7"', self.cluster.run("-Q", "-n", "score", tool="attrd_updater", on="far1").stdout)
 
+    def test_a_hung_link_helper_is_replaced(self):
+        node = self.cluster.processes["node1"]
+        for child in Path(f"/proc/{node.pid}/task/{node.pid}/children").read_text().split():
+            if b"remote-link" in Path(f"/proc/{child}/cmdline").read_bytes():
+                os.kill(int(child), signal.SIGSTOP)
+        self.cluster.until(lambda: self.cluster.log("far1").count("remote_session_started") == 2)
+        self.assert_undisturbed()
+
     def test_a_frozen_node_is_fenced(self):
         self.far1.send_signal(signal.SIGSTOP)
         self.cluster.until(lambda: self.cluster.places().get("A") == "node1", pause=0.1)

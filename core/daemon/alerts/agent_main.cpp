@@ -5,10 +5,12 @@
 #include <fcntl.h>
 #include <grp.h>
 #include <pwd.h>
+#include <sys/prctl.h>
 #include <unistd.h>
 
 #include <array>
 #include <cerrno>
+#include <csignal>
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
@@ -67,6 +69,9 @@ int main(int argc, char** argv) {
   if (!become_hacluster()) {
     return kCannot;
   }
+  // If it is stopped, only the daemon enforces the time limit. A change of user clears this
+  // setting.
+  ::prctl(PR_SET_PDEATHSIG, SIGCONT);
   const char* path = ::getenv("PATH");  // NOLINT(concurrency-mt-unsafe)
   const std::string tools = mainstay::tools_directory();
   // An empty part would be the current folder.

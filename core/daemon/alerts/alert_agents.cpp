@@ -10,6 +10,8 @@ namespace mainstay::alerts {
 namespace {
 
 constexpr int kTimedOut = 124;  ///< coreutils' timeout
+/// Then that program has hung as well: it kills the agent 5 s after the timeout.
+constexpr Duration kGrace{7'000};
 
 void log_problem(const Call& call, const std::string& reason) {
   log(LogLevel::warning, "alert_failed", "alert agent failed",
@@ -48,13 +50,15 @@ void AlertAgents::start(const Call& call) {
   }
   const auto process = running_.emplace(running_.end(), io_);
   process->run({.arguments = {starter_, std::to_string(call.timeout.count()), call.path},
+                .own_group = true,
                 .input = std::move(variables),
                 .output = Stream::inherited,
-                .errors = Stream::inherited},
+                .errors = Stream::inherited,
+                .timeout = call.timeout + kGrace},
                [this, process, call](const Result<ProcessResult>& result) {
                  if (!result) {
                    log_problem(call, result.error().context);
-                 } else if (result->exit_status == kTimedOut) {
+                 } else if (result->timed_out || result->exit_status == kTimedOut) {
                    log_problem(call, formatted("timed out after {} ms", call.timeout.count()));
                  } else if (result->exit_status != 0) {
                    log_problem(call, result->ending());

@@ -85,6 +85,12 @@ TEST_F(Alerts, AreEndedWhenTheirTimeIsOver) {
   EXPECT_THAT(await("log", "timed out after 100 ms"), HasSubstr("alert=tell"));
 }
 
+TEST_F(Alerts, AreEndedWhenTheirSupervisorHangs) {
+  type(agent("kill -STOP $PPID") + " meta timeout=2s");
+  type(dummy("D1"));
+  await("log", "timed out after 2000 ms");
+}
+
 TEST_F(Alerts, ThatCannotRunAreNamed) {
   type("alert create id=tell path=/no/such/agent");
   type(dummy("D1"));

@@ -64,6 +64,24 @@ TEST_F(Writer, KeepsAsideBeforeItReplacesWhatWasThere) {
   EXPECT_EQ(loaded->document.version().epoch, 3U);
 }
 
+TEST_F(Writer, ReplacesAHungProcessAndAllowsASlowOneMoreTime) {
+  const std::string program = directory_ + "/writer";
+  std::ofstream(program) << "#!/bin/sh\nmkdir \"$0.hung\" 2>/dev/null && kill -STOP $$\nsleep 0.3\n"
+                            "exec " MAINSTAY_PROGRAM_DIRECTORY "/mainstay-cib-writer \"$@\"\n";
+  std::filesystem::permissions(program, std::filesystem::perms::owner_all);
+  writer_.reset();
+  writer_.emplace(
+      io_,
+      CibWriter::Place{program, directory_, *cib_store::lock_directory(directory_), Duration{100}},
+      [this](const cib::Version& version, const std::optional<Error>& error) {
+        done_.push_back(error ? error->context : version.text());
+      });
+  store(1);
+  io_.run_for(std::chrono::seconds(60));
+  EXPECT_THAT(done_, ElementsAre("0.1.0"));
+  EXPECT_EQ(cib_store::load_newest(directory_)->document.version().epoch, 1U);
+}
+
 TEST_F(Writer, SaysWhatCouldNotBeKept) {
   std::filesystem::remove_all(directory_);
   for (std::size_t count = 0; count < CibWriter::kMaxAsides + 2; ++count) {

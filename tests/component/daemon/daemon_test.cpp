@@ -111,6 +111,43 @@ TEST(StandaloneDaemon, KeepsItsConfigurationAndFindsWhatRunsAfterACrash) {
   EXPECT_THAT(reply->cib, Not(HasSubstr("D1_start_0"))) << "found running, so not started again";
 }
 
+/// Kills the daemon, and returns the CIB of its successor.
+std::string cib_after_crash(DaemonProcess& daemon) {
+  daemon.signal(SIGKILL);
+  daemon.wait();
+  EXPECT_TRUE(daemon.start());
+  EXPECT_TRUE(daemon.ask(ipc::AwaitIdle{}));
+  return daemon.ask(ipc::QueryStatus{}).value_or(ipc::Reply{}).cib;
+}
+
+TEST(StandaloneDaemon, DoesNotInheritTheWatchdogOfItsPredecessor) {
+  DaemonProcess daemon;
+  ASSERT_TRUE(daemon.start());
+  for (const char* name : {"#watchdog", "uplink"}) {
+    ASSERT_TRUE(
+        daemon.ask(ipc::ChangeAttribute{.node = "", .update = {.name = name, .value = "10"}}));
+  }
+  ASSERT_TRUE(daemon.ask(ipc::AwaitIdle{}));
+  const std::string cib = cib_after_crash(daemon);
+  EXPECT_THAT(cib, HasSubstr("uplink"));
+  EXPECT_THAT(cib, Not(HasSubstr("#watchdog")));
+}
+
+TEST(StandaloneDaemon, RestoresTheAttributesThatAnUpgradeSavedUnlessItsResourcesWereStopped) {
+  DaemonProcess daemon;
+  ASSERT_TRUE(daemon.start());
+  ASSERT_TRUE(daemon.ask(ipc::AwaitIdle{}));
+  const std::filesystem::path file = daemon.directory() / "run/upgrade-cib.xml";
+  const test::Element state = test::node_state(1).transient({{"master-Db", "5"}});
+  std::ofstream(file) << test::Cib{.status = {state}}.xml();
+  EXPECT_THAT(cib_after_crash(daemon), HasSubstr("master-Db"));
+  EXPECT_FALSE(std::filesystem::exists(file));
+  const test::Element active =
+      state.history(test::primitive("Db"), {{.id = "Db_last_0", .task = "start"}});
+  std::ofstream(file) << test::Cib{.status = {active}}.xml();
+  EXPECT_THAT(cib_after_crash(daemon), Not(HasSubstr("master-Db")));
+}
+
 TEST(StandaloneDaemon, RefusesWhatMakesNoSenseAndLosesNothing) {
   DaemonProcess daemon;
   ASSERT_TRUE(daemon.start());
