@@ -40,6 +40,8 @@ class OwnAttributes {
   }
   /// Whether it was set, or is being deleted.
   bool contains(const std::string& name) const { return all_.contains(name); }
+  /// The values that belong in the CIB.
+  std::map<std::string, std::string> public_values() const;
   /// When to ask again.
   std::optional<TimePoint> next() const;
   /// The cluster knows nothing of what it was told.

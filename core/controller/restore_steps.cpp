@@ -23,8 +23,9 @@ void Controller::State::prepare_reconnection() {
   if (!is<InCluster>() || departure_ || !saved_record_) {
     return;
   }
-  predecessor_ = saved_record_;
-  predecessor_saved_ = now_.wall;
+  RestartRecord record = *saved_record_;
+  record.arriving = arriving_;
+  on(Restarted{encode(record), now_.wall});
 }
 
 /// Empty if the members of the last round restore the attributes from this node's offer.

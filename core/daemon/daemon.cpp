@@ -19,6 +19,7 @@
 #include "core/cib/node_names.h"
 #include "core/cib/query.h"
 #include "core/daemon/predecessor.h"
+#include "core/daemon/startup.h"
 #include "core/daemon/versions.h"
 #include "core/fencing/device.h"
 #include "core/fencing/watchdog_record.h"
@@ -150,6 +151,7 @@ void Daemon::create_controller(const model::View& view) {
           read_predecessor(parts_.options.run_dir, self.name, !parts_.executor.started().empty())) {
     perform(*restarted);
   }
+  perform(controller::StartedHere{parts_.executor.started()});
 }
 
 void Daemon::on_view(const model::View& view) {
@@ -253,13 +255,7 @@ struct Daemon::Performer {
   }
   /// The run directory is in memory, so this does not wait for a disk.
   void operator()(const controller::SaveRestartRecord& effect) const {
-    const std::string path = restart_record_path(self.parts_.options.run_dir);
-    if (const Status written = write_file(path, effect.record, 0600); !written) {
-      ::unlink(path.c_str());  // an outdated record would be believed
-      log(LogLevel::warning, "restart_record_failed",
-          "cannot save transient node attributes; they may be lost if mainstayd restarts",
-          {{"reason", written.error().context}});
-    }
+    save_restart_record(restart_record_path(self.parts_.options.run_dir), effect.record);
   }
   void operator()(controller::Reply& effect) const {
     self.answer(effect.request,

@@ -10,8 +10,8 @@
 #include "core/base/log.h"
 #include "core/base/read_file.h"
 #include "core/base/write_file.h"
+#include "core/cib/evidence.h"
 #include "core/cib/history.h"
-#include "core/cib/offline_nodes.h"
 #include "core/controller/restart_record.h"
 
 namespace mainstay::daemon {

@@ -90,7 +90,11 @@ struct Daemon::Performer {
       self.world_.trace("{}: {} {}", self.node_.name, effect.message, render_fields(effect.fields));
     }
   }
-  void operator()(const controller::Observed&) const {}
+  void operator()(controller::Observed& effect) const {
+    if (const auto* ended = std::get_if<model::observed::ActionEnded>(&effect.what)) {
+      self.world_.oracle.on_recorded(ended->result);
+    }
+  }
   void operator()(const controller::ValuesChanged&) const {}
   void operator()(controller::SaveRestartRecord& effect) const {
     if (controller::supports(self.level_, controller::Feature::seamless_restart)) {
@@ -151,6 +155,7 @@ void Daemon::start_as_remote() {
       .started = [this] { return executor_.started().resources; },
       .watchdog = has_device ? kWatchdogTimeout : std::chrono::seconds(0),
       .relies_on_watchdog = node_.had_quorum});
+  handle(controller::Restarted{node_.restart_record.value_or("")});
   if (has_device) {
     feed_remote_watchdog();
   }
@@ -232,7 +237,7 @@ void Daemon::create_controller() {
   const std::string& text = node_.stored_cib;
   controller_.emplace(model::Node{node_.id, node_.name},
                       text.empty() ? cib::Document() : *cib::Document::parse(text, node_.name),
-                      formatted("{}-{}", node_.name, life_), controller::Planner(), level_,
+                      formatted("{}-{}", node_.name, life_), world_.plans.planner(), level_,
                       cib::accepted_in(text));
   if (world_.scenario.has("plan-time")) {
     controller_->plan_in_background(0);
@@ -244,6 +249,7 @@ void Daemon::create_controller() {
   if (record ? !record->empty() : !executor_.started().resources.empty()) {
     handle(controller::Restarted{record.value_or("")});
   }
+  handle(executor_.started());
 }
 
 void Daemon::on_view(const model::View& view) {
@@ -271,6 +277,7 @@ void Daemon::on_view(const model::View& view) {
 void Daemon::run(const model::ActionRequest& request) {
   const int changes = request.action == "monitor" ? 0 : 1;
   changing_actions_ += changes;
+  world_.oracle.on_request(node_, request);
   executor_.run(request, [this, changes](model::ActionOutcome outcome) {
     changing_actions_ -= changes;
     handle(controller::OperationFinished{std::move(outcome)});
@@ -346,6 +353,7 @@ void Daemon::resume() {
 void Daemon::shut_down() {
   after(Duration{0}, [this] {
     handing_over_ = false;
+    world_.announce("shutdown", node_.id);
     for (const model::ActionRequest& request : std::exchange(postponed_, {})) {
       run(request);
     }
