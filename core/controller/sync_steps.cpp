@@ -337,6 +337,7 @@ void Controller::State::begin_anew(const Member& self) {
   }
   begin_departure_anew();
   emit(local_.abandon());
+  restore_attributes();
 }
 
 void Controller::State::lose_round(const SyncResult& result,
@@ -405,6 +406,7 @@ void Controller::State::enter_cluster(bool knows_all, std::vector<std::uint32_t>
   phase_ =
       InCluster{.knows_all = knows_all, .confirmed = knows_all, .strangers = std::move(strangers)};
   was_in_cluster_ = true;
+  adopt_restored_attributes();
   predecessor_.reset();
   started_earlier_.clear();
   for (const auto& [key, action] : replica_.in_flight()) {
