@@ -17,6 +17,7 @@ struct Action {
   std::string task;
   std::string notification = {};  ///< Such as "pre-start", if the task is "notify".
   NodeId target = 0;              ///< Of a live migration.
+  bool ends_migration = false;    ///< It is the stop on a node that the service has already left.
   const Plan* plan = nullptr;
   TimePoint end = {};
   bool succeeds = false;

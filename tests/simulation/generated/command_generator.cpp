@@ -129,10 +129,8 @@ void CommandGenerator::add_orderings(const std::string& first, const std::string
 Args CommandGenerator::colocation(const std::string& dependent, const std::string& primary) {
   const char* dependent_role =
       dependent == kPromotableClone ? random_.one_of({"", "Promoted", "Promoted"}) : "";
-  const char* primary_role =
-      primary == kPromotableClone
-          ? random_.one_of({"", "Promoted", "Promoted", "Promoted", "Promoted", "Unpromoted"})
-          : "";
+  // A dependent of the unpromoted role attracts the promoted role, so the two may move without end.
+  const char* primary_role = primary == kPromotableClone && random_.percent(80) ? "Promoted" : "";
   return split(formatted(
       "constraint colocation add {} {} with {} {} {}", dependent_role, dependent, primary_role,
       primary, random_.one_of({"INFINITY", "INFINITY", "INFINITY", "-INFINITY", "50", "-50"})));

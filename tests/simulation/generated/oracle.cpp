@@ -74,6 +74,8 @@ Action Oracle::action_of(const Node& node, const model::ActionRequest& request) 
                               ? meta("notify_type") + "-" + meta("notify_operation")
                               : "",
           .target = node_id(meta("migrate_target")),
+          .ends_migration = request.action == "stop" && !node.services.contains(request.resource) &&
+                            world_.scenario.sets("allow-migrate=true"),
           .plan = world_.plans.of(request)};
 }
 

@@ -23,15 +23,19 @@ bool can_await(World& world, const Action& action, NodeId other) {
          (is_steady(world, action.node, *action.plan) && is_steady(world, other, *action.plan));
 }
 
-/// Whether the action is a part of `task`. A live migration is a stop and a start in one.
-bool belongs_to(const Action& action, const std::string& task) {
-  return action.task == task || action.notification == "post-" + task ||
-         (action.task.starts_with("migrate") && (task == "start" || task == "stop"));
+/// Whether the action is a part of the ordering's first action. A live migration is a start, and
+/// for a mandatory ordering also a stop.
+bool belongs_to(const Action& action, const Ordering& ordering) {
+  const std::string& task = ordering.first_action;
+  const bool covers_migration =
+      task == "start" || (task == "stop" && ordering.kind == Ordering::Kind::mandatory);
+  return (action.task == task && !action.ends_migration) || action.notification == "post-" + task ||
+         (action.task.starts_with("migrate") && covers_migration);
 }
 
 bool puts_before(const Ordering& ordering, const Action& earlier, const Action& later) {
   const auto is_pair = [&](const Action& first, const Action& then) {
-    return first.resource == ordering.first && belongs_to(first, ordering.first_action) &&
+    return first.resource == ordering.first && belongs_to(first, ordering) &&
            then.resource == ordering.then && then.task == ordering.then_action;
   };
   return (!ordering.is_local || earlier.node == later.node) && is_pair(earlier, later);
@@ -114,22 +118,29 @@ std::string missing_predecessor(World& world, const Action& action, const Orderi
                          ordering.first);
 }
 
-/// For a stop or a demotion. The dependents of a clone require only one of its instances. Like
-/// Pacemaker, the scheduler does not demote an instance because its predecessor moves.
+/// For a stop or a demotion. As in Pacemaker, a change of one clone instance restarts only the
+/// dependents that are bound to its node, and no instance is demoted because its predecessor moves.
 std::string abandoned_dependent(World& world, const Action& action, const Ordering& ordering) {
   const Configuration& configuration = *action.plan->configuration;
-  const auto role_before = [](const std::string& task) { return task == "stop" ? "" : "Promoted"; };
-  const NodeSet providers = world.nodes_with(action.resource, role_before(action.task));
-  if (!providers.contains(action.node) || ordering.first_action == "demote" ||
-      !configuration.manages(ordering.first) || (!ordering.is_local && providers.size() > 1) ||
-      configuration.primitives.at(action.resource).has("globally-unique=true")) {
+  const bool demotes = action.task == "demote";
+  const Ordering inverse{demotes ? "promote" : "start",
+                         ordering.then,
+                         "start",
+                         ordering.first,
+                         ordering.kind,
+                         ordering.is_local};
+  const Primitive& provider = configuration.primitives.at(action.resource);
+  if (!world.nodes_with(action.resource, demotes ? "Promoted" : "").contains(action.node) ||
+      ordering.first_action == "demote" || !configuration.manages(ordering.first) ||
+      provider.has("globally-unique=true") || !awaits_all_instances(configuration, inverse) ||
+      (provider.is_cloned && !requires_same_node(configuration, inverse))) {
     return {};
   }
-  for (const NodeId id : world.nodes_with(ordering.first, role_before(ordering.first_action))) {
-    if ((!ordering.is_local || id == action.node) && can_await(world, action, id) &&
+  for (const NodeId id : world.nodes_with(ordering.first, "")) {
+    if ((!provider.is_cloned || id == action.node) && can_await(world, action, id) &&
         !configuration.node_has(id, "maintenance")) {
-      return formatted("the {} begins before the {} of {} on {}", action.text(),
-                       ordering.first_action, ordering.first, node_name(id));
+      return formatted("the {} begins before the stop of {} on {}", action.text(), ordering.first,
+                       node_name(id));
     }
   }
   return {};

@@ -65,9 +65,15 @@ class Requirements {
 
   /// An unmanaged resource stays as it is, and can hold the related resources in place.
   bool is_frozen(const std::string& id) const {
+    const auto may_hold_locks = [this](const Node* node) {
+      return world_.administrator.has_stopped(node->id) && !online_.contains(node->id);
+    };
+    if (world_.scenario.sets("shutdown-lock=true") &&
+        std::ranges::any_of(world_.machines, may_hold_locks)) {
+      return true;
+    }
     const auto holds_resources = [this](NodeId node) {
       return configuration_.node_has(node, "maintenance") ||
-             (world_.scenario.sets("shutdown-lock=true") && !members_.contains(node)) ||
              (node >= kGuestNode && !configuration_.manages(provider_of(node)));
     };
     return std::ranges::any_of(configuration_.related_to({id}), [&](const std::string& each) {
@@ -105,28 +111,48 @@ class Requirements {
   /// Removes the nodes on which the present places of other resources forbid the task.
   NodeSet narrowed(const std::string& id, const std::string& task, NodeSet nodes) const {
     for (const Ordering& ordering : configuration_.orderings) {
-      if (ordering.kind == Ordering::Kind::mandatory && ordering.then == id &&
-          ordering.then_action == task) {
-        const Primitive& first = configuration_.primitives.at(ordering.first);
-        const NodeSet ready =
-            holders(ordering.first, ordering.first_action == "promote" ? "Promoted" : "");
-        const std::size_t fewest = first.is_cloned && first.has("clone-min=2") ? 2 : 1;
-        std::erase_if(nodes, [&](NodeId node) {
-          return ready.size() < fewest || (ordering.is_local && !ready.contains(node));
-        });
+      if (ordering.then == id && ordering.then_action == task) {
+        std::erase_if(nodes, [&](NodeId node) { return !is_met(ordering, node); });
       }
     }
     for (const Colocation& colocation : configuration_.colocations) {
-      // A negative score of any size can outweigh the promotion score.
-      const bool binds = colocation.is_mandatory() || (task == "promote" && colocation.separates());
-      if (binds && colocation.dependent == id &&
-          (colocation.dependent_role == "Promoted") == (task == "promote")) {
+      if (binds(colocation, id, task)) {
         const NodeSet primaries = holders(colocation.primary, colocation.primary_role);
         std::erase_if(
             nodes, [&](NodeId node) { return primaries.contains(node) == colocation.separates(); });
       }
     }
     return nodes;
+  }
+
+  /// With clone-min, an ordering of any kind is mandatory.
+  bool is_met(const Ordering& ordering, NodeId node) const {
+    const Primitive& first = configuration_.primitives.at(ordering.first);
+    const NodeSet ready =
+        holders(ordering.first, ordering.first_action == "promote" ? "Promoted" : "");
+    if (first.is_cloned && (first.has("clone-min=1") || first.has("clone-min=2"))) {
+      return ready.size() >= (first.has("clone-min=2") ? 2 : 1);
+    }
+    return ordering.kind != Ordering::Kind::mandatory ||
+           (ordering.is_local ? ready.contains(node) : !ready.empty());
+  }
+
+  bool binds(const Colocation& colocation, const std::string& id, const std::string& task) const {
+    if (task == "promote") {
+      // A negative score of any size can outweigh the promotion score.
+      return colocation.dependent == id && colocation.dependent_role == "Promoted" &&
+             (colocation.is_mandatory() || colocation.separates());
+    }
+    // The colocations of a member apply to its whole group, and interleaved ones to every role.
+    const Primitive& dependent = configuration_.primitives.at(colocation.dependent);
+    const Args group = configuration_.primitives_in("G");
+    const auto is_member = [&group](const auto& each) {
+      return std::ranges::count(group, each) > 0;
+    };
+    return colocation.is_mandatory() &&
+           (colocation.dependent == id ||
+            (is_member(id) && is_member(colocation.dependent) && !is_member(colocation.primary))) &&
+           (colocation.dependent_role.empty() || dependent.has("interleave=true"));
   }
 
   World& world_;

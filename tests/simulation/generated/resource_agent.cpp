@@ -33,12 +33,12 @@ void publish_state(World& world, Node& node, const std::string& instance) {
   publish_score(world, node, instance,
                 service == node.services.end()
                     ? std::nullopt
-                    : std::optional(service->second.promoted ? "100" : "10"));
+                    : std::optional(service->second.promoted ? "1000" : "10"));
 }
 
 /// Like the pgsql agent, this one rules its node out as a demotion begins.
 void publish_early(World& world, Node& node, const model::ActionRequest& request, Duration took) {
-  static const Options scores = {{"start", "10"}, {"promote", "100"}, {"demote", "-INFINITY"}};
+  static const Options scores = {{"start", "10"}, {"promote", "1000"}, {"demote", "-INFINITY"}};
   const auto score = scores.find(request.action);
   if (score != scores.end() || request.action == "stop") {
     const auto value = score == scores.end() ? std::nullopt : std::optional(score->second);

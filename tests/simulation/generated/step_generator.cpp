@@ -154,10 +154,11 @@ class StepGenerator {
   }
 
   std::vector<Args> expand(std::string_view pattern) {
-    if (pattern == "OPTION") {
-      return {command_generator_.option()};
-    }
     std::vector<Args> lines;
+    // Renaming the instances of a running clone turns them into different resources.
+    while (pattern == "OPTION" && (lines.empty() || lines[0].back() == "globally-unique=true")) {
+      lines = {command_generator_.option()};
+    }
     while (pattern == "CONSTRAINT" && lines.empty()) {
       lines = command_generator_.constraints();
     }
