@@ -55,7 +55,7 @@ mainstay_tests_of(core/agent TESTS unit_agent component_agent_abi component_agen
 mainstay_tests_of(core/api TESTS unit_api component_gate component_page_one_host component_page_many_clusters
                   NEED mainstay-gate mainstay-session mainstay mainstayd mainstay-agent-host mainstay-cib-writer mainstay_plugin_dummy)
 mainstay_tests_of(core/base TESTS unit_base)
-mainstay_tests_of(core/cib TESTS unit_cib golden_scheduler)
+mainstay_tests_of(core/cib TESTS unit_cib golden_scheduler simulation_options)
 mainstay_tests_of(core/cib_edit TESTS unit_cib_edit unit_cli)
 mainstay_tests_of(core/cib_store TESTS unit_cib_store)
 mainstay_tests_of(core/cli TESTS unit_cli component_daemon component_crm_mon component_crm_tools component_agent_conformance NEED product)

@@ -85,8 +85,6 @@ void read_location(Configuration& configuration, pugi::xml_node element) {
     resource.needs_ping = resource.needs_ping || !element.child("rule").empty();
     if (score == "-INFINITY") {
       (is_for_promoted ? resource.unpromotable : resource.banned).insert(node);
-    } else if (!is_for_promoted) {
-      resource.located.insert(node);
     }
     if (value_in(element, "resource-discovery") == "exclusive") {
       resource.exclusive.insert(node);
@@ -151,6 +149,10 @@ bool Primitive::is_sticky() const {
   return is_cloned || std::ranges::any_of(meta, [](const std::string& each) {
            return each.starts_with("resource-stickiness=");
          });
+}
+
+std::size_t Primitive::fewest_instances() const {
+  return !is_cloned ? 0 : has("clone-min=2") ? 2 : has("clone-min=1") ? 1 : 0;
 }
 
 Configuration::Configuration(const cib::Document& document) {

@@ -27,12 +27,13 @@ struct Primitive {
   bool needs_ping = false;     ///< A rule bans it from the nodes without the ping attribute.
   NodeSet banned = {};
   NodeSet unpromotable = {};
-  NodeSet located = {};    ///< The nodes that an opt-in cluster allows.
   NodeSet exclusive = {};  ///< The nodes with resource-discovery=exclusive.
   bool operator==(const Primitive&) const = default;
 
   bool has(const std::string& attribute) const { return meta.contains(attribute); }
   bool is_sticky() const;
+  /// The value of clone-min.
+  std::size_t fewest_instances() const;
 };
 
 /// Between two primitives. A symmetrical constraint has a second entry for its inverse.

@@ -132,6 +132,11 @@ class Generator {
       maybe(30, "guest", {"true", "migrating"});
       maybe(30, "bundle", {"node1", "node11"});
     }
+    // Like Pacemaker's, the scheduler can split an instance of a cloned group between a guest and
+    // another node.
+    if (scenario_.has("guest") && scenario_.has("clone")) {
+      scenario_.settings["clone"] = "primitive";
+    }
     maybe(80, "prefer", {"node11", scenario_.has("guest") ? "node9" : "node11"});
   }
 

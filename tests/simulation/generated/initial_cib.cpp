@@ -163,6 +163,18 @@ test::Elements constraints(const Scenario& scenario) {
   if (scenario.has("prefer")) {
     all.push_back(test::location("prefer", "A", scenario.setting("prefer"), "50"));
   }
+  // Without these, an opt-in cluster would run nothing, and could not fence.
+  if (scenario.sets("symmetric-cluster=false")) {
+    std::vector<NodeId> ids = remote_ids(scenario);
+    std::erase(ids, kReplicaNode);
+    for (NodeId id = 1; id <= node_count(scenario); ++id) {
+      ids.push_back(id);
+    }
+    for (const NodeId id : ids) {
+      all.push_back(test::location(formatted("allow{}", id), "", node_name(id), "0")
+                        .with({{"rsc", ""}, {"rsc-pattern", ".*"}}));
+    }
+  }
   if (scenario.has("rule")) {
     const test::Element no_ping = test::expression("connected-expression", "pingd", "not_defined");
     all.push_back(

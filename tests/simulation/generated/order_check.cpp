@@ -43,8 +43,7 @@ bool puts_before(const Ordering& ordering, const Action& earlier, const Action& 
 
 /// With clone-min, the dependents of a clone wait only for some of its instances.
 bool awaits_all_instances(const Configuration& configuration, const Ordering& ordering) {
-  const Primitive& first = configuration.primitives.at(ordering.first);
-  return !first.is_cloned || !(first.has("clone-min=1") || first.has("clone-min=2"));
+  return configuration.primitives.at(ordering.first).fewest_instances() == 0;
 }
 
 bool is_ordered(const Configuration& configuration, const Action& earlier, const Action& later) {
@@ -112,7 +111,8 @@ std::string missing_predecessor(World& world, const Action& action, const Orderi
                           ? nodes.contains(action.node)
                           : !nodes.empty();
   // A node that resumes after a hang runs the actions that the cluster has given up on.
-  return is_met || !is_steady(world, action.node, *action.plan)
+  return is_met || !awaits_all_instances(*action.plan->configuration, ordering) ||
+                 !is_steady(world, action.node, *action.plan)
              ? ""
              : formatted("the {} begins without the {} of {}", action.text(), ordering.first_action,
                          ordering.first);

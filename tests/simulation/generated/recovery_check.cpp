@@ -77,8 +77,18 @@ class Requirements {
              (node >= kGuestNode && !configuration_.manages(provider_of(node)));
     };
     return std::ranges::any_of(configuration_.related_to({id}), [&](const std::string& each) {
-      return !configuration_.manages(each) ||
+      return !configuration_.manages(each) || awaits_stops(each) ||
              std::ranges::any_of(world_.actions.unstopped(each), holds_resources);
+    });
+  }
+
+  /// As in Pacemaker, clone-min also applies to an ordering after the clone's stop, which then
+  /// blocks.
+  bool awaits_stops(const std::string& id) const {
+    return std::ranges::any_of(configuration_.orderings, [&](const Ordering& ordering) {
+      return ordering.first == id &&
+             (ordering.first_action == "stop" || ordering.first_action == "demote") &&
+             configuration_.primitives.at(id).fewest_instances() > 0;
     });
   }
 
@@ -91,7 +101,7 @@ class Requirements {
       return configuration_.node_has(node, "standby") ||
              configuration_.node_has(node, "maintenance") ||
              world_.administrator.has_set_standby(node) || is_unhealthy(node) ||
-             resource.banned.contains(node) || (is_opt_in && !resource.located.contains(node)) ||
+             resource.banned.contains(node) || (is_opt_in && node > node_count(world_.scenario)) ||
              (!resource.exclusive.empty() && !resource.exclusive.contains(node)) ||
              (resource.needs_ping && !holders(kPing, "").contains(node));
     });
@@ -130,8 +140,8 @@ class Requirements {
     const Primitive& first = configuration_.primitives.at(ordering.first);
     const NodeSet ready =
         holders(ordering.first, ordering.first_action == "promote" ? "Promoted" : "");
-    if (first.is_cloned && (first.has("clone-min=1") || first.has("clone-min=2"))) {
-      return ready.size() >= (first.has("clone-min=2") ? 2 : 1);
+    if (first.fewest_instances() > 0) {
+      return ready.size() >= first.fewest_instances();
     }
     return ordering.kind != Ordering::Kind::mandatory ||
            (ordering.is_local ? ready.contains(node) : !ready.empty());
