@@ -17,7 +17,7 @@ namespace {
 
 constexpr const char* kUsage =
     "usage: simulation_generated [--first=SEED] [--count=N] [--max-failures=N] [--promise=NAME]\n"
-    "                            [--with=SETTING] [--no-shrink] [--trace] [--save-inputs=DIR] "
+    "                            [--with=TEXT] [--no-shrink] [--trace] [--save-inputs=DIR] "
     "[FILE]...\n";
 constexpr std::size_t kMaxFileSize = 65'536;
 
@@ -63,7 +63,7 @@ class Search {
     for (std::uint64_t seed = first;
          seed < first + number("count", 1) && failures_ < number("max-failures", 1); ++seed) {
       if (const Scenario scenario = generate(seed);
-          !options_.contains("with") || scenario.has(options_.at("with"))) {
+          !options_.contains("with") || scenario.sets(options_.at("with"))) {
         check(scenario, formatted("seed {}", seed));
       }
     }
