@@ -97,16 +97,22 @@ void order_in_components(Transition& transition, const cib::Relations& relations
   }
 }
 
-/// The balance of the nodes and their capacity also connect resources that have no relation.
+/// The balance of the nodes and their capacity also connect resources that have no relation. A
+/// start on another node than in the alternative harms nothing, unless the nodes have a capacity.
 Indices doubtful_changes(const Transition& transition, Indices changes,
-                         const model::TransitionGraph& alternative) {
-  std::set<std::tuple<std::string_view, std::string_view, std::string_view>> agreed;
+                         const model::TransitionGraph& alternative, bool has_capacity) {
+  using Change = std::tuple<std::string_view, std::string_view, std::string_view>;
+  const auto change_of = [has_capacity](const model::GraphAction& action) {
+    const std::string& task = subject_of(action);
+    return Change(task, action.resource,
+                  task == "start" && !has_capacity ? std::string_view() : action.node);
+  };
+  std::set<Change> agreed;
   for (const model::GraphAction& action : alternative.actions) {
-    agreed.emplace(subject_of(action), action.resource, action.node);
+    agreed.insert(change_of(action));
   }
   std::erase_if(changes, [&](std::size_t index) {
-    const model::GraphAction& action = transition.graph().actions[index];
-    return agreed.contains({subject_of(action), action.resource, action.node});
+    return agreed.contains(change_of(transition.graph().actions[index]));
   });
   return changes;
 }
@@ -132,9 +138,10 @@ void order_after_probes(Transition& transition, const cib::Document& document,
   if (risks_changes) {
     order_in_components(transition, relations, found.erased, found.changes);
     const Result<model::TransitionGraph> other = alternative();
+    const bool has_capacity = cib::cluster_option(document, "placement-strategy") != "default";
     transition.add(
-        {.firsts = found.erased,
-         .thens = other ? doubtful_changes(transition, found.changes, *other) : found.changes});
+        {found.erased, other ? doubtful_changes(transition, found.changes, *other, has_capacity)
+                             : found.changes});
   }
 }
 

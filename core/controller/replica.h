@@ -145,6 +145,9 @@ class Replica {
   void miss(const std::vector<std::uint32_t>& silent);
   /// Adds those that are not in remotes() yet. See idle_remotes().
   void learn_of_idle_remotes(const std::map<std::string, std::string>& nodes);
+  /// With fabric fencing, requests the fencing of those members that are not in fenced(). They must
+  /// not be unfenced, and nothing proves that they are cut off.
+  void fence_again(const std::set<std::string>& suspects);
   /// Adds to fenced().
   void learn_of_fencings(const std::set<std::string>& nodes) {
     fenced_.insert(nodes.begin(), nodes.end());

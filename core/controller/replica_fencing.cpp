@@ -6,6 +6,7 @@
 
 #include "core/cib/history.h"
 #include "core/cib/query.h"
+#include "core/cib/unfencing.h"
 #include "core/controller/replica.h"
 
 namespace mainstay::controller {
@@ -205,6 +206,14 @@ void Replica::apply(const ForgetPast& forget) {
 bool Replica::is_written_off(const std::string& node) const {
   const auto* member = find_member(node);
   return fenced_.contains(node) && (member == nullptr || member->second.session == kCutOffSession);
+}
+
+void Replica::fence_again(const std::set<std::string>& suspects) {
+  for (const std::string& name : suspects) {
+    if (!fenced_.contains(name) && cib::uses_unfencing(document_)) {
+      cib::set_transient_attribute(document_, name, "terminate", "true");
+    }
+  }
 }
 
 bool Replica::apply_return(std::uint32_t from, const Returned& returned) {

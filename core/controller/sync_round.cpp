@@ -148,9 +148,9 @@ SyncResult SyncRound::decide() const {
       }
       result.joiners[id] = {.name = name, .session = offer.session, .leaving = false};
       result.started[id] = offer.started;
-      if (!won(id) && has_missed_ring(offer, result.accepted) &&
+      if (!result.quorate && !won(id) && has_missed_ring(offer, result.accepted) &&
           supports(result.level, Feature::inherited_state)) {
-        result.fenced.insert(name);
+        result.suspects.insert(name);
       }
       if (offer.restart && supports(result.level, Feature::seamless_restart)) {
         result.restarts[id] = *offer.restart;

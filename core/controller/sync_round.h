@@ -29,6 +29,8 @@ struct SyncResult {
   std::map<std::uint32_t, RestartRecord> restarts;  ///< of joiners (Feature::seamless_restart)
   /// Nodes that a loser has fenced. A winner that is not confirmed may be one of them.
   std::set<std::string> fenced;
+  /// Joiners that an earlier cluster may have fenced while their resources kept running.
+  std::set<std::string> suspects;
   std::map<std::uint32_t, std::vector<std::string>> started;  ///< of joiners; see Offer
   std::map<std::string, std::string> idle_remotes;            ///< see IdleRemotes
   std::set<std::uint32_t> without_store;                      ///< see StoreLost

@@ -309,6 +309,7 @@ void Controller::State::conclude_round(std::vector<std::uint32_t> silent) {
   replica_.learn_of_idle_remotes(result.idle_remotes);
   replica_.miss(silent);
   replica_.learn_of_fencings(result.fenced);
+  replica_.fence_again(result.suspects);
   if (result.sender == self_.id) {
     send(Snapshot{result.round, replica_.encode()}, false);
   }

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <limits>
 #include <string_view>
 #include <unordered_map>
 
@@ -54,6 +55,13 @@ bool fences_guest(const model::GraphAction& action) {
 /// cannot run. That fencing may wait for a probe on the remote node, which makes a cycle.
 bool is_needless_order(const model::GraphAction& first, const model::GraphAction& then) {
   return fences_guest(first) && is_of_connection(then) && !then.meta.contains("container");
+}
+
+/// A remote node's watchdog resets it if it has no connection for long. These actions therefore
+/// precede all others, and need not wait for the probes of a restarted member.
+bool opens_connection(const model::GraphAction& action) {
+  return is_of_connection(action) && !action.meta.contains("container") &&
+         (is_probe(action) || action.task == "start");
 }
 
 bool unfences(const model::GraphAction& action) {
@@ -112,6 +120,9 @@ Transition::Transition(model::TransitionGraph graph, const InFlight& in_flight,
       steps_(graph_.actions.size()),
       lost_(std::move(lost)),
       fencings_(std::move(fencings)) {
+  for (model::GraphAction& action : graph_.actions) {
+    action.priority = opens_connection(action) ? std::numeric_limits<int>::max() : action.priority;
+  }
   link();
   link_probes();
   link_guest_fencing();
@@ -442,7 +453,8 @@ std::optional<std::size_t> Transition::next_of(Only only, const Room& room) cons
     }
     return only == Only::late_news
                ? is_notification(action, "post")
-               : action.task == "monitor" || action.kind == model::ActionKind::fence;
+               : action.task == "monitor" || action.kind == model::ActionKind::fence ||
+                     opens_connection(action);
   };
   for (const auto& [node, waiting] : ready_) {
     const auto found =

@@ -11,6 +11,7 @@
 #include "core/base/log_outlet.h"
 #include "core/corosync_conf/corosync_conf.h"
 #include "core/daemon/daemon.h"
+#include "core/daemon/predecessor.h"
 
 namespace mainstay::daemon {
 namespace {
@@ -150,7 +151,9 @@ void Daemon::leave() {
   if (std::exchange(leaving_, true)) {
     return;
   }
-  if (parts_.executor.started().empty() && !(controller_ && controller_->expects_migration())) {
+  const bool expects_migration =
+      controller_ ? controller_->expects_migration() : expected_migration(parts_.options.run_dir);
+  if (parts_.executor.started().empty() && !expects_migration) {
     watchdog_.release();
   } else if (!handing_over_ && watchdog_.timeout() > std::chrono::seconds(0)) {
     log(LogLevel::error, "watchdog_stays_armed",

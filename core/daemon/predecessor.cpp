@@ -44,6 +44,11 @@ std::string restart_record_path(const std::string& run_dir) {
   return run_dir + "/restart-record";
 }
 
+bool expected_migration(const std::string& run_dir) {
+  const Result<std::string> record = read_file(restart_record_path(run_dir), kMaxRestartRecord);
+  return !controller::decode_restart_record(record.value_or("")).arriving.empty();
+}
+
 std::optional<controller::Restarted> read_predecessor(const std::string& run_dir,
                                                       const std::string& node, bool has_started) {
   const std::string path = restart_record_path(run_dir);

@@ -11,6 +11,9 @@ namespace mainstay::daemon {
 
 std::string restart_record_path(const std::string& run_dir);
 
+/// Whether a live migration may have brought a resource here since the last daemon exited.
+bool expected_migration(const std::string& run_dir);
+
 /// Returns none if no daemon ran on this boot, or if the last one left the cluster.
 /// `has_started`: the executor has records of started resources.
 ///

@@ -331,6 +331,10 @@ void StartedResources::ended(const model::ActionRequest& action, model::Operatio
       static_cast<void>(keep(action.resource, entry_of(action)));
     } else if (done && exit_code == model::kOcfNotRunning) {
       forget(action.resource);
+    } else if (const auto policy = action.meta.find("on-fail");
+               policy != action.meta.end() && policy->second == "block") {
+      // No stop will follow. The administrator's cleanup must get the agent's own result.
+      interrupted_.erase(action.resource);
     }
   } else if (effect == Effect::reloads && good) {
     static_cast<void>(keep(action.resource, entry_of(action)));

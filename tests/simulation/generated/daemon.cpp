@@ -387,7 +387,11 @@ void Daemon::leave() {
   if (std::exchange(leaving_, true)) {
     return;
   }
-  if (executor_.started().resources.empty() && !(controller_ && controller_->expects_migration())) {
+  const bool expects_migration =
+      controller_
+          ? controller_->expects_migration()
+          : !controller::decode_restart_record(node_.restart_record.value_or("")).arriving.empty();
+  if (executor_.started().resources.empty() && !expects_migration) {
     node_.disarm_watchdog();
     node_.had_quorum = false;
   }

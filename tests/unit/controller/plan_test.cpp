@@ -292,6 +292,16 @@ TEST_F(Planning, ARefreshDoesNotRebalanceOtherResources) {
   }
 }
 
+TEST_F(Planning, ASlowProbeDelaysNoStartOfAnUnrelatedResource) {
+  start({database("1", {{"resource-stickiness", "1"}})}, {});
+  cib_.resources = {database("1", {{"maintenance", "true"}}), test::primitive("New")};
+  configure();
+  refresh("Db");
+  plan();
+  complete("probe New on node1");
+  EXPECT_THAT(complete("probe New on node2"), ElementsAre(::testing::StartsWith("start New")));
+}
+
 TEST_F(Planning, AnAbsentNodeDelaysNoNewResource) {
   start({database("1")}, {on("Db", "node2")});
   cib_.nodes[1] = test::node(2).params({{"maintenance", "true"}});

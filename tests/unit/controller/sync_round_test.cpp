@@ -41,8 +41,8 @@ TEST(SyncRound, AFreshClusterTakesTheNewestConfiguration) {
 }
 
 TEST(SyncRound, RebootedSurvivorsSuspectANodeThatRanResourcesWithoutThem) {
-  const auto fenced_with = [](std::uint64_t ring, std::vector<std::string> started,
-                              bool was_lost = true) {
+  const auto suspects_with = [](std::uint64_t ring, std::vector<std::string> started,
+                                bool was_lost = true) {
     Offer survivor = offer(1, 5);
     Offer other = offer(2, 5, {2});
     survivor.level = other.level = kLevel;
@@ -54,12 +54,12 @@ TEST(SyncRound, RebootedSurvivorsSuspectANodeThatRanResourcesWithoutThem) {
     SyncRound round(1, {1, 2});
     round.add(1, survivor);
     round.add(2, other);
-    return round.decide().fenced;
+    return round.decide().suspects;
   };
-  EXPECT_EQ(fenced_with(16, {"Fs"}), std::set<std::string>{"n"});
-  EXPECT_TRUE(fenced_with(16, {}).empty());
-  EXPECT_TRUE(fenced_with(16, {"Fs"}, false).empty());
-  EXPECT_TRUE(fenced_with(20, {"Fs"}).empty());
+  EXPECT_EQ(suspects_with(16, {"Fs"}), std::set<std::string>{"n"});
+  EXPECT_TRUE(suspects_with(16, {}).empty());
+  EXPECT_TRUE(suspects_with(16, {"Fs"}, false).empty());
+  EXPECT_TRUE(suspects_with(20, {"Fs"}).empty());
 }
 
 TEST(SyncRound, ARemoteNodeIsIdleOnlyIfAllHostsOfTheRingAgree) {

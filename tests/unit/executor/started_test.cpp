@@ -228,6 +228,16 @@ TEST_F(Started, AnActionThatADaemonLeftUnfinishedHasFailedUntilAStop) {
   }
 }
 
+TEST_F(Started, AnInterruptedActionThatBlocksItsResourceIsReportedOnce) {
+  ASSERT_TRUE(StartedResources(directory()).begins(action("start", old_)));
+  StartedResources next(directory());
+  ActionRequest probe = action("monitor", old_);
+  probe.meta["on-fail"] = "block";
+  EXPECT_NE(next.doubt(probe, OperationStatus::done, 7), "");
+  perform(next, probe, 1);
+  EXPECT_EQ(next.doubt(probe, OperationStatus::done, 7), "");
+}
+
 TEST_F(Started, FinishedActionsLeaveNoDoubt) {
   StartedResources first(directory());
   perform(first, action("start", old_));
