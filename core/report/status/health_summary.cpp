@@ -83,6 +83,7 @@ std::string hosts_text(const StatusView& view, Strings& missing) {
   for (const fencing::Fencing& fencing : view.cluster.fencings) {
     fenced.push_back(fencing.target);
   }
+  Strings absent;
   Strings standby;
   Strings maintenance;
   std::size_t all = 0;
@@ -91,6 +92,9 @@ std::string hosts_text(const StatusView& view, Strings& missing) {
       continue;
     }
     ++all;
+    if (node.online && node.absent) {
+      absent.push_back(node.name);
+    }
     if (!node.online) {
       missing.push_back(node.name);
     } else if (node.maintenance) {
@@ -99,12 +103,15 @@ std::string hosts_text(const StatusView& view, Strings& missing) {
       standby.push_back(node.name);
     }
   }
-  std::string text =
-      formatted("{} of {} node{} online", all - missing.size(), all, all == 1 ? "" : "s");
+  std::string text = formatted("{} of {} node{} online", all - missing.size() - absent.size(), all,
+                               all == 1 ? "" : "s");
   if (!fenced.empty()) {
     text += formatted("; {} {} being fenced", listed(fenced), is_or_are(fenced));
   } else if (!missing.empty()) {
     text += formatted("; {} {} offline", listed(missing), is_or_are(missing));
+  }
+  if (!absent.empty()) {
+    text += formatted("; {} {} unreachable", listed(absent), is_or_are(absent));
   }
   if (!standby.empty()) {
     text += formatted("; {} {} in standby", listed(standby), is_or_are(standby));
@@ -144,6 +151,20 @@ std::string weaknesses(const StatusView& view, const Services& services) {
   text += view.state.options.maintenance_mode ? "" : statement(services.unmanaged, "unmanaged");
   text += statement(services.stopped_devices, "stopped, so fencing may fail");
   return text + (view.cluster.blocked.empty() ? "" : " Some actions are blocked.");
+}
+
+/// An action on an absent node, or of its connection, waits without a time limit.
+bool is_making_progress(const StatusView& view) {
+  const auto can_end = [&](const std::string& action) {
+    return std::ranges::none_of(view.state.nodes, [&](const model::NodeState& node) {
+      return node.absent && (action + " ").find(" " + node.name + " ") != std::string::npos;
+    });
+  };
+  return !view.cluster.fencings.empty() || std::ranges::any_of(view.cluster.in_flight, can_end);
+}
+
+bool is_reachable(const model::NodeState& node) {
+  return node.online && !node.absent;
 }
 
 bool has_restricted_node(const ClusterState& state) {
@@ -235,7 +256,7 @@ HealthSummary health_summary(const StatusView& view) {
     verdict.state = State::noted;
     verdict.text += formatted(" {} cannot fail over.", listed(clones));
   }
-  if (!view.cluster.in_flight.empty() || !view.cluster.fencings.empty()) {
+  if (is_making_progress(view)) {
     verdict.state = State::busy;
     verdict.text += down ? " Recovery in progress." : " Actions in progress.";
   }
@@ -250,9 +271,9 @@ std::string health_line(const HealthSummary& health) {
 std::string performance_data(const StatusView& view) {
   const Services services = services_of(resource_tree(view.state));
   return formatted("nodes_online={};;;0;{} resources_down={};;;0;{} failed_actions={};;;0",
-                   std::ranges::count_if(view.state.nodes, &model::NodeState::online),
-                   view.state.nodes.size(), services.down.size() + services.not_promoted.size(),
-                   services.wanted, view.state.failed_operations.size());
+                   std::ranges::count_if(view.state.nodes, is_reachable), view.state.nodes.size(),
+                   services.down.size() + services.not_promoted.size(), services.wanted,
+                   view.state.failed_operations.size());
 }
 
 }  // namespace mainstay::report

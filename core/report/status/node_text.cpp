@@ -37,6 +37,9 @@ std::string node_condition(const NodeState& node) {
     }
     return node.running.empty() ? "standby" : "standby (with active resources)";
   }
+  if (node.online && node.absent) {
+    return node.maintenance ? "maintenance (unreachable)" : "unreachable";
+  }
   if (node.maintenance) {
     return node.online ? "maintenance" : "OFFLINE (maintenance)";
   }

@@ -54,6 +54,9 @@ bool may_take_over(const ClusterState& state, const Resource& clone, int instanc
       return false;
     }
     node = primitive.running_on.front();
+    if (state.nodes[static_cast<std::size_t>(node)].absent) {
+      return false;
+    }
     if (const std::optional<int> own = agent_score(state, primitive, node)) {
       sum = model::add_scores(sum.value_or(0), *own);
     }

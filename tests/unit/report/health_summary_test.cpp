@@ -51,6 +51,18 @@ TEST(Verdict, SaysThatAllIsWell) {
   EXPECT_EQ(output.text, "1 resource running. 2 of 2 nodes online.");
 }
 
+TEST(Verdict, DoesNotCountAnAbsentNodeAsOnline) {
+  const test::Element absent =
+      test::node_state(2).with({{"mainstay-absent", "true"}}).transient({{"maintenance", "true"}});
+  const test::Cib cib = test::two_nodes({test::primitive("A")}, {}, {test::node_state(1), absent});
+  ipc::ClusterStatus status = Cluster{}.status;
+  status.in_flight = {"start A on node2"};
+  const StatusView view = *make_status_view(cib.document(), status, LocalTime{});
+  EXPECT_EQ(health_summary(view).text,
+            "A is down. 1 of 2 nodes online; node2 is unreachable; node2 is in maintenance mode.");
+  EXPECT_THAT(status_text(view, false, false), HasSubstr("Node node2: maintenance (unreachable)"));
+}
+
 TEST(Verdict, NamesWhatIsDownAndWhetherTheClusterIsAtIt) {
   Cluster cluster{.runs = false};
   EXPECT_EQ(health_of(cluster).state, State::down);
