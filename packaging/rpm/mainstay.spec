@@ -32,7 +32,7 @@
 %global selinux_relabel if selinuxenabled; then load_policy && restorecon -iR %{_sbindir}/mainstayd %{_sbindir}/mainstay-remoted %{_unitdir}/mainstayd.service %{_unitdir}/mainstay-remoted.service /var/lib/mainstay /run/mainstay; fi
 
 Name:           mainstay
-Version:        0.3.0
+Version:        0.4.0
 Release:        1%{?dist}
 Summary:        High-availability cluster resource manager
 License:        Apache-2.0
@@ -214,7 +214,7 @@ fi
 if [ "$1" = 0 ]; then
   # As what resources were started is kept where they run on.
   rm -f /run/mainstay/mainstayd.lock /run/mainstay/restart-record
-  rmdir /run/mainstay/started /run/mainstay/processes /run/mainstay 2>/dev/null || :
+  rmdir /run/mainstay/actions /run/mainstay/started /run/mainstay/processes /run/mainstay 2>/dev/null || :
   rm -rf /run/mainstay-gate
 fi
 # Resources run on.
@@ -414,6 +414,8 @@ fi
 %{_mandir}/man8/pcs*.8*
 
 %changelog
+* Tue Dec 29 2026 mainstay maintainers <maintainers@mainstay.invalid> - 0.4.0-1
+- Safety fixes in the runtime and in native agents. Supports rolling upgrades from 0.1.0, 0.2.0 and 0.3.0.
 * Sat Dec 26 2026 mainstay maintainers <maintainers@mainstay.invalid> - 0.3.0-1
 - Safety fixes in fencing, joining and the acknowledgement of changes. Supports rolling upgrades from 0.1.0 and 0.2.0.
 * Thu Dec 24 2026 mainstay maintainers <maintainers@mainstay.invalid> - 0.2.0-1

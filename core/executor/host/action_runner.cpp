@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/executor/host/action_runner.h"
 
+#include <poll.h>
+
 #include <algorithm>
 #include <chrono>
 #include <utility>
@@ -8,6 +10,8 @@
 #include "core/agent/fence_call.h"
 #include "core/executor/host/action_log.h"
 #include "core/executor/host/parameter_kinds.h"
+#include "core/executor/host/process_mark.h"
+#include "core/executor/host/subreaper.h"
 #include "ocf-compat/fence_agent.h"
 #include "ocf-compat/init_script.h"
 
@@ -79,6 +83,20 @@ bool is_over(const agent::AgentCall& call, agent::OcfExitCode code) {
          (call.action == "monitor" && code == agent::OcfExitCode::not_running);
 }
 
+/// As for a script, a failed action is repeated after a pause unless it has used most of the time.
+agent::ActionResult run_with_retries(agent::PluginInstance& plugin, const agent::AgentCall& call,
+                                     int tries, const agent::LogSink& log) {
+  constexpr std::chrono::milliseconds kPause{1'000};
+  while (true) {
+    agent::ActionResult result = plugin.run(call, log, {});
+    if (result.code != agent::OcfExitCode::err_generic || --tries <= 0 ||
+        call.deadline - std::chrono::steady_clock::now() - kPause < call.timeout * 3 / 10) {
+      return result;
+    }
+    ::poll(nullptr, 0, static_cast<int>(kPause.count()));
+  }
+}
+
 /// A plugin switches and reports the power; all other actions are the script's.
 agent::ActionResult run_fence_plugin(agent::PluginInstance& plugin, const agent::AgentCall& call,
                                      const agent::AgentInfo& info, const agent::LogSink& log) {
@@ -96,7 +114,13 @@ agent::ActionResult run_fence_plugin(agent::PluginInstance& plugin, const agent:
     return agent::ActionResult::decline("the native agent does not support the action " +
                                         own.action);
   }
-  agent::ActionResult result = plugin.run(own, log, {});
+  // The target must reach the plugin as it would reach the script. A default is another machine.
+  std::erase_if(own.parameters, [](const auto& item) { return !item.first.starts_with("pcmk_"); });
+  for (auto& [name, value] : agent::fence_parameters(call, info)) {
+    own.parameters[name] = std::move(value);
+  }
+  agent::ActionResult result =
+      run_with_retries(plugin, own, agent::configured_tries(call, info).value_or(1), log);
   const bool is_off = result.code == agent::OcfExitCode::not_running;
   if (own.action == "status" && (is_off || result.code == agent::OcfExitCode::success)) {
     return agent::result_of_status(call, is_off);
@@ -189,7 +213,11 @@ executor::EndedFrame ShellRunner::run(executor::RunFrame&& frame, const ActionLi
   }
   const auto script = [&](const ocf::Adjustment& tracking) {
     const auto run = call.standard == "lsb" ? ocf::run_init_script : ocf::run_shell_action;
+    Subreaper subreaper;
     return run(call, installation_, link.on_group, log, [&](ProcessRequest& request) {
+      if (!tracking && MarkedThread::current_mark() != 0) {  // Tracking has its own subreaper.
+        subreaper.wrap(request, "");
+      }
       // The daemon's deadline does not move if leftovers had to be terminated first.
       const auto left =
           std::chrono::ceil<Duration>(call.deadline - std::chrono::steady_clock::now());
@@ -208,6 +236,9 @@ executor::EndedFrame ShellRunner::run(executor::RunFrame&& frame, const ActionLi
   answer.watched = is_watched;
   if (outcome.timed_out) {
     answer.ending = executor::Ending::timed_out;
+  }
+  if (outcome.was_killed) {
+    link.on_killed();
   }
   if (description) {
     answer.kinds = parameter_kinds(*description);
