@@ -76,14 +76,16 @@ class Kind:
     cuts: bool = False  # the others may take the host for gone, although it runs
     holds: bool = False  # the host cannot stop what it runs
     alone: bool = False  # meanwhile nothing else can happen to the host
+    harmless: bool = False  # it is no cause for a stop or for fencing, unless it interrupts an action
 
 
 KINDS = (
-    Kind("mainstayd killed", _kill("mainstayd")),
+    Kind("mainstayd killed", _kill("mainstayd"), harmless=True),
     Kind("corosync killed", _kill("corosync"), cuts=True),
     Kind("corosync and mainstayd killed", _kill("corosync mainstayd"), cuts=True),
     Kind("mainstay-corosync killed", _kill("mainstay-corosync")),
     Kind("agent hosts killed", _kill("mainstay-agent-host")),
+    Kind("mainstayd and agent hosts killed", _kill("mainstayd mainstay-agent-host")),
     Kind("mainstayd paused", _pause("mainstayd"), lasts=True, holds=True),
     # Nobody tells mainstayd that the others have given up on its host.
     Kind("corosync paused", _pause("corosync"), lasts=True, cuts=True, holds=True),
@@ -93,8 +95,8 @@ KINDS = (
     Kind("heartbeat cable pulled", _pull_heartbeat, lasts=True, cuts=True, holds=True),
     Kind("all cables pulled", _pull_cables, lasts=True, cuts=True, holds=True),
     Kind("corosync restarted", _systemctl("restart corosync")),
-    Kind("mainstayd restarted", _systemctl("restart mainstayd")),
+    Kind("mainstayd restarted", _systemctl("restart mainstayd"), harmless=True),
     Kind("power lost", _lose_power, lasts=True, alone=True),
     Kind("host suspended", suspend, lasts=True, cuts=True, holds=True, alone=True),
-    Kind("disk of the CIB full", _fill_disk, lasts=True),
+    Kind("disk of the CIB full", _fill_disk, lasts=True, harmless=True),
 )

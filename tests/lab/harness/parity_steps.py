@@ -50,6 +50,7 @@ def configuration(dice, nodes):
 class Step:
     text: str
     apply: Callable  # takes the ManagedCluster
+    unobserved: str = ""  # a node whose last actions race with its fencing
 
 
 def _command(line):
@@ -115,6 +116,47 @@ def commands(dice, cluster):
     return steps + [Step(f"stop {node}", lambda each: each.stop(node))]
 
 
+def _procedure(*steps):
+    """Each step is a command line or a Step, and begins when the cluster is idle."""
+    steps = [_command(step) if isinstance(step, str) else step for step in steps]
+
+    def apply(cluster):
+        for step in steps:
+            step.apply(cluster)
+            cluster.settle()
+
+    return Step("; ".join(step.text for step in steps), apply)
+
+
+def _restart_daemon(node):
+    def apply(cluster):
+        cluster.run(f"systemctl restart {cluster.manager.unit}", node)
+        cluster.start(node)
+
+    return Step(f"restart the daemon on {node}", apply)
+
+
+def procedures(dice, cluster):
+    """The usual maintenance procedures."""
+    node = dice.choice([name for name in cluster.members if name not in cluster.remotes])
+    resource = dice.choice((*SINGLES, "P"))
+    whole = "crm_attribute -t crm_config -n maintenance-mode -v {}"
+    frames = [(whole.format("true"), whole.format("false"))] + [
+        (f"crm_resource --meta -r {resource} -p {name} -v {value}", f"crm_resource --meta -r {resource} -d {name}")
+        for name, value in (("is-managed", "false"), ("maintenance", "true"))]
+    update = f"crm_resource -r {resource} -p colour -v c{dice.randrange(1000)}"
+    refresh, cleanup = f"crm_resource --refresh -r {resource}", f"crm_resource --cleanup -r {resource}"
+    begin, end = dice.choice(frames)
+    steps = [_procedure(begin, *work, end) for work in ((refresh,), (update, refresh), (update, cleanup), (update, refresh, cleanup))]
+    steps.append(_procedure(f"crm_standby -N {node} -v on", f"crm_standby -N {node} -v off"))
+    # Pacemaker drops its connections to remote nodes when it stops, and the other nodes need their quorum.
+    if not cluster.remotes and len(cluster.members) == len(cluster.lab.hosts):
+        on_node = f"crm_attribute -t nodes -N {node} -n maintenance"
+        steps += [_procedure(frames[0][0], _restart_daemon(node), frames[0][1]),
+                  _procedure(f"{on_node} -v true", _restart_daemon(node), f"{on_node} -D")]
+    return steps
+
+
 def faults(dice, cluster):
     """The faults that leave the cluster its quorum. Empty if there is none."""
     running = [(words[0], words[-1]) for words in map(str.split, cluster.places()) if words[0] != "C"]
@@ -130,6 +172,6 @@ def faults(dice, cluster):
         # Of two nodes, the one without a fencing delay loses the race.
         loser = node if len(cluster.cluster_nodes) > 2 or node in cluster.remotes else cluster.cluster_nodes[-1]
         steps += [Step(f"{node} loses power", lambda each: _lose_power(each, node)),
-                  Step(f"the cable of {loser} is pulled", lambda each: _pull_cable(each, loser)),
+                  Step(f"the cable of {loser} is pulled", lambda each: _pull_cable(each, loser), loser),
                   Step(f"stonith_admin --reboot {node}", lambda each: _fence(each, node))]
     return steps

@@ -6,6 +6,10 @@ the time, and the service network tells whether the address is ever on two hosts
 commands. Everything else must recover by itself, and every acknowledged change must be in the CIB and on the disk of every node.
 Nothing excuses an address on two hosts, or a host that wants the lock on a shared file system that another one holds.
 Without fencing the address may be on two hosts where only fencing could prevent it.
+
+With fencing, each day has other options (harness/drawn_options.py), and resources with slow actions must keep the promises of
+harness/trace.py. Three kinds of days alternate: faults at random times; faults and commands that are aimed at an action in
+flight; and maintenance, during which nothing may be stopped or fenced.
 """
 
 import random
@@ -19,6 +23,7 @@ from functools import partial
 
 import pytest
 
+from harness import traced_resources
 from harness.commands import COMMANDS
 from harness.errors import LabError
 from harness.faults import KINDS, STORE, Kind
@@ -29,12 +34,15 @@ from harness.writers import MAY_BE_LOST, Writers
 
 VIP = "192.168.56.10"
 AGENTS, SHARED = "/usr/lib/ocf/resource.d/lab", "/srv/shared"
+CRM = "/usr/libexec/mainstay/crm"
 TOKEN_S = 5.0  # longer than a boot takes: a host can be back before it is missed
 BACK_S = 150  # lost-daemon-timeout, a fencing and a boot
 LOOK_S = 0.5
 # After a fault that only fencing could have kept harmless, the cluster must have one owner again within this time.
 SORTED_OUT_S = 15
 ROLES = ("the host with the address", "the DC", "another host")
+AIMED = "the host of the action"
+AIM_S = 30  # for the action to begin
 
 
 @dataclass
@@ -52,10 +60,41 @@ class Fault:
         return f"{self.kind.name} on {self.host or self.role}" + (f" for {self.lasts:.1f} s" if self.kind.lasts else "")
 
 
+@dataclass
+class Plan:
+    faults: list
+    commands: list  # (seconds after the day's begin, role, Command)
+    trigger: tuple = ()  # (resource, Command, action): the day begins with the action, which the command causes
+
+
+def plan_aimed_day(dice):
+    """A command causes actions. A fault or up to two commands follow the beginning of one of them."""
+    resource, command, actions = dice.choice(traced_resources.TRIGGERS)
+    trigger = (resource, command, dice.choice(actions))
+    if dice.random() < 0.5:
+        fault = Fault(dice.choice(KINDS), dice.choice((AIMED, AIMED, ROLES[1])), 0, dice.uniform(0, 3 * TOKEN_S))
+        return Plan([fault], [], trigger)
+    commands = dice.sample((*traced_resources.COMMANDS, *COMMANDS), dice.randint(1, 2))
+    return Plan([], [(number * dice.uniform(0, 2), AIMED, each) for number, each in enumerate(commands)], trigger)
+
+
+def plan_maintenance_day(dice):
+    harmless = [each for each in (*COMMANDS, *traced_resources.COMMANDS, *traced_resources.PROCEDURES) if each.disrupts == ()]
+    faults = [Fault(dice.choice([kind for kind in KINDS if kind.harmless]), dice.choice(ROLES), dice.uniform(0, 4), dice.uniform(0, 4))
+              for _ in range(dice.randint(0, 2))]
+    return Plan(faults, [(dice.uniform(0, 6), dice.choice(ROLES), each) for each in dice.sample(harmless, 3)])
+
+
 def plan_day(seed, day, fencing):
-    """One to three faults within a few seconds, with fencing one more by which a host is lost, and two commands.
-    The same for the same seed and day."""
+    """The same for the same seed and day."""
     dice = random.Random(f"{seed}/{day}")
+    if fencing and day % 4 != 1:
+        return plan_maintenance_day(dice) if day % 4 == 3 else plan_aimed_day(dice)
+    return plan_random_day(dice, fencing)
+
+
+def plan_random_day(dice, fencing):
+    """One to three faults within a few seconds, with fencing one more by which a host is lost, and two commands."""
     faults = []
     if fencing:
         losses = [kind for kind in KINDS if kind.lasts and kind.cuts or kind.alone]
@@ -64,7 +103,7 @@ def plan_day(seed, day, fencing):
         lasts = dice.choice((dice.uniform(0, 2), dice.uniform(0, TOKEN_S), dice.uniform(TOKEN_S, 3 * TOKEN_S)))
         faults.append(Fault(dice.choice(KINDS), dice.choice(ROLES), dice.choice((0, dice.uniform(0, 4))), lasts))
     commands = [(dice.uniform(0, 2 * TOKEN_S), dice.choice(ROLES), dice.choice(COMMANDS)) for _ in range(2 if fencing else 0)]
-    return sorted(faults, key=lambda fault: fault.begins), commands
+    return Plan(sorted(faults, key=lambda fault: fault.begins), commands)
 
 
 @dataclass
@@ -79,6 +118,10 @@ class Report:
     commands: list = field(default_factory=list)  # (seconds after the day's begin, host, Command)
     accepted: int = 0  # changes of the configuration, made meanwhile
     fenced: bool = False  # a host was switched
+    options: list = field(default_factory=list)
+    aim: str = ""  # the action in flight at the day's begin
+    since: float = 0.0  # time.time() before the first command or fault
+    begin: float = 0.0  # time.monotonic()
     wrong: str = ""
 
 
@@ -91,6 +134,7 @@ class Cluster:
         self.writers = Writers(lab, "Web")
         self.bmcs = lab.bmcs if fencing else None
         self.shared = f"{lab.folder}/shared"
+        self.traced = traced_resources.TracedResources(self.shared) if fencing else None
 
     def set_up(self):
         for host in self.lab.hosts.values():
@@ -113,6 +157,8 @@ class Cluster:
                         "mainstay constraint colocation add Web with VIP INFINITY",
                         "mainstay constraint order VIP then Web"):
             first.run(command)
+        if self.traced:
+            self.traced.create(first)
         self.writers.prepare(first)
         self.lab.client.start(VIP)
         self.lab.owners.start(VIP)
@@ -124,6 +170,7 @@ class Cluster:
         call("mount", "--bind", self.shared, host.root + SHARED)
         os.makedirs(host.root + AGENTS)
         shutil.copy(f"{AGENT_SOURCES}/locker", f"{host.root}{AGENTS}/Locker")
+        self.traced.install(host)
 
     def _fencing(self):
         if not self.bmcs:
@@ -142,7 +189,8 @@ class Cluster:
         for line in (f"Online: [ {' '.join(self.nodes)} ]", "partition with quorum", *lines):
             if line not in answer.out:
                 return f"{name} does not say \"{line}\":\n{answer.out}"
-        return None
+        stopped = self.traced and lines and self.traced.missing(answer.out)
+        return f"{name} does not show {stopped} as started:\n{answer.out}" if stopped else None
 
     def _what_is_missing(self, since):
         owners = self.lab.owners.current()
@@ -189,6 +237,33 @@ class Cluster:
         except LabError as error:
             raise LabError(f"not back after {BACK_S} s: {last[0]}") from error
 
+    def wait_idle(self):
+        self._wait("the cluster to be idle", partial(self._succeeds, "node1", f"{CRM}/crm_resource --wait --timeout={BACK_S - 10}s"))
+
+    def _vary(self, dice, report):
+        """Draws the options and the durations of the actions."""
+        self.traced.slow_down(lambda action: 0)
+        report.options = self.traced.vary(dice, self.lab.hosts["node1"], ("VIP", "Lock"))
+        self.wait_idle()
+        self.wait_back(time.monotonic())
+        self.traced.slow_down(lambda action: dice.choice((0, 0.4, 1) if action == "notify" else (0, 1, 2, 3)))
+
+    def _aim(self, trigger, report):
+        """Types the command, and returns its process and the host on which the action has begun."""
+        resource, command, name = trigger
+        self.traced.slow_down(lambda action: 3 if action == name else None)
+        host = self.traced.node_of(self.lab.hosts["node1"].run("mainstay status").out, resource)
+        process = self._type(host, command)
+        report.commands.append((0, host, command))
+        action = poll(f"a {name} after `{command.line}`", partial(self.traced.begun, name, report.since), AIM_S, 0.1)[0]
+        report.aim = f"during {action}"
+        return process, action.host
+
+    def _type(self, host, command):
+        line = "mainstay " + command.line.format(node=host, number=time.time_ns())
+        return subprocess.Popen(self.lab.hosts[host].argv(line), stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL,
+                                stderr=subprocess.DEVNULL)
+
     def host_of(self, role):
         active = self.lab.owners.wait_single()
         if role == ROLES[0]:
@@ -197,11 +272,12 @@ class Cluster:
         dc = status.split("Current DC: ")[1].split()[0]
         return dc if role == ROLES[1] else min(self.nodes, key=lambda name: (name == active, name == dc))
 
-    def _placed(self, planned):
+    @staticmethod
+    def _placed(planned, hosts):
         """The faults with their hosts, without those that could not happen there beside an earlier one."""
         placed = []
         for fault in planned:
-            fault.host = self.host_of(fault.role)
+            fault.host = hosts[fault.role]
             here = [other.kind for other in placed if other.host == fault.host]
             if not here or not any(kind.alone for kind in [*here, fault.kind]):
                 placed.append(fault)
@@ -209,35 +285,62 @@ class Cluster:
 
     def live_through(self, seed, day):
         """One day; what is wrong after it is in the report."""
-        planned, commands = plan_day(seed, day, self.bmcs is not None)
-        faults = self._placed(planned)
-        report = Report(day, faults, commands=[(moment, self.host_of(role), command) for moment, role, command in commands])
+        plan, report = plan_day(seed, day, self.bmcs is not None), Report(day, [])
+        try:
+            self._live(plan, random.Random(f"{seed}/{day}/options"), report)
+        except LabError as error:
+            self.writers.stop()
+            report.wrong = str(error)
+        return report
+
+    def _live(self, plan, dice, report):
+        if self.traced:
+            self._vary(dice, report)
+        hosts = {role: self.host_of(role) for role in ROLES}
         switched = len(self.bmcs.switched) if self.bmcs else 0
         acknowledged = len(self.writers.acknowledged)
+        report.since = time.time()
         self.writers.start()
         self._wait("the writers to be at work", lambda: len(self.writers.acknowledged) > acknowledged + len(self.nodes))
-        begin = time.monotonic()
-        typing = self._run_plan(begin, faults, report.commands)
+        first, typing = time.monotonic(), []
+        if plan.trigger:
+            process, hosts[AIMED] = self._aim(plan.trigger, report)
+            typing.append(process)
+        report.faults = self._placed(plan.faults, hosts)
+        commands = [(moment, hosts[role], command) for moment, role, command in plan.commands]
+        report.commands += commands
+        report.begin = time.monotonic()
+        typing += self._run_plan(report.begin, report.faults, commands)
         over = time.monotonic()
         try:
             try:
-                self._revert(report.commands, typing)
+                self._revert(report.commands, typing, waits=bool(plan.trigger) and not report.faults)
                 report.back = self.wait_back(over) - over
             finally:
                 self.writers.stop()
             self._wait_until_none(self._lost_changes)
+            if self.traced:
+                self.wait_idle()
         except LabError as error:
             report.wrong = str(error)
         report.accepted = len(self.writers.acknowledged) - acknowledged
         if self.writers.unanswered:
             report.wrong = report.wrong or f"no answer: {'; '.join(self.writers.unanswered)}"
-        report.away = self._longest_time_away(begin)
+        report.away = self._longest_time_away(first)
         report.fenced = bool(self.bmcs and self.bmcs.switched[switched:])
-        self._judge_doubles(begin, report)
+        self._judge_doubles(first, report)
+        if self.traced:
+            report.wrong = "\n    ".join(filter(None, [report.wrong, *self._broken_promises(report)]))
         if not report.wrong:
-            for resource in ("VIP", "Web", "Lock")[:3 if self.bmcs else 2]:
+            for resource in ("VIP", "Web", *(("Lock", *traced_resources.TOP_LEVEL) if self.bmcs else ())):
                 self.lab.hosts["node1"].run(f"mainstay resource cleanup {resource}", check=False)
-        return report
+
+    def _broken_promises(self, report):
+        has_cause = any(report.aim or not fault.kind.harmless for fault in report.faults)
+        disrupted = [command.disrupts for _, _, command in report.commands]
+        excused = None if has_cause or None in disrupted else set().union(*disrupted)
+        found = self.traced.violations(report.since, excused)
+        return found + (["a healthy node was fenced"] if report.fenced and not has_cause else [])
 
     def _run_plan(self, begin, faults, commands):
         """Faults begin and end, and commands are typed, each at its moment; returns the commands' processes."""
@@ -256,8 +359,7 @@ class Cluster:
             fault.ended = time.monotonic()
 
         def type_command(host, command):
-            typing.append(subprocess.Popen(self.lab.hosts[host].argv("mainstay " + command.line.format(node=host)),
-                                           stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL))
+            typing.append(self._type(host, command))
 
         moments = [(moment, 0, self._at_host, (type_command, host, command)) for moment, host, command in commands]
         for number, fault in enumerate(faults, 1):
@@ -278,14 +380,16 @@ class Cluster:
                 raise
             return None
 
-    def _revert(self, commands, typing):
-        """A stopped node is started first: the other commands may need its vote."""
+    def _revert(self, commands, typing, waits):
+        """A stopped node is started first: the other commands may need its vote. With `waits`, the actions complete first."""
         for process in typing:
             try:
                 process.wait(BACK_S)
             except subprocess.TimeoutExpired as expired:
                 process.kill()
                 raise LabError(f"`{process.args[-1]}` did not end within {BACK_S} s") from expired
+        if waits:
+            self.lab.hosts[commands[0][1]].run(f"{CRM}/crm_resource --wait --timeout={AIM_S}s", check=False)
         for _, host, command in sorted(commands, key=lambda entry: entry[2].undo != "cluster start"):
             if command.undo:
                 line = "mainstay " + command.undo.format(node=host)
@@ -313,14 +417,17 @@ class Cluster:
 
     def story(self, report):
         """The day as it was seen from outside, in the order of time."""
-        begin = min((fault.began for fault in report.faults), default=0)
-        lines = []
+        begin = report.begin
+        to_monotonic = time.monotonic() - time.time()
+        lines = [(action.begin + to_monotonic, f"{action}: {action.end - action.begin:.2f} s, exit code {action.code}")
+                 for action in (self.traced.actions() if self.traced else ())
+                 if action.begin >= report.since > 0 and action.name != "monitor"]
         for fault in report.faults:
             lines.append((fault.began, str(fault)))
             if fault.kind.lasts:
                 lines.append((fault.ended, f"{fault.kind.name} on {fault.host}: mended"))
         for moment, host, command in report.commands:
-            lines.append((begin + moment, f"{host}: {command.line.format(node=host)}"))
+            lines.append((begin + moment, f"{host}: {command.line.format(node=host, number='N')}"))
         for entry in self.lab.owners.since(begin):
             lines.append((max(begin, entry.begin), f"the address is on {' and '.join(entry.hosts) or 'no host'}"))
         answers = self.lab.client.answers(begin)
@@ -384,12 +491,13 @@ def test_fault_injection(request, open_lab, host_names, debs, fencing):
         while left:
             report = cluster.live_through(seed, left.pop(0))
             reports.append(report)
-            what = "; ".join([*map(str, report.faults), *(command.line.format(node=host) for _, host, command in report.commands)])
+            what = "; ".join(filter(None, [*(command.line.format(node=host, number="N") for _, host, command in report.commands),
+                                           *map(str, report.faults), report.aim]))
             print(f"day {report.day}: {what}: page away {report.away:.2f} s, all back after {report.back:.1f} s"
                   + "".join(f"; {double}" for double in report.doubles), flush=True)
             if report.wrong:
                 folder = f"{ROOT}/out/lab/fault_injection/{seed}-{report.day}"
-                print(f"  FAILED: {report.wrong}\n{cluster.story(report)}", flush=True)
+                print(f"  FAILED: {report.wrong}\n{cluster.story(report)}\n  options: {', '.join(report.options)}", flush=True)
                 admin.save_journals(folder, shown=0)
                 return
 

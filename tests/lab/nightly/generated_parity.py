@@ -2,7 +2,8 @@
 """Generated configurations, commands and faults under Pacemaker and under mainstay, side by side.
 
 After each step the same resources must run on the same nodes, in the same roles and with the same parameters, and the same fence
-actions must have run. The evidence is what the agents recorded.
+actions must have run. Each resource must have had the same sequence of actions on each node. The evidence is what the agents
+recorded.
 """
 
 import itertools
@@ -21,7 +22,7 @@ from harness.narrator import Narrator
 from harness.process import poll
 from harness.running import ROOT
 
-STEPS = ("fault", "fault", "command", "command", "command", "command")
+STEPS = ("fault", "fault", "command", "command", "command", "procedure", "procedure")
 AGREEMENT_S = 30
 
 
@@ -56,6 +57,7 @@ class Pair:
         cluster.run("; ".join(f"crm_standby -N {node} -v off" for node in self.nodes) + "; crm_resource --cleanup")
         cluster.settle()
         cluster.forget_fence_actions()
+        cluster.forget_actions()
         cluster.run("crm_attribute -t crm_config -n stop-all-resources -v false")
 
     def fenced_alike(self):
@@ -73,6 +75,19 @@ class Pair:
         if not self.fenced_alike():
             found += [f"{each.manager.name} fenced: {each.fence_actions()}" for each in (self.ours, self.theirs)]
         return found
+
+    def compare_sequences(self, unobserved=""):
+        ours, theirs = self.ours.action_sequences(), self.theirs.action_sequences()
+        found = [f"{resource} on {node}: mainstay ran {ours.get((resource, node), [])}, Pacemaker {theirs.get((resource, node), [])}"
+                 for resource, node in sorted({*ours, *theirs})
+                 if node != unobserved and ours.get((resource, node)) != theirs.get((resource, node))]
+        if found:
+            raise LabError("\n    ".join(["the sequences of actions differ", *found]))
+        self.on_both(ManagedCluster.forget_actions)
+
+    def choose_step(self, dice, kind):
+        choices = {"fault": parity_steps.faults, "procedure": parity_steps.procedures, "command": parity_steps.commands}[kind]
+        return dice.choice(choices(dice, self.ours) or parity_steps.commands(dice, self.ours))
 
     def compare(self):
         """Pacemaker reports that it is idle while an attribute update is still on its way, so this waits for agreement."""
@@ -101,11 +116,13 @@ class Pair:
         resources, constraints = parity_steps.configuration(dice, self.nodes)
         self.on_both(lambda cluster: self.configure(cluster, resources, constraints))
         self.compare()
+        self.compare_sequences()
         for kind in dice.sample(STEPS, len(STEPS)):
-            step = dice.choice((kind == "fault" and parity_steps.faults(dice, self.ours)) or parity_steps.commands(dice, self.ours))
+            step = self.choose_step(dice, kind)
             print(f"  {step.text}", flush=True)
             self.on_both(step.apply)
             self.compare()
+            self.compare_sequences(step.unobserved)
         print(f"  same: {', '.join(self.ours.places())}; fenced: {', '.join(self.ours.fence_actions()) or 'no node'}", flush=True)
 
 
