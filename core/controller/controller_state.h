@@ -195,6 +195,12 @@ class Controller::State : private Context {
   void review_restart_record(bool is_for_result);
   void save_restart_record();
 
+  // this node's transient attributes across a restart or a reconnection (restore_steps.cpp)
+  void prepare_reconnection();
+  std::map<std::string, std::string> attributes_to_restore() const;
+  void restore_attributes();
+  void adopt_restored_attributes();
+
   // fencing (fence_steps.cpp)
   void react_to_own_fencing();
   void report_return(bool runs_resources);
@@ -289,6 +295,7 @@ class Controller::State : private Context {
   bool stale_ = false;  ///< for longer than corosync needs to form a ring
 
   std::optional<RestartRecord> predecessor_;  ///< until this process has joined
+  WallTime predecessor_saved_{};
   std::vector<std::string> started_earlier_;  ///< by earlier daemons; until this one has joined
   IdleRemotes inherited_remotes_;             ///< until all hosts of that ring have offered theirs
   std::uint64_t inherited_ring_ = 0;

@@ -178,6 +178,7 @@ Offer Controller::State::make_offer() const {
           .uses_remotes =
               cluster != nullptr && replica_.idle_remotes().size() < replica_.remotes().size(),
           .started = started_to_offer(),
+          .has_been_member = was_in_cluster_ || predecessor_.has_value(),
           .idle_remotes = inherited_ring_ == view_.ring_seq ? inherited_remotes_ : IdleRemotes{}};
 }
 
@@ -336,6 +337,7 @@ void Controller::State::begin_anew(const Member& self) {
   }
   begin_departure_anew();
   emit(local_.abandon());
+  restore_attributes();
 }
 
 void Controller::State::lose_round(const SyncResult& result,
@@ -404,6 +406,7 @@ void Controller::State::enter_cluster(bool knows_all, std::vector<std::uint32_t>
   phase_ =
       InCluster{.knows_all = knows_all, .confirmed = knows_all, .strangers = std::move(strangers)};
   was_in_cluster_ = true;
+  adopt_restored_attributes();
   predecessor_.reset();
   started_earlier_.clear();
   for (const auto& [key, action] : replica_.in_flight()) {
