@@ -31,11 +31,17 @@ bool is_member(const Node& node) {
 
 }  // namespace
 
+Administrator::Administrator(World& world) : world_(world) {
+  for (const Args& command : world.scenario.setup) {
+    remember_undo(1, command);
+  }
+}
+
 void Administrator::run(Node& node, const Args& args) {
   if (node.is_remote()) {
     run_on_remote(node, args);
   } else if (node.is_up() && world_.corosync.is_listed(node.id)) {
-    remember_undo(node, args);
+    remember_undo(node.id, args);
     execute(node, args, [] {});
   }
 }
@@ -56,7 +62,7 @@ void Administrator::run_on_remote(Node& node, const Args& args) {
   }
 }
 
-void Administrator::remember_undo(const Node& node, const Args& args) {
+void Administrator::remember_undo(NodeId node, const Args& args) {
   const std::string line = join(args, " ");
   for (const auto& [restriction, opposite] : kOpposites) {
     if (line.starts_with(restriction)) {
@@ -65,10 +71,12 @@ void Administrator::remember_undo(const Node& node, const Args& args) {
   }
   if (line == "property set maintenance-mode=true") {
     undo_.insert(split("property set maintenance-mode=false"));
-  } else if (line.starts_with("resource meta") && args.back() == "maintenance=true") {
-    undo_.insert({"resource", "meta", args[2], "maintenance=false"});
+  } else if (args.back() == "maintenance=true" || args.back() == "is-managed=false") {
+    Args opposite = args;
+    opposite.back() = args.back() == "maintenance=true" ? "maintenance=false" : "is-managed=true";
+    undo_.insert(opposite);
   } else if (line == "attrd_updater standby on") {
-    undo_.insert({"attrd_updater", "standby", "off", node.name});
+    undo_.insert({"attrd_updater", "standby", "off", node_name(node)});
   }
 }
 
@@ -139,7 +147,7 @@ void Administrator::insist(const Args& args) {
     return;
   }
   // The resource may have been deleted, or never have existed.
-  if (args[0] == "resource" && args.size() > 2 &&
+  if (args[0] == "resource" && args.size() > 2 && args[1] != "defaults" &&
       Configuration(member->daemon->controller()->cib()).primitives_in(args[2]).empty()) {
     undo_.erase(args);
   } else {

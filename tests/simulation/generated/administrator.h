@@ -15,7 +15,7 @@ struct World;
 
 class Administrator {
  public:
-  explicit Administrator(World& world) : world_(world) {}
+  explicit Administrator(World& world);
 
   void run(Node& node, const Args& args);
   /// Has repair() repeat the command until it succeeds, and tries it now.
@@ -37,7 +37,7 @@ class Administrator {
   void execute(Node& node, const Args& args, const std::function<void()>& on_success);
   void send_request(Node& node, const Args& args, const std::function<void()>& on_success);
   void run_on_remote(Node& node, const Args& args);
-  void remember_undo(const Node& node, const Args& args);
+  void remember_undo(NodeId node, const Args& args);
   bool repair_node(Node& node);
 
   World& world_;

@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "tests/simulation/generated/initial_cib.h"
+#include "tests/simulation/generated/recovery_check.h"
 #include "tests/simulation/generated/world.h"
 
 namespace mainstay::generated {
@@ -208,8 +209,16 @@ bool Causes::explain_withdrawal(const Action& action) const {
   return false;
 }
 
+/// As in Pacemaker, a remote node is fenced if its connection is lost with a cluster node, and no
+/// other node may take it over.
+bool Causes::strands(const Node& remote) const {
+  NodeSet healthy = world_.corosync.nodelist();
+  const bool has_lost_any = std::erase_if(healthy, [this](NodeId id) { return nodes_.contains(id); }) > 0;
+  return has_lost_any && (healthy.empty() || may_stay_offline(world_, world_.plans.configurations().back(), healthy, remote.id));
+}
+
 bool Causes::explain_fencing(const Node& node) const {
-  return nodes_.contains(node.id) || node.deserves_fencing || !node.is_enabled();
+  return nodes_.contains(node.id) || node.deserves_fencing || !node.is_enabled() || (node.is_remote() && strands(node));
 }
 
 }  // namespace mainstay::generated

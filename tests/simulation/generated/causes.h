@@ -47,6 +47,7 @@ class Causes {
   void extend(Duration duration);
   bool has_any() const { return moves_everything_ || !resources_.empty(); }
   bool has_settled() const;
+  bool strands(const Node& remote) const;
 
   World& world_;
   bool moves_everything_ = true;

@@ -85,12 +85,16 @@ std::string untrue_status(World& world, const Configuration& configuration,
   if (!view) {
     return view.error().context;
   }
-  const Facts shown = shown_facts(view->state);
+  Facts shown = shown_facts(view->state);
   Facts real = true_facts(world, members);
   for (const auto& [id, remote] : world.remotes) {
     const std::string online = remote.name + " online";
     if (!shown.contains(online) && may_stay_offline(world, configuration, members, id)) {
       real.erase(online);
+    }
+    // A survivor of fabric fencing is connected, and is unfenced only when a resource requires it.
+    if (remote.daemon && remote.cut_off_since_boot) {
+      shown.erase(online);
     }
   }
   if (const std::string fact = first_missing(shown, real); !fact.empty()) {
