@@ -195,6 +195,7 @@ void Controller::State::on(const Disconnected& event) {
   note(LogLevel::error, "corosync_lost",
        "lost the connection to corosync; resources keep running for now",
        {{"reason", event.reason}});
+  prepare_reconnection();
   phase_ = Outside{missed};
   behind_ = false;
   note_delivery();
@@ -228,6 +229,7 @@ void Controller::State::send_barrier() {
 
 void Controller::State::on(const Restarted& event) {
   predecessor_ = decode_restart_record(event.record);
+  predecessor_saved_ = event.saved;
   arriving_ = std::exchange(predecessor_->arriving, {});
   inherited_remotes_ = std::exchange(predecessor_->shared_idle_remotes, {});
   inherited_ring_ = predecessor_->ring;
@@ -325,11 +327,13 @@ void Controller::State::on(const StartedHere& event) {
 /// A cluster with an earlier release keeps no evidence of erased history. Its DC does not act on a
 /// resource that has an action in flight, and the empty edit makes it plan again.
 void Controller::State::probe_hidden(const std::vector<std::string>& started) {
+  constexpr std::uint64_t kFirstKey = 1'000'000;  // RemoteSessions uses the lower ones.
   RunActions run;
   for (const std::string& resource : started) {
     if (!cib::has_history(cib(), self_.name, resource)) {
-      run.actions.push_back(probe_of_started(
-          resource, self_.name, formatted("{}:0:7:{}", ++own_probes_, transition_uuid_)));
+      run.actions.push_back(
+          probe_of_started(resource, self_.name,
+                           formatted("{}:0:7:{}", kFirstKey + ++own_probes_, transition_uuid_)));
     }
   }
   if (!run.actions.empty()) {

@@ -38,6 +38,8 @@ class OwnAttributes {
     const auto found = all_.find(name);
     return found == all_.end() ? std::nullopt : found->second.value;
   }
+  /// Whether it was set, or is being deleted.
+  bool contains(const std::string& name) const { return all_.contains(name); }
   /// The values that belong in the CIB.
   std::map<std::string, std::string> public_values() const;
   /// When to ask again.
