@@ -8,13 +8,16 @@
 
 namespace mainstay::cib {
 
-bool uses_unfencing(const Document& document) {
-  const auto names_unfencing = [](const pugi::xml_node& pair) {
+bool mentions_unfencing(const pugi::xml_node& section) {
+  return static_cast<bool>(section.find_node([](const pugi::xml_node& pair) {
     const std::string_view name = value_of(pair, "name");
-    return (name == "provides" || name == "requires") && value_of(pair, "value") == "unfencing";
-  };
-  return is_fencing_enabled(document) &&
-         document.root().child("configuration").find_node(names_unfencing);
+    return (name == "provides" || name == "requires") && value_of(pair, "value") == "unfencing" &&
+           pair.parent().name() == std::string_view("meta_attributes");
+  }));
+}
+
+bool uses_unfencing(const Document& document) {
+  return is_fencing_enabled(document) && mentions_unfencing(document.root().child("configuration"));
 }
 
 }  // namespace mainstay::cib

@@ -3,10 +3,16 @@
 
 #include "core/cib/document.h"
 
+namespace pugi {
+class xml_node;
+}
+
 namespace mainstay::cib {
 
-/// Whether a fence device provides unfencing, or a resource requires it. A fenced node of such a
-/// cluster may still be running.
+/// Whether a resource below that element provides or requires unfencing, under whatever rule.
+bool mentions_unfencing(const pugi::xml_node& section);
+
+/// The same for a whole cluster with fencing. Its fenced nodes may still be running.
 bool uses_unfencing(const Document& document);
 
 }  // namespace mainstay::cib

@@ -2,6 +2,7 @@
 // What a resource requires before it may start: nothing, quorum, fencing of lost nodes, or that its
 // own node is unfenced. Pacemaker Explained, resource option "requires".
 
+#include "core/cib/unfencing.h"
 #include "core/scheduler/read/parts.h"
 
 namespace mainstay::scheduler {
@@ -13,16 +14,6 @@ bool provides_unfencing(const Resource& resource) {
   const auto it = resource.meta.find("provides");
   return resource.agent.standard == "stonith" && it != resource.meta.end() &&
          it->second == "unfencing";
-}
-
-/// Whether anything is said to unfence or to need it, by whatever rule: that changes the default of
-/// all resources.
-bool mentions_unfencing(pugi::xml_node section) {
-  return static_cast<bool>(section.find_node([](pugi::xml_node node) {
-    return std::string_view(node.name()) == "nvpair" && attr_is(node, "value", "unfencing") &&
-           (attr_is(node, "name", "provides") || attr_is(node, "name", "requires")) &&
-           std::string_view(node.parent().name()) == "meta_attributes";
-  }));
 }
 
 /// What must have happened before it may start.
@@ -64,8 +55,8 @@ void read_requirements(Reading& reading) {
     resource.provides_unfencing = provides_unfencing(resource);
   }
   reading.state.options.have_unfencing =
-      mentions_unfencing(reading.configuration.child("resources")) ||
-      mentions_unfencing(reading.configuration.child("rsc_defaults"));
+      cib::mentions_unfencing(reading.configuration.child("resources")) ||
+      cib::mentions_unfencing(reading.configuration.child("rsc_defaults"));
   read_requirements_from(reading, 0);
 }
 
