@@ -86,7 +86,8 @@ TEST_F(Alerts, AreEndedWhenTheirTimeIsOver) {
 }
 
 TEST_F(Alerts, AreEndedWhenTheirSupervisorHangs) {
-  type(agent("kill -STOP $PPID") + " meta timeout=2s");
+  // Only once: a process that is stopped after the daemon's exit would outlive the test.
+  type(agent("mkdir " + path("told/once") + " && kill -STOP $PPID") + " meta timeout=2s");
   type(dummy("D1"));
   await("log", "timed out after 2000 ms");
 }
