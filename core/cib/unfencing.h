@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+// Whether a configuration uses fabric fencing.
 #pragma once
 
 #include "core/cib/document.h"
