@@ -385,6 +385,13 @@ class AgentExecutor::Engine {
     watched_[job.slot].insert(job.request.resource);
   }
 
+  /// Fencing must not depend on a plugin that has crashed or was given up on.
+  bool needs_fence_script(const Job& job, const Verdict& verdict) const {
+    return verdict.status == model::OperationStatus::error && !job.aborted && is_plugin(job.host) &&
+           job.request.agent.standard == "stonith" &&
+           has_script(options_.scripts, job.request.agent);
+  }
+
   void finished(const JobPtr& job, Verdict&& verdict) {
     if (verdict.offence && is_plugin(job->host)) {
       offenders_.record(job->request.resource, *verdict.offence, steady_now());
@@ -400,10 +407,7 @@ class AgentExecutor::Engine {
     if (verdict.declined && retry_as_script(job, verdict)) {
       return;
     }
-    // Fencing must not depend on a plugin that has crashed or was given up on.
-    if (verdict.status == model::OperationStatus::error && !job->aborted && is_plugin(job->host) &&
-        job->request.agent.standard == "stonith" &&
-        has_script(options_.scripts, job->request.agent)) {
+    if (needs_fence_script(*job, verdict)) {
       send_to(kFenceHost, job);
       return;
     }

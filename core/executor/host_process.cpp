@@ -138,7 +138,6 @@ struct HostProcess::State : std::enable_shared_from_this<State> {
   void abandon() {
     if (!gone) {
       gone = true;
-      exit_limit.cancel();
       ::kill(child.pid, SIGKILL);
       if (!has_exited(kExitLimit)) {
         give_up();

@@ -137,6 +137,12 @@ bool is_alias(const std::string& unit, const UnitState& state) {
   return !state.id.empty() && state.id != unit;
 }
 
+void record_alias(const ActionContext& context, const std::string& unit, const UnitState& state) {
+  if (is_alias(unit, state)) {
+    record_of(context, unit).write(state.id);
+  }
+}
+
 /// The result of a monitor for a stopped `unit`, if it is an alias that named another unit at the
 /// start and that unit has not stopped.
 Result<std::optional<ActionResult>> check_former_unit(const ActionContext& context, Bus& bus,
@@ -300,9 +306,7 @@ ActionResult UnitControl::start(const ActionContext& context, const std::string&
     if (!before) {
       return before.error();
     }
-    if (is_alias(unit, *before)) {
-      record_of(context, unit).write(before->id);
-    }
+    record_alias(context, unit, *before);
     if (before->active_state == "failed") {
       // A failed unit was loaded without the drop-in. The reset unloads it unless it is referenced.
       reference.release();
