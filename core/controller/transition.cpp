@@ -359,7 +359,10 @@ bool Transition::is_held(const model::GraphAction& action) const {
   if (action.task == "do_shutdown") {
     return busy_nodes_.contains(action.node);
   }
+  // A remote node whose connection ends during an action would be fenced.
+  const bool disconnects = action.task == "stop" && is_of_connection(action);
   return held_.contains(action.resource) ||
+         (disconnects && busy_nodes_.contains(action.resource)) ||
          (action.task == "promote" && demoting_.contains(without_number(action.resource)));
 }
 

@@ -192,6 +192,8 @@ inline void add_history_score(model::ClusterState& state, int resource, int node
 
 /// Must precede the histories.
 void manage_unseen_connections(Reading& reading);
+/// Requires the node states.
+void identify_unseen_remotes(Reading& reading);
 /// Requires the histories.
 void read_remote_marks(Reading& reading);
 

@@ -36,6 +36,7 @@ Result<model::ClusterState> read_cluster_state(pugi::xml_node cib, LocalTime now
   read_resources(reading);
   read_node_states(reading);
   manage_unseen_connections(reading);
+  identify_unseen_remotes(reading);
   read_histories(reading);
   count_failures(reading);
   apply_node_health(reading);

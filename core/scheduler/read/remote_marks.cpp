@@ -59,6 +59,19 @@ void manage_unseen_connections(Reading& reading) {
   }
 }
 
+/// Pacemaker names a remote node only when it has a state. Until then, a colocation takes all such
+/// nodes for the same one, and the members of a group can start on different nodes.
+void identify_unseen_remotes(Reading& reading) {
+  if (std::ranges::none_of(reading.state.nodes, &model::NodeState::records_as_run)) {
+    return;
+  }
+  for (model::NodeState& node : reading.state.nodes) {
+    if (node.type == model::NodeType::remote) {
+      node.attributes.try_emplace("#uname", node.name);
+    }
+  }
+}
+
 void read_remote_marks(Reading& reading) {
   for (const pugi::xml_node state : reading.cib.child("status").children("node_state")) {
     const std::string_view mark = attr_view(state, cib::kRemoteMark);
