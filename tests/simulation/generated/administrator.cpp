@@ -75,6 +75,9 @@ void Administrator::remember_undo(NodeId node, const Args& args) {
     Args opposite = args;
     opposite.back() = args.back() == "maintenance=true" ? "maintenance=false" : "is-managed=true";
     undo_.insert(opposite);
+  } else if (line == "resource op defaults update on-fail=block") {
+    // It also blocks the stop that an interrupted action requires, and no cleanup replaces that.
+    undo_.insert(split("resource op defaults update on-fail="));
   } else if (line == "attrd_updater standby on") {
     undo_.insert({"attrd_updater", "standby", "off", node_name(node)});
   }
@@ -147,7 +150,7 @@ void Administrator::insist(const Args& args) {
     return;
   }
   // The resource may have been deleted, or never have existed.
-  if (args[0] == "resource" && args.size() > 2 && args[1] != "defaults" &&
+  if (args[0] == "resource" && args.size() > 2 && std::ranges::count(args, "defaults") == 0 &&
       Configuration(member->daemon->controller()->cib()).primitives_in(args[2]).empty()) {
     undo_.erase(args);
   } else {

@@ -21,29 +21,45 @@ constexpr seconds kRejoinTime{15};
 /// Well below every lost-daemon-timeout with which the cluster waits for a daemon.
 constexpr seconds kShortOutage{10};
 
-/// The commands that must not disturb any resource. So must those that only set a mark.
-constexpr auto kHarmless = std::to_array<std::string_view>({
+/// The commands that must not disturb any resource, besides those that only set a mark.
+constexpr auto kBookkeeping =
+    std::to_array<std::string_view>({"stonith history", "tag update", "wait"});
+constexpr auto kErasures =
+    std::to_array<std::string_view>({"resource cleanup", "resource refresh"});
+constexpr auto kMaintenance = std::to_array<std::string_view>({
     "node maintenance",
     "node unmaintenance",
     "property set maintenance-mode",
-    "resource cleanup",
     "resource manage",
-    "resource refresh",
     "resource unmanage",
-    "stonith history",
-    "tag update",
-    "wait",
 });
 
-bool is_harmless(const Args& args) {
-  const std::string line = join(args, " ");
-  const bool sets_meta = line.starts_with("resource meta");
-  return std::ranges::any_of(kHarmless, [&](auto each) { return line.starts_with(each); }) ||
-         (args.back().starts_with("mark") && !line.starts_with("resource update")) ||
-         (sets_meta && args.back().starts_with("maintenance="));
+bool has_optional_colocation(const Configuration& configuration) {
+  return !std::ranges::all_of(configuration.colocations, &Colocation::is_mandatory);
+}
+
+bool all_support(const World& world, controller::Feature feature) {
+  return std::ranges::all_of(world.nodes, [feature](const Node& node) {
+    return !node.daemon || controller::supports(node.daemon->level(), feature);
+  });
 }
 
 }  // namespace
+
+bool Causes::is_harmless(const Args& args) const {
+  const std::string line = join(args, " ");
+  const auto begins_line = [&line](std::string_view words) { return line.starts_with(words); };
+  if (std::ranges::any_of(kErasures, begins_line)) {
+    return all_support(world_, controller::Feature::lasting_evidence);
+  }
+  // As in Pacemaker, an unmanaged resource cannot follow its primary, so it attracts the primary.
+  if (std::ranges::any_of(kMaintenance, begins_line) ||
+      (begins_line("resource meta") && args.back().starts_with("maintenance="))) {
+    return std::ranges::none_of(world_.plans.configurations(), has_optional_colocation);
+  }
+  return std::ranges::any_of(kBookkeeping, begins_line) ||
+         (args.back().starts_with("mark") && !begins_line("resource update"));
+}
 
 void Causes::extend(Duration duration) {
   last_activity_ = std::max(last_activity_, world_.loop.now() + duration);
@@ -76,10 +92,7 @@ void Causes::on_membership_change() {
 bool Causes::is_restart_seamless() const {
   return !world_.scenario.sets("lost-daemon-timeout=0s") &&
          !world_.scenario.sets("lost-daemon-timeout=5s") &&
-         std::ranges::all_of(world_.nodes, [](const Node& node) {
-           return !node.daemon ||
-                  controller::supports(node.daemon->level(), controller::Feature::seamless_restart);
-         });
+         all_support(world_, controller::Feature::seamless_restart);
 }
 
 void Causes::on_fault(Node& node, const Step& step, Reach reach) {
@@ -105,7 +118,13 @@ void Causes::on_fault(Node& node, const Step& step, Reach reach) {
 void Causes::on_command(Node& node, const Args& args) {
   extend(Duration{0});
   if (args[0] == "restart" || args[0] == "upgrade") {
-    if (!is_restart_seamless()) {
+    // The watchdog of a remote node expires if no daemon reconnects in time.
+    const bool starves_watchdog =
+        has_watchdog(world_.scenario) && !world_.remotes.empty() && args.back() == "--all";
+    if (starves_watchdog) {
+      world_.oracle.on_fault(Duration{0});
+    }
+    if (starves_watchdog || !is_restart_seamless()) {
       add_cluster(Duration{0});
     }
   } else if (is_harmless(args)) {
@@ -116,7 +135,7 @@ void Causes::on_command(Node& node, const Args& args) {
     add_node(node, Duration{0});
   } else if (args[0] == "stonith" && world_.exists(node_id(args.at(2)))) {
     on_fault(world_.node(node_id(args[2])), {}, Reach::node);
-  } else if ((args[0] == "resource" || args[0] == "constraint") &&
+  } else if ((args[0] == "resource" || args[0] == "constraint") && args.size() > 2 &&
              std::ranges::count(args, "defaults") == 0) {
     // A later node name is the subject of a location, and not a connection resource.
     for (std::size_t index = 2; index < args.size(); ++index) {
@@ -143,10 +162,6 @@ void Causes::on_failure(const model::ResourceEvent& failure) {
       }
     }
   }
-}
-
-void Causes::on_action(const Action& action) {
-  extend(action.end - world_.loop.now());
 }
 
 bool Causes::has_settled() const {
@@ -213,12 +228,16 @@ bool Causes::explain_withdrawal(const Action& action) const {
 /// other node may take it over.
 bool Causes::strands(const Node& remote) const {
   NodeSet healthy = world_.corosync.nodelist();
-  const bool has_lost_any = std::erase_if(healthy, [this](NodeId id) { return nodes_.contains(id); }) > 0;
-  return has_lost_any && (healthy.empty() || may_stay_offline(world_, world_.plans.configurations().back(), healthy, remote.id));
+  const bool has_lost_any =
+      std::erase_if(healthy, [this](NodeId id) { return nodes_.contains(id); }) > 0;
+  return has_lost_any &&
+         (healthy.empty() ||
+          may_stay_offline(world_, world_.plans.configurations().back(), healthy, remote.id));
 }
 
 bool Causes::explain_fencing(const Node& node) const {
-  return nodes_.contains(node.id) || node.deserves_fencing || !node.is_enabled() || (node.is_remote() && strands(node));
+  return nodes_.contains(node.id) || node.deserves_fencing || !node.is_enabled() ||
+         (node.is_remote() && strands(node));
 }
 
 }  // namespace mainstay::generated

@@ -30,7 +30,8 @@ class Causes {
   void on_fault(Node& node, const Step& step, Reach reach);
   void on_command(Node& node, const Args& args);
   void on_failure(const model::ResourceEvent& failure);
-  void on_action(const Action& action);
+  /// The cluster cannot settle during this time.
+  void extend(Duration duration);
   /// A node joins or leaves, so any resource may move.
   void on_membership_change();
   /// Call it every second.
@@ -44,8 +45,8 @@ class Causes {
   void add_resource(const std::string& id);
   void add_node(Node& node, Duration duration);
   void add_cluster(Duration duration);
-  void extend(Duration duration);
   bool has_any() const { return moves_everything_ || !resources_.empty(); }
+  bool is_harmless(const Args& args) const;
   bool has_settled() const;
   bool strands(const Node& remote) const;
 

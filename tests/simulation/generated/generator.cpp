@@ -106,8 +106,7 @@ class Generator {
     maybe(50, "stickiness", {"100"});
     maybe(40, "failure-timeout");
     maybe(predates_0_3(scenario_) ? 0 : 20, "allow-migrate");
-    maybe(has_fencing(scenario_) && scenario_.setting("old-level") != "0" ? 10 : 0, "on-fail",
-          {"fence"});
+    maybe(can_fence(scenario_) ? 10 : 0, "on-fail", {"fence"});
     if (random_.percent(50)) {
       scenario_.settings["prefer"] = node_name(any_node());
     }
@@ -131,11 +130,6 @@ class Generator {
     if (has_fencing(scenario_) && fabric_devices(scenario_).empty()) {
       maybe(30, "guest", {"true", "migrating"});
       maybe(30, "bundle", {"node1", "node11"});
-    }
-    // Like Pacemaker's, the scheduler can split an instance of a cloned group between a guest and
-    // another node.
-    if (scenario_.has("guest") && scenario_.has("clone")) {
-      scenario_.settings["clone"] = "primitive";
     }
     maybe(80, "prefer", {"node11", scenario_.has("guest") ? "node9" : "node11"});
   }

@@ -234,6 +234,10 @@ bool has_fencing(const Scenario& scenario) {
   return scenario.setting("fencing") != "none";
 }
 
+bool can_fence(const Scenario& scenario) {
+  return has_fencing(scenario) && scenario.setting("old-level") != "0";
+}
+
 bool has_watchdog(const Scenario& scenario) {
   return scenario.setting("fencing").find("watchdog") != std::string::npos;
 }

@@ -25,6 +25,8 @@ std::string provider_of(NodeId id);
 /// Whether some nodes begin with 0.1.0 or 0.2.0.
 bool predates_0_3(const Scenario& scenario);
 bool has_fencing(const Scenario& scenario);
+/// The first release has no fencing.
+bool can_fence(const Scenario& scenario);
 bool has_watchdog(const Scenario& scenario);
 /// The ids of the fabric fence devices. Each one controls one path to the shared data.
 Args fabric_devices(const Scenario& scenario);

@@ -25,11 +25,6 @@ std::string evidence_of(const Args& args) {
   return last.starts_with("mark") ? formatted("name=\"{}\"", last.substr(0, last.find('='))) : "";
 }
 
-/// The first release has no fencing.
-bool can_fence(const Scenario& scenario) {
-  return has_fencing(scenario) && scenario.setting("old-level") != "0";
-}
-
 }  // namespace
 
 bool overlooks_failures(const Scenario& scenario) {
@@ -108,7 +103,9 @@ void Oracle::on_action(const Node& node, const model::ActionRequest& request,
     begun.end = world_.loop.now() + outcome.took;
     begun.succeeds = outcome.exit_code == model::kOcfOk;
     world_.actions.on_begin(begun);
-    world_.causes.on_action(begun);
+  }
+  if (request.interval == Duration{0} || outcome.status != model::OperationStatus::done) {
+    world_.causes.extend(outcome.took);
   }
   if (actions_forbidden_ && action != "monitor") {
     report("restart", formatted("a daemon restart causes {} of {} on {}", action, request.resource,

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "tests/simulation/generated/initial_cib.h"
 #include "tests/simulation/generated/world.h"
 
 namespace mainstay::generated {
@@ -38,7 +39,10 @@ bool puts_before(const Ordering& ordering, const Action& earlier, const Action& 
     return first.resource == ordering.first && belongs_to(first, ordering) &&
            then.resource == ordering.then && then.task == ordering.then_action;
   };
-  return (!ordering.is_local || earlier.node == later.node) && is_pair(earlier, later);
+  const bool is_same_instance =
+      earlier.node == later.node && earlier.instance.substr(earlier.resource.size()) ==
+                                        later.instance.substr(later.resource.size());
+  return (!ordering.is_local || is_same_instance) && is_pair(earlier, later);
 }
 
 /// With clone-min, the dependents of a clone wait only for some of its instances.
@@ -63,7 +67,7 @@ bool is_serialized(const Configuration& configuration, const Action& one, const 
 bool is_implied(const Action& earlier, const Action& later) {
   return earlier.resource == later.resource &&
          (earlier.notification == "pre-" + later.task ||
-          later.notification == "post-" + earlier.task ||
+          (later.notification == "post-" + earlier.task && later.plan == earlier.plan) ||
           (earlier.task == "demote" && later.task == "promote"));
 }
 
@@ -118,6 +122,21 @@ std::string missing_predecessor(World& world, const Action& action, const Orderi
                          ordering.first);
 }
 
+/// A failure that does not lead to fencing can leave a resource on the node unmanaged.
+bool is_blocked(World& world, NodeId id) {
+  return world.scenario.sets("on-fail=block") ||
+         (world.node(id).deserves_fencing && !can_fence(world.scenario));
+}
+
+/// Like Pacemaker, the scheduler plans no promotion for an instance that restarts because of its
+/// predecessor, so it does not restart the dependents of the promotion.
+bool has_mandatory_predecessor(const Configuration& configuration, const std::string& resource) {
+  return std::ranges::any_of(configuration.orderings, [&](const Ordering& each) {
+    return each.kind == Ordering::Kind::mandatory && each.then == resource &&
+           each.then_action == "start";
+  });
+}
+
 /// For a stop or a demotion. As in Pacemaker, a change of one clone instance restarts only the
 /// dependents that are bound to its node, and no instance is demoted because its predecessor moves.
 std::string abandoned_dependent(World& world, const Action& action, const Ordering& ordering) {
@@ -133,12 +152,13 @@ std::string abandoned_dependent(World& world, const Action& action, const Orderi
   if (!world.nodes_with(action.resource, demotes ? "Promoted" : "").contains(action.node) ||
       ordering.first_action == "demote" || !configuration.manages(ordering.first) ||
       provider.has("globally-unique=true") || !awaits_all_instances(configuration, inverse) ||
-      (provider.is_cloned && !requires_same_node(configuration, inverse))) {
+      (provider.is_cloned && !requires_same_node(configuration, inverse)) ||
+      (demotes && has_mandatory_predecessor(configuration, action.resource))) {
     return {};
   }
   for (const NodeId id : world.nodes_with(ordering.first, "")) {
     if ((!provider.is_cloned || id == action.node) && can_await(world, action, id) &&
-        !configuration.node_has(id, "maintenance")) {
+        !configuration.node_has(id, "maintenance") && !is_blocked(world, id)) {
       return formatted("the {} begins before the stop of {} on {}", action.text(), ordering.first,
                        node_name(id));
     }

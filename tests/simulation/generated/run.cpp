@@ -8,7 +8,6 @@
 #include "tests/simulation/generated/initial_cib.h"
 #include "tests/simulation/generated/order_check.h"
 #include "tests/simulation/generated/status_check.h"
-#include "tests/simulation/generated/waivers.h"
 
 namespace mainstay::generated {
 namespace {
@@ -101,7 +100,7 @@ class Run {
       return Violation{"recovery", std::move(missing)};
     }
     if (std::string broken = broken_colocation(world_, configuration, world_.with_remotes(members));
-        !broken.empty() && !is_waived(world_.scenario, "order")) {
+        !broken.empty()) {
       return Violation{"order", std::move(broken)};
     }
     if (std::string untrue = untrue_status(world_, configuration, members); !untrue.empty()) {
@@ -113,7 +112,7 @@ class Run {
   /// Whether the cluster can recover without the administrator, provided that it has quorum.
   bool is_self_sufficient(const NodeSet& members) {
     // The first release cannot fence, and neither can a node without a path to the storage.
-    const bool can_fence = std::ranges::all_of(members,
+    const bool may_fence = std::ranges::all_of(members,
                                                [&](NodeId id) {
                                                  const Node& node = world_.node(id);
                                                  return !node.cut_off_since_boot &&
@@ -152,7 +151,7 @@ class Run {
                             }) &&
         std::ranges::any_of(members,
                             [&](NodeId id) { return world_.node(id).clock_skew != Duration{0}; });
-    return !mixes_clocks && can_fence && has_configuration && !is_watchdog_unknown && !needs_peer &&
+    return !mixes_clocks && may_fence && has_configuration && !is_watchdog_unknown && !needs_peer &&
            !is_remote_unfenceable && !world_.oracle.needs_cleanup();
   }
 
@@ -175,6 +174,7 @@ class Run {
       }
       if (world_.loop.now() > begin + kRecoveryTimeout) {
         world_.oracle.report(defect->promise, defect->text + " after all faults ended");
+        return;
       }
     }
   }
@@ -198,6 +198,7 @@ class Run {
       }
       if (world_.loop.now() > limit) {
         world_.oracle.report(defect->promise, defect->text + " after all nodes were repaired");
+        return;
       }
       world_.run_for(kCheckInterval);
     }

@@ -25,9 +25,19 @@ constexpr auto kWaivers = std::to_array<Waiver>({
     {"on-fail=ignore", "order"},
 });
 
+constexpr auto kHidingOptions =
+    std::to_array<std::string_view>({"enable-startup-probes=false", "record-pending=false",
+                                     "resource-discovery=never", "resource-discovery=exclusive"});
+
 }  // namespace
 
 bool is_waived(const Scenario& scenario, std::string_view promise) {
+  // With a member of an earlier release, only probes and pending operations show what runs.
+  const bool hides_resources =
+      std::ranges::any_of(kHidingOptions, [&](auto option) { return scenario.sets(option); });
+  if (hides_resources && scenario.has("old-level") && promise != "durability") {
+    return true;
+  }
   return std::ranges::any_of(kWaivers, [&](const Waiver& waiver) {
     return waiver.promise == promise && scenario.sets(waiver.option);
   });
