@@ -471,8 +471,10 @@ bool Transition::is_probing(const std::string& node) const {
 void Transition::begin(std::size_t index, const std::string& key) {
   steps_[index].phase = Phase::in_flight;
   keys_[key] = index;
-  // Otherwise the announcement of an action that cannot run would be repeated forever.
-  moved_ = moved_ || graph_.actions[index].task != "notify";
+  // Every graph has the announcement of an action that cannot run, and the cancellation of a failed
+  // monitor in maintenance. Planning again because of them would never end.
+  const std::string& task = graph_.actions[index].task;
+  moved_ = moved_ || (task != "notify" && task != "cancel");
   unready(index);
 }
 
