@@ -1,7 +1,4 @@
 # SPDX-License-Identifier: Apache-2.0
-# The linker would also give the product's libraries the unoptimized copies of all inline functions.
-add_compile_options($<$<CONFIG:Release>:-O1>)
-
 add_library(mainstay_scenarios STATIC
   command_generator.cpp generator.cpp initial_cib.cpp option_values.cpp scenario.cpp shrink.cpp step_generator.cpp)
 target_link_libraries(mainstay_scenarios PUBLIC mainstay_test_support)
@@ -17,6 +14,10 @@ target_link_libraries(simulation_generated PRIVATE
   mainstay_scenarios mainstay_cli mainstay_controller mainstay_executor mainstay_remote PkgConfig::pugixml)
 set_target_properties(simulation_generated PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 mainstay_compile_together(simulation_generated)
+# Otherwise the linker would also give the product's libraries unoptimized copies of all inline functions.
+foreach(target mainstay_scenarios simulation_generated)
+  target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O1>)
+endforeach()
 
 file(GLOB found CONFIGURE_DEPENDS found/*.txt)
 add_test(NAME simulation_found COMMAND simulation_generated --no-shrink ${found})
