@@ -9,6 +9,10 @@ namespace mainstay::scheduler {
 bool can_migrate(const Plan& plan, int index, int current) {
   const model::Resource& resource = plan.resource(index);
   const int home = plan.home(index);
+  // Pacemaker's graph would demote a promoted instance during its migration.
+  if (resource.role == model::Role::promoted && current >= 0 && plan.node(current).records_as_run) {
+    return false;
+  }
   return resource.allow_migrate && plan.managed(index) && !resource.failed &&
          !resource.start_pending && current >= 0 && home >= 0 && !plan.is_unclean(current) &&
          !plan.is_unclean(home);
