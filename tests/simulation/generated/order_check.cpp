@@ -151,7 +151,7 @@ std::string abandoned_dependent(World& world, const Action& action, const Orderi
   const Primitive& provider = configuration.primitives.at(action.resource);
   if (!world.nodes_with(action.resource, demotes ? "Promoted" : "").contains(action.node) ||
       ordering.first_action == "demote" || !configuration.manages(ordering.first) ||
-      provider.has("globally-unique=true") || !awaits_all_instances(configuration, inverse) ||
+      action.instance != action.resource || !awaits_all_instances(configuration, inverse) ||
       (provider.is_cloned && !requires_same_node(configuration, inverse)) ||
       (demotes && has_mandatory_predecessor(configuration, action.resource))) {
     return {};
