@@ -16,13 +16,21 @@ std::string Action::text() const {
 void ActionLog::on_begin(const Action& action) {
   std::erase_if(recent_, [this](const Action& each) { return each.end <= loop_.now(); });
   recent_.push_back(action);
+  const bool succeeds = action.exit_code == model::kOcfOk;
+  const bool finds_promoted = action.exit_code == model::kOcfRunningPromoted;
+  // After a cleanup, a probe may find the service that a failed action has left behind.
+  if (action.task == "monitor" && (succeeds || finds_promoted)) {
+    Progress& found = progress_[action.resource][{action.node, action.instance}];
+    found.started = std::min(found.started, action.end);
+    found.promoted = finds_promoted ? std::min(found.promoted, action.end) : found.promoted;
+  }
   if (!action.changes_state()) {
     return;
   }
   begun_[action.plan].push_back(action);
   auto& places = progress_[action.resource];
   const Placement here{action.node, action.instance};
-  const TimePoint done = action.succeeds ? action.end : TimePoint::max();
+  const TimePoint done = succeeds ? action.end : TimePoint::max();
   if (action.task == "start") {
     places[here] = {.started = done};
   } else if (action.task == "migrate_to") {
@@ -31,7 +39,7 @@ void ActionLog::on_begin(const Action& action) {
     places[here].promoted = action.task == "promote" ? done : TimePoint::max();
   } else if (action.task == "stop") {
     places[here] = {};
-    if (action.succeeds) {
+    if (succeeds) {
       places.erase(here);
     }
   }

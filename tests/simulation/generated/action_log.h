@@ -20,7 +20,7 @@ struct Action {
   bool ends_migration = false;    ///< It is the stop on a node that the service has already left.
   const Plan* plan = nullptr;
   TimePoint end = {};
-  bool succeeds = false;
+  int exit_code = 0;
 
   bool changes_state() const { return task != "monitor" && task != "notify"; }
   std::string text() const;

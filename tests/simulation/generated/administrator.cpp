@@ -75,6 +75,9 @@ void Administrator::remember_undo(NodeId node, const Args& args) {
     Args opposite = args;
     opposite.back() = args.back() == "maintenance=true" ? "maintenance=false" : "is-managed=true";
     undo_.insert(opposite);
+  } else if (line == "resource defaults update target-role=Stopped") {
+    // It also disables the fence devices.
+    undo_.insert(split("resource defaults update target-role=Started"));
   } else if (line == "resource op defaults update on-fail=block") {
     // It also blocks the stop that an interrupted action requires, and no cleanup replaces that.
     undo_.insert(split("resource op defaults update on-fail="));

@@ -27,6 +27,8 @@ class Administrator {
   bool has_set_standby(NodeId id) const {
     return undo_.contains({"attrd_updater", "standby", "off", node_name(id)});
   }
+  /// Whether a command is in force that repair() will take back.
+  bool restricts_resources() const { return !undo_.empty(); }
   bool is_busy() const { return running_procedures_ > 0; }
 
   /// Does the next part of the work that the cluster cannot do by itself. Returns true if none is

@@ -101,7 +101,7 @@ void Oracle::on_action(const Node& node, const model::ActionRequest& request,
     journal_[node.id].push_back(action == "monitor" ? "probe" : action + ":" + request.resource);
     Action begun = action_of(node, request);
     begun.end = world_.loop.now() + outcome.took;
-    begun.succeeds = outcome.exit_code == model::kOcfOk;
+    begun.exit_code = outcome.exit_code;
     world_.actions.on_begin(begun);
   }
   if (request.interval == Duration{0} || outcome.status != model::OperationStatus::done) {

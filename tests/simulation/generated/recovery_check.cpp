@@ -72,9 +72,13 @@ class Requirements {
         std::ranges::any_of(world_.machines, may_hold_locks)) {
       return true;
     }
-    const auto holds_resources = [this](NodeId node) {
+    // A remote node is in maintenance together with the node that runs its connection.
+    const bool may_freeze_remotes = std::ranges::any_of(
+        members_, [this](NodeId node) { return configuration_.node_has(node, "maintenance"); });
+    const auto holds_resources = [&](NodeId node) {
       return configuration_.node_has(node, "maintenance") ||
-             (node >= kGuestNode && !configuration_.manages(provider_of(node)));
+             (node >= kGuestNode &&
+              (may_freeze_remotes || !configuration_.manages(provider_of(node))));
     };
     return std::ranges::any_of(configuration_.related_to({id}), [&](const std::string& each) {
       return !configuration_.manages(each) || awaits_stops(each) ||

@@ -135,6 +135,13 @@ class Run {
         std::ranges::any_of(world_.remotes, [](const auto& entry) {
           return entry.first >= kFirstRemoteNode && !entry.second.daemon;
         });
+    // In maintenance, nothing proves what runs on a remote node that the cluster has never seen.
+    const bool is_remote_unseen = std::ranges::any_of(world_.remotes, [&](const auto& entry) {
+      const Node& remote = entry.second;
+      return remote.switched_off.contains(kBrokenHardware) &&
+             !world_.links.was_ever_connected(remote.id) &&
+             world_.administrator.restricts_resources();
+    });
     // No node fences itself.
     const bool needs_peer = members.size() == 1 && world_.node(*members.begin()).deserves_fencing;
     // An added node may never have received the configuration.
@@ -152,7 +159,7 @@ class Run {
         std::ranges::any_of(members,
                             [&](NodeId id) { return world_.node(id).clock_skew != Duration{0}; });
     return !mixes_clocks && may_fence && has_configuration && !is_watchdog_unknown && !needs_peer &&
-           !is_remote_unfenceable && !world_.oracle.needs_cleanup();
+           !is_remote_unfenceable && !is_remote_unseen && !world_.oracle.needs_cleanup();
   }
 
   void recover_unattended() {

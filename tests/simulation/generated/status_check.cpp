@@ -6,6 +6,7 @@
 
 #include "core/report/status/status_view.h"
 #include "tests/simulation/generated/cib_command.h"
+#include "tests/simulation/generated/initial_cib.h"
 #include "tests/simulation/generated/recovery_check.h"
 #include "tests/simulation/generated/world.h"
 
@@ -90,7 +91,10 @@ std::string untrue_status(World& world, const Configuration& configuration,
   for (const auto& [id, remote] : world.remotes) {
     const std::string online = remote.name + " online";
     if (!shown.contains(online) && may_stay_offline(world, configuration, members, id)) {
-      real.erase(online);
+      // Without fencing, the cluster assumes that a lost node runs nothing.
+      std::erase_if(real, [&, &name = remote.name](const std::string& fact) {
+        return fact == online || (!has_fencing(world.scenario) && fact.ends_with(" on " + name));
+      });
     }
     // A survivor of fabric fencing is connected, and is unfenced only when a resource requires it.
     if (remote.daemon && remote.cut_off_since_boot) {
