@@ -66,7 +66,7 @@ struct Daemon::Performer {
   void operator()(controller::Left& effect) const {
     if (effect.watchdog_withdrawn) {
       self.node_.disarm_watchdog();
-      self.node_.had_quorum = self.node_.has_settled_with_quorum = false;
+      self.node_.had_quorum = false;
     }
     self.leave();
     if (effect.was_fenced) {

@@ -138,6 +138,11 @@ void Oracle::on_recorded(const model::ResourceEvent& result) {
     return;
   }
   world_.causes.on_failure(result);
+  // The connection to a guest has no agent, and its failed start bans it like any other resource.
+  if (result.task == "start" && !container_of(node_id(result.resource)).empty() &&
+      !world_.scenario.has("failure-timeout")) {
+    require_cleanup(world_.loop.now());
+  }
   // With these options, one failure bans, blocks or stops the resource until a cleanup.
   for (const char* option : {"migration-threshold=", "multiple-active=", "on-fail=block",
                              "on-fail=stop", "on-fail=standby", "on-fail=ignore"}) {

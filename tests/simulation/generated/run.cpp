@@ -121,12 +121,14 @@ class Run {
                            std::ranges::none_of(world_.nodes, [](const Node& node) {
                              return node.daemon && node.daemon->level() == 0;
                            });
-    // Nothing proves a reset of a node that never had quorum, or that runs without mainstayd.
+    // Nothing proves a reset of a node that never had quorum, that runs without mainstayd, or that
+    // may have withdrawn its watchdog for maintenance.
     const bool is_watchdog_unknown =
         has_watchdog(world_.scenario) &&
         std::ranges::any_of(world_.corosync.nodelist(), [&](NodeId id) {
           return !members.contains(id) &&
                  (!world_.node(id).has_settled_with_quorum ||
+                  world_.administrator.restricts_resources() ||
                   (!world_.node(id).is_enabled() && world_.corosync.is_running(id)));
         });
     // The same holds for a remote node, whose watchdog is known only while it is connected.
