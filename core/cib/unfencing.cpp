@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cib/unfencing.h"
+
+#include <pugixml.hpp>
+
+#include "core/cib/query.h"
+#include "core/cib/tree.h"
+
+namespace mainstay::cib {
+
+bool mentions_unfencing(const pugi::xml_node& section) {
+  return static_cast<bool>(section.find_node([](const pugi::xml_node& pair) {
+    const std::string_view name = value_of(pair, "name");
+    return (name == "provides" || name == "requires") && value_of(pair, "value") == "unfencing" &&
+           pair.parent().name() == std::string_view("meta_attributes");
+  }));
+}
+
+bool uses_unfencing(const Document& document) {
+  return is_fencing_enabled(document) && mentions_unfencing(document.root().child("configuration"));
+}
+
+}  // namespace mainstay::cib
