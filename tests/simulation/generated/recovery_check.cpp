@@ -72,9 +72,11 @@ class Requirements {
         std::ranges::any_of(world_.machines, may_hold_locks)) {
       return true;
     }
-    // A remote node is in maintenance together with the node that runs its connection.
+    // A remote or guest node is in maintenance together with the node that runs its connection or
+    // its container.
     const bool may_freeze_remotes = std::ranges::any_of(
-        members_, [this](NodeId node) { return configuration_.node_has(node, "maintenance"); });
+        configuration_.nodes,
+        [this](const auto& node) { return configuration_.node_has(node.first, "maintenance"); });
     const auto holds_resources = [&](NodeId node) {
       return configuration_.node_has(node, "maintenance") ||
              (node >= kGuestNode &&
