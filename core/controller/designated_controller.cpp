@@ -206,12 +206,7 @@ void DesignatedController::lead(const Facts& facts, const std::vector<std::strin
   }
   watch_deadlines();
   if (awaits_plan(alone)) {
-    if (own.pending->began + kSlowPlan <= node_.now().steady) {
-      if (defers_messages()) {
-        node_.emit(ArmTimer{plan_timer, own.pending->defers_until});
-      }
-      report(silent_hosts);
-    }
+    report_if_slow(silent_hosts);
     return;
   }
   if (own.transition && own.transition->ended() && own.transition->moved() &&
@@ -248,6 +243,17 @@ void DesignatedController::lead(const Facts& facts, const std::vector<std::strin
   if (own.superseded) {
     own.only_probes = true;
     node_.arm(plan_timer, Duration{0});
+  }
+  report(silent_hosts);
+}
+
+void DesignatedController::report_if_slow(const std::vector<std::string>& silent_hosts) {
+  const PendingPlan& pending = *term_->pending;
+  if (node_.now().steady < pending.began + kSlowPlan) {
+    return;
+  }
+  if (defers_messages()) {
+    node_.emit(ArmTimer{plan_timer, pending.defers_until});
   }
   report(silent_hosts);
 }
@@ -431,6 +437,7 @@ void DesignatedController::install(Result<Transition> made) {
   }
   log_.error.clear();
   term_->transition = std::move(*made);
+  hold_for_unseen_hosts();
   for (Replaced& earlier : term_->replaced) {
     earlier.transition.keep_only(term_->transition->unwanted());
   }
@@ -439,6 +446,30 @@ void DesignatedController::install(Result<Transition> made) {
   ++log_.plans;
   term_->logged = false;
   arm_recheck();
+}
+
+/// A corosync member whose daemon has not joined may run anything. Usually, its probes hold up the
+/// starts and promotions. But options can omit them, and the graph lacks those of a pending node.
+void DesignatedController::hold_for_unseen_hosts() {
+  const Replica& replica = node_.replica();
+  term_->unseen_host.clear();
+  for (const model::Node& host : replica.facts().hosts) {
+    const auto lost = replica.lost().find(host.id);
+    const bool is_lost = lost != replica.lost().end();
+    if (replica.members().contains(host.id) || replica.down().contains(host.id) ||
+        (is_lost && !lost->second.session.empty()) || !cib::fences_at_startup(node_.cib())) {
+      continue;
+    }
+    const bool may_hide = cib::may_hide_resources(node_.cib());
+    const auto is_held = [&](const model::GraphAction& action) {
+      return (action.task == "promote" && (may_hide || !is_lost)) ||
+             (action.task == "start" && may_hide && action.agent.standard != "stonith" &&
+              !is_of_connection(action));
+    };
+    if (term_->transition->hold(is_held)) {
+      term_->unseen_host = node_.name_of(host.id);
+    }
+  }
 }
 
 void DesignatedController::arm_recheck() {
@@ -561,6 +592,11 @@ void DesignatedController::report(const std::vector<std::string>& silent_hosts) 
   if (holds_starts_ && own.transition && own.transition->has_ready()) {
     report.blocked.emplace_back(
         "no resource starts until the remote nodes of a lost cluster node are connected or fenced");
+  }
+  if (own.transition && !own.unseen_host.empty()) {
+    report.blocked.push_back(own.unseen_host +
+                             " may have active resources, so starts and promotions wait until its "
+                             "mainstayd joins or it is fenced");
   }
   for (const std::string& host : silent_hosts) {
     report.blocked.push_back(

@@ -117,6 +117,7 @@ class DesignatedController {
     std::set<std::uint32_t> given_up;             ///< GiveUp is sent and not yet delivered
     std::map<std::uint32_t, std::string> probed;  ///< sessions of restarted members, once probed
     std::set<std::string> unprobed_remotes;
+    std::string unseen_host;  ///< for which the transition holds actions
     std::map<std::string, DampeningTimer> dampening;
   };
   /// Outlives a term, so that no number is reused, nothing is logged twice and no timeout restarts.
@@ -142,6 +143,8 @@ class DesignatedController {
   void dispatch(Transition::Only only);
   void dispatch(Transition& transition, std::uint64_t number, Transition::Only only);
   void send_late_notifications();
+  void hold_for_unseen_hosts();
+  void report_if_slow(const std::vector<std::string>& silent_hosts);
   void watch_lost();
   void watch_deadlines();
   void watch_dampening();

@@ -205,9 +205,7 @@ void Controller::State::act(std::uint32_t, WallTime sent, const RunActions& mess
       note_arrival(action);
     }
     if (waits && action.node == self_.name) {
-      // The DC may have planned before it received the request to shut down.
-      const bool is_unwanted = departure_ && (action.task == "start" || action.task == "promote");
-      behind_ || is_unwanted ? refuse_here(action) : run_here(action);
+      run_here(action);
     }
   }
   if (std::any_of(message.actions.begin(), message.actions.end(), only_changes_status)) {
@@ -223,6 +221,11 @@ void Controller::State::note_arrival(const OrderedAction& action) {
 }
 
 void Controller::State::run_here(const OrderedAction& action) {
+  // The DC may have planned a start before it received the request to shut down.
+  if (behind_ || (departure_ && (action.task == "start" || action.task == "promote"))) {
+    refuse_here(action);
+    return;
+  }
   if (action.task == "do_shutdown") {
     begin_departure();
     departure_->stage = Departure::Stage::released;

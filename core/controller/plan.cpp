@@ -72,18 +72,10 @@ bool follows_recovery(const OrderedAction& action) {
   return is_activation(action.task);
 }
 
-}  // namespace
-
-Result<Transition> make_plan(const Planner& planner, const cib::Document& document,
-                             const InFlight& in_flight, const std::set<std::string>& lost,
-                             const Fencings& fencings, LocalTime now,
-                             const FormerRelations& former) {
-  const auto walk = [&](Result<model::TransitionGraph> graph) {
-    return graph ? Result<Transition>(Transition(std::move(*graph), in_flight, lost, fencings))
-                 : graph.error();
-  };
-  std::optional<cib::Document> other;  // made where it is needed: there may be much of it
-  const auto assumed = [&]() -> cib::Document& { return other ? *other : other.emplace(document); };
+/// Writes the states from which the actions in flight began into the copy that `assumed` returns.
+/// Returns those actions whose success must be assumed instead if the graph lacks them.
+InFlight assume_states(const cib::Document& document, const InFlight& in_flight,
+                       const std::function<cib::Document&()>& assumed) {
   InFlight undecided;  // may be wanted still or not
   for (const auto& [key, action] : in_flight) {
     if (is_unrecorded(document, action)) {
@@ -115,6 +107,22 @@ Result<Transition> make_plan(const Planner& planner, const cib::Document& docume
       assume(assumed(), action, Assume::never_there);  // else its target would be probed
     }
   }
+  return undecided;
+}
+
+}  // namespace
+
+Result<Transition> make_plan(const Planner& planner, const cib::Document& document,
+                             const InFlight& in_flight, const std::set<std::string>& lost,
+                             const Fencings& fencings, LocalTime now,
+                             const FormerRelations& former) {
+  const auto walk = [&](Result<model::TransitionGraph> graph) {
+    return graph ? Result<Transition>(Transition(std::move(*graph), in_flight, lost, fencings))
+                 : graph.error();
+  };
+  std::optional<cib::Document> other;  // made where it is needed: there may be much of it
+  const auto assumed = [&]() -> cib::Document& { return other ? *other : other.emplace(document); };
+  InFlight undecided = assume_states(document, in_flight, assumed);
   Result<Transition> transition = walk(planner(other ? *other : document, now));
   if (!transition) {
     return transition;

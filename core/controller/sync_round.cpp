@@ -46,6 +46,21 @@ std::map<std::string, std::string> agreed_idle_remotes(
   return agreed;
 }
 
+/// What the joiners show of resources, fencing and remote nodes that the winner may not have seen.
+void add_evidence(SyncResult& result, const std::map<std::uint32_t, Offer>& offers) {
+  const bool inherits = supports(result.level, Feature::inherited_state);
+  for (const auto& [id, joiner] : result.joiners) {
+    result.started[id] = offers.at(id).started;
+    if (inherits && !result.quorate && std::ranges::count(result.winners, id) == 0 &&
+        has_missed_ring(offers.at(id), result.accepted)) {
+      result.suspects.insert(joiner.name);
+    }
+  }
+  if (inherits) {
+    result.idle_remotes = agreed_idle_remotes(offers);
+  }
+}
+
 }  // namespace
 
 bool SyncRound::complete() const {
@@ -147,11 +162,6 @@ SyncResult SyncRound::decide() const {
         name = model::distinct_name(name, id);
       }
       result.joiners[id] = {.name = name, .session = offer.session, .leaving = false};
-      result.started[id] = offer.started;
-      if (!result.quorate && !won(id) && has_missed_ring(offer, result.accepted) &&
-          supports(result.level, Feature::inherited_state)) {
-        result.suspects.insert(name);
-      }
       if (offer.restart && supports(result.level, Feature::seamless_restart)) {
         result.restarts[id] = *offer.restart;
       }
@@ -160,9 +170,7 @@ SyncResult SyncRound::decide() const {
   if (result.quorate || !supports(result.level, Feature::safe_unfencing)) {
     result.fenced.clear();  // a confirmed winner has newer knowledge
   }
-  if (supports(result.level, Feature::inherited_state)) {
-    result.idle_remotes = agreed_idle_remotes(offers_);
-  }
+  add_evidence(result, offers_);
   if (components.size() > 1) {
     result.sender = *std::find_if(result.standing.begin(), result.standing.end(), won);
   }

@@ -109,7 +109,13 @@ struct HostProcess::State : std::enable_shared_from_this<State> {
     gone = is_stuck = true;
     ::kill(-child.pid, SIGKILL);
     cgroup.reset();
-    socket.close();
+    close(socket);
+  }
+
+  /// Never throws, because a destructor calls it.
+  static void close(Descriptor& descriptor) {
+    boost::system::error_code ignored;
+    static_cast<void>(descriptor.close(ignored));
   }
 
   void end() {
@@ -145,8 +151,8 @@ struct HostProcess::State : std::enable_shared_from_this<State> {
       }
       reap(child);
       cgroup.reset();
-      socket.close();
-      exit.close();
+      close(socket);
+      close(exit);
     }
   }
 

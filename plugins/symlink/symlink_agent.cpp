@@ -186,7 +186,7 @@ class Link {
 class SymlinkAgent final : public agent::ResourceAgent {
  public:
   ActionResult start(const ActionContext& context) override {
-    const ActionResult before = monitor(context);
+    ActionResult before = monitor(context);
     if (before.code != OcfExitCode::not_running) {
       return before;
     }

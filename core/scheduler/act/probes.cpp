@@ -251,10 +251,20 @@ class Probes {
     return instance;
   }
 
+  /// The resources of a guest survive the live migration of its machine.
+  bool may_migrate(int node) const {
+    if (!plan_.is_guest(node)) {
+      return false;
+    }
+    const int container = plan_.resource(plan_.node(node).remote_resource).container_index;
+    return plan_.resource(container).allow_migrate && !plan_.resource(container).failed &&
+           plan_.role(container) != Role::stopped;
+  }
+
   /// The options that save probes assume that the cluster remembers what it has started.
   void require_probe(const model::UnprobedResource& unprobed, int node) {
     const int index = probed_member(unprobed.resource, node);
-    if (is_known(index, node) || waits_for_guest(index, node)) {
+    if (is_known(index, node) || (!may_migrate(node) && waits_for_guest(index, node))) {
       return;
     }
     int probe = plan_.table.existing(index, task::kMonitor, Duration(0), node);

@@ -83,6 +83,12 @@ bool HistoryReading::expired(const HistoryEntry& entry) {
   if (entry.status == model::kOpNotInstalled) {
     return false;  // somebody has to see to it, whatever the parameters are now
   }
+  // The last action on a node without its daemon is the only evidence of the resource's role.
+  const model::NodeState& node = reading_.node(node_);
+  if (node.records_as_run && entry.interval == Duration(0) && !is_last_failure(entry) &&
+      (entry.status == model::kOpPending || node.maintenance)) {
+    return false;
+  }
   const bool result = failure_expired(entry);
   if (!result && parameters_changed(entry)) {
     demand(HistoryDemand::Kind::clear_failcount, {model::Reason::Kind::parameters_changed});

@@ -140,9 +140,11 @@ const std::vector<Case> kCases = {
     {"LinkGoesDown",
      with({{"cidr_netmask", "24"}, {"nic", "eth1"}}, "10.1.0.9"),
      {"start", "!ip link set eth1 down", "stop", "monitor"}},
+    // Without the route, the script's stop would leave the address. The native agent removes it.
     {"RouteGoes",
      with({}),
-     {"start", "!ip route del 192.168.56.0/24", "monitor", "stop", "monitor"}},
+     {"start", "!ip route del 192.168.56.0/24", "monitor",
+      "!ip route add 192.168.56.0/24 dev eth0 src 192.168.56.11", "stop", "monitor"}},
     {"RemovedBehindItsBack",
      with({}),
      {"start", "!ip addr del 192.168.56.10/24 dev eth0", "monitor", "start", "monitor", "stop"}},
