@@ -27,7 +27,7 @@ class Launching final : public agent::ResourceAgent {
   ActionResult start(const ActionContext& context) override {
     const std::string script(context.parameter("script"));
     if (context.parameter("launcher") == "system") {
-      // NOLINTNEXTLINE(cert-env33-c,concurrency-mt-unsafe): plugins of others may do this
+      // NOLINTNEXTLINE(bugprone-command-processor,cert-env33-c,concurrency-mt-unsafe): a plugin may
       return std::system(script.c_str()) == 0 ? ActionResult::ok() : ActionResult::failed("");
     }
     if (context.parameter("launcher") == "shared") {

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-mainstay_test(unit_controller LABEL unit COST 40
+mainstay_test(unit_controller LABEL unit COST 40 TIMEOUT 300
   SOURCES cluster_test.cpp durability_test.cpp hint_pace_test.cpp latency_test.cpp local_operations_test.cpp messages_test.cpp own_attributes_test.cpp
           packed_action_test.cpp plan_test.cpp replica_test.cpp simple_planner.cpp sync_round_test.cpp
           transition_test.cpp transport_test.cpp
