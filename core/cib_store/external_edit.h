@@ -23,7 +23,7 @@ struct Reconciled {
 /// Must run before load_newest(), with the directory locked. An edit is a valid CIB that has no
 /// digest, or whose cib.xml.sig was removed. It is adopted unless its version is older than the
 /// last stored one, or than the newest checkpoint if the store has no copy of that. Neither file is
-/// lost: the replaced configuration becomes a checkpoint, and a rejected file is kept aside. Fails
+/// lost: the replaced configuration becomes a checkpoint, and a rejected file is backed up. Fails
 /// if a file cannot be written. Must not run on the event loop.
 Result<Reconciled> reconcile_external_edit(const std::string& directory);
 

@@ -236,7 +236,7 @@ class RouteAgent final : public agent::ResourceAgent {
 
   static ActionResult remove(const Target& target) {
     if (!target.settings.is_complete || target.device_is_missing) {
-      return ActionResult::ok();  // a route that is there is somebody else's
+      return ActionResult::ok();  // this resource did not create any existing route
     }
     const auto there = is_there(target);
     if (!there) {

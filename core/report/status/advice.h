@@ -10,7 +10,7 @@ namespace mainstay::report {
 
 struct Advice {
   std::string text;
-  Strings command;           ///< that mends it, without "mainstay"; empty: no command alone does
+  Strings command;           ///< the remedy, without "mainstay"; empty if no command suffices
   bool raises_level = true;  ///< false: the exit code of `status --check` stays OK
 
   /// "… After fixing the cause, run: mainstay resource cleanup VIP"
