@@ -4,12 +4,16 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/cib/document.h"
 #include "core/model/view.h"
 
 namespace mainstay::cib {
+
+/// The permanent node attribute in which mainstayd records the timeout of the node's watchdog.
+inline constexpr std::string_view kRecordedWatchdog = "mainstay-watchdog-timeout";
 
 /// The name that <nodes> has for a nodeid; empty: none.
 std::string name_of_node(const Document& document, std::uint32_t id);

@@ -10,7 +10,9 @@
 #include "core/base/format.h"
 #include "core/base/words.h"
 #include "core/cib/digest.h"
+#include "core/cib/node_names.h"
 #include "core/cib/print.h"
+#include "core/cib/query.h"
 
 namespace mainstay::cib_edit {
 namespace {
@@ -41,10 +43,35 @@ std::optional<Lineage> lineage_in(std::string_view text) {
   return lineage;
 }
 
+/// Removes what mainstayd records by itself whenever a node starts: its watchdog, and the entry of
+/// a node that `file` does not list.
+void remove_own_records(pugi::xml_node nodes, const cib::Document& file) {
+  for (const pugi::xpath_node& pair : nodes.select_nodes("node/instance_attributes/nvpair")) {
+    if (pair.node().attribute("name").value() == cib::kRecordedWatchdog) {
+      pair.parent().remove_child(pair.node());
+    }
+  }
+  for (const pugi::xpath_node& set : nodes.select_nodes("node/instance_attributes[not(*)]")) {
+    set.parent().remove_child(set.node());
+  }
+  for (const pugi::xpath_node& node : nodes.select_nodes("node[not(*)]")) {
+    if (!cib::lists_node(file, node.node().attribute("uname").value())) {
+      nodes.remove_child(node.node());
+    }
+  }
+}
+
 /// Document::digest() includes the version and the author, which a push changes.
-std::string content_digest(const cib::Document& document) {
+std::string content_digest(const cib::Document& document, const cib::Document& file) {
   std::string text;
-  cib::print(text, document.root().child("configuration"), 0);
+  pugi::xml_document scratch;
+  for (pugi::xml_node section : document.root().child("configuration").children()) {
+    if (section.name() == std::string_view("nodes")) {
+      section = scratch.append_copy(section);
+      remove_own_records(section, file);
+    }
+    cib::print(text, section, 0);
+  }
   return cib::md5_hex(text).substr(0, kDigestLength);
 }
 
@@ -56,7 +83,7 @@ std::string lineage_comment(std::string_view old_text, const cib::Document& befo
     return "";
   }
   Lineage lineage = lineage_in(old_text).value_or(Lineage{before.version(), {}});
-  for (const std::string& digest : {content_digest(before), content_digest(after)}) {
+  for (const std::string& digest : {content_digest(before, before), content_digest(after, after)}) {
     std::erase(lineage.digests, digest);
     lineage.digests.push_back(digest);
     if (lineage.digests.size() > kMaxDigests) {
@@ -77,8 +104,8 @@ bool lacks_changes(std::string_view text, const cib::Document& file, const cib::
       cib::Version{cluster.version().admin_epoch, cluster.version().epoch, 0} <= lineage->saved) {
     return false;
   }
-  const std::string digest = content_digest(cluster);
-  return digest != content_digest(file) && std::ranges::count(lineage->digests, digest) == 0;
+  const std::string digest = content_digest(cluster, file);
+  return digest != content_digest(file, file) && std::ranges::count(lineage->digests, digest) == 0;
 }
 
 }  // namespace mainstay::cib_edit

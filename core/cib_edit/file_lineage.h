@@ -22,7 +22,8 @@ std::string lineage_comment(std::string_view old_text, const cib::Document& befo
 /// Whether the file has such a comment.
 bool has_lineage(std::string_view text);
 
-/// Whether `cluster` has changed since the file was saved, other than by a push of this file.
+/// Whether `cluster` has changed since the file was saved, other than by a push of this file
+/// or by the records that mainstayd writes when a node starts.
 /// `text` and `file` are the same file.
 bool lacks_changes(std::string_view text, const cib::Document& file, const cib::Document& cluster);
 

@@ -7,6 +7,7 @@
 #include <pugixml.hpp>
 
 #include "core/base/format.h"
+#include "core/cib/node_names.h"
 
 namespace mainstay::fencing {
 namespace {
@@ -50,8 +51,9 @@ cib::Change record_watchdog(const cib::Document& document, const std::string& no
   return {{.kind = cib::Edit::Kind::merge,
            .path = path,
            .xml = formatted("<instance_attributes id='{0}'><nvpair id='{0}-timeout' "
-                            "name='mainstay-watchdog-timeout' value='{1}'/></instance_attributes>",
-                            set_id(entry), std::strtoul(timeout->c_str(), nullptr, 10))}};
+                            "name='{1}' value='{2}'/></instance_attributes>",
+                            set_id(entry), cib::kRecordedWatchdog,
+                            std::strtoul(timeout->c_str(), nullptr, 10))}};
 }
 
 std::optional<std::string> watchdog_obstacle(const model::View& view) {

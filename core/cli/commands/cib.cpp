@@ -110,26 +110,6 @@ Status push_section(const CibAccess& access, const cib::Document& saved, const s
   return pushed ? Status(Done{}) : pushed.error();
 }
 
-/// mainstayd's own changes follow the start of a node at any time, so they must not fail a script.
-Status check_lineage(std::string_view text, const cib::Document& saved,
-                     const cib::Document& present, const std::string& file, Strings& warnings) {
-  if (!cib_edit::lacks_changes(text, saved, present)) {
-    return Done{};
-  }
-  if (present.root().attribute("update-client").value() == std::string_view("mainstayd")) {
-    warnings.push_back(
-        formatted("the push has overwritten changes that were made after {} was saved. "
-                  "Review them with 'mainstay config checkpoint'",
-                  file));
-    return Done{};
-  }
-  return fail(Errc::conflict,
-              formatted("cannot push {}: the cluster's CIB has changed since the file was saved. "
-                        "Repeat your change on a fresh copy, or overwrite the newer configuration "
-                        "with: mainstay cluster cib-push {} --config",
-                        file, file));
-}
-
 Status push_whole(const Invocation& invocation, cib::Document saved, const std::string& file,
                   std::string_view text, bool any_version) {
   Strings warnings;
@@ -154,8 +134,13 @@ Status push_whole(const Invocation& invocation, cib::Document saved, const std::
     const cib::Version version = present->cib.version();
     if (!any_version && saved.version().admin_epoch == version.admin_epoch &&
         cib_edit::has_lineage(text)) {
-      if (Status current = check_lineage(text, saved, present->cib, file, warnings); !current) {
-        return current;
+      if (cib_edit::lacks_changes(text, saved, present->cib)) {
+        return fail(
+            Errc::conflict,
+            formatted("cannot push {}: the cluster's CIB has changed since the file was saved. "
+                      "Repeat your change on a fresh copy, or overwrite the newer configuration "
+                      "with: mainstay cluster cib-push {} --config",
+                      file, file));
       }
       saved.set_version(
           version);  // The daemon then rejects the push if another change comes first.
