@@ -3,6 +3,7 @@
 // resources.
 #include <algorithm>
 
+#include "core/scheduler/read/lookup.h"
 #include "core/scheduler/read/parts.h"
 
 namespace mainstay::scheduler {
@@ -28,7 +29,7 @@ int constrained_resource(const Reading& reading, const std::string& name) {
   });
   return recorded == resources.end()
              ? -1
-             : reading.state.top_of(static_cast<int>(recorded - resources.begin()));
+             : top_below_bundle(reading.state, static_cast<int>(recorded - resources.begin()));
 }
 
 std::vector<int> constrained_resources(const Reading& reading, const std::string& name) {
