@@ -61,13 +61,29 @@ pugi::xml_node latest_operation_of(const pugi::xml_node& history) {
   return latest;
 }
 
+/// A monitor that fails or is pending leaves the role as it was.
+bool may_be_promoted(const pugi::xml_node& history) {
+  if (history.attribute(kUnprobed)) {
+    return !history.attribute(kMayBePromoted).empty();
+  }
+  const pugi::xml_node last = last_action_of(history);
+  const std::string_view operation = value_of(last, "operation");
+  const int rc = last.attribute("rc-code").as_int(model::kOcfUnknown);
+  const bool has_succeeded = rc == model::kOcfOk || rc == model::kOcfDegraded;
+  const int latest_rc = latest_operation_of(history).attribute("rc-code").as_int();
+  return operation == "promote" || (operation != "start" && !has_succeeded) ||
+         latest_rc == model::kOcfRunningPromoted || latest_rc == model::kOcfFailedPromoted ||
+         latest_rc == model::kOcfDegradedPromoted;
+}
+
 ActiveResource active_resource(std::string_view node, const pugi::xml_node& history) {
   return {.node = std::string(node),
           .resource = std::string(value_of(history, "id")),
           .agent = {.standard = std::string(value_of(history, "class")),
                     .provider = std::string(value_of(history, "provider")),
                     .type = std::string(value_of(history, "type"))},
-          .is_unprobed = !history.attribute(kUnprobed).empty()};
+          .is_unprobed = !history.attribute(kUnprobed).empty(),
+          .may_be_promoted = may_be_promoted(history)};
 }
 
 bool is_connection(const pugi::xml_node& history) {
@@ -119,6 +135,16 @@ std::vector<ActiveResource> active_resources(const Document& document, const std
   return active;
 }
 
+std::vector<ActiveResource> active_resources(const Document& document, const std::string& node,
+                                             const std::string& resource) {
+  const pugi::xml_node history =
+      history_in(find_node_state(TreeAccess::of(document), node), resource);
+  if (is_connection(history) || !may_be_active(history)) {
+    return {};
+  }
+  return {active_resource(node, history)};
+}
+
 void mark_unprobed(Document& document, const std::vector<ActiveResource>& resources,
                    Erasure erasure) {
   Document::Tree& tree = TreeAccess::of(document);
@@ -133,9 +159,17 @@ void mark_unprobed(Document& document, const std::vector<ActiveResource>& resour
     if (!each.agent.type.empty()) {
       write_agent(history, each.agent);
     }
+    if (each.may_be_promoted && !history.attribute(kUnprobed)) {
+      set_attribute(history, kMayBePromoted, "true");
+    }
     set_attribute(history, kUnprobed, erasure == Erasure::refresh ? kAfterRefresh : "join");
     document.count_status_update();
   }
+}
+
+void unmark(pugi::xml_node history) {
+  history.remove_attribute(kUnprobed);
+  history.remove_attribute(kMayBePromoted);
 }
 
 void assume_unprobed_active(Document& document) {
@@ -146,8 +180,8 @@ void forget_marks(Document& document) {
   Document::Tree& tree = TreeAccess::of(document);
   for_each_node_state(tree, "", [](pugi::xml_node state) {
     state.remove_attribute(kAbsent);
-    for (pugi::xml_node history : lrm_resources_of(state)) {
-      history.remove_attribute(kUnprobed);
+    for (const pugi::xml_node& history : lrm_resources_of(state)) {
+      unmark(history);
     }
   });
 }

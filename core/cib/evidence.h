@@ -38,20 +38,27 @@ std::string node_that_may_run(const Document& document, const std::string& resou
 struct ActiveResource {
   std::string node{};
   std::string resource{};
-  model::AgentName agent{};  ///< may be empty
-  bool is_unprobed = false;  ///< see mark_unprobed()
+  model::AgentName agent{};     ///< may be empty
+  bool is_unprobed = false;     ///< see mark_unprobed()
+  bool may_be_promoted = true;  ///< false only if its history rules that out
 };
 /// The resources that may be active on `node`, or on any node if it is empty. Connection resources
 /// are left out, because no agent runs them.
 std::vector<ActiveResource> active_resources(const Document& document, const std::string& node);
+/// The same for one resource on one node.
+std::vector<ActiveResource> active_resources(const Document& document, const std::string& node,
+                                             const std::string& resource);
 
 /// Why a resource has lost its history.
 enum class Erasure : std::uint8_t { join, refresh };
 /// Marks those of the resources that have no history left. Until its next result on that node, a
 /// marked resource may be active there, and the scheduler probes it whatever the options are.
+/// The mark keeps `may_be_promoted`, because the node may become unreachable before that probe.
 /// Nodes without a node_state are skipped.
 void mark_unprobed(Document& document, const std::vector<ActiveResource>& resources,
                    Erasure erasure);
+/// Removes the mark from an <lrm_resource>.
+void unmark(pugi::xml_node history);
 /// Makes the scheduler treat the marked resources as active. Only for a copy that is used for one
 /// plan.
 void assume_unprobed_active(Document& document);

@@ -13,6 +13,7 @@
 #include "core/base/format.h"
 #include "core/base/unix_time.h"
 #include "core/cib/digest.h"
+#include "core/cib/evidence.h"
 #include "core/cib/remote_nodes.h"
 #include "core/cib/status.h"
 #include "core/cib/tree.h"
@@ -270,7 +271,7 @@ void record_operation(Document& document, const OperationRecord& record) {
     pugi::xml_node(resource).remove_attribute(kArrivingFrom);
   }
   if (record.op_status != model::kOpPending && record.operation != "notify") {
-    pugi::xml_node(resource).remove_attribute(kUnprobed);
+    unmark(resource);
   }
   write_operation(resource, record);
   document.count_status_update();
@@ -421,7 +422,7 @@ void forget_node_history(Document& document, const std::string& uname) {
       if (history.attribute(kShutdownLock)) {
         history.remove_children();
         history.remove_attribute(kArrivingFrom);
-        history.remove_attribute(kUnprobed);
+        unmark(history);
       } else {
         resources.remove_child(history);
       }

@@ -22,6 +22,8 @@ inline constexpr const char* kArrivingFrom = "mainstay-arriving-from";
 /// Attribute of an lrm_resource: see mark_unprobed(). Its value is the cause.
 inline constexpr const char* kUnprobed = "mainstay-unprobed";
 inline constexpr const char* kAfterRefresh = "refresh";
+/// Attribute of an lrm_resource with kUnprobed: its erased history does not rule out a promotion.
+inline constexpr const char* kMayBePromoted = "mainstay-may-be-promoted";
 /// Attribute of <cib> in a copy for the scheduler: unprobed resources are treated as active.
 inline constexpr const char* kUnprobedAreActive = "unprobed-are-active";
 /// Attribute of a node_state: see set_absent().

@@ -59,11 +59,8 @@ void Replica::mark_unprobed(const std::vector<cib::ActiveResource>& resources,
 
 /// Clearing a failure also removes a failed probe, which may have been the only evidence.
 void Replica::clear_history(const OrderedAction& action) {
-  std::vector<cib::ActiveResource> active;
-  if (supports(Feature::lasting_evidence) && !is_of_connection(action) &&
-      cib::may_run_resource(document_, action.node, action.resource)) {
-    active.push_back({.node = action.node, .resource = action.resource, .agent = action.agent});
-  }
+  const std::vector<cib::ActiveResource> active =
+      cib::active_resources(document_, action.node, action.resource);
   if (forgets_history(action)) {
     cib::forget_resource(document_, action.node, action.resource);
   } else {

@@ -38,7 +38,7 @@ class HistoryReading {
   /// For a node that is marked as the target of a migration. Call it after all histories are read.
   void take_arrival(const std::string& source);
   /// For a resource without history on a node that cannot be probed.
-  void assume_active();
+  void assume_active(bool is_promoted);
 
  private:
   model::Resource& resource() { return reading_.resource(index_); }
@@ -90,6 +90,9 @@ class HistoryReading {
 
 /// Adds the resource of an lrm_resource that the configuration does not have.
 int read_removed_resource(Reading& reading, pugi::xml_node xml);
+/// The history of a guest is read only when its container runs. Returns whether that now holds for
+/// any unprobed container.
+bool read_unprobed_containers(Reading& reading);
 /// Call it after all histories are read.
 void read_unprobed(Reading& reading);
 

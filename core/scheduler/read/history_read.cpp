@@ -235,7 +235,7 @@ bool may_be_locked(const model::ClusterState& state, int index) {
 }
 
 void read_histories(Reading& reading) {
-  while (read_ready_histories(reading, false)) {
+  while (read_ready_histories(reading, false) || read_unprobed_containers(reading)) {
   }
   if (reading.state.options.fencing_enabled) {
     read_ready_histories(reading, true);

@@ -27,29 +27,53 @@ int primitive_recorded_as(Reading& reading, const std::string& name, int node) {
   return is_anonymous && around.parent >= 0 ? find_for_history(reading, name, node) : index;
 }
 
+bool can_be_probed(const model::NodeState& node) {
+  return node.online && !node.absent;
+}
+
+bool is_assumed_active(Reading& reading, pugi::xml_node history, int node) {
+  return !history.child("lrm_rsc_op") && (!can_be_probed(reading.node(node)) ||
+                                          is_true(attr(reading.cib, cib::kUnprobedAreActive)));
+}
+
 }  // namespace
 
-void HistoryReading::assume_active() {
+void HistoryReading::assume_active(bool is_promoted) {
   if (resource().role < model::Role::started) {
     set_active();
+  }
+  if (is_promoted && resource().role == model::Role::unpromoted) {
+    resource().role = model::Role::promoted;
   }
   finish();
 }
 
+bool read_unprobed_containers(Reading& reading) {
+  return 0 < std::erase_if(reading.unprobed, [&](const auto& entry) {
+           const auto& [xml, node] = entry;
+           const int index = reading.resource_by_id.find(attr_view(xml, "id"));
+           if (index < 0 || reading.resource(index).fillers.empty() ||
+               xml.attribute(cib::kArrivingFrom) || !is_assumed_active(reading, xml, node)) {
+             return false;
+           }
+           HistoryReading(reading, index, node).assume_active(false);
+           return true;
+         });
+}
+
 void read_unprobed(Reading& reading) {
-  const bool assumes_active = is_true(attr(reading.cib, cib::kUnprobedAreActive));
   for (const auto& [xml, node] : reading.unprobed) {
     const std::string name = attr(xml, "id");
-    const bool is_probed = reading.node(node).online && !reading.node(node).absent;
-    const bool is_assumed = (assumes_active || !is_probed) && !xml.child("lrm_rsc_op");
+    const bool is_assumed = is_assumed_active(reading, xml, node);
     int index = is_assumed ? find_for_history(reading, name, node)
                            : primitive_recorded_as(reading, name, node);
     if (index < 0) {
       index = read_removed_resource(reading, xml);
     }
     if (is_assumed) {
-      HistoryReading(reading, index, node).assume_active();
-    } else if (is_probed) {
+      HistoryReading(reading, index, node)
+          .assume_active(!xml.attribute(cib::kMayBePromoted).empty());
+    } else if (can_be_probed(reading.node(node))) {
       reading.node(node).unprobed.push_back(
           {.resource = index, .is_refreshed = attr_is(xml, cib::kUnprobed, cib::kAfterRefresh)});
     }
