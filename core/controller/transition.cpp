@@ -47,6 +47,10 @@ std::string describe(const std::string& task, const std::string& resource, const
   return text;
 }
 
+bool is_worth_naming(const model::GraphAction& action) {
+  return action.kind != model::ActionKind::pseudo && action.interval == Duration{0};
+}
+
 bool fences_guest(const model::GraphAction& action) {
   return action.kind == model::ActionKind::pseudo && action.task == "stonith";
 }
@@ -134,6 +138,9 @@ Transition::Transition(model::TransitionGraph graph, const InFlight& in_flight,
     if (steps_[index].phase == Phase::waiting && !can_ever_start(graph_.actions[index])) {
       blocked_.push_back(why_blocked(index));
     }
+  }
+  if (const std::vector<std::size_t> looping = steps_behind_loops(); !looping.empty()) {
+    blocked_.push_back("the order of some actions forms a loop; this blocks: " + names_of(looping));
   }
   std::vector<std::size_t> free;
   for (std::size_t index = 0; index < steps_.size(); ++index) {
@@ -549,8 +556,37 @@ bool Transition::ended() const {
   return keys_.empty() && ready_.empty();
 }
 
+/// The waiting steps that are part of a loop, or follow one.
+std::vector<std::size_t> Transition::steps_behind_loops() const {
+  std::vector<std::size_t> missing;
+  std::vector<std::size_t> free;
+  for (const Step& step : steps_) {
+    if (step.missing == 0) {
+      free.push_back(missing.size());
+    }
+    missing.push_back(step.missing);
+  }
+  while (!free.empty()) {
+    const Step& step = steps_[free.back()];
+    free.pop_back();
+    for (const std::size_t dependent : step.dependents) {
+      if (step.phase != Phase::done && --missing[dependent] == 0) {
+        free.push_back(dependent);
+      }
+    }
+  }
+  std::vector<std::size_t> stuck;
+  for (std::size_t index = 0; index < steps_.size(); ++index) {
+    if (missing[index] > 0 && steps_[index].phase == Phase::waiting &&
+        is_worth_naming(graph_.actions[index])) {
+      stuck.push_back(index);
+    }
+  }
+  return stuck;
+}
+
 /// Everything that will not run because this does not, in the graph's order.
-std::vector<std::string> Transition::dependents_of(std::size_t index) const {
+std::vector<std::size_t> Transition::dependents_of(std::size_t index) const {
   std::set<std::size_t> reached{index};
   std::vector<std::size_t> unseen{index};
   while (!unseen.empty()) {
@@ -562,15 +598,19 @@ std::vector<std::string> Transition::dependents_of(std::size_t index) const {
       }
     }
   }
-  reached.erase(index);
-  std::vector<std::string> names;
-  for (const std::size_t dependent : reached) {
-    const model::GraphAction& action = graph_.actions[dependent];
-    if (action.kind != model::ActionKind::pseudo && action.interval == Duration{0}) {
-      names.push_back(describe(action));
-    }
+  std::erase_if(reached, [&](std::size_t each) {
+    return each == index || !is_worth_naming(graph_.actions[each]);
+  });
+  return {reached.begin(), reached.end()};
+}
+
+std::string Transition::names_of(const std::vector<std::size_t>& indices) const {
+  const std::size_t named = std::min(indices.size(), kNamedDependents);
+  std::string text;
+  for (std::size_t at = 0; at < named; ++at) {
+    text += (at == 0 ? "" : ", ") + describe(graph_.actions[indices[at]]);
   }
-  return names;
+  return named < indices.size() ? formatted("{} and {} more", text, indices.size() - named) : text;
 }
 
 std::string Transition::why_blocked(std::size_t index) const {
@@ -587,15 +627,8 @@ std::string Transition::why_blocked(std::size_t index) const {
     sentence = describe(action) + " cannot run";
     sentence += reason.empty() ? "" : ": " + reason;
   }
-  const std::vector<std::string> waiting = dependents_of(index);
-  const std::size_t named = std::min(waiting.size(), kNamedDependents);
-  for (std::size_t at = 0; at < named; ++at) {
-    sentence += (at == 0 ? "; this blocks: " : ", ") + waiting[at];
-  }
-  if (named < waiting.size()) {
-    sentence += formatted(" and {} more", waiting.size() - named);
-  }
-  return sentence;
+  const std::vector<std::size_t> waiting = dependents_of(index);
+  return waiting.empty() ? sentence : sentence + "; this blocks: " + names_of(waiting);
 }
 
 }  // namespace mainstay::controller

@@ -155,7 +155,9 @@ class Transition {
   std::optional<std::size_t> next_ready(const Room& room) const;
   std::optional<std::size_t> next_of(Only only, const Room& room) const;
   void begin(std::size_t index, const std::string& key);
-  std::vector<std::string> dependents_of(std::size_t index) const;
+  std::vector<std::size_t> steps_behind_loops() const;
+  std::vector<std::size_t> dependents_of(std::size_t index) const;
+  std::string names_of(const std::vector<std::size_t>& indices) const;
   std::string why_blocked(std::size_t index) const;
 
   model::TransitionGraph graph_;

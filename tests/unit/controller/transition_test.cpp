@@ -73,6 +73,20 @@ TEST(Transition, AFailureHoldsBackWhatWaitsForIt) {
   EXPECT_TRUE(transition.ended());
 }
 
+TEST(Transition, NamesTheActionsThatALoopBlocks) {
+  Transition transition(
+      {.actions = {graph_action(1, "stop", "A", {2}), graph_action(2, "stop", "B", {1}),
+                   graph_action(3, "start", "B", {2}), graph_action(4, "start", "C")},
+       .decisions = {},
+       .warnings = {},
+       .recheck_at = {}},
+      {});
+  EXPECT_THAT(take(transition), ElementsAre("start C on node1"));
+  EXPECT_THAT(transition.blocked(),
+              ElementsAre("the order of some actions forms a loop; this blocks: stop A on node1, "
+                          "stop B on node1, start B on node1"));
+}
+
 TEST(Transition, PseudoActionsCompleteByThemselves) {
   GraphAction barrier = graph_action(2, "all_stopped", "", {1});
   barrier.kind = ActionKind::pseudo;
