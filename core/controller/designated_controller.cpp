@@ -153,6 +153,14 @@ bool DesignatedController::delivered(const std::string& key) {
   return term_ && term_->undelivered.erase(key) > 0;
 }
 
+void DesignatedController::action_dropped(const std::string& node) {
+  const RemoteNode* remote = node_.replica().remote(node);
+  if (term_ && remote != nullptr && !remote->is_active()) {
+    term_->dropped_in[node] = remote->round;
+  }
+  replan();
+}
+
 /// A configuration from elsewhere may call our nodes otherwise, and what is planned for those names
 /// reaches nobody. True: its list is being corrected, by a change that members of all versions make
 /// alike.
@@ -379,6 +387,29 @@ std::optional<cib::Document> DesignatedController::document_for_plan(bool alone)
   return copy;
 }
 
+/// The actions on these nodes are reported as blocked. The scheduler also plans actions on a lost
+/// guest whose container is unmanaged, and they would be dropped again until its state changes.
+std::set<std::string> DesignatedController::nodes_without_executor(bool alone) {
+  const Replica& replica = node_.replica();
+  std::set<std::string> names = remotes_out_of_reach(alone);
+  for (const auto& [id, member] : replica.lost()) {
+    names.insert(member.name);
+  }
+  for (const std::string& name : cib::absent_nodes(node_.cib())) {
+    if (is_unmanaged(replica, name)) {
+      names.insert(name);
+    }
+  }
+  std::erase_if(term_->dropped_in, [&](const auto& entry) {
+    const RemoteNode* remote = replica.remote(entry.first);
+    return remote == nullptr || remote->round != entry.second;
+  });
+  for (const auto& [name, round] : term_->dropped_in) {
+    names.insert(name);
+  }
+  return names;
+}
+
 void DesignatedController::plan(bool alone) {
   term_->outdated = term_->superseded = term_->only_probes = false;
   term_->probes_until = {};
@@ -394,15 +425,7 @@ void DesignatedController::plan(bool alone) {
                "failing repeatedly: see 'mainstay status --full'");
   }
   log_.hurry = exhausted;
-  std::set<std::string> lost = remotes_out_of_reach(alone);
-  for (const auto& [id, member] : node_.replica().lost()) {
-    lost.insert(member.name);
-  }
-  for (const std::string& name : cib::absent_nodes(node_.cib())) {
-    if (is_unmanaged(node_.replica(), name)) {
-      lost.insert(name);
-    }
-  }
+  const std::set<std::string> lost = nodes_without_executor(alone);
   std::optional<cib::Document> adjusted = document_for_plan(alone);
   const InFlight& in_flight = node_.replica().in_flight();
   auto compute = [planner = planner_, explain = explain_, in_flight, lost,

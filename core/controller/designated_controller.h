@@ -65,6 +65,8 @@ class DesignatedController {
   void finish(const std::string& key, bool success);
   /// A dispatched action has its place in the order. False: this DC did not wait for it.
   bool delivered(const std::string& key);
+  /// The replica has not accepted a dispatched action for that node.
+  void action_dropped(const std::string& node);
   /// An edit that this node sent for no client was applied or refused.
   void own_edit_applied(const cib::Change& change, const Status& done);
   /// A new mainstayd runs on that host, so the lost-daemon timeout begins again.
@@ -117,6 +119,8 @@ class DesignatedController {
     std::set<std::uint32_t> given_up;             ///< GiveUp is sent and not yet delivered
     std::map<std::uint32_t, std::string> probed;  ///< sessions of restarted members, once probed
     std::set<std::string> unprobed_remotes;
+    /// By remote node: the round in which it last had no connection for an action.
+    std::map<std::string, std::uint64_t> dropped_in;
     std::string unseen_host;  ///< for which the transition holds actions
     std::map<std::string, DampeningTimer> dampening;
   };
@@ -135,6 +139,7 @@ class DesignatedController {
   bool correct_names();
   std::set<std::string> remotes_out_of_reach(bool alone) const;
   std::optional<cib::Document> document_for_plan(bool alone) const;
+  std::set<std::string> nodes_without_executor(bool alone);
   void plan(bool alone);
   void install(Result<Transition> made);
   bool awaits_plan(bool alone);

@@ -166,7 +166,8 @@ void Controller::State::go_solo(std::optional<Missed> missed) {
            .configured = {self_}};
   session_ = instance_ + "/alone";
   note_delivery();
-  replica_.stand_alone(self_.id, {.name = self_.name, .session = session_, .leaving = false});
+  replica_.stand_alone(self_.id, {.name = self_.name, .session = session_, .leaving = false},
+                       local_.unfinished_changes());
   begin_departure_anew();
   dc_.resign();  // what it waited for does not come back
 }

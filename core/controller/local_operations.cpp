@@ -393,6 +393,16 @@ std::vector<Effect> LocalOperations::keep_only(
   return effects;
 }
 
+std::vector<OrderedAction> LocalOperations::unfinished_changes() const {
+  std::vector<OrderedAction> actions;
+  for (const auto& [call, running] : running_) {
+    if (running.awaited && changes_state(running.awaited->task)) {
+      actions.push_back(*running.awaited);
+    }
+  }
+  return actions;
+}
+
 std::vector<Effect> LocalOperations::abandon() {
   std::vector<Effect> effects = keep_only([](const OrderedAction&) { return false; });
   for (const auto& [timer, action] : std::exchange(delayed_, {})) {

@@ -75,6 +75,9 @@ class LocalOperations {
   /// Ends everything recurring and forgets who waits for what still runs.
   std::vector<Effect> abandon();
 
+  /// The ordered actions that change the state of a resource and have not ended.
+  std::vector<OrderedAction> unfinished_changes() const;
+
   /// Of every recurring operation that has run.
   std::vector<model::MonitorTimes> times() const;
 

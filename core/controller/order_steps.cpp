@@ -189,7 +189,7 @@ void Controller::State::act(std::uint32_t, WallTime sent, const RunActions& mess
       const bool done = only_changes_status(action);
       dc_.finish(action.key, done);
       if (!done) {
-        dc_.replan();
+        dc_.action_dropped(action.node);
       }
     }
     if (only_changes_status(action)) {

@@ -171,7 +171,9 @@ std::optional<Duration> search_timeout(const Replica& replica, const std::string
     if (!may_use(replica, node, controls)) {
       return std::nullopt;
     }
-    if (tolerates_loss(replica, name)) {
+    // A node that was never connected has no history to keep. Its start may have ended with its
+    // owner's daemon, so the search must end instead.
+    if (tolerates_loss(replica, name) && !node.life.empty()) {
       const bool is_due = replica.supports(Feature::absent_nodes) &&
                           can_become_absent(replica, name) &&
                           !cib::is_absent(replica.document(), name);

@@ -138,8 +138,12 @@ void Replica::forget_cluster() {
   dampened_.clear();
 }
 
-void Replica::stand_alone(std::uint32_t id, const Member& self) {
+void Replica::stand_alone(std::uint32_t id, const Member& self,
+                          const std::vector<OrderedAction>& running) {
   forget_cluster();
+  for (const OrderedAction& action : running) {
+    in_flight_[action.key] = action;
+  }
   members_[id] = self;
   standing_ = {id};
   take_as_member(id, self);  // it may have left before

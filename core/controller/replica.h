@@ -128,8 +128,9 @@ class Replica {
 
   /// The connection is lost: what other members do is not known from here on.
   void forget_cluster();
-  /// This node alone, with what is known about what runs on it.
-  void stand_alone(std::uint32_t id, const Member& self);
+  /// This node alone, with what is known about what runs on it. The `running` actions stay in
+  /// flight, so that its stops are ordered after them.
+  void stand_alone(std::uint32_t id, const Member& self, const std::vector<OrderedAction>& running);
   /// Members that are gone from the view.
   void depart(const std::vector<std::uint32_t>& gone);
   /// Members that start anew: nothing that was known about what runs there holds. From here on all
