@@ -24,6 +24,9 @@ void ActionLog::on_begin(const Action& action) {
     found.started = std::min(found.started, action.end);
     found.promoted = finds_promoted ? std::min(found.promoted, action.end) : found.promoted;
   }
+  if (action.task == "monitor" && action.exit_code == model::kOcfErrGeneric) {
+    progress_[action.resource].try_emplace({action.node, action.instance});
+  }
   if (!action.changes_state()) {
     return;
   }
@@ -59,6 +62,14 @@ std::vector<Action> ActionLog::running() const {
   std::ranges::copy_if(recent_, std::back_inserter(found),
                        [this](const Action& each) { return each.end > loop_.now(); });
   return found;
+}
+
+bool ActionLog::has_outlived_its_plan(const std::string& resource, const Plan& later) const {
+  return std::ranges::any_of(begun_, [&](const auto& entry) {
+    return entry.first != &later && std::ranges::any_of(entry.second, [&](const Action& action) {
+             return action.resource == resource && action.end > later.time;
+           });
+  });
 }
 
 NodeSet ActionLog::completed(const std::string& task, const std::string& resource) const {

@@ -37,10 +37,12 @@ class ActionLog {
   std::vector<Action> running() const;
   /// The actions of the plan that have begun and change a state.
   const std::vector<Action>& begun_in(const Plan* plan) { return begun_[plan]; }
+  /// Whether an action of the resource from another plan has ended after `later` was made.
+  bool has_outlived_its_plan(const std::string& resource, const Plan& later) const;
   /// The nodes on which `task`, "start" or "promote", has succeeded and no action has begun to undo
   /// it. The service may have died there since.
   NodeSet completed(const std::string& task, const std::string& resource) const;
-  /// The nodes on which a start has begun and no stop has succeeded since.
+  /// The nodes on which a start has begun or a probe has failed, and no stop has succeeded since.
   NodeSet unstopped(const std::string& resource) const;
 
  private:

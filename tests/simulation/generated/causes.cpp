@@ -5,6 +5,7 @@
 #include <array>
 #include <string_view>
 
+#include "core/cib/duration.h"
 #include "tests/simulation/generated/initial_cib.h"
 #include "tests/simulation/generated/recovery_check.h"
 #include "tests/simulation/generated/world.h"
@@ -183,7 +184,9 @@ bool Causes::has_settled() const {
 
 /// A cause that concerns an unmanaged resource takes effect when the resource is managed again.
 void Causes::forget_if_settled() {
-  if (has_any() && world_.loop.now() > last_activity_ + kSettlingTime &&
+  const Duration reconnect =
+      cib::parse_duration(world_.scenario.setting("reconnect", "0")).value_or(Duration{0});
+  if (has_any() && world_.loop.now() > last_activity_ + kSettlingTime + reconnect &&
       !world_.plans.configurations().empty() &&
       world_.plans.configurations().back().manages_everything() &&
       !world_.administrator.is_busy() && has_settled()) {

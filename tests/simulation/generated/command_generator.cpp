@@ -115,6 +115,11 @@ void CommandGenerator::add_orderings(const std::string& first, const std::string
   to.push_back(split(formatted("constraint order {} {} then {} {} {} symmetrical={}",
                                promotes_first ? "promote" : "start", first,
                                promotes_then ? "promote" : "start", then, kind, is_symmetrical)));
+  // Otherwise it may move to balance the nodes whenever the promotion scores change. That restarts
+  // the instances, which changes their scores again.
+  if (then == kPromotableClone && !promotes_then) {
+    to.push_back({"resource", "meta", first, "resource-stickiness=100"});
+  }
   if (!is_symmetrical && random_.percent(80)) {
     Args ends{(promotes_first ? "demote " : "stop ") + first,
               (promotes_then ? "demote " : "stop ") + then};

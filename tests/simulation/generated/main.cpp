@@ -115,6 +115,9 @@ class Search {
         return is_same;
       });
     }
+    if (!violation.input.empty()) {
+      print_to(stdout, "# DECIDED FROM {}\n", violation.input);
+    }
     print_to(stdout, "# VIOLATION of {} in {}: {}\n{}\n", violation.promise, source, violation.text,
              to_text(scenario));
     std::fflush(stdout);

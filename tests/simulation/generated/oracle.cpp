@@ -25,17 +25,29 @@ std::string evidence_of(const Args& args) {
   return last.starts_with("mark") ? formatted("name=\"{}\"", last.substr(0, last.find('='))) : "";
 }
 
+bool loses_state(const Args& args) {
+  return args[0] == "restart" || args[0] == "upgrade" || args[0] == "cluster" ||
+         args[0] == "stonith" ||
+         (args[0] == "resource" && (args[1] == "refresh" || args[1] == "cleanup"));
+}
+
 }  // namespace
 
 bool overlooks_failures(const Scenario& scenario) {
   return scenario.sets("enabled=false") || scenario.sets("on-fail=ignore");
 }
 
-void Oracle::report(const std::string& promise, const std::string& text) {
+void Oracle::report(const std::string& promise, const std::string& text, const Plan* decided_in) {
   if (!violation_ && !text.empty() && !is_waived(world_.scenario, promise)) {
     world_.trace("VIOLATION of {}: {}", promise, text);
-    violation_ = {promise, text};
+    violation_ = {promise, text, decided_in == nullptr ? "" : decided_in->input};
   }
+}
+
+void Oracle::report_lasting(const std::string& promise, const std::string& text) {
+  const bool follows_from_configuration =
+      !had_fault_ && !has_lost_state_ && (promise == "recovery" || promise == "order");
+  report(promise, text, follows_from_configuration ? world_.plans.last() : nullptr);
 }
 
 void Oracle::on_fault(Duration duration) {
@@ -49,6 +61,7 @@ void Oracle::on_fault(Duration duration) {
 /// The marks of a resource are removed with it.
 void Oracle::on_command(Node& node, const Args& args) {
   world_.causes.on_command(node, args);
+  has_lost_state_ = has_lost_state_ || loses_state(args);
   if (args[0] == "resource" && (args[1] == "delete" || args[1] == "rename")) {
     removed_.insert(args.at(2));
     std::erase_if(acknowledged_, [&](const auto& entry) {
@@ -85,7 +98,8 @@ void Oracle::before_action(const Node& node, const model::ActionRequest& request
     return;
   }
   const Action action = action_of(node, request);
-  report("order", broken_order(world_, action));
+  const Disorder disorder = broken_order(world_, action);
+  report("order", disorder.text, disorder.is_within_plan ? action.plan : nullptr);
   const auto service = node.services.find(request.resource);
   if (service != node.services.end() &&
       (action.task == "stop" || (action.task == "demote" && service->second.promoted)) &&
@@ -131,6 +145,14 @@ void Oracle::require_cleanup(TimePoint after) {
 }
 
 void Oracle::on_recorded(const model::ResourceEvent& result) {
+  // As in Pacemaker, a disabled connection stops although maintenance keeps the node's resources.
+  if (const NodeId id = node_id(result.resource);
+      result.task == "stop" && world_.exists(id) && !world_.node(id).services.empty() &&
+      !world_.plans.configurations().back().manages_everything()) {
+    on_fault(Duration{0});
+    world_.node(id).deserves_fencing = true;
+    world_.causes.on_fault(world_.node(id), {}, Reach::node);
+  }
   const bool has_found_state = result.task == "monitor" && result.interval == Duration{0} &&
                                result.status == model::OperationStatus::done &&
                                result.rc != model::kOcfErrGeneric;

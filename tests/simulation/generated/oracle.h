@@ -20,6 +20,8 @@ struct World;
 struct Violation {
   std::string promise;  ///< One of those that README.md lists.
   std::string text;
+  /// The saved input of the one scheduler run that may be the whole cause (see search.py).
+  std::string input = {};
 };
 
 /// Whether the scenario has options with which the cluster does not react to a dead service.
@@ -30,7 +32,12 @@ class Oracle {
   explicit Oracle(World& world) : world_(world) {}
 
   /// Only the first violation is kept, and it ends the run. An empty text is no violation.
-  void report(const std::string& promise, const std::string& text);
+  /// `decided_in` is the plan that may be the whole cause.
+  void report(const std::string& promise, const std::string& text,
+              const Plan* decided_in = nullptr);
+  /// For a state that lasts. The last plan may be its whole cause if only the configuration was
+  /// ever changed, because nothing can have falsified the scheduler's input.
+  void report_lasting(const std::string& promise, const std::string& text);
   const std::optional<Violation>& violation() const { return violation_; }
 
   void on_fault(Duration duration);
@@ -86,6 +93,7 @@ class Oracle {
   NodeSet fenced_;
   std::map<NodeId, Args> journal_;
   bool had_fault_ = false;
+  bool has_lost_state_ = false;  ///< A daemon has ended, or history was erased.
   bool needs_cleanup_ = false;
   bool actions_forbidden_ = false;
 };

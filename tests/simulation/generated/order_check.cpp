@@ -73,7 +73,7 @@ bool is_implied(const Action& earlier, const Action& later) {
 
 /// Pacemaker plans nothing while an action runs. An ordering therefore protects a running action if
 /// it is in the configuration of either plan, whatever has been added or removed in between.
-std::string overtaken_action(World& world, const Action& action) {
+Disorder overtaken_action(World& world, const Action& action) {
   for (const Action& running : world.actions.running()) {
     if (running.plan == nullptr || running.plan->ignores_orderings ||
         running.plan->time > action.plan->time || !can_await(world, action, running.node)) {
@@ -82,17 +82,18 @@ std::string overtaken_action(World& world, const Action& action) {
     for (const Plan* plan : {running.plan, action.plan}) {
       if (is_implied(running, action) || is_ordered(*plan->configuration, running, action) ||
           is_serialized(*plan->configuration, action, running)) {
-        return formatted("the {} begins during the {}", action.text(), running.text());
+        return {formatted("the {} begins during the {}", action.text(), running.text()),
+                running.plan == action.plan};
       }
     }
   }
   return {};
 }
 
-std::string reversed_pair(World& world, const Action& action) {
+Disorder reversed_pair(World& world, const Action& action) {
   for (const Action& begun : world.actions.begun_in(action.plan)) {
     if (action.changes_state() && is_ordered(*action.plan->configuration, action, begun)) {
-      return formatted("the {} began before the {}", begun.text(), action.text());
+      return {formatted("the {} began before the {}", begun.text(), action.text()), true};
     }
   }
   return {};
@@ -166,14 +167,15 @@ std::string abandoned_dependent(World& world, const Action& action, const Orderi
   return {};
 }
 
-std::string unmet_condition(World& world, const Action& action) {
+Disorder unmet_condition(World& world, const Action& action) {
   const bool withdraws = action.task == "stop" || action.task == "demote";
   for (const Ordering& ordering : action.plan->configuration->orderings) {
     if (ordering.kind == Ordering::Kind::mandatory && ordering.then == action.resource &&
         ordering.then_action == action.task) {
       const auto check = withdraws ? abandoned_dependent : missing_predecessor;
       if (std::string text = check(world, action, ordering); !text.empty()) {
-        return text;
+        return {std::move(text),
+                !world.actions.has_outlived_its_plan(ordering.first, *action.plan)};
       }
     }
   }
@@ -182,14 +184,14 @@ std::string unmet_condition(World& world, const Action& action) {
 
 }  // namespace
 
-std::string broken_order(World& world, const Action& beginning) {
+Disorder broken_order(World& world, const Action& beginning) {
   if (beginning.plan == nullptr || beginning.plan->ignores_orderings ||
       beginning.task == "monitor") {
     return {};
   }
   for (const auto check : {overtaken_action, reversed_pair, unmet_condition}) {
-    if (std::string text = check(world, beginning); !text.empty()) {
-      return text;
+    if (Disorder found = check(world, beginning); !found.text.empty()) {
+      return found;
     }
   }
   return {};

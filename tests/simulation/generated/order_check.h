@@ -10,8 +10,13 @@ namespace mainstay::generated {
 
 struct World;
 
+struct Disorder {
+  std::string text = {};
+  bool is_within_plan = false;  ///< No action of another plan has a part in it.
+};
+
 /// Call it before the action changes the world.
-std::string broken_order(World& world, const Action& beginning);
+Disorder broken_order(World& world, const Action& beginning);
 /// Call it when the controller requests the action, because the executor would only queue it.
 std::string concurrent_action(World& world, const Action& requested);
 /// A colocation does not order actions, so it must hold only when `online` have settled.

@@ -21,9 +21,11 @@ bool reports_loop(const std::string& warning) {
 controller::Planner Plans::planner() {
   return [this, schedule = controller::real_planner()](const cib::Document& document,
                                                        LocalTime now) {
+    std::string input;
     if (!directory_.empty()) {
-      std::ofstream(formatted("{}/{}.xml", directory_, loop_.now().time_since_epoch().count()))
-          << document.text();
+      input = formatted("{}/{}-{}.xml", directory_, loop_.now().time_since_epoch().count(),
+                        plans_.size());
+      std::ofstream(input) << document.text();
     }
     Result<model::TransitionGraph> graph = schedule(document, now);
     if (!graph) {
@@ -37,8 +39,8 @@ controller::Planner Plans::planner() {
         action.meta[kPlanMeta] = std::to_string(plans_.size());
       }
     }
-    plans_.push_back(
-        {&configurations_.back(), loop_.now(), std::ranges::any_of(graph->warnings, reports_loop)});
+    plans_.push_back({&configurations_.back(), loop_.now(),
+                      std::ranges::any_of(graph->warnings, reports_loop), std::move(input)});
     return graph;
   };
 }

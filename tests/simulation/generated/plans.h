@@ -18,6 +18,7 @@ struct Plan {
   const Configuration* configuration = nullptr;
   TimePoint time;
   bool ignores_orderings = false;  ///< They form a loop, so the scheduler has dropped some.
+  std::string input = {};          ///< The path of its saved input, if inputs are saved.
 };
 
 class Plans {
@@ -30,6 +31,8 @@ class Plans {
   controller::Planner planner();
   /// Null for an action that the scheduler has not planned.
   const Plan* of(const model::ActionRequest& request) const;
+  /// Null before the first run.
+  const Plan* last() const { return plans_.empty() ? nullptr : &plans_.back(); }
   /// All that the scheduler has read so far.
   const std::deque<Configuration>& configurations() const { return configurations_; }
 

@@ -182,7 +182,7 @@ class Run {
         return;
       }
       if (world_.loop.now() > begin + kRecoveryTimeout) {
-        world_.oracle.report(defect->promise, defect->text + " after all faults ended");
+        world_.oracle.report_lasting(defect->promise, defect->text + " after all faults ended");
         return;
       }
     }
@@ -206,7 +206,8 @@ class Run {
         return;
       }
       if (world_.loop.now() > limit) {
-        world_.oracle.report(defect->promise, defect->text + " after all nodes were repaired");
+        world_.oracle.report_lasting(defect->promise,
+                                     defect->text + " after all nodes were repaired");
         return;
       }
       world_.run_for(kCheckInterval);

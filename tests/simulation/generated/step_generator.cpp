@@ -156,7 +156,10 @@ class StepGenerator {
   std::vector<Args> expand(std::string_view pattern) {
     std::vector<Args> lines;
     // Renaming the instances of a running clone turns them into different resources.
-    while (pattern == "OPTION" && (lines.empty() || lines[0].back() == "globally-unique=true")) {
+    const auto renames = [](const Args& args) {
+      return args.back() == "globally-unique=true" || args.back() == "clone-node-max=2";
+    };
+    while (pattern == "OPTION" && (lines.empty() || renames(lines[0]))) {
       lines = {command_generator_.option()};
     }
     while (pattern == "CONSTRAINT" && lines.empty()) {

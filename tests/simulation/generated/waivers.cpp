@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <array>
 
+#include "tests/simulation/generated/initial_cib.h"
+
 namespace mainstay::generated {
 namespace {
 
@@ -29,6 +31,9 @@ constexpr auto kHidingOptions =
     std::to_array<std::string_view>({"enable-startup-probes=false", "record-pending=false",
                                      "resource-discovery=never", "resource-discovery=exclusive"});
 
+constexpr auto kWithoutUnfencing =
+    std::to_array<std::string_view>({"requires=nothing", "requires=quorum", "requires=fencing"});
+
 }  // namespace
 
 bool is_waived(const Scenario& scenario, std::string_view promise) {
@@ -36,6 +41,16 @@ bool is_waived(const Scenario& scenario, std::string_view promise) {
   const bool hides_resources =
       std::ranges::any_of(kHidingOptions, [&](auto option) { return scenario.sets(option); });
   if (hides_resources && scenario.has("old-level") && promise != "durability") {
+    return true;
+  }
+  // A live migration that the next transition does not continue leaves its resource active twice.
+  if (promise == "recovery" && scenario.sets("multiple-active=block") &&
+      scenario.sets("allow-migrate=true")) {
+    return true;
+  }
+  // Such a resource also starts on a node that is still cut off from its data.
+  if (promise == "recovery" && !fabric_devices(scenario).empty() &&
+      std::ranges::any_of(kWithoutUnfencing, [&](auto option) { return scenario.sets(option); })) {
     return true;
   }
   return std::ranges::any_of(kWaivers, [&](const Waiver& waiver) {

@@ -1,0 +1,140 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""Runs generated scenarios on all cores, and asks Pacemaker's scheduler about each violation that one plan may have caused.
+
+mainstay decides as Pacemaker does, also where Pacemaker's decision breaks a constraint. Such a violation is explained. The exit code
+is 0 if all violations are explained, 1 if not, and 77 without crm_simulate. README.md has the rules.
+"""
+
+import argparse
+import collections
+import concurrent.futures
+import os
+import pathlib
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+import xml.etree.ElementTree as ET
+
+sys.dont_write_bytecode = True
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "differential"))
+from compare import Programs, explanation, say_defaults  # noqa: E402
+from elements import child, to_text  # noqa: E402
+from judge import differences  # noqa: E402
+from oracle import Oracle, simulate  # noqa: E402
+from ordering import all_before, graph_of, order_differences  # noqa: E402
+
+SEEDS_PER_JOB = 250
+ROUNDS = 6
+ACTION = r"the (?P<{0}>[\w-]+)(?: notification)? of (?P<{0}_resource>\S+)(?: on (?P<{0}_node>\S+))?"
+PAIR = re.compile(ACTION.format("then") + " (?:began before|begins before|begins during|begins without) " + ACTION.format("first"))
+CHANGE = re.compile(r"Resource action: +\S+ +(start|stop|promote|demote|migrate_to|migrate_from) on")
+
+
+def vertices(graph, pair, end):
+    """The actions of the graph that one end of a violated ordering names."""
+    task, resource, node = pair[end], pair[f"{end}_resource"].split(":")[0], pair[f"{end}_node"]
+    if task.startswith(("pre-", "post-")):
+        task = task.replace("-", "_notify_")
+    key = re.compile(rf"{re.escape(resource)}(:\d+)?_{task}_0")
+    return {each for each in graph if key.fullmatch(each[0]) and node in (None, each[1])}
+
+
+def leaves_unordered(answer, pair):
+    graph = graph_of(answer.graph)
+    firsts, thens = vertices(graph, pair, "first"), vertices(graph, pair, "then")
+    if pair["first_node"] is None:  # The predecessor is missing where its dependent needs it.
+        firsts = {each for each in firsts if each[1] == pair["then_node"]}
+    return any(not firsts & all_before(graph, then) for then in thens)
+
+
+def lasting_outcome(program, answer):
+    """Why the state lasts if every action succeeds; empty if the scheduler's actions would change it."""
+    if not CHANGE.search(answer.printed):
+        return "Pacemaker runs no action either"
+    for _ in range(ROUNDS):
+        answer = simulate([program, "simulate"], answer.after)
+        if not CHANGE.search(answer.printed):
+            return ""
+    return "Pacemaker's transitions do not end either"
+
+
+def explain(programs, violation, path):
+    """Returns (whether the violation is explained, why or why not)."""
+    cib = ET.parse(path).getroot()
+    say_defaults(cib)
+    if (properties := cib.find(".//nvpair[@name='stonith-watchdog-timeout']/..")) is not None:
+        child(properties, "nvpair", id="have-watchdog", name="have-watchdog", value="true")  # Pacemaker's controller records it.
+    oracle = Oracle(None)
+    theirs, ours = oracle(to_text(cib)), simulate([programs.ours, "simulate"], to_text(cib))
+    if "Transition Summary:" not in theirs.printed:
+        return False, "Pacemaker refuses the scheduler's input"
+    found = differences(theirs.printed, ours.printed) or order_differences(theirs.graph, ours.graph)
+    if found and not explanation(programs, oracle, theirs.printed, ours.printed, cib):
+        return False, f"Pacemaker decides differently: {found[0]}"
+    if pair := PAIR.search(violation):
+        is_unordered = leaves_unordered(ours, pair)
+        return is_unordered, "Pacemaker does not order these actions either" if is_unordered else "the plan orders these actions"
+    outcome = lasting_outcome(programs.ours, ours)
+    return bool(outcome), outcome or "the planned actions have not run"
+
+
+def judge(options, scenario):
+    with tempfile.TemporaryDirectory(prefix="mainstay-judge-") as directory:
+        path = pathlib.Path(directory, "scenario.txt")
+        path.write_text(scenario + "\n")
+        trace = subprocess.run([options.simulation, "--trace", f"--save-inputs={directory}", path], capture_output=True, text=True,
+                               check=False).stdout
+        decided = re.search(r"^# DECIDED FROM (.*)\n(# VIOLATION .*)", trace, re.MULTILINE)
+        if not decided:
+            return False, "no single plan is the cause"
+        return explain(Programs(os.path.abspath(options.program), os.path.abspath(options.older)), decided[2], decided[1])
+
+
+def search(options, arguments):
+    """Returns the number of scenarios, and (explained, reason, scenario) for each violation."""
+    done = subprocess.run([options.simulation, *arguments], capture_output=True, text=True, check=False)
+    *violations, summary = done.stdout.split("\n\n")
+    results = [(*judge(options, scenario), scenario) for scenario in violations]
+    if not (count := re.match(r"\d+(?= scenarios)", summary)):
+        return 0, [*results, (False, "the simulation has crashed", done.stderr)]
+    return int(count[0]), results
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__.split("\n", maxsplit=1)[0])
+    parser.add_argument("--simulation", default="build/release/tests/simulation_generated")
+    parser.add_argument("--program", default="build/release/bin/mainstay")
+    parser.add_argument("--older", default="build/release/tests/simulate-as-2.1")
+    parser.add_argument("--first", type=int, default=1, help="the first seed")
+    parser.add_argument("--count", type=int, default=1000, help="the number of seeds")
+    parser.add_argument("--jobs", type=int, default=os.cpu_count())
+    parser.add_argument("files", nargs="*", help="judges these scenarios instead of generated ones")
+    parser.add_argument("--all-explained", action="store_true", help="also fails if a scenario has no violation")
+    options = parser.parse_args()
+    if shutil.which("crm_simulate") is None:
+        print("skipped: crm_simulate is not installed (Debian: pacemaker-cli-utils)")
+        return 77
+    end = options.first + options.count
+    jobs = [["--no-shrink", file] for file in options.files] or [
+        [f"--first={first}", f"--count={min(SEEDS_PER_JOB, end - first)}", f"--max-failures={SEEDS_PER_JOB}"]
+        for first in range(options.first, end, SEEDS_PER_JOB)]
+    scenarios, verdicts = 0, collections.Counter()
+    with concurrent.futures.ThreadPoolExecutor(options.jobs) as pool:
+        for count, results in pool.map(lambda arguments: search(options, arguments), jobs):
+            scenarios += count
+            for is_explained, reason, scenario in results:
+                verdicts[reason if is_explained else "unexplained"] += 1
+                print(f"# {'explained' if is_explained else 'UNEXPLAINED'}: {reason}\n{scenario}\n")
+            print(f"# {scenarios} scenarios so far\n", flush=True)
+    print(f"{scenarios} scenarios, {verdicts['unexplained']} unexplained violations")
+    for reason, count in sorted(verdicts.items()):
+        if reason != "unexplained":
+            print(f"  {count} explained: {reason}")
+    return 1 if verdicts["unexplained"] or (options.all_explained and verdicts.total() < scenarios) else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
