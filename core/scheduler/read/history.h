@@ -90,9 +90,9 @@ class HistoryReading {
 
 /// Adds the resource of an lrm_resource that the configuration does not have.
 int read_removed_resource(Reading& reading, pugi::xml_node xml);
-/// The history of a guest is read only when its container runs. Returns whether that now holds for
-/// any unprobed container.
-bool read_unprobed_containers(Reading& reading);
+/// For an lrm_resource with the mark of an unprobed resource. If it is assumed to be active, it is
+/// read like a history, because the numbers of instances and the states of guests depend on that.
+void note_unprobed(Reading& reading, pugi::xml_node xml, int node);
 /// Call it after all histories are read.
 void read_unprobed(Reading& reading);
 

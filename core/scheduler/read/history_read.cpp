@@ -50,7 +50,7 @@ void read_lrm_resource(Reading& reading, pugi::xml_node xml, int node) {
   const std::string lock = reading.state.options.shutdown_lock ? attr(xml, "shutdown-lock") : "";
   const std::string source = attr(xml, cib::kArrivingFrom);
   if (xml.attribute(cib::kUnprobed)) {
-    reading.unprobed.emplace_back(xml, node);
+    note_unprobed(reading, xml, node);
   }
   if (history.entries.empty() && lock.empty() && source.empty()) {
     return;
@@ -235,7 +235,7 @@ bool may_be_locked(const model::ClusterState& state, int index) {
 }
 
 void read_histories(Reading& reading) {
-  while (read_ready_histories(reading, false) || read_unprobed_containers(reading)) {
+  while (read_ready_histories(reading, false)) {
   }
   if (reading.state.options.fencing_enabled) {
     read_ready_histories(reading, true);

@@ -36,6 +36,25 @@ bool is_assumed_active(Reading& reading, pugi::xml_node history, int node) {
                                           is_true(attr(reading.cib, cib::kUnprobedAreActive)));
 }
 
+void read_mark(Reading& reading, pugi::xml_node xml, int node) {
+  const std::string name = attr(xml, "id");
+  const bool is_assumed = is_assumed_active(reading, xml, node);
+  int index = is_assumed ? find_for_history(reading, name, node)
+                         : primitive_recorded_as(reading, name, node);
+  if (index < 0) {
+    index = read_removed_resource(reading, xml);
+  }
+  if (is_assumed) {
+    if (reading.resource(index).id != name) {
+      reading.resource(index).history_id = name;
+    }
+    HistoryReading(reading, index, node).assume_active(!xml.attribute(cib::kMayBePromoted).empty());
+  } else if (can_be_probed(reading.node(node))) {
+    reading.node(node).unprobed.push_back(
+        {.resource = index, .is_refreshed = attr_is(xml, cib::kUnprobed, cib::kAfterRefresh)});
+  }
+}
+
 }  // namespace
 
 void HistoryReading::assume_active(bool is_promoted) {
@@ -48,35 +67,17 @@ void HistoryReading::assume_active(bool is_promoted) {
   finish();
 }
 
-bool read_unprobed_containers(Reading& reading) {
-  return 0 < std::erase_if(reading.unprobed, [&](const auto& entry) {
-           const auto& [xml, node] = entry;
-           const int index = reading.resource_by_id.find(attr_view(xml, "id"));
-           if (index < 0 || reading.resource(index).fillers.empty() ||
-               xml.attribute(cib::kArrivingFrom) || !is_assumed_active(reading, xml, node)) {
-             return false;
-           }
-           HistoryReading(reading, index, node).assume_active(false);
-           return true;
-         });
+void note_unprobed(Reading& reading, pugi::xml_node xml, int node) {
+  if (is_assumed_active(reading, xml, node) && !xml.attribute(cib::kArrivingFrom)) {
+    read_mark(reading, xml, node);
+  } else {
+    reading.unprobed.emplace_back(xml, node);
+  }
 }
 
 void read_unprobed(Reading& reading) {
   for (const auto& [xml, node] : reading.unprobed) {
-    const std::string name = attr(xml, "id");
-    const bool is_assumed = is_assumed_active(reading, xml, node);
-    int index = is_assumed ? find_for_history(reading, name, node)
-                           : primitive_recorded_as(reading, name, node);
-    if (index < 0) {
-      index = read_removed_resource(reading, xml);
-    }
-    if (is_assumed) {
-      HistoryReading(reading, index, node)
-          .assume_active(!xml.attribute(cib::kMayBePromoted).empty());
-    } else if (can_be_probed(reading.node(node))) {
-      reading.node(node).unprobed.push_back(
-          {.resource = index, .is_refreshed = attr_is(xml, cib::kUnprobed, cib::kAfterRefresh)});
-    }
+    read_mark(reading, xml, node);
   }
 }
 
