@@ -330,7 +330,14 @@ void Transition::adopt(const InFlight& in_flight) {
         match = std::min(match.value_or(candidate->second), candidate->second);
       }
     }
-    if (match) {
+    // A probe on the target could miss the resource that is arriving there.
+    const bool would_be_probed =
+        std::any_of(begin_of, end_of, [&, &action = running](const auto& entry) {
+          const model::GraphAction& probe = graph_.actions[entry.second];
+          return action.task == "migrate_to" && is_probe(probe) &&
+                 probe.node == migration_target(action);
+        });
+    if (match && !would_be_probed) {
       begin(*match, key);
     } else {
       unwanted_.insert(key);
