@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/cib/query.h"
+#include "core/cib/unfinished.h"
 
 namespace mainstay::controller {
 namespace {
@@ -70,6 +71,25 @@ void FormerRelations::after_change(const Snapshot& before, const cib::Document& 
       by_key_.try_emplace(key, before);
     }
   }
+}
+
+void hold_for_interrupted_actions(Transition& transition, const cib::Document& document,
+                                  const std::set<std::string>& lost) {
+  const std::vector<std::string> resources = cib::pending_changes(document, lost);
+  if (resources.empty()) {
+    return;
+  }
+  const cib::Relations relations(document);
+  const cib::Relations::Relatives relatives(relations, resources);
+  const auto is_instance = [&](const model::GraphAction& action) {
+    return std::ranges::any_of(resources, [&](const std::string& each) {
+      return without_number(each) == without_number(action.resource);
+    });
+  };
+  transition.hold([&](const model::GraphAction& action) {
+    return is_activation(action.task) && !is_of_connection(action) &&
+           relatives.contains(action.resource) && !is_instance(action);
+  });
 }
 
 void hold_for_actions_in_flight(Transition& transition, const cib::Document& document,

@@ -38,4 +38,10 @@ class FormerRelations {
 void hold_for_actions_in_flight(Transition& transition, const cib::Document& document,
                                 const InFlight& in_flight, const FormerRelations& former);
 
+/// An action whose node has `lost` its daemon has no known result. Until the node is
+/// probed or fenced, the relatives of its resource are not started or promoted. Other instances of
+/// a clone do not depend on it.
+void hold_for_interrupted_actions(Transition& transition, const cib::Document& document,
+                                  const std::set<std::string>& lost);
+
 }  // namespace mainstay::controller

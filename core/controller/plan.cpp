@@ -138,6 +138,7 @@ Result<Transition> make_plan(const Planner& planner, const cib::Document& docume
   if (transition) {
     const cib::Document& input = other ? *other : document;
     hold_for_actions_in_flight(*transition, input, in_flight, former);
+    hold_for_interrupted_actions(*transition, input, lost);
     order_after_probes(*transition, input, [&] {
       cib::Document alternative = input;
       cib::assume_unprobed_active(alternative);

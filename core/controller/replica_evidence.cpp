@@ -6,6 +6,7 @@
 #include "core/cib/history.h"
 #include "core/cib/node_state.h"
 #include "core/cib/query.h"
+#include "core/cib/unfinished.h"
 #include "core/controller/remote_policy.h"
 #include "core/controller/replica.h"
 
@@ -67,6 +68,12 @@ void Replica::clear_history(const OrderedAction& action) {
     cib::clear_failures(document_, action.node, action.resource, "", std::nullopt);
     if (supports(Feature::full_history)) {
       cib::forget_failure(document_, action.node, action.resource);
+    }
+    // The stop has ended the monitors. Their last results must not count again.
+    if (supports(Feature::lasting_evidence) && !is_of_connection(action) &&
+        accepts_actions(action.node) &&
+        cib::has_failed_stop(document_, action.node, action.resource)) {
+      cib::forget_resource(document_, action.node, action.resource);
     }
   }
   mark_unprobed(active, cib::Erasure::join);

@@ -332,8 +332,9 @@ void StartedResources::ended(const model::ActionRequest& action, model::Operatio
     } else if (done && exit_code == model::kOcfNotRunning) {
       forget(action.resource);
     } else if (const auto policy = action.meta.find("on-fail");
-               policy != action.meta.end() && policy->second == "block") {
-      // No stop will follow. The administrator's cleanup must get the agent's own result.
+               policy != action.meta.end() &&
+               (policy->second == "block" || policy->second == "ignore")) {
+      // No stop will follow. The next probe must get the agent's own result.
       interrupted_.erase(action.resource);
     }
   } else if (effect == Effect::reloads && good) {
