@@ -84,6 +84,11 @@ NodeSet ActionLog::completed(const std::string& task, const std::string& resourc
   return nodes;
 }
 
+bool ActionLog::has_unstopped(NodeId node) const {
+  return std::ranges::any_of(
+      progress_, [&](const auto& entry) { return unstopped(entry.first).contains(node); });
+}
+
 NodeSet ActionLog::unstopped(const std::string& resource) const {
   NodeSet nodes;
   if (const auto places = progress_.find(resource); places != progress_.end()) {

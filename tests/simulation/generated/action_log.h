@@ -44,6 +44,8 @@ class ActionLog {
   NodeSet completed(const std::string& task, const std::string& resource) const;
   /// The nodes on which a start has begun or a probe has failed, and no stop has succeeded since.
   NodeSet unstopped(const std::string& resource) const;
+  /// Whether that is true of the node for any resource.
+  bool has_unstopped(NodeId node) const;
 
  private:
   struct Progress {

@@ -91,7 +91,11 @@ void Causes::on_membership_change() {
 
 /// The manual states these conditions for a restart that leaves the resources running.
 bool Causes::is_restart_seamless() const {
-  return !world_.scenario.sets("lost-daemon-timeout=0s") &&
+  const bool shifts_balance =
+      (!world_.remotes.empty() && world_.scenario.sets("placement-strategy=")) ||
+      (world_.plans.last() != nullptr && world_.plans.last()->has_blocked);
+  return (!shifts_balance || world_.scenario.has("stickiness")) &&
+         !world_.scenario.sets("lost-daemon-timeout=0s") &&
          !world_.scenario.sets("lost-daemon-timeout=5s") &&
          all_support(world_, controller::Feature::seamless_restart);
 }

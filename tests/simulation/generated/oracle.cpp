@@ -45,6 +45,12 @@ void Oracle::report(const std::string& promise, const std::string& text, const P
 }
 
 void Oracle::report_lasting(const std::string& promise, const std::string& text) {
+  for (const Node& node : world_.nodes) {
+    if (node.daemon && node.daemon->controller() != nullptr) {
+      world_.trace("{} shows as blocked: {}", node.name,
+                   join(node.daemon->controller()->info().blocked, " | "));
+    }
+  }
   const bool follows_from_configuration =
       !had_fault_ && !has_lost_state_ && (promise == "recovery" || promise == "order");
   report(promise, text, follows_from_configuration ? world_.plans.last() : nullptr);
@@ -89,7 +95,9 @@ Action Oracle::action_of(const Node& node, const model::ActionRequest& request) 
 
 void Oracle::on_request(const Node& node, const model::ActionRequest& request) {
   if (request.interval == Duration{0}) {
-    report("one-action", concurrent_action(world_, action_of(node, request)));
+    const Action action = action_of(node, request);
+    const Disorder disorder = concurrent_action(world_, action);
+    report("one-action", disorder.text, disorder.is_within_plan ? action.plan : nullptr);
   }
 }
 
@@ -134,7 +142,10 @@ void Oracle::on_action(const Node& node, const model::ActionRequest& request,
   const bool blocks = action == "stop" && !can_fence(world_.scenario);
   const bool bans = action == "start" && !world_.scenario.has("failure-timeout") &&
                     outcome.status != model::OperationStatus::not_installed;
-  if (failed && (blocks || bans)) {
+  // Only fencing would have erased the fail count of the earlier stop.
+  const bool keeps_ban = action == "stop" && !failed && node.deserves_fencing &&
+                         !world_.scenario.has("failure-timeout");
+  if ((failed && (blocks || bans)) || keeps_ban) {
     require_cleanup(world_.loop.now() + outcome.took);
   }
 }
@@ -147,7 +158,7 @@ void Oracle::require_cleanup(TimePoint after) {
 void Oracle::on_recorded(const model::ResourceEvent& result) {
   // As in Pacemaker, a disabled connection stops although maintenance keeps the node's resources.
   if (const NodeId id = node_id(result.resource);
-      result.task == "stop" && world_.exists(id) && !world_.node(id).services.empty() &&
+      result.task == "stop" && world_.exists(id) && world_.actions.has_unstopped(id) &&
       !world_.plans.configurations().back().manages_everything()) {
     on_fault(Duration{0});
     world_.node(id).deserves_fencing = true;

@@ -197,7 +197,7 @@ Disorder broken_order(World& world, const Action& beginning) {
   return {};
 }
 
-std::string concurrent_action(World& world, const Action& requested) {
+Disorder concurrent_action(World& world, const Action& requested) {
   if (requested.plan == nullptr || !requested.changes_state() ||
       !is_steady(world, requested.node, *requested.plan)) {
     return {};
@@ -205,7 +205,8 @@ std::string concurrent_action(World& world, const Action& requested) {
   for (const Action& running : world.actions.running()) {
     if (running.node == requested.node && running.instance == requested.instance &&
         running.changes_state()) {
-      return formatted("the {} is requested during the {}", requested.text(), running.text());
+      return {formatted("the {} is requested during the {}", requested.text(), running.text()),
+              running.plan == requested.plan};
     }
   }
   return {};

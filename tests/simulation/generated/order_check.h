@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The promises `order` and `one-action`. Each function names a violation, or returns an empty text.
+// The promises `order` and `one-action`. An empty text means that there is no violation.
 #pragma once
 
 #include <string>
@@ -18,7 +18,7 @@ struct Disorder {
 /// Call it before the action changes the world.
 Disorder broken_order(World& world, const Action& beginning);
 /// Call it when the controller requests the action, because the executor would only queue it.
-std::string concurrent_action(World& world, const Action& requested);
+Disorder concurrent_action(World& world, const Action& requested);
 /// A colocation does not order actions, so it must hold only when `online` have settled.
 std::string broken_colocation(World& world, const Configuration& configuration,
                               const NodeSet& online);

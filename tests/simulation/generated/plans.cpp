@@ -39,8 +39,9 @@ controller::Planner Plans::planner() {
         action.meta[kPlanMeta] = std::to_string(plans_.size());
       }
     }
-    plans_.push_back({&configurations_.back(), loop_.now(),
-                      std::ranges::any_of(graph->warnings, reports_loop), std::move(input)});
+    plans_.push_back(
+        {&configurations_.back(), loop_.now(), std::ranges::any_of(graph->warnings, reports_loop),
+         std::ranges::any_of(graph->decisions, &model::Decision::blocked), std::move(input)});
     return graph;
   };
 }

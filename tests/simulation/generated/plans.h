@@ -18,6 +18,7 @@ struct Plan {
   const Configuration* configuration = nullptr;
   TimePoint time;
   bool ignores_orderings = false;  ///< They form a loop, so the scheduler has dropped some.
+  bool has_blocked = false;        ///< It assigns a node to a resource that cannot start.
   std::string input = {};          ///< The path of its saved input, if inputs are saved.
 };
 

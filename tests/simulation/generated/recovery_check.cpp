@@ -181,14 +181,6 @@ class Requirements {
 
 std::string missing_resource(World& world, const Configuration& configuration,
                              const NodeSet& members) {
-  // Nothing starts before an unseen remote node is fenced, and its watchdog is unknown.
-  const auto stays_unseen = [&](const auto& remote) {
-    return remote.first >= kFirstRemoteNode && !world.links.was_ever_connected(remote.first) &&
-           may_stay_offline(world, configuration, members, remote.first);
-  };
-  if (has_watchdog(world.scenario) && std::ranges::any_of(world.remotes, stays_unseen)) {
-    return {};
-  }
   const Requirements requirements(world, configuration, members);
   for (const auto& [id, resource] : configuration.primitives) {
     if (std::string defect = resource.is_service ? requirements.defect_of(id) : "";

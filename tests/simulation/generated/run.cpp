@@ -7,6 +7,7 @@
 #include "tests/simulation/generated/faults.h"
 #include "tests/simulation/generated/initial_cib.h"
 #include "tests/simulation/generated/order_check.h"
+#include "tests/simulation/generated/recovery_check.h"
 #include "tests/simulation/generated/status_check.h"
 
 namespace mainstay::generated {
@@ -50,6 +51,13 @@ class Run {
 
  private:
   bool has_failed() const { return world_.oracle.violation().has_value(); }
+
+  /// Each notification of each instance takes its own turn if only one action may run.
+  seconds recovery_timeout() const {
+    const Scenario& scenario = world_.scenario;
+    const bool is_serial = scenario.sets("batch-limit=1") && scenario.has("check-time");
+    return is_serial ? 4 * kRecoveryTimeout : kRecoveryTimeout;
+  }
 
   void run_step(const Step& step) {
     const NodeId there =
@@ -109,6 +117,45 @@ class Run {
     return std::nullopt;
   }
 
+  /// The probes after a restart would then find a stopped resource.
+  bool may_have_died_unseen() const {
+    return world_.scenario.sets("service-crash") &&
+           !world_.plans.configurations().back().manages_everything();
+  }
+
+  /// A remote node that may not be connected stays unseen, so it must be fenced.
+  bool awaits_confirmation() {
+    for (const Node& node : world_.nodes) {
+      if (!node.daemon || node.daemon->controller() == nullptr || world_.plans.last() == nullptr) {
+        continue;
+      }
+      const std::string blocked = join(node.daemon->controller()->info().blocked, " ");
+      for (const auto& [id, remote] : world_.remotes) {
+        if (blocked.find("no device can fence " + remote.name) != std::string::npos &&
+            may_stay_offline(world_, *world_.plans.last()->configuration,
+                             world_.corosync.nodelist(), id)) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  void report_lasting(const Violation& defect, const char* when) {
+    if (!awaits_confirmation()) {
+      world_.oracle.report_lasting(defect.promise, defect.text + when);
+    }
+  }
+
+  bool has_disabled_device() const {
+    const Plan* plan = world_.plans.last();
+    return plan != nullptr &&
+           std::ranges::any_of(plan->configuration->primitives, [](const auto& entry) {
+             const Primitive& each = entry.second;
+             return !each.is_service && !each.provides_node && each.has("target-role=Stopped");
+           });
+  }
+
   /// Whether the cluster can recover without the administrator, provided that it has quorum.
   bool is_self_sufficient(const NodeSet& members) {
     // The first release cannot fence, and neither can a node without a path to the storage.
@@ -160,8 +207,9 @@ class Run {
                             }) &&
         std::ranges::any_of(members,
                             [&](NodeId id) { return world_.node(id).clock_skew != Duration{0}; });
-    return !mixes_clocks && may_fence && has_configuration && !is_watchdog_unknown && !needs_peer &&
-           !is_remote_unfenceable && !is_remote_unseen && !world_.oracle.needs_cleanup();
+    return !mixes_clocks && may_fence && !has_disabled_device() && has_configuration &&
+           !is_watchdog_unknown && !needs_peer && !is_remote_unfenceable && !is_remote_unseen &&
+           !world_.oracle.needs_cleanup();
   }
 
   void recover_unattended() {
@@ -181,8 +229,8 @@ class Run {
       if (!defect) {
         return;
       }
-      if (world_.loop.now() > begin + kRecoveryTimeout) {
-        world_.oracle.report_lasting(defect->promise, defect->text + " after all faults ended");
+      if (world_.loop.now() > begin + recovery_timeout()) {
+        report_lasting(*defect, " after all faults ended");
         return;
       }
     }
@@ -199,15 +247,14 @@ class Run {
   }
 
   void recover_with_repairs() {
-    const TimePoint limit = world_.loop.now() + kRecoveryTimeout;
+    const TimePoint limit = world_.loop.now() + recovery_timeout();
     while (!has_failed()) {
       const std::optional<Violation> defect = final_defect();
       if (!defect) {
         return;
       }
       if (world_.loop.now() > limit) {
-        world_.oracle.report_lasting(defect->promise,
-                                     defect->text + " after all nodes were repaired");
+        report_lasting(*defect, " after all nodes were repaired");
         return;
       }
       world_.run_for(kCheckInterval);
@@ -223,7 +270,7 @@ class Run {
     if (members != world_.corosync.nodelist() || world_.administrator.is_busy() ||
         !std::ranges::all_of(world_.nodes, is_current) || !world_.oracle.is_quiet() ||
         world_.oracle.needs_cleanup() || !world_.causes.is_restart_seamless() ||
-        defect_of(members)) {
+        may_have_died_unseen() || defect_of(members)) {
       return;
     }
     world_.trace("{} restarts mainstayd", node.name);

@@ -29,7 +29,7 @@ from ordering import all_before, graph_of, order_differences  # noqa: E402
 SEEDS_PER_JOB = 250
 ROUNDS = 6
 ACTION = r"the (?P<{0}>[\w-]+)(?: notification)? of (?P<{0}_resource>\S+)(?: on (?P<{0}_node>\S+))?"
-PAIR = re.compile(ACTION.format("then") + " (?:began before|begins before|begins during|begins without) " + ACTION.format("first"))
+PAIR = re.compile(ACTION.format("then") + " (?:began before|begins before|begins during|is requested during|begins without) " + ACTION.format("first"))
 CHANGE = re.compile(r"Resource action: +\S+ +(start|stop|promote|demote|migrate_to|migrate_from) on")
 
 
