@@ -52,7 +52,7 @@ bool is_worth_naming(const model::GraphAction& action) {
 }
 
 bool fences_guest(const model::GraphAction& action) {
-  return action.kind == model::ActionKind::pseudo && action.task == "stonith";
+  return action.kind == model::ActionKind::pseudo && action.meta.contains("stonith_action");
 }
 
 /// Pacemaker's graph starts a remote node's connection after the fencing of a guest, on which it
