@@ -15,6 +15,8 @@ namespace {
 
 constexpr Duration kAlonePatience{10'000};
 constexpr Duration kRemindInterval{10'000};
+/// As in Pacemaker, it also applies if shutdown-escalation is zero.
+constexpr Duration kDefaultEscalation = std::chrono::minutes{20};
 
 std::string some_of(std::vector<std::string> words) {
   constexpr std::size_t kMost = 5;
@@ -47,7 +49,8 @@ void Controller::State::on(const ShutdownRequested&) {
 void Controller::State::begin_departure() {
   if (!departure_) {
     departure_.emplace();
-    arm(escalation, cib::cluster_duration(cib(), "shutdown-escalation"));
+    const Duration limit = cib::cluster_duration(cib(), "shutdown-escalation");
+    arm(escalation, limit > Duration{0} ? limit : kDefaultEscalation);
     arm(departure, kRemindInterval);
   }
 }
