@@ -206,7 +206,8 @@ bool RemoteSessions::take(const std::string& name, const Welcome& welcome) {
       !std::ranges::all_of(welcome.started, is_plain_name)) {
     return false;
   }
-  if (remote.was_fenced && remote.boot == welcome.boot && welcome.runs_resources) {
+  if (remote.was_fenced && (remote.boot.empty() || remote.boot == welcome.boot) &&
+      welcome.runs_resources) {
     fail(name, LinkFault::rejected, "the node was fenced but still runs resources. Reboot it");
   } else if (peer.stage == Stage::knocking) {
     node_.send(RemoteReturned{name, peer.round});
