@@ -63,7 +63,7 @@ pugi::xml_node latest_operation_of(const pugi::xml_node& history) {
 
 /// A monitor that fails or is pending leaves the role as it was.
 bool may_be_promoted(const pugi::xml_node& history) {
-  if (history.attribute(kUnprobed)) {
+  if (history.attribute(kUnprobed) || history.attribute(kMayBePromoted)) {
     return !history.attribute(kMayBePromoted).empty();
   }
   const pugi::xml_node last = last_action_of(history);
@@ -167,9 +167,24 @@ void mark_unprobed(Document& document, const std::vector<ActiveResource>& resour
   }
 }
 
-void unmark(pugi::xml_node history) {
-  history.remove_attribute(kUnprobed);
-  history.remove_attribute(kMayBePromoted);
+void keep_role(Document& document, const std::string& node, const std::string& resource) {
+  const pugi::xml_node history =
+      history_in(find_node_state(TreeAccess::of(document), node), resource);
+  const pugi::xml_node last = last_action_of(history);
+  if (last && last.attribute("op-status").as_int() == model::kOpDone && may_be_promoted(history)) {
+    set_attribute(history, kMayBePromoted, "true");
+  }
+}
+
+bool was_found_active(const Document& document, const std::string& resource) {
+  const pugi::xml_node found =
+      document.root().child("status").find_child([&](const pugi::xml_node& state) {
+        const pugi::xml_node history = history_in(state, resource);
+        return may_be_active(history) &&
+               (history.attribute(kUnprobed) ||
+                value_of(last_action_of(history), "operation") == "monitor");
+      });
+  return !found.empty();
 }
 
 void assume_unprobed_active(Document& document) {
@@ -180,8 +195,9 @@ void forget_marks(Document& document) {
   Document::Tree& tree = TreeAccess::of(document);
   for_each_node_state(tree, "", [](pugi::xml_node state) {
     state.remove_attribute(kAbsent);
-    for (const pugi::xml_node& history : lrm_resources_of(state)) {
-      unmark(history);
+    for (pugi::xml_node history : lrm_resources_of(state)) {
+      history.remove_attribute(kUnprobed);
+      history.remove_attribute(kMayBePromoted);
     }
   });
 }

@@ -53,16 +53,20 @@ std::vector<ActiveResource> active_resources(const Document& document, const std
 enum class Erasure : std::uint8_t { join, refresh };
 /// Marks those of the resources that have no history left. Until its next result on that node, a
 /// marked resource may be active there, and the scheduler probes it whatever the options are.
-/// The mark keeps `may_be_promoted`, because the node may become unreachable before that probe.
+/// `may_be_promoted` lasts until a result shows the role, because that probe may fail or never run.
 /// Nodes without a node_state are skipped.
 void mark_unprobed(Document& document, const std::vector<ActiveResource>& resources,
                    Erasure erasure);
-/// Removes the mark from an <lrm_resource>.
-void unmark(pugi::xml_node history);
+/// Call it before a reload is recorded. Its entry counts as a start and replaces that of the
+/// promotion, so the instance would seem unpromoted.
+void keep_role(Document& document, const std::string& node, const std::string& resource);
+/// Whether the resource may be active on a node since before the cluster last probed it there.
+bool was_found_active(const Document& document, const std::string& resource);
 /// Makes the scheduler treat the marked resources as active. Only for a copy that is used for one
 /// plan.
 void assume_unprobed_active(Document& document);
-/// Removes the marks of mark_unprobed() and set_absent(), which earlier releases do not maintain.
+/// Removes the marks of mark_unprobed(), keep_role() and set_absent(), which earlier releases do
+/// not maintain.
 void forget_marks(Document& document);
 
 /// Call it before the history of `source` is erased. A live migration from there may have ended

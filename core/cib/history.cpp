@@ -13,7 +13,6 @@
 #include "core/base/format.h"
 #include "core/base/unix_time.h"
 #include "core/cib/digest.h"
-#include "core/cib/evidence.h"
 #include "core/cib/remote_nodes.h"
 #include "core/cib/status.h"
 #include "core/cib/tree.h"
@@ -58,6 +57,19 @@ std::string recorded_task(const OperationRecord& record) {
     return record.op_status == model::kOpDone ? "start" : "monitor";
   }
   return record.operation;
+}
+
+/// Whether the history shows the role of an instance once it has this record. A monitor that finds
+/// the promoted role does not count, because its entry is removed when it is cancelled.
+bool settles_role(const OperationRecord& record) {
+  if (record.op_status == model::kOpPending || record.operation == "notify" ||
+      record.operation.starts_with("reload")) {
+    return false;
+  }
+  return record.operation != "monitor" ||
+         (record.op_status == model::kOpDone &&
+          (record.rc == model::kOcfOk || record.rc == model::kOcfDegraded ||
+           record.rc == model::kOcfNotRunning));
 }
 
 ResourceHistory& history_of(Document::Tree& tree, const std::string& uname) {
@@ -271,7 +283,10 @@ void record_operation(Document& document, const OperationRecord& record) {
     pugi::xml_node(resource).remove_attribute(kArrivingFrom);
   }
   if (record.op_status != model::kOpPending && record.operation != "notify") {
-    unmark(resource);
+    pugi::xml_node(resource).remove_attribute(kUnprobed);
+  }
+  if (settles_role(record)) {
+    pugi::xml_node(resource).remove_attribute(kMayBePromoted);
   }
   write_operation(resource, record);
   document.count_status_update();
@@ -422,7 +437,8 @@ void forget_node_history(Document& document, const std::string& uname) {
       if (history.attribute(kShutdownLock)) {
         history.remove_children();
         history.remove_attribute(kArrivingFrom);
-        unmark(history);
+        history.remove_attribute(kUnprobed);
+        history.remove_attribute(kMayBePromoted);
       } else {
         resources.remove_child(history);
       }

@@ -22,7 +22,7 @@ inline constexpr const char* kArrivingFrom = "mainstay-arriving-from";
 /// Attribute of an lrm_resource: see mark_unprobed(). Its value is the cause.
 inline constexpr const char* kUnprobed = "mainstay-unprobed";
 inline constexpr const char* kAfterRefresh = "refresh";
-/// Attribute of an lrm_resource with kUnprobed: its erased history does not rule out a promotion.
+/// Attribute of an lrm_resource: the instance may be promoted, although its entries do not show it.
 inline constexpr const char* kMayBePromoted = "mainstay-may-be-promoted";
 /// Attribute of <cib> in a copy for the scheduler: unprobed resources are treated as active.
 inline constexpr const char* kUnprobedAreActive = "unprobed-are-active";

@@ -490,6 +490,9 @@ void Replica::apply(const RunActions& run, WallTime sent) {
     if (action.task == "start") {
       end_guest(action.resource);  // Nothing of an earlier instance of a container remains.
     }
+    if (action.task.starts_with("reload") && supports(Feature::lasting_evidence)) {
+      cib::keep_role(document_, action.node, action.resource);
+    }
     note_arrival(action);
     OrderedAction& kept = in_flight_[action.key] = action;
     if (!supports(Feature::full_history)) {

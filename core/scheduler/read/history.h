@@ -34,7 +34,8 @@ class HistoryReading {
  public:
   HistoryReading(Reading& reading, int resource, int node)
       : reading_(reading), index_(resource), node_(node) {}
-  void run(std::vector<model::HistoryEntry>& entries);
+  /// With `is_promoted`, an instance that the entries show as unpromoted counts as promoted.
+  void run(std::vector<model::HistoryEntry>& entries, bool is_promoted);
   /// For a node that is marked as the target of a migration. Call it after all histories are read.
   void take_arrival(const std::string& source);
   /// For a resource without history on a node that cannot be probed.
@@ -76,6 +77,8 @@ class HistoryReading {
   void reset_remote(bool active);
   void fence_lost_node();
   void set_active();
+  /// Has no effect outside a promotable clone.
+  void set_promoted_if_active();
   void demand(model::HistoryDemand::Kind kind, const model::Reason& reason = {});
   void list_failure(const model::HistoryEntry& entry);
   int ban_target();

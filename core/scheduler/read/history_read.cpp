@@ -89,7 +89,8 @@ void read_lrm_resource(Reading& reading, pugi::xml_node xml, int node) {
   history.resource = index;
   auto& known = reading.node(node).history;
   known.push_back(std::move(history));
-  HistoryReading(reading, index, node).run(known.back().entries);
+  HistoryReading(reading, index, node)
+      .run(known.back().entries, !xml.attribute(cib::kMayBePromoted).empty());
 }
 
 /// What lived in a container that is still there is part of it, though it was removed.

@@ -76,6 +76,15 @@ void HistoryReading::set_active() {
   resource().role = promotable ? Role::unpromoted : Role::started;
 }
 
+void HistoryReading::set_promoted_if_active() {
+  if (resource().role == Role::started) {
+    set_active();
+  }
+  if (resource().role == Role::unpromoted) {
+    resource().role = Role::promoted;
+  }
+}
+
 bool HistoryReading::masks_failure(const HistoryEntry& entry) {
   for (int around = resource().parent; around >= 0; around = reading_.resource(around).parent) {
     if (reading_.resource(around).variant == model::Variant::bundle) {
@@ -349,11 +358,14 @@ void HistoryReading::take(HistoryEntry& entry) {
   }
 }
 
-void HistoryReading::run(std::vector<HistoryEntry>& entries) {
+void HistoryReading::run(std::vector<HistoryEntry>& entries, bool is_promoted) {
   const Role known = resource().role;
   resource().role = Role::unknown;
   for (HistoryEntry& entry : entries) {
     take(entry);
+  }
+  if (is_promoted) {
+    set_promoted_if_active();
   }
   finish();
   Resource& r = resource();

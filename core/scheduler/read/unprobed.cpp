@@ -27,13 +27,17 @@ int primitive_recorded_as(Reading& reading, const std::string& name, int node) {
   return is_anonymous && around.parent >= 0 ? find_for_history(reading, name, node) : index;
 }
 
-bool can_be_probed(const model::NodeState& node) {
-  return node.online && !node.absent;
+/// The scheduler probes nothing in a guest that is shutting down.
+bool can_be_probed(Reading& reading, int index) {
+  const model::NodeState& node = reading.node(index);
+  const bool is_guest =
+      node.remote_resource >= 0 && reading.resource(node.remote_resource).container_index >= 0;
+  return node.online && !node.absent && !(is_guest && node.shutdown);
 }
 
 bool is_assumed_active(Reading& reading, pugi::xml_node history, int node) {
-  return !history.child("lrm_rsc_op") && (!can_be_probed(reading.node(node)) ||
-                                          is_true(attr(reading.cib, cib::kUnprobedAreActive)));
+  return !history.child("lrm_rsc_op") &&
+         (!can_be_probed(reading, node) || is_true(attr(reading.cib, cib::kUnprobedAreActive)));
 }
 
 void read_mark(Reading& reading, pugi::xml_node xml, int node) {
@@ -49,7 +53,7 @@ void read_mark(Reading& reading, pugi::xml_node xml, int node) {
       reading.resource(index).history_id = name;
     }
     HistoryReading(reading, index, node).assume_active(!xml.attribute(cib::kMayBePromoted).empty());
-  } else if (can_be_probed(reading.node(node))) {
+  } else if (can_be_probed(reading, node)) {
     reading.node(node).unprobed.push_back(
         {.resource = index, .is_refreshed = attr_is(xml, cib::kUnprobed, cib::kAfterRefresh)});
   }
@@ -61,8 +65,8 @@ void HistoryReading::assume_active(bool is_promoted) {
   if (resource().role < model::Role::started) {
     set_active();
   }
-  if (is_promoted && resource().role == model::Role::unpromoted) {
-    resource().role = model::Role::promoted;
+  if (is_promoted) {
+    set_promoted_if_active();
   }
   finish();
 }
