@@ -188,6 +188,9 @@ void Node::end_daemon() {
   }
   world_.links.close_all(*this, true);
   world_.actions.on_daemon_ended(id);
+  has_promotion_score =
+      has_promotion_score &&
+      controller::supports(daemon->level(), controller::Feature::seamless_restart);
   daemon.reset();
   std::erase_if(faults_, [](const auto& entry) { return entry.first.first == Fault::daemon_hang; });
 }

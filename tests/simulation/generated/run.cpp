@@ -191,6 +191,12 @@ class Run {
              !world_.links.was_ever_connected(remote.id) &&
              world_.administrator.restricts_resources();
     });
+    // A fencing that fails at its second device leaves its target online without a path to the
+    // data.
+    const bool is_partly_fenced =
+        fabric_devices(world_.scenario).size() > 1 && world_.scenario.sets("device-error") &&
+        std::ranges::any_of(world_.remotes,
+                            [](const auto& entry) { return entry.second.cut_off_since_boot; });
     // No node fences itself.
     const bool needs_peer = members.size() == 1 && world_.node(*members.begin()).deserves_fencing;
     // An added node may never have received the configuration.
@@ -208,8 +214,8 @@ class Run {
         std::ranges::any_of(members,
                             [&](NodeId id) { return world_.node(id).clock_skew != Duration{0}; });
     return !mixes_clocks && may_fence && !has_disabled_device() && has_configuration &&
-           !is_watchdog_unknown && !needs_peer && !is_remote_unfenceable && !is_remote_unseen &&
-           !world_.oracle.needs_cleanup();
+           !is_watchdog_unknown && !needs_peer && !is_partly_fenced && !is_remote_unfenceable &&
+           !is_remote_unseen && !world_.oracle.needs_cleanup();
   }
 
   void recover_unattended() {

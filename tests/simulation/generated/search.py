@@ -50,12 +50,31 @@ def leaves_unordered(answer, pair):
     return any(not firsts & all_before(graph, then) for then in thens)
 
 
+def with_promotion_scores(text):
+    """As the simulated agent does, gives each active instance a promotion score, and removes that of a stopped one."""
+    cib = ET.fromstring(text)
+    for state in cib.iter("node_state"):
+        for history in state.iterfind(".//lrm_resource"):
+            name = f"master-{history.get('id')}"
+            if not name.startswith("master-DB") or len(history) == 0:
+                continue
+            for attributes in state.iterfind(f".//nvpair[@name='{name}']/.."):
+                attributes.remove(attributes.find(f"nvpair[@name='{name}']"))
+            last = max(history, key=lambda entry: int(entry.get("call-id")))
+            attributes = state.find("transient_attributes/instance_attributes")
+            if last.get("operation") != "stop" and last.get("rc-code") != "7" and attributes is not None:
+                is_promoted = last.get("operation") == "promote" or last.get("rc-code") == "8"
+                child(attributes, "nvpair", id=f"{state.get('id')}-{name}".replace(":", "."), name=name,
+                      value="1000" if is_promoted else "10")
+    return to_text(cib)
+
+
 def lasting_outcome(program, answer):
     """Why the state lasts if every action succeeds; empty if the scheduler's actions would change it."""
     if not CHANGE.search(answer.printed):
         return "Pacemaker runs no action either"
     for _ in range(ROUNDS):
-        answer = simulate([program, "simulate"], answer.after)
+        answer = simulate([program, "simulate"], with_promotion_scores(answer.after))
         if not CHANGE.search(answer.printed):
             return ""
     return "Pacemaker's transitions do not end either"
@@ -67,6 +86,8 @@ def explain(programs, violation, path):
     say_defaults(cib)
     if (properties := cib.find(".//nvpair[@name='stonith-watchdog-timeout']/..")) is not None:
         child(properties, "nvpair", id="have-watchdog", name="have-watchdog", value="true")  # Pacemaker's controller records it.
+    for meta in cib.iterfind(".//clone/meta_attributes/nvpair[@name='clone-node-max'][@value='2']/.."):
+        child(meta, "nvpair", id=f"{meta.get('id')}-unique", name="globally-unique", value="true")  # The default since 3.0.
     oracle = Oracle(None)
     theirs, ours = oracle(to_text(cib)), simulate([programs.ours, "simulate"], to_text(cib))
     if "Transition Summary:" not in theirs.printed:

@@ -78,8 +78,12 @@ std::string untrue_status(World& world, const Configuration& configuration,
       return formatted("{} and {} have different states", first.name, node_name(id));
     }
   }
-  // In maintenance the cluster does not monitor, so it shows the last state that it knows.
-  if (!configuration.manages_everything()) {
+  // In maintenance the cluster does not monitor, so it shows the last state that it knows. The same
+  // holds for a remote node whose failure it may not handle.
+  const bool tolerates_loss =
+      (world.scenario.sets("on-fail=block") || world.scenario.sets("on-fail=ignore")) &&
+      std::ranges::any_of(world.remotes, [](const auto& entry) { return !entry.second.daemon; });
+  if (!configuration.manages_everything() || tolerates_loss) {
     return {};
   }
   const auto view = report::make_status_view(snapshot.cib, *snapshot.cluster, snapshot.now);

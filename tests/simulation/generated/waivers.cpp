@@ -48,6 +48,10 @@ bool is_waived(const Scenario& scenario, std::string_view promise) {
       scenario.sets("allow-migrate=true")) {
     return true;
   }
+  // 0.1.0 cannot fence.
+  if (promise == "recovery" && scenario.sets("on-fail=fence") && scenario.sets("old-level=0")) {
+    return true;
+  }
   // Such a resource also starts on a node that is still cut off from its data.
   if (promise == "recovery" && !fabric_devices(scenario).empty() &&
       std::ranges::any_of(kWithoutUnfencing, [&](auto option) { return scenario.sets(option); })) {
