@@ -9,6 +9,7 @@
 #include "core/base/format.h"
 #include "core/cib/query.h"
 #include "core/cib/tickets.h"
+#include "core/cib/unfencing.h"
 #include "core/controller/controller_state.h"
 
 namespace mainstay::controller {
@@ -41,6 +42,23 @@ std::vector<std::uint32_t> stayed(const model::View& before, const model::View& 
 
 bool contains(const std::vector<std::uint32_t>& ids, std::uint32_t id) {
   return std::find(ids.begin(), ids.end(), id) != ids.end();
+}
+
+/// With fabric fencing, the winners may have unfenced one of their own nodes since a loser fenced
+/// it. Only a new fencing proves that such a node is cut off.
+void learn_of_fencings(Replica& replica, const SyncResult& result) {
+  std::set<std::string> fenced = result.fenced;
+  std::set<std::string> suspects = result.suspects;
+  if (replica.supports(Feature::inherited_state) && !fenced.empty() &&
+      cib::uses_unfencing(replica.document())) {
+    for (const auto& [id, member] : replica.members()) {
+      if (!result.joiners.contains(id) && fenced.erase(member.name) > 0) {
+        suspects.insert(member.name);
+      }
+    }
+  }
+  replica.learn_of_fencings(fenced);
+  replica.fence_again(suspects);
 }
 
 }  // namespace
@@ -308,8 +326,7 @@ void Controller::State::conclude_round(std::vector<std::uint32_t> silent) {
                  result.started);
   replica_.learn_of_idle_remotes(result.idle_remotes);
   replica_.miss(silent);
-  replica_.learn_of_fencings(result.fenced);
-  replica_.fence_again(result.suspects);
+  learn_of_fencings(replica_, result);
   if (result.sender == self_.id) {
     send(Snapshot{result.round, replica_.encode()}, false);
   }
