@@ -56,9 +56,12 @@ bool fences_guest(const model::GraphAction& action) {
 }
 
 /// Pacemaker's graph starts a remote node's connection after the fencing of a guest, on which it
-/// cannot run. That fencing may wait for a probe on the remote node, which makes a cycle.
-bool is_needless_order(const model::GraphAction& first, const model::GraphAction& then) {
-  return fences_guest(first) && is_of_connection(then) && !then.meta.contains("container");
+/// cannot run. That fencing may wait for a probe on the remote node, which makes a cycle. So may a
+/// stop on the remote node that precedes a migration of its connection, which interrupts no action.
+bool is_needless_order(const model::GraphAction& first, const model::GraphAction& then,
+                       bool migrates) {
+  return is_of_connection(then) && !then.meta.contains("container") &&
+         (fences_guest(first) || (first.node == then.resource && migrates));
 }
 
 /// A remote node's watchdog resets it if it has no connection for long. These actions therefore
@@ -153,14 +156,19 @@ Transition::Transition(model::TransitionGraph graph, const InFlight& in_flight,
 
 void Transition::link() {
   std::unordered_map<int, std::size_t> index_of;
+  std::set<std::string_view> migrating;
   for (std::size_t index = 0; index < steps_.size(); ++index) {
     index_of[graph_.actions[index].id] = index;
+    if (graph_.actions[index].task == "migrate_to") {
+      migrating.insert(graph_.actions[index].resource);
+    }
   }
   for (std::size_t index = 0; index < steps_.size(); ++index) {
     for (const int input : graph_.actions[index].inputs) {
       if (const auto found = index_of.find(input);
           found != index_of.end() &&
-          !is_needless_order(graph_.actions[found->second], graph_.actions[index])) {
+          !is_needless_order(graph_.actions[found->second], graph_.actions[index],
+                             migrating.contains(graph_.actions[index].resource))) {
         order(found->second, index);
       }
     }

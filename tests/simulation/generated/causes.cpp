@@ -35,8 +35,11 @@ constexpr auto kMaintenance = std::to_array<std::string_view>({
     "resource unmanage",
 });
 
+/// A colocation with any instance of the promotable clone is optional for its promotion.
 bool has_optional_colocation(const Configuration& configuration) {
-  return !std::ranges::all_of(configuration.colocations, &Colocation::is_mandatory);
+  return std::ranges::any_of(configuration.colocations, [](const Colocation& each) {
+    return !each.is_mandatory() || (each.primary == kPromotable && each.primary_role.empty());
+  });
 }
 
 bool all_support(const World& world, controller::Feature feature) {

@@ -123,10 +123,12 @@ std::string missing_predecessor(World& world, const Action& action, const Orderi
                          ordering.first);
 }
 
-/// A failure that does not lead to fencing can leave a resource on the node unmanaged.
+/// A failure that does not lead to fencing, or that the node survives, can leave a resource on the
+/// node unmanaged.
 bool is_blocked(World& world, NodeId id) {
   return world.scenario.sets("on-fail=block") ||
-         (world.node(id).deserves_fencing && !can_fence(world.scenario));
+         (world.node(id).deserves_fencing &&
+          (!can_fence(world.scenario) || world.node(id).cut_off_since_boot));
 }
 
 /// Like Pacemaker, the scheduler plans no promotion for an instance that restarts because of its
