@@ -1,14 +1,16 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""Compares two mainstay packages: the downtime of a planned move of a virtual IP address and Apache.
+"""Compares two mainstay packages: the downtime of a planned move of a virtual IP address and Apache, and of a killed Apache.
 
-Each package runs its own cluster of two booted hosts. The clusters move in turn, so that other load affects both equally.
+Each package runs its own cluster of two booted hosts. The clusters take turns in each round, so that other load affects both equally.
 Requires root. Exits with 77 if this machine cannot boot hosts.
 """
 
 import argparse
 import contextlib
 import copy
+import itertools
+import os
 import statistics
 import sys
 import time
@@ -23,6 +25,9 @@ RESOURCES = ("VIP", "Web")
 AGENTS = {"systemd:apache2": compare.WEB,
           "ocf:heartbeat:apache": compare.WEB.replace('class="systemd" type="apache2"',
                                                       'class="ocf" provider="heartbeat" type="apache"')}
+KILL = "systemctl kill --signal=SIGKILL apache2"  # The native apache agent also runs this unit.
+EVENTS = {"Planned move": lambda comparison, name, peer: comparison.moves(name, peer, RESOURCES),
+          "Apache is killed": lambda comparison, name, peer: comparison.faults(name, peer, RESOURCES, "Web", KILL)}
 
 
 class Cluster:
@@ -39,40 +44,41 @@ class Cluster:
     def configure(self, epoch: int, agent: str) -> None:
         self.comparison.configure(self.peer, compare.cib(epoch, compare.ADDRESS + AGENTS[agent], compare.TOGETHER), RESOURCES)
 
-    def move(self, agent: str) -> None:
-        """The client runs only during the move, so that it does not slow down the other cluster."""
+    def measure(self, event: str, agent: str) -> None:
+        """The client runs only during the event, so that it does not slow down the other cluster."""
         client = self.comparison.lab.client
         client.start(compare.VIP)
         client.wait_answer(time.monotonic())  # The pause of the client must not count as downtime.
-        self.comparison.moves(agent, self.peer, RESOURCES)
+        EVENTS[event](self.comparison, f"{event}, {agent}", self.peer)
         client.stop()
+        os.remove(client.record)  # Each poll reads the whole record, which would add load in later rounds.
 
-    def downtimes(self, agent: str) -> list[float]:
-        return list(self.comparison.figures[agent][self.peer.name])
+    def downtimes(self, event: str, agent: str) -> list[float]:
+        return list(self.comparison.figures[f"{event}, {agent}"][self.peer.name])
 
 
 def measure(clusters: list[Cluster], rounds: int) -> None:
     for number, agent in enumerate(AGENTS, start=1):
         for cluster in clusters:
             cluster.configure(1000 * number, agent)
-        for _ in range(rounds):
-            for cluster in clusters:
-                cluster.move(agent)
+        for _, event, cluster in itertools.product(range(rounds), EVENTS, clusters):
+            cluster.measure(event, agent)
 
 
 def print_table(baseline: Cluster, current: Cluster) -> None:
-    print("| Agent | Baseline: median | maximum | Current: median | maximum | Ratio of the medians |\n|---|--:|--:|--:|--:|--:|")
-    for agent in AGENTS:
-        old, new = baseline.downtimes(agent), current.downtimes(agent)
+    print("| Event | Agent | Baseline: median | maximum | Current: median | maximum | Ratio of the medians |")
+    print("|---|---|--:|--:|--:|--:|--:|")
+    for event, agent in itertools.product(EVENTS, AGENTS):
+        old, new = baseline.downtimes(event, agent), current.downtimes(event, agent)
         cells = " | ".join(f"{statistics.median(times):.3f} s | {max(times):.3f} s" for times in (old, new))
-        print(f"| `{agent}` | {cells} | {100 * statistics.median(new) / statistics.median(old):.0f} % |")
+        print(f"| {event} | `{agent}` | {cells} | {100 * statistics.median(new) / statistics.median(old):.0f} % |")
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__.split("\n", maxsplit=1)[0])
     parser.add_argument("baseline", help="the mainstay_*.deb to compare with")
     parser.add_argument("--package", help="the mainstay_*.deb to measure; by default the newest in out/")
-    parser.add_argument("--rounds", type=int, default=20, help="the number of moves for each package and agent")
+    parser.add_argument("--rounds", type=int, default=20, help="the number of moves and of kills for each package and agent")
     options = parser.parse_args()
     try:
         packages = {"baseline": options.baseline, "current": options.package or built_package("mainstay_*.deb")}
