@@ -183,6 +183,29 @@ def test_edit_during_stop_keeps_the_order(cluster, edit):
     cluster.assert_in_order("end stop Db node1", "begin stop Fs node1", "end stop Fs node1", "begin start Fs node2")
 
 
+SLOW_ACTIONS = {"probe": "resource refresh Slow", "start": "resource enable Slow-clone", "promote": "resource enable Slow-clone",
+                "demote": "resource disable Slow-clone", "stop": "resource disable Slow-clone"}
+
+
+@pytest.mark.parametrize("action", SLOW_ACTIONS)
+def test_slow_action_delays_no_unrelated_resource(cluster, action):
+    """Other is recovered on the node of the slow action, and then moves away from it."""
+    cluster.configure(f"resource create Slow {GATED} promotable" + (" --disabled" if "enable" in SLOW_ACTIONS[action] else ""),
+                      f"resource create Other {GATED} op monitor interval=1s",
+                      "constraint location Slow-clone avoids node2", "constraint location Other prefers node1=50")
+    cluster.hold("node1", action, "Slow")
+    cluster.cli(SLOW_ACTIONS[action])
+    cluster.await_action("node1", action, "Slow")
+    cluster.type("node1", "rm /run/gated/state-Other")
+    cluster.await_action("node1", "start", "Other", "end")
+    cluster.cli("resource ban Other node1")
+    cluster.await_action("node2", "start", "Other", "end")
+    cluster.type("node1", f"cat {LOG}", reject=f" end {action} Slow$")
+    cluster.release("node1")
+    cluster.await_action("node1", action, "Slow", "end")
+    cluster.shows("Other.*Started node2", reject=rf"Slow.*{action} on")
+
+
 @both_sizes
 def test_optional_order_holds_during_demotion(cluster):
     cluster.configure(f"resource create Db {GATED} promotable notify=true", f"resource create Ip {GATED}",
