@@ -3,6 +3,7 @@
 
 A request is its own connection and starts on time whether or not earlier ones have been answered, so a gap is as long as
 it was. One that is refused, cut off, or not answered after a second is lost: "NS-when-it-was-asked !WHY".
+If this program is stalled, for example by the disk, that second begins again, because it could not send or read anything.
 """
 
 import errno
@@ -16,6 +17,7 @@ import time
 
 INTERVAL_NS = 5_000_000
 GIVE_UP_NS = 1_000_000_000
+STALL_NS = 500_000_000
 REQUEST = b"GET / HTTP/1.0\r\n\r\n"
 
 
@@ -72,13 +74,15 @@ class Asker:
         self.close(number)
 
     def run(self):
-        due = time.monotonic_ns()
+        due = resumed = time.monotonic_ns()
         while True:
             now = time.monotonic_ns()
             if now >= due:
+                if now - due > STALL_NS:
+                    resumed = now
                 self.ask(now)
                 due = max(due + INTERVAL_NS, now)
-                for number in [n for n, entry in self.open.items() if now - entry[1] > GIVE_UP_NS]:
+                for number in [n for n, entry in self.open.items() if now - max(entry[1], resumed) > GIVE_UP_NS]:
                     self.lost(self.open[number][1], "no answer")
                     self.close(number)
             wait = max(0, due - time.monotonic_ns()) / 1e9
