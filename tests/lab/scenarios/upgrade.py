@@ -5,9 +5,11 @@ From 0.1.0, once the usual way, where a host's services move away while its daem
 where they stay. From later releases the package restarts the daemon and nothing moves. Fencing is on as soon as all nodes
 support it. A client asks for the page every 5 ms: no request is lost but those of the planned move, and none while the
 new release's daemon is killed again and again. The service network tells whether the address is ever on two hosts.
+The log of a script agent, Apache's unit and the BMCs show that nothing was started, stopped, demoted or fenced.
 
 The upgrade commands are read from docs/upgrading.md.
-This module upgrades from 0.3.0, nightly/upgrade_from_second.py from 0.2.0, and nightly/upgrade_from_first.py from 0.1.0.
+This module and nightly/upgrade_from_third.py upgrade from 0.3.0, nightly/upgrade_from_second.py from 0.2.0, and
+nightly/upgrade_from_first.py from 0.1.0.
 They skip if --released lacks the packages.
 """
 
@@ -23,6 +25,7 @@ import pytest
 from harness.events import wait_for_answer
 from harness.managed_cluster import ACTION_LOG, read_lines
 from harness.manual import typed_lines
+from harness.remote_cluster import TOOLS
 from harness.running import AGENT_SOURCES
 
 PAGE = "docs/upgrading.md"
@@ -60,17 +63,21 @@ class Upgrade:
         self.changes = []
         self.check, self.back_up, self.install, self.status = typed_lines(PAGE, "Rolling upgrade")
         self.save_cib, self.restart = typed_lines(PAGE, "Upgrading from 0.1.0")
-        self.last = None  # the host that is upgraded last: it serves the page
+        self.last = None  # the host that is upgraded last
+        self.old_actions = []  # the result of actions() before the upgrade
         self.moved = ()  # from when to when the services moved
 
-    def tell(self):
+    def tell(self, active_first=False):
+        """By default, the node that serves the page and has the promoted instance is upgraded last."""
         self.start_the_old_cluster()
         self.prepare(self.nodes[0])
-        begin, actions = time.monotonic(), self.script_actions()
+        begin, self.old_actions = time.monotonic(), self.actions()
         if self.in_maintenance:
             self.admin.type(self.nodes[0], "mainstay property set maintenance-mode=true")
-        active = self.last = self.lab.owners.wait_single()
-        for node in [name for name in self.nodes if name != active] + [active]:
+        active = self.lab.owners.wait_single()
+        order = sorted(self.nodes, key=lambda name: name == active, reverse=active_first)
+        self.last = order[-1]
+        for node in order:
             restarted = time.monotonic()
             self.upgrade(node)
             if self.moving and node == active:
@@ -81,8 +88,7 @@ class Upgrade:
             self.admin.configure_fencing(self.nodes)
             self.admin.type(active, "mainstay property set stonith-enabled=true")
         self.check_the_way(begin, active)
-        if not self.moving:
-            self.admin.claim(actions and self.script_actions() == actions, f"no script resource was restarted or demoted: {actions}")
+        self.nothing_was_restarted(active)
         self.check_the_new_cluster()
 
     def start_the_old_cluster(self):
@@ -116,7 +122,9 @@ class Upgrade:
         self.lab.client.start(VIP)
         self.lab.owners.start(VIP)
         self.lab.client.wait_answer(begin)
-        self.settled(first)
+        active = self.settled(first)
+        if not self.from_first:
+            self.start_promotable_clone(active)
 
     def start_script_resources(self, node):
         """Their agent logs each action that changes a role."""
@@ -126,8 +134,25 @@ class Upgrade:
         self.admin.type(node, "mainstay resource create Script ocf:lab:Witness colour=red meta resource-stickiness=100")
         self.admin.type(node, "mainstay resource create Copies ocf:lab:Witness clone --wait")
 
-    def script_actions(self):
-        return [f"{line} on {name}" for name, host in self.lab.hosts.items() for line in read_lines(host.root + ACTION_LOG)]
+    def start_promotable_clone(self, node):
+        """The promotion score is set only once, so an upgrade that loses it causes a demotion."""
+        self.admin.type(node, "mainstay resource create Roles ocf:lab:Witness promotable --wait")
+        self.admin.type(node, f"{TOOLS}/crm_attribute -N {node} -l reboot -n master-Roles -v 10")
+        self.admin.type_until(node, "mainstay status", expect=rf"Promoted: \[ {node} \]")
+
+    def actions(self):
+        """The log of the script agent on each node, and the times at which Apache's unit last started and stopped there."""
+        unit = "systemctl show apache2 -p ActiveState -p InactiveExitTimestampMonotonic -p ActiveExitTimestampMonotonic"
+        return [f"{line} on {name}" for name, host in self.lab.hosts.items()
+                for line in read_lines(host.root + ACTION_LOG) + host.run(unit).out.splitlines()]
+
+    def nothing_was_restarted(self, node):
+        if self.moving:
+            return
+        self.admin.type_until(node, f"{TOOLS}/crm_resource --wait")
+        actions = self.actions()
+        self.admin.claim(any(action.startswith("Script start") for action in actions) and actions == self.old_actions,
+                         f"no resource was started, stopped, promoted or demoted: {actions}")
 
     def prepare(self, node):
         self.admin.type_until(node, self.check, expect=r"Online: \[|: online", reject="OFFLINE")
@@ -213,6 +238,7 @@ class Upgrade:
         self.admin.claim({name for _, name in self.lab.client.answers(begin)} == {active}, "the page came from there all the time")
         self.admin.claim(not self.lab.owners.doubles(begin), "and from there only")
         self.nothing_was_lost(begin)
+        self.nothing_was_restarted(active)
         self.restart_with_attributes(active)
 
         self.admin.say("the stored configuration is whole: all hosts start from their disks")
@@ -226,10 +252,10 @@ class Upgrade:
     def restart_with_attributes(self, active):
         self.admin.say("a restart of each daemon causes no action, also with a rule on an attribute and a promotable clone")
         self.admin.type(active, "mainstay resource create Db ocf:pacemaker:Stateful promotable --wait")
-        self.admin.type(active, f"/usr/libexec/mainstay/crm/attrd_updater -n uplink -U 1 -N {active}")
+        self.admin.type(active, f"{TOOLS}/attrd_updater -n uplink -U 1 -N {active}")
         self.admin.type(active, "mainstay constraint location Db-clone rule role=Promoted score=100 defined uplink")
         self.admin.type(active, "mainstay constraint location VIP rule id=uplink score=-INFINITY not_defined uplink")
-        self.admin.type_until(active, "mainstay status", expect=rf"Promoted: \[ {active} \]")
+        self.admin.type_until(active, "mainstay status", expect=rf"Db-clone.*\n.*Promoted: \[ {active} \]")
         self.admin.type(active, "mainstay resource enable Db --wait")
         since = time.time()
         for node in self.nodes:
