@@ -2,6 +2,8 @@
 """Options, fixtures and hooks of the tests on booted hosts. README.md describes their use."""
 
 import contextlib
+import glob
+import os
 import re
 import shutil
 import signal
@@ -127,8 +129,14 @@ def host_names(request, node_count):
 @pytest.fixture
 def debs(request):
     """The paths of the packages that `lab` installs. A module may override this fixture."""
-    return [request.getfixturevalue("package") if name == "mainstay" else built_package(f"{name}_*.deb")
-            for name in hosts_marker(request).kwargs.get("debs", ["mainstay"])]
+    def find(name):
+        if name == "mainstay":
+            return request.getfixturevalue("package")
+        chosen = request.config.option.package
+        beside = glob.glob(f"{os.path.dirname(os.path.abspath(chosen))}/{name}_*.deb") if chosen else []
+        return max(beside, key=os.path.getmtime) if beside else built_package(f"{name}_*.deb")
+
+    return [find(name) for name in hosts_marker(request).kwargs.get("debs", ["mainstay"])]
 
 
 @pytest.fixture
