@@ -87,13 +87,13 @@ class Bmcs:
                 commands.append(f"{program} constraint location ipmi-{node} avoids {node}")
         return commands
 
-    def devices_xml(self, nodes, agent="fence_ipmilan"):
+    def devices_xml(self, nodes, agent="fence_ipmilan", race_delay=RACE_DELAY):
         """The same devices as <primitive> elements, for Pacemaker's own commands."""
         elements = []
         for node in nodes:
             values = dict(pair.split("=") for pair in self.parameters(node).split()) | {"pcmk_host_list": node}
             if len(nodes) == 2 and node == nodes[0]:
-                values["pcmk_delay_base"] = RACE_DELAY
+                values["pcmk_delay_base"] = race_delay
             pairs = "".join(f'<nvpair id="ipmi-{node}-{name}" name="{name}" value="{value}"/>' for name, value in values.items())
             elements.append(f'<primitive id="ipmi-{node}" class="stonith" type="{agent}">'
                             f'<instance_attributes id="ipmi-{node}-parameters">{pairs}</instance_attributes></primitive>')

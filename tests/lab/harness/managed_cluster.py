@@ -5,6 +5,7 @@ import glob
 import os
 import re
 import shutil
+import time
 from dataclasses import dataclass
 
 from . import files
@@ -17,6 +18,8 @@ FENCE_LOG, FAILURE_LOG, WITNESS = "/var/log/fenced", "/var/log/witness", "/run/w
 ACTION_LOG = "/var/log/witnessed"
 TIMEOUT_S = 150
 POLL_S = 0.5
+# Pacemaker may start a device before it fences, and each call of fence_ipmilan takes up to 10 s on a busy machine.
+RACE_DELAY = "25s"
 
 
 @dataclass(frozen=True)
@@ -29,6 +32,10 @@ class Manager:
 
 PACEMAKER = Manager("Pacemaker", "pacemaker", "/usr/sbin", "pacemaker_remote")
 MAINSTAY = Manager("mainstay", "mainstayd", "/usr/libexec/mainstay/crm", "mainstay-remoted")
+
+
+class NotComparable(LabError):
+    """The run shows a known fault of Pacemaker 2.1.5."""
 
 
 def read_lines(path):
@@ -47,6 +54,7 @@ class ManagedCluster:
     def __init__(self, lab, manager):
         self.lab, self.manager = lab, manager
         self.members = []
+        self._step_began = time.time()
         self.remotes = [name for name in lab.hosts if name.startswith("far")]
         self.cluster_nodes = [name for name in lab.hosts if name not in self.remotes]
 
@@ -67,7 +75,7 @@ class ManagedCluster:
 
     def infrastructure_xml(self):
         """The fence devices and the connections."""
-        devices = [self.lab.bmcs.devices_xml(nodes, "fence_recorder") for nodes in (self.cluster_nodes, self.remotes)]
+        devices = [self.lab.bmcs.devices_xml(nodes, "fence_recorder", RACE_DELAY) for nodes in (self.cluster_nodes, self.remotes)]
         return "".join(devices + [f'<primitive id="{node}" class="ocf" provider="pacemaker" type="remote"><operations>'
                                   f'<op id="{node}-monitor" name="monitor" interval="5s" timeout="10s"/>'
                                   f'<op id="{node}-start" name="start" interval="0" timeout="10s"/></operations></primitive>'
@@ -109,8 +117,19 @@ class ManagedCluster:
         self.wait(f"{node} to be switched on", lambda: self.lab.bmcs.is_on(node))
         self.lab.bmcs.boot(node)
 
+    def can_spare(self, node):
+        """Whether another cluster node can run the connections to the remote nodes."""
+        return not self.remotes or node in self.remotes or any(
+            self.run(f"crm_standby -N {other} -G -q").out.strip() != "on" for other in self.members if other not in (node, *self.remotes))
+
     def settle(self):
-        self.run(f"crm_resource --wait --timeout={TIMEOUT_S - 10}s")
+        try:
+            self.run(f"crm_resource --wait --timeout={TIMEOUT_S - 10}s")
+        except LabError as error:
+            if self.manager is PACEMAKER and re.search(r"Pending actions:(\s+Action \d+: P:\d+_\w+\s+on \w+)+\s*$", str(error)):
+                # This occurs after it demotes an instance that once crashed, and with a promoted instance on a remote node.
+                raise NotComparable("Pacemaker is idle, but its scheduler still plans actions") from error
+            raise
 
     def places(self):
         """What really runs: "A started on node1", from the agents' files."""
@@ -134,7 +153,13 @@ class ManagedCluster:
                 sequences.setdefault((resource, name), []).append(action)
         return sequences
 
+    def journals(self):
+        """The journal of the manager on each cluster node that is online, since forget_actions()."""
+        return [self.run(f"journalctl -u {self.manager.unit} -o cat --since=@{self._step_began:.6f}", node).out
+                for node in self.members if node not in self.remotes]
+
     def forget_actions(self):
+        self._step_began = time.time()
         for host in self.lab.hosts.values():
             files.write(host.root, ACTION_LOG, "")
 

@@ -99,7 +99,7 @@ def commands(dice, cluster):
     """The commands that make sense in the cluster's current state."""
     node, movable, single = dice.choice(cluster.members), dice.choice(MOVABLE), dice.choice((*SINGLES, "P"))
     steps = [_command(line) for line in (
-        f"crm_standby -N {node} -v on",
+        f"crm_standby -N {node} -v {'on' if cluster.can_spare(node) else 'off'}",
         f"crm_standby -N {node} -v off",
         f"crm_resource --ban -r {movable} -N {node}",
         f"crm_resource --ban -r P-clone -N {node} --promoted",
@@ -111,7 +111,8 @@ def commands(dice, cluster):
     absent = [name for name in cluster.lab.hosts if name not in cluster.members]
     if absent:
         return steps + 6 * [Step(f"start {absent[0]}", lambda each: each.start(absent[0]))]
-    if node in cluster.remotes:  # Pacemaker 2.1.5 fences a remote node that shuts down.
+    # Pacemaker 2.1.5 fences a remote node that shuts down.
+    if node in cluster.remotes or not cluster.can_spare(node):
         return steps
     return steps + [Step(f"stop {node}", lambda each: each.stop(node))]
 
@@ -147,31 +148,40 @@ def procedures(dice, cluster):
     update = f"crm_resource -r {resource} -p colour -v c{dice.randrange(1000)}"
     refresh, cleanup = f"crm_resource --refresh -r {resource}", f"crm_resource --cleanup -r {resource}"
     begin, end = dice.choice(frames)
-    steps = [_procedure(begin, *work, end) for work in ((refresh,), (update, refresh), (update, cleanup), (update, refresh, cleanup))]
+    steps = [_procedure(begin, *work, end) for work in ((refresh,), (update, refresh), (update, refresh, cleanup))]
+    # After a recovered failure, Pacemaker's cleanup acts as a refresh and adopts the update. The cleanup of mainstay does not.
+    steps.append(_procedure(cleanup, begin, update, cleanup, end))
     steps.append(_procedure(f"crm_standby -N {node} -v on", f"crm_standby -N {node} -v off"))
     # Pacemaker drops its connections to remote nodes when it stops, and the other nodes need their quorum.
     if not cluster.remotes and len(cluster.members) == len(cluster.lab.hosts):
         on_node = f"crm_attribute -t nodes -N {node} -n maintenance"
-        steps += [_procedure(frames[0][0], _restart_daemon(node), frames[0][1]),
-                  _procedure(f"{on_node} -v true", _restart_daemon(node), f"{on_node} -D")]
+        # A restart of the daemon erases the node's fail counts under Pacemaker, and keeps them under mainstay.
+        clear = f"crm_resource --cleanup -N {node}"
+        steps += [_procedure(clear, frames[0][0], _restart_daemon(node), frames[0][1]),
+                  _procedure(clear, f"{on_node} -v true", _restart_daemon(node), f"{on_node} -D")]
     return steps
 
 
 def faults(dice, cluster):
-    """The faults that leave the cluster its quorum. Empty if there is none."""
+    """The faults that leave the cluster its quorum and a node for its connections. Empty if there is none.
+
+    Without such a node, Pacemaker fences a remote node, whereas mainstay stops its resources through a node in standby."""
     running = [(words[0], words[-1]) for words in map(str.split, cluster.places()) if words[0] != "C"]
     steps = []
     all_there = len(cluster.members) == len(cluster.lab.hosts)
     if running:
         resource, where = dice.choice(running)
         kinds = [("crashes", _recover), ("crashes and cannot start", _fail_start)]
-        kinds += [("crashes and cannot stop", _fail_stop)] if all_there else []
+        kinds += [("crashes and cannot stop", _fail_stop)] if all_there and cluster.can_spare(where) else []
         steps += [Step(f"{resource} on {where} {text}", lambda each, act=act: act(each, resource, where)) for text, act in kinds]
     if all_there:
         node = dice.choice(cluster.members)
         # Of two nodes, the one without a fencing delay loses the race.
         loser = node if len(cluster.cluster_nodes) > 2 or node in cluster.remotes else cluster.cluster_nodes[-1]
-        steps += [Step(f"{node} loses power", lambda each: _lose_power(each, node)),
-                  Step(f"the cable of {loser} is pulled", lambda each: _pull_cable(each, loser), loser),
-                  Step(f"stonith_admin --reboot {node}", lambda each: _fence(each, node))]
+        # Both sides of a partition have quorum until the race ends, so each needs a node for the connections.
+        sides = [loser] if loser in cluster.remotes else cluster.cluster_nodes
+        losses = [([node], Step(f"{node} loses power", lambda each: _lose_power(each, node))),
+                  (sides, Step(f"the cable of {loser} is pulled", lambda each: _pull_cable(each, loser), loser)),
+                  ([node], Step(f"stonith_admin --reboot {node}", lambda each: _fence(each, node)))]
+        steps += [step for lost, step in losses if all(map(cluster.can_spare, lost))]
     return steps

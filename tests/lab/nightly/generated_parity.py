@@ -10,6 +10,7 @@ import itertools
 import random
 import re
 from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass
 
 import pytest
 
@@ -17,7 +18,7 @@ from harness import parity_steps
 from harness.errors import LabError
 from harness.files import write
 from harness.lab import Lab
-from harness.managed_cluster import MAINSTAY, PACEMAKER, POLL_S, ManagedCluster
+from harness.managed_cluster import MAINSTAY, PACEMAKER, POLL_S, ManagedCluster, NotComparable
 from harness.narrator import Narrator
 from harness.process import poll
 from harness.running import ROOT
@@ -26,8 +27,28 @@ STEPS = ("fault", "fault", "command", "command", "command", "procedure", "proced
 AGREEMENT_S = 30
 
 
-class NotComparable(LabError):
-    """The run shows a known fault of Pacemaker 2.1.5."""
+@dataclass(frozen=True)
+class KnownDifference:
+    """Pacemaker 2.1.5 runs the actions `theirs` in place of `ours`. This is accepted only if its journal shows the cause."""
+
+    cause: str
+    journal: str  # a regular expression
+    resources: tuple
+    ours: str
+    theirs: str
+
+    def explains(self, resource, ours, theirs, journals):
+        return (resource in self.resources and " ".join(theirs).replace(self.theirs, self.ours, 1).split() == ours
+                and any(re.search(self.journal, journal, re.S) for journal in journals))
+
+
+KNOWN_DIFFERENCES = (
+    KnownDifference("Pacemaker omits the restart for new parameters if the transition is aborted after the demotion",
+                    r"Restart +P:\d+ [^\n]*due to resource definition change.*P_demote_0.*Transition \d+ [^\n]*: Stopped",
+                    ("P",), "demote stop start promote", "demote promote"),
+    KnownDifference("Pacemaker stops the dependents of a promoted instance until it has probed that instance again",
+                    r"Initiating stop operation [AB]_stop_0.*P_monitor_0 on \w+\): expected 'not running' but got 'promoted'",
+                    ("A", "B"), "", "stop start"))
 
 
 def has_stale_monitor(cluster):
@@ -78,9 +99,17 @@ class Pair:
 
     def compare_sequences(self, unobserved=""):
         ours, theirs = self.ours.action_sequences(), self.theirs.action_sequences()
-        found = [f"{resource} on {node}: mainstay ran {ours.get((resource, node), [])}, Pacemaker {theirs.get((resource, node), [])}"
-                 for resource, node in sorted({*ours, *theirs})
-                 if node != unobserved and ours.get((resource, node)) != theirs.get((resource, node))]
+        found = []
+        for resource, node in sorted({*ours, *theirs}):
+            sequences = ours.get((resource, node), []), theirs.get((resource, node), [])
+            if node == unobserved or sequences[0] == sequences[1]:
+                continue
+            difference = f"{resource} on {node}: mainstay ran {sequences[0]}, Pacemaker {sequences[1]}"
+            journals = self.theirs.journals()
+            if known := next((each for each in KNOWN_DIFFERENCES if each.explains(resource, *sequences, journals)), None):
+                print(f"    known difference: {difference}: {known.cause}", flush=True)
+            else:
+                found.append(difference)
         if found:
             raise LabError("\n    ".join(["the sequences of actions differ", *found]))
         self.on_both(ManagedCluster.forget_actions)
@@ -93,13 +122,7 @@ class Pair:
         """Pacemaker reports that it is idle while an attribute update is still on its way, so this waits for agreement."""
         def agree():
             self.ours.settle()
-            try:
-                self.theirs.settle()
-            except LabError as error:
-                if re.search(r"Pending actions:(\s+Action \d+: P:\d+_\w+\s+on \w+)+\s*$", str(error)):
-                    # This occurs after it demotes an instance that once crashed.
-                    raise NotComparable("Pacemaker is idle, but its scheduler still plans actions") from error
-                raise
+            self.theirs.settle()
             return not self.differences()
 
         try:
