@@ -57,6 +57,11 @@ def has_stale_monitor(cluster):
     return cluster.run(f'cibadmin --query --xpath "{failure}"', check=False).code == 0
 
 
+def was_last_demoted(cluster, node):
+    entry = f"//node_state[@uname='{node}']//lrm_rsc_op[@id='P_last_0'][@operation='demote']"
+    return cluster.run(f'cibadmin --query --xpath "{entry}"', check=False).code == 0
+
+
 class Pair:
     def __init__(self, ours, theirs):
         self.ours, self.theirs = ManagedCluster(ours, MAINSTAY), ManagedCluster(theirs, PACEMAKER)
@@ -97,6 +102,13 @@ class Pair:
             found += [f"{each.manager.name} fenced: {each.fence_actions()}" for each in (self.ours, self.theirs)]
         return found
 
+    def pacemaker_missed_parameters(self):
+        """Whether only the parameters of demoted instances differ. Pacemaker does not compare those of a demotion."""
+        ours, theirs = set(self.ours.places()), set(self.theirs.places())
+        only_ours, only_theirs = (sorted(re.sub(r" c\d+ on ", " on ", place) for place in each) for each in (ours - theirs, theirs - ours))
+        return bool(only_ours) and only_ours == only_theirs and self.fenced_alike() and all(
+            place.startswith("P started") and was_last_demoted(self.theirs, place.split()[-1]) for place in only_theirs)
+
     def compare_sequences(self, unobserved=""):
         ours, theirs = self.ours.action_sequences(), self.theirs.action_sequences()
         found = []
@@ -132,6 +144,8 @@ class Pair:
         except LabError as error:
             if has_stale_monitor(self.theirs) and not has_stale_monitor(self.ours):
                 raise NotComparable("Pacemaker promoted on a remote node without cancelling the previous monitor") from error
+            if self.pacemaker_missed_parameters():
+                raise NotComparable("Pacemaker did not restart a demoted instance for its new parameters") from error
             raise LabError("\n    ".join([str(error), *self.differences()])) from error
 
     def run(self, seed):
