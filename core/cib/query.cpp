@@ -186,9 +186,10 @@ bool is_unprobed(const Document& document, const std::string& node, const std::s
 }
 
 bool may_hide_resources(const Document& document) {
+  // That includes bans, because a resource may have started before its ban.
   const auto hides = [](const pugi::xml_node& location) {
-    return value_of(location, "resource-discovery") == "never" &&
-           value_of(location, "score") != "-INFINITY";
+    const std::string_view mode = value_of(location, "resource-discovery");
+    return mode == "never" || mode == "exclusive";
   };
   const auto disables_discovery = [](const pugi::xml_node& pair) {
     return value_of(pair, "name") == "resource-discovery-enabled";

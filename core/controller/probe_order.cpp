@@ -157,7 +157,7 @@ void order_after_first_connections(Transition& transition, const cib::Document& 
     return;
   }
   // Without these options, each start waits for the probe of its resource on the remote node.
-  const bool holds_starts = cib::may_hide_resources(document);
+  const bool holds_starts = cib::may_hide_resources(document) && cib::fences_at_startup(document);
   const auto is_held = [holds_starts](const model::GraphAction& action) {
     const std::string& task = subject_of(action);
     return !is_of_connection(action) && action.agent.standard != "stonith" &&
