@@ -168,6 +168,11 @@ bool Replica::apply(const FenceEnded& ended, WallTime sent) {
   }
   const bool needless =
       !ended.result.succeeded && record != fencings_.end() && is_back(record->second);
+  // A device may have cut the node off already. Nothing has failed over, so it is unfenced again.
+  if (needless && supports(Feature::inherited_state) && record->second.action != "on" &&
+      !record->second.attempts.empty()) {
+    cib::set_transient_attribute(document_, target, "#node-unfenced", std::nullopt);
+  }
   if (record != fencings_.end()) {
     if (supports(Feature::deferred_power_on) && ended.result.succeeded && !ended.id.empty() &&
         record->second.action == "reboot") {
