@@ -400,6 +400,11 @@ std::set<std::string> DesignatedController::nodes_without_executor(bool alone) {
       names.insert(name);
     }
   }
+  for (const auto& [name, remote] : replica.remotes()) {
+    if (!may_use(replica, remote, true) && is_unmanaged(replica, name)) {
+      names.insert(name);  // The host of this guest has left in maintenance.
+    }
+  }
   std::erase_if(term_->dropped_in, [&](const auto& entry) {
     const RemoteNode* remote = replica.remote(entry.first);
     return remote == nullptr || remote->round != entry.second;
