@@ -206,7 +206,9 @@ void Causes::forget_if_settled() {
 
 /// A resource without stickiness may move whenever another one does, to balance the nodes.
 bool Causes::explain_withdrawal(const Action& action) const {
-  if (moves_everything_ || has_failed_node_) {
+  const bool balances =
+      world_.scenario.sets("placement-strategy=") && !world_.scenario.has("stickiness");
+  if (moves_everything_ || has_failed_node_ || balances) {
     return true;
   }
   Names named = resources_;
@@ -246,8 +248,9 @@ bool Causes::strands(const Node& remote) const {
 }
 
 bool Causes::explain_fencing(const Node& node) const {
-  return nodes_.contains(node.id) || node.deserves_fencing || !node.is_enabled() ||
-         (node.is_remote() && strands(node));
+  // That timeout also expires for a node that boots.
+  return world_.scenario.sets("lost-daemon-timeout=0s") || nodes_.contains(node.id) ||
+         node.deserves_fencing || !node.is_enabled() || (node.is_remote() && strands(node));
 }
 
 }  // namespace mainstay::generated

@@ -116,7 +116,8 @@ class Search {
       });
     }
     if (!violation.input.empty()) {
-      print_to(stdout, "# DECIDED FROM {}\n", violation.input);
+      print_to(stdout, "# DECIDED {} {}\n",
+               violation.may_be_falsified ? "AFTER FAULTS FROM" : "FROM", violation.input);
     }
     print_to(stdout, "# VIOLATION of {} in {}: {}\n{}\n", violation.promise, source, violation.text,
              to_text(scenario));

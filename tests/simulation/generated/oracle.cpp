@@ -51,9 +51,13 @@ void Oracle::report_lasting(const std::string& promise, const std::string& text)
                    join(node.daemon->controller()->info().blocked, " | "));
     }
   }
-  const bool follows_from_configuration =
-      !had_fault_ && !has_lost_state_ && (promise == "recovery" || promise == "order");
-  report(promise, text, follows_from_configuration ? world_.plans.last() : nullptr);
+  if (!violation_) {
+    report(promise, text,
+           promise == "recovery" || promise == "order" ? world_.plans.last() : nullptr);
+    if (violation_) {
+      violation_->may_be_falsified = had_fault_ || has_lost_state_;
+    }
+  }
 }
 
 void Oracle::on_fault(Duration duration) {

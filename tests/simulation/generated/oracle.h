@@ -22,6 +22,7 @@ struct Violation {
   std::string text;
   /// The saved input of the one scheduler run that may be the whole cause (see search.py).
   std::string input = {};
+  bool may_be_falsified = false;  ///< A fault or a lost state may have made that input untrue.
 };
 
 /// Whether the scenario has options with which the cluster does not react to a dead service.
@@ -35,8 +36,7 @@ class Oracle {
   /// `decided_in` is the plan that may be the whole cause.
   void report(const std::string& promise, const std::string& text,
               const Plan* decided_in = nullptr);
-  /// For a state that lasts. The last plan may be its whole cause if only the configuration was
-  /// ever changed, because nothing can have falsified the scheduler's input.
+  /// For a state that lasts, which the last plan may have caused.
   void report_lasting(const std::string& promise, const std::string& text);
   const std::optional<Violation>& violation() const { return violation_; }
 

@@ -72,6 +72,9 @@ class Requirements {
         std::ranges::any_of(world_.machines, may_hold_locks)) {
       return true;
     }
+    if (has_unrecoverable_guest()) {
+      return true;
+    }
     // A remote or guest node is in maintenance together with the node that runs its connection or
     // its container.
     const bool may_freeze_remotes = std::ranges::any_of(
@@ -85,6 +88,19 @@ class Requirements {
     return std::ranges::any_of(configuration_.related_to({id}), [&](const std::string& each) {
       return !configuration_.manages(each) || awaits_stops(each) ||
              std::ranges::any_of(world_.actions.unstopped(each), holds_resources);
+    });
+  }
+
+  /// As in Pacemaker, all starts wait for the fencing of a guest whose container has failed in
+  /// maintenance.
+  bool has_unrecoverable_guest() const {
+    return std::ranges::any_of(world_.remotes, [this](const auto& entry) {
+      const std::string container = container_of(entry.first);
+      return std::ranges::any_of(world_.actions.unstopped(container), [&](NodeId node) {
+        return (configuration_.node_has(node, "maintenance") ||
+                !configuration_.manages(container)) &&
+               !world_.node(node).services.contains(container);
+      });
     });
   }
 

@@ -54,9 +54,7 @@ class Run {
 
   /// Each notification of each instance takes its own turn if only one action may run.
   seconds recovery_timeout() const {
-    const Scenario& scenario = world_.scenario;
-    const bool is_serial = scenario.sets("batch-limit=1") && scenario.has("check-time");
-    return is_serial ? 4 * kRecoveryTimeout : kRecoveryTimeout;
+    return world_.scenario.sets("batch-limit=1") ? 4 * kRecoveryTimeout : kRecoveryTimeout;
   }
 
   void run_step(const Step& step) {
@@ -197,6 +195,10 @@ class Run {
         fabric_devices(world_.scenario).size() > 1 && world_.scenario.sets("device-error") &&
         std::ranges::any_of(world_.remotes,
                             [](const auto& entry) { return entry.second.cut_off_since_boot; });
+    // 0.3.0 repeats its actions on an unreachable remote node in maintenance.
+    const bool awaits_remote =
+        world_.scenario.has("old-level") && world_.administrator.restricts_resources() &&
+        std::ranges::any_of(world_.remotes, [](const auto& entry) { return !entry.second.daemon; });
     // No node fences itself.
     const bool needs_peer = members.size() == 1 && world_.node(*members.begin()).deserves_fencing;
     // An added node may never have received the configuration.
@@ -214,8 +216,8 @@ class Run {
         std::ranges::any_of(members,
                             [&](NodeId id) { return world_.node(id).clock_skew != Duration{0}; });
     return !mixes_clocks && may_fence && !has_disabled_device() && has_configuration &&
-           !is_watchdog_unknown && !needs_peer && !is_partly_fenced && !is_remote_unfenceable &&
-           !is_remote_unseen && !world_.oracle.needs_cleanup();
+           !is_watchdog_unknown && !needs_peer && !awaits_remote && !is_partly_fenced &&
+           !is_remote_unfenceable && !is_remote_unseen && !world_.oracle.needs_cleanup();
   }
 
   void recover_unattended() {

@@ -28,6 +28,7 @@ from ordering import all_before, graph_of, order_differences  # noqa: E402
 
 SEEDS_PER_JOB = 250
 ROUNDS = 6
+UNORDERED = "Pacemaker does not order these actions either"
 ACTION = r"the (?P<{0}>[\w-]+)(?: notification)? of (?P<{0}_resource>\S+)(?: on (?P<{0}_node>\S+))?"
 PAIR = re.compile(ACTION.format("then") + " (?:began before|begins before|begins during|is requested during|begins without) " + ACTION.format("first"))
 CHANGE = re.compile(r"Resource action: +\S+ +(start|stop|promote|demote|migrate_to|migrate_from) on")
@@ -80,26 +81,61 @@ def lasting_outcome(program, answer):
     return "Pacemaker's transitions do not end either"
 
 
-def explain(programs, violation, path):
-    """Returns (whether the violation is explained, why or why not)."""
-    cib = ET.parse(path).getroot()
+def as_read_by_pacemaker(cib):
+    """Adds what the controller of Pacemaker records, and the defaults that differ in 2.1."""
     say_defaults(cib)
     if (properties := cib.find(".//nvpair[@name='stonith-watchdog-timeout']/..")) is not None:
-        child(properties, "nvpair", id="have-watchdog", name="have-watchdog", value="true")  # Pacemaker's controller records it.
+        child(properties, "nvpair", id="have-watchdog", name="have-watchdog", value="true")
     for meta in cib.iterfind(".//clone/meta_attributes/nvpair[@name='clone-node-max'][@value='2']/.."):
-        child(meta, "nvpair", id=f"{meta.get('id')}-unique", name="globally-unique", value="true")  # The default since 3.0.
+        child(meta, "nvpair", id=f"{meta.get('id')}-unique", name="globally-unique", value="true")
+    return cib
+
+
+def explain(programs, violation, cib):
+    """Returns (whether the violation is explained, why or why not)."""
     oracle = Oracle(None)
     theirs, ours = oracle(to_text(cib)), simulate([programs.ours, "simulate"], to_text(cib))
     if "Transition Summary:" not in theirs.printed:
         return False, "Pacemaker refuses the scheduler's input"
+    pair = PAIR.search(violation)
+    if pair and leaves_unordered(theirs, pair):
+        return True, UNORDERED
     found = differences(theirs.printed, ours.printed) or order_differences(theirs.graph, ours.graph)
     if found and not explanation(programs, oracle, theirs.printed, ours.printed, cib):
         return False, f"Pacemaker decides differently: {found[0]}"
-    if pair := PAIR.search(violation):
-        is_unordered = leaves_unordered(ours, pair)
-        return is_unordered, "Pacemaker does not order these actions either" if is_unordered else "the plan orders these actions"
+    if pair:
+        return (True, UNORDERED) if leaves_unordered(ours, pair) else (False, "the plan orders these actions")
     outcome = lasting_outcome(programs.ours, ours)
     return bool(outcome), outcome or "the planned actions have not run"
+
+
+def never_starts(cib, resource):
+    """Whether Pacemaker does not start the resource even if no node has any history or failure."""
+    for state in cib.iter("node_state"):
+        for part in state.findall("lrm"):
+            state.remove(part)
+        for attributes in state.iterfind("transient_attributes/instance_attributes"):
+            attributes[:] = [pair for pair in attributes if pair.get("name").startswith("#")]
+            child(attributes, "nvpair", id=f"{state.get('id')}-pingd", name="pingd", value="1000")
+    text = to_text(cib)
+    for _ in range(ROUNDS):
+        answer = Oracle(None)(text)
+        if answer.code != 0 or re.search(rf"Resource action: +{resource}(:\d+)? +start on", answer.printed):
+            return False
+        text = with_promotion_scores(answer.after)
+    return True
+
+
+def explain_after_faults(programs, violation, cib):
+    """The status may be untrue, so only what does not depend on it counts."""
+    text = to_text(cib)
+    if all(answer.code > 0 and "Transition Summary:" in answer.printed and not CHANGE.search(answer.printed)
+           for answer in (Oracle(None)(text), simulate([programs.ours, "simulate"], text))):
+        return True, "Pacemaker's graph has the same loop"
+    missing = re.search(r"(\S+) is active on no node", violation)
+    if missing and never_starts(cib, missing[1]):
+        return True, "Pacemaker never starts the resource with this configuration"
+    return False, "a fault may be the cause"
 
 
 def judge(options, scenario):
@@ -108,10 +144,13 @@ def judge(options, scenario):
         path.write_text(scenario + "\n")
         trace = subprocess.run([options.simulation, "--trace", f"--save-inputs={directory}", path], capture_output=True, text=True,
                                check=False).stdout
-        decided = re.search(r"^# DECIDED FROM (.*)\n(# VIOLATION .*)", trace, re.MULTILINE)
+        decided = re.search(r"^# DECIDED (?P<faults>AFTER FAULTS )?FROM (?P<input>.*)\n(?P<violation># VIOLATION .*)", trace,
+                            re.MULTILINE)
         if not decided:
             return False, "no single plan is the cause"
-        return explain(Programs(os.path.abspath(options.program), os.path.abspath(options.older)), decided[2], decided[1])
+        programs = Programs(os.path.abspath(options.program), os.path.abspath(options.older))
+        cib = as_read_by_pacemaker(ET.parse(decided["input"]).getroot())
+        return (explain_after_faults if decided["faults"] else explain)(programs, decided["violation"], cib)
 
 
 def search(options, arguments):
