@@ -3,6 +3,8 @@
 // what is in a container to it. Pacemaker Explained, "Colocation".
 #include "core/scheduler/place/colocation.h"
 
+#include <algorithm>
+
 #include "core/scheduler/place/assignment.h"
 #include "core/scheduler/place/colocation_order.h"
 
@@ -48,7 +50,13 @@ void link_container(const ClusterState& state, int index, Colocations& out) {
   link.bond = Bond::container;
   link.dependent = index;
   link.primary = resource.container_index;
-  link.score = resource.container_nested ? 10000 : kInfinity;
+  // A connection ends with the daemons that held it, and cannot start on a node in maintenance.
+  // Without one, the resources in the guest would be unknown and could start a second time.
+  const bool is_host_in_maintenance =
+      std::ranges::any_of(state.resources[at(link.primary)].running_on, [&](int node) {
+        return state.nodes[at(node)].maintenance && state.nodes[at(node)].records_as_run;
+      });
+  link.score = resource.container_nested || is_host_in_maintenance ? 10000 : kInfinity;
   out.add(state, std::move(link));
 }
 
