@@ -63,7 +63,10 @@ void Replica::clear_history(const OrderedAction& action) {
   const std::vector<cib::ActiveResource> active =
       cib::active_resources(document_, action.node, action.resource);
   if (forgets_history(action)) {
-    cib::forget_resource(document_, action.node, action.resource);
+    // The stop of a surplus instance would wait for a new probe, after which this is planned again.
+    if (active.empty() || !supports(Feature::lasting_evidence)) {
+      cib::forget_resource(document_, action.node, action.resource);
+    }
   } else {
     cib::clear_failures(document_, action.node, action.resource, "", std::nullopt);
     if (supports(Feature::full_history)) {

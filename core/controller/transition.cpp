@@ -505,10 +505,11 @@ bool Transition::is_probing(const std::string& node) const {
 void Transition::begin(std::size_t index, const std::string& key) {
   steps_[index].phase = Phase::in_flight;
   keys_[key] = index;
-  // Every graph has the announcement of an action that cannot run, and the cancellation of a failed
-  // monitor in maintenance. Planning again because of them would never end.
+  // Every graph has the announcement of an action that cannot run, the cancellation of a failed
+  // monitor in maintenance, and the deletion of the history of a surplus instance that cannot stop.
+  // Planning again because of them would never end.
   const std::string& task = graph_.actions[index].task;
-  moved_ = moved_ || (task != "notify" && task != "cancel");
+  moved_ = moved_ || (task != "notify" && task != "cancel" && task != "lrm_delete");
   unready(index);
 }
 
