@@ -185,6 +185,7 @@ bool Administrator::repair_node(Node& node) {
   } else if (!node.is_remote() && !world_.corosync.is_listed(node.id)) {
     return true;
   } else if (node.cut_off_since_boot || (node.deserves_fencing && node.is_alone())) {
+    world_.causes.on_fault(node, {}, Reach::node);
     node.reset();  // Fabric fencing leaves the reboot to the administrator.
   } else if (!node.daemon && !node.is_enabled()) {
     const bool is_new = node.stored_cib.empty();

@@ -190,7 +190,10 @@ void Oracle::on_recorded(const model::ResourceEvent& result) {
 }
 
 void Oracle::on_unanswered(const std::string& action) {
-  if ((action.starts_with("stop ") && !can_fence(world_.scenario)) ||
+  // A guest in maintenance is not fenced.
+  const bool stays_failed =
+      !can_fence(world_.scenario) || !world_.plans.configurations().back().manages_everything();
+  if ((action.starts_with("stop ") && stays_failed) ||
       (action.starts_with("start ") && !world_.scenario.has("failure-timeout"))) {
     require_cleanup(world_.loop.now());
   }

@@ -74,9 +74,12 @@ bool is_implied(const Action& earlier, const Action& later) {
 /// Pacemaker plans nothing while an action runs. An ordering therefore protects a running action if
 /// it is in the configuration of either plan, whatever has been added or removed in between.
 Disorder overtaken_action(World& world, const Action& action) {
+  const bool is_without_corosync =
+      !world.node(action.node).is_remote() && !world.corosync.is_running(action.node);
   for (const Action& running : world.actions.running()) {
     if (running.plan == nullptr || running.plan->ignores_orderings ||
-        running.plan->time > action.plan->time || !can_await(world, action, running.node)) {
+        running.plan->time > action.plan->time || !can_await(world, action, running.node) ||
+        (is_without_corosync && running.plan != action.plan)) {
       continue;
     }
     for (const Plan* plan : {running.plan, action.plan}) {

@@ -48,6 +48,11 @@ bool is_waived(const Scenario& scenario, std::string_view promise) {
       scenario.sets("allow-migrate=true")) {
     return true;
   }
+  // As in Pacemaker, the history of a lost node then counts, and nothing can stop its resources.
+  if ((promise == "recovery" || promise == "status") && !has_fencing(scenario) &&
+      scenario.sets("shutdown-lock=true")) {
+    return true;
+  }
   // 0.1.0 cannot fence.
   if (promise == "recovery" && scenario.sets("on-fail=fence") && scenario.sets("old-level=0")) {
     return true;
