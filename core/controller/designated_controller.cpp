@@ -217,10 +217,7 @@ void DesignatedController::lead(const Facts& facts, const std::vector<std::strin
     report_if_slow(silent_hosts);
     return;
   }
-  if (own.transition && own.transition->ended() && own.transition->moved() &&
-      node_.replica().in_flight().empty()) {
-    own.outdated = true;  // look once more at what came out
-  }
+  review_ended_transition();
   if (continues_probes()) {
     return;
   }
@@ -253,6 +250,27 @@ void DesignatedController::lead(const Facts& facts, const std::vector<std::strin
     node_.arm(plan_timer, Duration{0});
   }
   report(silent_hosts);
+}
+
+/// The scheduler runs once more on the results. For some histories it plans the same actions every
+/// time, which Pacemaker repeats only at its next event.
+void DesignatedController::review_ended_transition() {
+  Term& own = *term_;
+  if (own.outdated || !own.transition || !own.transition->ended() || !own.transition->moved() ||
+      !node_.replica().in_flight().empty()) {
+    return;
+  }
+  std::string actions;
+  for (const model::GraphAction& action : own.transition->graph().actions) {
+    actions += describe(action);
+  }
+  const Review review{.plan = log_.plans, .actions = fingerprint(actions)};
+  const bool is_repeated =
+      own.review && own.review->plan + 1 == review.plan && own.review->actions == review.actions;
+  if (!is_repeated) {
+    own.review = review;
+    own.outdated = true;
+  }
 }
 
 void DesignatedController::report_if_slow(const std::vector<std::string>& silent_hosts) {

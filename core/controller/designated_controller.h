@@ -96,11 +96,17 @@ class DesignatedController {
     Transition transition;
     std::uint64_t number = 0;
   };
+  /// A transition after which the scheduler has run once more.
+  struct Review {
+    std::uint64_t plan = 0;
+    std::uint64_t actions = 0;  ///< their fingerprint
+  };
   /// Exists only while this node is the DC.
   struct Term {
     bool outdated = true;  ///< something happened that the plan does not include
     std::optional<Transition> transition;
     std::vector<Replaced> replaced;
+    std::optional<Review> review;
     std::optional<PendingPlan> pending;  ///< There is no transition meanwhile.
     bool superseded = false;             ///< see BackgroundPlan::Outcome
     /// Until then, the transition finishes its probes although some have found active resources.
@@ -140,6 +146,7 @@ class DesignatedController {
   std::set<std::string> remotes_out_of_reach(bool alone) const;
   std::optional<cib::Document> document_for_plan(bool alone) const;
   std::set<std::string> nodes_without_executor(bool alone);
+  void review_ended_transition();
   void plan(bool alone);
   void install(Result<Transition> made);
   bool awaits_plan(bool alone);
