@@ -32,6 +32,7 @@ class Plans {
   controller::Planner planner();
   /// Null for an action that the scheduler has not planned.
   const Plan* of(const model::ActionRequest& request) const;
+  std::size_t count() const { return plans_.size(); }
   /// Null before the first run.
   const Plan* last() const { return plans_.empty() ? nullptr : &plans_.back(); }
   /// All that the scheduler has read so far.

@@ -20,7 +20,8 @@ class Requirements {
   std::string defect_of(const std::string& id) const {
     const Primitive& resource = configuration_.primitives.at(id);
     const NodeSet active = holders(id, "");
-    const bool is_wrong = active.empty() || (active.size() > 1 && !resource.is_cloned);
+    const bool is_wrong =
+        active.empty() || (active.size() > 1 && !resource.is_cloned && !may_be_abandoned(active));
     if (is_wrong && must_run(id)) {
       return formatted("{} is active on {}", id, list_of(active));
     }
@@ -50,6 +51,13 @@ class Requirements {
       return !online_.contains(node) || !world_.node(node).reaches_data();
     });
     return nodes;
+  }
+
+  /// Without fencing, a lost remote node keeps its resources until it is connected again.
+  bool may_be_abandoned(const NodeSet& nodes) const {
+    return !has_fencing(world_.scenario) && std::ranges::any_of(nodes, [this](NodeId node) {
+      return node >= kFirstRemoteNode && may_stay_offline(world_, configuration_, members_, node);
+    });
   }
 
   bool must_be_promoted(const std::string& id) const {
@@ -85,7 +93,11 @@ class Requirements {
              (node >= kGuestNode &&
               (may_freeze_remotes || !configuration_.manages(provider_of(node))));
     };
-    return std::ranges::any_of(configuration_.related_to({id}), [&](const std::string& each) {
+    Names needed{id};
+    if (id == provider_of(kReplicaNode)) {
+      needed.insert(container_of(kReplicaNode));
+    }
+    return std::ranges::any_of(configuration_.related_to(needed), [&](const std::string& each) {
       return !configuration_.manages(each) || awaits_stops(each) ||
              std::ranges::any_of(world_.actions.unstopped(each), holds_resources);
     });

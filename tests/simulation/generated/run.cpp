@@ -22,6 +22,9 @@ constexpr seconds kTriggerTimeout{30};
 constexpr seconds kRecoveryTimeout{300};
 /// After this time a partition that has no quorum is not about to get it.
 constexpr seconds kQuorumTimeout{25};
+/// A recovery with more runs of the scheduler is a loop, which would be slow to simulate to the
+/// end.
+constexpr std::size_t kMaxRecoveryPlans = 800;
 constexpr seconds kRestartObservation{20};
 
 class Run {
@@ -222,6 +225,7 @@ class Run {
 
   void recover_unattended() {
     const TimePoint begin = world_.loop.now();
+    const std::size_t last_plan = world_.plans.count() + kMaxRecoveryPlans;
     TimePoint last_quorum = begin;
     while (!has_failed()) {
       world_.run_for(kCheckInterval);
@@ -237,7 +241,7 @@ class Run {
       if (!defect) {
         return;
       }
-      if (world_.loop.now() > begin + recovery_timeout()) {
+      if (world_.loop.now() > begin + recovery_timeout() || world_.plans.count() > last_plan) {
         report_lasting(*defect, " after all faults ended");
         return;
       }
@@ -256,12 +260,13 @@ class Run {
 
   void recover_with_repairs() {
     const TimePoint limit = world_.loop.now() + recovery_timeout();
+    const std::size_t last_plan = world_.plans.count() + kMaxRecoveryPlans;
     while (!has_failed()) {
       const std::optional<Violation> defect = final_defect();
       if (!defect) {
         return;
       }
-      if (world_.loop.now() > limit) {
+      if (world_.loop.now() > limit || world_.plans.count() > last_plan) {
         report_lasting(*defect, " after all nodes were repaired");
         return;
       }

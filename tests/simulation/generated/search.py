@@ -183,7 +183,8 @@ def main():
         for first in range(options.first, end, SEEDS_PER_JOB)]
     scenarios, verdicts = 0, collections.Counter()
     with concurrent.futures.ThreadPoolExecutor(options.jobs) as pool:
-        for count, results in pool.map(lambda arguments: search(options, arguments), jobs):
+        for job in concurrent.futures.as_completed([pool.submit(search, options, arguments) for arguments in jobs]):
+            count, results = job.result()
             scenarios += count
             for is_explained, reason, scenario in results:
                 verdicts[reason if is_explained else "unexplained"] += 1

@@ -83,7 +83,10 @@ std::string untrue_status(World& world, const Configuration& configuration,
   const bool tolerates_loss =
       (world.scenario.sets("on-fail=block") || world.scenario.sets("on-fail=ignore")) &&
       std::ranges::any_of(world.remotes, [](const auto& entry) { return !entry.second.daemon; });
-  if (!configuration.manages_everything() || tolerates_loss) {
+  // As in Pacemaker, an instance is not monitored while its promotion is blocked.
+  const bool may_be_unmonitored = world.scenario.sets("service-crash") &&
+                                  world.plans.last() != nullptr && world.plans.last()->has_blocked;
+  if (!configuration.manages_everything() || tolerates_loss || may_be_unmonitored) {
     return {};
   }
   const auto view = report::make_status_view(snapshot.cib, *snapshot.cluster, snapshot.now);
