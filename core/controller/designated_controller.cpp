@@ -62,6 +62,33 @@ void DesignatedController::replan() {
   }
 }
 
+/// The actions in flight, and those that this DC has sent and that follow in the message order.
+/// Only their tasks are set.
+InFlight DesignatedController::dispatched_tasks() const {
+  InFlight all;
+  for (const auto& [key, action] : node_.replica().in_flight()) {
+    all[key].task = action.task;
+  }
+  if (term_) {
+    for (const std::string& key : term_->undelivered) {
+      if (const model::GraphAction* action = wanted_action(key)) {
+        all[key].task = action->task;
+      }
+    }
+  }
+  return all;
+}
+
+FormerRelations::Snapshot DesignatedController::relations_before_change() const {
+  return FormerRelations::before_change(node_.cib(), dispatched_tasks());
+}
+
+void DesignatedController::relations_may_differ(const FormerRelations::Snapshot& before) {
+  if (before) {
+    former_relations_.after_change(before, node_.cib(), dispatched_tasks());
+  }
+}
+
 void DesignatedController::attribute_changed(const std::string& node, const std::string& name) {
   if (!term_) {
     return;

@@ -52,10 +52,9 @@ class DesignatedController {
 
   /// The current plan is out of date.
   void replan();
-  /// Every member calls it after a change. `before` is from FormerRelations::before_change().
-  void relations_may_differ(const FormerRelations::Snapshot& before) {
-    former_relations_.after_change(before, node_.cib(), node_.replica().in_flight());
-  }
+  /// Every member calls these before and after a change of the configuration.
+  FormerRelations::Snapshot relations_before_change() const;
+  void relations_may_differ(const FormerRelations::Snapshot& before);
   /// Causes a new plan if the scheduler can read this transient attribute.
   void attribute_changed(const std::string& node, const std::string& name);
   /// Advances the plan, or causes a new one if the result is not expected.
@@ -146,6 +145,7 @@ class DesignatedController {
   std::set<std::string> remotes_out_of_reach(bool alone) const;
   std::optional<cib::Document> document_for_plan(bool alone) const;
   std::set<std::string> nodes_without_executor(bool alone);
+  InFlight dispatched_tasks() const;
   void review_ended_transition();
   void plan(bool alone);
   void install(Result<Transition> made);

@@ -140,8 +140,7 @@ Status Controller::State::apply_and_record(std::uint32_t from, WallTime sent,
     before = affected_values(cib(), message);
   }
   const FormerRelations::Snapshot relations =
-      may_configure(message) ? FormerRelations::before_change(cib(), replica_.in_flight())
-                             : nullptr;
+      may_configure(message) ? dc_.relations_before_change() : nullptr;
   Status done = replica_.apply(message, sent);
   dc_.relations_may_differ(relations);
   if (done && before) {
