@@ -35,10 +35,12 @@ constexpr auto kMaintenance = std::to_array<std::string_view>({
     "resource unmanage",
 });
 
-/// A colocation with any instance of the promotable clone is optional for its promotion.
+/// A colocation with the promotable clone only adds to its scores, unless it requires the promoted
+/// role.
 bool has_optional_colocation(const Configuration& configuration) {
   return std::ranges::any_of(configuration.colocations, [](const Colocation& each) {
-    return !each.is_mandatory() || (each.primary == kPromotable && each.primary_role.empty());
+    return !each.is_mandatory() ||
+           (each.primary == kPromotable && (each.primary_role.empty() || each.separates()));
   });
 }
 

@@ -44,6 +44,9 @@ std::string CommandGenerator::owner_of_meta(const cib::Option& option) {
   if (option.text.starts_with("For ") && !clones_.empty()) {
     return "resource meta " + random_.one_of(clones_);
   }
+  if (option.name == "allow-migrate" && scenario_.has("promotable")) {
+    return "resource meta A";
+  }
   if (random_.percent(25)) {
     return "resource defaults update";
   }

@@ -30,7 +30,8 @@ class Requirements {
     }
     const NodeSet promoted = holders(id, "Promoted");
     const bool is_misplaced =
-        promoted.empty() || promoted.size() > world_.scenario.largest("promoted-max", 1);
+        promoted.empty() || (promoted.size() > world_.scenario.largest("promoted-max", 1) &&
+                             !may_be_abandoned(promoted));
     return is_misplaced && must_be_promoted(id)
                ? formatted("{} is promoted on {}", id, list_of(promoted))
                : "";
@@ -80,7 +81,7 @@ class Requirements {
         std::ranges::any_of(world_.machines, may_hold_locks)) {
       return true;
     }
-    if (has_unrecoverable_guest()) {
+    if (has_unrecoverable_guest() || awaits_unseen_node()) {
       return true;
     }
     // A remote or guest node is in maintenance together with the node that runs its connection or
@@ -101,6 +102,14 @@ class Requirements {
       return !configuration_.manages(each) || awaits_stops(each) ||
              std::ranges::any_of(world_.actions.unstopped(each), holds_resources);
     });
+  }
+
+  /// A node in maintenance is not fenced, so a cluster that has started without it waits for it.
+  bool awaits_unseen_node() const {
+    return world_.scenario.sets("--all") &&
+           std::ranges::any_of(world_.corosync.nodelist(), [this](NodeId id) {
+             return !members_.contains(id) && configuration_.node_has(id, "maintenance");
+           });
   }
 
   /// As in Pacemaker, all starts wait for the fencing of a guest whose container has failed in
