@@ -35,6 +35,30 @@ bool same_work(const model::GraphAction& wanted, const OrderedAction& running) {
          migration_target(wanted) == migration_target(running);
 }
 
+using IndicesByResource = std::unordered_multimap<std::string_view, std::size_t>;
+
+/// The first action of the graph that `running` can stand for. A live migration has none if the
+/// graph probes its target, because that probe could miss the resource that is arriving.
+std::optional<std::size_t> counterpart_of(const OrderedAction& running,
+                                          const model::TransitionGraph& graph,
+                                          const IndicesByResource& of_resource,
+                                          const std::vector<bool>& comes_later) {
+  std::optional<std::size_t> match;
+  const auto [begin, end] = of_resource.equal_range(running.resource);
+  for (auto candidate = begin; candidate != end; ++candidate) {
+    const std::size_t index = candidate->second;
+    const model::GraphAction& action = graph.actions[index];
+    if (running.task == "migrate_to" && is_probe(action) &&
+        action.node == migration_target(running)) {
+      return std::nullopt;
+    }
+    if (same_work(action, running) && !comes_later[index]) {
+      match = std::min(match.value_or(index), index);
+    }
+  }
+  return match;
+}
+
 std::string describe(const std::string& task, const std::string& resource, const std::string& node,
                      Duration interval) {
   std::string text = task == "monitor" && interval == Duration{0} ? "probe" : task;
@@ -325,27 +349,12 @@ void Transition::adopt(const InFlight& in_flight) {
   // An action that must follow a change still to come is not the one that runs.
   const std::vector<bool> comes_later =
       in_flight.empty() ? std::vector<bool>() : steps_after_changes();
-  std::unordered_multimap<std::string_view, std::size_t> of_resource;
+  IndicesByResource of_resource;
   for (std::size_t index = 0; !in_flight.empty() && index < steps_.size(); ++index) {
     of_resource.emplace(graph_.actions[index].resource, index);
   }
   for (const auto& [key, running] : in_flight) {
-    const auto [begin_of, end_of] = of_resource.equal_range(running.resource);
-    std::optional<std::size_t> match;
-    for (auto candidate = begin_of; candidate != end_of; ++candidate) {
-      if (same_work(graph_.actions[candidate->second], running) &&
-          !comes_later[candidate->second]) {
-        match = std::min(match.value_or(candidate->second), candidate->second);
-      }
-    }
-    // A probe on the target could miss the resource that is arriving there.
-    const bool would_be_probed =
-        std::any_of(begin_of, end_of, [&, &action = running](const auto& entry) {
-          const model::GraphAction& probe = graph_.actions[entry.second];
-          return action.task == "migrate_to" && is_probe(probe) &&
-                 probe.node == migration_target(action);
-        });
-    if (match && !would_be_probed) {
+    if (const auto match = counterpart_of(running, graph_, of_resource, comes_later)) {
       begin(*match, key);
     } else {
       unwanted_.insert(key);

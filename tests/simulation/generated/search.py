@@ -30,7 +30,8 @@ SEEDS_PER_JOB = 250
 ROUNDS = 6
 UNORDERED = "Pacemaker does not order these actions either"
 ACTION = r"the (?P<{0}>[\w-]+)(?: notification)? of (?P<{0}_resource>\S+)(?: on (?P<{0}_node>\S+))?"
-PAIR = re.compile(ACTION.format("then") + " (?:began before|begins before|begins during|is requested during|begins without) " + ACTION.format("first"))
+RELATION = " (?:began before|begins before|begins during|is requested during|begins without) "
+PAIR = re.compile(ACTION.format("then") + RELATION + ACTION.format("first"))
 CHANGE = re.compile(r"Resource action: +\S+ +(start|stop|promote|demote|migrate_to|migrate_from) on")
 
 
