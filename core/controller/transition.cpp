@@ -71,6 +71,10 @@ std::string describe(const std::string& task, const std::string& resource, const
   return text;
 }
 
+std::string loop_text(const std::string& actions) {
+  return formatted("the order of some actions forms a loop; this blocks: {}", actions);
+}
+
 bool is_worth_naming(const model::GraphAction& action) {
   return action.kind != model::ActionKind::pseudo && action.interval == Duration{0};
 }
@@ -167,7 +171,7 @@ Transition::Transition(model::TransitionGraph graph, const InFlight& in_flight,
     }
   }
   if (const std::vector<std::size_t> looping = steps_behind_loops(); !looping.empty()) {
-    blocked_.push_back("the order of some actions forms a loop; this blocks: " + names_of(looping));
+    blocked_.push_back(loop_text(names_of(looping)));
   }
   std::vector<std::size_t> free;
   for (std::size_t index = 0; index < steps_.size(); ++index) {
