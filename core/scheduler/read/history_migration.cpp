@@ -152,7 +152,11 @@ void HistoryReading::take_arrival(const std::string& source) {
   }
   const OtherHistory there(reading_, source, r);
   const HistoryEntry* to = there.migration("migrate_to", target.name);
-  if (target.online && to != nullptr && to->status == model::kOpPending) {
+  // A lost remote node is not unclean yet, so its pending migration has not demanded a stop here.
+  const int from = node_named(reading_, source);
+  const bool is_source_lost = from >= 0 && reading_.node(from).type == model::NodeType::remote &&
+                              !reading_.node(from).online;
+  if (target.online && !is_source_lost && to != nullptr && to->status == model::kOpPending) {
     return;
   }
   if (!target.online && !target.maintenance && r.managed) {

@@ -81,7 +81,11 @@ class Requirements {
         std::ranges::any_of(world_.machines, may_hold_locks)) {
       return true;
     }
-    if (has_unrecoverable_guest() || awaits_unseen_node()) {
+    // As in Pacemaker, a lock lasts until the resource starts on that node, or until a refresh.
+    const bool may_stay_locked = world_.scenario.sets("shutdown-lock=true") &&
+                                 world_.scenario.sets("stop") &&
+                                 !configuration_.primitives.at(id).banned.empty();
+    if (may_stay_locked || has_unrecoverable_guest() || awaits_unseen_node()) {
       return true;
     }
     // A remote or guest node is in maintenance together with the node that runs its connection or
