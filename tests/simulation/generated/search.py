@@ -71,12 +71,12 @@ def with_promotion_scores(text):
     return to_text(cib)
 
 
-def lasting_outcome(program, answer):
+def lasting_outcome(answer):
     """Why the state lasts if every action succeeds; empty if the scheduler's actions would change it."""
     if not CHANGE.search(answer.printed):
         return "Pacemaker runs no action either"
     for _ in range(ROUNDS):
-        answer = simulate([program, "simulate"], with_promotion_scores(answer.after))
+        answer = Oracle(None)(with_promotion_scores(answer.after))
         if not CHANGE.search(answer.printed):
             return ""
     return "Pacemaker's transitions do not end either"
@@ -106,7 +106,7 @@ def explain(programs, violation, cib):
         return False, f"Pacemaker decides differently: {found[0]}"
     if pair:
         return (True, UNORDERED) if leaves_unordered(ours, pair) else (False, "the plan orders these actions")
-    outcome = lasting_outcome(programs.ours, ours)
+    outcome = lasting_outcome(ours)
     return bool(outcome), outcome or "the planned actions have not run"
 
 
