@@ -63,17 +63,17 @@ pugi::xml_node latest_operation_of(const pugi::xml_node& history) {
 
 /// A monitor that fails or is pending leaves the role as it was.
 bool may_be_promoted(const pugi::xml_node& history) {
-  if (history.attribute(kUnprobed) || history.attribute(kMayBePromoted)) {
-    return !history.attribute(kMayBePromoted).empty();
+  const int latest_rc = latest_operation_of(history).attribute("rc-code").as_int();
+  if (history.attribute(kMayBePromoted) || latest_rc == model::kOcfRunningPromoted ||
+      latest_rc == model::kOcfFailedPromoted || latest_rc == model::kOcfDegradedPromoted) {
+    return true;
   }
   const pugi::xml_node last = last_action_of(history);
   const std::string_view operation = value_of(last, "operation");
   const int rc = last.attribute("rc-code").as_int(model::kOcfUnknown);
   const bool has_succeeded = rc == model::kOcfOk || rc == model::kOcfDegraded;
-  const int latest_rc = latest_operation_of(history).attribute("rc-code").as_int();
-  return operation == "promote" || (operation != "start" && !has_succeeded) ||
-         latest_rc == model::kOcfRunningPromoted || latest_rc == model::kOcfFailedPromoted ||
-         latest_rc == model::kOcfDegradedPromoted;
+  return !history.attribute(kUnprobed) &&
+         (operation == "promote" || (operation != "start" && !has_succeeded));
 }
 
 ActiveResource active_resource(std::string_view node, const pugi::xml_node& history) {
@@ -153,7 +153,7 @@ void mark_unprobed(Document& document, const std::vector<ActiveResource>& resour
       continue;
     }
     const pugi::xml_node history = resource_history(tree, each.node, each.resource);
-    if (history.child("lrm_rsc_op")) {
+    if (last_action_of(history)) {
       continue;
     }
     if (!each.agent.type.empty()) {

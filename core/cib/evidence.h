@@ -51,8 +51,9 @@ std::vector<ActiveResource> active_resources(const Document& document, const std
 
 /// Why a resource has lost its history.
 enum class Erasure : std::uint8_t { join, refresh };
-/// Marks those of the resources that have no history left. Until its next result on that node, a
-/// marked resource may be active there, and the scheduler probes it whatever the options are.
+/// Marks those of the resources whose last action or probe is no longer recorded. Until the result
+/// of the next one on that node, a marked resource may be active there. Unless a recurring monitor
+/// shows its state, the scheduler probes it whatever the options are.
 /// `may_be_promoted` lasts until a result shows the role, because that probe may fail or never run.
 /// Nodes without a node_state are skipped.
 void mark_unprobed(Document& document, const std::vector<ActiveResource>& resources,

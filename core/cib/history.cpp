@@ -72,6 +72,19 @@ bool settles_role(const OperationRecord& record) {
            record.rc == model::kOcfNotRunning));
 }
 
+/// Removes the marks that the record replaces. The entry of a recurring monitor replaces no
+/// evidence, because it is removed when the monitor is cancelled.
+void remove_marks(pugi::xml_node history, const OperationRecord& record) {
+  if (record.interval == Duration{0} && record.op_status != model::kOpPending &&
+      record.operation != "notify") {
+    history.remove_attribute(kArrivingFrom);
+    history.remove_attribute(kUnprobed);
+  }
+  if (settles_role(record)) {
+    history.remove_attribute(kMayBePromoted);
+  }
+}
+
 ResourceHistory& history_of(Document::Tree& tree, const std::string& uname) {
   const auto known = tree.histories.find(uname);
   if (known != tree.histories.end()) {
@@ -278,16 +291,6 @@ void record_operation(Document& document, const OperationRecord& record) {
     keep_end_of_failure(resource, record);
     write_lock(resource, record);
   }
-  if (record.interval == Duration{0} && record.op_status != model::kOpPending &&
-      record.operation != "notify") {
-    pugi::xml_node(resource).remove_attribute(kArrivingFrom);
-  }
-  if (record.op_status != model::kOpPending && record.operation != "notify") {
-    pugi::xml_node(resource).remove_attribute(kUnprobed);
-  }
-  if (settles_role(record)) {
-    pugi::xml_node(resource).remove_attribute(kMayBePromoted);
-  }
   write_operation(resource, record);
   document.count_status_update();
 }
@@ -309,6 +312,7 @@ void forget_arrivals(Document& document) {
 }
 
 void write_operation(pugi::xml_node resource, const OperationRecord& record) {
+  remove_marks(resource, record);
   const bool recurring = record.interval.count() > 0;
   const std::string last = record.resource + "_last_0";
   if (record.operation == "notify" && record.complete) {

@@ -180,10 +180,13 @@ bool DesignatedController::delivered(const std::string& key) {
   return term_ && term_->undelivered.erase(key) > 0;
 }
 
-void DesignatedController::action_dropped(const std::string& node) {
-  const RemoteNode* remote = node_.replica().remote(node);
-  if (term_ && remote != nullptr && !remote->is_active()) {
-    term_->dropped_in[node] = remote->round;
+void DesignatedController::action_dropped(const OrderedAction& action) {
+  for (const std::string& node :
+       {action.node, migration_target(action), starts_connection(action) ? action.resource : ""}) {
+    const RemoteNode* remote = node_.replica().remote(node);
+    if (term_ && remote != nullptr && !remote->is_active()) {
+      term_->dropped_in[node] = remote->round;
+    }
   }
   replan();
 }
@@ -511,6 +514,7 @@ void DesignatedController::install(Result<Transition> made) {
   log_.error.clear();
   term_->transition = std::move(*made);
   hold_for_unseen_hosts();
+  hold_dropped_connections();
   for (Replaced& earlier : term_->replaced) {
     earlier.transition.keep_only(term_->transition->unwanted());
   }
@@ -543,6 +547,19 @@ void DesignatedController::hold_for_unseen_hosts() {
       term_->unseen_host = node_.name_of(host.id);
     }
   }
+}
+
+/// The scheduler starts the connection of a lost guest if it may not restart the container. The
+/// replica would drop that start again until the guest's state changes.
+void DesignatedController::hold_dropped_connections() {
+  if (term_->dropped_in.empty()) {
+    return;
+  }
+  term_->transition->hold([this](const model::GraphAction& action) {
+    const RemoteNode* remote = node_.replica().remote(action.resource);
+    return starts_connection(action) && term_->dropped_in.contains(action.resource) &&
+           remote != nullptr && remote->state == RemoteNode::State::lost;
+  });
 }
 
 void DesignatedController::arm_recheck() {

@@ -64,8 +64,8 @@ class DesignatedController {
   void finish(const std::string& key, bool success);
   /// A dispatched action has its place in the order. False: this DC did not wait for it.
   bool delivered(const std::string& key);
-  /// The replica has not accepted a dispatched action for that node.
-  void action_dropped(const std::string& node);
+  /// The replica has not accepted a dispatched action.
+  void action_dropped(const OrderedAction& action);
   /// An edit that this node sent for no client was applied or refused.
   void own_edit_applied(const cib::Change& change, const Status& done);
   /// A new mainstayd runs on that host, so the lost-daemon timeout begins again.
@@ -156,6 +156,7 @@ class DesignatedController {
   void dispatch(Transition& transition, std::uint64_t number, Transition::Only only);
   void send_late_notifications();
   void hold_for_unseen_hosts();
+  void hold_dropped_connections();
   void report_if_slow(const std::vector<std::string>& silent_hosts);
   void watch_lost();
   void watch_deadlines();

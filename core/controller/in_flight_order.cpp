@@ -44,6 +44,21 @@ void hold_successors(Transition& transition, const cib::Document& document,
   }
 }
 
+/// An instance of a unique clone that is active twice counts as promoted on both nodes while one
+/// demotion is pending. The two nodes could take turns at demoting it without end.
+void hold_repeated_demotions(Transition& transition, const InFlight& in_flight) {
+  for (const auto& entry : in_flight) {
+    const OrderedAction& running = entry.second;
+    const auto is_same = [&](const model::GraphAction& action) {
+      return action.task == "demote" && action.resource == running.resource;
+    };
+    if (running.task == "demote" && without_number(running.resource) != running.resource &&
+        transition.hold(is_same)) {
+      transition.replan_after(entry.first);
+    }
+  }
+}
+
 /// With a placement strategy, a resource starts on a node after the stops that free its capacity.
 void hold_for_capacity(Transition& transition, const std::set<std::string>& nodes) {
   transition.hold([&](const model::GraphAction& action) {
@@ -119,6 +134,7 @@ void hold_for_actions_in_flight(Transition& transition, const cib::Document& doc
     hold_for_capacity(transition, vacated_nodes);
   }
   hold_successors(transition, document, in_flight);
+  hold_repeated_demotions(transition, in_flight);
 }
 
 }  // namespace mainstay::controller

@@ -188,7 +188,7 @@ void Controller::State::act(std::uint32_t, WallTime sent, const RunActions& mess
       const bool done = only_changes_status(action);
       dc_.finish(action.key, done);
       if (!done) {
-        dc_.action_dropped(action.node);
+        dc_.action_dropped(action);
       }
     }
     if (only_changes_status(action)) {

@@ -149,8 +149,8 @@ void order_after_first_connections(Transition& transition, const cib::Document& 
   Indices connections = transition.select([&](const model::GraphAction& action) {
     // A guest whose container the cluster has just started runs nothing.
     const auto container = action.meta.find("container");
-    return action.task == "start" && is_of_connection(action) &&
-           transition.can_ever_start(action) && cib::is_remote_unseen(document, action.resource) &&
+    return starts_connection(action) && transition.can_ever_start(action) &&
+           cib::is_remote_unseen(document, action.resource) &&
            (container == action.meta.end() || cib::was_found_active(document, container->second));
   });
   if (connections.empty()) {

@@ -59,4 +59,9 @@ bool is_of_connection(const Action& action) {
          action.task != "cancel";
 }
 
+template <class Action>
+bool starts_connection(const Action& action) {
+  return action.task == "start" && is_of_connection(action);
+}
+
 }  // namespace mainstay::controller

@@ -487,6 +487,11 @@ void Replica::apply(const RunActions& run, WallTime sent) {
       run_connection(action, sent);
       continue;
     }
+    // Nothing would record that the resource arrives on such a target.
+    if (action.task == "migrate_to" && supports(Feature::lasting_evidence) &&
+        !accepts_actions(migration_target(action))) {
+      continue;
+    }
     if (action.task == "start") {
       end_guest(action.resource);  // Nothing of an earlier instance of a container remains.
     }

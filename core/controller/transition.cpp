@@ -161,6 +161,7 @@ Transition::Transition(model::TransitionGraph graph, const InFlight& in_flight,
   link();
   link_probes();
   link_guest_fencing();
+  link_migration_targets();
   adopt(in_flight);
   if (!keys_.empty()) {
     pass_old_news();
@@ -331,6 +332,27 @@ void Transition::link_guest_fencing() {
   }
 }
 
+/// In Pacemaker's graph, only a probe on the target makes a live migration wait until that node is
+/// connected and unfenced.
+void Transition::link_migration_targets() {
+  std::map<std::string, Barrier> by_target;
+  for (const std::size_t index :
+       select([](const model::GraphAction& action) { return action.task == "migrate_to"; })) {
+    by_target[migration_target(graph_.actions[index])].thens.push_back(index);
+  }
+  for (std::size_t index = 0; !by_target.empty() && index < steps_.size(); ++index) {
+    const model::GraphAction& action = graph_.actions[index];
+    if (action.kind == model::ActionKind::fence && unfences(action)) {
+      by_target[action.node].firsts.push_back(index);
+    } else if (action.kind == model::ActionKind::resource && starts_connection(action)) {
+      by_target[action.resource].firsts.push_back(index);
+    }
+  }
+  for (const auto& [target, barrier] : by_target) {
+    add(barrier);
+  }
+}
+
 /// By step: whether it follows a change of a resource's state, directly or not.
 std::vector<bool> Transition::steps_after_changes() const {
   std::vector<bool> follows(steps_.size());
@@ -400,7 +422,7 @@ void Transition::pass_old_news() {
   }
 }
 
-/// By an unwanted operation in flight.
+/// By an unwanted operation in flight, or by the target of a live migration.
 bool Transition::is_held(const model::GraphAction& action) const {
   if (action.task == "do_shutdown") {
     return busy_nodes_.contains(action.node);
@@ -408,6 +430,7 @@ bool Transition::is_held(const model::GraphAction& action) const {
   // A remote node whose connection ends during an action would be fenced.
   const bool disconnects = action.task == "stop" && is_of_connection(action);
   return held_.contains(action.resource) ||
+         (action.task == "migrate_to" && lost_.contains(migration_target(action))) ||
          (disconnects && busy_nodes_.contains(action.resource)) ||
          (action.task == "promote" && demoting_.contains(without_number(action.resource)));
 }

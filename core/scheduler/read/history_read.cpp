@@ -3,6 +3,7 @@
 // was removed from the configuration.
 #include <algorithm>
 
+#include "core/cib/remote_nodes.h"
 #include "core/cib/status.h"
 #include "core/scheduler/read/history.h"
 
@@ -124,7 +125,7 @@ void read_node_history(Reading& reading, pugi::xml_node state, int node) {
 }
 
 /// Whether what is known so far tells how to take this node's history.
-bool is_ready(const Reading& reading, const model::NodeState& node) {
+bool is_ready(const Reading& reading, const model::NodeState& node, pugi::xml_node state) {
   const auto& options = reading.state.options;
   if (node.remote_resource >= 0) {
     const Resource& connection = reading.state.resources[at(node.remote_resource)];
@@ -132,7 +133,9 @@ bool is_ready(const Reading& reading, const model::NodeState& node) {
       const Resource& container = reading.state.resources[at(connection.container_index)];
       return connection.role == model::Role::started && container.role == model::Role::started;
     }
-    return options.shutdown_lock || connection.role == model::Role::started;
+    // Pacemaker takes the node for offline if the history of its connection comes later.
+    return connection.role == model::Role::started ||
+           (options.shutdown_lock && attr_view(state, cib::kRemoteMark) != cib::kRemoteActive);
   }
   if (node.type == model::NodeType::remote) {
     return false;
@@ -148,7 +151,7 @@ bool read_ready_histories(Reading& reading, bool all) {
     const int index = node_of_state(reading, state);
     // What has no name yet is about to join: there is nothing to learn from it.
     if (index < 0 || attr_view(state, "uname").empty() || reading.node(index).history_known ||
-        (!all && !is_ready(reading, reading.node(index)))) {
+        (!all && !is_ready(reading, reading.node(index), state))) {
       continue;
     }
     if (reading.node(index).type == model::NodeType::remote) {
@@ -261,6 +264,7 @@ void read_histories(Reading& reading) {
     }
   }
   read_remote_marks(reading);
+  note_unseen_guests(reading);
 }
 
 }  // namespace mainstay::scheduler

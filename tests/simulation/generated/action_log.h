@@ -37,7 +37,9 @@ class ActionLog {
   std::vector<Action> running() const;
   /// The actions of the plan that have begun and change a state.
   const std::vector<Action>& begun_in(const Plan* plan) { return begun_[plan]; }
-  /// Whether an action of the resource from another plan has ended after `later` was made.
+  bool was_demoted(const std::string& resource) const;
+  /// Whether an action of the resource from another plan has ended after `later` was made. A start
+  /// that is complete does not count, because the plan had to assume that.
   bool has_outlived_its_plan(const std::string& resource, const Plan& later) const;
   /// The nodes on which `task`, "start" or "promote", has succeeded and no action has begun to undo
   /// it. The service may have died there since.

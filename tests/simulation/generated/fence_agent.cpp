@@ -25,6 +25,9 @@ void switch_device(World& world, Node& target, const model::ActionRequest& reque
     target.update_power();
     world.oracle.check_exclusive(target);
   }
+  if (!target.cut_off_since_boot) {
+    target.cut_off_at = world.loop.now();
+  }
   target.cut_off_since_boot = is_fabric && !target.switched_off.empty() &&
                               (request.action != "on" || target.cut_off_since_boot);
 }

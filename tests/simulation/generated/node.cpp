@@ -162,6 +162,7 @@ void Node::start_units() {
   if (!daemon && !suffers(Fault::daemon_down)) {
     world_.trace("{} starts mainstayd", name);
     disturb_for(kRestartSec);
+    daemon_started_at = world_.loop.now();
     daemon = std::make_unique<Daemon>(world_, *this);
   }
   if (!daemon || (!is_remote() && !world_.corosync.is_running(id))) {

@@ -90,6 +90,8 @@ class Node {
   std::map<std::string, Service> services;
   std::set<std::string> switched_off;  ///< The fence devices that have cut this node off.
   bool cut_off_since_boot = false;     ///< A fabric device has done so, and none has undone it.
+  TimePoint cut_off_at;
+  TimePoint daemon_started_at;
   bool deserves_fencing =
       false;  ///< A stop, or a monitor with on-fail=fence, failed since the boot.
   bool has_settled_with_quorum = false;  ///< The cluster has had the time to learn of its watchdog.

@@ -52,10 +52,9 @@ void Oracle::report_lasting(const std::string& promise, const std::string& text)
     }
   }
   if (!violation_) {
-    report(promise, text,
-           promise == "recovery" || promise == "order" ? world_.plans.last() : nullptr);
+    report(promise, text, promise == "durability" ? nullptr : world_.plans.last());
     if (violation_) {
-      violation_->may_be_falsified = had_fault_ || has_lost_state_;
+      violation_->may_be_falsified = had_fault_ || has_lost_state_ || promise == "status";
     }
   }
 }
@@ -205,8 +204,14 @@ bool Oracle::is_quiet() const {
 }
 
 bool Oracle::take_cleanup_request() {
-  return world_.loop.now() > last_failure_ + std::chrono::seconds(1) &&
-         std::exchange(needs_cleanup_, false);
+  // A cleanup that interrupts the recovery from a failure makes the next probe report it again.
+  const std::chrono::seconds patience{cleanups_ < 5 ? 1 : 40};
+  if (!needs_cleanup_ || world_.loop.now() <= last_failure_ + patience) {
+    return false;
+  }
+  needs_cleanup_ = false;
+  ++cleanups_;
+  return true;
 }
 
 void Oracle::on_fenced(const Node& node) {

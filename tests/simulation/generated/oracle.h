@@ -92,6 +92,7 @@ class Oracle {
   TimePoint last_failure_;  ///< The end of the last action that requires a cleanup.
   NodeSet fenced_;
   std::map<NodeId, Args> journal_;
+  int cleanups_ = 0;
   bool had_fault_ = false;
   bool has_lost_state_ = false;  ///< A daemon has ended, or history was erased.
   bool needs_cleanup_ = false;

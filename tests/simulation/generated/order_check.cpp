@@ -112,14 +112,26 @@ bool requires_same_node(const Configuration& configuration, const Ordering& orde
          });
 }
 
+/// Like Pacemaker, the scheduler plans no promotion for an instance that restarts because of its
+/// predecessor, so it orders nothing after that promotion.
+bool has_mandatory_predecessor(const Configuration& configuration, const std::string& resource) {
+  return std::ranges::any_of(configuration.orderings, [&](const Ordering& each) {
+    return each.kind == Ordering::Kind::mandatory && each.then == resource &&
+           each.then_action == "start";
+  });
+}
+
 /// For a start or a promotion.
 std::string missing_predecessor(World& world, const Action& action, const Ordering& ordering) {
   const NodeSet nodes = world.actions.completed(ordering.first_action, ordering.first);
   const bool is_met = requires_same_node(*action.plan->configuration, ordering)
                           ? nodes.contains(action.node)
                           : !nodes.empty();
+  const bool may_restart = ordering.first_action == "promote" &&
+                           world.actions.was_demoted(ordering.first) &&
+                           has_mandatory_predecessor(*action.plan->configuration, ordering.first);
   // A node that resumes after a hang runs the actions that the cluster has given up on.
-  return is_met || !awaits_all_instances(*action.plan->configuration, ordering) ||
+  return is_met || may_restart || !awaits_all_instances(*action.plan->configuration, ordering) ||
                  !is_steady(world, action.node, *action.plan)
              ? ""
              : formatted("the {} begins without the {} of {}", action.text(), ordering.first_action,
@@ -132,15 +144,6 @@ bool is_blocked(World& world, NodeId id) {
   return world.scenario.sets("on-fail=block") ||
          (world.node(id).deserves_fencing &&
           (!can_fence(world.scenario) || world.node(id).cut_off_since_boot));
-}
-
-/// Like Pacemaker, the scheduler plans no promotion for an instance that restarts because of its
-/// predecessor, so it does not restart the dependents of the promotion.
-bool has_mandatory_predecessor(const Configuration& configuration, const std::string& resource) {
-  return std::ranges::any_of(configuration.orderings, [&](const Ordering& each) {
-    return each.kind == Ordering::Kind::mandatory && each.then == resource &&
-           each.then_action == "start";
-  });
 }
 
 /// For a stop or a demotion. As in Pacemaker, a change of one clone instance restarts only the

@@ -198,6 +198,14 @@ class Run {
         fabric_devices(world_.scenario).size() > 1 && world_.scenario.sets("device-error") &&
         std::ranges::any_of(world_.remotes,
                             [](const auto& entry) { return entry.second.cut_off_since_boot; });
+    // So does a fencing that no member remembers. The simulated monitors do not notice that.
+    const bool is_fencing_forgotten = std::ranges::any_of(world_.remotes, [&](const auto& entry) {
+      const Node& remote = entry.second;
+      return remote.cut_off_since_boot && !remote.services.empty() &&
+             std::ranges::all_of(members, [&](NodeId id) {
+               return world_.node(id).daemon_started_at > remote.cut_off_at;
+             });
+    });
     // 0.3.0 repeats its actions on an unreachable remote node in maintenance.
     const bool awaits_remote =
         world_.scenario.has("old-level") && world_.administrator.restricts_resources() &&
@@ -220,7 +228,8 @@ class Run {
                             [&](NodeId id) { return world_.node(id).clock_skew != Duration{0}; });
     return !mixes_clocks && may_fence && !has_disabled_device() && has_configuration &&
            !is_watchdog_unknown && !needs_peer && !awaits_remote && !is_partly_fenced &&
-           !is_remote_unfenceable && !is_remote_unseen && !world_.oracle.needs_cleanup();
+           (members.empty() || !is_fencing_forgotten) && !is_remote_unfenceable &&
+           !is_remote_unseen && !world_.oracle.needs_cleanup();
   }
 
   void recover_unattended() {

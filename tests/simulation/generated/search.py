@@ -71,20 +71,37 @@ def with_promotion_scores(text):
     return to_text(cib)
 
 
+def after_abort(answer):
+    """The stop of an instance deletes its promotion score, which aborts the transition before the instance starts elsewhere."""
+    cib = ET.fromstring(answer.after)
+    for instance, node in re.findall(r"Resource action: +(DB\S*) +start on (\S+)", answer.printed):
+        if re.search(rf"Resource action: +{instance} +stop on", answer.printed):
+            for histories in cib.iterfind(f".//node_state[@uname='{node}']/lrm/lrm_resources"):
+                histories[:] = [each for each in histories if each.get("id") != instance]
+    return to_text(cib)
+
+
+def never_ends(answer, state_after):
+    for _ in range(ROUNDS):
+        answer = Oracle(None)(with_promotion_scores(state_after(answer)))
+        if not CHANGE.search(answer.printed):
+            return False
+    return True
+
+
 def lasting_outcome(answer):
     """Why the state lasts if every action succeeds; empty if the scheduler's actions would change it."""
     if not CHANGE.search(answer.printed):
         return "Pacemaker runs no action either"
-    for _ in range(ROUNDS):
-        answer = Oracle(None)(with_promotion_scores(answer.after))
-        if not CHANGE.search(answer.printed):
-            return ""
-    return "Pacemaker's transitions do not end either"
+    if never_ends(answer, lambda each: each.after) or never_ends(answer, after_abort):
+        return "Pacemaker's transitions do not end either"
+    return ""
 
 
 def as_read_by_pacemaker(cib):
     """Adds what the controller of Pacemaker records, and the defaults that differ in 2.1."""
     say_defaults(cib)
+    cib.attrib.pop("unprobed-are-active", None)  # The last run may have been the alternative of the plan.
     if (properties := cib.find(".//nvpair[@name='stonith-watchdog-timeout']/..")) is not None:
         child(properties, "nvpair", id="have-watchdog", name="have-watchdog", value="true")
     for meta in cib.iterfind(".//clone/meta_attributes/nvpair[@name='clone-node-max'][@value='2']/.."):

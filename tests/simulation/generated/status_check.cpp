@@ -20,14 +20,18 @@ std::string running_fact(const std::string& resource, bool promoted, const std::
   return formatted("{} {} on {}", resource, promoted ? "promoted" : "started", node);
 }
 
+Facts facts_of(const Node& node) {
+  Facts facts{node.name + " online"};
+  for (const auto& [resource, service] : node.services) {
+    facts.insert(running_fact(primitive_of(resource), service.promoted, node.name));
+  }
+  return facts;
+}
+
 Facts true_facts(World& world, const NodeSet& members) {
   Facts facts;
   for (const NodeId id : world.with_remotes(members)) {
-    const Node& node = world.node(id);
-    facts.insert(node.name + " online");
-    for (const auto& [resource, service] : node.services) {
-      facts.insert(running_fact(primitive_of(resource), service.promoted, node.name));
-    }
+    facts.merge(facts_of(world.node(id)));
   }
   return facts;
 }
@@ -86,7 +90,12 @@ std::string untrue_status(World& world, const Configuration& configuration,
   // As in Pacemaker, an instance is not monitored while its promotion is blocked.
   const bool may_be_unmonitored = world.scenario.sets("service-crash") &&
                                   world.plans.last() != nullptr && world.plans.last()->has_blocked;
-  if (!configuration.manages_everything() || tolerates_loss || may_be_unmonitored) {
+  const bool keeps_deleted = world.scenario.sets("stop-removed-resources=false") &&
+                             std::ranges::any_of(world.scenario.steps, [](const Step& step) {
+                               return std::ranges::count(step.args, "delete") > 0;
+                             });
+  if (!configuration.manages_everything() || keeps_deleted || tolerates_loss ||
+      may_be_unmonitored) {
     return {};
   }
   const auto view = report::make_status_view(snapshot.cib, *snapshot.cluster, snapshot.now);
@@ -105,7 +114,9 @@ std::string untrue_status(World& world, const Configuration& configuration,
     }
     // A survivor of fabric fencing is connected, and is unfenced only when a resource requires it.
     if (remote.daemon && remote.cut_off_since_boot) {
-      shown.erase(online);
+      for (const std::string& fact : facts_of(remote)) {
+        shown.erase(fact);
+      }
     }
   }
   if (const std::string fact = first_missing(shown, real); !fact.empty()) {

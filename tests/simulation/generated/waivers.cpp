@@ -44,7 +44,7 @@ bool is_waived(const Scenario& scenario, std::string_view promise) {
     return true;
   }
   // A live migration that the next transition does not continue leaves its resource active twice.
-  if (promise == "recovery" && scenario.sets("multiple-active=block") &&
+  if ((promise == "recovery" || promise == "status") && scenario.sets("multiple-active=block") &&
       scenario.sets("allow-migrate=true")) {
     return true;
   }

@@ -5,6 +5,7 @@
 
 #include <pugixml.hpp>
 
+#include "core/cib/history.h"
 #include "core/cib/node_state.h"
 #include "tests/support/cib_builder.h"
 
@@ -43,6 +44,18 @@ TEST(Evidence, AMarkLastsUntilItIsForgotten) {
   EXPECT_EQ(active_resources(cib, "").size(), 1U);
   forget_marks(cib);
   EXPECT_FALSE(may_run_resources(cib, "node1"));
+}
+
+TEST(Evidence, AMarkOutlastsACancelledMonitor) {
+  Document cib = test::Cib{.nodes = test::nodes(1), .status = {test::node_state(1)}}.document();
+  mark_unprobed(cib, {{.node = "node1", .resource = "A"}}, Erasure::refresh);
+  const Duration interval{1000};
+  record_operation(
+      cib, {.node = "node1", .resource = "A", .operation = "monitor", .interval = interval});
+  forget_operation(cib, "node1", "A", "monitor", interval);
+  EXPECT_TRUE(may_run_resource(cib, "node1", "A"));
+  record_operation(cib, {.node = "node1", .resource = "A", .operation = "stop"});
+  EXPECT_FALSE(may_run_resource(cib, "node1", "A"));
 }
 
 TEST(Evidence, ANodeIsOfflineInWordsInTimesAndByItsConnection) {
