@@ -71,31 +71,13 @@ def with_promotion_scores(text):
     return to_text(cib)
 
 
-def after_abort(answer):
-    """The stop of an instance deletes its promotion score, which aborts the transition before the instance starts elsewhere."""
-    cib = ET.fromstring(answer.after)
-    for instance, node in re.findall(r"Resource action: +(DB\S*) +start on (\S+)", answer.printed):
-        if re.search(rf"Resource action: +{instance} +stop on", answer.printed):
-            for histories in cib.iterfind(f".//node_state[@uname='{node}']/lrm/lrm_resources"):
-                histories[:] = [each for each in histories if each.get("id") != instance]
-    return to_text(cib)
-
-
-def never_ends(answer, state_after):
+def never_ends(scheduler, answer):
+    """Whether the successors of the transition keep changing resources if every action succeeds."""
     for _ in range(ROUNDS):
-        answer = Oracle(None)(with_promotion_scores(state_after(answer)))
+        answer = scheduler(with_promotion_scores(answer.after))
         if not CHANGE.search(answer.printed):
             return False
     return True
-
-
-def lasting_outcome(answer):
-    """Why the state lasts if every action succeeds; empty if the scheduler's actions would change it."""
-    if not CHANGE.search(answer.printed):
-        return "Pacemaker runs no action either"
-    if never_ends(answer, lambda each: each.after) or never_ends(answer, after_abort):
-        return "Pacemaker's transitions do not end either"
-    return ""
 
 
 def as_read_by_pacemaker(cib):
@@ -123,8 +105,13 @@ def explain(programs, violation, cib):
         return False, f"Pacemaker decides differently: {found[0]}"
     if pair:
         return (True, UNORDERED) if leaves_unordered(ours, pair) else (False, "the plan orders these actions")
-    outcome = lasting_outcome(ours)
-    return bool(outcome), outcome or "the planned actions have not run"
+    if not CHANGE.search(ours.printed):
+        return True, "Pacemaker runs no action either"
+    if never_ends(oracle, ours):
+        return True, "Pacemaker's transitions do not end either"
+    if found and never_ends(lambda text: simulate([programs.ours, "simulate"], text), ours):
+        return True, "the transitions do not end under a rule of Pacemaker 3, which the installed version lacks"
+    return False, "the planned actions have not run"
 
 
 def never_starts(cib, resource):
