@@ -400,7 +400,7 @@ void Controller::State::on(const TimerFired& event) {
       break;  // settle() looks what is due
     case recheck:
       fencer_.end_pauses();
-      dc_.replan();
+      dc_.recheck_due();
       break;
     case fence_retry:
       dc_.replan();

@@ -22,8 +22,9 @@ constexpr std::size_t kNodeLimit = 64;    ///< actions in flight per node
 constexpr std::size_t kBatchLimit = 512;  ///< actions in flight in all
 
 constexpr Duration kSlowPlan{10'000};
-constexpr Duration kProbingTime{3'000};  ///< see continues_probes()
-constexpr int kMaxWastedPlans = 2;       ///< see defers_messages()
+constexpr Duration kProbingTime{3'000};   ///< see continues_probes()
+constexpr Duration kRecheckDelay{1'000};  ///< see recheck_due()
+constexpr int kMaxWastedPlans = 2;        ///< see defers_messages()
 
 std::size_t limit_of(const cib::Document& cib, const std::string& option, std::size_t fallback) {
   const std::string text = cib::cluster_option(cib, option);
@@ -574,6 +575,19 @@ void DesignatedController::arm_recheck() {
     node_.arm(recheck, interval);
   } else {
     node_.emit(CancelTimer{recheck});
+  }
+}
+
+/// A failure that expires would cancel its own recovery, possibly each time that it recurs.
+void DesignatedController::recheck_due() {
+  const auto recovers = [](const model::Decision& decision) {
+    return decision.verb == model::Decision::Verb::recover && !decision.blocked;
+  };
+  if (term_ && term_->transition && !term_->transition->ended() &&
+      std::ranges::any_of(term_->transition->graph().decisions, recovers)) {
+    node_.arm(recheck, kRecheckDelay);
+  } else {
+    replan();
   }
 }
 

@@ -75,6 +75,8 @@ class DesignatedController {
   void await_probes(const std::string& remote);
   /// See RemoteDeadlines::is_any_uncertain().
   void hold_starts(bool holds) { holds_starts_ = holds; }
+  /// For Timer::recheck.
+  void recheck_due();
   /// For Timer::deadline.
   void give_up_overdue();
 

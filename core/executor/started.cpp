@@ -263,6 +263,11 @@ std::optional<model::ActionRequest> StartedResources::after_adoption(
 
 std::string StartedResources::doubt(const model::ActionRequest& action,
                                     model::OperationStatus status, int exit_code) const {
+  // The history has a reload that has not run as a probe, whose refusal means "stopped".
+  if (effect_of(action) == Effect::reloads && status != model::OperationStatus::done &&
+      (is_refused(status, exit_code) || is_refused(model::OperationStatus::done, exit_code))) {
+    return "the resource is active on this node, but its agent cannot reload it";
+  }
   const auto found = entries_.find(action.resource);
   if (effect_of(action) != Effect::probes || found == entries_.end() || found->second.refused ||
       status == model::OperationStatus::cancelled || action.agent.standard == "stonith") {

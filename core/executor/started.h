@@ -56,9 +56,9 @@ class StartedResources {
                                                      model::OperationStatus status,
                                                      int exit_code) const;
 
-  /// Why this result of a probe does not prove the resource's state; empty if it does. The caller
-  /// must then report a generic error, so that the cluster stops the resource here first. Call it
-  /// before is_over() and ended().
+  /// Why this result of a probe or a reload does not prove the resource's state; empty if it does.
+  /// The caller must then report a generic error, so that the cluster stops the resource here
+  /// first. Call it before is_over() and ended().
   std::string doubt(const model::ActionRequest& action, model::OperationStatus status,
                     int exit_code) const;
 

@@ -106,6 +106,10 @@ bool HistoryReading::forget(HistoryEntry& entry, int rc) {
     return false;
   }
   if (entry.interval == Duration(0)) {
+    // The action may have left the resource active, and an option may omit the ordinary probe.
+    if (reading_.node(node_).records_as_run && !r.is_remote && !is_last_failure(entry)) {
+      reading_.node(node_).unprobed.push_back({.resource = index_});
+    }
     return true;
   }
   const model::NodeState& node = reading_.node(node_);

@@ -9,7 +9,8 @@
 namespace mainstay::generated {
 namespace {
 
-void switch_device(World& world, Node& target, const model::ActionRequest& request) {
+void switch_device(World& world, Node& target, const model::ActionRequest& request,
+                   bool has_quorum) {
   const std::string& device = request.meta.at(agent::kDeviceMeta);
   // SCSI reservations have no reboot; the fence host runs "off" instead.
   const bool is_fabric = request.agent.type == "fence_scsi";
@@ -26,7 +27,7 @@ void switch_device(World& world, Node& target, const model::ActionRequest& reque
     world.oracle.check_exclusive(target);
   }
   if (!target.cut_off_since_boot) {
-    target.cut_off_at = world.loop.now();
+    target.cut_off_at = has_quorum ? world.loop.now() : TimePoint::min();
   }
   target.cut_off_since_boot = is_fabric && !target.switched_off.empty() &&
                               (request.action != "on" || target.cut_off_since_boot);
@@ -70,16 +71,18 @@ AgentRun run_fence_agent(World& world, Node& node, const model::ActionRequest& r
     return {model::kOcfOk, took};
   }
   Node& target = world.node(node_id(request.meta.at(agent::kTargetMeta)));
+  const bool has_quorum = world.corosync.is_quorate(node.id);
   if (request.agent.type == "fence_scsi") {
     // A reservation changes atomically, and only a registered node can remove another's key.
     if (action != "on" && node.switched_off.contains(device)) {
       return {model::kOcfErrGeneric, took};
     }
-    switch_device(world, target, request);
+    switch_device(world, target, request, has_quorum);
   } else {
     // A power switch executes the command even if its sender dies meanwhile.
-    world.loop.after(took / 2,
-                     [&world, &target, request] { switch_device(world, target, request); });
+    world.loop.after(took / 2, [&world, &target, request, has_quorum] {
+      switch_device(world, target, request, has_quorum);
+    });
   }
   world.announce("fence", node.id);
   return {model::kOcfOk, took};

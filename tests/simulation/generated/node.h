@@ -90,7 +90,7 @@ class Node {
   std::map<std::string, Service> services;
   std::set<std::string> switched_off;  ///< The fence devices that have cut this node off.
   bool cut_off_since_boot = false;     ///< A fabric device has done so, and none has undone it.
-  TimePoint cut_off_at;
+  TimePoint cut_off_at;                ///< The minimum if a partition without quorum has done it.
   TimePoint daemon_started_at;
   bool deserves_fencing =
       false;  ///< A stop, or a monitor with on-fail=fence, failed since the boot.

@@ -54,7 +54,9 @@ void Oracle::report_lasting(const std::string& promise, const std::string& text)
   if (!violation_) {
     report(promise, text, promise == "durability" ? nullptr : world_.plans.last());
     if (violation_) {
-      violation_->may_be_falsified = had_fault_ || has_lost_state_ || promise == "status";
+      // The colocations are checked only if the status is true.
+      violation_->may_be_falsified =
+          promise == "status" || (promise == "recovery" && (had_fault_ || has_lost_state_));
     }
   }
 }
@@ -192,8 +194,11 @@ void Oracle::on_unanswered(const std::string& action) {
   // A guest in maintenance is not fenced.
   const bool stays_failed =
       !can_fence(world_.scenario) || !world_.plans.configurations().back().manages_everything();
+  // A remote node that returns before it is fenced keeps its fail count.
+  const bool bans = action.starts_with("start ") ||
+                    (action.starts_with("stop ") && node_id(split(action).back()) >= kGuestNode);
   if ((action.starts_with("stop ") && stays_failed) ||
-      (action.starts_with("start ") && !world_.scenario.has("failure-timeout"))) {
+      (bans && !world_.scenario.has("failure-timeout"))) {
     require_cleanup(world_.loop.now());
   }
 }

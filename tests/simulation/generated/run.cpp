@@ -108,12 +108,12 @@ class Run {
         !missing.empty()) {
       return Violation{"recovery", std::move(missing)};
     }
+    if (std::string untrue = untrue_status(world_, configuration, members); !untrue.empty()) {
+      return Violation{"status", std::move(untrue)};
+    }
     if (std::string broken = broken_colocation(world_, configuration, world_.with_remotes(members));
         !broken.empty()) {
       return Violation{"order", std::move(broken)};
-    }
-    if (std::string untrue = untrue_status(world_, configuration, members); !untrue.empty()) {
-      return Violation{"status", std::move(untrue)};
     }
     return std::nullopt;
   }
@@ -131,10 +131,14 @@ class Run {
         continue;
       }
       const std::string blocked = join(node.daemon->controller()->info().blocked, " ");
+      NodeSet staying = world_.corosync.nodelist();
+      std::erase_if(staying, [&](NodeId id) {
+        return blocked.find("do_shutdown on " + node_name(id)) != std::string::npos;
+      });
       for (const auto& [id, remote] : world_.remotes) {
         if (blocked.find("no device can fence " + remote.name) != std::string::npos &&
-            may_stay_offline(world_, *world_.plans.last()->configuration,
-                             world_.corosync.nodelist(), id)) {
+            (staying.empty() ||
+             may_stay_offline(world_, *world_.plans.last()->configuration, staying, id))) {
           return true;
         }
       }
@@ -194,10 +198,12 @@ class Run {
     });
     // A fencing that fails at its second device leaves its target online without a path to the
     // data.
+    const std::size_t paths = fabric_devices(world_.scenario).size();
     const bool is_partly_fenced =
-        fabric_devices(world_.scenario).size() > 1 && world_.scenario.sets("device-error") &&
-        std::ranges::any_of(world_.remotes,
-                            [](const auto& entry) { return entry.second.cut_off_since_boot; });
+        paths > 1 && std::ranges::any_of(world_.remotes, [&](const auto& entry) {
+          return entry.second.cut_off_since_boot &&
+                 (entry.second.switched_off.size() < paths || world_.scenario.sets("device-error"));
+        });
     // So does a fencing that no member remembers. The simulated monitors do not notice that.
     const bool is_fencing_forgotten = std::ranges::any_of(world_.remotes, [&](const auto& entry) {
       const Node& remote = entry.second;

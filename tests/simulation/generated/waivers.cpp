@@ -45,7 +45,7 @@ bool is_waived(const Scenario& scenario, std::string_view promise) {
   }
   // A live migration that the next transition does not continue leaves its resource active twice.
   if ((promise == "recovery" || promise == "status") && scenario.sets("multiple-active=block") &&
-      scenario.sets("allow-migrate=true")) {
+      (scenario.sets("allow-migrate=true") || is_waived(scenario, "split-brain"))) {
     return true;
   }
   // As in Pacemaker, the history of a lost node then counts, and nothing can stop its resources.

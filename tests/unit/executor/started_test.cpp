@@ -248,6 +248,13 @@ TEST_F(Started, FinishedActionsLeaveNoDoubt) {
   EXPECT_EQ(first.doubt(action("monitor", old_), OperationStatus::done, 7), "");
 }
 
+TEST_F(Started, AReloadWithoutAnAgentDoesNotProveThatTheResourceIsStopped) {
+  const StartedResources started(directory());
+  const ActionRequest reload = action("reload-agent", old_);
+  EXPECT_NE(started.doubt(reload, OperationStatus::not_installed, 5), "");
+  EXPECT_EQ(started.doubt(reload, OperationStatus::done, 0), "");
+}
+
 TEST_F(Started, AnUnusableAgentDoesNotProveThatAStartedResourceIsStopped) {
   const ActionRequest probe = action("monitor", old_);
   StartedResources started(directory());
