@@ -176,15 +176,16 @@ void keep_role(Document& document, const std::string& node, const std::string& r
   }
 }
 
-bool was_found_active(const Document& document, const std::string& resource) {
-  const pugi::xml_node found =
-      document.root().child("status").find_child([&](const pugi::xml_node& state) {
-        const pugi::xml_node history = history_in(state, resource);
-        return may_be_active(history) &&
-               (history.attribute(kUnprobed) ||
-                value_of(last_action_of(history), "operation") == "monitor");
-      });
-  return !found.empty();
+std::set<std::string> resources_found_active(const Document& document) {
+  std::set<std::string> found;
+  for (const pugi::xml_node& state : document.root().child("status").children("node_state")) {
+    for (const pugi::xml_node& history : lrm_resources_of(state)) {
+      if (may_be_active(history) && value_of(last_action_of(history), "operation") != "start") {
+        found.emplace(value_of(history, "id"));
+      }
+    }
+  }
+  return found;
 }
 
 void assume_unprobed_active(Document& document) {

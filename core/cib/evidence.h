@@ -61,8 +61,8 @@ void mark_unprobed(Document& document, const std::vector<ActiveResource>& resour
 /// Call it before a reload is recorded. Its entry counts as a start and replaces that of the
 /// promotion, so the instance would seem unpromoted.
 void keep_role(Document& document, const std::string& node, const std::string& resource);
-/// Whether the resource may be active on a node since before the cluster last probed it there.
-bool was_found_active(const Document& document, const std::string& resource);
+/// The resources that may be active on a node on which their last action is not a start.
+std::set<std::string> resources_found_active(const Document& document);
 /// Makes the scheduler treat the marked resources as active. Only for a copy that is used for one
 /// plan.
 void assume_unprobed_active(Document& document);

@@ -19,7 +19,9 @@ std::string own_meta(const pugi::xml_node& resource, std::string_view name) {
 }
 
 RemoteDefinition definition_from(const pugi::xml_node& resource, RemoteDefinition::Kind kind) {
-  RemoteDefinition definition{.kind = kind};
+  RemoteDefinition definition{.kind = kind,
+                              .resource = std::string(value_of(resource, "id")),
+                              .is_cloned = resource.parent().name() == std::string_view("clone")};
   for (const pugi::xml_node& set : resource.children()) {
     for (const pugi::xml_node& pair : set.children("nvpair")) {
       definition.settings += formatted("{}={}\n", value_of(pair, "name"), value_of(pair, "value"));

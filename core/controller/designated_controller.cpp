@@ -11,6 +11,7 @@
 #include "core/cib/node_names.h"
 #include "core/cib/node_state.h"
 #include "core/cib/query.h"
+#include "core/cib/unseen_nodes.h"
 #include "core/controller/local_operations.h"
 #include "core/controller/remote_policy.h"
 
@@ -426,6 +427,12 @@ std::optional<cib::Document> DesignatedController::document_for_plan(bool alone)
   }
   for (const auto& [name, remote] : node_.replica().remotes()) {
     if (remote.life.empty() && !remote.is_clean) {
+      cib::mark_remote_unseen(adjusted(), name);
+    }
+  }
+  // An attribute creates the node_state of a node that was never connected.
+  for (const std::string& name : cib::nodes_with_only_attributes(node_.cib())) {
+    if (node_.replica().is_remote(name)) {
       cib::mark_remote_unseen(adjusted(), name);
     }
   }

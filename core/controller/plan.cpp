@@ -12,6 +12,7 @@
 #include "core/cib/query.h"
 #include "core/controller/probe_order.h"
 #include "core/controller/replica.h"
+#include "core/controller/unseen_order.h"
 #include "core/model/operation_codes.h"
 
 namespace mainstay::controller {
@@ -144,7 +145,8 @@ Result<Transition> make_plan(const Planner& planner, const cib::Document& docume
       cib::assume_unprobed_active(alternative);
       return planner(alternative, now);
     });
-    order_after_first_connections(*transition, input);
+    // The assumed states would show a container that is being stopped as one that was started.
+    order_after_unseen_nodes(*transition, document);
   }
   return transition;
 }

@@ -12,7 +12,6 @@
 #include "core/cib/evidence.h"
 #include "core/cib/query.h"
 #include "core/cib/relations.h"
-#include "core/cib/remote_nodes.h"
 #include "core/controller/remote_node.h"
 
 namespace mainstay::controller {
@@ -26,11 +25,6 @@ struct Uncertainty {
   Indices unknown;  ///< probes of resources that are not known to be active on any node
   Indices changes;  ///< actions that change the state of a resource, or announce that
 };
-
-/// The task of the action, or of the action that it announces.
-const std::string& subject_of(const model::GraphAction& action) {
-  return is_notification(action, "pre") ? action.meta.at("notify_operation") : action.task;
-}
 
 /// A node without quorum must stop its resources whatever the probes find.
 bool is_stopping_everything(const cib::Document& document) {
@@ -143,27 +137,6 @@ void order_after_probes(Transition& transition, const cib::Document& document,
         {found.erased, other ? doubtful_changes(transition, found.changes, *other, has_capacity)
                              : found.changes});
   }
-}
-
-void order_after_first_connections(Transition& transition, const cib::Document& document) {
-  Indices connections = transition.select([&](const model::GraphAction& action) {
-    // A guest whose container the cluster has just started runs nothing.
-    const auto container = action.meta.find("container");
-    return starts_connection(action) && transition.can_ever_start(action) &&
-           cib::is_remote_unseen(document, action.resource) &&
-           (container == action.meta.end() || cib::was_found_active(document, container->second));
-  });
-  if (connections.empty()) {
-    return;
-  }
-  // Without these options, each start waits for the probe of its resource on the remote node.
-  const bool holds_starts = cib::may_hide_resources(document) && cib::fences_at_startup(document);
-  const auto is_held = [holds_starts](const model::GraphAction& action) {
-    const std::string& task = subject_of(action);
-    return !is_of_connection(action) && action.agent.standard != "stonith" &&
-           (is_withdrawal(task) || (holds_starts && is_activation(task)));
-  };
-  transition.add({std::move(connections), transition.select(is_held)});
 }
 
 }  // namespace mainstay::controller

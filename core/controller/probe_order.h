@@ -19,8 +19,4 @@ using AlternativePlanner = std::function<Result<model::TransitionGraph>()>;
 void order_after_probes(Transition& transition, const cib::Document& document,
                         const AlternativePlanner& alternative);
 
-/// A remote node that this cluster has never reached may run anything, and cannot be probed before
-/// its connection has started.
-void order_after_first_connections(Transition& transition, const cib::Document& document);
-
 }  // namespace mainstay::controller

@@ -99,12 +99,16 @@ bool opens_connection(const model::GraphAction& action) {
          (is_probe(action) || action.task == "start");
 }
 
+}  // namespace
+
 bool unfences(const model::GraphAction& action) {
   const auto how = action.meta.find("stonith_action");
   return how != action.meta.end() && how->second == "on";
 }
 
-}  // namespace
+const std::string& subject_of(const model::GraphAction& action) {
+  return is_notification(action, "pre") ? action.meta.at("notify_operation") : action.task;
+}
 
 bool has_found_active(const OperationResult& result) {
   return result.action.task == "monitor" && result.action.interval == Duration{0} &&

@@ -128,6 +128,7 @@ class Transition {
   bool moved() const { return moved_; }
   /// What will never run, one sentence per cause with what waits for it.
   const std::vector<std::string>& blocked() const { return blocked_; }
+  void report_blocked(std::string sentence) { blocked_.push_back(std::move(sentence)); }
 
  private:
   enum class Phase { waiting, held, in_flight, done, failed };
@@ -177,6 +178,11 @@ class Transition {
   std::vector<std::string> blocked_;
   bool moved_ = false;
 };
+
+/// Whether this fence action lets its node reach the storage again.
+bool unfences(const model::GraphAction& action);
+/// The task of the action, or of the action that it announces.
+const std::string& subject_of(const model::GraphAction& action);
 
 /// Whether this is a probe that has found its resource active and healthy.
 bool has_found_active(const OperationResult& result);

@@ -147,8 +147,6 @@ struct NodeState {
   bool records_as_run = false;  ///< its history has the parameters that each action really had
   bool rsc_discovery = true;
   bool absent = false;  ///< see cib::set_absent()
-  /// A guest that the cluster has neither started nor connected to.
-  bool may_run_anything = false;
   bool remote_requires_reset = false;
   bool remote_maintenance = false;
   bool remote_was_fenced = false;

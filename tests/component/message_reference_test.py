@@ -64,6 +64,7 @@ WARNING_SOURCES = {
     "controller/durability.cpp": ("failures",),
     "controller/fencing_coordinator.cpp": ("retries_in_progress",),
     "controller/transition.cpp": ("loop_text", "why_blocked", "why_not_fenced", "failed_fencing_text"),
+    "controller/unseen_order.cpp": ("unseen_text",),
     "daemon/config_check.cpp": (),
     "daemon/daemon.cpp": ("status",),
     "daemon/main.cpp": ("without_configuration",),

@@ -159,20 +159,11 @@ class AgainstFencing {
     return !known && plan_.placement.weights[at(index)][target_].allowed;
   }
 
-  /// Whether the action begins a role that the resource may have on the target.
-  bool may_duplicate(const Action& action) const {
-    const int index = action.resource;
-    return plan_.node(target_).may_run_anything && is_unknown_there(index) &&
-           (action.task == task::kPromote ? plan_.role(index) != model::Role::promoted
-                                          : action.task == task::kStart && !plan_.is_active(index));
-  }
-
   void order_starts(int index) {
     for (const int each : plan_.table.of(index)) {
       const Action& action = plan_.table[each];
       if (action.needs >= Requires::fencing) {
-        plan_.table.relate(fence_, each,
-                           may_duplicate(action) ? kOrdered | kFirstBlocksThen : Effects{kOrdered});
+        plan_.table.relate(fence_, each, kOrdered);
       } else if (action.needs == Requires::quorum && action.task == task::kStart &&
                  is_unknown_there(index)) {
         plan_.table.relate(fence_, each, kOrdered | kFirstBlocksThen);

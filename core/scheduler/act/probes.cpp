@@ -251,26 +251,43 @@ class Probes {
     return instance;
   }
 
-  /// The resources of a guest survive the live migration of its machine.
-  bool may_migrate(int node) const {
+  /// The resources of a guest survive if its machine is unmanaged or migrates live.
+  bool may_survive(int node) const {
     if (!plan_.is_guest(node)) {
       return false;
     }
     const int container = plan_.resource(plan_.node(node).remote_resource).container_index;
-    return plan_.resource(container).allow_migrate && !plan_.resource(container).failed &&
-           plan_.role(container) != Role::stopped;
+    const bool may_migrate =
+        plan_.resource(container).allow_migrate && !plan_.resource(container).failed;
+    return (may_migrate || !plan_.managed(container)) && plan_.role(container) != Role::stopped;
+  }
+
+  /// Unlike in Pacemaker, the resource also waits if `first` cannot run.
+  void wait_until_known(const Endpoint& first, int index) {
+    if (!plan_.is_active(index)) {
+      plan_.order(first, {-1, index, task::kStart}, kOrdered | kFirstBlocksThen);
+    }
+    if (plan_.is_promotable(index)) {
+      plan_.order(first, {-1, plan_.top(index), task::kPromote}, kOrdered | kFirstBlocksThen);
+    }
   }
 
   /// The options that save probes assume that the cluster remembers what it has started.
   void require_probe(const model::UnprobedResource& unprobed, int node) {
     const int index = probed_member(unprobed.resource, node);
-    if (is_known(index, node) || (!may_migrate(node) && waits_for_guest(index, node))) {
+    if (is_known(index, node)) {
+      return;
+    }
+    if (!may_survive(node) && waits_for_guest(index, node)) {
+      const int container = plan_.resource(plan_.node(node).remote_resource).container_index;
+      wait_until_known({-1, container, task::kStop}, index);
       return;
     }
     int probe = plan_.table.existing(index, task::kMonitor, Duration(0), node);
     if (probe < 0) {
       probe = add_probe(index, node);
     }
+    wait_until_known({probe, -1, {}}, index);
     if (unprobed.is_refreshed && (!plan_.resource(index).managed || plan_.node(node).maintenance)) {
       plan_.table[probe].meta[model::kAdoptsParameters] = "true";
     }

@@ -70,6 +70,13 @@ class RemoteOrderings {
     plan_.order({action, -1, {}}, {-1, then, task::kStop}, kGuestAllowed | more);
   }
 
+  /// The guest may run resources without any history, and its connection will not start again.
+  bool is_last_chance_to_probe(const Action& action, int connection) const {
+    return action.task == task::kMonitor && action.interval == Duration(0) &&
+           !plan_.node(action.node).unprobed.empty() && plan_.current(connection) >= 0 &&
+           state_of(action.node) == Connection::stopped;
+  }
+
   void add_on_guest(int index, int connection) {
     const Action& action = plan_.table[index];
     const int container = plan_.resource(connection).container_index;
@@ -84,6 +91,8 @@ class RemoteOrderings {
       if (!failed) {
         before_stop(index, connection, kNone);
       }
+    } else if (is_last_chance_to_probe(action, connection)) {
+      before_stop(index, connection, kFirstBlocksThen);
     } else if (action.task != task::kCancel) {
       // What is cancelled runs already; a connection that does not start must not hold it up.
       after_start(connection, index, action.interval > Duration(0) ? kFirstRequiresThen : kNone);

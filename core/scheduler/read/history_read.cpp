@@ -264,7 +264,6 @@ void read_histories(Reading& reading) {
     }
   }
   read_remote_marks(reading);
-  note_unseen_guests(reading);
 }
 
 }  // namespace mainstay::scheduler

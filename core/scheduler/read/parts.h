@@ -196,7 +196,5 @@ void manage_unseen_connections(Reading& reading);
 void identify_unseen_remotes(Reading& reading);
 /// Requires the histories.
 void read_remote_marks(Reading& reading);
-/// Requires the marks.
-void note_unseen_guests(Reading& reading);
 
 }  // namespace mainstay::scheduler

@@ -34,23 +34,6 @@ void apply_remote_mark(Reading& reading, int index, std::string_view mark) {
   }
 }
 
-bool is_unseen(const Reading& reading, const model::NodeState& node) {
-  const pugi::xml_node state =
-      reading.cib.child("status").find_child_by_attribute("node_state", "uname", node.name.c_str());
-  return !state || state.attribute(cib::kRemoteUnseen);
-}
-
-/// Whether the resource is active on a node whose history has no start of it.
-bool was_found_active(Reading& reading, int index) {
-  const auto has_start = [index](const model::HistoryResource& history) {
-    return history.resource == index &&
-           std::ranges::count(history.entries, "start", &model::HistoryEntry::task) > 0;
-  };
-  return std::ranges::any_of(reading.resource(index).running_on, [&](int node) {
-    return std::ranges::none_of(reading.node(node).history, has_start);
-  });
-}
-
 }  // namespace
 
 /// A connection ends with the daemons that held it, so no probe can find it as Pacemaker's does.
@@ -65,7 +48,9 @@ void manage_unseen_connections(Reading& reading) {
     if (node.remote_resource < 0 || reading.resource(node.remote_resource).managed) {
       continue;
     }
-    if (is_unseen(reading, node)) {
+    const pugi::xml_node state = reading.cib.child("status").find_child_by_attribute(
+        "node_state", "uname", node.name.c_str());
+    if (!state || state.attribute(cib::kRemoteUnseen)) {
       model::Resource& connection = reading.resource(node.remote_resource);
       connection.managed = true;
       connection.maintenance = false;
@@ -84,21 +69,6 @@ void identify_unseen_remotes(Reading& reading) {
     if (node.type == model::NodeType::remote) {
       node.attributes.try_emplace("#uname", node.name);
     }
-  }
-}
-
-/// If such a guest cannot be fenced, Pacemaker starts its resources on other nodes.
-void note_unseen_guests(Reading& reading) {
-  const auto& options = reading.state.options;
-  if (!options.fencing_enabled || !options.startup_fencing ||
-      std::ranges::none_of(reading.state.nodes, &model::NodeState::records_as_run)) {
-    return;
-  }
-  for (model::NodeState& node : reading.state.nodes) {
-    const int container =
-        node.remote_resource < 0 ? -1 : reading.resource(node.remote_resource).container_index;
-    node.may_run_anything = container >= 0 && !node.online &&
-                            was_found_active(reading, container) && is_unseen(reading, node);
   }
 }
 

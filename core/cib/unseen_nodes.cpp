@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cib/unseen_nodes.h"
+
+#include <algorithm>
+#include <set>
+#include <string_view>
+
+#include <pugixml.hpp>
+
+#include "core/cib/evidence.h"
+#include "core/cib/remote_nodes.h"
+
+namespace mainstay::cib {
+namespace {
+
+/// BUNDLE-ENGINE-NUMBER is the container of the replica BUNDLE-NUMBER.
+std::string replica_in(std::string container, const RemoteDefinitions& definitions) {
+  for (const std::string_view engine : {"-docker-", "-podman-", "-rkt-"}) {
+    if (const std::size_t at = container.rfind(engine); at != std::string::npos) {
+      container.replace(at, engine.size(), "-");
+      const RemoteDefinition* found = find_definition(definitions, container);
+      return found != nullptr && found->kind == RemoteDefinition::Kind::bundle ? container : "";
+    }
+  }
+  return {};
+}
+
+}  // namespace
+
+std::vector<UnseenNode> unseen_nodes(const Document& document) {
+  const RemoteDefinitions definitions = remote_definitions(document);
+  std::vector<UnseenNode> nodes;
+  bool has_bundles = false;
+  for (const auto& [name, definition] : definitions) {
+    has_bundles = has_bundles || definition.kind == RemoteDefinition::Kind::bundle;
+    if (definition.kind != RemoteDefinition::Kind::bundle && !definition.is_cloned &&
+        is_remote_unseen(document, name)) {
+      nodes.push_back(
+          {name, definition.kind == RemoteDefinition::Kind::guest ? definition.resource : ""});
+    }
+  }
+  if (nodes.empty() && !has_bundles) {
+    return nodes;
+  }
+  const std::set<std::string> found = resources_found_active(document);
+  std::erase_if(nodes, [&](const UnseenNode& node) {
+    return !node.container.empty() && !found.contains(node.container);
+  });
+  for (const std::string& resource : found) {
+    if (const std::string replica = replica_in(resource, definitions);
+        !replica.empty() && is_remote_unseen(document, replica)) {
+      nodes.push_back({.name = replica, .container = resource, .is_replica = true});
+    }
+  }
+  return nodes;
+}
+
+std::vector<std::string> nodes_with_only_attributes(const Document& document) {
+  std::vector<std::string> names;
+  for (const pugi::xml_node& state : document.root().child("status").children("node_state")) {
+    if (!state.attribute("remote_node") && !state.attribute("in_ccm")) {
+      names.emplace_back(state.attribute("uname").value());
+    }
+  }
+  return names;
+}
+
+}  // namespace mainstay::cib

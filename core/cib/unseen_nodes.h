@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+// Remote nodes, guests and bundle replicas that may run resources of which the CIB has no history.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "core/cib/document.h"
+
+namespace mainstay::cib {
+
+struct UnseenNode {
+  std::string name;
+  std::string container{};  ///< empty for a remote node
+  bool is_replica = false;  ///< it can only run the primitive of its bundle
+};
+
+/// The nodes for which is_remote_unseen() holds. A guest or a replica counts only if its container
+/// may be active, and the last action of that container is not a start.
+std::vector<UnseenNode> unseen_nodes(const Document& document);
+
+/// The nodes that have a node_state, but neither as a cluster node nor as a remote node.
+std::vector<std::string> nodes_with_only_attributes(const Document& document);
+
+}  // namespace mainstay::cib
