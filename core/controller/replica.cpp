@@ -471,6 +471,10 @@ void Replica::note_arrival(const OrderedAction& action) {
   if (action.task == "migrate_to" && supports(Feature::protected_history) &&
       !is_of_connection(action) && accepts_actions(migration_target(action))) {
     cib::record_arrival(document_, record_of(action, level_));
+    const auto target = remotes_.find(migration_target(action));
+    if (target != remotes_.end() && supports(Feature::lasting_evidence)) {
+      target->second.is_clean = target->second.is_new = false;
+    }
   }
 }
 

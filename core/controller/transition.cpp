@@ -433,8 +433,9 @@ bool Transition::is_held(const model::GraphAction& action) const {
   }
   // A remote node whose connection ends during an action would be fenced.
   const bool disconnects = action.task == "stop" && is_of_connection(action);
+  const std::string target = migration_target(action);
   return held_.contains(action.resource) ||
-         (action.task == "migrate_to" && lost_.contains(migration_target(action))) ||
+         (!target.empty() && (lost_.contains(target) || held_.contains(target))) ||
          (disconnects && busy_nodes_.contains(action.resource)) ||
          (action.task == "promote" && demoting_.contains(without_number(action.resource)));
 }

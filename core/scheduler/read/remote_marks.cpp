@@ -60,7 +60,8 @@ void manage_unseen_connections(Reading& reading) {
 }
 
 /// Pacemaker names a remote node only when it has a state. Until then, a colocation takes all such
-/// nodes for the same one, and the members of a group can start on different nodes.
+/// nodes for the same one, and the members of a group can start on different nodes. Resources would
+/// also move to such a node although it is in standby.
 void identify_unseen_remotes(Reading& reading) {
   if (std::ranges::none_of(reading.state.nodes, &model::NodeState::records_as_run)) {
     return;
@@ -68,6 +69,7 @@ void identify_unseen_remotes(Reading& reading) {
   for (model::NodeState& node : reading.state.nodes) {
     if (node.type == model::NodeType::remote) {
       node.attributes.try_emplace("#uname", node.name);
+      node.standby = node.standby || read_bool(node.attributes, "standby", false);
     }
   }
 }

@@ -196,6 +196,13 @@ class Run {
              !world_.links.was_ever_connected(remote.id) &&
              world_.administrator.restricts_resources();
     });
+    // The same holds after all daemons have restarted, and if a failure blocks the recovery.
+    const bool is_remote_forgotten =
+        world_.scenario.sets("--all") &&
+        (world_.administrator.restricts_resources() || world_.scenario.sets("on-fail=block")) &&
+        std::ranges::any_of(world_.remotes, [](const auto& entry) {
+          return entry.second.is_up() && !entry.second.daemon;
+        });
     // A fencing that fails at its second device leaves its target online without a path to the
     // data.
     const std::size_t paths = fabric_devices(world_.scenario).size();
@@ -235,7 +242,7 @@ class Run {
     return !mixes_clocks && may_fence && !has_disabled_device() && has_configuration &&
            !is_watchdog_unknown && !needs_peer && !awaits_remote && !is_partly_fenced &&
            (members.empty() || !is_fencing_forgotten) && !is_remote_unfenceable &&
-           !is_remote_unseen && !world_.oracle.needs_cleanup();
+           !is_remote_unseen && !is_remote_forgotten && !world_.oracle.needs_cleanup();
   }
 
   void recover_unattended() {

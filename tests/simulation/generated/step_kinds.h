@@ -109,6 +109,8 @@ inline constexpr auto kRemoteFaults = std::to_array<StepKind>({
     {2, "@ agent-hang RESOURCE"},
     {5, "site-partition"},
     {2, "service-crash box-podman-0"},
+    {3, "@ unreachable; restart --all"},
+    {2, "resource unmanage VM; @ daemon-crash; restart --all"},
 });
 
 inline constexpr auto kRemoteCommands = std::to_array<StepKind>({
@@ -120,6 +122,7 @@ inline constexpr auto kRemoteCommands = std::to_array<StepKind>({
     {2, "resource disable node11"},
     {1, "resource unmanage node11"},
     {2, "resource refresh node11"},
+    {1, "resource disable VM; @ restart"},
     {2, "resource ban RESOURCE NODE"},
     {3, "resource ban A node11"},
     {2, "stonith fence node11"},
