@@ -11,6 +11,7 @@
 #include "core/cib/history.h"
 #include "core/cib/status.h"
 #include "core/cib/tree.h"
+#include "core/cib/unfinished.h"
 #include "core/model/operation_codes.h"
 
 namespace mainstay::cib {
@@ -22,10 +23,6 @@ auto lrm_resources_of(const pugi::xml_node& state) {
 
 pugi::xml_node history_in(const pugi::xml_node& state, const std::string& resource) {
   return child_with(state.child("lrm").child("lrm_resources"), "lrm_resource", "id", resource);
-}
-
-pugi::xml_node last_action_of(const pugi::xml_node& history) {
-  return child_with(history, "lrm_rsc_op", "id", std::string(value_of(history, "id")) + "_last_0");
 }
 
 bool proves_stopped(const pugi::xml_node& entry) {

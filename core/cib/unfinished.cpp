@@ -3,10 +3,22 @@
 
 #include <pugixml.hpp>
 
+#include "core/cib/status.h"
 #include "core/cib/tree.h"
 #include "core/model/operation_codes.h"
 
 namespace mainstay::cib {
+namespace {
+
+pugi::xml_node histories_on(const Document& document, const std::string& node) {
+  return find_node_state(TreeAccess::of(document), node).child("lrm").child("lrm_resources");
+}
+
+}  // namespace
+
+pugi::xml_node last_action_of(const pugi::xml_node& history) {
+  return child_with(history, "lrm_rsc_op", "id", std::string(value_of(history, "id")) + "_last_0");
+}
 
 std::vector<std::string> pending_changes(const Document& document,
                                          const std::set<std::string>& nodes) {
@@ -17,8 +29,7 @@ std::vector<std::string> pending_changes(const Document& document,
   };
   std::vector<std::string> resources;
   for (const std::string& node : nodes) {
-    const pugi::xml_node state = find_node_state(TreeAccess::of(document), node);
-    for (const pugi::xml_node& history : state.child("lrm").child("lrm_resources").children()) {
+    for (const pugi::xml_node& history : histories_on(document, node).children()) {
       if (history.find_child(is_pending_change)) {
         resources.emplace_back(value_of(history, "id"));
       }
@@ -27,12 +38,25 @@ std::vector<std::string> pending_changes(const Document& document,
   return resources;
 }
 
+bool may_miss_arrival(const Document& document, const std::string& node) {
+  const auto is_running = [](const pugi::xml_node& history) {
+    const pugi::xml_node last = last_action_of(history);
+    const std::string_view task = value_of(last, "operation");
+    const int rc = last.attribute("rc-code").as_int(model::kOcfUnknown);
+    return task != "stop" && task != "migrate_to" &&
+           (rc == model::kOcfOk || rc == model::kOcfRunningPromoted);
+  };
+  const pugi::xml_node histories = histories_on(document, node);
+  return histories.parent().parent().attribute("remote_node") &&
+         histories.find_child(
+             [](const pugi::xml_node& each) { return each.attribute(kArrivingFrom); }) &&
+         !histories.find_child(is_running);
+}
+
 bool has_failed_stop(const Document& document, const std::string& node,
                      const std::string& resource) {
-  const pugi::xml_node histories =
-      find_node_state(TreeAccess::of(document), node).child("lrm").child("lrm_resources");
-  const pugi::xml_node last = child_with(child_with(histories, "lrm_resource", "id", resource),
-                                         "lrm_rsc_op", "id", resource + "_last_0");
+  const pugi::xml_node last =
+      last_action_of(child_with(histories_on(document, node), "lrm_resource", "id", resource));
   return value_of(last, "operation") == "stop" &&
          last.attribute("op-status").as_int() != model::kOpPending &&
          last.attribute("rc-code").as_int() != model::kOcfOk;

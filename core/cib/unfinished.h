@@ -10,9 +10,16 @@
 
 namespace mainstay::cib {
 
+/// The entry of an lrm_resource for its last action or probe; null if it has none.
+pugi::xml_node last_action_of(const pugi::xml_node& history);
+
 /// The resources with a pending action on one of `nodes` that changes their state.
 std::vector<std::string> pending_changes(const Document& document,
                                          const std::set<std::string>& nodes);
+
+/// Whether a live migration to this remote node has begun, and the node may believe that it runs
+/// nothing. It learns of the migration only with migrate_from.
+bool may_miss_arrival(const Document& document, const std::string& node);
 
 /// Whether the last action of the resource on the node is a stop that has failed.
 bool has_failed_stop(const Document& document, const std::string& node,

@@ -17,6 +17,7 @@
 #include "core/cib/excerpt.h"
 #include "core/cib/history.h"
 #include "core/cib/query.h"
+#include "core/cib/unfinished.h"
 #include "core/fencing/fencing_excerpt.h"
 #include "core/fencing/watchdog_record.h"
 #include "core/model/score.h"
@@ -125,7 +126,7 @@ std::vector<Device> devices_of(const ClusterState& state, const std::string& tar
 }
 
 /// None where the target has no watchdog, or one that is too slow for the time that the cluster
-/// waits.
+/// waits. A remote node that knows of no active resource does not reset itself.
 std::optional<Device> watchdog_of(const cib::Document& document, const ClusterState& state,
                                   const std::string& target, Places places) {
   const Duration wait = cib::cluster_duration(document, "fencing-watchdog-timeout");
@@ -137,7 +138,8 @@ std::optional<Device> watchdog_of(const cib::Document& document, const ClusterSt
     feeds = recorded_watchdog(document, target);
   }
   const auto reset = cib::parse_duration(feeds.value_or(""));
-  if (!reset || *reset <= Duration{0} || wait < 2 * *reset || !watchdog_covers(state, target)) {
+  if (!reset || *reset <= Duration{0} || wait < 2 * *reset || !watchdog_covers(state, target) ||
+      cib::may_miss_arrival(document, target)) {
     return std::nullopt;
   }
   Device device{.id = kWatchdog,
