@@ -98,6 +98,8 @@ void Causes::on_membership_change() {
 bool Causes::is_restart_seamless() const {
   const bool shifts_balance =
       (!world_.remotes.empty() && world_.scenario.sets("placement-strategy=")) ||
+      (world_.remotes.size() > 1 && world_.scenario.sets("--all") &&
+       world_.scenario.sets("disable")) ||
       (world_.plans.last() != nullptr && world_.plans.last()->has_blocked);
   return (!shifts_balance || world_.scenario.has("stickiness")) &&
          !world_.scenario.sets("lost-daemon-timeout=0s") &&

@@ -177,8 +177,11 @@ void Oracle::on_recorded(const model::ResourceEvent& result) {
   }
   world_.causes.on_failure(result);
   // The connection to a guest has no agent, and its failed start bans it like any other resource.
-  if (result.task == "start" && !container_of(node_id(result.resource)).empty() &&
-      !world_.scenario.has("failure-timeout")) {
+  // A remote node's return clears that failure only if a member remembers the start.
+  const NodeId remote = node_id(result.resource);
+  const bool stays_banned = !container_of(remote).empty() ||
+                            (remote >= kFirstRemoteNode && world_.scenario.sets("--all"));
+  if (result.task == "start" && stays_banned && !world_.scenario.has("failure-timeout")) {
     require_cleanup(world_.loop.now());
   }
   // With these options, one failure bans, blocks or stops the resource until a cleanup.
