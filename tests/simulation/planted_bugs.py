@@ -43,7 +43,7 @@ def copy_sources(copy):
 
 def plant(patches, copy):
     for patch in patches:
-        must("patch", "-p1", "--batch", "--no-backup-if-mismatch", "-i", str(patch), cwd=copy)
+        must("patch", "-p1", "--batch", "--fuzz=0", "--no-backup-if-mismatch", "-i", str(patch), cwd=copy)
 
 
 def check_patches(patches):
