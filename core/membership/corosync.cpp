@@ -32,6 +32,7 @@ using std::chrono::milliseconds;
 
 constexpr milliseconds kFirstRetry{100};
 constexpr milliseconds kLastRetry{1000};
+/// Counts from the last frame that the helper has read, so that a long queue is sent completely.
 constexpr milliseconds kLeaveDeadline{2000};
 /// Longer than the interval of the controller's heartbeats, so that an idle cluster needs no ping.
 constexpr milliseconds kIdleTime{6000};
@@ -370,6 +371,9 @@ void CorosyncMembership::State::flush() {
     if (sent_ == front.size()) {
       queue_.pop();
       sent_ = 0;
+      if (leaving_) {
+        arm(kLeaveDeadline, &State::kill);
+      }
     }
   }
 }
