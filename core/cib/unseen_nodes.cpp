@@ -8,7 +8,10 @@
 #include <pugixml.hpp>
 
 #include "core/cib/evidence.h"
+#include "core/cib/node_state.h"
 #include "core/cib/remote_nodes.h"
+#include "core/cib/status.h"
+#include "core/cib/tree.h"
 
 namespace mainstay::cib {
 namespace {
@@ -53,6 +56,17 @@ std::vector<UnseenNode> unseen_nodes(const Document& document) {
     }
   }
   return nodes;
+}
+
+bool may_act_unobserved(const Document& document, const std::string& node) {
+  const pugi::xml_node state = find_node_state(TreeAccess::of(document), node);
+  if (remote_definitions(document).contains(node)) {
+    return value_of(state, kRemoteMark) == kRemoteLost ||
+           std::ranges::count(unseen_nodes(document), node, &UnseenNode::name) > 0;
+  }
+  const pugi::xml_node nodes = document.root().child("configuration").child("nodes");
+  return child_with(nodes, "node", "uname", node) && !membership_of(state).has_daemon &&
+         value_of(state, "expected") != "down";
 }
 
 std::vector<std::string> nodes_with_only_attributes(const Document& document) {

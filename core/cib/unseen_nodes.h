@@ -19,6 +19,10 @@ struct UnseenNode {
 /// may be active, and the last action of that container is not a start.
 std::vector<UnseenNode> unseen_nodes(const Document& document);
 
+/// Whether the cluster has no contact with that cluster, remote or guest node, and does not know it
+/// to be down.
+bool may_act_unobserved(const Document& document, const std::string& node);
+
 /// The nodes that have a node_state, but neither as a cluster node nor as a remote node.
 std::vector<std::string> nodes_with_only_attributes(const Document& document);
 

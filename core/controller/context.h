@@ -55,6 +55,7 @@ class Context {
   const Replica& replica() const { return replica_; }
   const cib::Document& cib() const { return replica_.document(); }
   const std::string& session() const { return session_; }
+  const Migrations& migrations() const { return migrations_; }
 
   /// Queues a message for all members. `lasting`: see Transport::send().
   void send(Message message, bool lasting = true);
@@ -85,6 +86,7 @@ class Context {
   model::View view_;  ///< the last one; it has no nodes while corosync is not connected
   std::string session_;
   PeerClocks clocks_;
+  Migrations migrations_;
 
  private:
   Envelope envelope_of(Message message) const;

@@ -231,6 +231,7 @@ void Controller::State::on(const Restarted& event) {
   predecessor_ = decode_restart_record(event.record);
   predecessor_saved_ = event.saved;
   arriving_ = std::exchange(predecessor_->arriving, {});
+  migrations_.merge(std::exchange(predecessor_->migrations, {}));
   inherited_remotes_ = std::exchange(predecessor_->shared_idle_remotes, {});
   inherited_ring_ = predecessor_->ring;
 }

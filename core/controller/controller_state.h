@@ -148,6 +148,7 @@ class Controller::State : private Context {
   template <class Request>
   Status apply_and_record(std::uint32_t from, WallTime sent, const Request& message);
   void note_arrival(const OrderedAction& action);
+  void settle_migration(const OrderedAction& ended);
   void run_here(const OrderedAction& action);
   void refuse_here(const OrderedAction& action);
   void note_result(const OperationResult& result);

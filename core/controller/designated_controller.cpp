@@ -490,10 +490,11 @@ void DesignatedController::plan(bool alone) {
   std::optional<cib::Document> adjusted = document_for_plan(alone);
   const InFlight& in_flight = node_.replica().in_flight();
   auto compute = [planner = planner_, explain = explain_, in_flight, lost,
-                  former = former_relations_, fencings = fencer_.state_for_plan(),
+                  former = former_relations_, migrations = node_.migrations(),
+                  fencings = fencer_.state_for_plan(),
                   now = node_.now().local()](const cib::Document& document, Reasons& reasons) {
     return make_plan(explain != nullptr ? real_planner(explain, &reasons) : planner, document,
-                     in_flight, lost, fencings, now, former);
+                     in_flight, lost, fencings, now, former, migrations);
   };
   if (alone || !inline_limit_ || !cib::has_more_elements(node_.cib(), *inline_limit_)) {
     term_->wasted_plans = 0;

@@ -107,6 +107,9 @@ struct BodyWriter {
     if (!offer.idle_remotes.nodes.empty()) {
       body["idle_remotes"] = offer.idle_remotes;
     }
+    if (!offer.migrations.empty()) {
+      body["migrations"] = offer.migrations;
+    }
     if (offer.store_lost) {
       body["store_lost"] = true;
     }
@@ -275,7 +278,8 @@ Offer read_offer(const Json& body) {
       .uses_remotes = body.value("uses_remotes", false),
       .started = body.value("started", std::vector<std::string>()),
       .has_been_member = body.value("has_been_member", false),
-      .idle_remotes = body.value("idle_remotes", IdleRemotes())};
+      .idle_remotes = body.value("idle_remotes", IdleRemotes()),
+      .migrations = body.value("migrations", Migrations())};
 }
 
 Stored read_stored(const Json& body) {

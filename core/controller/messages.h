@@ -52,6 +52,7 @@ struct Offer {
   std::vector<std::string> started = {};
   bool has_been_member = false;   ///< on this boot, and has not left cleanly since
   IdleRemotes idle_remotes = {};  ///< of an earlier mainstayd in this ring
+  Migrations migrations = {};
 };
 
 /// The round ends here, without those who have not offered yet. From level 1 on.

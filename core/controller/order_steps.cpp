@@ -213,8 +213,31 @@ void Controller::State::act(std::uint32_t, WallTime sent, const RunActions& mess
 }
 
 void Controller::State::note_arrival(const OrderedAction& action) {
-  if (migration_target(action) == self_.name && !is_of_connection(action)) {
+  if (is_of_connection(action)) {
+    return;
+  }
+  if (migration_target(action) == self_.name) {
     arriving_.insert(action.resource);
+    record_may_differ_ = true;
+  }
+  if (action.task == "migrate_to") {
+    std::erase_if(migrations_,
+                  [&](const Migration& old) { return old.resource == action.resource; });
+    migrations_.insert({action.resource, action.node, migration_target(action)});
+    record_may_differ_ = true;
+  }
+}
+
+/// The plan orders the target's actions after the end of the migration. Only a probe that was
+/// already in flight can end before it.
+void Controller::State::settle_migration(const OrderedAction& ended) {
+  const auto is_migration = [&](const auto& entry) {
+    return entry.second.task == "migrate_to" && entry.second.resource == ended.resource;
+  };
+  if (ended.interval == Duration{0} && ended.task != "notify" &&
+      std::ranges::count(migrations_, ended.resource, &Migration::resource) > 0 &&
+      std::ranges::none_of(replica_.in_flight(), is_migration)) {
+    migrations_ = after_result(migrations_, ended.resource, ended.node);
     record_may_differ_ = true;
   }
 }
@@ -320,6 +343,7 @@ void Controller::State::act(std::uint32_t, WallTime sent, const OperationResult&
   if (may_count && replica_.attribute(action.node, count) != failures) {
     tell_of_attribute(action.node, count);
   }
+  settle_migration(action);
   note_result(message);
   dc_.take_result(message);
 }

@@ -10,6 +10,7 @@
 #include "core/cib/evidence.h"
 #include "core/cib/history.h"
 #include "core/cib/query.h"
+#include "core/controller/migration_order.h"
 #include "core/controller/probe_order.h"
 #include "core/controller/replica.h"
 #include "core/controller/unseen_order.h"
@@ -115,8 +116,8 @@ InFlight assume_states(const cib::Document& document, const InFlight& in_flight,
 
 Result<Transition> make_plan(const Planner& planner, const cib::Document& document,
                              const InFlight& in_flight, const std::set<std::string>& lost,
-                             const Fencings& fencings, LocalTime now,
-                             const FormerRelations& former) {
+                             const Fencings& fencings, LocalTime now, const FormerRelations& former,
+                             const Migrations& migrations) {
   const auto walk = [&](Result<model::TransitionGraph> graph) {
     return graph ? Result<Transition>(Transition(std::move(*graph), in_flight, lost, fencings))
                  : graph.error();
@@ -138,6 +139,7 @@ Result<Transition> make_plan(const Planner& planner, const cib::Document& docume
   }
   if (transition) {
     const cib::Document& input = other ? *other : document;
+    order_after_migration_sources(*transition, document, migrations, lost);
     hold_for_actions_in_flight(*transition, input, in_flight, former);
     hold_for_interrupted_actions(*transition, input, lost);
     order_after_probes(*transition, input, [&] {

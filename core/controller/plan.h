@@ -38,10 +38,10 @@ Planner real_planner(Explainer explain = nullptr, Reasons* reasons = nullptr);
 /// A start, stop, promotion or demotion in flight is wanted still (then the graph asks for it, and
 /// what follows it waits) or it is not; in the second case the plan starts from its success,
 /// because it cannot be taken back. Nothing is done on the `lost` nodes. The transition has the
-/// additional orderings of in_flight_order.h and probe_order.h.
+/// additional orderings of the *_order.h files.
 Result<Transition> make_plan(const Planner& planner, const cib::Document& document,
                              const InFlight& in_flight, const std::set<std::string>& lost,
                              const Fencings& fencings, LocalTime now,
-                             const FormerRelations& former = {});
+                             const FormerRelations& former = {}, const Migrations& migrations = {});
 
 }  // namespace mainstay::controller

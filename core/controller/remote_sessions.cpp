@@ -18,6 +18,16 @@ constexpr Duration kShortestRetry{20};
 constexpr Duration kRetryAfterRejection{5'000};
 constexpr std::size_t kMaxLinkReason = 500;
 
+/// The target of a live migration has no record of the resource before its own first action.
+Welcome with_arrivals(Welcome welcome, const std::string& node, const Migrations& migrations) {
+  for (const Migration& migration : migrations) {
+    if (migration.target == node) {
+      welcome.started.push_back(migration.resource);
+    }
+  }
+  return welcome;
+}
+
 }  // namespace
 
 void RemoteSessions::close_all() {
@@ -215,7 +225,7 @@ bool RemoteSessions::take(const std::string& name, const Welcome& welcome) {
   } else {
     peer.stage = Stage::claimed;
     peer.claim = {welcome.life, welcome.session};
-    node_.send(RemoteConnected{name, welcome});
+    node_.send(RemoteConnected{name, with_arrivals(welcome, name, node_.migrations())});
   }
   return true;
 }

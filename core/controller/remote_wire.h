@@ -34,6 +34,7 @@ inline void from_json(const Json& json, Welcome& welcome) {
 }
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(IdleRemotes, hosts, nodes)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Migration, resource, source, target)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RemoteConnected, node, welcome)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RemoteUnreachable, node, round, fault, reason)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RemoteLost, node, round)

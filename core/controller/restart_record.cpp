@@ -23,6 +23,7 @@ std::string encode(const RestartRecord& record) {
                   {"idle_remotes", record.idle_remotes},
                   {"shared_idle_remotes", record.shared_idle_remotes},
                   {"arriving", record.arriving},
+                  {"migrations", record.migrations},
                   {"fenced", record.fenced},
                   {"power_ons", std::move(power_ons)},
                   {"tickets", bytes_to_json(record.tickets)}});
@@ -44,6 +45,7 @@ RestartRecord decode_restart_record(const std::string& bytes) {
     record.idle_remotes = json.value("idle_remotes", record.idle_remotes);
     record.shared_idle_remotes = json.value("shared_idle_remotes", record.shared_idle_remotes);
     record.arriving = json.value("arriving", record.arriving);
+    record.migrations = json.value("migrations", record.migrations);
     return record;
   } catch (const std::exception&) {
     return {};

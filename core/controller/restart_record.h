@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "core/controller/migrations.h"
 #include "core/fencing/record.h"
 
 namespace mainstay::controller {
@@ -25,6 +26,7 @@ struct RestartRecord {
   std::map<std::string, std::string> attributes{};  ///< this node's transient attributes
   std::set<std::string> fenced{};                   ///< see Replica::fenced()
   std::set<std::string> arriving{};  ///< resources that a live migration may have brought here
+  Migrations migrations{};
   /// The fields below are valid only while corosync still has this ring: no node outside it
   /// can have had contact with this one since.
   std::uint64_t ring = 0;

@@ -25,6 +25,7 @@ void Controller::State::prepare_reconnection() {
   }
   RestartRecord record = *saved_record_;
   record.arriving = arriving_;
+  record.migrations = migrations_;
   on(Restarted{encode(record), now_.wall});
 }
 

@@ -138,6 +138,7 @@ void Controller::State::save_restart_record() {
   RestartRecord record{.attributes = cib::transient_attributes(cib(), self_.name),
                        .fenced = replica_.fenced(),
                        .arriving = arriving_,
+                       .migrations = migrations_,
                        .ring = view_.ring_seq};
   for (const std::uint32_t id : replica_.down()) {
     const bool in_ring = std::any_of(view_.hosts.begin(), view_.hosts.end(),

@@ -197,7 +197,8 @@ Offer Controller::State::make_offer() const {
               cluster != nullptr && replica_.idle_remotes().size() < replica_.remotes().size(),
           .started = started_to_offer(),
           .has_been_member = was_in_cluster_ || predecessor_.has_value(),
-          .idle_remotes = inherited_ring_ == view_.ring_seq ? inherited_remotes_ : IdleRemotes{}};
+          .idle_remotes = inherited_ring_ == view_.ring_seq ? inherited_remotes_ : IdleRemotes{},
+          .migrations = migrations_};
 }
 
 /// The round under way, if any.
@@ -275,6 +276,7 @@ void Controller::State::receive_offer(std::uint32_t from, const Offer& offer) {
   if (offer.ballot < ballot_ || round() == nullptr) {
     return;  // of a round that is over
   }
+  migrations_.insert(offer.migrations.begin(), offer.migrations.end());
   round()->add(from, offer);
   if (round()->complete()) {
     conclude_round();

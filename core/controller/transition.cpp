@@ -386,6 +386,14 @@ void Transition::adopt(const InFlight& in_flight) {
   for (const auto& [key, running] : in_flight) {
     if (const auto match = counterpart_of(running, graph_, of_resource, comes_later)) {
       begin(*match, key);
+      // The graph can contain a live migration that it has replaced by a stop and a start.
+      const auto [first, end] = of_resource.equal_range(running.resource);
+      for (auto other = first; running.task == "migrate_to" && other != end; ++other) {
+        if (graph_.actions[other->second].task == "stop" &&
+            graph_.actions[other->second].kind == model::ActionKind::resource) {
+          order(*match, other->second);
+        }
+      }
     } else {
       unwanted_.insert(key);
       if (!running.resource.empty()) {
