@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/format.h"
 #include "core/base/printable.h"
 #include "core/cib/excerpt.h"
 #include "core/cib/history.h"
@@ -564,11 +565,19 @@ void DesignatedController::hold_dropped_connections() {
   if (term_->dropped_in.empty()) {
     return;
   }
-  term_->transition->hold([this](const model::GraphAction& action) {
+  std::string guest;
+  const auto connects_lost_guest = [&](const model::GraphAction& action) {
     const RemoteNode* remote = node_.replica().remote(action.resource);
-    return starts_connection(action) && term_->dropped_in.contains(action.resource) &&
-           remote != nullptr && remote->state == RemoteNode::State::lost;
-  });
+    const bool is_meant = starts_connection(action) &&
+                          term_->dropped_in.contains(action.resource) && remote != nullptr &&
+                          remote->state == RemoteNode::State::lost;
+    guest = is_meant ? action.resource : guest;
+    return is_meant;
+  };
+  if (term_->transition->hold(connects_lost_guest)) {
+    term_->transition->report_blocked(formatted(
+        "guest node {} is lost, and stays offline until its container can be restarted", guest));
+  }
 }
 
 void DesignatedController::arm_recheck() {

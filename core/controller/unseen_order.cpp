@@ -69,10 +69,12 @@ void append(Indices& to, const Indices& more) {
   to.insert(to.end(), more.begin(), more.end());
 }
 
-std::string unseen_text(const std::string& node) {
+std::string unseen_text(const std::vector<std::string>& nodes) {
+  const std::string name =
+      nodes.size() == 1 ? nodes[0] : formatted("{} (one of {} such nodes)", nodes[0], nodes.size());
   return formatted(
       "{} may have active resources, so starts and promotions wait until it is connected or fenced",
-      node);
+      name);
 }
 
 }  // namespace
@@ -91,6 +93,7 @@ void order_after_unseen_nodes(Transition& transition, const cib::Document& docum
   Indices before_withdrawals;
   Indices before_activations;
   Indices before_promotions;
+  std::vector<std::string> blocking;
   for (const cib::UnseenNode& node : nodes) {
     const Indices& connections = remedies.connections[node.name];
     const Indices& stops = remedies.stops[node.container];
@@ -102,8 +105,11 @@ void order_after_unseen_nodes(Transition& transition, const cib::Document& docum
     const Indices& remedy = stops.empty() ? connections : stops;
     append(node.is_replica ? before_promotions : before_activations, remedy);
     if (remedy.empty() && transition.hold(node.is_replica ? promotes : activates)) {
-      transition.report_blocked(unseen_text(node.name));
+      blocking.push_back(node.name);
     }
+  }
+  if (!blocking.empty()) {
+    transition.report_blocked(unseen_text(blocking));
   }
   transition.add({std::move(before_withdrawals), transition.select(withdraws)});
   transition.add({std::move(before_activations), transition.select(activates)});

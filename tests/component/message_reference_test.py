@@ -80,7 +80,7 @@ WARNING_SOURCES = {
     "fencing/watchdog_record.cpp": ("watchdog_obstacle",),
 }
 # Statements that add a warning are found in every source.
-WARNING_STATEMENT = re.compile(r"\b(?:(?:notices|problems|blocked)\.(?:push|emplace)_back|notice)\("
+WARNING_STATEMENT = re.compile(r"\b(?:(?:notices|problems|blocked)\.(?:push|emplace)_back|notice|report_blocked)\("
                                r"|\b(?:outcome\.note|options\.warnings) =")
 # These results of condition() reach only `systemctl status`.
 NOT_WARNINGS = {"In the cluster", "Waiting for corosync", f"Leaving the cluster, waiting for {VARIABLE}"}
