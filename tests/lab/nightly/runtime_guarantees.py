@@ -143,14 +143,15 @@ def test_remote_node_survives_restart_of_all_daemons(cluster, meta):
 @both_sizes
 def test_live_migration_outlives_all_daemons(cluster):
     cluster.configure("resource op defaults update timeout=120s", f"resource create Vm {GATED} meta allow-migrate=true",
-                      f"constraint location Vm prefers {FAR}=100 node2=50")
+                      f"constraint location Vm prefers {FAR}=100 node2=50", f"resource create Other {GATED} --disabled")
     cluster.hold(FAR, "migrate_to", "Vm")
     cluster.cli(f"resource ban Vm {FAR}")
     cluster.await_action(FAR, "migrate_to", "Vm")
     kill_daemons(cluster, cluster.nodes)
     revive_daemons(cluster, cluster.nodes)
-    cluster.await_action("node1", "probe", "Vm", "end")
-    cluster.type_until(cluster.shell, "mainstay status", expect=rf"RemoteOnline: \[ {FAR} \]")
+    for host in ("node2", FAR):
+        cluster.await_action(host, "probe", "Other", "end")
+    cluster.type("node2", f"cat {LOG}", reject="probe Vm")
     cluster.type("node2", "mkdir -p /run/gated && echo started >/run/gated/state-Vm")  # The virtual machine arrives.
     cluster.release(FAR)
     cluster.shows("Vm.*Started node2")
