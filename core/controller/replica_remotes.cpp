@@ -132,6 +132,11 @@ Replica::Connection Replica::apply(const RemoteConnected& connected, const std::
   if (is_reset) {
     in_flight_.erase(std::exchange(node.stop, {}));  // The probes come first.
   }
+  // The connection of a guest can stop without a session. Its daemon then still awaits the release.
+  if (supports(Feature::lasting_evidence) && node.owner.empty() && attribute(name, "shutdown") &&
+      !has_actions(name) && !cib::may_run_resources(document_, name, evidence())) {
+    take_remote_as_down(name, false);
+  }
   stop_connection_if_due(name);
   return is_reset ? Connection::reset : Connection::continued;
 }
