@@ -167,6 +167,7 @@ Transition::Transition(model::TransitionGraph graph, const InFlight& in_flight,
   link_guest_fencing();
   link_migration_targets();
   adopt(in_flight);
+  link_reloads();
   if (!keys_.empty()) {
     pass_old_news();
   }
@@ -354,6 +355,27 @@ void Transition::link_migration_targets() {
   }
   for (const auto& [target, barrier] : by_target) {
     add(barrier);
+  }
+}
+
+/// Pacemaker's graph does not order a reload and a promotion of the same instance.
+void Transition::link_reloads() {
+  std::map<std::pair<std::string_view, std::string_view>, std::size_t> promotions;
+  for (const std::size_t index :
+       select([](const model::GraphAction& action) { return action.task == "promote"; })) {
+    promotions[{graph_.actions[index].resource, graph_.actions[index].node}] = index;
+  }
+  for (std::size_t index = 0; !promotions.empty() && index < steps_.size(); ++index) {
+    const model::GraphAction& action = graph_.actions[index];
+    const auto found = promotions.find({action.resource, action.node});
+    if (found == promotions.end() || !action.task.starts_with("reload")) {
+      continue;
+    }
+    if (steps_[found->second].phase == Phase::in_flight) {
+      order(found->second, index);
+    } else {
+      order(index, found->second);
+    }
   }
 }
 

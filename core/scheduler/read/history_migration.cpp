@@ -5,6 +5,7 @@
 // Pacemaker Explained, "Migrating Resources".
 #include <algorithm>
 
+#include "core/cib/status.h"
 #include "core/model/operation_codes.h"
 #include "core/scheduler/read/history.h"
 
@@ -25,6 +26,7 @@ class OtherHistory {
       if (attr(state, "uname") != node) {
         continue;
       }
+      is_of_mainstayd_ = attr_is(state, "crm-debug-origin", cib::kDebugOrigin);
       for (const pugi::xml_node xml :
            state.child("lrm").child("lrm_resources").children("lrm_resource")) {
         if (attr(xml, "id") == resource.id) {
@@ -80,10 +82,15 @@ class OtherHistory {
   /// `where` is the node of `event`.
   bool is_newer(const HistoryEntry& entry, const HistoryEntry& event,
                 const std::string& where) const {
-    return compare_age(entry, event, node_ == where) > 0;
+    // mainstayd recovers within the second of a failure, and would repeat that for equal times.
+    const int order = is_of_mainstayd_ && node_ != where && entry.interval == Duration{0}
+                          ? compare_transitions(entry, event)
+                          : 0;
+    return (order != 0 ? order : compare_age(entry, event, node_ == where)) > 0;
   }
 
   std::string node_;
+  bool is_of_mainstayd_ = false;
   std::vector<HistoryEntry> entries_;
 };
 
