@@ -69,7 +69,10 @@ bool may_be_promoted(const pugi::xml_node& history) {
   const std::string_view operation = value_of(last, "operation");
   const int rc = last.attribute("rc-code").as_int(model::kOcfUnknown);
   const bool has_succeeded = rc == model::kOcfOk || rc == model::kOcfDegraded;
-  return !history.attribute(kUnprobed) &&
+  // A pending reload is recorded as a probe. keep_role() has marked a promoted instance before it.
+  const bool is_reloading =
+      operation == "monitor" && last.attribute("op-status").as_int() == model::kOpPending;
+  return !history.attribute(kUnprobed) && !is_reloading &&
          (operation == "promote" || (operation != "start" && !has_succeeded));
 }
 

@@ -77,11 +77,7 @@ bool settles_role(const OperationRecord& record) {
 void remove_marks(pugi::xml_node history, const OperationRecord& record) {
   if (record.interval == Duration{0} && record.op_status != model::kOpPending &&
       record.operation != "notify") {
-    // The source's agent moves a resource, so it can arrive on a node whose agent cannot probe it.
-    if (record.operation != "monitor" || record.rc != model::kOcfErrInstalled ||
-        !history.attribute(kUnprobed)) {
-      history.remove_attribute(kArrivingFrom);
-    }
+    history.remove_attribute(kArrivingFrom);
     history.remove_attribute(kUnprobed);
   }
   if (settles_role(record)) {

@@ -288,6 +288,12 @@ void Controller::State::on(const OperationFinished& event) {
   std::vector<Effect> effects;
   std::optional<OperationResult> result = local_.finished(event.outcome, now_.steady, effects);
   emit(std::move(effects));
+  // A live migration does not need the target's agent. "Not installed" would count as stopped.
+  if (result && is_probe(result->action) && result->rc == model::kOcfErrInstalled &&
+      arriving_.contains(result->action.resource)) {
+    result->status = model::OperationStatus::done;
+    result->rc = model::kOcfErrGeneric;
+  }
   // Only the cluster's plan ensures that the action follows the end of the migration.
   if (result && is<InCluster>() && result->action.interval == Duration{0} &&
       result->action.task != "notify" &&

@@ -25,8 +25,8 @@ bool is_probe(const model::HistoryEntry& entry);
 model::HistoryEntry read_entry(pugi::xml_node xml);
 /// Positive if the first is newer, 0 if nothing tells. Each node counts its calls for itself.
 int compare_age(const model::HistoryEntry& a, const model::HistoryEntry& b, bool same_node);
-/// The same by the transitions that requested them; 0 unless one controller computed both.
-int compare_transitions(const model::HistoryEntry& a, const model::HistoryEntry& b);
+/// The same by the transitions that requested them; nothing unless one controller computed both.
+std::optional<int> compare_transitions(const model::HistoryEntry& a, const model::HistoryEntry& b);
 
 /// One resource on one node: what its entries say when taken in order.
 /// history_state.cpp: what each entry means; history_expiry.cpp: whether it still does;

@@ -150,13 +150,13 @@ int compare_age(const HistoryEntry& a, const HistoryEntry& b, bool same_node) {
   return dated ? compare(a.last_change, b.last_change) : 0;
 }
 
-int compare_transitions(const HistoryEntry& a, const HistoryEntry& b) {
+std::optional<int> compare_transitions(const HistoryEntry& a, const HistoryEntry& b) {
   const Origin origin_a = origin_of(a);
   const Origin origin_b = origin_of(b);
-  return origin_a.controller == origin_b.controller && origin_a.transition > 0 &&
-                 origin_b.transition > 0
-             ? compare(origin_a.transition, origin_b.transition)
-             : 0;
+  if (origin_a.controller != origin_b.controller) {
+    return std::nullopt;
+  }
+  return compare(origin_a.transition, origin_b.transition);
 }
 
 HistoryEntry read_entry(pugi::xml_node xml) {

@@ -82,11 +82,16 @@ class OtherHistory {
   /// `where` is the node of `event`.
   bool is_newer(const HistoryEntry& entry, const HistoryEntry& event,
                 const std::string& where) const {
+    const int age = compare_age(entry, event, node_ == where);
+    if (!is_of_mainstayd_ || node_ == where || entry.interval > Duration{0}) {
+      return age > 0;
+    }
     // mainstayd recovers within the second of a failure, and would repeat that for equal times.
-    const int order = is_of_mainstayd_ && node_ != where && entry.interval == Duration{0}
-                          ? compare_transitions(entry, event)
-                          : 0;
-    return (order != 0 ? order : compare_age(entry, event, node_ == where)) > 0;
+    const std::optional<int> order = compare_transitions(entry, event);
+    if (!order) {
+      return age > 0 || (entry.call_id >= 0 && entry.last_change == event.last_change);
+    }
+    return *order == 0 ? age > 0 : *order > 0;
   }
 
   std::string node_;
