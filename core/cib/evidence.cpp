@@ -58,7 +58,8 @@ pugi::xml_node latest_operation_of(const pugi::xml_node& history) {
   return latest;
 }
 
-/// A monitor that fails or is pending leaves the role as it was.
+/// A monitor or a reload that fails or is pending leaves the role as it was. Both are then recorded
+/// as monitors, and the mark was set before one replaced the entry of a promotion.
 bool may_be_promoted(const pugi::xml_node& history) {
   const int latest_rc = latest_operation_of(history).attribute("rc-code").as_int();
   if (history.attribute(kMayBePromoted) || latest_rc == model::kOcfRunningPromoted ||
@@ -69,10 +70,7 @@ bool may_be_promoted(const pugi::xml_node& history) {
   const std::string_view operation = value_of(last, "operation");
   const int rc = last.attribute("rc-code").as_int(model::kOcfUnknown);
   const bool has_succeeded = rc == model::kOcfOk || rc == model::kOcfDegraded;
-  // A pending reload is recorded as a probe. keep_role() has marked a promoted instance before it.
-  const bool is_reloading =
-      operation == "monitor" && last.attribute("op-status").as_int() == model::kOpPending;
-  return !history.attribute(kUnprobed) && !is_reloading &&
+  return !history.attribute(kUnprobed) && operation != "monitor" &&
          (operation == "promote" || (operation != "start" && !has_succeeded));
 }
 
