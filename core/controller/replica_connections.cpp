@@ -159,6 +159,13 @@ void Replica::end_connection(const std::string& name) {
 
 /// Records that the connection is started on its owner.
 void Replica::record_connection(const std::string& name) {
+  // The source of its last migration may still await its stop. That would now look like a failure.
+  for (const auto& [id, member] : members_) {
+    if (supports(Feature::lasting_evidence) && member.name != remotes_.at(name).owner &&
+        cib::may_run_resource(document_, member.name, name)) {
+      cib::forget_resource(document_, member.name, name);
+    }
+  }
   apply(connection_result(implied_action(remotes_.at(name), "start"), model::kOcfOk),
         remotes_time_);
 }

@@ -34,6 +34,25 @@ void apply_remote_mark(Reading& reading, int index, std::string_view mark) {
   }
 }
 
+/// Reverts manage_unseen_connections() for a guest whose container has failed and is not recovered.
+/// Its connection cannot start, so resources that were assigned to it would only be stopped.
+void exclude_failed_guests(Reading& reading) {
+  if (std::ranges::none_of(reading.state.nodes, &model::NodeState::records_as_run)) {
+    return;
+  }
+  for (const model::NodeState& node : reading.state.nodes) {
+    if (node.remote_resource < 0) {
+      continue;
+    }
+    model::Resource& connection = reading.resource(node.remote_resource);
+    if (connection.container_index >= 0 && connection.running_on.empty() &&
+        reading.resource(connection.container_index).failed &&
+        !reading.resource(connection.container_index).managed) {
+      connection.managed = false;
+    }
+  }
+}
+
 }  // namespace
 
 /// A connection ends with the daemons that held it, so no probe can find it as Pacemaker's does.
@@ -75,6 +94,7 @@ void identify_unseen_remotes(Reading& reading) {
 }
 
 void read_remote_marks(Reading& reading) {
+  exclude_failed_guests(reading);
   for (const pugi::xml_node state : reading.cib.child("status").children("node_state")) {
     const std::string_view mark = attr_view(state, cib::kRemoteMark);
     const auto named = reading.node_by_name.find(attr(state, "uname"));
