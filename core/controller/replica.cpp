@@ -530,6 +530,11 @@ void Replica::apply(const OperationResult& result, WallTime sent) {
     stop_connection_if_due(result.action.node);
     return;
   }
+  // A connection moves with its migrate_from. Without that, this entry would cause a fencing.
+  if (result.action.task == "migrate_to" && is_of_connection(result.action) &&
+      supports(Feature::lasting_evidence)) {
+    return;
+  }
   cib::OperationRecord record = record_of(result.action, level_);
   record.rc = result.rc;
   record.op_status = static_cast<int>(result.status);

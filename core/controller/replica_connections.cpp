@@ -77,6 +77,10 @@ void Replica::start_connection(const OrderedAction& action, WallTime sent) {
     return;
   }
   node.is_clean = is_unseen ? !cib::fences_at_startup(document_) : node.is_clean;
+  if (action.task == "migrate_from" && supports(Feature::lasting_evidence) && !node.owner.empty() &&
+      node.owner != action.node) {
+    cib::forget_resource(document_, node.owner, name);  // The whole migration happens here.
+  }
   node.start = in_flight_[action.key] = action;
   node.owner = action.node;
   if (const auto container = action.meta.find("container");
@@ -159,13 +163,6 @@ void Replica::end_connection(const std::string& name) {
 
 /// Records that the connection is started on its owner.
 void Replica::record_connection(const std::string& name) {
-  // The source of its last migration may still await its stop. That would now look like a failure.
-  for (const auto& [id, member] : members_) {
-    if (supports(Feature::lasting_evidence) && member.name != remotes_.at(name).owner &&
-        cib::may_run_resource(document_, member.name, name)) {
-      cib::forget_resource(document_, member.name, name);
-    }
-  }
   apply(connection_result(implied_action(remotes_.at(name), "start"), model::kOcfOk),
         remotes_time_);
 }
