@@ -191,16 +191,31 @@ Transition::Transition(model::TransitionGraph graph, const InFlight& in_flight,
 void Transition::link() {
   std::unordered_map<int, std::size_t> index_of;
   std::set<std::string_view> migrating;
+  std::set<std::string_view> disconnecting;
   for (std::size_t index = 0; index < steps_.size(); ++index) {
-    index_of[graph_.actions[index].id] = index;
-    if (graph_.actions[index].task == "migrate_to") {
-      migrating.insert(graph_.actions[index].resource);
+    const model::GraphAction& action = graph_.actions[index];
+    index_of[action.id] = index;
+    if (action.task == "migrate_to") {
+      migrating.insert(action.resource);
+    } else if (action.task == "stop" && is_of_connection(action)) {
+      disconnecting.insert(action.resource);
     }
   }
+  // Such a probe follows the restart of its node, so the stops there cannot wait for it.
+  const auto is_too_late = [&](const model::GraphAction& probe, const model::GraphAction& then) {
+    const auto reconnects = [&](int input) {
+      return index_of.contains(input) && starts_connection(graph_.actions[index_of.at(input)]) &&
+             graph_.actions[index_of.at(input)].resource == probe.node;
+    };
+    return is_probe(probe) && is_withdrawal(then.task) && then.node == probe.node &&
+           disconnecting.contains(probe.node) && !migrating.contains(probe.node) &&
+           std::ranges::any_of(probe.inputs, reconnects);
+  };
   for (std::size_t index = 0; index < steps_.size(); ++index) {
     for (const int input : graph_.actions[index].inputs) {
       if (const auto found = index_of.find(input);
           found != index_of.end() &&
+          !is_too_late(graph_.actions[found->second], graph_.actions[index]) &&
           !is_needless_order(graph_.actions[found->second], graph_.actions[index],
                              migrating.contains(graph_.actions[index].resource))) {
         order(found->second, index);
