@@ -59,6 +59,21 @@ std::optional<std::size_t> counterpart_of(const OrderedAction& running,
   return match;
 }
 
+/// The graph can contain a live migration although it has replaced it by a stop and a start.
+std::vector<std::size_t> stops_after(const OrderedAction& running,
+                                     const model::TransitionGraph& graph,
+                                     const IndicesByResource& of_resource) {
+  std::vector<std::size_t> stops;
+  const auto [begin, end] = of_resource.equal_range(running.resource);
+  for (auto other = begin; running.task == "migrate_to" && other != end; ++other) {
+    const model::GraphAction& action = graph.actions[other->second];
+    if (action.task == "stop" && action.kind == model::ActionKind::resource) {
+      stops.push_back(other->second);
+    }
+  }
+  return stops;
+}
+
 std::string describe(const std::string& task, const std::string& resource, const std::string& node,
                      Duration interval) {
   std::string text = task == "monitor" && interval == Duration{0} ? "probe" : task;
@@ -423,13 +438,8 @@ void Transition::adopt(const InFlight& in_flight) {
   for (const auto& [key, running] : in_flight) {
     if (const auto match = counterpart_of(running, graph_, of_resource, comes_later)) {
       begin(*match, key);
-      // The graph can contain a live migration that it has replaced by a stop and a start.
-      const auto [first, end] = of_resource.equal_range(running.resource);
-      for (auto other = first; running.task == "migrate_to" && other != end; ++other) {
-        if (graph_.actions[other->second].task == "stop" &&
-            graph_.actions[other->second].kind == model::ActionKind::resource) {
-          order(*match, other->second);
-        }
+      for (const std::size_t stop : stops_after(running, graph_, of_resource)) {
+        order(*match, stop);
       }
     } else {
       unwanted_.insert(key);
