@@ -7,5 +7,5 @@ mainstay_library(controller
           history_steps.cpp link_protocol.cpp remote_deadlines.cpp remote_policy.cpp remote_sessions.cpp remote_steps.cpp
           replica_connections.cpp replica_remotes.cpp background_plan.cpp packed_messages.cpp delivery_steps.cpp
           in_flight_order.cpp probe_order.cpp replica_evidence.cpp restore_steps.cpp unseen_order.cpp
-          migration_order.cpp
+          migration_order.cpp announcements.cpp
   DEPENDS mainstay_base mainstay_model mainstay_cib mainstay_scheduler mainstay_fencing)

@@ -525,6 +525,7 @@ void DesignatedController::install(Result<Transition> made) {
   term_->transition = std::move(*made);
   hold_for_unseen_hosts();
   hold_dropped_connections();
+  term_->announcements.skip_repeated(*term_->transition);
   for (Replaced& earlier : term_->replaced) {
     earlier.transition.keep_only(term_->transition->unwanted());
   }
@@ -660,6 +661,7 @@ void DesignatedController::dispatch(Transition& transition, std::uint64_t number
   for (const Transition::Dispatch& next : transition.take_ready(room, name, only)) {
     const model::GraphAction& action = *next.action;
     term_->undelivered.insert(next.key);
+    term_->announcements.note(action);
     if (action.kind == model::ActionKind::fence) {
       fencer_.request(next.key, action);
       continue;

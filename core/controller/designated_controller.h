@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "core/base/time.h"
+#include "core/controller/announcements.h"
 #include "core/controller/background_plan.h"
 #include "core/controller/context.h"
 #include "core/controller/fencing_coordinator.h"
@@ -128,6 +129,7 @@ class DesignatedController {
     std::set<std::string> unprobed_remotes;
     /// By remote node: the round in which it last had no connection for an action.
     std::map<std::string, std::uint64_t> dropped_in;
+    Announcements announcements;
     std::string unseen_host;  ///< for which the transition holds actions
     std::map<std::string, DampeningTimer> dampening;
   };

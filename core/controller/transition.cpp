@@ -272,6 +272,13 @@ bool Transition::hold(const Filter& is_held) {
   return holds_any;
 }
 
+void Transition::skip(std::size_t index) {
+  if (steps_[index].phase == Phase::waiting && is_unobstructed(index)) {
+    unready(index);
+    release(complete(index));
+  }
+}
+
 std::set<std::size_t> Transition::prerequisites_of(std::vector<std::size_t> indices) {
   std::erase_if(indices, [this](std::size_t index) { return is_unobstructed(index); });
   if (!indices.empty() && inputs_.empty()) {

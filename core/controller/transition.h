@@ -93,6 +93,8 @@ class Transition {
   using Filter = std::function<bool(const model::GraphAction&)>;
   /// These actions of resources do not start in this transition. Returns whether there are any.
   bool hold(const Filter& is_held);
+  /// Completes that action without running it, if it is waiting and unobstructed.
+  void skip(std::size_t index);
   /// The indices in graph() of the actions of resources that wait or are in flight.
   std::vector<std::size_t> select(const Filter& is_meant) const;
   /// Whether that action waits for no other.
