@@ -214,10 +214,13 @@ bool Administrator::repair() {
   // A node that cannot stop a resource waits for the cleanup before it leaves.
   if (world_.oracle.take_cleanup_request()) {
     insist({"resource", overlooks_failures(world_.scenario) ? "refresh" : "cleanup"});
+    owes_refresh_ = overlooks_failures(world_.scenario) && !all_joined && !world_.remotes.empty();
+  } else if (all_joined && std::exchange(owes_refresh_, false)) {
+    insist({"resource", "refresh"});
   } else if (all_joined && !undo_.empty()) {
     insist(Args(*undo_.begin()));
   }
-  return all_joined && are_remotes_up && undo_.empty() && !is_busy() &&
+  return all_joined && are_remotes_up && undo_.empty() && !is_busy() && !owes_refresh_ &&
          !world_.oracle.needs_cleanup();
 }
 

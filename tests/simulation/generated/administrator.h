@@ -44,6 +44,7 @@ class Administrator {
 
   World& world_;
   std::set<Args> undo_;
+  bool owes_refresh_ = false;  ///< a partition without quorum cannot refresh remote nodes
   NodeSet stopped_;
   int running_procedures_ = 0;
   bool changes_nodelist_ = false;
