@@ -112,6 +112,40 @@ InFlight assume_states(const cib::Document& document, const InFlight& in_flight,
   return undecided;
 }
 
+/// When a guest restarts, Pacemaker's graph repeats each monitor that ran in it, even if the
+/// resource has left. That monitor would fail, and with on-fail=fence restart the guest without
+/// end.
+void hold_abandoned_monitors(Transition& transition) {
+  std::set<std::string_view> started;
+  for (const model::GraphAction& action : transition.graph().actions) {
+    if (action.task == "start") {
+      started.insert(action.resource);
+    }
+  }
+  std::set<std::string_view> guests;
+  for (const model::GraphAction& action : transition.graph().actions) {
+    if (const auto container = action.meta.find("container"); starts_connection(action) &&
+                                                              container != action.meta.end() &&
+                                                              started.contains(container->second)) {
+      guests.insert(action.resource);
+    }
+  }
+  if (guests.empty()) {
+    return;
+  }
+  std::set<std::pair<std::string_view, std::string_view>> activated;
+  for (const model::GraphAction& action : transition.graph().actions) {
+    if (is_activation(action.task)) {
+      activated.emplace(action.resource, action.node);
+    }
+  }
+  transition.hold([&](const model::GraphAction& action) {
+    return action.interval > Duration{0} && action.task != "cancel" &&
+           action.expected_rc != model::kOcfNotRunning && guests.contains(action.node) &&
+           !activated.contains({action.resource, action.node});
+  });
+}
+
 }  // namespace
 
 Result<Transition> make_plan(const Planner& planner, const cib::Document& document,
@@ -139,6 +173,7 @@ Result<Transition> make_plan(const Planner& planner, const cib::Document& docume
   }
   if (transition) {
     const cib::Document& input = other ? *other : document;
+    hold_abandoned_monitors(*transition);
     order_after_migration_sources(*transition, document, migrations, lost);
     hold_for_actions_in_flight(*transition, input, in_flight, former);
     hold_for_interrupted_actions(*transition, input, lost);
