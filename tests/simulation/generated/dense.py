@@ -1,0 +1,138 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: Apache-2.0
+"""Runs short scenarios that combine a few features densely. A seed of the generator rarely draws such a combination."""
+import argparse
+import pathlib
+import random
+import subprocess
+import sys
+import tempfile
+
+# The settings of a node that is not a cluster node, its name and the resource that provides it.
+OUTSIDERS = [("remotes=1", "node11", "node11"), ("remotes=2", "node11", "node11"), ("guest=true", "node9", "VM"),
+             ("guest=migrating", "node9", "VM")]
+
+
+class Scenario:
+    def __init__(self, seed):
+        self.random = random.Random(seed)
+        self.members = [f"node{number + 1}" for number in range(self.pick(2, 2, 3))]
+        self.settings = [f"seed={seed}", f"nodes={len(self.members)}"]
+        self.lines = []
+
+    def pick(self, *choices):
+        return self.random.choice(choices)
+
+    def member(self):
+        return self.pick(*self.members)
+
+    def maybe(self, share, *settings):
+        """Adds each setting with that probability, and returns whether it added any."""
+        chosen = [setting for setting in settings if self.random.random() < share]
+        self.settings += chosen
+        return bool(chosen)
+
+    def add_outsider(self):
+        setting, name, provider = self.pick(*OUTSIDERS)
+        self.settings.append(setting)
+        self.lines.append(f"setup constraint location A prefers {name}=200")
+        return name, provider
+
+    def maybe_hide(self, resource, node):
+        if self.random.random() < 0.3:
+            self.lines.append("setup " + self.pick("property set enable-startup-probes=false",
+                                                   f"constraint location add hidden {resource} {node} 0 resource-discovery=never --force"))
+
+    def add_steps(self, steps, trigger=""):
+        for step in steps:
+            self.lines.append(f"{trigger}+{self.pick(0, 0, 5, 100, 1000, 3000)}ms {step}")
+            trigger = ""
+
+    def some(self, counts, make):
+        return [make() for _ in range(self.pick(*counts))]
+
+    def text(self):
+        return "\n".join([" ".join(self.settings), *self.lines, ""])
+
+
+def lost_state(s):
+    """The cluster loses its state during a slow live migration from or to an outsider."""
+    s.settings += ["allow-migrate=true", f"action-time={s.pick(3000, 8000, 15000)}"]
+    outsider, provider = s.add_outsider()
+    source = s.pick(outsider, outsider, "node1")
+    if source == "node1":
+        s.lines.append("setup constraint location A prefers node1=300")
+    s.maybe_hide("A", s.pick("node2", outsider))
+    s.lines.append(f"+40000ms node1 resource ban A {source}")
+    steps = [f"{s.member()} " + s.pick("restart --all", "restart --all", "restart --all", "daemon-crash", "resource refresh")]
+    steps += s.some((0, 1, 1, 2), lambda: s.pick(
+        f"{outsider} {s.pick('unreachable', 'daemon-crash', 'daemon-hang', 'power-loss')} for {s.pick(3000, 22000, 70000)}ms",
+        f"{s.member()} {s.pick('partition', 'daemon-hang')} for {s.pick(8000, 70000)}ms",
+        f"{s.member()} " + s.pick(f"resource meta {provider} maintenance=true", "resource refresh", "node standby")))
+    s.random.shuffle(steps)
+    s.add_steps(steps, "on migrate_to ")
+
+
+def failed_action(s):
+    """An agent fails briefly during a move or a reload. Actions are fast, so much happens within one second."""
+    s.settings += ["allow-migrate=true", "reloadable=true"]
+    resource = "DB" if s.maybe(0.4, "promotable=true") else "A"
+    s.maybe(0.3, "group=true", "failure-timeout=true", *(["colocation=true", "clone-notify=true"] if resource == "DB" else []))
+    s.maybe_hide("A", s.member())
+    move = "resource ban DB-clone --promoted" if resource == "DB" else "resource ban A"
+    s.lines += [f"+{s.random.randrange(1000)}ms {s.member()} agent-{s.pick('error', 'hang', 'missing')} {resource}"
+                f" for {s.pick(200, 1500, 11000)}ms",
+                "+0ms node1 " + s.pick(move, move, f"resource update {resource} mark1=1")]
+    s.add_steps(s.some((0, 1, 2, 3), lambda: f"{s.member()} " + s.pick(
+        "resource cleanup", "resource refresh", "node maintenance", "node standby", "restart", "restart --all", "daemon-crash",
+        f"resource meta {resource} maintenance=true", f"resource update {resource} size=3")))
+
+
+def overlapping_commands(s):
+    """Commands and daemon restarts overlap while actions are slow. There is no fault."""
+    s.settings += ["stickiness=100", f"action-time={s.pick(1000, 3000, 8000)}"]
+    s.maybe(0.4, "allow-migrate=true", "promotable=true", "group=true", "reloadable=true")
+    outsider, provider = s.add_outsider()
+
+    def move():
+        return f"{s.member()} " + s.pick(f"node standby {s.pick(outsider, *s.members)}", f"resource ban A {outsider}",
+                                         f"resource ban {provider} {s.member()}", f"resource disable {provider}",
+                                         "resource update A " + s.pick("size=3", "mark1=1"))
+
+    def other():
+        return s.pick(move(), f"{outsider} restart", f"{s.member()} " + s.pick("restart", "restart --all"), f"{s.member()} " + s.pick(
+            "resource refresh", "node unstandby --all", "node maintenance", f"resource unmanage {provider}"))
+
+    s.lines.append(f"+30000ms {move()}")
+    s.add_steps(s.some((1, 2, 2, 3), other))
+
+
+FAMILIES = {family.__name__: family for family in (lost_state, failed_action, overlapping_commands)}
+SEEDS_PER_RUN = 1000
+
+
+def holds(simulation, family, seeds):
+    with tempfile.TemporaryDirectory(prefix="mainstay-dense-") as directory:
+        paths = [pathlib.Path(directory, f"{family}-{seed}.txt") for seed in seeds]
+        for seed, path in zip(seeds, paths):
+            scenario = Scenario(seed)
+            FAMILIES[family](scenario)
+            path.write_text(scenario.text())
+        return subprocess.run([simulation, *paths], check=False).returncode == 0
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--simulation", default="build/release/tests/simulation_generated")
+    parser.add_argument("--family", action="append", choices=FAMILIES, help="may be repeated (default: all)")
+    parser.add_argument("--first", type=int, default=1, help="the first seed")
+    parser.add_argument("--count", type=int, default=1000, help="the number of seeds for each family")
+    options = parser.parse_args()
+    seeds = range(options.first, options.first + options.count)
+    results = [holds(options.simulation, family, seeds[start:start + SEEDS_PER_RUN])
+               for family in options.family or FAMILIES for start in range(0, len(seeds), SEEDS_PER_RUN)]
+    return 0 if all(results) else 1
+
+
+if __name__ == "__main__":
+    sys.exit(main())
