@@ -46,11 +46,25 @@ std::map<std::string, std::string> agreed_idle_remotes(
   return agreed;
 }
 
+/// The target of a live migration may have left before it received the order.
+std::vector<std::string> resources_on(const Offer& joiner,
+                                      const std::map<std::uint32_t, Offer>& offers) {
+  std::vector<std::string> resources = joiner.started;
+  for (const auto& [id, offer] : offers) {
+    for (const Migration& migration : offer.migrations) {
+      if (migration.target == joiner.name) {
+        resources.push_back(migration.resource);
+      }
+    }
+  }
+  return resources;
+}
+
 /// What the joiners show of resources, fencing and remote nodes that the winner may not have seen.
 void add_evidence(SyncResult& result, const std::map<std::uint32_t, Offer>& offers) {
   const bool inherits = supports(result.level, Feature::inherited_state);
   for (const auto& [id, joiner] : result.joiners) {
-    result.started[id] = offers.at(id).started;
+    result.started[id] = resources_on(offers.at(id), offers);
     if (inherits && !result.quorate && std::ranges::count(result.winners, id) == 0 &&
         has_missed_ring(offers.at(id), result.accepted)) {
       result.suspects.insert(joiner.name);

@@ -1,12 +1,6 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Runs short scenarios that combine a few features densely. A seed of the generator rarely draws such a combination."""
-import argparse
-import pathlib
+"""Short scenarios that combine a few features densely, for `search.py --dense`. The generator rarely draws such a combination."""
 import random
-import subprocess
-import sys
-import tempfile
 
 # The settings of a node that is not a cluster node, its name and the resource that provides it.
 OUTSIDERS = [("remotes=1", "node11", "node11"), ("remotes=2", "node11", "node11"), ("guest=true", "node9", "VM"),
@@ -107,32 +101,11 @@ def overlapping_commands(s):
     s.add_steps(s.some((1, 2, 2, 3), other))
 
 
-FAMILIES = {family.__name__: family for family in (lost_state, failed_action, overlapping_commands)}
-SEEDS_PER_RUN = 1000
+FAMILIES = (lost_state, failed_action, overlapping_commands)
 
 
-def holds(simulation, family, seeds):
-    with tempfile.TemporaryDirectory(prefix="mainstay-dense-") as directory:
-        paths = [pathlib.Path(directory, f"{family}-{seed}.txt") for seed in seeds]
-        for seed, path in zip(seeds, paths):
-            scenario = Scenario(seed)
-            FAMILIES[family](scenario)
-            path.write_text(scenario.text())
-        return subprocess.run([simulation, *paths], check=False).returncode == 0
-
-
-def main():
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--simulation", default="build/release/tests/simulation_generated")
-    parser.add_argument("--family", action="append", choices=FAMILIES, help="may be repeated (default: all)")
-    parser.add_argument("--first", type=int, default=1, help="the first seed")
-    parser.add_argument("--count", type=int, default=1000, help="the number of seeds for each family")
-    options = parser.parse_args()
-    seeds = range(options.first, options.first + options.count)
-    results = [holds(options.simulation, family, seeds[start:start + SEEDS_PER_RUN])
-               for family in options.family or FAMILIES for start in range(0, len(seeds), SEEDS_PER_RUN)]
-    return 0 if all(results) else 1
-
-
-if __name__ == "__main__":
-    sys.exit(main())
+def scenario_of(seed):
+    """The text of the scenario. Consecutive seeds take the families in turn."""
+    scenario = Scenario(seed)
+    FAMILIES[seed % len(FAMILIES)](scenario)
+    return scenario.text()

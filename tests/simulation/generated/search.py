@@ -21,6 +21,7 @@ import xml.etree.ElementTree as ET
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "differential"))
 from compare import Programs, explanation, say_defaults  # noqa: E402
+from dense import scenario_of  # noqa: E402
 from elements import child, to_text  # noqa: E402
 from judge import differences  # noqa: E402
 from oracle import Oracle, simulate  # noqa: E402
@@ -168,6 +169,16 @@ def search(options, arguments):
     return int(count[0]), results
 
 
+def search_seeds(options, seeds):
+    if not options.dense:
+        return search(options, [f"--first={seeds[0]}", f"--count={len(seeds)}", f"--max-failures={len(seeds)}"])
+    with tempfile.TemporaryDirectory(prefix="mainstay-dense-") as directory:
+        paths = [pathlib.Path(directory, f"{seed}.txt") for seed in seeds]
+        for seed, path in zip(seeds, paths):
+            path.write_text(scenario_of(seed))
+        return search(options, paths)
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__.split("\n", maxsplit=1)[0])
     parser.add_argument("--simulation", default="build/release/tests/simulation_generated")
@@ -175,6 +186,7 @@ def main():
     parser.add_argument("--older", default="build/release/tests/simulate-as-2.1")
     parser.add_argument("--first", type=int, default=1, help="the first seed")
     parser.add_argument("--count", type=int, default=1000, help="the number of seeds")
+    parser.add_argument("--dense", action="store_true", help="takes the scenarios of dense.py instead of the generator's")
     parser.add_argument("--jobs", type=int, default=os.cpu_count())
     parser.add_argument("files", nargs="*", help="judges these scenarios instead of generated ones")
     parser.add_argument("--all-explained", action="store_true", help="also fails if a scenario has no violation")
@@ -182,13 +194,12 @@ def main():
     if shutil.which("crm_simulate") is None:
         print("skipped: crm_simulate is not installed (Debian: pacemaker-cli-utils)")
         return 77
-    end = options.first + options.count
-    jobs = [["--no-shrink", file] for file in options.files] or [
-        [f"--first={first}", f"--count={min(SEEDS_PER_JOB, end - first)}", f"--max-failures={SEEDS_PER_JOB}"]
-        for first in range(options.first, end, SEEDS_PER_JOB)]
+    seeds = range(options.first, options.first + options.count)
+    jobs = [(search, options, ["--no-shrink", file]) for file in options.files] or [
+        (search_seeds, options, seeds[start:start + SEEDS_PER_JOB]) for start in range(0, len(seeds), SEEDS_PER_JOB)]
     scenarios, verdicts = 0, collections.Counter()
     with concurrent.futures.ThreadPoolExecutor(options.jobs) as pool:
-        for job in concurrent.futures.as_completed([pool.submit(search, options, arguments) for arguments in jobs]):
+        for job in concurrent.futures.as_completed([pool.submit(*each) for each in jobs]):
             count, results = job.result()
             scenarios += count
             for is_explained, reason, scenario in results:
