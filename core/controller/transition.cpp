@@ -183,6 +183,7 @@ Transition::Transition(model::TransitionGraph graph, const InFlight& in_flight,
   link_migration_targets();
   adopt(in_flight);
   link_reloads();
+  hold_guest_fencing(in_flight);
   if (!keys_.empty()) {
     pass_old_news();
   }
@@ -369,6 +370,19 @@ void Transition::link_guest_fencing() {
       const model::GraphAction& probe = graph_.actions[index];
       if (is_probe(probe) && probe.inputs.empty() && probe.node != graph_.actions[fence].node) {
         order(index, fence);
+      }
+    }
+  }
+}
+
+/// The plan assumes the success of an unwanted stop. If that is the stop of a guest's container,
+/// the guest is not down yet. The graph does not name the container, so any such stop counts.
+void Transition::hold_guest_fencing(const InFlight& in_flight) {
+  for (const std::string& key : unwanted_) {
+    const OrderedAction& running = in_flight.at(key);
+    for (std::size_t index = 0; running.task == "stop" && index < steps_.size(); ++index) {
+      if (fences_guest(graph_.actions[index]) && graph_.actions[index].node != running.node) {
+        steps_[index].phase = Phase::held;
       }
     }
   }

@@ -147,6 +147,7 @@ class Transition {
   void link_guest_fencing();
   void link_migration_targets();
   void link_reloads();
+  void hold_guest_fencing(const InFlight& in_flight);
   void order(std::size_t first, std::size_t then);
   std::vector<bool> steps_after_changes() const;
   void adopt(const InFlight& in_flight);

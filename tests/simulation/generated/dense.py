@@ -87,10 +87,12 @@ def overlapping_commands(s):
     s.settings += ["stickiness=100", f"action-time={s.pick(1000, 3000, 8000)}"]
     s.maybe(0.4, "allow-migrate=true", "promotable=true", "group=true", "reloadable=true")
     outsider, provider = s.add_outsider()
+    # After all daemons restart, a remote node with a disabled connection is fenced. The manual states that.
+    disabled = "A" if provider == outsider else provider
 
     def move():
         return f"{s.member()} " + s.pick(f"node standby {s.pick(outsider, *s.members)}", f"resource ban A {outsider}",
-                                         f"resource ban {provider} {s.member()}", f"resource disable {provider}",
+                                         f"resource ban {provider} {s.member()}", f"resource disable {disabled}",
                                          "resource update A " + s.pick("size=3", "mark1=1"))
 
     def other():
