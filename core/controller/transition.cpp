@@ -378,12 +378,13 @@ void Transition::link_guest_fencing() {
 /// The plan assumes the success of an unwanted stop. If that is the stop of a guest's container,
 /// the guest is not down yet. The graph does not name the container, so any such stop counts.
 void Transition::hold_guest_fencing(const InFlight& in_flight) {
-  for (const std::string& key : unwanted_) {
-    const OrderedAction& running = in_flight.at(key);
-    for (std::size_t index = 0; running.task == "stop" && index < steps_.size(); ++index) {
-      if (fences_guest(graph_.actions[index]) && graph_.actions[index].node != running.node) {
-        steps_[index].phase = Phase::held;
-      }
+  for (std::size_t index = 0; !unwanted_.empty() && index < steps_.size(); ++index) {
+    const model::GraphAction& action = graph_.actions[index];
+    const auto may_stop_container = [&](const std::string& key) {
+      return in_flight.at(key).task == "stop" && in_flight.at(key).node != action.node;
+    };
+    if (fences_guest(action) && std::ranges::any_of(unwanted_, may_stop_container)) {
+      steps_[index].phase = Phase::held;
     }
   }
 }
