@@ -195,7 +195,7 @@ bool Administrator::repair_node(Node& node) {
       node.reset();  // It has left because the cluster fenced it.
     }
   } else if (node.level != controller::kLevel) {
-    execute(node, {"upgrade", "--all"}, {});  // The other nodes follow in the same round.
+    execute(node, {"upgrade"}, {});
   } else {
     return is_member(node) && world_.corosync.is_quorate(node.id);
   }
