@@ -24,6 +24,8 @@ constexpr auto kOpposites = std::to_array<std::pair<std::string_view, std::strin
     {"resource move-with-constraint", "resource clear"},
 });
 
+constexpr Duration kUpgradePause = std::chrono::seconds(20);
+
 bool is_member(const Node& node) {
   return node.daemon && node.daemon->controller() != nullptr &&
          node.daemon->controller()->info().synced;
@@ -165,6 +167,17 @@ void Administrator::on_stopped(const Node& node) {
   stopped_.insert(node.id);
 }
 
+/// Upgrades of several nodes may overlap, unless the watchdog of a remote node requires a daemon.
+void Administrator::upgrade(Node& node) {
+  if (world_.loop.now() < next_upgrade_) {
+    return;
+  }
+  if (has_watchdog(world_.scenario) && !world_.remotes.empty()) {
+    next_upgrade_ = world_.loop.now() + kUpgradePause;
+  }
+  execute(node, {"upgrade"}, {});
+}
+
 bool Administrator::repair_node(Node& node) {
   if (!node.is_up() && !container_of(node.id).empty() && node.host() == nullptr) {
     return true;  // The check of the resources decides whether its container must run.
@@ -195,7 +208,7 @@ bool Administrator::repair_node(Node& node) {
       node.reset();  // It has left because the cluster fenced it.
     }
   } else if (node.level != controller::kLevel) {
-    execute(node, {"upgrade"}, {});
+    upgrade(node);
   } else {
     return is_member(node) && world_.corosync.is_quorate(node.id);
   }

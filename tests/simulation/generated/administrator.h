@@ -5,6 +5,7 @@
 #include <functional>
 #include <set>
 
+#include "core/base/time.h"
 #include "tests/simulation/generated/scenario.h"
 #include "tests/simulation/generated/votequorum.h"
 
@@ -40,12 +41,14 @@ class Administrator {
   void send_request(Node& node, const Args& args, const std::function<void()>& on_success);
   void run_on_remote(Node& node, const Args& args);
   void remember_undo(NodeId node, const Args& args);
+  void upgrade(Node& node);
   bool repair_node(Node& node);
 
   World& world_;
   std::set<Args> undo_;
   bool owes_refresh_ = false;  ///< a partition without quorum cannot refresh remote nodes
   NodeSet stopped_;
+  TimePoint next_upgrade_;
   int running_procedures_ = 0;
   bool changes_nodelist_ = false;
 };
