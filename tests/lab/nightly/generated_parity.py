@@ -48,7 +48,10 @@ KNOWN_DIFFERENCES = (
                     ("P",), "demote stop start promote", "demote promote"),
     KnownDifference("Pacemaker stops the dependents of a promoted instance until it has probed that instance again",
                     r"Initiating stop operation [AB]_stop_0.*P_monitor_0 on \w+\): expected 'not running' but got 'promoted'",
-                    ("A", "B"), "", "stop start"))
+                    ("A", "B"), "", "stop start"),
+    KnownDifference("Pacemaker has erased the remote node's history, whose old promoted monitor causes a demotion after a failed start",
+                    r"Result of probe operation for P on far1.*Result of start operation for P on far1: error",
+                    ("P",), "start demote stop", "start stop"))
 
 
 def has_stale_monitor(cluster):
