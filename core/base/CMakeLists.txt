@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 find_package(CLI11 REQUIRED)
 mainstay_library(base
-  SOURCES async_process.cpp audit.cpp child_process.cpp command_line.cpp error.cpp format.cpp json.cpp libexec.cpp log.cpp log_line.cpp
+  SOURCES audit.cpp child_process.cpp command_line.cpp error.cpp files.cpp format.cpp json.cpp libexec.cpp log.cpp log_line.cpp
           log_outlet.cpp memory.cpp nearest_word.cpp own_program.cpp printable.cpp process.cpp read_file.cpp secrets.cpp time.cpp words.cpp
-          write_file.cpp xml_escape.cpp)
+          system_files.cpp write_file.cpp xml_escape.cpp)
 target_link_libraries(mainstay_base PUBLIC nlohmann_json::nlohmann_json Boost::headers)
 # Of fmt the declarations only: format.cpp compiles the library.
 target_include_directories(mainstay_base SYSTEM PUBLIC $<TARGET_PROPERTY:fmt::fmt-header-only,INTERFACE_INCLUDE_DIRECTORIES>)
@@ -13,5 +13,3 @@ target_include_directories(mainstay_base SYSTEM PRIVATE $<TARGET_PROPERTY:CLI11:
 # Alone, as packages of another kind have another directory.
 set_source_files_properties(libexec.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON
   COMPILE_DEFINITIONS MAINSTAY_LIBEXEC_DIR="${CMAKE_INSTALL_FULL_LIBEXECDIR}/mainstay")
-# Alone, so that only programs with an event loop carry Asio.
-set_source_files_properties(async_process.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

@@ -18,6 +18,7 @@ namespace {
 std::atomic<LogLevel> g_level{LogLevel::info};
 std::unique_ptr<LogOutlet> g_outlet;  // NOLINT: set once, before there are threads
 std::mutex g_outlet_use;
+LogSink g_sink = nullptr;  // NOLINT: likewise
 
 bool is_plain(unsigned char c) {
   return c > ' ' && c < 0x7f && c != '"' && c != '\\' && c != '=';
@@ -67,6 +68,10 @@ void log(LogLevel level, std::string_view event, std::string_view message,
     return;
   }
   try {
+    if (g_sink != nullptr) {
+      g_sink(message, fields);
+      return;
+    }
     std::string line = "<" + std::to_string(static_cast<int>(level)) + ">";
     line += printable(message);
     if (!fields.empty()) {
@@ -90,6 +95,10 @@ void log_without_waiting() {
       std::getenv("JOURNAL_STREAM") != nullptr;  // NOLINT(concurrency-mt-unsafe)
   g_outlet =
       std::make_unique<LogOutlet>(STDERR_FILENO, is_journal ? "/run/systemd/journal/stdout" : "");
+}
+
+void redirect_log(LogSink sink) {
+  g_sink = sink;
 }
 
 void flush_log() noexcept {

@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 
+#include "core/base/log.h"
 #include "core/base/unique_fd.h"
 
 namespace mainstay {
@@ -43,6 +44,9 @@ class LogOutlet {
 /// For a program whose work must not stand still with the journal: from now on log() waits for
 /// nobody. To be called before there are threads.
 void log_without_waiting();
+/// For a simulation: from now on, log() calls `sink` instead of writing to stderr.
+using LogSink = void (*)(std::string_view message, const LogFields& fields);
+void redirect_log(LogSink sink);
 /// Offers lines again that were not taken; to be called now and then, and at the end.
 void flush_log() noexcept;
 

@@ -10,13 +10,10 @@
 #include <cerrno>
 #include <charconv>
 #include <cstdint>
-#include <filesystem>
 #include <utility>
 
 #include "core/base/format.h"
 #include "core/base/log.h"
-#include "core/base/read_file.h"
-#include "core/base/write_file.h"
 #include "core/cib/accepted.h"
 #include "core/cib/digest.h"
 #include "core/cib/query.h"
@@ -24,8 +21,6 @@
 
 namespace mainstay::cib_store {
 namespace {
-
-namespace fs = std::filesystem;
 
 constexpr std::string_view kDigestEnd = " -->\n";
 constexpr const char* kOldPrefix = "cib-";
@@ -50,11 +45,10 @@ Result<std::string_view> checked(std::string_view stored) {
 }
 
 /// Files "<prefix>N.xml" of the directory, newest first.
-std::vector<Generation> generations(const std::string& directory, std::string_view prefix) {
+std::vector<Generation> generations(Files& files, const std::string& directory,
+                                    std::string_view prefix) {
   std::vector<Generation> found;
-  std::error_code error;
-  for (const auto& entry : fs::directory_iterator(directory, error)) {
-    const std::string name = entry.path().filename().string();
+  for (const std::string& name : files.list(directory).value_or({})) {
     if (name.compare(0, prefix.size(), prefix) != 0) {
       continue;
     }
@@ -62,7 +56,7 @@ std::vector<Generation> generations(const std::string& directory, std::string_vi
     const char* const begin = name.data() + prefix.size();
     const auto [end, failed] = std::from_chars(begin, name.data() + name.size(), number);
     if (failed == std::errc() && std::string_view(end) == ".xml") {
-      found.push_back({number, entry.path().string()});
+      found.push_back({number, formatted("{}/{}", directory, name)});
     }
   }
   std::sort(found.begin(), found.end(),
@@ -76,9 +70,9 @@ std::string next_path(const std::string& directory, std::string_view prefix,
   return directory + "/" + std::string(prefix) + std::to_string(next) + ".xml";
 }
 
-void prune(const std::vector<Generation>& existing, std::size_t keep) {
+void prune(Files& files, const std::vector<Generation>& existing, std::size_t keep) {
   for (std::size_t i = keep; i < existing.size(); ++i) {
-    ::unlink(existing[i].path.c_str());
+    files.remove(existing[i].path);
   }
 }
 
@@ -88,26 +82,25 @@ bool has_valid_digest(std::string_view stored) {
   return static_cast<bool>(checked(stored));
 }
 
-std::string next_generation_path(const std::string& directory) {
-  return next_path(directory, kOldPrefix, generations(directory, kOldPrefix));
+std::string next_generation_path(Files& files, const std::string& directory) {
+  return next_path(directory, kOldPrefix, generations(files, directory, kOldPrefix));
 }
 
-void write_copy(const std::string& directory, std::string_view stored) {
+void write_copy(Files& files, const std::string& directory, std::string_view stored) {
   const std::string path = directory + "/" + kCopy;
   const std::string temporary = path + ".new";
-  if (!write_new_file(temporary, stored, kMode) || ::rename(temporary.c_str(), path.c_str()) != 0) {
-    ::unlink(path.c_str());
+  if (!files.create(temporary, stored, kMode) || !files.rename(temporary, path)) {
+    files.remove(path);
   }
-  const UniqueFd signature(::open((directory + "/" + kSignature).c_str(),
-                                  O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW | O_CLOEXEC, kMode));
+  static_cast<void>(files.overwrite(directory + "/" + kSignature, ""));
 }
 
-std::vector<Generation> past_generations(const std::string& directory) {
-  return generations(directory, kOldPrefix);
+std::vector<Generation> past_generations(Files& files, const std::string& directory) {
+  return generations(files, directory, kOldPrefix);
 }
 
-Result<Loaded> load_generation(const std::string& path) {
-  const auto stored = read_file(path, cib::Document::kMaxBytes);
+Result<Loaded> load_generation(Files& files, const std::string& path) {
+  const auto stored = files.read(path, cib::Document::kMaxBytes);
   if (!stored) {
     return stored.error();
   }
@@ -152,49 +145,51 @@ Result<UniqueFd> lock_directory(const std::string& directory) {
   return fd;
 }
 
-Status write_generation(const std::string& directory, std::string_view text, int keep) {
+Status write_generation(Files& files, const std::string& directory, std::string_view text,
+                        int keep) {
   const std::string newest = directory + "/" + kNewest;
   const std::string temporary = directory + "/cib.xml.new";
   const std::string stored = with_digest(text);
-  if (auto written = write_new_file(temporary, stored, kMode); !written) {
+  if (auto written = files.create(temporary, stored, kMode); !written) {
     return written;
   }
-  if (::link(newest.c_str(), next_generation_path(directory).c_str()) != 0 && errno != ENOENT) {
-    return fail_errno("cannot keep the previous version of " + newest);
+  if (const Status kept = files.link(newest, next_generation_path(files, directory));
+      !kept && kept.error().code != std::errc::no_such_file_or_directory) {
+    return fail_errno("cannot keep the previous version of " + newest, kept.error().code.value());
   }
-  if (::rename(temporary.c_str(), newest.c_str()) != 0) {
-    return fail_errno("cannot rename " + temporary);
+  if (Status renamed = files.rename(temporary, newest); !renamed) {
+    return renamed;
   }
-  write_copy(directory, stored);
-  if (auto synced = sync_directory(directory); !synced) {
+  write_copy(files, directory, stored);
+  if (auto synced = files.sync_directory(directory); !synced) {
     return synced;
   }
-  prune(generations(directory, kOldPrefix), static_cast<std::size_t>(std::max(keep, 1)));
+  prune(files, generations(files, directory, kOldPrefix),
+        static_cast<std::size_t>(std::max(keep, 1)));
   return Done{};
 }
 
-Result<Loaded> load_newest(const std::string& directory) {
+Result<Loaded> load_newest(Files& files, const std::string& directory) {
   std::vector<std::string> candidates;
   const std::string newest = directory + "/" + kNewest;
-  std::error_code error;
-  if (fs::exists(newest, error)) {
+  if (files.exists(newest)) {
     candidates.push_back(newest);
   }
-  for (const Generation& old : generations(directory, kOldPrefix)) {
+  for (const Generation& old : generations(files, directory, kOldPrefix)) {
     candidates.push_back(old.path);
   }
   Loaded loaded;
   if (candidates.empty()) {
     // A directory that cannot be read is not one without a configuration.
-    const fs::directory_iterator readable(directory, error);
-    if (error && error != std::errc::no_such_file_or_directory) {
-      return Error{error, "cannot read " + directory + ": " + error.message()};
+    if (const auto names = files.list(directory);
+        !names && names.error().code != std::errc::no_such_file_or_directory) {
+      return names.error();
     }
     return loaded;
   }
   std::string complaints;
   for (const std::string& path : candidates) {
-    auto found = load_generation(path);
+    auto found = load_generation(files, path);
     if (found) {
       if (!complaints.empty()) {
         loaded.notices.push_back(
@@ -222,36 +217,41 @@ bool belongs_to_cluster(const Loaded& loaded) {
          (!accepted_here && cib::count_cluster_nodes(loaded.document) > 1);
 }
 
-Result<std::string> copy_damaged(const std::string& directory) {
-  const fs::path target = fs::path(directory) / "damaged";
-  std::error_code error;
-  fs::create_directory(target, directory, error);
-  for (fs::directory_iterator file(directory, error), end; !error && file != end;
-       file.increment(error)) {
-    if (file->path().extension() == ".xml") {
-      fs::copy_file(file->path(), target / file->path().filename(),
-                    fs::copy_options::overwrite_existing, error);
-      if (error) {
-        break;
-      }
+Result<std::string> copy_damaged(Files& files, const std::string& directory) {
+  const std::string target = directory + "/damaged";
+  Status copied = files.make_directory(target, 0750);
+  for (const std::string& name : files.list(directory).value_or({})) {
+    if (copied && name.ends_with(".xml")) {
+      const auto text = files.read(formatted("{}/{}", directory, name), cib::Document::kMaxBytes);
+      copied = text ? files.create(formatted("{}/{}", target, name), *text, kMode) : text.error();
     }
   }
-  if (error) {
-    return Error{error, "cannot copy to " + target.string() + ": " + error.message()};
-  }
-  return target.string();
+  copied = copied ? files.sync_directory(target) : copied;
+  return copied ? Result<std::string>(target) : copied.error();
 }
 
-Result<std::string> keep_aside(const std::string& directory, std::string_view text) {
-  const std::string path = next_path(directory, kAsidePrefix, generations(directory, kAsidePrefix));
-  if (auto written = write_new_file(path, with_digest(text), kMode); !written) {
+Result<std::string> keep_aside(Files& files, const std::string& directory, std::string_view text) {
+  const std::string path =
+      next_path(directory, kAsidePrefix, generations(files, directory, kAsidePrefix));
+  if (auto written = files.create(path, with_digest(text), kMode); !written) {
     return written.error();
   }
-  if (auto synced = sync_directory(directory); !synced) {
+  if (auto synced = files.sync_directory(directory); !synced) {
     return synced.error();
   }
-  prune(generations(directory, kAsidePrefix), kAsideKept);
+  prune(files, generations(files, directory, kAsidePrefix), kAsideKept);
   return path;
+}
+
+Result<std::string> write_for_daemon(Files& files, const std::string& directory,
+                                     const std::string& kind, std::string_view text) {
+  if (kind == "aside") {
+    return keep_aside(files, directory, text);
+  }
+  int keep = 0;
+  std::from_chars(kind.data(), kind.data() + kind.size(), keep);
+  const Status written = write_generation(files, directory, text, keep);
+  return written ? Result<std::string>("") : written.error();
 }
 
 }  // namespace mainstay::cib_store

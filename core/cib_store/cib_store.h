@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/base/files.h"
 #include "core/base/result.h"
 #include "core/base/unique_fd.h"
 #include "core/cib/accepted.h"
@@ -23,7 +24,8 @@ Result<UniqueFd> lock_directory(const std::string& directory);
 /// Writes `text` as the newest generation: temporary file, fsync, the old cib.xml linked as
 /// cib-N.xml, rename, fsync of the directory. At most `keep` old generations stay. Whenever it is
 /// interrupted, cib.xml is either the old or the new one, whole. Blocks: not for the reactor.
-Status write_generation(const std::string& directory, std::string_view text, int keep);
+Status write_generation(Files& files, const std::string& directory, std::string_view text,
+                        int keep);
 
 /// The text as load_newest() wants it, for who brings a configuration to a host by other means.
 std::string with_digest(std::string_view text);
@@ -41,24 +43,29 @@ bool belongs_to_cluster(const Loaded& loaded);
 
 /// The newest generation whose digest and structure are good. No file at all: a new, empty CIB.
 /// Files, but none good: an error that names each with what is wrong with it.
-Result<Loaded> load_newest(const std::string& directory);
+Result<Loaded> load_newest(Files& files, const std::string& directory);
 
 /// Copies the files of a store that load_newest() refused into its subdirectory "damaged", where
 /// new generations do not replace them. Returns that path. Blocks: not for the reactor.
-Result<std::string> copy_damaged(const std::string& directory);
+Result<std::string> copy_damaged(Files& files, const std::string& directory);
 
 struct Generation {
   std::uint64_t number = 0;
   std::string path;
 };
 /// Those before the newest, the youngest first.
-std::vector<Generation> past_generations(const std::string& directory);
+std::vector<Generation> past_generations(Files& files, const std::string& directory);
 /// Errors: it cannot be read; Errc::corrupt.
-Result<Loaded> load_generation(const std::string& path);
+Result<Loaded> load_generation(Files& files, const std::string& path);
 
 /// Writes `text` to a file of its own (cib-aside-N.xml) that no other function here touches; at
 /// most kAsideKept of them stay. Gives the file's path.
 inline constexpr int kAsideKept = 10;
-Result<std::string> keep_aside(const std::string& directory, std::string_view text);
+Result<std::string> keep_aside(Files& files, const std::string& directory, std::string_view text);
+
+/// The job of mainstay-cib-writer. `kind` is "aside" for keep_aside(), whose path is the result, or
+/// the `keep` of write_generation().
+Result<std::string> write_for_daemon(Files& files, const std::string& directory,
+                                     const std::string& kind, std::string_view text);
 
 }  // namespace mainstay::cib_store

@@ -7,9 +7,7 @@
 #include <array>
 #include <csignal>
 #include <cstdio>
-#include <cstdlib>
 #include <string>
-#include <string_view>
 
 #include "core/base/secrets.h"
 #include "core/cib_store/cib_store.h"
@@ -32,17 +30,14 @@ int main(int argc, char** argv) {
     std::fputs("cannot write the CIB: standard input is empty or unreadable\n", stderr);
     return 1;
   }
-  if (std::string_view(argv[2]) == "aside") {
-    const auto kept = mainstay::cib_store::keep_aside(argv[1], text);
-    std::fprintf(kept ? stdout : stderr, "%s\n",
-                 kept ? kept->c_str() : kept.error().context.c_str());
-    return kept ? 0 : 1;
-  }
-  const auto keep = static_cast<int>(std::strtol(argv[2], nullptr, 10));
-  const auto written = mainstay::cib_store::write_generation(argv[1], text, keep);
-  if (!written) {
-    std::fprintf(stderr, "%s\n", written.error().context.c_str());
+  const auto path =
+      mainstay::cib_store::write_for_daemon(mainstay::system_files(), argv[1], argv[2], text);
+  if (!path) {
+    std::fprintf(stderr, "%s\n", path.error().context.c_str());
     return 1;
+  }
+  if (!path->empty()) {
+    std::puts(path->c_str());
   }
   return 0;
 }

@@ -1,13 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/cib_store/external_edit.h"
 
-#include <filesystem>
 #include <optional>
 #include <utility>
 
 #include "core/base/format.h"
-#include "core/base/read_file.h"
-#include "core/base/write_file.h"
 #include "core/cib_store/cib_store.h"
 #include "core/cib_store/files.h"
 
@@ -16,9 +13,9 @@ namespace {
 
 using Outcome = Reconciled::Outcome;
 
-std::optional<cib::Version> newest_checkpoint(const std::string& directory) {
-  for (const Generation& past : past_generations(directory)) {
-    if (const Result<Loaded> loaded = load_generation(past.path)) {
+std::optional<cib::Version> newest_checkpoint(Files& files, const std::string& directory) {
+  for (const Generation& past : past_generations(files, directory)) {
+    if (const Result<Loaded> loaded = load_generation(files, past.path)) {
       return loaded->document.version();
     }
   }
@@ -26,9 +23,9 @@ std::optional<cib::Version> newest_checkpoint(const std::string& directory) {
 }
 
 /// The copy of the last stored configuration. An earlier release may have left an outdated one.
-std::optional<Loaded> last_stored(const std::string& directory,
+std::optional<Loaded> last_stored(Files& files, const std::string& directory,
                                   const std::optional<cib::Version>& checkpoint) {
-  Result<Loaded> copy = load_generation(directory + "/" + kCopy);
+  Result<Loaded> copy = load_generation(files, directory + "/" + kCopy);
   if (!copy || checkpoint > copy->document.version()) {
     return std::nullopt;
   }
@@ -40,10 +37,9 @@ cib::Version without_updates(cib::Version version) {
   return version;
 }
 
-Result<cib::Document> edit_in(const std::string& directory, const std::string& text,
+Result<cib::Document> edit_in(Files& files, const std::string& directory, const std::string& text,
                               const std::optional<Loaded>& last) {
-  std::error_code ignored;
-  const bool is_released = last && !std::filesystem::exists(directory + "/" + kSignature, ignored);
+  const bool is_released = last && !files.exists(directory + "/" + kSignature);
   if (text.find(kDigestStart) != std::string::npos && !is_released) {
     return fail(Errc::corrupt, formatted("its digest does not match, and {} exists", kSignature));
   }
@@ -60,55 +56,57 @@ std::string stored_text(const Loaded& loaded) {
   return with_digest(cib::with_accepted(loaded.document.configuration_text(), loaded.accepted));
 }
 
-Status store_copy(const std::string& directory, const std::string& stored) {
-  write_copy(directory, stored);
-  return sync_directory(directory);
+Status store_copy(Files& files, const std::string& directory, const std::string& stored) {
+  write_copy(files, directory, stored);
+  return files.sync_directory(directory);
 }
 
-Status replace_newest(const std::string& directory, const Loaded& loaded) {
+Status replace_newest(Files& files, const std::string& directory, const Loaded& loaded) {
   const std::string stored = stored_text(loaded);
-  const Status written = write_file(directory + "/" + kNewest, stored, kMode);
-  return written ? store_copy(directory, stored) : written;
+  const Status written = files.replace(directory + "/" + kNewest, stored, kMode);
+  return written ? store_copy(files, directory, stored) : written;
 }
 
 /// The edit inherits the note on the last accepted configuration. It therefore takes precedence
 /// over the same configuration on other nodes, but never over changes that this node has missed.
-Status adopt(const std::string& directory, cib::Document edit, const std::optional<Loaded>& last) {
+Status adopt(Files& files, const std::string& directory, cib::Document edit,
+             const std::optional<Loaded>& last) {
   if (!last) {
-    return replace_newest(directory, {std::move(edit), {}, {}});
+    return replace_newest(files, directory, {std::move(edit), {}, {}});
   }
   if (edit.digest() == last->document.digest()) {
-    return replace_newest(directory, *last);
+    return replace_newest(files, directory, *last);
   }
   if (const cib::Version version = without_updates(edit.version());
       version == without_updates(last->document.version())) {
     edit.set_version({version.admin_epoch, version.epoch + 1, 0});
   }
-  if (Status kept = write_file(next_generation_path(directory), stored_text(*last), kMode); !kept) {
+  if (Status kept =
+          files.replace(next_generation_path(files, directory), stored_text(*last), kMode);
+      !kept) {
     return kept;
   }
-  return replace_newest(directory, {std::move(edit), last->accepted, {}});
+  return replace_newest(files, directory, {std::move(edit), last->accepted, {}});
 }
 
 }  // namespace
 
-Result<Reconciled> reconcile_external_edit(const std::string& directory) {
-  const Result<std::string> text = read_file(directory + "/" + kNewest, cib::Document::kMaxBytes);
+Result<Reconciled> reconcile_external_edit(Files& files, const std::string& directory) {
+  const Result<std::string> text = files.read(directory + "/" + kNewest, cib::Document::kMaxBytes);
   if (!text) {
     return Reconciled{};
   }
   if (has_valid_digest(*text)) {
     // An earlier release or a restored backup has no copy. A good one must survive a full disk.
-    std::error_code ignored;
-    if (read_file(directory + "/" + kCopy, cib::Document::kMaxBytes).value_or("") != *text ||
-        !std::filesystem::exists(directory + "/" + kSignature, ignored)) {
-      static_cast<void>(store_copy(directory, *text));  // The next write reports a bad disk.
+    if (files.read(directory + "/" + kCopy, cib::Document::kMaxBytes).value_or("") != *text ||
+        !files.exists(directory + "/" + kSignature)) {
+      static_cast<void>(store_copy(files, directory, *text));  // The next write reports a bad disk.
     }
     return Reconciled{};
   }
-  const std::optional<cib::Version> checkpoint = newest_checkpoint(directory);
-  const std::optional<Loaded> last = last_stored(directory, checkpoint);
-  Result<cib::Document> edit = edit_in(directory, *text, last);
+  const std::optional<cib::Version> checkpoint = newest_checkpoint(files, directory);
+  const std::optional<Loaded> last = last_stored(files, directory, checkpoint);
+  Result<cib::Document> edit = edit_in(files, directory, *text, last);
   if (edit) {
     // Without the copy, the newest checkpoint is the configuration before the overwritten one.
     const cib::Version version = without_updates(edit->version());
@@ -117,17 +115,17 @@ Result<Reconciled> reconcile_external_edit(const std::string& directory) {
     }
     const Outcome outcome =
         !last && version == checkpoint ? Outcome::adopted_in_doubt : Outcome::adopted;
-    const Status adopted = adopt(directory, std::move(*edit), last);
+    const Status adopted = adopt(files, directory, std::move(*edit), last);
     return adopted ? Result<Reconciled>(Reconciled{outcome}) : adopted.error();
   }
   if (!last) {
     return Reconciled{};
   }
-  const Result<std::string> saved = keep_aside(directory, *text);
+  const Result<std::string> saved = keep_aside(files, directory, *text);
   if (!saved) {
     return saved.error();
   }
-  const Status restored = replace_newest(directory, *last);
+  const Status restored = replace_newest(files, directory, *last);
   return restored ? Result<Reconciled>(Reconciled{Outcome::rejected, edit.error().context, *saved})
                   : restored.error();
 }

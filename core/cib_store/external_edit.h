@@ -4,6 +4,7 @@
 
 #include <string>
 
+#include "core/base/files.h"
 #include "core/base/result.h"
 
 namespace mainstay::cib_store {
@@ -25,6 +26,6 @@ struct Reconciled {
 /// last stored one, or than the newest checkpoint if the store has no copy of that. Neither file is
 /// lost: the replaced configuration becomes a checkpoint, and a rejected file is backed up. Fails
 /// if a file cannot be written. Must not run on the event loop.
-Result<Reconciled> reconcile_external_edit(const std::string& directory);
+Result<Reconciled> reconcile_external_edit(Files& files, const std::string& directory);
 
 }  // namespace mainstay::cib_store

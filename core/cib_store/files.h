@@ -7,6 +7,8 @@
 #include <string>
 #include <string_view>
 
+#include "core/base/files.h"
+
 namespace mainstay::cib_store {
 
 // The digest is the file's last line and a comment: one file is one rename, and any XML reader
@@ -21,10 +23,10 @@ inline constexpr const char* kCopy = "cib-last.xml";
 inline constexpr const char* kSignature = "cib.xml.sig";
 
 bool has_valid_digest(std::string_view stored);
-std::string next_generation_path(const std::string& directory);
+std::string next_generation_path(Files& files, const std::string& directory);
 
 /// Writes kCopy and kSignature, which are durable after the next sync_directory(). If that fails,
 /// an outdated copy is removed: kNewest is intact, and each start of the daemon tries again.
-void write_copy(const std::string& directory, std::string_view stored);
+void write_copy(Files& files, const std::string& directory, std::string_view stored);
 
 }  // namespace mainstay::cib_store

@@ -47,7 +47,7 @@ mainstay_library(cli
           context/change_wait.cpp commands/graph.cpp commands/status_monitoring.cpp
           operations/file_plan.cpp operations/file_apply.cpp commands/apply.cpp
           commands/events.cpp commands/view.cpp nodes/checkpoints.cpp operations/node_records.cpp nodes/remote_hosts.cpp commands/remote_nodes.cpp
-  DEPENDS mainstay_report mainstay_cib_store mainstay_corosync_conf mainstay_membership mainstay_executor mainstay_ocf_compat
+  DEPENDS mainstay_report mainstay_cib_store mainstay_corosync_conf mainstay_membership mainstay_executor mainstay_linux mainstay_ocf_compat
           mainstay_api_transport mainstay_config_yaml mainstay_remote_key)
 mainstay_embed_script(mainstay_cli nodes/orders.sh mainstay::cli orders_script)
 target_link_libraries(mainstay_cli PRIVATE mainstay_bzip2)

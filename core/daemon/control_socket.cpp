@@ -15,11 +15,12 @@
 #include <boost/asio/buffer.hpp>
 #include <boost/asio/write.hpp>
 
-#include "core/base/async_process.h"
 #include "core/base/log.h"
 #include "core/base/memory.h"
+#include "core/daemon/peer.h"
 #include "core/ipc/audited_command.h"
 #include "core/ipc/frame_socket.h"
+#include "core/os/linux/async_process.h"
 
 namespace mainstay::daemon {
 namespace {
@@ -189,8 +190,8 @@ class ControlSocket::Session : public std::enable_shared_from_this<Session> {
   ControlSocket* owner_;
   std::uint64_t id_;
   stream_protocol::socket socket_;
-  AsyncProcess names_;
-  Peer peer_;
+  os::AsyncProcess names_;
+  node::Peer peer_;
   std::array<std::string, 2> out_;
   bool watching_ = false;
 };

@@ -16,14 +16,14 @@
 
 #include "core/base/result.h"
 #include "core/base/while_alive.h"
-#include "core/daemon/peer.h"
 #include "core/ipc/protocol.h"
+#include "core/node/clients.h"
 
 namespace mainstay::daemon {
 
 /// Threading: reactor only. Lifetime: the handlers outlive the socket.
 /// Limits: kMaxClients connections, one request at a time on each, frames up to ipc::kMaxFrame.
-class ControlSocket {
+class ControlSocket final : public node::Clients {
  public:
   static constexpr std::size_t kMaxClients = 192;
   /// Of those, the clients that wait for the cluster. The rest is reserved for `status` and for the
@@ -33,21 +33,21 @@ class ControlSocket {
   struct Handlers {
     /// Each request is answered by exactly one call of answer() with this id, or the client goes
     /// away first.
-    std::function<void(std::uint64_t id, ipc::Request request, const Peer& peer)> on_request;
+    std::function<void(std::uint64_t id, ipc::Request request, const node::Peer& peer)> on_request;
     std::function<void(std::uint64_t id)> on_client_gone;
   };
 
   ControlSocket(boost::asio::io_context& io, Handlers handlers);
   ControlSocket(const ControlSocket&) = delete;
   ControlSocket& operator=(const ControlSocket&) = delete;
-  ~ControlSocket();
+  ~ControlSocket() override;
 
   /// Replaces a stale socket file; the caller holds the daemon's lock, so nobody else listens
   /// there.
   Status listen(const std::string& path);
-  void answer(std::uint64_t id, ipc::Reply reply);
+  void answer(std::uint64_t id, ipc::Reply reply) override;
   /// Stops accepting; replies under way are still written.
-  void close();
+  void close() override;
 
  private:
   class Session;

@@ -9,7 +9,8 @@
 
 #include "core/base/write_file.h"
 #include "core/corosync_conf/corosync_conf.h"
-#include "core/daemon/cluster_engine.h"
+#include "core/daemon/options.h"
+#include "core/node/cluster_engine.h"
 
 namespace {
 
@@ -23,7 +24,7 @@ std::map<std::string, std::string> drop_ins() {
   std::error_code ignored;
   const bool uses_sbd = std::filesystem::exists(kSbdEnabled, ignored);
   std::map<std::string, std::string> files = {
-      {mainstay::daemon::kEngineDropIn, mainstay::daemon::kEngineDependencies},
+      {mainstay::node::kEngineDropIn, mainstay::node::kEngineDependencies},
       {"booth@.service.d/50-mainstay.conf", kConflict},
       {"booth-arbitrator.service.d/50-mainstay.conf", kConflict}};
   // systemd lists every unit that another one names, and playbooks then assume that it is
@@ -43,8 +44,8 @@ int main(int argc, char** argv) {
     return 2;
   }
   const auto options = mainstay::daemon::parse_options({argv, 1}).options;
-  if (!mainstay::daemon::uses_corosync(options.membership,
-                                       mainstay::corosync_conf::kCorosyncConfPath)) {
+  if (!mainstay::node::uses_corosync(mainstay::system_files(), options.membership,
+                                     mainstay::corosync_conf::kCorosyncConfPath)) {
     return 0;
   }
   for (const auto& [name, text] : drop_ins()) {

@@ -1,91 +1,67 @@
 // SPDX-License-Identifier: Apache-2.0
 // mainstayd: reads its options, builds every part by constructor and runs the loop.
-#include <chrono>
+#include <unistd.h>
+
 #include <memory>
 
 #include <boost/asio/io_context.hpp>
 
-#include "core/base/format.h"
 #include "core/base/log.h"
 #include "core/base/log_outlet.h"
-#include "core/base/unique_fd.h"
-#include "core/cib_store/cib_store.h"
-#include "core/cib_store/external_edit.h"
 #include "core/corosync_conf/corosync_conf.h"
-#include "core/daemon/cluster_engine.h"
-#include "core/daemon/daemon.h"
+#include "core/daemon/link_process.h"
+#include "core/daemon/linux_host.h"
 #include "core/daemon/options.h"
 #include "core/daemon/startup.h"
-#include "core/executor/agent_executor.h"
-#include "core/executor/timer_service.h"
 #include "core/membership/corosync.h"
 #include "core/membership/standalone.h"
+#include "core/node/cluster_role.h"
+#include "core/os/linux/linux_system.h"
 
 namespace mainstay::daemon {
 namespace {
 
-constexpr std::chrono::seconds kFarewell{
-    2};  // the membership's own limit for sending what is queued
+/// Who is in the cluster, and where things lie, is settled for as long as the daemon lives.
+void reload(const Options& current, os::ServiceManager& manager, node::ClusterRole& role) {
+  manager.notify("RELOADING=1");
+  if (const auto options = read_again(current)) {
+    set_log_level(options->log_level);
+    role.request_checkpoint();
+    log(LogLevel::notice, "config_reloaded",
+        "reloaded the log level; changes to other settings require a restart");
+  } else {
+    log(LogLevel::error, "config_reload_failed",
+        "cannot reload the configuration file because it is invalid; keeping the current settings",
+        {{"file", kConfigFile}});
+  }
+  manager.notify("READY=1");
+}
 
 /// Everything that lives as long as the daemon is in the cluster.
-Result<int> serve(boost::asio::io_context& io, const Options& options,
-                  membership::Membership& membership, bool corosync, Daemon::Store store) {
-  executor::TimerService timers(io);
-  executor::AgentExecutor executor(io, timers, executor_options(options));
-  Daemon daemon({io, options, membership, executor, timers}, std::move(store), corosync);
-  if (auto started = daemon.start(); !started) {
+Result<int> serve(boost::asio::io_context& io, os::System system, const Options& options,
+                  membership::Membership& membership, bool corosync) {
+  const auto lock = cib_store::lock_directory(options.cib_dir());
+  auto stored = lock ? node::open_store(system.files, options.cib_dir(), corosync) : lock.error();
+  if (!stored) {
+    return stored.error();
+  }
+  LinuxHost host(io, system, options, node::ClusterRole::kService);
+  LinkProcess links(io, options.libexec_dir + "/mainstay-remote-link",
+                    [&host](const controller::Event& event) { host.node().handle(event); });
+  node::ClusterRole role(host.node(),
+                         {.membership = membership,
+                          .links = links,
+                          .has_corosync = corosync,
+                          .store_lock = lock->get(),
+                          .process_id = std::to_string(::getpid())},
+                         std::move(*stored));
+  const auto on_hangup = [&] { reload(options, host.node().host().manager, role); };
+  if (const Status started = host.start(role, on_hangup); !started) {
     return started.error();
   }
   log(LogLevel::notice, "daemon_started", "mainstayd started",
       {{"version", kVersion}, {"membership", corosync ? "corosync" : "standalone"}});
-  io.run();
-  return daemon.exit_code();
-}
-
-/// A cluster node gets the configuration from the other nodes.
-Daemon::Store without_configuration(const std::string& directory, UniqueFd lock, const Error& why) {
-  const Result<std::string> copy = cib_store::copy_damaged(directory);
-  std::string notice =
-      "the stored configuration was damaged, so this node obtains it from the cluster. " +
-      (copy ? "The damaged files are in " + *copy
-            : "The damaged files could not be saved: " + copy.error().context);
-  log(LogLevel::error, "daemon_notice", notice, {{"reason", why.context}});
-  return {std::move(lock), {.document = {}, .accepted = {}, .notices = {std::move(notice)}}, true};
-}
-
-Result<Daemon::Store> open_store(const std::string& directory, bool corosync) {
-  auto lock = cib_store::lock_directory(directory);
-  if (!lock) {
-    return lock.error();
-  }
-  const auto edit = cib_store::reconcile_external_edit(directory);
-  auto loaded = cib_store::load_newest(directory);
-  if (!loaded && corosync && loaded.error().code == Errc::corrupt) {
-    return without_configuration(directory, std::move(*lock), loaded.error());
-  }
-  if (!loaded) {
-    return within("cannot load the CIB", loaded.error());
-  }
-  if (!edit) {  // A full or read-only disk must not keep the node out of the cluster.
-    loaded->notices.push_back(edit.error().context);
-  } else if (edit->outcome == cib_store::Reconciled::Outcome::adopted) {
-    log(LogLevel::notice, "cib_file_adopted", "using a cib.xml that another program has written",
-        {{"version", loaded->document.version().text()}});
-  } else if (edit->outcome == cib_store::Reconciled::Outcome::adopted_in_doubt) {
-    loaded->notices.push_back(
-        formatted("cib.xml was replaced by version {}, which may lack the last change. Check "
-                  "'mainstay config'",
-                  loaded->document.version().text()));
-  } else if (edit->outcome == cib_store::Reconciled::Outcome::rejected) {
-    loaded->notices.push_back(formatted(
-        "cib.xml was edited or damaged, and is not used: {}. It was saved as {}. The last "
-        "stored configuration is in use",
-        edit->reason, edit->saved));
-  }
-  for (const std::string& notice : loaded->notices) {
-    log(LogLevel::error, "daemon_notice", notice);
-  }
-  return Daemon::Store{std::move(*lock), std::move(*loaded)};
+  return host.run();
 }
 
 Result<int> run(const Options& options) {
@@ -93,27 +69,27 @@ Result<int> run(const Options& options) {
   if (!lock) {
     return lock.error();
   }
-  if (auto made = make_directory(options.cib_dir(), 0750); !made) {
+  if (auto made = system_files().make_directory(options.cib_dir(), 0750); !made) {
     return made.error();
   }
-  const bool corosync = uses_corosync(options.membership, corosync_conf::kCorosyncConfPath);
-  auto store = open_store(options.cib_dir(), corosync);
-  if (!store) {
-    return store.error();
-  }
+  const bool corosync =
+      node::uses_corosync(system_files(), options.membership, corosync_conf::kCorosyncConfPath);
 
   boost::asio::io_context io;
+  os::LinuxSystem machine(io);
+  const os::System system = machine.system();
   std::unique_ptr<membership::Membership> membership;
   if (corosync) {
     membership = std::make_unique<membership::CorosyncMembership>(
-        io, options.libexec_dir + "/mainstay-corosync");
+        system, options.libexec_dir + "/mainstay-corosync");
   } else {
-    membership = std::make_unique<membership::StandaloneMembership>(io, options.node_name);
+    membership = std::make_unique<membership::StandaloneMembership>(system.loop, options.node_name);
   }
-  Result<int> ended = serve(io, options, *membership, corosync, std::move(*store));
+  Result<int> ended = serve(io, system, options, *membership, corosync);
+  membership->leave();  // After a failed start, it must not call the role that is gone.
   // What was still queued for the others when we left goes out before the process ends.
   io.restart();
-  io.run_for(kFarewell);
+  io.run_for(membership::kFarewell);
   return ended;
 }
 

@@ -21,6 +21,8 @@ const char* const kConfigFile = kConfiguration;
 
 namespace {
 
+using node::MembershipKind;
+
 std::string host_name() {
   utsname names{};
   ::uname(&names);
@@ -103,6 +105,7 @@ std::string explain_fault(const Reading& reading, const std::string& fault) {
 }  // namespace
 
 void add_host_options(const Grammar& grammar, Options& options) {
+  options.version = kVersion;
   options.run_dir = kRunDir;
   options.agent_dir = kAgentDir;
   options.libexec_dir = kLibexecDir;

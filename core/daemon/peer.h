@@ -12,17 +12,6 @@
 
 namespace mainstay::daemon {
 
-struct Peer {
-  cib::User user;
-  pid_t process = 0;
-  /// Who logged in, whatever he has become since; none: a service.
-  std::string login = {};
-  /// The command line that the client has sent with its request. The kernel does not confirm it.
-  std::string command = {};
-  /// The remote node that has relayed the request; empty for a local client.
-  std::string remote_node = {};
-};
-
 /// The command that looks up a user and its groups. Its output does not depend on the locale.
 std::vector<std::string> identity_command(uid_t uid);
 

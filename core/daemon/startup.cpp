@@ -3,18 +3,16 @@
 
 #include <fcntl.h>
 #include <sys/file.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include <csignal>
 #include <filesystem>
 
+#include "core/base/files.h"
 #include "core/base/log.h"
 #include "core/base/log_outlet.h"
 #include "core/base/memory.h"
 #include "core/base/secrets.h"
-#include "core/base/write_file.h"
-#include "core/executor/host_cgroup.h"
 
 namespace mainstay::daemon {
 namespace {
@@ -49,19 +47,6 @@ Status require_directory(const std::string& path, const std::string& what) {
 
 }  // namespace
 
-Status make_directory(const std::string& path, mode_t mode) {
-  std::error_code error;
-  std::filesystem::create_directories(path, error);
-  if (error) {
-    return Error{error, "cannot create " + path + ": " + error.message()};
-  }
-  // A read-only store is treated like a full one: the daemon runs and reports each failed write.
-  if (::chmod(path.c_str(), mode) != 0 && errno != EROFS) {
-    return fail_errno("cannot set the permissions of " + path);
-  }
-  return Done{};
-}
-
 Result<UniqueFd> claim_host(const Options& options) {
   for (const auto& [path, what] : {std::pair{options.agent_dir, "plugin directory"},
                                    std::pair{options.libexec_dir, "program directory"}}) {
@@ -69,7 +54,7 @@ Result<UniqueFd> claim_host(const Options& options) {
       return there.error();
     }
   }
-  const Status made = make_directory(options.run_dir, 0755);
+  const Status made = system_files().make_directory(options.run_dir, 0755);
   return made ? lock_host(options.run_dir) : made.error();
 }
 
@@ -88,24 +73,6 @@ void prepare_process(const Options& options) {
   // What agents call asks this daemon.
   // NOLINTNEXTLINE(concurrency-mt-unsafe)
   ::setenv("MAINSTAY_SOCKET", options.socket_path().c_str(), 1);
-}
-
-executor::AgentExecutorOptions executor_options(const Options& options) {
-  return {.host_program = options.libexec_dir + "/mainstay-agent-host",
-          .plugin_directory = options.agent_dir,
-          .cgroup = executor::delegated_cgroup(),
-          .started_directory = options.run_dir + "/started",
-          .processes_directory = options.run_dir + "/processes",
-          .actions_directory = options.run_dir + "/actions"};
-}
-
-void save_restart_record(const std::string& path, const std::string& record) {
-  if (const Status written = write_file(path, record, 0600); !written) {
-    ::unlink(path.c_str());  // An outdated record would be believed.
-    log(LogLevel::warning, "restart_record_failed",
-        "cannot save transient node attributes; they may be lost if mainstayd restarts",
-        {{"reason", written.error().context}});
-  }
 }
 
 }  // namespace mainstay::daemon

@@ -2,16 +2,12 @@
 #include "core/executor/agent_executor.h"
 
 #include <algorithm>
-#include <csignal>
 #include <map>
 #include <set>
 #include <unordered_map>
 #include <unordered_set>
 #include <utility>
 #include <vector>
-
-#include <boost/asio/io_context.hpp>
-#include <boost/asio/post.hpp>
 
 #include "core/base/format.h"
 #include "core/base/log.h"
@@ -53,20 +49,20 @@ bool is_failure(const model::ActionRequest& request, const Verdict& verdict) {
 
 class AgentExecutor::Engine {
  public:
-  Engine(boost::asio::io_context& reactor, TimerService& timers, AgentExecutorOptions options)
-      : reactor_(reactor),
-        timers_(timers),
+  Engine(os::System system, AgentExecutorOptions options)
+      : system_(system),
         options_(std::move(options)),
-        started_(options_.started_directory) {
-    clear_host_cgroups(options_.cgroup);
+        started_(system.files, options_.started_directory) {
+    system_.processes.clear_cgroups(options_.cgroup);
     installed_.emplace(
-        reactor_, timers_,
+        system_,
         InstalledAgents::Places{options_.host_program, options_.plugin_directory, options_.scripts},
         [this](Result<Catalog> catalog) { on_catalog(std::move(catalog)); });
   }
 
   void run(model::ActionRequest&& request, Completion&& done) {
-    const auto job = std::make_shared<Job>(std::move(request), std::move(done), steady_now());
+    const auto job =
+        std::make_shared<Job>(std::move(request), std::move(done), system_.loop.steady());
     if (jobs_.size() >= kMaxJobs || jobs_.contains(job->request.call_id)) {
       complete(job,
                {model::OperationStatus::error, model::kOcfErrGeneric,
@@ -211,10 +207,11 @@ class AgentExecutor::Engine {
   void look_up(const JobPtr& job, bool last_word = false) {
     job->request.agent = resolved(catalog_, job->request.agent);
     if (job->request.agent.standard == "service") {
-      job->request.agent.standard = class_of_service(options_.scripts, job->request.agent.type);
+      job->request.agent.standard =
+          class_of_service(system_.files, options_.scripts, job->request.agent.type);
     }
     const Route where = route(catalog_, job->request, [this](const auto& name) {
-      return has_script(options_.scripts, name);
+      return has_script(system_.files, options_.scripts, name);
     });
     job->outcome.note = where.note;
     if (!where.missing.empty()) {
@@ -251,8 +248,7 @@ class AgentExecutor::Engine {
       if (job->slot != host) {
         setup.name += " (in a separate agent host for " + job->request.resource + ")";
       }
-      slot =
-          std::make_unique<HostSlot>(reactor_, timers_, std::move(setup), listener_of(job->slot));
+      slot = std::make_unique<HostSlot>(system_, std::move(setup), listener_of(job->slot));
     }
     slot->submit(job);
   }
@@ -260,7 +256,7 @@ class AgentExecutor::Engine {
   /// False: it is given up on. Not for a stop: what is not stopped must be fenced.
   bool choose_slot(Job& job) {
     const std::string& resource = job.request.resource;
-    const auto standing = offenders_.standing(resource, steady_now());
+    const auto standing = offenders_.standing(resource, system_.loop.steady());
     if (standing == Offenders::Standing::trusted && own_slots_.empty()) {
       return true;
     }
@@ -268,11 +264,11 @@ class AgentExecutor::Engine {
     if (standing == Offenders::Standing::trusted) {
       if (own_slots_.erase(own) > 0) {
         // Not at once: we may have been called by that slot.
-        boost::asio::post(reactor_, while_alive_([this, own] {
-                            if (!own_slots_.contains(own)) {
-                              slots_.erase(own);
-                            }
-                          }));
+        system_.loop.post(while_alive_([this, own] {
+          if (!own_slots_.contains(own)) {
+            slots_.erase(own);
+          }
+        }));
       }
       return true;
     }
@@ -354,7 +350,8 @@ class AgentExecutor::Engine {
     }
     if (!has_answered || verdict.declined || verdict.exit_code != model::kOcfOk) {
       confirmations_.doubt(job->request);
-    } else if (auto last = confirmations_.confirm(job->request, verdict.reason, steady_now())) {
+    } else if (auto last =
+                   confirmations_.confirm(job->request, verdict.reason, system_.loop.steady())) {
       verdict = {.exit_code = last->exit_code,
                  .reason = std::move(last->reason),
                  .watched = last->watched};
@@ -389,12 +386,12 @@ class AgentExecutor::Engine {
   bool needs_fence_script(const Job& job, const Verdict& verdict) const {
     return verdict.status == model::OperationStatus::error && !job.aborted && is_plugin(job.host) &&
            job.request.agent.standard == "stonith" &&
-           has_script(options_.scripts, job.request.agent);
+           has_script(system_.files, options_.scripts, job.request.agent);
   }
 
   void finished(const JobPtr& job, Verdict&& verdict) {
     if (verdict.offence && is_plugin(job->host)) {
-      offenders_.record(job->request.resource, *verdict.offence, steady_now());
+      offenders_.record(job->request.resource, *verdict.offence, system_.loop.steady());
     }
     const bool is_observation = job->script_timeout.has_value();
     if (is_observation && !is_confirmed(job, verdict)) {
@@ -470,7 +467,7 @@ class AgentExecutor::Engine {
   /// True: the script has it now. Else the verdict says why it cannot.
   bool retry_as_script(const JobPtr& job, Verdict& verdict) {
     if (!job->request.force_shell && !job->aborted && is_plugin(job->host) &&
-        has_script(options_.scripts, job->request.agent)) {
+        has_script(system_.files, options_.scripts, job->request.agent)) {
       job->outcome.note = "shell agent used: " + verdict.reason;
       send_to(script_host(job->request.agent), job);
       return true;
@@ -494,15 +491,14 @@ class AgentExecutor::Engine {
     if (job->asked) {
       outcome.run_as = model::RunAs{job->agent, job->request.parameters};
     }
-    const TimePoint now = steady_now();
+    const TimePoint now = system_.loop.steady();
     const TimePoint started = job->started.value_or(now);
     outcome.queued = started - job->submitted;
     outcome.took = now - started;
-    boost::asio::post(reactor_, while_alive_([job] { job->done(std::move(job->outcome)); }));
+    system_.loop.post(while_alive_([job] { job->done(std::move(job->outcome)); }));
   }
 
-  boost::asio::io_context& reactor_;
-  TimerService& timers_;
+  os::System system_;
   AgentExecutorOptions options_;
   StartedResources started_;
   std::map<model::AgentName, std::shared_ptr<const model::ParameterKinds>> kinds_;
@@ -516,7 +512,7 @@ class AgentExecutor::Engine {
   std::set<std::string> own_slots_;  // keys of slots for one resource alone
   std::map<std::string, std::unordered_set<std::string>> watched_;  // resources, by Job::slot
   Confirmations confirmations_;
-  ReportPublisher reports_{timers_, [this](const auto& update) { publish(update); }};
+  ReportPublisher reports_{system_.loop, [this](const auto& update) { publish(update); }};
   ChangeListener on_change_;
   AttributeListener on_attribute_;
   AgentsListener on_agents_;
@@ -524,9 +520,8 @@ class AgentExecutor::Engine {
   WhileAlive while_alive_;
 };
 
-AgentExecutor::AgentExecutor(boost::asio::io_context& reactor, TimerService& timers,
-                             AgentExecutorOptions options)
-    : engine_(std::make_unique<Engine>(reactor, timers, std::move(options))) {}
+AgentExecutor::AgentExecutor(os::System system, AgentExecutorOptions options)
+    : engine_(std::make_unique<Engine>(system, std::move(options))) {}
 AgentExecutor::~AgentExecutor() = default;
 
 void AgentExecutor::run(model::ActionRequest request, Completion done) {

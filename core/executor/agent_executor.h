@@ -8,7 +8,7 @@
 #include "core/executor/catalog.h"
 #include "core/executor/executor.h"
 #include "core/executor/scripts.h"
-#include "core/executor/timer_service.h"
+#include "core/os/system.h"
 
 namespace mainstay::executor {
 
@@ -29,12 +29,11 @@ struct AgentExecutorOptions {
 /// that killed it fails with a reason that names plugin and fault, those of other resources are
 /// retried. An action past its timeout is such a killer: its host is ended (a script: its process
 /// group). What was started runs as that until it is started again (see started.h). Lifetime:
-/// reactor and timers outlive it. Destroying it ends hosts and running actions; no completion comes
+/// Destroying it ends hosts and running actions; no completion comes
 /// afterwards.
 class AgentExecutor final : public Executor {
  public:
-  AgentExecutor(boost::asio::io_context& reactor, TimerService& timers,
-                AgentExecutorOptions options);
+  AgentExecutor(os::System system, AgentExecutorOptions options);
   ~AgentExecutor() override;
   AgentExecutor(const AgentExecutor&) = delete;
   AgentExecutor& operator=(const AgentExecutor&) = delete;

@@ -5,14 +5,9 @@
 #include <functional>
 #include <memory>
 #include <string>
-#include <vector>
 
-#include "core/executor/host_cgroup.h"
 #include "core/executor/host_protocol.h"
-
-namespace boost::asio {
-class io_context;
-}
+#include "core/os/processes.h"
 
 namespace mainstay::executor {
 
@@ -27,12 +22,8 @@ class HostProcess {
     std::function<void(const std::string& fault)> on_gone;
   };
 
-  static Result<HostProcess> start(boost::asio::io_context& reactor,
-                                   std::vector<std::string> arguments, Listener listener,
-                                   std::unique_ptr<HostCgroup> cgroup = nullptr);
-  ~HostProcess();
-  HostProcess(HostProcess&&) noexcept;
-  HostProcess& operator=(HostProcess&&) noexcept;
+  static Result<HostProcess> start(os::Processes& processes, os::HelperRequest request,
+                                   Listener listener);
 
   /// unavailable: the host does not read just now.
   Status send(const Frame& frame);
@@ -43,7 +34,7 @@ class HostProcess {
 
  private:
   struct State;
-  explicit HostProcess(std::shared_ptr<State> state);
+  explicit HostProcess(std::shared_ptr<State> state) : state_(std::move(state)) {}
   std::shared_ptr<State> state_;
 };
 

@@ -2,10 +2,7 @@
 #include "core/executor/host_slot.h"
 
 #include <algorithm>
-#include <csignal>
 #include <utility>
-
-#include <boost/asio/io_context.hpp>
 
 #include "core/base/log.h"
 #include "core/executor/scripts.h"
@@ -56,22 +53,18 @@ std::string seconds(Duration time) {
 
 }  // namespace
 
-HostSlot::HostSlot(boost::asio::io_context& reactor, TimerService& timers, Setup setup,
-                   Listener listener)
-    : reactor_(reactor),
-      timers_(timers),
-      setup_(std::move(setup)),
-      listener_(std::move(listener)) {}
+HostSlot::HostSlot(os::System system, Setup setup, Listener listener)
+    : system_(system), setup_(std::move(setup)), listener_(std::move(listener)) {}
 
 HostSlot::~HostSlot() {
-  timers_.cancel(start_timer_);
+  system_.loop.cancel(start_timer_);
   if (pump_timer_) {
-    timers_.cancel(*pump_timer_);
+    system_.loop.cancel(*pump_timer_);
   }
   for (const auto& [id, job] : running_) {
-    timers_.cancel(job->timer);
+    system_.loop.cancel(job->timer);
     if (job->process_group > 0) {
-      ::kill(-job->process_group, SIGKILL);
+      system_.processes.kill_group(job->process_group);
     }
   }
 }
@@ -82,7 +75,7 @@ void HostSlot::submit(JobPtr job) {
 }
 
 void HostSlot::use_installed_build() {
-  if (process_ && file_version(setup_.plugin) != version_) {
+  if (process_ && file_version(system_.files, setup_.plugin) != version_) {
     outdated_ = "a new version of the plugin is installed";
     replace_if_idle();
   }
@@ -103,7 +96,7 @@ bool HostSlot::withdraw(const JobPtr& job) {
 void HostSlot::abort(const JobPtr& job) {
   job->aborted = true;
   if (job->process_group > 0) {
-    ::kill(-job->process_group, SIGKILL);
+    system_.processes.kill_group(job->process_group);
   } else if (process_ && !setup_.plugin.empty()) {
     process_->kill("action " + job->request.action + " of " + job->request.resource +
                    " was cancelled");
@@ -148,7 +141,7 @@ void HostSlot::pump() {
 
 bool HostSlot::ready_to_feed() {
   if (!process_) {
-    if (steady_now() < not_before_) {
+    if (system_.loop.steady() < not_before_) {
       pump_at(not_before_);
     } else {
       start_host();
@@ -161,25 +154,27 @@ void HostSlot::start_host() {
   ready_ = false;
   exhausted_ = false;
   outdated_.clear();
-  version_ = file_version(setup_.plugin);
+  version_ = file_version(system_.files, setup_.plugin);
   refusal_.clear();
   HostProcess::Listener listener;
   listener.on_frame = [this](const Frame& frame) { on_frame(frame); };
   listener.on_gone = [this](const std::string& fault) { on_gone(fault); };
-  Result<HostProcess> process =
-      HostProcess::start(reactor_, setup_.arguments, listener,
-                         std::make_unique<HostCgroup>(setup_.cgroup_parent, setup_.cgroup_name));
+  Result<HostProcess> process = HostProcess::start(system_.processes,
+                                                   {.arguments = setup_.arguments,
+                                                    .cgroup_parent = setup_.cgroup_parent,
+                                                    .cgroup_name = setup_.cgroup_name},
+                                                   listener);
   if (!process) {
     ++crashes_;
     refusal_ = process.error().context;
-    not_before_ = steady_now() + std::max(backoff(crashes_), kFirstBackoff);
+    not_before_ = system_.loop.steady() + std::max(backoff(crashes_), kFirstBackoff);
     pump_at(not_before_);
     log(LogLevel::error, "agent_host_start_failed", "cannot start an agent host process",
         {{"host", setup_.name}, {"reason", process.error().context}});
     return;
   }
   process_.emplace(std::move(*process));
-  start_timer_ = timers_.arm(steady_now() + kStartLimit, [this] {
+  start_timer_ = system_.loop.arm(system_.loop.steady() + kStartLimit, [this] {
     if (process_ && !ready_) {
       process_->kill("the agent host was not ready after " + seconds(kStartLimit));
     }
@@ -190,7 +185,7 @@ void HostSlot::pump_at(TimePoint when) {
   if (pump_timer_) {
     return;
   }
-  pump_timer_ = timers_.arm(when, [this] {
+  pump_timer_ = system_.loop.arm(when, [this] {
     pump_timer_.reset();
     if (!process_ && !refusal_.empty() && crashes_ >= kGiveUpAfter) {
       give_up(std::exchange(refusal_, {}));
@@ -205,22 +200,23 @@ bool HostSlot::feed(const JobPtr& job) {
   const std::uint64_t id = next_id_++;
   const Status sent = process_->send(frame_of(id, job->request));
   if (!sent && sent.error().code == make_error_code(Errc::unavailable)) {
-    pump_at(steady_now() + kFullSocketPause);
+    pump_at(system_.loop.steady() + kFullSocketPause);
     return false;
   }
-  const TimePoint now = steady_now();
+  const TimePoint now = system_.loop.steady();
   job->started = now;
   if (!sent) {
-    job->timer = timers_.arm(now, while_alive_([this, job, why = sent.error().context] {
-                               finish(job, {model::OperationStatus::error_hard, model::kOcfErrArgs,
-                                            "cannot run the action: " + why});
-                             }));
+    job->timer =
+        system_.loop.arm(now, while_alive_([this, job, why = sent.error().context] {
+                           finish(job, {model::OperationStatus::error_hard, model::kOcfErrArgs,
+                                        "cannot run the action: " + why});
+                         }));
     return true;
   }
   ++job->attempts;
   running_.emplace(id, job);
   job->timer =
-      timers_.arm(now + job->request.timeout + setup_.grace, [this, id] { on_timeout(id); });
+      system_.loop.arm(now + job->request.timeout + setup_.grace, [this, id] { on_timeout(id); });
   return true;
 }
 
@@ -247,7 +243,7 @@ void HostSlot::on_frame(const Frame& frame) {
       process_->kill(refusal_);
     } else if (refusal_.empty()) {
       ready_ = true;
-      timers_.cancel(start_timer_);
+      system_.loop.cancel(start_timer_);
       pump();
     }
   } else {
@@ -274,7 +270,7 @@ void HostSlot::on_ended(const EndedFrame& frame) {
   }
   const JobPtr job = found->second;
   running_.erase(found);
-  timers_.cancel(job->timer);
+  system_.loop.cancel(job->timer);
   crashes_ = 0;
   Verdict verdict{model::OperationStatus::done,
                   frame.exit_code,
@@ -309,16 +305,16 @@ void HostSlot::on_timeout(std::uint64_t id) {
 }
 
 void HostSlot::on_gone(const std::string& fault) {
-  timers_.cancel(start_timer_);
+  system_.loop.cancel(start_timer_);
   process_.reset();
   const bool was_ready = std::exchange(ready_, false);
   std::vector<JobPtr> guilty;
   std::vector<JobPtr> others;
   for (const auto& [id, job] : std::exchange(running_, {})) {
-    timers_.cancel(job->timer);
+    system_.loop.cancel(job->timer);
     // Its host can no longer end it. Exchanged: an old number must not be killed twice.
     if (const int group = std::exchange(job->process_group, 0); group > 0) {
-      ::kill(-group, SIGKILL);
+      system_.processes.kill_group(group);
     }
     (job->timed_out || job->aborted ? guilty : others).push_back(job);
   }
@@ -340,7 +336,7 @@ void HostSlot::on_gone(const std::string& fault) {
     after_crash(fault, std::move(others));
   } else if (outdated_.empty()) {
     ++crashes_;
-    not_before_ = steady_now() + backoff(crashes_);
+    not_before_ = system_.loop.steady() + backoff(crashes_);
     if (!refusal_.empty() || crashes_ >= kGiveUpAfter) {
       give_up(refusal_.empty() ? "its agent host exited " + std::to_string(crashes_) +
                                      " times before it was ready: " + fault
@@ -357,7 +353,7 @@ void HostSlot::on_gone(const std::string& fault) {
 void HostSlot::after_crash(const std::string& fault, std::vector<JobPtr> victims) {
   if (!victims.empty()) {
     ++crashes_;
-    not_before_ = steady_now() + backoff(crashes_);
+    not_before_ = system_.loop.steady() + backoff(crashes_);
   }
   if (victims.size() == 1) {
     const JobPtr& job = victims.front();
@@ -391,7 +387,7 @@ void HostSlot::retry(std::vector<JobPtr> jobs, const std::string& fault) {
 
 void HostSlot::give_up(const std::string& why) {
   // The next action tries again, but not at once.
-  not_before_ = steady_now() + kLongestBackoff;
+  not_before_ = system_.loop.steady() + kLongestBackoff;
   refusal_.clear();
   crashes_ = 0;
   for (const JobPtr& job : std::exchange(waiting_, {})) {

@@ -14,7 +14,7 @@
 #include "core/executor/host_process.h"
 #include "core/executor/job.h"
 #include "core/executor/offenders.h"
-#include "core/executor/timer_service.h"
+#include "core/os/system.h"
 
 namespace mainstay::executor {
 
@@ -56,7 +56,7 @@ class HostSlot {
     std::function<void()> gone;
   };
 
-  HostSlot(boost::asio::io_context& reactor, TimerService& timers, Setup setup, Listener listener);
+  HostSlot(os::System system, Setup setup, Listener listener);
   ~HostSlot();
   HostSlot(const HostSlot&) = delete;
   HostSlot& operator=(const HostSlot&) = delete;
@@ -95,8 +95,7 @@ class HostSlot {
   void finish(const JobPtr& job, Verdict&& verdict) const;
   bool has_suspect() const;
 
-  boost::asio::io_context& reactor_;
-  TimerService& timers_;
+  os::System system_;
   Setup setup_;
   Listener listener_;
   std::optional<HostProcess> process_;

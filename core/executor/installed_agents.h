@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-// Which agents are installed, also when they come, change or go.
+// Lists the installed agents, and lists them again when one is installed, changed or removed.
 #pragma once
 
+#include <functional>
 #include <memory>
 
-#include "core/executor/catalog_reader.h"
+#include "core/executor/catalog.h"
 #include "core/executor/scripts.h"
+#include "core/os/system.h"
 
 namespace mainstay::executor {
 
@@ -16,22 +18,30 @@ class InstalledAgents {
     std::string plugins;       ///< directory
     ScriptPlaces scripts = {};
   };
+  using Listener = std::function<void(Result<Catalog>)>;
 
-  /// `told` takes the catalog of plugins from the reactor: soon after the construction, and again
-  /// soon after something has happened to a plugin, a script or a unit. What happens together is
-  /// told once.
-  InstalledAgents(boost::asio::io_context& reactor, TimerService& timers, Places places,
-                  CatalogReader::Callback reported);
-  ~InstalledAgents();
+  /// The loop calls `listener` within a minute of the construction, and again after each change of
+  /// a plugin, a script or a unit. Changes that happen together cause one call.
+  InstalledAgents(os::System system, Places places, Listener listener);
+  ~InstalledAgents() { reader_->kill(); }
   InstalledAgents(const InstalledAgents&) = delete;
   InstalledAgents& operator=(const InstalledAgents&) = delete;
 
-  /// False: there is more to tell.
-  bool settled() const;
+  /// False while another call of the listener is due.
+  bool settled() const { return !has_changed_ && !reader_->running(); }
 
  private:
-  struct State;
-  std::unique_ptr<State> state_;
+  void read_soon();
+  void read_catalog(bool may_retry);
+  void watch_directories();
+
+  Files& files_;
+  Places places_;
+  Listener listener_;
+  std::unique_ptr<os::DirectoryWatch> watch_;
+  std::unique_ptr<os::ProgramRunner> reader_;
+  os::Timer delay_;
+  bool has_changed_ = false;
 };
 
 }  // namespace mainstay::executor

@@ -9,12 +9,6 @@ constexpr Duration kBatchDelay{200};
 
 }  // namespace
 
-ReportPublisher::~ReportPublisher() {
-  if (timer_) {
-    timers_.cancel(*timer_);
-  }
-}
-
 void ReportPublisher::set(const model::AgentReport& report) {
   std::deque<std::string>& subjects = subjects_[report.kind];
   if (std::erase(subjects, report.subject) == 0 && report.lines.empty()) {
@@ -32,10 +26,10 @@ void ReportPublisher::set(const model::AgentReport& report) {
 
 void ReportPublisher::queue(const model::AgentReport& report) {
   const model::AttributeUpdate update = model::to_attribute(report);
+  const bool is_first = pending_.empty();
   pending_[update.name] = update;
-  if (!timer_) {
-    timer_ = timers_.arm(steady_now() + kBatchDelay, [this] {
-      timer_.reset();
+  if (is_first) {
+    timer_.after(kBatchDelay, [this] {
       for (const auto& [name, pending] : std::exchange(pending_, {})) {
         publish_(pending);
       }

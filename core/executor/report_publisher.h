@@ -4,13 +4,12 @@
 
 #include <deque>
 #include <map>
-#include <optional>
 #include <string>
 #include <utility>
 
 #include "core/executor/executor.h"
-#include "core/executor/timer_service.h"
 #include "core/model/agent_report.h"
+#include "core/os/loop.h"
 
 namespace mainstay::executor {
 
@@ -20,11 +19,8 @@ class ReportPublisher {
   static constexpr std::size_t kMaxReports = 64;
 
   /// `publish` is called from the reactor.
-  ReportPublisher(TimerService& timers, Executor::AttributeListener publish)
-      : timers_(timers), publish_(std::move(publish)) {}
-  ~ReportPublisher();
-  ReportPublisher(const ReportPublisher&) = delete;
-  ReportPublisher& operator=(const ReportPublisher&) = delete;
+  ReportPublisher(os::Loop& loop, Executor::AttributeListener publish)
+      : timer_(loop), publish_(std::move(publish)) {}
 
   /// Replaces the report of the same kind and subject. Withdrawing an unknown one does nothing.
   void set(const model::AgentReport& report);
@@ -32,11 +28,10 @@ class ReportPublisher {
  private:
   void queue(const model::AgentReport& report);
 
-  TimerService& timers_;
+  os::Timer timer_;
   Executor::AttributeListener publish_;
   std::map<model::AgentReport::Kind, std::deque<std::string>> subjects_;  // the oldest first
   std::map<std::string, model::AttributeUpdate> pending_;                 // by name
-  std::optional<timer::TimerId> timer_;
 };
 
 }  // namespace mainstay::executor

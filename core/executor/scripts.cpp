@@ -1,12 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/executor/scripts.h"
 
-#include <sys/stat.h>
-#include <unistd.h>
-
 #include <algorithm>
-
-#include "core/base/format.h"
 
 namespace mainstay::executor {
 namespace {
@@ -15,15 +10,12 @@ bool is_component(const std::string& name) {
   return !name.empty() && name.front() != '.' && name.find('/') == std::string::npos;
 }
 
-bool can_be_run(const std::string& path) {
-  struct stat status {};
-  return ::stat(path.c_str(), &status) == 0 && S_ISREG(status.st_mode) &&
-         ::access(path.c_str(), X_OK) == 0;
+bool can_be_run(Files& files, const std::string& path) {
+  return files.status(path).value_or(FileStatus{}).is_program;
 }
 
-bool systemd_runs(const ScriptPlaces& places) {
-  struct stat status {};
-  return ::stat((places.system_root + "/run/systemd/system").c_str(), &status) == 0;
+bool systemd_runs(Files& files, const ScriptPlaces& places) {
+  return files.exists(places.system_root + "/run/systemd/system");
 }
 
 }  // namespace
@@ -36,42 +28,38 @@ std::vector<std::string> ScriptPlaces::unit_directories() const {
   return found;
 }
 
-bool has_script(const ScriptPlaces& places, const model::AgentName& name) {
+bool has_script(Files& files, const ScriptPlaces& places, const model::AgentName& name) {
   if (!is_component(name.type)) {
     return false;
   }
   if (name.standard == "lsb") {
-    return can_be_run(places.init_directory() + "/" + name.type);
+    return can_be_run(files, places.init_directory() + "/" + name.type);
   }
   if (name.standard == "stonith") {
     return name.type.starts_with("fence_") &&
-           can_be_run(places.fence_directory() + "/" + name.type);
+           can_be_run(files, places.fence_directory() + "/" + name.type);
   }
   return name.standard == "ocf" && is_component(name.provider) &&
-         can_be_run(places.ocf_root + "/resource.d/" + name.provider + "/" + name.type);
+         can_be_run(files, places.ocf_root + "/resource.d/" + name.provider + "/" + name.type);
 }
 
-std::string file_version(const std::string& path) {
-  struct stat status {};
-  if (path.empty() || ::stat(path.c_str(), &status) != 0) {
-    return {};
-  }
-  return formatted("{}:{}:{}.{}", status.st_ino, status.st_size, status.st_mtim.tv_sec,
-                   status.st_mtim.tv_nsec);
+std::string file_version(Files& files, const std::string& path) {
+  return files.status(path).value_or(FileStatus{}).version;
 }
 
-std::string class_of_service(const ScriptPlaces& places, const std::string& type) {
-  return has_script(places, {"lsb", "", type}) || !systemd_runs(places) ? "lsb" : "systemd";
+std::string class_of_service(Files& files, const ScriptPlaces& places, const std::string& type) {
+  return has_script(files, places, {"lsb", "", type}) || !systemd_runs(files, places) ? "lsb"
+                                                                                      : "systemd";
 }
 
-bool lacks_unit(const ScriptPlaces& places, const std::string& type) {
-  if (!systemd_runs(places)) {
+bool lacks_unit(Files& files, const ScriptPlaces& places, const std::string& type) {
+  if (!systemd_runs(files, places)) {
     return false;
   }
   // What has a suffix is a service or another kind of unit: "data.mount", "my.app".
-  std::vector<std::string> files{type + ".service", type};
+  std::vector<std::string> names{type + ".service", type};
   if (const std::size_t at = type.find('@'); at != std::string::npos) {
-    files.push_back(type.substr(0, at + 1) + ".service");
+    names.push_back(type.substr(0, at + 1) + ".service");
   }
   std::vector<std::string> folders = places.unit_directories();
   for (const char* made :
@@ -79,9 +67,8 @@ bool lacks_unit(const ScriptPlaces& places, const std::string& type) {
     folders.push_back(places.system_root + "/run/systemd/" + made);
   }
   return std::none_of(folders.begin(), folders.end(), [&](const std::string& folder) {
-    return std::any_of(files.begin(), files.end(), [&](const std::string& file) {
-      struct stat status {};
-      return is_component(file) && ::stat((folder + "/" + file).c_str(), &status) == 0;
+    return std::any_of(names.begin(), names.end(), [&](const std::string& file) {
+      return is_component(file) && files.exists(folder + "/" + file);
     });
   });
 }

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/files.h"
 #include "core/model/agent_name.h"
 
 namespace mainstay::executor {
@@ -22,16 +23,16 @@ struct ScriptPlaces {
 };
 
 /// Whether systemd runs this host and knows no such unit: "apache2", "getty@tty1", "data.mount".
-bool lacks_unit(const ScriptPlaces& places, const std::string& type);
+bool lacks_unit(Files& files, const ScriptPlaces& places, const std::string& type);
 
 /// True for an ocf, lsb or stonith agent whose script can be run.
-bool has_script(const ScriptPlaces& places, const model::AgentName& name);
+bool has_script(Files& files, const ScriptPlaces& places, const model::AgentName& name);
 
 /// Equal for the same contents of a file that was not written to in between; empty: there is none.
-std::string file_version(const std::string& path);
+std::string file_version(Files& files, const std::string& path);
 
 /// What the class "service" means for this name here, as for Pacemaker: the init script if there is
 /// one, else a unit where systemd runs the host; "lsb" or "systemd".
-std::string class_of_service(const ScriptPlaces& places, const std::string& type);
+std::string class_of_service(Files& files, const ScriptPlaces& places, const std::string& type);
 
 }  // namespace mainstay::executor

@@ -2,14 +2,9 @@
 // See started.h. One JSON file for each resource: a later release reads what an earlier one wrote.
 #include "core/executor/started.h"
 
-#include <sys/stat.h>
-#include <unistd.h>
-
 #include <algorithm>
 #include <array>
-#include <cerrno>
 #include <cstdint>
-#include <filesystem>
 #include <stdexcept>
 #include <string_view>
 #include <utility>
@@ -18,8 +13,6 @@
 #include "core/base/format.h"
 #include "core/base/json.h"
 #include "core/base/log.h"
-#include "core/base/read_file.h"
-#include "core/base/write_file.h"
 #include "core/model/operation_codes.h"
 
 namespace mainstay::executor {
@@ -162,32 +155,26 @@ std::string entry_file(const std::string& resource) {
 
 }  // namespace
 
-StartedResources::StartedResources(std::string directory) : directory_(std::move(directory)) {
+StartedResources::StartedResources(Files& files, std::string directory)
+    : files_(files), directory_(std::move(directory)) {
   if (directory_.empty()) {
     return;
   }
-  std::error_code failure;
-  std::filesystem::create_directories(directory_, failure);
-  if (::chmod(directory_.c_str(), 0700) != 0) {
+  if (const Status made = files_.make_directory(directory_, 0700); !made) {
     log(LogLevel::error, "started_records_unavailable",
         "cannot prepare the directory for the start parameters of resources; they will be lost if "
         "mainstayd restarts",
-        {{"directory", directory_}, {"reason", fail_errno("chmod").context}});
+        {{"directory", directory_}, {"reason", made.error().context}});
   }
-  std::vector<std::string> files;
-  for (std::filesystem::directory_iterator file(directory_, failure), end;
-       !failure && file != end && files.size() < kMaxCount; file.increment(failure)) {
-    if (file->path().extension() == kSuffix) {
-      files.push_back(file->path());
+  for (const std::string& name : files_.list(directory_).value_or({})) {
+    if (name.ends_with(kSuffix) && entries_.size() < kMaxCount) {
+      read(directory_ + "/" + name);
     }
-  }
-  for (const std::string& file : files) {
-    read(file);
   }
 }
 
 void StartedResources::read(const std::string& path) {
-  const Result<std::string> text = read_file(path, kMaxFile);
+  const Result<std::string> text = files_.read(path, kMaxFile);
   try {
     if (!text) {
       throw std::runtime_error(text.error().context);
@@ -360,8 +347,9 @@ Status StartedResources::keep(const std::string& resource, Started entry) {
         {{"resource", resource}, {"most", std::to_string(kMaxCount)}});
     return fail(Errc::limit_exceeded, "too many resources are active on this node");
   }
-  Status written =
-      directory_.empty() ? Done{} : write_runtime_file(file_of(resource), text_of(resource, entry));
+  Status written = directory_.empty()
+                       ? Done{}
+                       : files_.replace_unsynced(file_of(resource), text_of(resource, entry));
   unsaved_.erase(resource);
   if (!written) {
     unsaved_.insert(resource);
@@ -377,7 +365,7 @@ void StartedResources::forget(const std::string& resource) {
   interrupted_.erase(resource);
   unsaved_.erase(resource);
   if (entries_.erase(resource) > 0 && !directory_.empty()) {
-    ::unlink(file_of(resource).c_str());
+    files_.remove(file_of(resource));
   }
 }
 

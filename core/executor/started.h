@@ -9,6 +9,7 @@
 #include <unordered_map>
 #include <unordered_set>
 
+#include "core/base/files.h"
 #include "core/base/result.h"
 #include "core/model/operation.h"
 
@@ -40,7 +41,7 @@ class StartedResources {
   static constexpr std::size_t kMaxFile = 262'144;  ///< more than a packet to an agent host holds
 
   /// Reads what an earlier daemon left. An empty `directory`: entries live as long as this does.
-  explicit StartedResources(std::string directory);
+  StartedResources(Files& files, std::string directory);
 
   /// The action as what runs here needs it; nothing where that is as it was asked for.
   std::optional<model::ActionRequest> fitted(const model::ActionRequest& requested) const;
@@ -78,6 +79,7 @@ class StartedResources {
   Status set_unfinished(const std::string& resource, const std::string& action);
   std::string file_of(const std::string& resource) const;
 
+  Files& files_;
   std::string directory_;
   std::unordered_map<std::string, Started> entries_;
   /// Resources whose unfinished action was left by an earlier daemon. The cluster has no record of

@@ -2,8 +2,9 @@
 pkg_check_modules(corosync REQUIRED IMPORTED_TARGET
                   libcpg libquorum libvotequorum libcmap libcorosync_common)
 mainstay_library(membership
-  SOURCES agreement.cpp connection.cpp corosync.cpp corosync_frames.cpp identity.cpp quorum_forecast.cpp quorum_table.cpp standalone.cpp
-  DEPENDS mainstay_base mainstay_model Boost::headers)
+  SOURCES agreement.cpp connection.cpp corosync.cpp corosync_frames.cpp identity.cpp quorum_forecast.cpp quorum_table.cpp relay.cpp
+          standalone.cpp
+  DEPENDS mainstay_base mainstay_model mainstay_os)
 
 # What calls corosync's libraries, apart: to load them costs other programs more than their work.
 mainstay_library(corosync_client SOURCES corosync_link.cpp nodelist.cpp quorum_reader.cpp

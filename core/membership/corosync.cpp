@@ -3,22 +3,11 @@
 // lost when that ends, and made again by starting another.
 #include "core/membership/corosync.h"
 
-#include <sys/socket.h>
-#include <sys/wait.h>
-
 #include <algorithm>
-#include <array>
-#include <cerrno>
 #include <chrono>
-#include <csignal>
 #include <optional>
 #include <utility>
 
-#include <boost/asio/io_context.hpp>
-#include <boost/asio/posix/stream_descriptor.hpp>
-#include <boost/asio/steady_timer.hpp>
-
-#include "core/base/child_process.h"
 #include "core/base/log.h"
 #include "core/membership/corosync_frames.h"
 #include "core/membership/send_queue.h"
@@ -26,8 +15,6 @@
 namespace mainstay::membership {
 namespace {
 
-using boost::asio::steady_timer;
-using Descriptor = boost::asio::posix::stream_descriptor;
 using std::chrono::milliseconds;
 
 constexpr milliseconds kFirstRetry{100};
@@ -41,29 +28,19 @@ constexpr milliseconds kPingInterval{1000};
 constexpr int kMaxPings = 4;
 /// The requests with which the helper connects block while corosync forms a ring.
 constexpr int kMaxPingsBeforeView = 30;
-constexpr int kSocketInChild = 3;
-constexpr int kReadsPerTurn = 16;  // then timers and other sockets get theirs
 
-std::string how_it_ended(int status) {
-  return WIFSIGNALED(status)
-             ? "mainstay-corosync was killed by signal " + std::to_string(WTERMSIG(status))
-             : "mainstay-corosync exited with status " + std::to_string(WEXITSTATUS(status));
+std::string how_it_ended(const ProcessResult& result) {
+  return result.signal != 0
+             ? "mainstay-corosync was killed by signal " + std::to_string(result.signal)
+             : "mainstay-corosync exited with status " + std::to_string(result.exit_status);
 }
 
 }  // namespace
 
-class CorosyncMembership::State : public std::enable_shared_from_this<State> {
+class CorosyncMembership::State {
  public:
-  State(boost::asio::io_context& io, std::string program)
-      : program_(std::move(program)), socket_(io), exit_(io), timer_(io), silence_(io) {}
-  ~State() {
-    if (child_ != 0) {
-      ::kill(child_, SIGKILL);
-      ::waitpid(child_, nullptr, WNOHANG);  // whom it is too early for, init buries
-    }
-  }
-  State(const State&) = delete;
-  State& operator=(const State&) = delete;
+  State(os::System system, std::string program)
+      : system_(system), program_(std::move(program)), timer_(system.loop), silence_(system.loop) {}
 
   Status join(Listener& listener) {
     if (listener_ != nullptr) {
@@ -91,7 +68,7 @@ class CorosyncMembership::State : public std::enable_shared_from_this<State> {
                   "cannot send a cluster message: this node is not connected to the cluster. Check "
                   "corosync with 'systemctl status corosync'");
     }
-    if (silence_.expiry() > steady_timer::clock_type::now() + kPingInterval) {
+    if (silence_.due() > system_.loop.steady() + kPingInterval) {
       ping_after(kPingInterval);
     }
     return send(PayloadFrame{payload});
@@ -104,10 +81,10 @@ class CorosyncMembership::State : public std::enable_shared_from_this<State> {
     leaving_ = true;
     timer_.cancel();
     silence_.cancel();
-    if (child_ != 0) {
-      arm(kLeaveDeadline, &State::kill);
+    if (helper_) {
+      kill_after_deadline();
       if (!send(LeaveFrame{})) {
-        kill();
+        helper_->kill();
       }
     }
   }
@@ -116,20 +93,8 @@ class CorosyncMembership::State : public std::enable_shared_from_this<State> {
   const model::Node& self() const { return self_; }
 
  private:
-  using Handler = void (State::*)();
-
-  // Every handler in the loop goes through here: it does nothing once we are gone.
-  auto guarded(Handler handler) {
-    return [weak = weak_from_this(), handler](const auto& error) {
-      const auto state = weak.lock();
-      if (state && !error) {
-        ((*state).*handler)();
-      }
-    };
-  }
-  void arm(milliseconds delay, Handler handler) {
-    timer_.expires_after(delay);
-    timer_.async_wait(guarded(handler));
+  void kill_after_deadline() {
+    timer_.after(kLeaveDeadline, [this] { helper_->kill(); });
   }
 
   void connect();
@@ -138,32 +103,24 @@ class CorosyncMembership::State : public std::enable_shared_from_this<State> {
   void report_loss();
 
   void ping_after(milliseconds delay) {
-    silence_.expires_after(delay);
-    silence_.async_wait(guarded(&State::on_silence));
+    silence_.after(delay, [this] { on_silence(); });
   }
   void on_silence();
 
-  void watch_socket() { socket_.async_wait(Descriptor::wait_read, guarded(&State::on_readable)); }
-  void on_readable();
-  enum class More { later, now, never };
-  More read_once();
+  void on_data(std::string_view bytes);
   void take(const Frame& frame);
-  void on_exit();
-  void kill() {  // NOLINT(readability-make-member-function-const): a handler
-    ::kill(child_, SIGKILL);
-  }
+  void on_exit(const ProcessResult& result);
 
   Status send(const Frame& frame);
   void flush();
 
+  os::System system_;
   std::string program_;
   Listener* listener_ = nullptr;
   model::Node self_;
-  pid_t child_ = 0;
-  Descriptor socket_;
-  Descriptor exit_;       // readable when the child has ended
-  steady_timer timer_;    // to the next try, or to the end of leaving
-  steady_timer silence_;  // to the next ping
+  std::unique_ptr<os::Helper> helper_;
+  os::Timer timer_;    // to the next try, or to the end of leaving
+  os::Timer silence_;  // to the next ping
   int unanswered_pings_ = 0;
   FrameReader frames_;
   SendQueue queue_;
@@ -187,28 +144,14 @@ void CorosyncMembership::State::connect() {
 }
 
 Status CorosyncMembership::State::start_engine() {
-  std::array<int, 2> ends{};
-  if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0) {
-    return fail_errno("cannot create a socket pair for mainstay-corosync");
+  auto helper = system_.processes.start_helper(
+      {.arguments = {program_, std::to_string(kProtocol)}},
+      {.on_data = [this](std::string_view bytes) { on_data(bytes); },
+       .on_exit = [this](const ProcessResult& result) { on_exit(result); }});
+  if (!helper) {
+    return helper.error();
   }
-  UniqueFd ours(ends[0]);
-  const UniqueFd theirs(ends[1]);
-  const auto child = start_child({.arguments = {program_, std::to_string(kProtocol)},
-                                  .fds = {{theirs.get(), kSocketInChild}}});
-  if (!child) {
-    return child.error();
-  }
-  auto exit = watch_child(*child);
-  if (!exit) {
-    ::kill(*child, SIGKILL);
-    wait_for_child(*child);
-    return exit.error();
-  }
-  child_ = *child;
-  socket_.assign(ours.release());
-  exit_.assign(exit->release());
-  exit_.async_wait(Descriptor::wait_read, guarded(&State::on_exit));
-  watch_socket();
+  helper_ = std::move(*helper);
   unanswered_pings_ = 0;
   ping_after(kIdleTime);
   return Done{};
@@ -222,7 +165,7 @@ void CorosyncMembership::State::not_connected(const Error& reason) {
     log(operator_must_act ? LogLevel::error : LogLevel::warning, "corosync_connect_failed",
         "cannot join the cluster through corosync; retrying", {{"reason", reason.context}});
   }
-  arm(retry_delay_, &State::connect);
+  timer_.after(retry_delay_, [this] { connect(); });
   retry_delay_ = std::min(2 * retry_delay_, kLastRetry);
 }
 
@@ -233,26 +176,23 @@ void CorosyncMembership::State::report_loss() {
 }
 
 void CorosyncMembership::State::on_silence() {
-  if (child_ == 0 || leaving_) {
+  if (!helper_ || leaving_) {
     return;
   }
   if (++unanswered_pings_ > (viewed_ ? kMaxPings : kMaxPingsBeforeView)) {
     log(LogLevel::error, "corosync_helper_hung",
         "mainstay-corosync does not respond; replacing it");
     reason_ = fail(Errc::timed_out, "mainstay-corosync did not respond");
-    kill();
+    helper_->kill();
     return;
   }
   static_cast<void>(send(PingFrame{}));  // A helper with a full queue pings by itself.
   ping_after(kPingInterval);
 }
 
-void CorosyncMembership::State::on_exit() {
-  while (read_once() == More::now) {  // what it said before it ended counts
-  }
-  const std::string how = how_it_ended(wait_for_child(std::exchange(child_, 0)));
-  socket_.close();
-  exit_.close();
+void CorosyncMembership::State::on_exit(const ProcessResult& result) {
+  const std::string how = how_it_ended(result);
+  helper_.reset();
   timer_.cancel();
   silence_.cancel();
   frames_ = {};
@@ -277,42 +217,21 @@ void CorosyncMembership::State::on_exit() {
 
 // --- what it tells ---
 
-void CorosyncMembership::State::on_readable() {
+void CorosyncMembership::State::on_data(std::string_view bytes) {
   unanswered_pings_ = 0;
   if (!leaving_) {
     ping_after(kIdleTime);
   }
-  More more = More::now;
-  for (int count = 0; count < kReadsPerTurn && more == More::now; ++count) {
-    more = read_once();
-  }
-  if (more != More::never) {
-    watch_socket();
-  }
-}
-
-CorosyncMembership::State::More CorosyncMembership::State::read_once() {
-  std::array<char, 65'536> bytes;  // NOLINT(*-member-init): recv() fills what is read
-  const ssize_t count = ::recv(socket_.native_handle(), bytes.data(), bytes.size(), MSG_DONTWAIT);
-  if (count < 0 && errno == EINTR) {
-    return More::now;
-  }
-  if (count < 0 && errno == EAGAIN) {
-    return More::later;
-  }
-  if (count <= 0) {
-    return More::never;  // its end tells the rest
-  }
-  frames_.add({bytes.data(), static_cast<std::size_t>(count)});
+  frames_.add(bytes);
   for (;;) {
     const auto frame = frames_.next();
     if (!frame) {
       reason_ = frame.error();
-      kill();
-      return More::never;
+      helper_->kill();
+      return;
     }
     if (!*frame) {
-      return More::now;
+      return;
     }
     take(**frame);
   }
@@ -354,32 +273,25 @@ void CorosyncMembership::State::flush() {
   flushing_ = false;
   while (!queue_.empty()) {
     const std::string& front = queue_.front();
-    const ssize_t count = ::send(socket_.native_handle(), front.data() + sent_,
-                                 front.size() - sent_, MSG_DONTWAIT | MSG_NOSIGNAL);
-    if (count < 0 && errno == EINTR) {
-      continue;
-    }
-    if (count < 0 && errno == EAGAIN) {
+    const std::size_t count = helper_->send(std::string_view(front).substr(sent_));
+    if (count == 0) {
       flushing_ = true;
-      socket_.async_wait(Descriptor::wait_write, guarded(&State::flush));
+      helper_->when_writable([this] { flush(); });
       return;
     }
-    if (count < 0) {
-      return;  // it has ended, which is told by itself
-    }
-    sent_ += static_cast<std::size_t>(count);
+    sent_ += count;
     if (sent_ == front.size()) {
       queue_.pop();
       sent_ = 0;
       if (leaving_) {
-        arm(kLeaveDeadline, &State::kill);
+        kill_after_deadline();
       }
     }
   }
 }
 
-CorosyncMembership::CorosyncMembership(boost::asio::io_context& io, std::string program)
-    : state_(std::make_shared<State>(io, std::move(program))) {}
+CorosyncMembership::CorosyncMembership(os::System system, std::string program)
+    : state_(std::make_unique<State>(system, std::move(program))) {}
 CorosyncMembership::~CorosyncMembership() = default;
 
 Status CorosyncMembership::join(Listener& listener) {

@@ -6,10 +6,7 @@
 #include <string>
 
 #include "core/membership/membership.h"
-
-namespace boost::asio {
-class io_context;
-}
+#include "core/os/system.h"
 
 namespace mainstay::membership {
 
@@ -29,8 +26,8 @@ namespace mainstay::membership {
 /// Nothing blocks, whatever corosync does: only the process that it starts speaks with corosync.
 class CorosyncMembership final : public Membership {
  public:
-  /// `program` is mainstay-corosync. The io_context outlives the membership.
-  CorosyncMembership(boost::asio::io_context& io, std::string program);
+  /// `program` is mainstay-corosync.
+  CorosyncMembership(os::System system, std::string program);
   /// Ends the connection at once; leave() before it for an orderly departure.
   ~CorosyncMembership() override;
   CorosyncMembership(const CorosyncMembership&) = delete;
@@ -46,7 +43,7 @@ class CorosyncMembership final : public Membership {
 
  private:
   class State;
-  std::shared_ptr<State> state_;  // handlers in the loop hold it weakly and may outlive us
+  std::unique_ptr<State> state_;
 };
 
 }  // namespace mainstay::membership

@@ -17,15 +17,13 @@
 #include <string_view>
 
 #include "core/base/error.h"
-#include "core/membership/connection.h"
-#include "core/membership/corosync_frames.h"
 #include "core/membership/corosync_link.h"
+#include "core/membership/relay.h"
 
 namespace mainstay::membership {
 namespace {
 
 constexpr int kDaemon = 3;
-constexpr Duration kBusyPingInterval{500};
 
 TimePoint now() {
   return TimePoint(
@@ -44,109 +42,35 @@ void send_event(const Frame& frame) {
   }
 }
 
-class Engine {
- public:
-  explicit Engine(CorosyncLink& link)
-      : link_(link),
-        connection_(link, {.on_view =
-                               [this](const model::View& view) {
-                                 send_event(ViewFrame{connection_.self(), view});
-                               },
-                           .on_message =
-                               [](std::uint32_t from, std::string_view payload) {
-                                 send_event(MessageFrame{from, payload});
-                               }}) {}
+int poll_timeout(const Relay& relay) {
+  const auto due = relay.wakes_at();
+  return due ? static_cast<int>(std::clamp<Duration::rep>((*due - now()).count(), 0, 60'000)) : -1;
+}
 
-  Status run() {
-    Status going = connection_.begin(now());
-    while (going && !connection_.left()) {
-      going = turn();
-    }
-    return going;
+Status turn(const CorosyncLink& link, Relay& relay) {
+  const Relay::Sources awaited = relay.awaited();
+  // poll() ignores negative descriptors.
+  std::array<pollfd, 4> fds{pollfd{awaited.daemon ? kDaemon : -1, POLLIN, 0},
+                            pollfd{awaited.cpg ? link.cpg_fd() : -1, POLLIN, 0},
+                            pollfd{link.quorum_fd(), POLLIN, 0}, pollfd{link.cmap_fd(), POLLIN, 0}};
+  if (::poll(fds.data(), fds.size(), poll_timeout(relay)) < 0 && errno != EINTR) {
+    return fail_errno("cannot poll the connection to corosync");
   }
-
- private:
-  Status turn() {
-    // Descriptors below zero are passed over.
-    std::array<pollfd, 4> ready{
-        pollfd{connection_.takes_more() && !leaving_ ? kDaemon : -1, POLLIN, 0},
-        pollfd{connection_.reads_cpg() ? link_.cpg_fd() : -1, POLLIN, 0},
-        pollfd{link_.quorum_fd(), POLLIN, 0}, pollfd{link_.cmap_fd(), POLLIN, 0}};
-    if (::poll(ready.data(), ready.size(), wait_ms()) < 0 && errno != EINTR) {
-      return fail_errno("cannot poll the connection to corosync");
-    }
-    Status going = connection_.wake(now());
-    if (going && ready[2].revents != 0) {
-      going = connection_.read_quorum(now());
-    }
-    if (going && ready[3].revents != 0) {
-      going = connection_.read_configuration();
-    }
-    if (going && ready[1].revents != 0) {
-      going = connection_.read_cpg(now());
-    }
-    if (going && ready[0].revents != 0) {
-      read_daemon();
-    }
-    ping_if_busy();
-    return going ? obey() : going;
-  }
-
-  /// The daemon's pings wait behind a payload that corosync does not accept yet.
-  void ping_if_busy() {
-    if (!connection_.takes_more() && next_ping_ <= now()) {
-      next_ping_ = now() + kBusyPingInterval;
-      send_event(PingFrame{});
-    }
-  }
-
-  int wait_ms() const {
-    const auto due = connection_.wakes_at();
-    return due ? static_cast<int>(std::clamp<Duration::rep>((*due - now()).count(), 0, 60'000))
-               : -1;
-  }
-
-  void read_daemon() {
-    std::array<char, 65'536> bytes{};
-    const ssize_t count = ::recv(kDaemon, bytes.data(), bytes.size(), MSG_DONTWAIT);
+  const Relay::Sources ready{.daemon = fds[0].revents != 0,
+                             .cpg = fds[1].revents != 0,
+                             .quorum = fds[2].revents != 0,
+                             .configuration = fds[3].revents != 0};
+  std::array<char, 65'536> bytes;  // NOLINT(*-member-init): recv() fills what is read
+  ssize_t count = 0;
+  if (ready.daemon) {
+    count = ::recv(kDaemon, bytes.data(), bytes.size(), MSG_DONTWAIT);
     if (count == 0 || (count < 0 && errno != EAGAIN && errno != EINTR)) {
-      std::_Exit(0);  // the daemon is gone, and so is its member
+      std::_Exit(0);  // The daemon is gone, so its member must go too.
     }
-    frames_.add({bytes.data(), static_cast<std::size_t>(std::max<ssize_t>(count, 0))});
   }
-
-  /// What the daemon wants, as far as corosync takes it.
-  Status obey() {
-    while (connection_.takes_more() && !leaving_) {
-      const auto frame = frames_.next();
-      if (!frame) {
-        return frame.error();
-      }
-      if (!*frame) {
-        break;
-      }
-      Status done = Done{};
-      if (const auto* payload = std::get_if<PayloadFrame>(&**frame)) {
-        done = connection_.send(std::string(payload->payload), now());
-      } else if (std::holds_alternative<LeaveFrame>(**frame)) {
-        leaving_ = true;
-        done = connection_.leave(now());
-      } else if (std::holds_alternative<PingFrame>(**frame)) {
-        send_event(PingFrame{});
-      }
-      if (!done) {
-        return done;
-      }
-    }
-    return Done{};
-  }
-
-  CorosyncLink& link_;
-  Connection connection_;
-  FrameReader frames_;
-  TimePoint next_ping_{};
-  bool leaving_ = false;
-};
+  return relay.turn(ready, {bytes.data(), static_cast<std::size_t>(std::max<ssize_t>(count, 0))},
+                    now());
+}
 
 Status serve(std::string_view protocol) {
   if (protocol != std::to_string(kProtocol)) {
@@ -154,7 +78,15 @@ Status serve(std::string_view protocol) {
                 "mainstay was upgraded while this mainstayd was running. Restart mainstayd");
   }
   const auto link = CorosyncLink::open();
-  return link ? Engine(**link).run() : Status(link.error());
+  if (!link) {
+    return link.error();
+  }
+  Relay relay(**link, send_event);
+  Status going = relay.begin(now());
+  while (going && !relay.has_left()) {
+    going = turn(**link, relay);
+  }
+  return going;
 }
 
 [[noreturn]] void run(std::string_view protocol) {

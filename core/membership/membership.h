@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "core/base/result.h"
+#include "core/base/time.h"
 #include "core/model/view.h"
 
 namespace mainstay::membership {
@@ -15,6 +16,9 @@ namespace mainstay::membership {
 /// Largest payload that broadcast() takes, in bytes (CPG allows 1 MiB; room is left for its own
 /// framing).
 inline constexpr std::size_t kMaxPayload = 1'000'000;
+
+/// How long a daemon that has left keeps its loop running, so that queued messages are sent.
+inline constexpr Duration kFarewell{2'000};
 
 /// Receives views and messages. Every member sees the same messages in the same order, and views at
 /// the same place in that order.

@@ -3,16 +3,13 @@
 
 #include <utility>
 
-#include <boost/asio/io_context.hpp>
-#include <boost/asio/post.hpp>
-
 #include "core/membership/send_queue.h"
 
 namespace mainstay::membership {
 
 class StandaloneMembership::State : public std::enable_shared_from_this<State> {
  public:
-  State(boost::asio::io_context& io, std::string name) : io_(io), self_{1, std::move(name)} {}
+  State(os::Loop& loop, std::string name) : loop_(loop), self_{1, std::move(name)} {}
 
   Status join(Listener& listener) {
     if (listener_ != nullptr) {
@@ -58,7 +55,7 @@ class StandaloneMembership::State : public std::enable_shared_from_this<State> {
       return;
     }
     awake_ = true;
-    boost::asio::post(io_, [weak = weak_from_this()] {
+    loop_.post([weak = weak_from_this()] {
       if (const auto state = weak.lock()) {
         state->awake_ = false;
         state->deliver();
@@ -86,7 +83,7 @@ class StandaloneMembership::State : public std::enable_shared_from_this<State> {
     }
   }
 
-  boost::asio::io_context& io_;
+  os::Loop& loop_;
   model::Node self_;
   Listener* listener_ = nullptr;
   SendQueue queue_;
@@ -94,8 +91,8 @@ class StandaloneMembership::State : public std::enable_shared_from_this<State> {
   bool awake_ = false;
 };
 
-StandaloneMembership::StandaloneMembership(boost::asio::io_context& io, std::string node_name)
-    : state_(std::make_shared<State>(io, std::move(node_name))) {}
+StandaloneMembership::StandaloneMembership(os::Loop& loop, std::string node_name)
+    : state_(std::make_shared<State>(loop, std::move(node_name))) {}
 StandaloneMembership::~StandaloneMembership() = default;
 
 Status StandaloneMembership::join(Listener& listener) {

@@ -6,17 +6,14 @@
 #include <string>
 
 #include "core/membership/membership.h"
-
-namespace boost::asio {
-class io_context;
-}
+#include "core/os/loop.h"
 
 namespace mainstay::membership {
 
 class StandaloneMembership final : public Membership {
  public:
-  /// `node_name` is what `uname -n` says; the nodeid is 1. The io_context outlives the membership.
-  StandaloneMembership(boost::asio::io_context& io, std::string node_name);
+  /// `node_name` is what `uname -n` says; the nodeid is 1. The loop outlives the membership.
+  StandaloneMembership(os::Loop& loop, std::string node_name);
   ~StandaloneMembership() override;
   StandaloneMembership(const StandaloneMembership&) = delete;
   StandaloneMembership& operator=(const StandaloneMembership&) = delete;

@@ -10,12 +10,13 @@
 #include <boost/asio/io_context.hpp>
 
 #include "core/controller/event.h"
+#include "core/node/links.h"
 #include "core/remote/tls_link.h"
 
 namespace mainstay::remote {
 
 /// Threading: reactor only. The reactor does not run after its end.
-class Listener {
+class Listener final : public node::Links {
  public:
   /// With more, the oldest unauthenticated link is closed.
   static constexpr std::size_t kMaxLinks = 128;
@@ -26,11 +27,9 @@ class Listener {
 
   /// An empty address means all IPv4 and IPv6 addresses. Errors name the address and the port.
   Status listen(const std::string& address, std::uint16_t port);
-  /// Both ignore a link that has ended.
-  void send(std::uint64_t link, std::string_view frame);
-  void close(std::uint64_t link);
-  /// Call it every link::kHeartbeat. It sends the heartbeats and ends silent links.
-  void beat();
+  void send(std::uint64_t link, std::string_view frame) override;
+  void close(std::uint64_t link) override;
+  void beat() override;
 
  private:
   void accept_next();

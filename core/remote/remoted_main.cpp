@@ -3,12 +3,16 @@
 #include <unistd.h>
 
 #include <limits>
+#include <random>
 
 #include "core/base/format.h"
 #include "core/base/log_outlet.h"
+#include "core/daemon/linux_host.h"
 #include "core/daemon/startup.h"
+#include "core/os/linux/linux_system.h"
 #include "core/remote/container_init.h"
-#include "core/remote/remote_daemon.h"
+#include "core/remote/listener.h"
+#include "core/remote/remote_role.h"
 
 namespace mainstay::remote {
 namespace {
@@ -22,12 +26,17 @@ Status serve(const daemon::Options& options, const std::string& address, int por
     return lock.error();
   }
   boost::asio::io_context io;
-  RemoteDaemon remote(io, options);
-  Status started = remote.start(address, static_cast<std::uint16_t>(port));
+  os::LinuxSystem machine(io);
+  daemon::LinuxHost host(io, machine.system(), options, RemoteRole::kService);
+  Listener listener(io, [&host](const controller::Event& event) { host.node().handle(event); });
+  std::random_device random;
+  RemoteRole role(host.node(), listener, formatted("{:08x}{:08x}", random(), random()));
+  Status started = listener.listen(address, static_cast<std::uint16_t>(port));
+  started = started ? host.start(role, [] {}) : started;
   if (started) {
     log(LogLevel::notice, "remoted_started", "mainstay-remoted started",
         {{"version", daemon::kVersion}, {"port", std::to_string(port)}});
-    io.run();
+    host.run();
   }
   return started;
 }

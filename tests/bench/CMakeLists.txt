@@ -28,7 +28,7 @@ endfunction()
 
 mainstay_benchmark(bench_cib SOURCES cib_bench.cpp DEPENDS mainstay_cib)
 mainstay_benchmark(bench_timer_wheel SOURCES timer_wheel_bench.cpp DEPENDS mainstay_timer)
-mainstay_benchmark(bench_monitor SOURCES monitor_bench.cpp DEPENDS mainstay_executor)
+mainstay_benchmark(bench_monitor SOURCES monitor_bench.cpp DEPENDS mainstay_executor mainstay_linux)
 target_compile_definitions(bench_monitor PRIVATE
   AGENT_HOST_PROGRAM="$<TARGET_FILE:mainstay-agent-host>" AGENT_PLUGIN_DIR="${MAINSTAY_AGENT_OUTPUT_DIRECTORY}")
 add_dependencies(bench_monitor mainstay-agent-host mainstay_plugin_dummy)

@@ -18,6 +18,7 @@
 #include <boost/asio/io_context.hpp>
 
 #include "core/executor/agent_executor.h"
+#include "core/os/linux/linux_system.h"
 
 namespace {
 
@@ -62,7 +63,7 @@ class Bench {
     options.host_program = AGENT_HOST_PROGRAM;
     options.plugin_directory = AGENT_PLUGIN_DIR;
     options.state_directory = directory_;
-    executor_.emplace(reactor_, timers_, options);
+    executor_.emplace(linux_.system(), options);
   }
   ~Bench() {
     executor_.reset();
@@ -107,7 +108,7 @@ class Bench {
   bool shell_;
   std::string directory_;
   boost::asio::io_context reactor_;
-  mainstay::executor::TimerService timers_{reactor_};
+  mainstay::os::LinuxSystem linux_{reactor_};
   std::optional<AgentExecutor> executor_;
   std::uint64_t last_call_ = 0;
 };

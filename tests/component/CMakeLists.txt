@@ -2,7 +2,7 @@
 
 # A member that shows its views and messages, for the membership tests and for developers.
 add_executable(membership_probe membership_probe_main.cpp)
-target_link_libraries(membership_probe PRIVATE mainstay_membership mainstay_corosync_conf)
+target_link_libraries(membership_probe PRIVATE mainstay_membership mainstay_linux mainstay_corosync_conf)
 set_target_properties(membership_probe PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 add_test(NAME component_membership
   COMMAND ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/membership_test.py $<TARGET_FILE:membership_probe>
@@ -13,7 +13,7 @@ set_tests_properties(component_membership PROPERTIES LABELS component TIMEOUT 60
 mainstay_test(component_agents LABEL component TIMEOUT 400 COST 40
   SOURCES bad_plugin_test.cpp confinement_test.cpp fence_device_test.cpp init_script_test.cpp installed_agents_test.cpp native_agent_test.cpp shell_agent_test.cpp started_test.cpp watch_test.cpp
           agent_report_test.cpp health_check_test.cpp interrupted_action_test.cpp partial_plugin_test.cpp script_services_test.cpp
-  DEPENDS mainstay_executor mainstay_fencing mainstay_agent_host)
+  DEPENDS mainstay_executor mainstay_linux mainstay_fencing mainstay_agent_host)
 target_compile_definitions(component_agents PRIVATE TEST_SERVICES_ROOT="${CMAKE_CURRENT_SOURCE_DIR}/services"
   AGENT_HOST_PROGRAM="$<TARGET_FILE:mainstay-agent-host>" AGENT_PLUGIN_DIR="${MAINSTAY_AGENT_OUTPUT_DIRECTORY}"
   BAD_PLUGIN_DIR="${CMAKE_BINARY_DIR}/tests/bad_plugins" TEST_PLUGIN_DIR="${CMAKE_BINARY_DIR}/tests/plugins" TEST_OCF_ROOT="${CMAKE_CURRENT_SOURCE_DIR}/ocf" TEST_SYSTEM_ROOT="${CMAKE_CURRENT_SOURCE_DIR}/system")

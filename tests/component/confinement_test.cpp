@@ -5,7 +5,7 @@
 
 #include <thread>
 
-#include "core/executor/host_cgroup.h"
+#include "core/os/linux/host_cgroup.h"
 #include "tests/component/executor_fixture.h"
 
 namespace mainstay {
@@ -40,7 +40,7 @@ class Confinement : public ExecutorTest {
   }
   ~Confinement() override {
     executor_.reset();
-    executor::clear_host_cgroups(cgroup_);
+    os::clear_host_cgroups(cgroup_);
     ::rmdir(cgroup_.c_str());
   }
   static void wait_until_gone(int pid) {

@@ -16,6 +16,7 @@
 
 #include "core/executor/agent_executor.h"
 #include "core/executor/offenders.h"
+#include "core/os/linux/linux_system.h"
 
 namespace mainstay {
 
@@ -45,7 +46,7 @@ class ExecutorTest : public testing::Test {
     options.processes_directory = directory_ + "/processes";
     options.actions_directory = directory_ + "/actions";
     options_ = options;
-    executor_.emplace(reactor_, timers_, options);
+    executor_.emplace(linux_.system(), options);
   }
 
   model::ActionRequest request(const std::string& agent, const std::string& resource,
@@ -103,7 +104,7 @@ class ExecutorTest : public testing::Test {
   std::string started_directory;
   executor::AgentExecutorOptions options_;  ///< of the current executor
   boost::asio::io_context reactor_;
-  executor::TimerService timers_{reactor_};
+  os::LinuxSystem linux_{reactor_};
   std::optional<executor::AgentExecutor> executor_;
   std::map<std::uint64_t, model::ActionOutcome> outcomes_;
   std::uint64_t last_call_ = 0;

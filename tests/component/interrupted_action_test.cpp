@@ -150,8 +150,8 @@ TEST_P(InterruptedAction, EndsAfterAllProcessesOfMainstayWereKilled) {
     host::signal_process(agent_host(), signal);
   }
   boost::asio::io_context reactor;
-  executor::TimerService timers(reactor);
-  executor::AgentExecutor next(reactor, timers, options_);
+  os::LinuxSystem other(reactor);
+  executor::AgentExecutor next(other.system(), options_);
   next.run(action("stop"), [&](const model::ActionOutcome& outcome) {
     EXPECT_EQ(outcome.exit_code, 0);
     EXPECT_FALSE(lives(attached_));

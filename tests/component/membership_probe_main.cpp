@@ -39,6 +39,7 @@
 #include "core/corosync_conf/corosync_conf.h"
 #include "core/membership/corosync.h"
 #include "core/membership/standalone.h"
+#include "core/os/linux/linux_system.h"
 
 namespace {
 
@@ -262,13 +263,15 @@ int main(int argc, char** argv) {
   std::setvbuf(stdout, nullptr, _IOLBF, 0);
   mainstay::set_log_level(mainstay::LogLevel::debug);
   boost::asio::io_context io;
+  mainstay::os::LinuxSystem machine(io);
   std::unique_ptr<Membership> membership;
   if (kind == "standalone") {
     utsname names{};
     uname(&names);
-    membership = std::make_unique<mainstay::membership::StandaloneMembership>(io, names.nodename);
+    membership = std::make_unique<mainstay::membership::StandaloneMembership>(machine.system().loop,
+                                                                              names.nodename);
   } else {
-    membership = std::make_unique<mainstay::membership::CorosyncMembership>(io, kind);
+    membership = std::make_unique<mainstay::membership::CorosyncMembership>(machine.system(), kind);
   }
   Probe probe(io, *membership);
   probe.start();

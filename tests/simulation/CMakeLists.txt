@@ -1,36 +1,58 @@
 # SPDX-License-Identifier: Apache-2.0
-add_library(mainstay_simulated_cluster STATIC simulated_cluster.cpp)
-target_include_directories(mainstay_simulated_cluster PUBLIC ${CMAKE_SOURCE_DIR})
-target_link_libraries(mainstay_simulated_cluster PUBLIC mainstay_controller mainstay_cib)
+add_library(mainstay_scenarios STATIC
+  generator/command_generator.cpp generator/generator.cpp generator/initial_cib.cpp generator/option_values.cpp generator/scenario.cpp
+  generator/scenario_file.cpp generator/shrink.cpp generator/step_generator.cpp)
+target_link_libraries(mainstay_scenarios PUBLIC mainstay_test_support)
+mainstay_compile_together(mainstay_scenarios)
+mainstay_test(simulation_options LABEL simulation SOURCES generator/option_values_test.cpp DEPENDS mainstay_scenarios)
 
-mainstay_test(simulation_faults LABEL simulation COST 50
-  SOURCES faults_test.cpp ../unit/controller/simple_planner.cpp
-  DEPENDS mainstay_simulated_cluster mainstay_controller mainstay_cib PkgConfig::pugixml)
-mainstay_test(simulation_recovery LABEL simulation COST 60
-  SOURCES definition_test.cpp recovery_test.cpp ../unit/controller/simple_planner.cpp
-  DEPENDS mainstay_simulated_cluster mainstay_controller mainstay_cib PkgConfig::pugixml)
-mainstay_test(simulation_fencing LABEL simulation COST 20
-  SOURCES fencing_test.cpp fencing_situations_test.cpp random_fencing_test.cpp safety_test.cpp background_plan_test.cpp result_batch_test.cpp
-          restore_test.cpp
-  DEPENDS mainstay_simulated_cluster mainstay_controller mainstay_cib)
-mainstay_test(simulation_corosync LABEL simulation COST 40
-  SOURCES corosync_test.cpp simulated_corosync.cpp simulated_corosync_cluster.cpp
-          ../unit/controller/simple_planner.cpp
-  DEPENDS mainstay_simulated_cluster mainstay_controller mainstay_membership mainstay_cib PkgConfig::pugixml)
-
-# The same with many fresh seeds: ./test --night. A seed over corosync is two scenarios, 100,000 in all.
-set(seeds_faults 2000)
-set(seeds_recovery 2000)
-set(seeds_fencing 2000)
-set(seeds_corosync 50000)
-foreach(name faults fencing recovery corosync)
-  add_test(NAME night_simulation_${name} COMMAND simulation_${name})
-  set_tests_properties(night_simulation_${name} PROPERTIES LABELS night TIMEOUT 21600 ENVIRONMENT MAINSTAY_SEEDS=${seeds_${name}})
+add_executable(simulation_generated
+  main.cpp run.cpp
+  oracle/action_log.cpp oracle/causes.cpp oracle/configuration.cpp oracle/counters.cpp oracle/expectations.cpp oracle/oracle.cpp
+  oracle/order_check.cpp oracle/plans.cpp oracle/recovery_check.cpp oracle/status_check.cpp oracle/waivers.cpp
+  world/administrator.cpp world/agent_host.cpp world/cib_command.cpp world/cluster_command.cpp world/corosync.cpp
+  world/corosync_helper.cpp world/cpg_client.cpp world/daemon.cpp world/disk.cpp world/faults.cpp world/fence_agent.cpp
+  world/helper.cpp world/links.cpp world/node.cpp world/process_group.cpp world/process_loop.cpp world/programs.cpp
+  world/resource_agent.cpp world/votequorum.cpp world/watchdog_device.cpp world/world.cpp)
+target_link_libraries(simulation_generated PRIVATE
+  mainstay_scenarios mainstay_cli mainstay_controller mainstay_executor mainstay_remote PkgConfig::pugixml)
+set_target_properties(simulation_generated PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
+mainstay_compile_together(simulation_generated)
+# Otherwise the linker would also give the product's libraries unoptimized copies of all inline functions.
+foreach(target mainstay_scenarios simulation_generated)
+  target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O1>)
 endforeach()
+
+file(GLOB found CONFIGURE_DEPENDS scenarios/found/*.txt)
+add_test(NAME simulation_found COMMAND simulation_generated --no-shrink ${found})
+add_test(NAME simulation_generated COMMAND simulation_generated --count=100)
+file(GLOB situations CONFIGURE_DEPENDS scenarios/remote/*.txt)
+add_test(NAME simulation_remote_situations COMMAND simulation_generated --no-shrink ${situations})
+file(GLOB written CONFIGURE_DEPENDS scenarios/cluster/*.txt)
+add_test(NAME simulation_written COMMAND simulation_generated ${written})
+set_tests_properties(simulation_written simulation_remote_situations simulation_found simulation_generated
+  PROPERTIES LABELS simulation COST 30 TIMEOUT 900)
+set(search ${MAINSTAY_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/search.py --simulation $<TARGET_FILE:simulation_generated>
+  --program $<TARGET_FILE:mainstay> --older $<TARGET_FILE:simulate-as-2.1>)
+file(GLOB inherited CONFIGURE_DEPENDS scenarios/as_in_pacemaker/*.txt)
+add_test(NAME simulation_as_in_pacemaker COMMAND ${search} --jobs 1 --all-explained ${inherited})
+set_tests_properties(simulation_as_in_pacemaker PROPERTIES LABELS simulation TIMEOUT 300 SKIP_RETURN_CODE 77)
+add_test(NAME night_simulation_generated COMMAND ${search} --first 200001 --count 100000)
+add_test(NAME night_simulation_dense COMMAND ${search} --dense --count 10000)
+set_tests_properties(night_simulation_generated night_simulation_dense PROPERTIES SKIP_RETURN_CODE 77)
+add_test(NAME night_thousand_remotes COMMAND simulation_generated --no-shrink ${CMAKE_CURRENT_SOURCE_DIR}/scenarios/thousand_remotes.txt)
+set_tests_properties(night_thousand_remotes night_simulation_generated night_simulation_dense PROPERTIES LABELS night TIMEOUT 21600)
+
+option(MAINSTAY_CONTROLLER_COVERAGE "Count the branches of core/controller, for coverage.py" OFF)
+if(MAINSTAY_CONTROLLER_COVERAGE)
+  target_compile_options(mainstay_controller PRIVATE --coverage -O0)
+  set_target_properties(mainstay_controller PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
+  target_link_options(simulation_generated PRIVATE --coverage)
+endif()
+add_test(NAME night_controller_coverage COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/coverage.py)
+set_tests_properties(night_controller_coverage PROPERTIES LABELS night TIMEOUT 7200)
 
 add_test(NAME simulation_planted_patches COMMAND ${MAINSTAY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/planted_bugs.py --check)
 set_tests_properties(simulation_planted_patches PROPERTIES LABELS simulation)
 add_test(NAME night_planted_bugs COMMAND ${MAINSTAY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/planted_bugs.py)
 set_tests_properties(night_planted_bugs PROPERTIES LABELS night TIMEOUT 21600)
-
-add_subdirectory(generated)

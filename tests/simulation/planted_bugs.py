@@ -1,10 +1,7 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Puts the bugs of planted/ into a copy of the sources and runs a simulation with each: every one must
-be found. A patch that no longer applies is a failure, too: write it anew.
+"""Mutation tests: applies the patches in planted/ to a copy of the sources, and checks that the simulation detects each bug.
 
-planted/corosync/NAME.patch is for simulation_corosync, and so on. All are built at once: the bug is
-there where the environment has bug_NAME."""
+All patches are built at once. The environment variable bug_NAME enables the bug of planted/NAME.patch."""
 import argparse
 import os
 import pathlib
@@ -13,93 +10,80 @@ import subprocess
 import sys
 import tempfile
 
-HERE = os.path.dirname(os.path.abspath(__file__))
-SOURCE = os.path.dirname(os.path.dirname(HERE))
-SEEDS = 1000  # for a bug that the fixed ones do not provoke
-GENERATED = "simulation_generated"
-SCENARIOS = 30_000  # the generator stops at the first violation
+HERE = pathlib.Path(__file__).resolve().parent
+SOURCE = HERE.parent.parent
+WRITTEN = sorted(str(path) for folder in ("cluster", "remote", "found") for path in (HERE / "scenarios" / folder).glob("*.txt"))
+SEEDS_WITHOUT_BUG = 1000
 
 
-def run(*command, **options):
-    return subprocess.run(command, text=True, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
-                          errors="replace", **options)
-
-
-def must(*command, **options):
-    done = run(*command, **options)
+def run(*command: str, cwd: pathlib.Path | None = None, stdin: str | None = None) -> str:
+    done = subprocess.run(command, cwd=cwd, input=stdin, text=True, errors="replace", stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
     if done.returncode != 0:
         sys.exit(f"{' '.join(command)} failed:\n{done.stdout[-4000:]}")
     return done.stdout
 
 
-def copy_sources(copy):
-    """Touches only files whose text changes, and those with the time of now: they are built again."""
-    listed = must("git", "-C", SOURCE, "ls-files", "-z", "--cached", "--others",
-                  "--exclude-standard")
-    os.makedirs(copy, exist_ok=True)
-    must("rsync", "--links", "--perms", "--checksum", "--ignore-missing-args", "--from0",
-         "--files-from=-", SOURCE + "/", copy, input=listed)
+def copy_sources(copy: pathlib.Path) -> None:
+    """Only the files whose text changes get a new time, so only those are built again."""
+    listed = run("git", "ls-files", "-z", "--cached", "--others", "--exclude-standard", cwd=SOURCE)
+    copy.mkdir(parents=True, exist_ok=True)
+    run("rsync", "--links", "--perms", "--checksum", "--ignore-missing-args", "--from0", "--files-from=-", f"{SOURCE}/", str(copy),
+        stdin=listed)
 
 
-def plant(patches, copy):
+def plant(patches: list[pathlib.Path], copy: pathlib.Path) -> None:
     for patch in patches:
-        must("patch", "-p1", "--batch", "--fuzz=0", "--no-backup-if-mismatch", "-i", str(patch), cwd=copy)
+        run("patch", "-p1", "--batch", "--fuzz=0", "--no-backup-if-mismatch", "-i", str(patch), cwd=copy)
 
 
-def check_patches(patches):
+def check_patches(patches: list[pathlib.Path]) -> None:
     with tempfile.TemporaryDirectory() as copy:
-        shutil.copytree(os.path.join(SOURCE, "core"), os.path.join(copy, "core"))
-        plant(patches, copy)
+        shutil.copytree(SOURCE / "core", pathlib.Path(copy, "core"))
+        plant(patches, pathlib.Path(copy))
 
 
-def complaint(build, simulation, name=None, seeds=None):
-    """What it says first of that bug, or of none; None if all is well. `seeds`: so many fresh ones."""
-    environment = dict(os.environ, **({f"bug_{name}": "1"} if name else {}),
-                       **({"MAINSTAY_SEEDS": str(seeds)} if seeds else {}))
-    options = ["--gtest_fail_fast"]
-    if simulation == GENERATED:
-        options = [f"--count={SCENARIOS if name else SEEDS}", "--no-shrink"]
-    done = run(os.path.join(build, "tests", simulation), *options, env=environment)
-    if done.returncode == 0:
-        return None
-    lines = done.stdout.splitlines()
-    return next((line for line in lines if "VIOLATION" in line or "never settled" in line),
-                next((line for line in lines if line.startswith("[  FAILED  ]")), "it crashed"))
-
-
-def main():
-    patches = sorted(pathlib.Path(HERE, "planted").glob("*/*.patch"))
-    simulations = {patch.stem: "simulation_" + patch.parent.name for patch in patches}
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("folder", nargs="?", default=SOURCE + "/build/planted",
-                        help="where to build (default: build/planted)")
-    parser.add_argument("names", nargs="*", metavar="name", help="a bug of planted/ (default: all)")
-    parser.add_argument("--check", action="store_true", help="only check that the patches apply")
-    asked = parser.parse_args()
-    if asked.check:
-        check_patches(patches)
-        return
-    folder, names = os.path.abspath(asked.folder), asked.names or list(simulations)
-    # Laid out as a clone: with ccache, what the bugs do not touch comes from other builds.
-    copy, build = folder, os.path.join(folder, "build", "release")
+def build(patches: list[pathlib.Path], copy: pathlib.Path) -> pathlib.Path:
+    """The copy has the layout of a clone, so that ccache can reuse the objects of other builds."""
     copy_sources(copy)
     plant(patches, copy)
-    os.environ.update(CCACHE_BASEDIR=copy, CCACHE_NOHASHDIR="1", CCACHE_SLOPPINESS="pch_defines,time_macros")
+    os.environ.update(CCACHE_BASEDIR=str(copy), CCACHE_NOHASHDIR="1", CCACHE_SLOPPINESS="pch_defines,time_macros")
     launcher = ["-DCMAKE_CXX_COMPILER_LAUNCHER=ccache"] if shutil.which("ccache") else []
-    must("cmake", "--preset", "release", *launcher, cwd=copy)
-    wanted = sorted({simulations[name] for name in names})
-    must("cmake", "--build", build, "--target", *wanted)
-    for simulation in wanted:
-        if unprovoked := complaint(build, simulation):
-            sys.exit(f"{simulation} complains without any bug: {unprovoked}")
+    run("cmake", "--preset", "release", *launcher, cwd=copy)
+    run("cmake", "--build", "build/release", "--target", "simulation_generated", cwd=copy)
+    return copy / "build/release/tests/simulation_generated"
+
+
+def first_violation(simulation: pathlib.Path, bug: str | None, seeds: int) -> str | None:
+    """Runs the written scenarios, and then the generated ones. Both stop at the first violation."""
+    environment = os.environ | ({f"bug_{bug}": "1"} if bug else {})
+    for arguments in (WRITTEN, [f"--count={seeds}"]):
+        done = subprocess.run([str(simulation), "--no-shrink", "--max-failures=1", *arguments], env=environment, text=True,
+                              errors="replace", capture_output=True)
+        if done.returncode != 0:
+            return next((line for line in done.stdout.splitlines() if "VIOLATION" in line), "the simulation crashed")
+    return None
+
+
+def main() -> None:
+    patches = sorted((HERE / "planted").glob("*.patch"))
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("folder", nargs="?", type=pathlib.Path, default=SOURCE / "build/planted",
+                        help="the directory of the copy (default: build/planted)")
+    parser.add_argument("names", nargs="*", metavar="name", help="a bug in planted/ (default: all)")
+    parser.add_argument("--seeds", type=int, default=30_000, help="the most generated scenarios for one bug (default: 30,000)")
+    parser.add_argument("--check", action="store_true", help="only check that the patches apply")
+    options = parser.parse_args()
+    if options.check:
+        check_patches(patches)
+        return
+    simulation = build(patches, options.folder.resolve())
+    if violation := first_violation(simulation, None, SEEDS_WITHOUT_BUG):
+        sys.exit(f"the simulation fails without any bug: {violation}")
     missed = []
-    for name in names:
-        simulation = simulations[name]
-        found = complaint(build, simulation, name)
-        if not found and simulation != GENERATED:
-            found = complaint(build, simulation, name, SEEDS)
-        print(f"{name}: {'found: ' + found if found else 'NOT FOUND'}", flush=True)
-        if not found:
+    for name in options.names or [patch.stem for patch in patches]:
+        violation = first_violation(simulation, name, options.seeds)
+        print(f"{name}: {violation or 'NOT FOUND'}", flush=True)
+        if not violation:
             missed.append(name)
     if missed:
         sys.exit("not found: " + " ".join(missed))

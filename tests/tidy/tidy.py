@@ -60,7 +60,7 @@ ROOMS = {
 # In which product folders a costly or telling library header may be seen, also by way of our own headers.
 LIBRARIES = {
     r"pugixml\.hpp": ("core/cib/", "core/scheduler/", "core/report/", "core/fencing/", "core/cib_edit/", "core/cli/",
-                      "core/daemon/alerts/", "core/metrics/", "ocf-compat/", "core/controller/real_planner.cpp", "core/config_yaml/"),
+                      "core/alerts/", "core/metrics/", "ocf-compat/", "core/controller/real_planner.cpp", "core/config_yaml/"),
     r"yaml-cpp/.*": ("core/config_yaml/yaml_parser.cpp",),
     r"boost/asio.*": ("core/base/async_process", "core/membership/", "core/executor/", "core/daemon/", "core/ipc/", "core/metrics/main.cpp",
                       "core/api/", "core/cli/", "core/remote/", "plugins/"),

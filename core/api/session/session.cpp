@@ -39,9 +39,10 @@ CommandResult command_result(const Result<ProcessResult>& result, const UniqueFd
   if (!result->errors.empty()) {
     fallback.messages = {result->errors.substr(0, kMaxReport)};
   }
-  return {.exit_status = result->exit_status,
-          .output = result->output,
-          .report = ipc::decode_command_report(content_of(report, kMaxReport)).value_or(fallback)};
+  return {
+      .exit_status = result->exit_status,
+      .output = result->output,
+      .report = ipc::decode_command_report(os::content_of(report, kMaxReport)).value_or(fallback)};
 }
 
 }  // namespace
@@ -218,7 +219,7 @@ void Session::run_next() {
                            .input = next.call.input,
                            .max_output = kMaxCommandOutput};
     request.arguments.insert(request.arguments.end(), next.call.args.begin(), next.call.args.end());
-    running_[next.id] = std::make_unique<AsyncProcess>(io_);
+    running_[next.id] = std::make_unique<os::AsyncProcess>(io_);
     running_[next.id]->run(request, [this, next, report](const Result<ProcessResult>& result) {
       running_.erase(next.id);
       finish(next, command_result(result, *report), result ? result->pid : 0);

@@ -15,9 +15,9 @@
 
 #include "core/api/session/change_watch.h"
 #include "core/api/session/routes.h"
-#include "core/base/async_process.h"
 #include "core/base/time.h"
 #include "core/ipc/frame_socket.h"
+#include "core/os/linux/async_process.h"
 
 namespace mainstay::api {
 
@@ -75,7 +75,7 @@ class Session {
   std::string host_;  ///< the name of a known host
   std::deque<Past> past_;
   std::deque<Waiting> waiting_;
-  std::map<std::uint64_t, std::unique_ptr<AsyncProcess>> running_;
+  std::map<std::uint64_t, std::unique_ptr<os::AsyncProcess>> running_;
 };
 
 }  // namespace mainstay::api

@@ -18,9 +18,9 @@
 
 #include "core/api/transport/openssl.h"
 #include "core/api/transport/tokens.h"
+#include "core/base/files.h"
 #include "core/base/format.h"
 #include "core/base/read_file.h"
-#include "core/base/write_file.h"
 
 namespace mainstay::api {
 namespace {
@@ -84,7 +84,7 @@ Status make_file(const std::string& directory, const std::string& path) {
                 "crypto policy");
   }
   const std::string fresh = formatted("{}.{}", path, ::getpid());
-  if (Status written = write_new_file(fresh, pem, 0600); !written) {
+  if (Status written = system_files().create(fresh, pem, 0600); !written) {
     return written;
   }
   struct stat owner {};
@@ -93,7 +93,7 @@ Status make_file(const std::string& directory, const std::string& path) {
   const bool linked = owned && (::link(fresh.c_str(), path.c_str()) == 0 || errno == EEXIST);
   const Error failure = fail_errno("cannot create " + path);
   ::unlink(fresh.c_str());
-  return linked ? sync_directory(directory) : Status(failure);
+  return linked ? system_files().sync_directory(directory) : Status(failure);
 }
 
 }  // namespace

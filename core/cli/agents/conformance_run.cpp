@@ -12,7 +12,7 @@
 #include "core/cli/context/agent_descriptions.h"
 #include "core/cli/context/cib_access.h"
 #include "core/cli/context/temporary_directory.h"
-#include "core/executor/timer_service.h"
+#include "core/os/linux/asio_loop.h"
 #include "ocf-compat/metadata_parser.h"
 #include "ocf-compat/shell_agent.h"
 
@@ -160,11 +160,11 @@ class CheckRun {
 
   /// A process may still be ending, and an agent may wait for it behind its actions: not for long.
   Verdict examine() {
-    const TimePoint end = executor::steady_now() + kReapLimit;
+    const TimePoint end = os::steady_now() + kReapLimit;
     conformance::Use use;
     do {
       use = host_.use().value_or(conformance::Use{});
-    } while (use.children > 0 && executor::steady_now() < end);
+    } while (use.children > 0 && os::steady_now() < end);
     return conformance::judge_remains(use);
   }
 
@@ -195,9 +195,9 @@ class CheckRun {
   }
 
   Verdict repeat(const Check& check, long times, Duration limit, long& done) {
-    const TimePoint end = executor::steady_now() + limit;
+    const TimePoint end = os::steady_now() + limit;
     Verdict verdict;
-    while (verdict.outcome == Outcome::held && done < times && executor::steady_now() < end) {
+    while (verdict.outcome == Outcome::held && done < times && os::steady_now() < end) {
       verdict = conformance::judge(check, host_.run(check.steps));
       ++done;
     }

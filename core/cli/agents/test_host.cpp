@@ -11,7 +11,7 @@
 #include <boost/asio/io_context.hpp>
 
 #include "core/executor/host_process.h"
-#include "core/executor/timer_service.h"
+#include "core/os/linux/linux_system.h"
 
 namespace mainstay::cli {
 namespace {
@@ -86,7 +86,7 @@ class TestHost::Reactor {
     watching_ = false;
     hinted_ = false;
     Duration longest{0};
-    const TimePoint begin = executor::steady_now();
+    const TimePoint begin = os::steady_now();
     for (std::size_t i = 0; i < steps.size(); ++i) {
       longest = std::max(longest, steps[i].timeout);
       running_[++last_id_] = &answers[i];
@@ -100,7 +100,7 @@ class TestHost::Reactor {
     for (const auto& [id, answer] : running_) {
       answer->timed_out = process_.has_value();
       answer->fault = fault_;
-      answer->took = executor::steady_now() - begin;
+      answer->took = os::steady_now() - begin;
     }
     if (!running_.empty()) {
       end();
@@ -122,7 +122,7 @@ class TestHost::Reactor {
   bool is_watching() const { return watching_; }
 
   bool wait_for_hint(Duration limit) {
-    wait(executor::steady_now() + limit, [this] { return hinted_ || !process_; });
+    wait(os::steady_now() + limit, [this] { return hinted_ || !process_; });
     return hinted_;
   }
 
@@ -132,7 +132,7 @@ class TestHost::Reactor {
   template <class Condition>
   void wait(TimePoint limit, Condition done) {
     while (!done()) {
-      const Duration left = limit - executor::steady_now();
+      const Duration left = limit - os::steady_now();
       if (left <= Duration(0)) {
         return;
       }
@@ -154,7 +154,7 @@ class TestHost::Reactor {
     gone_ = false;
     fault_.clear();
     auto started = executor::HostProcess::start(
-        reactor_, arguments_,
+        linux_.system().processes, {arguments_},
         {.on_frame = [this](const executor::Frame& frame) { on_frame(frame); },
          .on_gone =
              [this](const std::string& fault) {
@@ -167,7 +167,7 @@ class TestHost::Reactor {
       return started.error().context;
     }
     process_.emplace(std::move(*started));
-    wait(executor::steady_now() + kReadyLimit, [this] { return ready_ || !process_; });
+    wait(os::steady_now() + kReadyLimit, [this] { return ready_ || !process_; });
     if (!ready_ && process_) {
       process_.reset();
       return "the agent host was not ready after 10 s";
@@ -197,7 +197,7 @@ class TestHost::Reactor {
       answer.exit_code = ended->exit_code;
       answer.reason = ended->reason;
       answer.timed_out = ended->ending == executor::Ending::timed_out;
-      answer.took = executor::steady_now() - begin_;
+      answer.took = os::steady_now() - begin_;
       if (ended->ending == executor::Ending::declined) {
         answer.fault =
             "the native agent requires the OCF script for these parameters: " + ended->reason;
@@ -210,6 +210,7 @@ class TestHost::Reactor {
   std::vector<std::string> arguments_;
   Duration grace_;
   boost::asio::io_context reactor_;
+  os::LinuxSystem linux_{reactor_};
   std::optional<executor::HostProcess> process_;
   bool ready_ = false;
   bool gone_ = false;

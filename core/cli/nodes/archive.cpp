@@ -3,9 +3,9 @@
 
 #include <filesystem>
 
+#include "core/base/files.h"
 #include "core/base/process.h"
 #include "core/base/read_file.h"
-#include "core/base/write_file.h"
 #include "core/cib/document.h"
 #include "core/cli/context/cib_file.h"
 #include "core/cli/context/temporary_directory.h"
@@ -51,7 +51,7 @@ Result<std::string> pack(const Files& files) {
   for (const auto& [name, text] : files) {
     std::error_code failure;
     fs::create_directories((*content / name).parent_path(), failure);
-    if (const Status written = write_new_file(*content / name, text, 0600); !written) {
+    if (const Status written = system_files().create(*content / name, text, 0600); !written) {
       return written.error();
     }
   }
@@ -72,7 +72,7 @@ Result<Files> unpack(const std::string& archive) {
     return content.error();
   }
   const std::string path = fs::path(place.path()) / kArchive;
-  if (const Status written = write_new_file(path, archive, 0600); !written) {
+  if (const Status written = system_files().create(path, archive, 0600); !written) {
     return written.error();
   }
   if (const Status unpacked =

@@ -16,7 +16,7 @@ Result<std::vector<cib_store::Generation>> checkpoints() {
   if (::access(directory.c_str(), R_OK | X_OK) != 0 && errno != ENOENT) {
     return fail_errno("cannot read the checkpoints in " + directory);
   }
-  return cib_store::past_generations(directory);
+  return cib_store::past_generations(system_files(), directory);
 }
 
 Result<cib::Document> load_checkpoint(const std::string& word) {
@@ -30,7 +30,7 @@ Result<cib::Document> load_checkpoint(const std::string& word) {
                     ? fail(Errc::not_found, "checkpoint '" + word +
                                                 "' does not exist on this node. List the "
                                                 "checkpoints with 'mainstay config checkpoint'")
-                    : cib_store::load_generation(found->path);
+                    : cib_store::load_generation(system_files(), found->path);
   return loaded ? Result<cib::Document>(std::move(loaded->document)) : loaded.error();
 }
 

@@ -251,7 +251,7 @@ Result<agent::AgentInfo> describe_agent(const Places& places, const std::string&
     return name.error();
   }
   if (name->standard == "service") {
-    name->standard = executor::class_of_service({}, name->type);
+    name->standard = executor::class_of_service(system_files(), {}, name->type);
   }
   if (name->standard == "lsb") {
     return ocf::describe_init_script(places.ocf, name->type);
@@ -259,7 +259,7 @@ Result<agent::AgentInfo> describe_agent(const Places& places, const std::string&
   if (name->standard == "stonith") {
     return ocf::describe_fence_agent(places.ocf, name->type);
   }
-  if (name->standard == "systemd" && executor::lacks_unit({}, name->type)) {
+  if (name->standard == "systemd" && executor::lacks_unit(system_files(), {}, name->type)) {
     return fail(Errc::not_found, "the systemd unit does not exist on this node");
   }
   std::optional<agent::AgentInfo> native;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Configurations put on disk by the real mainstay-cib-writer.
-#include "core/daemon/cib_writer.h"
+#include "core/node/cib_writer.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -10,9 +10,12 @@
 #include <fstream>
 #include <vector>
 
-#include "core/cib_store/cib_store.h"
+#include <boost/asio/io_context.hpp>
 
-namespace mainstay::daemon {
+#include "core/cib_store/cib_store.h"
+#include "core/os/linux/linux_system.h"
+
+namespace mainstay::node {
 namespace {
 
 using testing::ElementsAre;
@@ -23,10 +26,10 @@ class Writer : public testing::Test {
   Writer() {
     std::string pattern = (std::filesystem::temp_directory_path() / "mainstay-cib-XXXXXX").string();
     directory_ = ::mkdtemp(pattern.data());
-    auto lock = cib_store::lock_directory(directory_);
-    writer_.emplace(io_,
+    lock_ = *cib_store::lock_directory(directory_);
+    writer_.emplace(linux_.system().processes,
                     CibWriter::Place{MAINSTAY_PROGRAM_DIRECTORY "/mainstay-cib-writer", directory_,
-                                     std::move(*lock)},
+                                     lock_.get()},
                     [this](const cib::Version& version, const std::optional<Error>& error) {
                       done_.push_back(error ? error->context : version.text());
                     });
@@ -45,6 +48,8 @@ class Writer : public testing::Test {
   }
 
   boost::asio::io_context io_;
+  os::LinuxSystem linux_{io_};
+  UniqueFd lock_;
   std::string directory_;
   std::optional<CibWriter> writer_;
   std::vector<std::string> done_;
@@ -59,7 +64,7 @@ TEST_F(Writer, KeepsAsideBeforeItReplacesWhatWasThere) {
   io_.run();
   EXPECT_THAT(done_, ElementsAre("0.1.0", directory_ + "/cib-aside-1.xml", "0.3.0"));
   EXPECT_TRUE(std::filesystem::exists(directory_ + "/cib-aside-1.xml"));
-  const auto loaded = cib_store::load_newest(directory_);
+  const auto loaded = cib_store::load_newest(system_files(), directory_);
   ASSERT_TRUE(loaded);
   EXPECT_EQ(loaded->document.version().epoch, 3U);
 }
@@ -70,16 +75,15 @@ TEST_F(Writer, ReplacesAHungProcessAndAllowsASlowOneMoreTime) {
                             "exec " MAINSTAY_PROGRAM_DIRECTORY "/mainstay-cib-writer \"$@\"\n";
   std::filesystem::permissions(program, std::filesystem::perms::owner_all);
   writer_.reset();
-  writer_.emplace(
-      io_,
-      CibWriter::Place{program, directory_, *cib_store::lock_directory(directory_), Duration{100}},
-      [this](const cib::Version& version, const std::optional<Error>& error) {
-        done_.push_back(error ? error->context : version.text());
-      });
+  writer_.emplace(linux_.system().processes,
+                  CibWriter::Place{program, directory_, lock_.get(), Duration{100}},
+                  [this](const cib::Version& version, const std::optional<Error>& error) {
+                    done_.push_back(error ? error->context : version.text());
+                  });
   store(1);
   io_.run_for(std::chrono::seconds(60));
   EXPECT_THAT(done_, ElementsAre("0.1.0"));
-  EXPECT_EQ(cib_store::load_newest(directory_)->document.version().epoch, 1U);
+  EXPECT_EQ(cib_store::load_newest(system_files(), directory_)->document.version().epoch, 1U);
 }
 
 TEST_F(Writer, SaysWhatCouldNotBeKept) {
@@ -97,4 +101,4 @@ TEST_F(Writer, SaysWhatCouldNotBeKept) {
 }
 
 }  // namespace
-}  // namespace mainstay::daemon
+}  // namespace mainstay::node

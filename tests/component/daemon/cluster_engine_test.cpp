@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // When a host uses corosync, and what corosync and systemd print about it.
-#include "core/daemon/cluster_engine.h"
+#include "core/node/cluster_engine.h"
 
 #include <gtest/gtest.h>
 #include <unistd.h>
@@ -9,7 +9,9 @@
 #include <filesystem>
 #include <fstream>
 
-namespace mainstay::daemon {
+#include "core/node/restart_query.h"
+
+namespace mainstay::node {
 namespace {
 
 class CorosyncConf : public testing::Test {
@@ -24,7 +26,7 @@ class CorosyncConf : public testing::Test {
 
   bool is_a_cluster(const std::string& text) const {
     std::ofstream(path_, std::ios::trunc) << text;
-    return uses_corosync(MembershipKind::automatic, path_);
+    return uses_corosync(system_files(), MembershipKind::automatic, path_);
   }
 
   std::string path_;
@@ -42,7 +44,7 @@ TEST_F(CorosyncConf, OfAPackageIsNoCluster) {
   EXPECT_FALSE(is_a_cluster(conf("debian", "127.0.0.1")));
   EXPECT_FALSE(is_a_cluster(conf("mine", "localhost")));
   std::filesystem::remove(path_);
-  EXPECT_FALSE(uses_corosync(MembershipKind::automatic, path_)) << "there is none";
+  EXPECT_FALSE(uses_corosync(system_files(), MembershipKind::automatic, path_)) << "there is none";
 }
 
 TEST_F(CorosyncConf, OfAClusterMayHaveBegunAsThatOfAPackage) {
@@ -53,13 +55,13 @@ TEST_F(CorosyncConf, OfAClusterMayHaveBegunAsThatOfAPackage) {
 TEST_F(CorosyncConf, ThatIsNotUnderstoodIsAClusters) {
   EXPECT_TRUE(is_a_cluster("totem {\n"));
   EXPECT_TRUE(is_a_cluster("totem {\n\tinterface {\n\t\tbindnetaddr: 10.0.0.0\n\t}\n}\n"));
-  EXPECT_TRUE(uses_corosync(MembershipKind::automatic, "/")) << "it cannot be read";
+  EXPECT_TRUE(uses_corosync(system_files(), MembershipKind::automatic, "/")) << "it cannot be read";
 }
 
 TEST_F(CorosyncConf, DoesNotMatterWhereTheMembershipIsGiven) {
-  EXPECT_TRUE(uses_corosync(MembershipKind::corosync, "/nonexistent"));
+  EXPECT_TRUE(uses_corosync(system_files(), MembershipKind::corosync, "/nonexistent"));
   is_a_cluster(conf("mine", "10.0.0.1"));
-  EXPECT_FALSE(uses_corosync(MembershipKind::standalone, path_));
+  EXPECT_FALSE(uses_corosync(system_files(), MembershipKind::standalone, path_));
 }
 
 TEST(TimeUntilMissed, IsTokenAndConsensusOfTheRunningCorosync) {
@@ -83,4 +85,4 @@ TEST(ServiceJobs, TellARestartFromAStop) {
 }
 
 }  // namespace
-}  // namespace mainstay::daemon
+}  // namespace mainstay::node

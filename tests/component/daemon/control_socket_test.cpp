@@ -29,7 +29,7 @@ class ControlSocketLimits : public testing::Test {
   std::size_t requests_ = 0;
   ControlSocket socket_{
       io_,
-      {.on_request = [this](std::uint64_t, const ipc::Request&, const Peer&) { ++requests_; },
+      {.on_request = [this](std::uint64_t, const ipc::Request&, const node::Peer&) { ++requests_; },
        .on_client_gone = [](std::uint64_t) {}}};
   std::vector<stream_protocol::socket> clients_;
 };

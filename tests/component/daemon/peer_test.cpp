@@ -12,7 +12,7 @@
 #include <cstdlib>
 #include <numeric>
 
-#include "core/base/async_process.h"
+#include "core/os/linux/async_process.h"
 
 namespace mainstay::daemon {
 namespace {
@@ -25,7 +25,7 @@ Result<cib::User> look_up_in_german(uid_t uid) {
   std::vector<std::string> command = identity_command(uid);
   command.insert(command.begin(), {"env", "LANG=C.UTF-8", "LANGUAGE=de"});
   boost::asio::io_context io;
-  AsyncProcess program(io);
+  os::AsyncProcess program(io);
   Result<cib::User> user = Error{};
   program.run_for_output({.arguments = command, .search_path = true},
                          [&](const Result<std::string>& output) { user = user_of(uid, output); });

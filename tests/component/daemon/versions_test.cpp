@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // What `status` says of versions while a cluster is upgraded.
-#include "core/daemon/versions.h"
+#include "core/node/versions.h"
 
 #include <gtest/gtest.h>
 
@@ -16,21 +16,23 @@ controller::ClusterInfo cluster(int level, model::PrivateAttributes reported) {
 }
 
 TEST(Versions, AreNamedWhileTheyDiffer) {
-  EXPECT_EQ(differing_versions(cluster(2, {{"node1", {{model::kVersionAttribute, "0.3.0"}}},
+  EXPECT_EQ(
+      node::differing_versions(cluster(2, {{"node1", {{model::kVersionAttribute, "0.3.0"}}},
                                            {"node2", {{model::kVersionAttribute, "0.2.0"}}}})),
-            "the nodes run different versions of mainstay: node1 runs 0.3.0, node2 runs 0.2.0. "
-            "New features are enabled when all nodes are upgraded");
-  EXPECT_EQ(differing_versions(cluster(2, {{"node1", {{model::kVersionAttribute, "0.2.0"}}},
+      "the nodes run different versions of mainstay: node1 runs 0.3.0, node2 runs 0.2.0. "
+      "New features are enabled when all nodes are upgraded");
+  EXPECT_EQ(
+      node::differing_versions(cluster(2, {{"node1", {{model::kVersionAttribute, "0.2.0"}}},
                                            {"node2", {{model::kVersionAttribute, "0.2.0"}}}})),
-            "");
+      "");
 }
 
 TEST(Versions, TheFirstReleaseDoesNotTell) {
   const model::PrivateAttributes reported = {{"node2", {{model::kVersionAttribute, "0.2.0"}}}};
-  EXPECT_EQ(differing_versions(cluster(0, reported)),
+  EXPECT_EQ(node::differing_versions(cluster(0, reported)),
             "the nodes run different versions of mainstay: node1 runs 0.1.0, node2 runs 0.2.0. "
             "New features are enabled when all nodes are upgraded");
-  EXPECT_EQ(differing_versions(cluster(1, reported)), "") << "who has just come will tell";
+  EXPECT_EQ(node::differing_versions(cluster(1, reported)), "") << "who has just come will tell";
 }
 
 }  // namespace

@@ -10,6 +10,7 @@
 
 #include "core/agent/agent_call.h"
 #include "core/executor/agent_executor.h"
+#include "core/os/linux/linux_system.h"
 
 namespace mainstay::parity {
 
@@ -31,7 +32,7 @@ class HostedResource {
  private:
   agent::AgentCall call_;
   boost::asio::io_context reactor_;
-  executor::TimerService timers_{reactor_};
+  os::LinuxSystem linux_{reactor_};
   std::optional<executor::AgentExecutor> executor_;
   std::uint64_t last_ = 0;
   bool has_changed_ = false;

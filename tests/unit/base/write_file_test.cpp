@@ -6,6 +6,7 @@
 
 #include <filesystem>
 
+#include "core/base/files.h"
 #include "core/base/read_file.h"
 
 namespace mainstay {
@@ -62,9 +63,9 @@ TEST_F(WriteFile, LeavesWhatCannotBeReplaced) {
 
 TEST_F(WriteFile, MakesANewFileInsteadOfWritingThroughALink) {
   const std::string elsewhere = folder_ + "/elsewhere";
-  ASSERT_TRUE(write_new_file(elsewhere, "kept", 0644));
+  ASSERT_TRUE(system_files().create(elsewhere, "kept", 0644));
   std::filesystem::create_symlink(elsewhere, path());
-  ASSERT_TRUE(write_new_file(path(), "new", 0600));
+  ASSERT_TRUE(system_files().create(path(), "new", 0600));
   EXPECT_EQ(content(), "new");
   EXPECT_EQ(read_file(elsewhere, 1000).value(), "kept");
 }

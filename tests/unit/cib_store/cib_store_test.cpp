@@ -53,7 +53,8 @@ class CibStore : public testing::Test {
   void write(std::uint64_t epoch, int keep = 10) {
     cib::Document document;
     document.set_version({0, epoch, 0});
-    const auto written = write_generation(directory_, document.configuration_text(), keep);
+    const auto written =
+        write_generation(system_files(), directory_, document.configuration_text(), keep);
     ASSERT_TRUE(written) << written.error().context;
   }
   std::string path(const std::string& name) const { return directory_ + "/" + name; }
@@ -69,7 +70,7 @@ class CibStore : public testing::Test {
 };
 
 TEST_F(CibStore, StartsEmptyWithoutAnyFile) {
-  const auto loaded = load_newest(directory_);
+  const auto loaded = load_newest(system_files(), directory_);
   ASSERT_TRUE(loaded);
   EXPECT_EQ(loaded->document.version().epoch, 0U);
   EXPECT_THAT(loaded->notices, IsEmpty());
@@ -78,7 +79,7 @@ TEST_F(CibStore, StartsEmptyWithoutAnyFile) {
 TEST_F(CibStore, GivesBackTheNewestGeneration) {
   write(1);
   write(2);
-  const auto loaded = load_newest(directory_);
+  const auto loaded = load_newest(system_files(), directory_);
   ASSERT_TRUE(loaded) << loaded.error().context;
   EXPECT_EQ(loaded->document.version().epoch, 2U);
   EXPECT_THAT(loaded->notices, IsEmpty());
@@ -89,9 +90,10 @@ TEST_F(CibStore, GivesBackTheNewestGeneration) {
 TEST_F(CibStore, KeepsWhichConfigurationAQuorumHad) {
   cib::Document document;
   document.set_version({2, 12, 5});
-  ASSERT_TRUE(write_generation(
-      directory_, cib::with_accepted(document.configuration_text(), {44, {2, 10, 0}}), 3));
-  const auto loaded = load_newest(directory_);
+  ASSERT_TRUE(write_generation(system_files(), directory_,
+                               cib::with_accepted(document.configuration_text(), {44, {2, 10, 0}}),
+                               3));
+  const auto loaded = load_newest(system_files(), directory_);
   ASSERT_TRUE(loaded) << loaded.error().context;
   EXPECT_EQ(loaded->document.version().epoch, 12U);
   EXPECT_EQ(loaded->accepted, (cib::Accepted{44, {2, 10, 0}}));
@@ -114,7 +116,7 @@ TEST_F(CibStore, FindsEveryTruncationAndSaysSo) {
   const std::string whole = content("cib.xml");
   for (std::size_t size = 0; size < whole.size(); ++size) {
     overwrite("cib.xml", whole.substr(0, size));
-    const auto loaded = load_newest(directory_);
+    const auto loaded = load_newest(system_files(), directory_);
     ASSERT_TRUE(loaded) << size;
     ASSERT_EQ(loaded->document.version().epoch, 1U) << size;
     ASSERT_THAT(loaded->notices, SizeIs(1)) << size;
@@ -130,7 +132,7 @@ TEST_F(CibStore, FindsEveryChangedByte) {
     std::string damaged = whole;
     damaged[at] = static_cast<char>(damaged[at] ^ 0x20);
     overwrite("cib.xml", damaged);
-    const auto loaded = load_newest(directory_);
+    const auto loaded = load_newest(system_files(), directory_);
     ASSERT_TRUE(loaded) << at;
     ASSERT_EQ(loaded->document.version().epoch, 1U) << at;
   }
@@ -139,7 +141,7 @@ TEST_F(CibStore, FindsEveryChangedByte) {
 TEST_F(CibStore, RefusesWhenNothingIsGood) {
   write(1);
   overwrite("cib.xml", "<cib");
-  const auto loaded = load_newest(directory_);
+  const auto loaded = load_newest(system_files(), directory_);
   ASSERT_FALSE(loaded);
   EXPECT_EQ(loaded.error().code, Errc::corrupt);
   EXPECT_THAT(loaded.error().context, HasSubstr("cib.xml"));
@@ -150,23 +152,23 @@ TEST_F(CibStore, SurvivesACrashBeforeTheRename) {
   write(1);
   overwrite("cib.xml.new", "<cib half");  // what a crash in the middle of a write leaves
   fs::create_hard_link(path("cib.xml"), path("cib-1.xml"));
-  const auto loaded = load_newest(directory_);
+  const auto loaded = load_newest(system_files(), directory_);
   ASSERT_TRUE(loaded);
   EXPECT_EQ(loaded->document.version().epoch, 1U);
   EXPECT_THAT(loaded->notices, IsEmpty());
   write(2);
-  EXPECT_EQ(load_newest(directory_)->document.version().epoch, 2U);
+  EXPECT_EQ(load_newest(system_files(), directory_)->document.version().epoch, 2U);
 }
 
 TEST_F(CibStore, SaysWhyItCannotWrite) {
-  const auto written = write_generation(directory_ + "/nowhere", "<cib/>", 1);
+  const auto written = write_generation(system_files(), directory_ + "/nowhere", "<cib/>", 1);
   ASSERT_FALSE(written);
   EXPECT_EQ(written.error().code, std::errc::no_such_file_or_directory);
 }
 
 TEST_F(CibStore, DoesNotTakeAnUnreadableDirectoryForAnEmptyOne) {
   overwrite("file", "x");
-  const auto loaded = load_newest(path("file"));
+  const auto loaded = load_newest(system_files(), path("file"));
   ASSERT_FALSE(loaded);
   EXPECT_EQ(loaded.error().code, std::errc::not_a_directory);
 }
@@ -178,7 +180,7 @@ TEST_F(CibStore, SurvivesAnEndAfterEveryStep) {
   const std::string newer = content("cib.xml");
   write(1);
   const auto epoch = [&] {
-    const auto loaded = load_newest(directory_);
+    const auto loaded = load_newest(system_files(), directory_);
     EXPECT_TRUE(loaded && loaded->notices.empty());
     return loaded ? loaded->document.version().epoch : 0;
   };
@@ -193,12 +195,12 @@ TEST_F(CibStore, SurvivesAnEndAfterEveryStep) {
 }
 
 TEST_F(CibStore, NeverLoadsWhatWasPutAside) {
-  const auto aside = keep_aside(directory_, cib::Document().configuration_text());
+  const auto aside = keep_aside(system_files(), directory_, cib::Document().configuration_text());
   ASSERT_TRUE(aside);
   EXPECT_TRUE(fs::exists(*aside));
   write(5);
   overwrite("cib.xml", "");
-  EXPECT_FALSE(load_newest(directory_));
+  EXPECT_FALSE(load_newest(system_files(), directory_));
 }
 
 // A daemon was killed while its writer still worked: the next one waits for the writer's end.
@@ -223,8 +225,8 @@ TEST_F(CibStore, IsLockedAsLongAsAWriterLives) {
 TEST_F(CibStore, KeepsACopyOfDamagedFiles) {
   write(1);
   overwrite("cib.xml", "<cib");
-  ASSERT_FALSE(load_newest(directory_));
-  EXPECT_EQ(copy_damaged(directory_).value_or(""), path("damaged"));
+  ASSERT_FALSE(load_newest(system_files(), directory_));
+  EXPECT_EQ(copy_damaged(system_files(), directory_).value_or(""), path("damaged"));
   write(2);
   EXPECT_EQ(content("damaged/cib.xml"), "<cib");
 }
@@ -242,14 +244,14 @@ class ExternalEdit : public CibStore {
   void store_accepted() const {
     cib::Document document;
     document.set_version(kAccepted.version);
-    ASSERT_TRUE(write_generation(directory_,
+    ASSERT_TRUE(write_generation(system_files(), directory_,
                                  cib::with_accepted(document.configuration_text(), kAccepted), 10));
   }
   Loaded start(Outcome expected) {
-    const auto reconciled = reconcile_external_edit(directory_);
+    const auto reconciled = reconcile_external_edit(system_files(), directory_);
     EXPECT_TRUE(reconciled && reconciled->outcome == expected);
     result_ = reconciled.value_or(Reconciled{});
-    const auto loaded = load_newest(directory_);
+    const auto loaded = load_newest(system_files(), directory_);
     EXPECT_TRUE(loaded && loaded->notices.empty());
     return loaded.value_or(Loaded{});
   }
@@ -274,8 +276,11 @@ TEST_F(ExternalEdit, IsNewerThanTheStoredOneWhichBecomesACheckpoint) {
     const Loaded loaded = start(Outcome::adopted);
     EXPECT_EQ(loaded.document.version().epoch, 8U);
     EXPECT_EQ(loaded.accepted, kAccepted);
-    EXPECT_EQ(load_generation(past_generations(directory_).front().path)->document.version().epoch,
-              7U);
+    EXPECT_EQ(
+        load_generation(system_files(), past_generations(system_files(), directory_).front().path)
+            ->document.version()
+            .epoch,
+        7U);
     fs::remove_all(directory_);
     fs::create_directory(directory_);
   }
@@ -309,7 +314,7 @@ TEST_F(ExternalEdit, NoTruncationChangesTheConfiguration) {
   const std::string whole = content("cib.xml");
   for (std::size_t size = 0; size < whole.size(); size += size + 150 < whole.size() ? 50 : 3) {
     overwrite("cib.xml", whole.substr(0, size));
-    ASSERT_TRUE(reconcile_external_edit(directory_));
+    ASSERT_TRUE(reconcile_external_edit(system_files(), directory_));
     ASSERT_EQ(content("cib.xml"), whole) << size;
   }
 }
@@ -326,8 +331,8 @@ TEST_F(ExternalEdit, AStoreOfAnEarlierReleaseGetsItsCopyAndTrustsNoWrongDigest) 
   EXPECT_EQ(content("cib-last.xml"), content("cib.xml"));
   as_earlier_release();
   overwrite("cib.xml", " " + content("cib.xml"));
-  EXPECT_EQ(reconcile_external_edit(directory_)->outcome, Outcome::unchanged);
-  EXPECT_THAT(load_newest(directory_)->notices, SizeIs(1));
+  EXPECT_EQ(reconcile_external_edit(system_files(), directory_)->outcome, Outcome::unchanged);
+  EXPECT_THAT(load_newest(system_files(), directory_)->notices, SizeIs(1));
 }
 
 TEST_F(ExternalEdit, IsComparedWithTheCheckpointsIfTheStoreHasNoCopy) {
@@ -335,9 +340,9 @@ TEST_F(ExternalEdit, IsComparedWithTheCheckpointsIfTheStoreHasNoCopy) {
   store_accepted();
   fs::remove(path("cib-last.xml"));
   overwrite("cib.xml", edited(5));
-  EXPECT_EQ(reconcile_external_edit(directory_)->outcome, Outcome::unchanged);
-  EXPECT_EQ(load_newest(directory_)->document.version().epoch, 6U);
-  EXPECT_THAT(load_newest(directory_)->notices, SizeIs(1));
+  EXPECT_EQ(reconcile_external_edit(system_files(), directory_)->outcome, Outcome::unchanged);
+  EXPECT_EQ(load_newest(system_files(), directory_)->document.version().epoch, 6U);
+  EXPECT_THAT(load_newest(system_files(), directory_)->notices, SizeIs(1));
   overwrite("cib.xml", edited(6));
   start(Outcome::adopted_in_doubt);
   fs::remove(path("cib-last.xml"));

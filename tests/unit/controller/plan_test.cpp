@@ -6,6 +6,7 @@
 #include <gtest/gtest.h>
 
 #include "core/base/format.h"
+#include "core/cib/history.h"
 #include "core/cib/node_state.h"
 #include "core/controller/replica.h"
 #include "core/model/operation_codes.h"
@@ -315,6 +316,48 @@ TEST_F(Planning, AnAbsentNodeDelaysNoNewResource) {
   cib_.nodes[1] = test::node(2);
   configure();
   EXPECT_THAT(cib::absent_nodes(replica_.document()), IsEmpty());
+}
+
+TEST(SafePlan, NothingStartsOnAPromotedInstanceThatIsBeingDemoted) {
+  auto document = test::Cib{
+      .epoch = 1,
+      .quorate = true,
+      .properties = {{"stonith-enabled", "false"}},
+      .nodes = test::nodes(1),
+      .resources = {test::primitive("A"),
+                    test::clone("DB-clone", test::primitive("DB")).meta({{"promotable", "true"}})},
+      .constraints = {test::order("after", "DB-clone", "A", "promote", "start")},
+      .status = {test::node_state(
+          1)}}.document();
+  cib::set_transient_attribute(document, "node1", "master-DB", "10");
+  const model::AgentName agent{"ocf", "heartbeat", "Dummy"};
+  for (const auto& [resource, task] : {std::pair("A", "stop"), std::pair("DB", "promote")}) {
+    cib::OperationRecord record;
+    record.node = "node1";
+    record.resource = resource;
+    record.agent = agent;
+    record.operation = task;
+    record.rc = 0;
+    record.call_id = 1;
+    record.transition_key = "1:1:0:" + std::string(36, '0');
+    cib::record_operation(document, record);
+  }
+  const auto ready = [&](const InFlight& in_flight) {
+    auto plan = make_plan(real_planner(), document, in_flight, {}, {}, {});
+    Texts names;
+    plan->take_ready(Room(9, 9, in_flight), [&](const model::GraphAction& action) {
+      return names.emplace_back(describe(action));
+    });
+    return names;
+  };
+  OrderedAction demote;
+  demote.key = "k";
+  demote.node = "node1";
+  demote.resource = "DB";
+  demote.task = "demote";
+  demote.agent = agent;
+  EXPECT_THAT(ready({}), Contains("start A on node1"));
+  EXPECT_THAT(ready({{"k", demote}}), Not(Contains("start A on node1")));
 }
 
 }  // namespace

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/daemon/alerts/calls.h"
+#include "core/alerts/calls.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

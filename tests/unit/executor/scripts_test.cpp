@@ -42,41 +42,43 @@ class Scripts : public ::testing::Test {
 
 TEST_F(Scripts, AServiceIsAnInitScriptWhereThereIsOne) {
   write("/etc/init.d/web", true);
-  EXPECT_EQ(class_of_service(places_, "web"), "lsb");
+  EXPECT_EQ(class_of_service(mainstay::system_files(), places_, "web"), "lsb");
   run_systemd();
-  EXPECT_EQ(class_of_service(places_, "web"), "lsb");
+  EXPECT_EQ(class_of_service(mainstay::system_files(), places_, "web"), "lsb");
 }
 
 TEST_F(Scripts, AnyOtherServiceIsWhatTheHostIsRunBy) {
-  EXPECT_EQ(class_of_service(places_, "none"), "lsb");
+  EXPECT_EQ(class_of_service(mainstay::system_files(), places_, "none"), "lsb");
   run_systemd();
-  EXPECT_EQ(class_of_service(places_, "none"), "systemd");
-  EXPECT_EQ(class_of_service(places_, "getty@tty1"), "systemd");
-  EXPECT_EQ(class_of_service(places_, "../none"), "systemd");
+  EXPECT_EQ(class_of_service(mainstay::system_files(), places_, "none"), "systemd");
+  EXPECT_EQ(class_of_service(mainstay::system_files(), places_, "getty@tty1"), "systemd");
+  EXPECT_EQ(class_of_service(mainstay::system_files(), places_, "../none"), "systemd");
 }
 
 TEST_F(Scripts, AreFilesThatCanBeRun) {
   write("/etc/init.d/web");
-  EXPECT_FALSE(has_script(places_, {"lsb", "", "web"}));
+  EXPECT_FALSE(has_script(mainstay::system_files(), places_, {"lsb", "", "web"}));
   write("/etc/init.d/web", true);
-  EXPECT_TRUE(has_script(places_, {"lsb", "", "web"}));
+  EXPECT_TRUE(has_script(mainstay::system_files(), places_, {"lsb", "", "web"}));
   write("/ocf/resource.d/heartbeat/web", true);
-  EXPECT_TRUE(has_script(places_, {"ocf", "heartbeat", "web"}));
-  EXPECT_FALSE(has_script(places_, {"ocf", "heartbeat", "../heartbeat/web"}));
-  EXPECT_FALSE(has_script(places_, {"systemd", "", "web"}));
+  EXPECT_TRUE(has_script(mainstay::system_files(), places_, {"ocf", "heartbeat", "web"}));
+  EXPECT_FALSE(
+      has_script(mainstay::system_files(), places_, {"ocf", "heartbeat", "../heartbeat/web"}));
+  EXPECT_FALSE(has_script(mainstay::system_files(), places_, {"systemd", "", "web"}));
 }
 
 TEST_F(Scripts, SystemdSaysWhatUnitsThereAre) {
   using mainstay::executor::lacks_unit;
-  EXPECT_FALSE(lacks_unit(places_, "none")) << "nobody is there who could say so";
+  EXPECT_FALSE(lacks_unit(mainstay::system_files(), places_, "none"))
+      << "nobody is there who could say so";
   run_systemd();
-  EXPECT_TRUE(lacks_unit(places_, "none"));
-  EXPECT_TRUE(lacks_unit(places_, "../none"));
+  EXPECT_TRUE(lacks_unit(mainstay::system_files(), places_, "none"));
+  EXPECT_TRUE(lacks_unit(mainstay::system_files(), places_, "../none"));
   write("/usr/lib/systemd/system/web.service");
   write("/etc/systemd/system/getty@.service");
   write("/run/systemd/generator/data.mount");
   for (const char* unit : {"web", "web.service", "getty@tty1", "data.mount"}) {
-    EXPECT_FALSE(lacks_unit(places_, unit)) << unit;
+    EXPECT_FALSE(lacks_unit(mainstay::system_files(), places_, unit)) << unit;
   }
 }
 

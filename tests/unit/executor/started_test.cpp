@@ -51,7 +51,7 @@ class Started : public testing::Test {
 };
 
 TEST_F(Started, EverythingUntilTheNextStartConcernsWhatWasStarted) {
-  StartedResources started("");
+  StartedResources started(mainstay::system_files(), "");
   perform(started, action("start", old_));
   for (const char* name : {"monitor", "promote", "demote", "notify", "migrate_to", "stop"}) {
     EXPECT_EQ(parameters_of(started, action(name, new_)), old_) << name;
@@ -71,7 +71,7 @@ TEST_F(Started, EverythingUntilTheNextStartConcernsWhatWasStarted) {
 }
 
 TEST_F(Started, WhatIsHalfStartedIsStoppedAsThat) {
-  StartedResources started("");
+  StartedResources started(mainstay::system_files(), "");
   ASSERT_TRUE(started.begins(action("start", old_)));
   EXPECT_EQ(parameters_of(started, action("stop", new_)), old_);
   started.ended(action("start", old_), OperationStatus::timed_out, 1);
@@ -79,14 +79,14 @@ TEST_F(Started, WhatIsHalfStartedIsStoppedAsThat) {
 }
 
 TEST_F(Started, WhatTheAgentRefusesToStartIsStoppedAsItWasCorrected) {
-  StartedResources started("");
+  StartedResources started(mainstay::system_files(), "");
   perform(started, action("start", old_), mainstay::model::kOcfErrConfigured);
   EXPECT_EQ(parameters_of(started, action("stop", new_)), new_);
   EXPECT_EQ(parameters_of(started, action("stop", {})), old_);
 }
 
 TEST_F(Started, ParametersOfAnOperationStayItsOwn) {
-  StartedResources started("");
+  StartedResources started(mainstay::system_files(), "");
   ActionRequest start = action("start", {{"ip", "1"}, {"patience", "5"}});
   start.own_parameters = {"patience"};
   perform(started, start);
@@ -101,7 +101,7 @@ TEST_F(Started, ParametersOfAnOperationStayItsOwn) {
 }
 
 TEST_F(Started, WhatIsGoneFromTheCibIsStoppedByItsAgentAsPartOfItsClone) {
-  StartedResources started("");
+  StartedResources started(mainstay::system_files(), "");
   ActionRequest start = action("start", old_);
   start.meta = {{"clone", "0"}, {"name", "start"}, {"notify_type", "pre"}};
   start.force_shell = true;
@@ -118,7 +118,7 @@ TEST_F(Started, WhatIsGoneFromTheCibIsStoppedByItsAgentAsPartOfItsClone) {
 }
 
 TEST_F(Started, WhatAnEarlierReleaseStartedIsWhatAProbeFinds) {
-  StartedResources started("");
+  StartedResources started(mainstay::system_files(), "");
   EXPECT_FALSE(started.fitted(action("stop", new_)));
   perform(started, action("monitor", old_), mainstay::model::kOcfNotRunning);
   EXPECT_FALSE(started.fitted(action("stop", new_)));
@@ -129,7 +129,7 @@ TEST_F(Started, WhatAnEarlierReleaseStartedIsWhatAProbeFinds) {
 }
 
 TEST_F(Started, ARecurringMonitorIsNoProbe) {
-  StartedResources started("");
+  StartedResources started(mainstay::system_files(), "");
   perform(started, action("start", old_));
   ActionRequest monitor = action("monitor", old_);
   monitor.interval = Duration{1'000};
@@ -140,7 +140,7 @@ TEST_F(Started, ARecurringMonitorIsNoProbe) {
 TEST_F(Started, OutlivesTheDaemonInFilesThatOnlyRootMayRead) {
   const std::string odd = "../\xC3\xBC b:1";
   {
-    StartedResources started(directory());
+    StartedResources started(mainstay::system_files(), directory());
     perform(started, action("start", {{"password", "a\"b\n\xC3\xBC"}}, odd));
     perform(started, action("start", old_, "gone"));
     perform(started, action("stop", old_, "gone"));
@@ -156,7 +156,7 @@ TEST_F(Started, OutlivesTheDaemonInFilesThatOnlyRootMayRead) {
   }
   EXPECT_EQ(files, 1);
   std::ofstream(directory() + "/spoilt.json") << "{";
-  const StartedResources later(directory());
+  const StartedResources later(mainstay::system_files(), directory());
   ASSERT_EQ(later.entries().size(), 1U);
   EXPECT_EQ(later.entries().at(odd).parameters, (Values{{"password", "a\"b\n\xC3\xBC"}}));
 }
@@ -166,12 +166,12 @@ TEST_F(Started, ReadsWhatAnEarlierReleaseWrote) {
   std::ofstream(directory() + "/VIP.json")
       << R"({"class":"ocf","meta":{},"parameters":{"ip":"192.168.56.10"},"provider":"heartbeat",)"
       << R"("refused":false,"resource":"VIP","shell":false,"type":"IPaddr2"})";
-  const StartedResources started(directory());
+  const StartedResources started(mainstay::system_files(), directory());
   EXPECT_EQ(parameters_of(started, action("stop", new_)), old_);
 }
 
 TEST_F(Started, AStartOrPromotionThatCannotBeRecordedDoesNotRun) {
-  StartedResources started(directory());
+  StartedResources started(mainstay::system_files(), directory());
   perform(started, action("start", old_, "Running"));
   std::filesystem::remove_all(directory());
   for (int attempt = 0; attempt < 2; ++attempt) {
@@ -183,7 +183,7 @@ TEST_F(Started, AStartOrPromotionThatCannotBeRecordedDoesNotRun) {
 }
 
 TEST_F(Started, AProbeAdoptsOnlyParametersThatFindTheResource) {
-  StartedResources started("");
+  StartedResources started(mainstay::system_files(), "");
   perform(started, action("start", old_));
   ActionRequest probe = action("monitor", new_);
   probe.meta[mainstay::model::kAdoptsParameters] = "true";
@@ -199,7 +199,7 @@ TEST_F(Started, AProbeAdoptsOnlyParametersThatFindTheResource) {
 }
 
 TEST_F(Started, KeepsABoundedNumber) {
-  StartedResources started("");
+  StartedResources started(mainstay::system_files(), "");
   for (std::size_t i = 0; i <= StartedResources::kMaxCount; ++i) {
     ASSERT_EQ(started.begins(action("start", old_, "R" + std::to_string(i))).has_value(),
               i < StartedResources::kMaxCount);
@@ -213,11 +213,11 @@ TEST_F(Started, AnActionThatADaemonLeftUnfinishedHasFailedUntilAStop) {
   const ActionRequest probe = action("monitor", old_);
   for (const std::string interrupted : {"start", "stop", "promote", "demote", "migrate_to"}) {
     {
-      StartedResources dying(directory());
+      StartedResources dying(mainstay::system_files(), directory());
       perform(dying, action("start", old_));
       ASSERT_TRUE(dying.begins(action(interrupted, old_)));
     }
-    StartedResources next(directory());
+    StartedResources next(mainstay::system_files(), directory());
     for (const int rc : {0, 7}) {
       EXPECT_NE(next.doubt(probe, OperationStatus::done, rc).find(interrupted), std::string::npos);
     }
@@ -230,7 +230,7 @@ TEST_F(Started, AnActionThatADaemonLeftUnfinishedHasFailedUntilAStop) {
 
 TEST_F(Started, AnInterruptedActionThatBlocksItsResourceIsReportedOnce) {
   ASSERT_TRUE(StartedResources(directory()).begins(action("start", old_)));
-  StartedResources next(directory());
+  StartedResources next(mainstay::system_files(), directory());
   ActionRequest probe = action("monitor", old_);
   probe.meta["on-fail"] = "block";
   EXPECT_NE(next.doubt(probe, OperationStatus::done, 7), "");
@@ -239,7 +239,7 @@ TEST_F(Started, AnInterruptedActionThatBlocksItsResourceIsReportedOnce) {
 }
 
 TEST_F(Started, FinishedActionsLeaveNoDoubt) {
-  StartedResources first(directory());
+  StartedResources first(mainstay::system_files(), directory());
   perform(first, action("start", old_));
   perform(first, action("promote", old_));
   EXPECT_EQ(StartedResources(directory()).doubt(action("monitor", old_), OperationStatus::done, 8),
@@ -249,7 +249,7 @@ TEST_F(Started, FinishedActionsLeaveNoDoubt) {
 }
 
 TEST_F(Started, AReloadWithoutAnAgentDoesNotProveThatTheResourceIsStopped) {
-  const StartedResources started(directory());
+  const StartedResources started(mainstay::system_files(), directory());
   const ActionRequest reload = action("reload-agent", old_);
   EXPECT_NE(started.doubt(reload, OperationStatus::not_installed, 5), "");
   EXPECT_EQ(started.doubt(reload, OperationStatus::done, 0), "");
@@ -257,7 +257,7 @@ TEST_F(Started, AReloadWithoutAnAgentDoesNotProveThatTheResourceIsStopped) {
 
 TEST_F(Started, AnUnusableAgentDoesNotProveThatAStartedResourceIsStopped) {
   const ActionRequest probe = action("monitor", old_);
-  StartedResources started(directory());
+  StartedResources started(mainstay::system_files(), directory());
   EXPECT_EQ(started.doubt(probe, OperationStatus::not_installed, 5), "");
   perform(started, action("start", old_), 5);
   EXPECT_EQ(started.doubt(probe, OperationStatus::not_installed, 5), "");

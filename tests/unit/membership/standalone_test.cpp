@@ -9,6 +9,7 @@
 #include <boost/asio/io_context.hpp>
 
 #include "core/membership/send_queue.h"
+#include "core/os/linux/asio_loop.h"
 
 namespace mainstay::membership {
 namespace {
@@ -42,7 +43,8 @@ class Standalone : public testing::Test {
 
   boost::asio::io_context io_;
   Recorder recorder_;
-  StandaloneMembership membership_{io_, "alpha"};
+  os::AsioLoop loop_{io_};
+  StandaloneMembership membership_{loop_, "alpha"};
 };
 
 TEST_F(Standalone, DeliversViewThenMessagesInOrder) {

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/alerts/alert_agents.h"
+
+#include <utility>
+
+#include "core/base/format.h"
+#include "core/base/log.h"
+
+namespace mainstay::alerts {
+namespace {
+
+constexpr int kTimedOut = 124;  ///< coreutils' timeout
+/// Then that program has hung as well: it kills the agent 5 s after the timeout.
+constexpr Duration kGrace{7'000};
+
+void log_problem(const Call& call, const std::string& reason) {
+  log(LogLevel::warning, "alert_failed", "alert agent failed",
+      {{"alert", call.alert}, {"path", call.path}, {"reason", reason}});
+}
+
+}  // namespace
+
+void AlertAgents::call(Call call) {
+  if (waiting_.size() >= kMaxWaiting) {
+    waiting_.pop_front();
+    if (dropped_++ == 0) {
+      log(LogLevel::error, "alerts_dropped",
+          "the alert queue is full because alert agents are too slow; dropping the oldest alerts",
+          {{"path", call.path}});
+    }
+  }
+  waiting_.push_back(std::move(call));
+  start_waiting();
+}
+
+void AlertAgents::start_waiting() {
+  while (running_.size() < kMaxRunning && !waiting_.empty()) {
+    start(waiting_.front());
+    waiting_.pop_front();
+  }
+}
+
+void AlertAgents::start(const Call& call) {
+  std::string variables;
+  for (const auto& [name, value] : call.environment) {
+    variables += name;
+    variables += '=';
+    variables += value;
+    variables += '\0';
+  }
+  const auto process = running_.emplace(running_.end(), processes_.make_runner());
+  (*process)->run({.arguments = {starter_, std::to_string(call.timeout.count()), call.path},
+                   .own_group = true,
+                   .input = std::move(variables),
+                   .output = Stream::inherited,
+                   .errors = Stream::inherited,
+                   .timeout = call.timeout + kGrace},
+                  [this, process, call](const Result<ProcessResult>& result) {
+                    if (!result) {
+                      log_problem(call, result.error().context);
+                    } else if (result->timed_out || result->exit_status == kTimedOut) {
+                      log_problem(call, formatted("timed out after {} ms", call.timeout.count()));
+                    } else if (result->exit_status != 0) {
+                      log_problem(call, result->ending());
+                    }
+                    running_.erase(process);
+                    start_waiting();
+                  });
+}
+
+}  // namespace mainstay::alerts

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/daemon/linux_host.h"
+
+#include <csignal>
+#include <utility>
+
+#include "core/os/linux/host_cgroup.h"
+
+namespace mainstay::daemon {
+namespace {
+
+node::Settings with_cgroup(node::Settings settings) {
+  settings.cgroup = os::delegated_cgroup();
+  return settings;
+}
+
+}  // namespace
+
+LinuxHost::LinuxHost(boost::asio::io_context& io, os::System system, const Options& options,
+                     node::Service service)
+    : io_(io),
+      socket_path_(options.socket_path()),
+      socket_(io, {.on_request =
+                       [this](std::uint64_t id, ipc::Request&& request, const node::Peer& peer) {
+                         role_->on_request(id, std::move(request), peer);
+                       },
+                   .on_client_gone = [this](std::uint64_t id) { role_->on_client_gone(id); }}),
+      signals_(io, SIGTERM, SIGINT, SIGHUP),
+      node_({.system = system,
+             .watchdog = watchdog_,
+             .manager = manager_,
+             .clients = socket_,
+             .exit = while_alive_([this](int status) {
+               exit_status_ = status;
+               io_.stop();
+             })},
+            with_cgroup(options), service) {}
+
+Status LinuxHost::start(node::Role& role, std::function<void()> on_hangup) {
+  role_ = &role;
+  on_hangup_ = std::move(on_hangup);
+  await_signal();
+  const Status listening = socket_.listen(socket_path_);
+  return listening ? node_.start(role) : listening;
+}
+
+int LinuxHost::run() {
+  io_.run();
+  return exit_status_;
+}
+
+/// SIGHUP never ends the daemon: systemd would take that for a clean exit and not restart it.
+void LinuxHost::await_signal() {
+  signals_.async_wait(while_alive_([this](const boost::system::error_code& error, int signal) {
+    if (!error) {
+      signal == SIGHUP ? on_hangup_() : node_.terminate();
+      await_signal();
+    }
+  }));
+}
+
+}  // namespace mainstay::daemon

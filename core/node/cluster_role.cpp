@@ -1,0 +1,399 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/node/cluster_role.h"
+
+#include <functional>
+#include <utility>
+
+#include "core/base/format.h"
+#include "core/base/log.h"
+#include "core/base/memory.h"
+#include "core/cib/node_names.h"
+#include "core/controller/restart_record.h"
+#include "core/corosync_conf/corosync_conf.h"
+#include "core/fencing/device.h"
+#include "core/fencing/watchdog_record.h"
+#include "core/membership/identity.h"
+#include "core/node/requests.h"
+#include "core/node/versions.h"
+
+namespace mainstay::node {
+namespace {
+
+constexpr const char* kNoCorosyncConf =
+    "this node manages no resources: its stored configuration belongs to a cluster, but "
+    "/etc/corosync/corosync.conf is missing or is the packaged example. Restore that file from "
+    "another node. To run this node alone instead, set membership = \"standalone\" in "
+    "/etc/mainstay/mainstay.conf and restart mainstayd";
+
+}  // namespace
+
+ClusterRole::ClusterRole(Node& node, Parts parts, StoredCib stored, Tuning tuning)
+    : node_(node),
+      system_(node.host().system),
+      parts_(std::move(parts)),
+      tuning_(std::move(tuning)),
+      awaits_corosync_conf_(!parts_.has_corosync &&
+                            node.settings().membership == MembershipKind::automatic &&
+                            cib_store::belongs_to_cluster(stored.loaded)),
+      notices_(stored.loaded.notices),
+      stored_(std::move(stored)),
+      writer_(system_.processes,
+              {.program = node.settings().libexec_dir + "/mainstay-cib-writer",
+               .directory = node.settings().cib_dir(),
+               .lock = parts_.store_lock},
+              [this](const cib::Version& version, std::optional<Error> error) {
+                node_.handle(controller::CibStored{version, std::move(error)});
+              }),
+      engine_(system_, node.host().manager.is_systemd()),
+      subscribers_(
+          system_.loop,
+          [this] {
+            const std::string rest = ipc::encode({.status = status(false)});
+            return formatted("{}-{:x}", cib().version().text(), std::hash<std::string>()(rest));
+          },
+          [this](std::uint64_t id, const std::string& state) { answer(id, {.detail = state}); }),
+      history_(system_.loop,
+               [this] {
+                 return history::Recorder::Moment{cib(), system_.loop.now().local(),
+                                                  engine_.until_missed()};
+               }),
+      alert_agents_(system_.processes, node.settings().libexec_dir + "/mainstay-alert") {}
+
+// The life of the daemon
+
+Status ClusterRole::start() {
+  const Settings& settings = node_.settings();
+  for (const std::string& warning : settings.warnings) {
+    log(LogLevel::warning, "config_invalid", "the configuration file has an invalid line",
+        {{"reason", warning}});
+    notices_.add(warning);
+  }
+  if (!settings.watchdog.empty() && node_.watchdog().timeout().count() == 0) {
+    notices_.add(settings.watchdog +
+                 " is disarmed when mainstayd dies (its driver lacks the magic close feature), so "
+                 "it cannot fence this node");
+  }
+  if (awaits_corosync_conf_) {
+    notices_.add(kNoCorosyncConf);
+    node_.host().manager.notify("READY=1\nSTATUS=Waiting for corosync.conf");
+    return Done{};
+  }
+  if (const Status joined = parts_.membership.join(*this); !joined) {
+    return within("cannot join the cluster", joined.error());
+  }
+  node_.host().manager.notify("READY=1\nSTATUS=Waiting for the cluster");
+  engine_.bind(parts_.has_corosync);
+  if (parts_.has_corosync) {
+    engine_.revive();
+  }
+  return Done{};
+}
+
+void ClusterRole::on_beat() {
+  if (parts_.has_corosync) {
+    node_.handle(controller::Tick{});
+  } else if (awaits_corosync_conf_ && uses_corosync(system_.files, node_.settings().membership,
+                                                    corosync_conf::kCorosyncConfPath)) {
+    // The membership is chosen at the start.
+    log(LogLevel::notice, "corosync_conf_restored",
+        "corosync.conf was restored; mainstayd exits so that systemd restarts it");
+    node_.exit(1);
+  }
+  history_.tick();
+}
+
+/// Not View::gathering: the other nodes need not wait for the quorum device's timeout.
+bool ClusterRole::is_in_contact() const {
+  return controller_ && controller_->is_in_contact(system_.loop.steady(), engine_.until_missed());
+}
+
+bool ClusterRole::needs_watchdog() const {
+  if (!node_.executor().started().empty()) {
+    return true;
+  }
+  if (controller_) {
+    return controller_->expects_migration();
+  }
+  const auto restarted = node_.restart_file().read();
+  return restarted && !controller::decode_restart_record(restarted->record).arriving.empty();
+}
+
+void ClusterRole::on_shutdown() {
+  is_shutting_down_ = true;
+  engine_.let_go();
+}
+
+void ClusterRole::on_exit() {
+  history_.close();
+  parts_.membership.leave();
+}
+
+// Membership
+
+void ClusterRole::create_controller(const model::View& view) {
+  const Settings& settings = node_.settings();
+  model::Node self = parts_.membership.self();
+  if (self.name.empty()) {
+    self.name = membership::own_name(self.id, settings.node_name, cib::name_of_node(cib(), self.id),
+                                     view.configured);
+  }
+  // This identifies the process among all that ever run on any node.
+  const std::string instance = formatted("{}-{}-{}", self.name, parts_.process_id,
+                                         system_.loop.now().wall.time_since_epoch().count());
+  controller_.emplace(self, std::move(stored_.loaded.document), instance, tuning_.planner,
+                      tuning_.level, stored_.loaded.accepted);
+  if (!tuning_.planner) {
+    controller_->explain_with(history::withdrawal_reasons);
+  }
+  controller_->plan_in_background(tuning_.large_cib);
+  if (stored_.is_lost) {
+    node_.handle(controller::StoreLost{});
+  }
+  const std::vector<std::string> started = node_.executor().started();
+  const auto restarted = node_.restart_file().read_after_upgrade(
+      settings.run_dir + "/upgrade-cib.xml", self.name, !started.empty());
+  // An empty record means that the last daemon has left the cluster. Earlier releases write none,
+  // but their started resources show that they ran on this boot.
+  if (restarted ? !restarted->record.empty() : !started.empty()) {
+    node_.handle(restarted.value_or(controller::Restarted{}));
+  }
+  node_.handle(controller::StartedHere{started});
+}
+
+void ClusterRole::on_view(const model::View& view) {
+  if (parts_.has_corosync) {
+    engine_.found();
+  }
+  const bool is_first = !controller_;
+  if (is_first) {
+    create_controller(view);
+  }
+  node_.watchdog().set_quorum(view.quorate);
+  node_.handle(controller::ViewChanged{view});
+  if (is_first) {
+    node_.handle(controller::AttributeSet{
+        {.name = model::kVersionAttribute, .value = node_.settings().version, .is_private = true}});
+  }
+  announce_watchdog(view);
+}
+
+void ClusterRole::announce_watchdog(const model::View& view) {
+  watchdog_obstacle_ =
+      node_.settings().watchdog.empty() ? std::nullopt : fencing::watchdog_obstacle(view);
+  const auto timeout = watchdog_obstacle_ ? std::chrono::seconds(0) : node_.watchdog().timeout();
+  if (std::exchange(announced_watchdog_, timeout) != timeout) {
+    node_.handle(controller::AttributeSet{
+        {.name = fencing::kWatchdogAttribute,
+         .value =
+             timeout.count() > 0 ? std::optional(std::to_string(timeout.count())) : std::nullopt}});
+  }
+}
+
+void ClusterRole::on_message(std::uint32_t from, std::string_view payload) {
+  node_.handle(controller::MessageArrived{from, std::string(payload)});
+}
+
+void ClusterRole::on_disconnected(const Error& reason) {
+  node_.watchdog().set_quorum(false);
+  node_.handle(controller::Disconnected{reason.context, engine_.until_missed()});
+  if (!is_shutting_down_) {
+    engine_.revive();
+  }
+}
+
+// Events and effects
+
+std::vector<controller::Effect> ClusterRole::decide(const controller::Event& event, Now now) {
+  if (const auto* closed = std::get_if<controller::LinkClosed>(&event)) {
+    relayed_.remove_link(closed->link);
+  }
+  return controller_ ? controller_->handle(event, now) : refuse(event);
+}
+
+/// Before the first view, only clients and signals require an effect.
+std::vector<controller::Effect> ClusterRole::refuse(const controller::Event& event) const {
+  if (std::holds_alternative<controller::ShutdownRequested>(event)) {
+    return {controller::Left{}};
+  }
+  const std::optional<std::uint64_t> request = request_of(event);
+  if (!request) {
+    return {};
+  }
+  return {controller::Reply{
+      *request,
+      fail(Errc::unavailable, awaits_corosync_conf_
+                                  ? kNoCorosyncConf
+                                  : "mainstayd on this node is waiting for "
+                                    "corosync. Check 'systemctl status corosync'"),
+      {}}};
+}
+
+struct ClusterRole::Performer {
+  ClusterRole& self;
+
+  void operator()(controller::Broadcast& effect) const {
+    if (const Status sent = self.parts_.membership.broadcast(std::move(effect.payload)); !sent) {
+      // The replicas would differ if the controller continued without one of its messages.
+      log(LogLevel::error, "cluster_unreachable",
+          "cannot send a message to the cluster; exiting in order to rejoin with a clean state",
+          {{"reason", sent.error().context}});
+      self.node_.exit(1);
+    }
+  }
+  void operator()(controller::OpenLink& effect) const {
+    self.relayed_.add_link(effect.link);
+    self.parts_.links.open(effect);
+  }
+  void operator()(controller::SendOnLink& effect) const {
+    self.parts_.links.send(effect.link, effect.frame);
+  }
+  void operator()(controller::CloseLink& effect) const {
+    self.relayed_.remove_link(effect.link);
+    self.parts_.links.close(effect.link);
+  }
+  void operator()(controller::BeatLinks& /*effect*/) const { self.parts_.links.beat(); }
+  void operator()(controller::Relayed& effect) const { self.relayed_.receive(effect); }
+  void operator()(controller::StoreCib& effect) const {
+    self.writer_.store({effect.version, std::move(effect.text)});
+  }
+  void operator()(controller::KeepAside& effect) const {
+    self.writer_.keep_aside(std::move(effect.text), [&role = self, why = std::move(effect.why)](
+                                                        const Result<std::string>& path) {
+      role.notices_.add(
+          why +
+          (path
+               ? ". It was saved as " + *path +
+                     ". Compare it with the output of `mainstay cib`. `mainstay cib push --force " +
+                     *path +
+                     "` would replace the cluster's configuration, including all newer changes"
+               : ". It could not be saved: " + path.error().context));
+    });
+  }
+  void operator()(controller::Reply& effect) const {
+    self.answer(effect.request,
+                {.error = std::move(effect.error), .detail = std::move(effect.detail)});
+  }
+  void operator()(controller::Settled& /*effect*/) const {
+    if (self.tuning_.does_housekeeping &&
+        self.rest_policy_.is_due(self.cib(), self.system_.loop.steady())) {
+      self.controller_->rest();
+      give_back_memory();
+    }
+  }
+  void operator()(controller::ComputePlan& effect) const {
+    self.planner_.run(std::move(effect.compute), [&node = self.node_, number = effect.number] {
+      node.handle(controller::PlanComputed{number});
+    });
+  }
+  void operator()(controller::Left& effect) const {
+    if (effect.was_fenced) {
+      self.engine_.stop();
+    }
+  }
+  void operator()(controller::Happened& effect) const {
+    const Now now = self.system_.loop.now();
+    self.counters_.count(effect.event, now.steady);
+    if (!effect.calls) {
+      return;
+    }
+    for (alerts::Call& call :
+         alerts::calls_for(self.cib(), effect.event, now.wall, self.alert_calls_)) {
+      self.alert_agents_.call(std::move(call));
+    }
+  }
+  void operator()(controller::Observed& effect) const {
+    if (self.tuning_.does_housekeeping) {
+      self.history_.observe(effect.what, effect.position);
+    }
+  }
+  void operator()(controller::ValuesChanged& effect) const {
+    self.audit_.record_values(effect.request, effect.changes);
+  }
+  template <class OfNode>
+  void operator()(OfNode& /*effect*/) const {
+    MAINSTAY_CHECK(!"an effect is not performed");
+  }
+};
+
+void ClusterRole::perform(controller::Effect& effect) {
+  std::visit(Performer{*this}, effect);
+}
+
+// Clients
+
+void ClusterRole::on_request(std::uint64_t id, ipc::Request&& request, const Peer& peer) {
+  audit_.record_request(id, request, peer, system_.loop.now().wall);
+  if (const auto event = event_of(id, request, peer.user)) {
+    node_.handle(*event);
+  } else if (const auto* query = std::get_if<ipc::QueryStatus>(&request)) {
+    answer(id, status_reply(*query, peer, cib(), status(cib::is_restricted(cib(), peer.user))));
+  } else if (auto* await = std::get_if<ipc::AwaitChange>(&request)) {
+    subscribers_.add(id, std::move(await->seen));
+  } else if (const auto* done = std::get_if<ipc::QueryDone>(&request)) {
+    const bool is_done = controller_ && controller_->has_done(key_of(peer.user, done->once));
+    answer(id, {.detail = is_done ? "yes" : ""});
+  } else if (std::holds_alternative<ipc::QueryCounters>(request)) {
+    answer(id, {.detail = counters_.text()});
+  } else {
+    MAINSTAY_CHECK(std::holds_alternative<ipc::QueryTimes>(request));
+    answer(id, controller_ ? ipc::Reply{.times = controller_->monitor_times()} : ipc::Reply{});
+  }
+}
+
+void ClusterRole::on_client_gone(std::uint64_t id) {
+  audit_.abandoned(id);
+  subscribers_.remove(id);
+  node_.handle(controller::ClientGone{id});
+}
+
+void ClusterRole::answer(std::uint64_t id, ipc::Reply reply) {
+  audit_.answered(id, reply);
+  relayed_.answer(id, reply);
+  node_.host().clients.answer(id, std::move(reply));
+}
+
+ipc::ClusterStatus ClusterRole::status(bool is_restricted) {
+  controller::ClusterInfo info;
+  if (controller_) {
+    info = controller_->info();
+  } else {
+    info.self = parts_.membership.self();
+    if (info.self.name.empty()) {
+      info.self.name = node_.settings().node_name;
+    }
+    info.connected = !engine_.is_refused() && !awaits_corosync_conf_;  // It is joining.
+  }
+  ipc::ClusterStatus status;
+  static_cast<model::ClusterStatus&>(status) = static_cast<const model::ClusterStatus&>(info);
+  status.private_attributes = attributes_outside_cib(info, is_restricted);
+  status.membership = parts_.has_corosync || awaits_corosync_conf_ ? "corosync" : "standalone";
+  status.notices = notices(info);
+  status.daemon_version = node_.settings().version;
+  status.fencings = std::move(info.fencings);
+  status.past_fencings = std::move(info.past_fencings);
+  return status;
+}
+
+std::vector<std::string> ClusterRole::notices(const controller::ClusterInfo& info) {
+  std::vector<std::string> notices = notices_.general();
+  const auto append = [&notices](const std::vector<std::string>& more) {
+    notices.insert(notices.end(), more.begin(), more.end());
+  };
+  append(info.notices);
+  if (watchdog_obstacle_) {
+    notices.push_back("the watchdog cannot fence this node: " + *watchdog_obstacle_);
+  }
+  if (std::string versions = differing_versions(info); !versions.empty()) {
+    notices.push_back(std::move(versions));
+  }
+  append(notices_.about_agents(cib()));
+  append(node_.executor().notices());
+  if (const std::uint64_t dropped = alert_agents_.dropped(); dropped > 0) {
+    notices.push_back(formatted(
+        "{} alerts were dropped since mainstayd started because alert agents are too slow",
+        dropped));
+  }
+  return notices;
+}
+
+}  // namespace mainstay::node

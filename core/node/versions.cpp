@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/node/versions.h"
+
+#include <map>
+#include <set>
+
+namespace mainstay::node {
+namespace {
+
+constexpr const char* kFirstRelease = "0.1.0";  ///< whose daemons do not tell, and have level 0
+
+}  // namespace
+
+std::string differing_versions(const controller::ClusterInfo& info) {
+  std::map<std::string, std::string> by_node;
+  std::set<std::string> versions;
+  for (const model::Node& member : info.view.members) {
+    std::string version = info.level == 0 ? kFirstRelease : "";
+    const auto reported = info.private_attributes.find(member.name);
+    if (reported != info.private_attributes.end() &&
+        reported->second.contains(model::kVersionAttribute)) {
+      version = reported->second.at(model::kVersionAttribute);
+    }
+    if (!version.empty()) {  // else it has just come, and will tell
+      versions.insert(version);
+      by_node[member.name] = std::move(version);
+    }
+  }
+  if (versions.size() < 2) {
+    return {};
+  }
+  std::string text;
+  for (const auto& [node, version] : by_node) {
+    text.append(text.empty() ? "" : ", ").append(node).append(" runs ").append(version);
+  }
+  return "the nodes run different versions of mainstay: " + text +
+         ". New features are enabled when all nodes are upgraded";
+}
+
+}  // namespace mainstay::node

@@ -1,0 +1,260 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tests/simulation/oracle/causes.h"
+
+#include <algorithm>
+#include <array>
+#include <string_view>
+
+#include "core/cib/duration.h"
+#include "tests/simulation/generator/initial_cib.h"
+#include "tests/simulation/oracle/recovery_check.h"
+#include "tests/simulation/world/world.h"
+
+namespace mainstay::simulation {
+namespace {
+
+using std::chrono::seconds;
+
+/// A monitor has noticed every change by then, and dampened attributes have been written.
+constexpr seconds kSettlingTime = kMonitorInterval + seconds(6);
+/// Corosync has detected the end of a fault by then, and the nodes have joined.
+constexpr seconds kRejoinTime{15};
+/// Well below every lost-daemon-timeout with which the cluster waits for a daemon.
+constexpr seconds kShortOutage{10};
+
+/// The commands that must not disturb any resource, besides those that only set a mark.
+constexpr auto kBookkeeping =
+    std::to_array<std::string_view>({"stonith history", "tag update", "wait"});
+constexpr auto kErasures =
+    std::to_array<std::string_view>({"resource cleanup", "resource refresh"});
+constexpr auto kMaintenance = std::to_array<std::string_view>({
+    "node maintenance",
+    "node unmaintenance",
+    "property set maintenance-mode",
+    "resource manage",
+    "resource unmanage",
+});
+
+/// A colocation with the promotable clone only adds to its scores, unless it requires the promoted
+/// role.
+bool has_optional_colocation(const Configuration& configuration) {
+  return std::ranges::any_of(configuration.colocations, [](const Colocation& each) {
+    return !each.is_mandatory() ||
+           (each.primary == kPromotable && (each.primary_role.empty() || each.separates()));
+  });
+}
+
+bool all_support(const World& world, controller::Feature feature) {
+  return std::ranges::all_of(world.nodes, [feature](const Node& node) {
+    return !node.daemon || controller::supports(node.daemon->level(), feature);
+  });
+}
+
+}  // namespace
+
+bool Causes::is_harmless(const Args& args) const {
+  const std::string line = join(args, " ");
+  const auto begins_line = [&line](std::string_view words) { return line.starts_with(words); };
+  if (std::ranges::any_of(kErasures, begins_line)) {
+    return all_support(world_, controller::Feature::lasting_evidence);
+  }
+  // As in Pacemaker, an unmanaged resource cannot follow its primary, so it attracts the primary.
+  if (std::ranges::any_of(kMaintenance, begins_line) ||
+      (begins_line("resource meta") && args.back().starts_with("maintenance="))) {
+    return std::ranges::none_of(world_.plans.configurations(), has_optional_colocation);
+  }
+  return std::ranges::any_of(kBookkeeping, begins_line) ||
+         (args.back().starts_with("mark") && !begins_line("resource update"));
+}
+
+void Causes::extend(Duration duration) {
+  last_activity_ = std::max(last_activity_, world_.loop.now() + duration);
+}
+
+void Causes::add_resource(const std::string& id) {
+  resources_.insert(id);
+  extend(Duration{0});
+}
+
+void Causes::add_node(Node& node, Duration duration) {
+  node.disturb_for(duration + kRejoinTime);
+  nodes_.insert(node.id);
+  moves_everything_ = true;
+  extend(duration);
+}
+
+void Causes::add_cluster(Duration duration) {
+  for (Node* machine : world_.machines) {
+    add_node(*machine, duration);
+  }
+}
+
+void Causes::on_membership_change() {
+  moves_everything_ = true;
+  extend(Duration{0});
+}
+
+/// The manual states these conditions for a restart that leaves the resources running.
+bool Causes::is_restart_seamless() const {
+  const bool shifts_balance =
+      (!world_.remotes.empty() && world_.scenario.sets("placement-strategy=")) ||
+      (world_.remotes.size() > 1 && world_.scenario.sets("--all") &&
+       world_.scenario.sets("disable")) ||
+      (world_.plans.last() != nullptr && world_.plans.last()->has_blocked);
+  return (!shifts_balance || world_.scenario.has("stickiness")) &&
+         !world_.scenario.sets("lost-daemon-timeout=0s") &&
+         !world_.scenario.sets("lost-daemon-timeout=5s") &&
+         all_support(world_, controller::Feature::seamless_restart);
+}
+
+void Causes::on_fault(Node& node, const Step& step, Reach reach) {
+  const Scenario& scenario = world_.scenario;
+  const bool is_tolerated = reach == Reach::daemon && step.duration <= kShortOutage && !has_any() &&
+                            world_.loop.now() > last_activity_ + seconds(1) &&
+                            is_restart_seamless() && !has_watchdog(scenario) && has_settled();
+  // Under these settings, the nodes that lose quorum with this one are fenced as well.
+  const bool spreads = has_watchdog(scenario) || scenario.sets("no-quorum-policy=fence") ||
+                       scenario.sets("no-quorum-policy=suicide");
+  if (is_tolerated || reach == Reach::nothing) {
+    extend(step.duration);
+  } else if (reach == Reach::resource) {
+    add_resource(step.args.back());
+    extend(step.duration);
+  } else if (reach == Reach::cluster || spreads) {
+    add_cluster(step.duration);
+  } else {
+    add_node(node, step.duration);
+  }
+}
+
+void Causes::on_command(Node& node, const Args& args) {
+  extend(Duration{0});
+  if (args[0] == "restart" || args[0] == "upgrade") {
+    // The watchdog of a remote node expires if no daemon reconnects in time.
+    const bool starves_watchdog =
+        has_watchdog(world_.scenario) && !world_.remotes.empty() && args.back() == "--all";
+    if (starves_watchdog) {
+      world_.oracle.on_fault(Duration{0});
+    }
+    if (starves_watchdog || !is_restart_seamless()) {
+      add_cluster(Duration{0});
+    }
+  } else if (is_harmless(args)) {
+    return;
+  } else if (args[0] == "cluster" && !node.is_remote()) {
+    add_cluster(Duration{0});
+  } else if (args[0] == "cluster") {
+    add_node(node, Duration{0});
+  } else if (args[0] == "stonith" && world_.exists(node_id(args.at(2)))) {
+    on_fault(world_.node(node_id(args[2])), {}, Reach::node);
+  } else if ((args[0] == "resource" || args[0] == "constraint") && args.size() > 2 &&
+             std::ranges::count(args, "defaults") == 0) {
+    // A later node name is the subject of a location, and not a connection resource.
+    for (std::size_t index = 2; index < args.size(); ++index) {
+      if (index == 2 || node_id(args[index]) == 0) {
+        add_resource(args[index]);
+      }
+    }
+  } else {
+    moves_everything_ = true;
+  }
+}
+
+void Causes::on_failure(const model::ResourceEvent& failure) {
+  if (!has_any()) {
+    return;  // The cluster has made this failure up.
+  }
+  failed_.insert(primitive_of(failure.resource));
+  has_failed_node_ = has_failed_node_ || world_.scenario.sets("on-fail=standby");
+  if (failure.task == "stop" || world_.scenario.sets("on-fail=fence")) {
+    for (const NodeId id : {node_id(failure.node), node_id(failure.resource)}) {
+      if (world_.exists(id)) {
+        world_.node(id).deserves_fencing = true;
+        on_fault(world_.node(id), {}, Reach::node);
+      }
+    }
+  }
+}
+
+bool Causes::has_settled() const {
+  return std::ranges::all_of(world_.machines, [this](const Node* node) {
+    if (node->is_remote()) {
+      return node->daemon != nullptr;
+    }
+    if (!world_.corosync.is_listed(node->id)) {
+      return true;
+    }
+    if (!node->daemon || node->daemon->controller() == nullptr) {
+      return false;
+    }
+    const controller::ClusterInfo info = node->daemon->controller()->info();
+    return info.idle && info.view.quorate && info.blocked.empty() &&
+           !node->daemon->has_open_requests();
+  });
+}
+
+/// A cause that concerns an unmanaged resource takes effect when the resource is managed again.
+void Causes::forget_if_settled() {
+  const Duration reconnect =
+      cib::parse_duration(world_.scenario.setting("reconnect", "0")).value_or(Duration{0});
+  if (has_any() && world_.loop.now() > last_activity_ + kSettlingTime + reconnect &&
+      !world_.plans.configurations().empty() &&
+      world_.plans.configurations().back().manages_everything() &&
+      !world_.administrator.is_busy() && has_settled()) {
+    world_.trace("the cluster has settled");
+    moves_everything_ = false;
+    resources_.clear();
+    nodes_.clear();
+  }
+}
+
+/// A resource without stickiness may move whenever another one does, to balance the nodes.
+bool Causes::explain_withdrawal(const Action& action) const {
+  const bool balances =
+      world_.scenario.sets("placement-strategy=") && !world_.scenario.has("stickiness");
+  if (moves_everything_ || has_failed_node_ || balances) {
+    return true;
+  }
+  Names named = resources_;
+  named.insert(failed_.begin(), failed_.end());
+  if (named.contains(container_of(kReplicaNode))) {
+    return true;
+  }
+  Names related{action.resource};
+  Names affected;
+  for (const Configuration& configuration : world_.plans.configurations()) {
+    related = configuration.related_to(std::move(related));
+    for (const std::string& id : named) {
+      const Args primitives = configuration.primitives_in(id);
+      affected.insert(primitives.begin(), primitives.end());
+    }
+  }
+  for (const Configuration& configuration : world_.plans.configurations()) {
+    for (const auto& [id, resource] : configuration.primitives) {
+      const bool may_move = affected.contains(id) || (!named.empty() && !resource.is_sticky());
+      if (may_move && (related.contains(id) || resource.provides_node)) {
+        return true;
+      }
+    }
+  }
+  return false;
+}
+
+/// As in Pacemaker, a remote node is fenced if its connection is lost with a cluster node, and no
+/// other node may take it over.
+bool Causes::strands(const Node& remote) const {
+  NodeSet healthy = world_.corosync.nodelist();
+  const bool has_lost_any =
+      std::erase_if(healthy, [this](NodeId id) { return nodes_.contains(id); }) > 0;
+  return has_lost_any &&
+         (healthy.empty() ||
+          may_stay_offline(world_, world_.plans.configurations().back(), healthy, remote.id));
+}
+
+bool Causes::explain_fencing(const Node& node) const {
+  // That timeout also expires for a node that boots.
+  return world_.scenario.sets("lost-daemon-timeout=0s") || nodes_.contains(node.id) ||
+         node.deserves_fencing || !node.is_enabled() || (node.is_remote() && strands(node));
+}
+
+}  // namespace mainstay::simulation

@@ -1,0 +1,242 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tests/simulation/oracle/recovery_check.h"
+
+#include <algorithm>
+
+#include "tests/simulation/generator/initial_cib.h"
+#include "tests/simulation/world/world.h"
+
+namespace mainstay::simulation {
+namespace {
+
+class Requirements {
+ public:
+  Requirements(World& world, const Configuration& configuration, const NodeSet& members)
+      : world_(world),
+        configuration_(configuration),
+        members_(members),
+        online_(world.with_remotes(members)) {}
+
+  std::string defect_of(const std::string& id) const {
+    const Primitive& resource = configuration_.primitives.at(id);
+    const NodeSet active = holders(id, "");
+    const bool is_wrong =
+        active.empty() || (active.size() > 1 && !resource.is_cloned && !may_be_abandoned(active));
+    if (is_wrong && must_run(id)) {
+      return formatted("{} is active on {}", id, list_of(active));
+    }
+    if (id != kPromotable) {
+      return {};
+    }
+    const NodeSet promoted = holders(id, "Promoted");
+    const bool is_misplaced =
+        promoted.empty() || (promoted.size() > world_.scenario.largest("promoted-max", 1) &&
+                             !may_be_abandoned(promoted));
+    return is_misplaced && must_be_promoted(id)
+               ? formatted("{} is promoted on {}", id, list_of(promoted))
+               : "";
+  }
+
+  bool must_run(const std::string& id) const {
+    const Primitive& resource = configuration_.primitives.at(id);
+    const bool has_no_instance = resource.has("clone-max=0") || resource.has("clone-node-max=0");
+    return !resource.has("target-role=Stopped") && !(resource.is_cloned && has_no_instance) &&
+           !configuration_.properties.contains("stop-all-resources=true") && !is_frozen(id) &&
+           !narrowed(id, "start", allowed_nodes(resource)).empty();
+  }
+
+ private:
+  NodeSet holders(const std::string& id, const std::string& role) const {
+    NodeSet nodes = world_.nodes_with(id, role);
+    std::erase_if(nodes, [this](NodeId node) {
+      return !online_.contains(node) || !world_.node(node).reaches_data();
+    });
+    return nodes;
+  }
+
+  /// Without fencing, a lost remote node keeps its resources until it is connected again.
+  bool may_be_abandoned(const NodeSet& nodes) const {
+    return !has_fencing(world_.scenario) && std::ranges::any_of(nodes, [this](NodeId node) {
+      return node >= kFirstRemoteNode && may_stay_offline(world_, configuration_, members_, node);
+    });
+  }
+
+  bool must_be_promoted(const std::string& id) const {
+    const Primitive& resource = configuration_.primitives.at(id);
+    NodeSet nodes = holders(id, "");
+    std::erase_if(nodes, [&](NodeId node) {
+      return resource.unpromotable.contains(node) || !world_.node(node).has_promotion_score;
+    });
+    return must_run(id) && !resource.has("target-role=Unpromoted") &&
+           !resource.has("promoted-max=0") && !resource.has("promoted-node-max=0") &&
+           !narrowed(id, "promote", nodes).empty();
+  }
+
+  /// An unmanaged resource stays as it is, and can hold the related resources in place.
+  bool is_frozen(const std::string& id) const {
+    const auto may_hold_locks = [this](const Node* node) {
+      return world_.administrator.has_stopped(node->id) && !online_.contains(node->id);
+    };
+    if (world_.scenario.sets("shutdown-lock=true") &&
+        std::ranges::any_of(world_.machines, may_hold_locks)) {
+      return true;
+    }
+    // As in Pacemaker, a lock lasts until the resource starts on that node, or until a refresh.
+    const bool may_stay_locked = world_.scenario.sets("shutdown-lock=true") &&
+                                 world_.scenario.sets("stop") &&
+                                 !configuration_.primitives.at(id).banned.empty();
+    if (may_stay_locked || has_unrecoverable_guest() || awaits_unseen_node()) {
+      return true;
+    }
+    // A remote or guest node is in maintenance together with the node that runs its connection or
+    // its container.
+    const bool may_freeze_remotes = std::ranges::any_of(
+        configuration_.nodes,
+        [this](const auto& node) { return configuration_.node_has(node.first, "maintenance"); });
+    const auto holds_resources = [&](NodeId node) {
+      return configuration_.node_has(node, "maintenance") ||
+             (node >= kGuestNode &&
+              (may_freeze_remotes || !configuration_.manages(provider_of(node))));
+    };
+    Names needed{id};
+    if (id == provider_of(kReplicaNode)) {
+      needed.insert(container_of(kReplicaNode));
+    }
+    return std::ranges::any_of(configuration_.related_to(needed), [&](const std::string& each) {
+      return !configuration_.manages(each) || awaits_stops(each) ||
+             std::ranges::any_of(world_.actions.unstopped(each), holds_resources);
+    });
+  }
+
+  /// A node in maintenance is not fenced, so a cluster that has started without it waits for it.
+  bool awaits_unseen_node() const {
+    return world_.scenario.sets("--all") &&
+           std::ranges::any_of(world_.corosync.nodelist(), [this](NodeId id) {
+             return !members_.contains(id) && configuration_.node_has(id, "maintenance");
+           });
+  }
+
+  /// As in Pacemaker, all starts wait for the fencing of a guest whose container has failed in
+  /// maintenance.
+  bool has_unrecoverable_guest() const {
+    return std::ranges::any_of(world_.remotes, [this](const auto& entry) {
+      const std::string container = container_of(entry.first);
+      return std::ranges::any_of(world_.actions.unstopped(container), [&](NodeId node) {
+        return (configuration_.node_has(node, "maintenance") ||
+                !configuration_.manages(container)) &&
+               !world_.node(node).services.contains(container);
+      });
+    });
+  }
+
+  /// As in Pacemaker, clone-min also applies to an ordering after the clone's stop, which then
+  /// blocks.
+  bool awaits_stops(const std::string& id) const {
+    return std::ranges::any_of(configuration_.orderings, [&](const Ordering& ordering) {
+      return ordering.first == id &&
+             (ordering.first_action == "stop" || ordering.first_action == "demote") &&
+             configuration_.primitives.at(id).fewest_instances() > 0;
+    });
+  }
+
+  /// Remote nodes are left out, because their availability depends on further resources.
+  NodeSet allowed_nodes(const Primitive& resource) const {
+    const Names& properties = configuration_.properties;
+    const bool is_opt_in = properties.contains("symmetric-cluster=false");
+    NodeSet nodes = members_;
+    std::erase_if(nodes, [&](NodeId node) {
+      return configuration_.node_has(node, "standby") ||
+             configuration_.node_has(node, "maintenance") ||
+             world_.administrator.has_set_standby(node) || is_unhealthy(node) ||
+             resource.banned.contains(node) || (is_opt_in && node > node_count(world_.scenario)) ||
+             (!resource.exclusive.empty() && !resource.exclusive.contains(node)) ||
+             (resource.needs_ping && !holders(kPing, "").contains(node));
+    });
+    return nodes;
+  }
+
+  bool is_unhealthy(NodeId node) const {
+    const auto has_any = [](const Names& pairs, const char* prefix) {
+      return std::ranges::any_of(pairs, [&](const auto& each) { return each.starts_with(prefix); });
+    };
+    return has_any(configuration_.properties, "node-health-strategy") &&
+           (has_any(configuration_.properties, "node-health-base=-") ||
+            (configuration_.nodes.contains(node) &&
+             has_any(configuration_.nodes.at(node), "#health")));
+  }
+
+  /// Removes the nodes on which the present places of other resources forbid the task.
+  NodeSet narrowed(const std::string& id, const std::string& task, NodeSet nodes) const {
+    for (const Ordering& ordering : configuration_.orderings) {
+      if (ordering.then == id && ordering.then_action == task) {
+        std::erase_if(nodes, [&](NodeId node) { return !is_met(ordering, node); });
+      }
+    }
+    for (const Colocation& colocation : configuration_.colocations) {
+      if (binds(colocation, id, task)) {
+        const NodeSet primaries = holders(colocation.primary, colocation.primary_role);
+        std::erase_if(
+            nodes, [&](NodeId node) { return primaries.contains(node) == colocation.separates(); });
+      }
+    }
+    return nodes;
+  }
+
+  /// With clone-min, an ordering of any kind is mandatory.
+  bool is_met(const Ordering& ordering, NodeId node) const {
+    const Primitive& first = configuration_.primitives.at(ordering.first);
+    const NodeSet ready =
+        holders(ordering.first, ordering.first_action == "promote" ? "Promoted" : "");
+    if (first.fewest_instances() > 0) {
+      return ready.size() >= first.fewest_instances();
+    }
+    return ordering.kind != Ordering::Kind::mandatory ||
+           (ordering.is_local ? ready.contains(node) : !ready.empty());
+  }
+
+  bool binds(const Colocation& colocation, const std::string& id, const std::string& task) const {
+    if (task == "promote") {
+      // A negative score of any size can outweigh the promotion score.
+      return colocation.dependent == id && colocation.dependent_role == "Promoted" &&
+             (colocation.is_mandatory() || colocation.separates());
+    }
+    // The colocations of a member apply to its whole group, and interleaved ones to every role.
+    const Primitive& dependent = configuration_.primitives.at(colocation.dependent);
+    const Args group = configuration_.primitives_in("G");
+    const auto is_member = [&group](const auto& each) {
+      return std::ranges::count(group, each) > 0;
+    };
+    return colocation.is_mandatory() &&
+           (colocation.dependent == id ||
+            (is_member(id) && is_member(colocation.dependent) && !is_member(colocation.primary))) &&
+           (colocation.dependent_role.empty() || dependent.has("interleave=true"));
+  }
+
+  World& world_;
+  const Configuration& configuration_;
+  const NodeSet& members_;
+  const NodeSet online_;
+};
+
+}  // namespace
+
+std::string missing_resource(World& world, const Configuration& configuration,
+                             const NodeSet& members) {
+  const Requirements requirements(world, configuration, members);
+  for (const auto& [id, resource] : configuration.primitives) {
+    if (std::string defect = resource.is_service ? requirements.defect_of(id) : "";
+        !defect.empty()) {
+      return defect;
+    }
+  }
+  return {};
+}
+
+bool may_stay_offline(World& world, const Configuration& configuration, const NodeSet& members,
+                      NodeId remote) {
+  const std::string id = provider_of(remote);
+  return !configuration.primitives.contains(id) ||
+         !Requirements(world, configuration, members).must_run(id);
+}
+
+}  // namespace mainstay::simulation

@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: Apache-2.0
+// Runs one scenario from the first boot to the final checks.
+#pragma once
+
+#include <optional>
+
+#include "tests/simulation/world/world.h"
+
+namespace mainstay::simulation {
+
+std::optional<Violation> run_scenario(const Scenario& scenario, const RunOptions& options);
+
+}  // namespace mainstay::simulation

@@ -1,0 +1,217 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""Runs generated scenarios on all cores, and asks Pacemaker's scheduler about each violation that one plan may have caused.
+
+mainstay decides as Pacemaker does, also where Pacemaker's decision breaks a constraint. Such a violation is explained. The exit code
+is 0 if all violations are explained, 1 if not, and 77 without crm_simulate. README.md has the rules.
+"""
+
+import argparse
+import collections
+import concurrent.futures
+import os
+import pathlib
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+import xml.etree.ElementTree as ET
+
+sys.dont_write_bytecode = True
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "differential"))
+from compare import Programs, explanation, say_defaults  # noqa: E402
+from dense import scenario_of  # noqa: E402
+from elements import child, to_text  # noqa: E402
+from judge import differences  # noqa: E402
+from oracle import Oracle, simulate  # noqa: E402
+from ordering import all_before, graph_of, order_differences  # noqa: E402
+
+SEEDS_PER_JOB = 250
+ROUNDS = 6
+UNORDERED = "Pacemaker does not order these actions either"
+ACTION = r"the (?P<{0}>[\w-]+)(?: notification)? of (?P<{0}_resource>\S+)(?: on (?P<{0}_node>\S+))?"
+RELATION = " (?:began before|begins before|begins during|is requested during|begins without) "
+PAIR = re.compile(ACTION.format("then") + RELATION + ACTION.format("first"))
+CHANGE = re.compile(r"Resource action: +\S+ +(start|stop|promote|demote|migrate_to|migrate_from) on")
+
+
+def vertices(graph, pair, end):
+    """The actions of the graph that one end of a violated ordering names."""
+    task, resource, node = pair[end], pair[f"{end}_resource"].split(":")[0], pair[f"{end}_node"]
+    if task.startswith(("pre-", "post-")):
+        task = task.replace("-", "_notify_")
+    key = re.compile(rf"{re.escape(resource)}(:\d+)?_{task}_0")
+    return {each for each in graph if key.fullmatch(each[0]) and node in (None, each[1])}
+
+
+def leaves_unordered(answer, pair):
+    graph = graph_of(answer.graph)
+    firsts, thens = vertices(graph, pair, "first"), vertices(graph, pair, "then")
+    if pair["first_node"] is None:  # The predecessor is missing where its dependent needs it.
+        firsts = {each for each in firsts if each[1] == pair["then_node"]}
+    return any(not firsts & all_before(graph, then) for then in thens)
+
+
+def with_promotion_scores(text):
+    """As the simulated agent does, gives each active instance a promotion score, and removes that of a stopped one."""
+    cib = ET.fromstring(text)
+    for state in cib.iter("node_state"):
+        for history in state.iterfind(".//lrm_resource"):
+            name = f"master-{history.get('id')}"
+            if not name.startswith("master-DB") or len(history) == 0:
+                continue
+            for attributes in state.iterfind(f".//nvpair[@name='{name}']/.."):
+                attributes.remove(attributes.find(f"nvpair[@name='{name}']"))
+            last = max(history, key=lambda entry: int(entry.get("call-id")))
+            attributes = state.find("transient_attributes/instance_attributes")
+            if last.get("operation") != "stop" and last.get("rc-code") != "7" and attributes is not None:
+                is_promoted = last.get("operation") == "promote" or last.get("rc-code") == "8"
+                child(attributes, "nvpair", id=f"{state.get('id')}-{name}".replace(":", "."), name=name,
+                      value="1000" if is_promoted else "10")
+    return to_text(cib)
+
+
+def never_ends(scheduler, answer):
+    """Whether the successors of the transition keep changing resources if every action succeeds."""
+    for _ in range(ROUNDS):
+        answer = scheduler(with_promotion_scores(answer.after))
+        if not CHANGE.search(answer.printed):
+            return False
+    return True
+
+
+def as_read_by_pacemaker(cib):
+    """Adds what the controller of Pacemaker records, and the defaults that differ in 2.1."""
+    say_defaults(cib)
+    cib.attrib.pop("unprobed-are-active", None)  # The last run may have been the alternative of the plan.
+    if (properties := cib.find(".//nvpair[@name='stonith-watchdog-timeout']/..")) is not None:
+        child(properties, "nvpair", id="have-watchdog", name="have-watchdog", value="true")
+    for meta in cib.iterfind(".//clone/meta_attributes/nvpair[@name='clone-node-max'][@value='2']/.."):
+        child(meta, "nvpair", id=f"{meta.get('id')}-unique", name="globally-unique", value="true")
+    return cib
+
+
+def explain(programs, violation, cib):
+    """Returns (whether the violation is explained, why or why not)."""
+    oracle = Oracle(None)
+    theirs, ours = oracle(to_text(cib)), simulate([programs.ours, "simulate"], to_text(cib))
+    if "Transition Summary:" not in theirs.printed:
+        return False, "Pacemaker refuses the scheduler's input"
+    pair = PAIR.search(violation)
+    if pair and leaves_unordered(theirs, pair):
+        return True, UNORDERED
+    found = differences(theirs.printed, ours.printed) or order_differences(theirs.graph, ours.graph)
+    if found and not explanation(programs, oracle, theirs.printed, ours.printed, cib):
+        return False, f"Pacemaker decides differently: {found[0]}"
+    if pair:
+        return (True, UNORDERED) if leaves_unordered(ours, pair) else (False, "the plan orders these actions")
+    if not CHANGE.search(ours.printed):
+        return True, "Pacemaker runs no action either"
+    if never_ends(oracle, ours):
+        return True, "Pacemaker's transitions do not end either"
+    if found and never_ends(lambda text: simulate([programs.ours, "simulate"], text), ours):
+        return True, "the transitions do not end under a rule of Pacemaker 3, which the installed version lacks"
+    return False, "the planned actions have not run"
+
+
+def never_starts(cib, resource):
+    """Whether Pacemaker does not start the resource even if no node has any history or failure."""
+    for state in cib.iter("node_state"):
+        for part in state.findall("lrm"):
+            state.remove(part)
+        for attributes in state.iterfind("transient_attributes/instance_attributes"):
+            attributes[:] = [pair for pair in attributes if pair.get("name").startswith("#")]
+            child(attributes, "nvpair", id=f"{state.get('id')}-pingd", name="pingd", value="1000")
+    text = to_text(cib)
+    for _ in range(ROUNDS):
+        answer = Oracle(None)(text)
+        if answer.code != 0 or re.search(rf"Resource action: +{resource}(:\d+)? +start on", answer.printed):
+            return False
+        text = with_promotion_scores(answer.after)
+    return True
+
+
+def explain_after_faults(programs, violation, cib):
+    """The status may be untrue, so only what does not depend on it counts."""
+    text = to_text(cib)
+    if all(answer.code > 0 and "Transition Summary:" in answer.printed and not CHANGE.search(answer.printed)
+           for answer in (Oracle(None)(text), simulate([programs.ours, "simulate"], text))):
+        return True, "Pacemaker's graph has the same loop"
+    missing = re.search(r"(\S+) is active on no node", violation)
+    if missing and never_starts(cib, missing[1]):
+        return True, "Pacemaker never starts the resource with this configuration"
+    return False, "a fault may be the cause"
+
+
+def judge(options, scenario):
+    with tempfile.TemporaryDirectory(prefix="mainstay-judge-") as directory:
+        path = pathlib.Path(directory, "scenario.txt")
+        path.write_text(scenario + "\n")
+        trace = subprocess.run([options.simulation, "--trace", f"--save-inputs={directory}", path], capture_output=True, text=True,
+                               check=False).stdout
+        decided = re.search(r"^# DECIDED (?P<faults>AFTER FAULTS )?FROM (?P<input>.*)\n(?P<violation># VIOLATION .*)", trace,
+                            re.MULTILINE)
+        if not decided:
+            return False, "no single plan is the cause"
+        programs = Programs(os.path.abspath(options.program), os.path.abspath(options.older))
+        cib = as_read_by_pacemaker(ET.parse(decided["input"]).getroot())
+        return (explain_after_faults if decided["faults"] else explain)(programs, decided["violation"], cib)
+
+
+def search(options, arguments):
+    """Returns the number of scenarios, and (explained, reason, scenario) for each violation."""
+    done = subprocess.run([options.simulation, *arguments], capture_output=True, text=True, check=False)
+    *violations, summary = done.stdout.split("\n\n")
+    results = [(*judge(options, scenario), scenario) for scenario in violations]
+    if not (count := re.match(r"\d+(?= scenarios)", summary)):
+        return 0, [*results, (False, "the simulation has crashed", done.stderr)]
+    return int(count[0]), results
+
+
+def search_seeds(options, seeds):
+    if not options.dense:
+        return search(options, [f"--first={seeds[0]}", f"--count={len(seeds)}", f"--max-failures={len(seeds)}"])
+    with tempfile.TemporaryDirectory(prefix="mainstay-dense-") as directory:
+        paths = [pathlib.Path(directory, f"{seed}.txt") for seed in seeds]
+        for seed, path in zip(seeds, paths):
+            path.write_text(scenario_of(seed))
+        return search(options, paths)
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__.split("\n", maxsplit=1)[0])
+    parser.add_argument("--simulation", default="build/release/tests/simulation_generated")
+    parser.add_argument("--program", default="build/release/bin/mainstay")
+    parser.add_argument("--older", default="build/release/tests/simulate-as-2.1")
+    parser.add_argument("--first", type=int, default=1, help="the first seed")
+    parser.add_argument("--count", type=int, default=1000, help="the number of seeds")
+    parser.add_argument("--dense", action="store_true", help="takes the scenarios of dense.py instead of the generator's")
+    parser.add_argument("--jobs", type=int, default=os.cpu_count())
+    parser.add_argument("files", nargs="*", help="judges these scenarios instead of generated ones")
+    parser.add_argument("--all-explained", action="store_true", help="also fails if a scenario has no violation")
+    options = parser.parse_args()
+    if shutil.which("crm_simulate") is None:
+        print("skipped: crm_simulate is not installed (Debian: pacemaker-cli-utils)")
+        return 77
+    seeds = range(options.first, options.first + options.count)
+    jobs = [(search, options, ["--no-shrink", file]) for file in options.files] or [
+        (search_seeds, options, seeds[start:start + SEEDS_PER_JOB]) for start in range(0, len(seeds), SEEDS_PER_JOB)]
+    scenarios, verdicts = 0, collections.Counter()
+    with concurrent.futures.ThreadPoolExecutor(options.jobs) as pool:
+        for job in concurrent.futures.as_completed([pool.submit(*each) for each in jobs]):
+            count, results = job.result()
+            scenarios += count
+            for is_explained, reason, scenario in results:
+                verdicts[reason if is_explained else "unexplained"] += 1
+                print(f"# {'explained' if is_explained else 'UNEXPLAINED'}: {reason}\n{scenario}\n")
+            print(f"# {scenarios} scenarios so far\n", flush=True)
+    print(f"{scenarios} scenarios, {verdicts['unexplained']} unexplained violations")
+    for reason, count in sorted(verdicts.items()):
+        if reason != "unexplained":
+            print(f"  {count} explained: {reason}")
+    return 1 if verdicts["unexplained"] or (options.all_explained and verdicts.total() < scenarios) else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

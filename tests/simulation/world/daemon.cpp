@@ -1,0 +1,186 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tests/simulation/world/daemon.h"
+
+#include <utility>
+
+#include "core/membership/corosync.h"
+#include "core/remote/remote_role.h"
+#include "tests/simulation/generator/initial_cib.h"
+#include "tests/simulation/world/world.h"
+
+namespace mainstay::simulation {
+namespace {
+
+constexpr Duration kWatchdogSec{30'000};  ///< From mainstayd.service.
+
+node::Settings settings_of(const World& world, const Node& node) {
+  const bool has_device =
+      has_watchdog(world.scenario) && (!node.is_remote() || node.id >= kFirstRemoteNode);
+  node::Settings settings;
+  settings.version = std::to_string(node.level);
+  settings.membership = node::MembershipKind::corosync;
+  settings.node_name = world.scenario.setting("host-name", node.name);
+  settings.state_dir = kStateDirectory;
+  settings.run_dir = kRunDirectory;
+  settings.watchdog = has_device ? "/dev/watchdog" : "";
+  settings.watchdog_timeout = kWatchdogTimeout.count();
+  return settings;
+}
+
+}  // namespace
+
+Daemon::Daemon(World& world, Node& node)
+    : world_(world),
+      machine_(node),
+      level_(node.level),
+      last_sign_of_life_(world.loop.now()),
+      loop_(world, node),
+      programs_(world, node, loop_),
+      links_(world.links, node) {}
+
+Daemon::~Daemon() = default;
+
+void Daemon::start() {
+  world_.running_node = &machine_;
+  node_.emplace(
+      node::Host{.system = {loop_, machine_.disk, programs_},
+                 .watchdog = machine_.watchdog,
+                 .manager = *this,
+                 .clients = *this,
+                 .exit = [this](int status) { exit(status); },
+                 .observe = [this](const controller::Effect& effect) { observe(effect); }},
+      settings_of(world_, machine_),
+      machine_.is_remote() ? remote::RemoteRole::kService : node::ClusterRole::kService);
+  Status started = Done{};
+  if (machine_.is_remote()) {
+    role_ = std::make_unique<remote::RemoteRole>(*node_, links_,
+                                                 std::to_string(world_.loop.callbacks_run()));
+  } else {
+    started = start_cluster_role();
+  }
+  started = started ? node_->start(*role_) : started;
+  if (!started) {
+    world_.trace("{}: mainstayd cannot run: {}", machine_.name, started.error().context);
+    exit(1);
+  }
+  supervise();
+}
+
+Status Daemon::start_cluster_role() {
+  Result<node::StoredCib> stored =
+      node::open_store(machine_.disk, node_->settings().cib_dir(), true);
+  if (!stored) {
+    return stored.error();
+  }
+  membership_ =
+      std::make_unique<membership::CorosyncMembership>(node_->host().system, "/mainstay-corosync");
+  role_ = std::make_unique<node::ClusterRole>(
+      *node_,
+      node::ClusterRole::Parts{.membership = *membership_,
+                               .links = links_,
+                               .process_id = std::to_string(machine_.next_pid())},
+      std::move(*stored),
+      node::Tuning{.level = level_,
+                   .planner = world_.plans.planner(),
+                   .large_cib = world_.scenario.has("plan-time") ? 0 : cib::kLargeCib,
+                   .does_housekeeping = world_.scenario.has("compact")});
+  return Done{};
+}
+
+const controller::Controller* Daemon::controller() const {
+  return role_ && membership_ ? static_cast<const node::ClusterRole&>(*role_).controller()
+                              : nullptr;
+}
+
+void Daemon::observe(const controller::Effect& effect) {
+  world_.counters.on_effect(machine_.name, effect);
+  if (const auto* action = std::get_if<controller::RunAction>(&effect)) {
+    world_.oracle.on_request(machine_, action->request);
+  } else if (const auto* note = std::get_if<controller::Note>(&effect);
+             note != nullptr && std::string_view(note->event) == "action_lost") {
+    world_.oracle.on_unanswered(note->fields.front().second);
+  } else if (const auto* observed = std::get_if<controller::Observed>(&effect)) {
+    if (const auto* ended = std::get_if<model::observed::ActionEnded>(&observed->what)) {
+      world_.oracle.on_recorded(ended->result);
+    }
+  }
+}
+
+// Clients and links
+
+void Daemon::after(Duration delay, std::function<void()> callback) {
+  loop_.after(delay, [this, callback = std::move(callback)] {
+    if (role_) {
+      callback();
+    }
+  });
+}
+
+void Daemon::handle(const controller::Event& event) {
+  node_->handle(event);
+}
+
+void Daemon::request(ipc::Request request, ReplyHandler handler, const cib::User& user) {
+  requests_[++last_request_] = std::move(handler);
+  after(Duration{0}, [this, id = last_request_, request = std::move(request), user]() mutable {
+    role_->on_request(id, std::move(request), {.user = user});
+  });
+}
+
+void Daemon::answer(std::uint64_t id, ipc::Reply reply) {
+  if (const auto request = requests_.extract(id)) {
+    request.mapped()(reply);
+  } else if (id <= last_request_) {
+    world_.oracle.report("recovery", machine_.name + " answers a request twice");
+  }
+}
+
+// systemd
+
+void Daemon::notify(const std::string& assignments) {
+  if (assignments == "WATCHDOG=1") {
+    last_sign_of_life_ = world_.loop.now();
+  } else if (assignments == "STOPPING=1") {
+    world_.announce("shutdown", machine_.id);
+  }
+}
+
+std::optional<std::chrono::microseconds> Daemon::timeout() const {
+  return kWatchdogSec;
+}
+
+/// systemd cannot kill a process that waits in the kernel.
+void Daemon::supervise() {
+  const TimePoint seen = last_sign_of_life_;
+  world_.loop.at(seen + kWatchdogSec, while_alive_([this, seen] {
+                   if (seen != last_sign_of_life_) {
+                     supervise();
+                   } else if (!world_.scenario.has("unkillable")) {
+                     machine_.crash_daemon();
+                   }
+                 }));
+}
+
+void Daemon::terminate() {
+  after(Duration{0}, [this] { node_->terminate(); });
+}
+
+void Daemon::exit(int status) {
+  world_.links.close_all(machine_, true);
+  role_.reset();
+  node_.reset();
+  requests_.clear();
+  await_farewell(status, world_.loop.now() + membership::kFarewell);
+}
+
+void Daemon::await_farewell(int status, TimePoint deadline) {
+  loop_.after(Duration{2}, [this, status, deadline] {
+    if (machine_.corosync_helper != nullptr && world_.loop.now() < deadline) {
+      await_farewell(status, deadline);
+    } else {
+      status == 0 ? machine_.daemon_exited() : machine_.crash_daemon();
+    }
+  });
+}
+
+}  // namespace mainstay::simulation

@@ -1,0 +1,179 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tests/simulation/world/resource_agent.h"
+
+#include <optional>
+#include <string>
+
+#include "tests/simulation/generator/initial_cib.h"
+#include "tests/simulation/world/world.h"
+
+namespace mainstay::simulation {
+namespace {
+
+/// The ping agent and the promotable one maintain a transient attribute. No score means "stopped".
+void publish_score(World& world, Node& node, AgentContext& context, const std::string& instance,
+                   const std::optional<std::string>& score) {
+  if (primitive_of(instance) == kPing) {
+    context.set_attribute({.name = "pingd",
+                           .value = score ? std::optional("1000") : std::nullopt,
+                           .dampening = Duration{score ? world.scenario.number("dampen", 0) : 0}});
+  } else if (primitive_of(instance) == kPromotable) {
+    node.has_promotion_score = score.has_value();
+    context.set_attribute({.name = "master-" + instance, .value = score});
+  }
+}
+
+void publish_state(World& world, Node& node, AgentContext& context, const std::string& instance) {
+  const auto service = node.services.find(instance);
+  publish_score(world, node, context, instance,
+                service == node.services.end()
+                    ? std::nullopt
+                    : std::optional(service->second.promoted ? "1000" : "10"));
+}
+
+/// Like the pgsql agent, this one rules its node out as a demotion begins.
+void publish_early(World& world, Node& node, AgentContext& context,
+                   const model::ActionRequest& request, Duration took) {
+  static const Options scores = {{"start", "10"}, {"promote", "1000"}, {"demote", "-INFINITY"}};
+  const auto score = scores.find(request.action);
+  if (score != scores.end() || request.action == "stop") {
+    const auto value = score == scores.end() ? std::nullopt : std::optional(score->second);
+    context.during_action(took / world.random.between(2, 20),
+                          [&world, &node, &context, instance = request.resource, value] {
+                            publish_score(world, node, context, instance, value);
+                          });
+  }
+}
+
+/// With "silent-monitors", only the actions that change the role set the promotion score.
+void refresh_attribute(World& world, Node& node, AgentContext& context,
+                       const std::string& instance) {
+  if (!world.scenario.has("silent-monitors") || primitive_of(instance) != kPromotable) {
+    publish_state(world, node, context, instance);
+  }
+}
+
+int monitor_code(World& world, const Node& node, const std::string& resource) {
+  const auto service = node.services.find(resource);
+  if (service == node.services.end() || world.loop.now() < service->second.ready) {
+    return model::kOcfNotRunning;
+  }
+  return service->second.promoted ? model::kOcfRunningPromoted : model::kOcfOk;
+}
+
+/// Changes the world at the beginning of an action, whatever its result will be.
+void begin_action(World& world, Node& node, const model::ActionRequest& request, Duration took) {
+  const std::string& resource = request.resource;
+  if (request.action == "start") {
+    node.services.try_emplace(resource, Service{.ready = world.loop.now() + took});
+  } else if (request.action == "promote" && node.services.contains(resource)) {
+    node.services.at(resource).promoted = true;
+  }
+  world.update_guests();
+  world.oracle.check_exclusive(node);
+}
+
+/// A live migration hands the service over in one step, when the source completes its part.
+void migrate(World& world, Node& source, const model::ActionRequest& request) {
+  Node& target = world.node(node_id(request.meta.at("migrate_target")));
+  if (target.is_up() && source.services.erase(request.resource) > 0) {
+    target.services.try_emplace(request.resource, Service{.ready = world.loop.now()});
+    world.oracle.check_exclusive(target);
+  }
+}
+
+void complete_action(World& world, Node& node, AgentContext& context,
+                     const model::ActionRequest& request) {
+  const std::string& resource = request.resource;
+  if (request.action == "stop") {
+    node.services.erase(resource);
+  } else if (request.action == "demote" && node.services.contains(resource)) {
+    node.services.at(resource).promoted = false;
+  } else if (request.action == "migrate_to") {
+    migrate(world, node, request);
+  }
+  world.update_guests();
+  (request.action == "notify" ? refresh_attribute : publish_state)(world, node, context, resource);
+}
+
+AgentRun run_working_agent(World& world, Node& node, AgentContext& context,
+                           const model::ActionRequest& request, Duration took) {
+  const std::string& action = request.action;
+  if (action == "monitor") {
+    AgentRun run(monitor_code(world, node, request.resource), took);
+    if (request.interval > Duration{0}) {
+      run.on_completion = [&world, &node, &context, resource = request.resource] {
+        refresh_attribute(world, node, context, resource);
+      };
+    }
+    return run;
+  }
+  if (action != "stop" && action != "notify" && !node.services.contains(request.resource)) {
+    return {model::kOcfNotRunning, took};
+  }
+  if (world.scenario.has("early-attributes")) {
+    publish_early(world, node, context, request, took);
+  }
+  return {model::kOcfOk, took,
+          [&world, &node, &context, request] { complete_action(world, node, context, request); }};
+}
+
+/// The name of the action in a step.
+std::string trigger_of(const model::ActionRequest& request) {
+  if (request.action == "monitor" && request.interval == Duration{0}) {
+    return "probe";
+  }
+  return request.action == "reload-agent" ? "reload" : request.action;
+}
+
+AgentRun run_agent(World& world, Node& node, AgentContext& context,
+                   const model::ActionRequest& request) {
+  const std::string& resource = request.resource;
+  const bool changes = request.action != "monitor" && request.action != "notify";
+  Duration took = world.random.milliseconds(
+      5, world.scenario.number(changes ? "action-time" : "check-time", 80));
+  if (request.action != "monitor") {
+    took =
+        Duration{node.value_of(Fault::agent_slow, primitive_of(resource)).value_or(took.count())};
+  }
+  if (changes) {
+    begin_action(world, node, request, took);
+  }
+  if (node.suffers(Fault::agent_hang, primitive_of(resource))) {
+    return AgentRun::failed(model::OperationStatus::timed_out, model::kOcfErrGeneric,
+                            request.timeout);
+  }
+  if (const std::optional<int> code =
+          node.value_of(Fault::agent_exit, trigger_of(request) + ":" + primitive_of(resource))) {
+    return {*code, took};
+  }
+  return node.suffers(Fault::agent_error, primitive_of(resource))
+             ? AgentRun(model::kOcfErrGeneric, took)
+             : run_working_agent(world, node, context, request, took);
+}
+
+}  // namespace
+
+AgentRun run_resource_agent(World& world, Node& node, AgentContext& context,
+                            const model::ActionRequest& request) {
+  world.oracle.before_action(node, request);
+  AgentRun run = run_agent(world, node, context, request);
+  if (world.scenario.has("reloadable")) {
+    run.outcome.kinds = std::make_shared<model::ParameterKinds>(model::ParameterKinds{" size "});
+  }
+  const bool fences =
+      request.action == "stop" ||
+      (request.interval > Duration{0} && request.resource == "A" && world.scenario.has("on-fail"));
+  node.deserves_fencing =
+      node.deserves_fencing || (fences && run.outcome.exit_code != model::kOcfOk);
+  world.oracle.on_action(node, request, run.outcome);
+  const std::string name =
+      request.action == "notify"
+          ? formatted("{}-{}", request.meta.at("notify_type"), request.meta.at("notify_operation"))
+          : trigger_of(request);
+  world.counters.add(formatted("{}:{}:{}", name, primitive_of(request.resource), node.name));
+  world.announce(trigger_of(request), node.id, primitive_of(request.resource));
+  return run;
+}
+
+}  // namespace mainstay::simulation
