@@ -33,8 +33,9 @@ class Files {
   /// The names in the directory, in any order.
   virtual Result<std::vector<std::string>> list(const std::string& directory) = 0;
 
-  /// Also creates the parents. An existing directory receives the mode, unless it is read-only.
-  virtual Status make_directory(const std::string& path, mode_t mode) = 0;
+  /// Also creates the parents, and syncs nothing. An existing directory receives the mode too,
+  /// unless it is read-only. Without a mode, the umask decides.
+  virtual Status make_directory(const std::string& path, std::optional<mode_t> mode) = 0;
   /// Writes in place and does not sync. Only the owner can read a new file.
   virtual Status overwrite(const std::string& path, std::string_view text) = 0;
   /// Writes a new file and syncs its content, but not its name. It replaces any file of that name.
@@ -48,6 +49,8 @@ class Files {
   virtual void remove(const std::string& path) = 0;
 
   bool exists(const std::string& path) { return status(path).has_value(); }
+  /// Creates the directory and its parents if they are missing, and syncs their names.
+  Status make_durable_directory(const std::string& path);
   /// Readers and power cuts see the old file or the new one. After success, the new one is durable.
   Status replace(const std::string& path, std::string_view text, mode_t mode);
   /// The same without syncs, for a private directory in memory. Only one process may write the

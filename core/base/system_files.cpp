@@ -68,13 +68,13 @@ class SystemFiles final : public Files {
     return names;
   }
 
-  Status make_directory(const std::string& path, mode_t mode) override {
+  Status make_directory(const std::string& path, std::optional<mode_t> mode) override {
     std::error_code error;
     std::filesystem::create_directories(path, error);
     if (error) {
       return fail_errno("cannot create " + path, error.value());
     }
-    if (::chmod(path.c_str(), mode) != 0 && errno != EROFS) {
+    if (mode && ::chmod(path.c_str(), *mode) != 0 && errno != EROFS) {
       return fail_errno("cannot set the permissions of " + path);
     }
     return Done{};

@@ -145,6 +145,15 @@ Result<UniqueFd> lock_directory(const std::string& directory) {
   return fd;
 }
 
+Status complete_write(Files& files, const std::string& directory) {
+  const std::string mark = directory + "/" + kUnsynced;
+  Status synced = files.exists(mark) ? files.sync_directory(directory) : Done{};
+  if (synced) {
+    files.remove(mark);
+  }
+  return synced;
+}
+
 Status write_generation(Files& files, const std::string& directory, std::string_view text,
                         int keep) {
   const std::string newest = directory + "/" + kNewest;
@@ -152,6 +161,9 @@ Status write_generation(Files& files, const std::string& directory, std::string_
   const std::string stored = with_digest(text);
   if (auto written = files.create(temporary, stored, kMode); !written) {
     return written;
+  }
+  if (Status marked = files.overwrite(directory + "/" + kUnsynced, ""); !marked) {
+    return marked;
   }
   if (const Status kept = files.link(newest, next_generation_path(files, directory));
       !kept && kept.error().code != std::errc::no_such_file_or_directory) {
@@ -161,7 +173,7 @@ Status write_generation(Files& files, const std::string& directory, std::string_
     return renamed;
   }
   write_copy(files, directory, stored);
-  if (auto synced = files.sync_directory(directory); !synced) {
+  if (auto synced = complete_write(files, directory); !synced) {
     return synced;
   }
   prune(files, generations(files, directory, kOldPrefix),
@@ -233,11 +245,8 @@ Result<std::string> copy_damaged(Files& files, const std::string& directory) {
 Result<std::string> keep_aside(Files& files, const std::string& directory, std::string_view text) {
   const std::string path =
       next_path(directory, kAsidePrefix, generations(files, directory, kAsidePrefix));
-  if (auto written = files.create(path, with_digest(text), kMode); !written) {
+  if (auto written = files.replace(path, with_digest(text), kMode); !written) {
     return written.error();
-  }
-  if (auto synced = files.sync_directory(directory); !synced) {
-    return synced.error();
   }
   prune(files, generations(files, directory, kAsidePrefix), kAsideKept);
   return path;

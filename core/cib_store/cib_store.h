@@ -27,6 +27,10 @@ Result<UniqueFd> lock_directory(const std::string& directory);
 Status write_generation(Files& files, const std::string& directory, std::string_view text,
                         int keep);
 
+/// Makes the newest generation durable if its writer has failed or was killed before it did so.
+/// Otherwise this does not wait for the disk.
+Status complete_write(Files& files, const std::string& directory);
+
 /// The text as load_newest() wants it, for who brings a configuration to a host by other means.
 std::string with_digest(std::string_view text);
 

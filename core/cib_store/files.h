@@ -21,6 +21,8 @@ inline constexpr const char* kNewest = "cib.xml";
 inline constexpr const char* kCopy = "cib-last.xml";
 /// Empty. Administrators of Pacemaker remove this file to release an edit of kNewest.
 inline constexpr const char* kSignature = "cib.xml.sig";
+/// Empty. It exists from before kNewest is replaced until that is durable.
+inline constexpr const char* kUnsynced = "cib.xml.unsynced";
 
 bool has_valid_digest(std::string_view stored);
 std::string next_generation_path(Files& files, const std::string& directory);

@@ -69,7 +69,9 @@ Result<int> run(const Options& options) {
   if (!lock) {
     return lock.error();
   }
-  if (auto made = system_files().make_directory(options.cib_dir(), 0750); !made) {
+  Status made = system_files().make_durable_directory(options.cib_dir());
+  made = made ? system_files().make_directory(options.cib_dir(), 0750) : made;
+  if (!made) {
     return made.error();
   }
   const bool corosync =
@@ -77,7 +79,7 @@ Result<int> run(const Options& options) {
 
   boost::asio::io_context io;
   os::LinuxSystem machine(io);
-  const os::System system = machine.system();
+  const os::System system = machine.parts();
   std::unique_ptr<membership::Membership> membership;
   if (corosync) {
     membership = std::make_unique<membership::CorosyncMembership>(

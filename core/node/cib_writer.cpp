@@ -7,8 +7,11 @@
 
 namespace mainstay::node {
 
-CibWriter::CibWriter(os::Processes& processes, Place place, Stored stored)
-    : place_(std::move(place)), stored_(std::move(stored)), program_(processes.make_runner()) {}
+CibWriter::CibWriter(os::System system, Place place, Stored stored)
+    : loop_(system.loop),
+      place_(std::move(place)),
+      stored_(std::move(stored)),
+      program_(system.processes.make_runner()) {}
 
 void CibWriter::store(Write write) {
   const auto done = [this, version = write.version](const Result<std::string>& answer) {
@@ -44,6 +47,7 @@ void CibWriter::next() {
 
 void CibWriter::run(Job job, Duration timeout) {
   constexpr int kAfterStandardOnes = 3;
+  previous_start_ = std::exchange(last_start_, loop_.steady());
   ProcessRequest request{.arguments = {place_.program, place_.directory, job.kind},
                          .fds = {{place_.lock, kAfterStandardOnes}},
                          .input = job.text,

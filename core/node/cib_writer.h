@@ -11,7 +11,7 @@
 
 #include "core/base/result.h"
 #include "core/cib/document.h"
-#include "core/os/processes.h"
+#include "core/os/system.h"
 
 namespace mainstay::node {
 
@@ -40,13 +40,18 @@ class CibWriter {
     Duration timeout{20'000};
   };
 
-  CibWriter(os::Processes& processes, Place place, Stored stored);
+  CibWriter(os::System system, Place place, Stored stored);
 
   void store(Write write);
 
   /// Beside the generations, before any that is stored later. More than kMaxAsides that wait are
   /// refused.
   void keep_aside(std::string text, Kept kept);
+
+  /// Whether a process is writing, unless the previous write has just shown that the disk is fast.
+  bool may_take_long() const {
+    return program_->running() && loop_.steady() - previous_start_ > std::chrono::seconds(1);
+  }
 
  private:
   struct Job {
@@ -58,8 +63,11 @@ class CibWriter {
   void next();
   void run(Job job, Duration timeout);
 
+  os::Loop& loop_;
   Place place_;
   Stored stored_;
+  TimePoint last_start_;
+  TimePoint previous_start_;
   std::deque<Job> asides_;
   std::optional<Job> generation_;
   std::unique_ptr<os::ProgramRunner> program_;

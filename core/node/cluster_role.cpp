@@ -37,7 +37,7 @@ ClusterRole::ClusterRole(Node& node, Parts parts, StoredCib stored, Tuning tunin
                             cib_store::belongs_to_cluster(stored.loaded)),
       notices_(stored.loaded.notices),
       stored_(std::move(stored)),
-      writer_(system_.processes,
+      writer_(system_,
               {.program = node.settings().libexec_dir + "/mainstay-cib-writer",
                .directory = node.settings().cib_dir(),
                .lock = parts_.store_lock},

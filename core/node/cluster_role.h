@@ -64,6 +64,7 @@ class ClusterRole final : public Role, private membership::Listener {
   void after_event() override { subscribers_.review_soon(); }
   bool is_in_contact() const override;
   bool may_restart() const override { return controller_ && controller_->info().may_restart; }
+  bool awaits_disk() const override { return writer_.may_take_long(); }
   bool needs_watchdog() const override;
   bool is_healthy() const override { return !planner_.is_stuck(); }
   void on_beat() override;

@@ -36,7 +36,8 @@ Node::Node(Host host, const Settings& settings, Service service)
       restart_file_(host_.system.files, settings.run_dir + "/" + service.restart_file),
       restart_query_(host_.system.processes, service.unit),
       timers_(host_.system.loop, [this](const controller::Event& event) { handle(event); }),
-      next_beat_(host_.system.loop) {}
+      next_beat_(host_.system.loop),
+      next_disk_check_(host_.system.loop) {}
 
 Status Node::start(Role& role) {
   role_ = &role;
@@ -130,7 +131,7 @@ void Node::run(controller::RunAction&& action) {
     changing_ -= changes;
     role_->on_agent_note(resource, outcome.note);
     handle(controller::OperationFinished{std::move(outcome)});
-    if (phase_ == Phase::handing_over && changing_ == 0 && !restart_query_.running()) {
+    if (phase_ == Phase::handing_over && changing_ == 0) {
       stop_or_hand_over();  // A restart that had to wait may have become a stop.
     }
   });
@@ -163,6 +164,9 @@ void Node::terminate() {
 }
 
 void Node::stop_or_hand_over() {
+  if (restart_query_.running()) {
+    return;
+  }
   restart_query_.run([this](bool is_restart) {
     if (phase_ != Phase::shutting_down) {
       is_restart && role_->may_restart() ? hand_over() : shut_down();
@@ -175,14 +179,32 @@ void Node::shut_down() {
   log(LogLevel::notice, "shutdown_started", "shutting down; leaving the cluster gracefully");
   host_.manager.notify("STOPPING=1");
   role_->on_shutdown();
+  run_postponed();
+  handle(controller::ShutdownRequested{});
+}
+
+void Node::run_postponed() {
   for (controller::RunAction& action : std::exchange(postponed_, {})) {
     run(std::move(action));
   }
-  handle(controller::ShutdownRequested{});
+}
+
+/// The next daemon cannot start, and so cannot feed the watchdog, until the write has ended.
+void Node::await_disk() {
+  constexpr Duration kInterval{20};
+  next_disk_check_.after(kInterval,
+                         [this] { role_->awaits_disk() ? await_disk() : stop_or_hand_over(); });
 }
 
 /// The next daemon probes the resources. It could not judge one that is half started or stopped.
 void Node::hand_over() {
+  if (role_->awaits_disk()) {
+    host_.manager.notify("STATUS=Waiting for the configuration to be written to disk");
+    phase_ = Phase::running;
+    run_postponed();
+    await_disk();
+    return;
+  }
   if (std::exchange(phase_, Phase::handing_over) != Phase::handing_over) {
     log(LogLevel::notice, "restart_started",
         "restarting; resources keep running and the next daemon takes them over");

@@ -69,6 +69,8 @@ class Node {
   void stop_or_hand_over();
   void shut_down();
   void hand_over();
+  void await_disk();
+  void run_postponed();
 
   Host host_;
   Settings settings_;
@@ -79,6 +81,7 @@ class Node {
   RestartQuery restart_query_;
   TimerTable timers_;
   os::Timer next_beat_;
+  os::Timer next_disk_check_;
   Phase phase_ = Phase::running;
   bool is_exiting_ = false;
   std::size_t changing_ = 0;  ///< the running actions that change a resource's state

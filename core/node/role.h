@@ -33,6 +33,8 @@ class Role {
   virtual bool is_in_contact() const = 0;
   /// Whether the cluster would wait for the next daemon while the resources keep running.
   virtual bool may_restart() const = 0;
+  /// Whether the next daemon would have to wait for a slow disk before it could start.
+  virtual bool awaits_disk() const { return false; }
   /// Whether the watchdog must stay armed after this daemon has exited.
   virtual bool needs_watchdog() const = 0;
   /// False asks the service manager to restart the daemon.

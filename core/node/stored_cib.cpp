@@ -24,6 +24,7 @@ StoredCib without_configuration(Files& files, const std::string& directory, cons
 }  // namespace
 
 Result<StoredCib> open_store(Files& files, const std::string& directory, bool has_cluster) {
+  const Status durable = cib_store::complete_write(files, directory);
   const auto edit = cib_store::reconcile_external_edit(files, directory);
   auto loaded = cib_store::load_newest(files, directory);
   if (!loaded && has_cluster && loaded.error().code == Errc::corrupt) {
@@ -32,8 +33,8 @@ Result<StoredCib> open_store(Files& files, const std::string& directory, bool ha
   if (!loaded) {
     return within("cannot load the CIB", loaded.error());
   }
-  if (!edit) {  // A full or read-only disk must not keep the node out of the cluster.
-    loaded->notices.push_back(edit.error().context);
+  if (!edit || !durable) {  // A full or read-only disk must not keep the node out of the cluster.
+    loaded->notices.push_back((edit ? durable.error() : edit.error()).context);
   } else if (edit->outcome == cib_store::Reconciled::Outcome::adopted) {
     log(LogLevel::notice, "cib_file_adopted", "using a cib.xml that another program has written",
         {{"version", loaded->document.version().text()}});

@@ -27,7 +27,7 @@ Status serve(const daemon::Options& options, const std::string& address, int por
   }
   boost::asio::io_context io;
   os::LinuxSystem machine(io);
-  daemon::LinuxHost host(io, machine.system(), options, RemoteRole::kService);
+  daemon::LinuxHost host(io, machine.parts(), options, RemoteRole::kService);
   Listener listener(io, [&host](const controller::Event& event) { host.node().handle(event); });
   std::random_device random;
   RemoteRole role(host.node(), listener, formatted("{:08x}{:08x}", random(), random()));

@@ -63,7 +63,7 @@ class Bench {
     options.host_program = AGENT_HOST_PROGRAM;
     options.plugin_directory = AGENT_PLUGIN_DIR;
     options.state_directory = directory_;
-    executor_.emplace(linux_.system(), options);
+    executor_.emplace(linux_.parts(), options);
   }
   ~Bench() {
     executor_.reset();

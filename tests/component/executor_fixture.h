@@ -46,7 +46,7 @@ class ExecutorTest : public testing::Test {
     options.processes_directory = directory_ + "/processes";
     options.actions_directory = directory_ + "/actions";
     options_ = options;
-    executor_.emplace(linux_.system(), options);
+    executor_.emplace(linux_.parts(), options);
   }
 
   model::ActionRequest request(const std::string& agent, const std::string& resource,

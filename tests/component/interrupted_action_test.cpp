@@ -151,7 +151,7 @@ TEST_P(InterruptedAction, EndsAfterAllProcessesOfMainstayWereKilled) {
   }
   boost::asio::io_context reactor;
   os::LinuxSystem other(reactor);
-  executor::AgentExecutor next(other.system(), options_);
+  executor::AgentExecutor next(other.parts(), options_);
   next.run(action("stop"), [&](const model::ActionOutcome& outcome) {
     EXPECT_EQ(outcome.exit_code, 0);
     EXPECT_FALSE(lives(attached_));

@@ -268,10 +268,10 @@ int main(int argc, char** argv) {
   if (kind == "standalone") {
     utsname names{};
     uname(&names);
-    membership = std::make_unique<mainstay::membership::StandaloneMembership>(machine.system().loop,
+    membership = std::make_unique<mainstay::membership::StandaloneMembership>(machine.parts().loop,
                                                                               names.nodename);
   } else {
-    membership = std::make_unique<mainstay::membership::CorosyncMembership>(machine.system(), kind);
+    membership = std::make_unique<mainstay::membership::CorosyncMembership>(machine.parts(), kind);
   }
   Probe probe(io, *membership);
   probe.start();

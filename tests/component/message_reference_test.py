@@ -22,20 +22,20 @@ UNSORTED = "\n## Unsorted\n\n"
 SELF_EXPLANATORY = "These errors include their remedy:\n\n"
 ENTRY = re.compile(r"^(?:- |\| )(?:`` (.+?) ``|`([^`\n]+)`)(?: \|(.*)\|)?\n", re.M)
 
-ERROR_DIRECTORIES = ("api", "cib", "cib_edit", "cib_store", "cli", "controller", "corosync_conf", "daemon", "ipc", "model", "report",
-                     "scheduler", "config_yaml", "remote_key")
+ERROR_DIRECTORIES = ("api", "cib", "cib_edit", "cib_store", "cli", "controller", "corosync_conf", "daemon", "ipc", "model", "node",
+                     "os", "report", "scheduler", "config_yaml", "remote_key")
 # The first pattern that occurs in the path of a source, relative to core/, selects the heading in errors.md.
 TOPICS = (
     ("Pacemaker's tools", r"^cli/crm/|mon_sections|cib_changes"),
     ("Fencing", r"stonith|fenc|sbd"),
     ("Booth and disaster recovery", r"booth|/dr\.|recovery_sites|tickets"),
     ("Remote management", r"^api/|/host\.|gates|ssh|verbs|journals|cluster_hosts"),
-    ("Nodes, corosync and quorum", r"corosync|/cluster|quorum|qdevice|uidgid|/nodes?\.|import|remote_key"),
+    ("Nodes, corosync and quorum", r"corosync|(?<!^node)/cluster|quorum|qdevice|uidgid|/nodes?\.|import|remote_key"),
     ("Constraints and rules", r"constraint|locations|/rule|resource_sets"),
     ("Tags, ACLs and alerts", r"tags|acls|^cib/access|alerts|labels"),
     ("Resources and agents", r"resource|agent|clones|groups|bundles|bans|operations|create_|secrets|moves|history|instance_limits"),
     ("The CIB, properties and backups", r"^cib/|/file_|/cib(_\w+)?\.|checkpoint|config|archive|replacement|settings|propert|^scheduler/"),
-    ("mainstayd", r"^(controller|daemon|ipc|cib_store)/"),
+    ("mainstayd", r"^(controller|daemon|node|os|ipc|cib_store)/"),
     ("Command line", r""),
 )
 # The functions that create an error: the position of the text among the arguments, and the text that the function appends.
@@ -44,7 +44,8 @@ ERROR_CALLS = {"fail": (1, ""), "fail_errno": (0, f": {VARIABLE}"), "within": (0
 # Texts that reach one of those functions through a variable: sources, with the functions in them. No function means the whole file.
 INDIRECT_ERRORS = {"cib/parse.cpp": (), "cib/check_text.cpp": (), "controller/clients.cpp": ()}
 # No command prints these errors: they only end a loop, or go into a log field.
-NOT_ERRORS = {"interrupted", "the change was not applied", "the resource was not deleted", "chown: …", "WDIOC_KEEPALIVE: …"}
+NOT_ERRORS = {"interrupted", "the change was not applied", "the resource was not deleted", "chown: …", "inotify: …", "WDIOC_KEEPALIVE: …",
+              "… timed out"}
 # An error includes its remedy if it has a second sentence that is not a mere statement, gives an instruction, or names the valid input.
 REMEDY = re.compile(r"\. (?!The |It |This |An? )[A-Z]|[,;] (use|try|see|please|you should) |--force|allowed (options|values) are"
                     r"|: expected |^(this command|'[^']*'|--\S+) (requires|must) ")
@@ -66,9 +67,9 @@ WARNING_SOURCES = {
     "controller/transition.cpp": ("loop_text", "why_blocked", "why_not_fenced", "failed_fencing_text"),
     "controller/unseen_order.cpp": ("unseen_text",),
     "daemon/config_check.cpp": (),
-    "daemon/daemon.cpp": ("status",),
-    "daemon/main.cpp": ("without_configuration",),
-    "daemon/versions.cpp": (),
+    "node/cluster_role.cpp": ("notices",),
+    "node/stored_cib.cpp": ("without_configuration",),
+    "node/versions.cpp": (),
     "cib/node_names.cpp": (),
     "cib/validate_ids.cpp": (),
     "cib/validate_structure.cpp": (),
@@ -80,7 +81,7 @@ WARNING_SOURCES = {
     "fencing/watchdog_record.cpp": ("watchdog_obstacle",),
 }
 # Statements that add a warning are found in every source.
-WARNING_STATEMENT = re.compile(r"\b(?:(?:notices|problems|blocked)\.(?:push|emplace)_back|notice|report_blocked)\("
+WARNING_STATEMENT = re.compile(r"\b(?:(?:notices|problems|blocked)\.(?:push|emplace)_back|notices_\.add|report_blocked)\("
                                r"|\b(?:outcome\.note|options\.warnings) =")
 # These results of condition() reach only `systemctl status`.
 NOT_WARNINGS = {"In the cluster", "Waiting for corosync", f"Leaving the cluster, waiting for {VARIABLE}"}
@@ -125,7 +126,7 @@ def all_errors():
     """Maps each error to its topic."""
     found = {}
     for name in sources():
-        if name.split("/")[0] in ERROR_DIRECTORIES:
+        if name.split("/")[0] in ERROR_DIRECTORIES or name == "base/system_files.cpp":
             topic = next(topic for topic, pattern in TOPICS if re.search(pattern, name))
             indirect = sentences_in(name, INDIRECT_ERRORS[name]) if name in INDIRECT_ERRORS else []
             for text in [*errors_in(read(name)[0]), *indirect]:

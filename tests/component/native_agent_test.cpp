@@ -228,7 +228,7 @@ TEST_F(NativeAgent, GivesUpWithAReasonWhenTheHostProgramIsMissing) {
   options.host_program = "/nonexistent/mainstay-agent-host";
   options.scripts.ocf_root = TEST_OCF_ROOT;
   executor_.reset();
-  executor_.emplace(linux_.system(), options);
+  executor_.emplace(linux_.parts(), options);
   const model::ActionOutcome outcome = perform(request("ocf:test:Scripted", "s", "monitor"));
   EXPECT_EQ(outcome.status, OperationStatus::error);
   EXPECT_THAT(outcome.exit_reason, HasSubstr("/nonexistent/mainstay-agent-host"));

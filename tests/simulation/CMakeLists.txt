@@ -23,6 +23,8 @@ foreach(target mainstay_scenarios simulation_generated)
   target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O1>)
 endforeach()
 
+mainstay_test(simulation_store_crash LABEL simulation SOURCES store_crash_test.cpp world/disk.cpp DEPENDS mainstay_node)
+
 file(GLOB found CONFIGURE_DEPENDS scenarios/found/*.txt)
 add_test(NAME simulation_found COMMAND simulation_generated --no-shrink ${found})
 add_test(NAME simulation_generated COMMAND simulation_generated --count=100)

@@ -1,3 +1,4 @@
+#!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
 """Mutation tests: applies the patches in planted/ to a copy of the sources, and checks that the simulation detects each bug.
 

@@ -18,7 +18,9 @@ BASE, VALUES = ["core/base"], ["core/base", "core/model", "core/agent"]
 CIB = VALUES + ["core/cib"]
 DECISIONS = CIB + ["core/scheduler", "core/fencing"]
 TEXT = DECISIONS + ["core/ipc", "core/cib_edit", "core/report"]
-NODE = ["core/cib_store", "core/corosync_conf", "core/membership", "core/executor", "core/remote_key"]
+OS = ["core/timer", "core/os"]
+PARTS = OS + ["core/cib_store", "core/corosync_conf", "core/membership", "core/executor", "core/remote_key"]
+NODE = DECISIONS + PARTS + ["core/controller", "core/ipc", "core/node"]
 LAYERS = {
     "core/base": [],
     "core/agent": BASE,
@@ -29,19 +31,22 @@ LAYERS = {
     "core/scheduler": CIB,
     "core/fencing": CIB + ["core/scheduler"],
     "core/timer": VALUES,
+    "core/os": BASE + ["core/timer"],
     "core/controller": DECISIONS,
     "core/ipc": CIB + ["core/fencing"],
     "core/corosync_conf": VALUES,
-    "core/membership": VALUES,
+    "core/membership": VALUES + OS,
     "core/cib_edit": CIB + ["core/scheduler", "core/ipc"],
     "core/config_yaml": CIB + ["core/cib_edit"],
     "core/report": TEXT,
     "core/metrics": TEXT,
-    "core/executor": VALUES + ["core/timer", "core/remote_key", "ocf-compat"],
-    "core/daemon": DECISIONS + NODE + ["core/controller", "core/ipc", "core/metrics", "core/report"],
-    "core/remote": DECISIONS + NODE + ["core/controller", "core/ipc", "core/daemon"],
-    "core/api": VALUES + ["core/ipc"],
-    "core/cli": TEXT + NODE + ["core/api", "core/config_yaml", "ocf-compat"],
+    "core/executor": VALUES + OS + ["core/remote_key", "ocf-compat"],
+    "core/alerts": CIB + OS,
+    "core/node": NODE + ["core/alerts", "core/metrics", "core/report"],
+    "core/daemon": NODE,
+    "core/remote": NODE + ["core/daemon"],
+    "core/api": VALUES + OS + ["core/ipc"],
+    "core/cli": TEXT + PARTS + ["core/api", "core/config_yaml", "ocf-compat"],
     "netlink": BASE,
     "ocf-compat": ["core/base", "core/agent"],
     "plugins": ["core/base", "core/agent", "netlink"],
@@ -52,7 +57,7 @@ ROOMS = {
     "core/scheduler": ["read", "place", "act", ""],
     "core/report": ["", "status", "plan", "config", "operations", "journal", "ui"],
     "core/executor": ["", "host"],
-    "core/daemon": ["alerts", ""],
+    "core/os": ["", "linux"],
     "core/api": ["transport", "session", "server", ""],
     "core/cli": ["context", "nodes", "agents", "operations", "commands", "crm", ""],
 }
@@ -62,8 +67,13 @@ LIBRARIES = {
     r"pugixml\.hpp": ("core/cib/", "core/scheduler/", "core/report/", "core/fencing/", "core/cib_edit/", "core/cli/",
                       "core/alerts/", "core/metrics/", "ocf-compat/", "core/controller/real_planner.cpp", "core/config_yaml/"),
     r"yaml-cpp/.*": ("core/config_yaml/yaml_parser.cpp",),
-    r"boost/asio.*": ("core/base/async_process", "core/membership/", "core/executor/", "core/daemon/", "core/ipc/", "core/metrics/main.cpp",
+    r"boost/asio.*": ("core/os/linux/", "core/executor/host/", "core/daemon/", "core/ipc/", "core/metrics/main.cpp",
                       "core/api/", "core/cli/", "core/remote/", "plugins/"),
+    # The node and its parts reach the operating system only through interfaces, so that the simulation can run them.
+    r"fcntl\.h|poll\.h|sys/(socket|stat|wait|ioctl|inotify)\.h": (
+        "core/base/", "core/os/linux/", "core/agent/", "core/remote_key/", "core/cib_store/cib_store.cpp", "core/executor/host/",
+        "core/membership/corosync_main.cpp", "core/ipc/", "core/metrics/main.cpp", "core/alerts/agent_main.cpp", "core/daemon/",
+        "core/remote/", "core/corosync_conf/", "core/api/", "core/cli/", "netlink/", "plugins/", "ocf-compat/"),
     r"boost/asio/ssl.*": ("core/api/transport/", "plugins/fence_redfish/"),
     r"openssl/.*": ("core/remote/tls_link.cpp", "core/api/transport/", "plugins/fence_redfish/"),
     r"security/pam.*": ("core/api/session/password",),
@@ -76,7 +86,7 @@ LIBRARIES = {
 # (what, pattern on the code without comments and strings, folders where it is allowed)
 BANNED = [
     ("the clock is read only where time enters", r"\b(steady_clock|high_resolution_clock)::now\b",
-     ("core/daemon/", "core/cli/", "core/executor/host/", "core/executor/timer_service", "core/api/server/gate_main.cpp",
+     ("core/cli/", "core/executor/host/", "core/os/linux/asio_loop", "core/api/server/gate_main.cpp",
       "core/api/session/session_main.cpp", "core/api/transport/connections.cpp", "core/ipc/daemon_client.cpp", "core/metrics/main.cpp",
       "core/base/process.cpp", "core/membership/corosync_main.cpp", "plugins/", "ocf-compat/",
       "core/agent/mainstay_agent_descriptor.h", "core/agent/mainstay_agent_values.h", "tests/unit/agent/tools_test.cpp",
@@ -89,7 +99,7 @@ BANNED = [
     ("rand() instead of a seeded generator", r"\b(s?rand|drand48)\s*\(", ()),
     ("coroutines", r"\bco_(await|yield|return)\b", ()),
     ("threads", r"\bstd::(thread|jthread|async)\b|\bpthread_create\b",
-     ("core/executor/host/", "core/daemon/worker.", "core/api/transport/connections.cpp", "plugins/", "tests/")),
+     ("core/executor/host/", "core/os/linux/asio_loop.", "core/api/transport/connections.cpp", "plugins/", "tests/")),
     ("a shell as a helper", r"\b(system|popen)\s*\(", ("tests/",)),
     ("fork in a large process: posix_spawn", r"(?<![\w.>])v?fork\s*\(",
      # An agent host is small, and posix_spawn can neither detach a service nor set a parent-death signal.

@@ -154,7 +154,7 @@ class TestHost::Reactor {
     gone_ = false;
     fault_.clear();
     auto started = executor::HostProcess::start(
-        linux_.system().processes, {arguments_},
+        linux_.parts().processes, {arguments_},
         {.on_frame = [this](const executor::Frame& frame) { on_frame(frame); },
          .on_gone =
              [this](const std::string& fault) {

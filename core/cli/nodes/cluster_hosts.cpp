@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "core/api/transport/known_hosts.h"
+#include "core/base/files.h"
 #include "core/base/process.h"
 #include "core/base/read_file.h"
 #include "core/base/write_file.h"
@@ -59,12 +60,9 @@ RemoteOutcome outcome_of(const std::string& node, const api::HostResponse& respo
 }
 
 Status write_with_directory(const HostFile& file) {
-  const std::filesystem::path directory = std::filesystem::path(file.path).parent_path();
-  std::error_code failure;
-  std::filesystem::create_directories(directory, failure);
-  return failure ? Status(Error{failure, "cannot create directory " + directory.string() + ": " +
-                                             failure.message()})
-                 : write_file(file.path, file.content, file.mode);
+  const Status made =
+      system_files().make_durable_directory(std::filesystem::path(file.path).parent_path());
+  return made ? write_file(file.path, file.content, file.mode) : made;
 }
 
 bool is_first_key(const HostFile& file) {

@@ -27,6 +27,19 @@ require() { command -v "$1" >/dev/null || fail "the package $2 is not installed.
 is_active() { systemctl is-active --quiet "$@"; }
 yes_or_no() { if "$@" >/dev/null 2>&1; then echo YES; else echo ' NO'; fi; }
 
+# replace_durably NEW PATH: a power cut leaves the old file or the new one.
+replace_durably() { sync "$1" && mv -f "$1" "$2" && sync "$(dirname "$2")"; }
+
+# remove_durably PATH...
+remove_durably() {
+  rm -rf "$@" && dirname "$@" | sort -u | while read -r parent; do
+    [ ! -d "$parent" ] || sync "$parent" || exit
+  done
+}
+
+# sync_parents DIRECTORY: makes a new directory durable, with the new ones above it.
+sync_parents() { [ "$1" = / ] || { sync "$(dirname "$1")" && sync_parents "$(dirname "$1")"; }; }
+
 # for_services VERB: the cluster's daemons, with the quorum device's if there is one.
 for_services() {
   if grep -qsE '^[[:space:]]*device[[:space:]:]*[{]' /etc/corosync/corosync.conf; then
@@ -41,8 +54,8 @@ destroy() {
   systemctl stop mainstayd 2>/dev/null
   systemctl stop corosync 2>/dev/null
   systemctl disable corosync-qdevice 2>/dev/null
-  [ ! -e "$REMOTE_KEY" ] || { systemctl disable --now mainstay-remoted 2>/dev/null; rm -f "$REMOTE_KEY"; }
-  rm -rf "$QDEVICE" /var/lib/mainstay/cib/* /etc/corosync/corosync.conf /var/lib/corosync/ringid_* "$RECOVERY_SITES" "$@"
+  [ ! -e "$REMOTE_KEY" ] || { systemctl disable --now mainstay-remoted 2>/dev/null; remove_durably "$REMOTE_KEY"; }
+  remove_durably "$QDEVICE" /var/lib/mainstay/cib/* /etc/corosync/corosync.conf /var/lib/corosync/ringid_* "$RECOVERY_SITES" "$@"
 }
 
 # One running corosync notifies all others. It refuses while hosts join or leave.
@@ -58,8 +71,8 @@ reload_corosync() {
 
 # A secret from Pacemaker or the administrator stays.
 remove_own_secret() {
-  ! sha256sum --check --status "$OWN_SECRET" 2>/dev/null || rm -f "$REMOTE_SECRET" || return
-  rm -f "$OWN_SECRET"
+  ! sha256sum --check --status "$OWN_SECRET" 2>/dev/null || remove_durably "$REMOTE_SECRET" || return
+  remove_durably "$OWN_SECRET"
 }
 
 # publish TEMPORARY PATH [exclusive]: unlike a rename, a link fails if another command was first.
@@ -72,7 +85,7 @@ publish() {
     return 1
   fi
   if [ "$2" = "$REMOTE_SECRET" ] && [ "$(digest_of "$2")" != "$previous" ] && [ -d "${OWN_SECRET%/*}" ]; then
-    sha256sum "$2" >"$OWN_SECRET" && sync "$OWN_SECRET"
+    sha256sum "$2" >"$OWN_SECRET.new" && replace_durably "$OWN_SECRET.new" "$OWN_SECRET"
   fi
 }
 
@@ -86,7 +99,8 @@ create_log_directories() {
 
 # write_file PATH MODE SIZE [exclusive]: from stdin. A broken connection ends the input too, so the size is compared.
 write_file() {
-  directory=$(dirname "$1")
+  directory=$(dirname "$1") is_new=
+  [ -d "$directory" ] || is_new=yes
   # boothd runs as hacluster, and reads its key again when the file changes.
   case $1 in /etc/booth/*) [ -d /etc/booth ] || install -d /etc/booth ;; esac
   # Pacemaker reads the secret as hacluster, which matters after a rollback.
@@ -97,6 +111,7 @@ write_file() {
   trap 'rm -f "$temporary"' EXIT
   cat >"$temporary" && [ "$(wc -c <"$temporary")" -eq "$3" ] && chmod "$2" "$temporary" &&
     { [ -z "$owner" ] || chown "$owner" "$temporary"; } && sync "$temporary" && publish "$temporary" "$1" "$4" && sync "$directory" &&
+    { [ -z "$is_new" ] || sync_parents "$directory"; } &&
     { [ "$1" != /etc/corosync/corosync.conf ] || create_log_directories; }
 }
 
@@ -105,7 +120,7 @@ edit_known_hosts() {
   cd /var/lib/mainstay || return 1
   [ -e known-hosts ] || return 0
   umask 077
-  awk "$@" known-hosts known-hosts >known-hosts.new && mv known-hosts.new known-hosts
+  awk "$@" known-hosts known-hosts >known-hosts.new && replace_durably "$PWD/known-hosts.new" "$PWD/known-hosts"
 }
 
 # read_journal SINCE UNTIL OPTION...: an empty time is no limit.
@@ -163,7 +178,7 @@ enable_sbd() {
   {
     grep -vE "^($names)=" "$SBD_FILE" 2>/dev/null
     printf '%s\n' "$@"
-  } >"$SBD_FILE.new" && mv "$SBD_FILE.new" "$SBD_FILE" && systemctl enable --quiet sbd
+  } >"$SBD_FILE.new" && replace_durably "$SBD_FILE.new" "$SBD_FILE" && systemctl enable --quiet sbd
 }
 
 # Debian runs corosync-qnetd as a user of its own, which must be able to read the certificates.
@@ -252,7 +267,7 @@ destroy_remote() {
     sleep 0.2
   done
   ! has_remote_unit || systemctl disable --now --quiet mainstay-remoted || return
-  rm -f "$REMOTE_KEY"
+  remove_durably "$REMOTE_KEY"
 }
 
 verb=$1
@@ -281,7 +296,7 @@ case $verb in
     ;;
   keep-cib-aside) # the store gives such files numbers that grow
     rm -f /var/lib/mainstay/cib/cib-last.xml
-    [ ! -e /var/lib/mainstay/cib/cib.xml ] || mv /var/lib/mainstay/cib/cib.xml "/var/lib/mainstay/cib/cib-aside-$(date +%s).xml"
+    [ ! -e /var/lib/mainstay/cib/cib.xml ] || ln -f /var/lib/mainstay/cib/cib.xml "/var/lib/mainstay/cib/cib-aside-$(date +%s).xml"
     ;;
   status)
     full="" active=""
@@ -331,11 +346,11 @@ case $verb in
   accept-only-key) # the host with this key has no other
     edit_known_hosts -v new="$1" 'NR == FNR { if ($2 == new) renewed[$1] = 1; next } $2 == new || !($1 in renewed)'
     ;;
-  use-next-key) cd /var/lib/mainstay-gate && mv next.pem host.pem && systemctl try-restart mainstay-gate ;;
+  use-next-key) replace_durably /var/lib/mainstay-gate/next.pem /var/lib/mainstay-gate/host.pem && systemctl try-restart mainstay-gate ;;
   show-certificate) chown --no-dereference mainstay-gate /var/lib/mainstay-gate/browser.pem ;;
 
   show-booth-file) cat "/etc/booth/$1" ;;
-  forget-sites) rm -f "$RECOVERY_SITES" ;;
+  forget-sites) remove_durably "$RECOVERY_SITES" ;;
 
   enable-sbd) enable_sbd "$@" ;;
   disable-sbd) systemctl disable --quiet sbd ;;

@@ -12,7 +12,7 @@ class LinuxSystem final : private Processes {
  public:
   explicit LinuxSystem(boost::asio::io_context& io) : io_(io), loop_(io) {}
 
-  System system() { return {loop_, system_files(), *this}; }
+  System parts() { return {loop_, system_files(), *this}; }
 
  private:
   std::unique_ptr<ProgramRunner> make_runner() override;

@@ -27,7 +27,7 @@ class Writer : public testing::Test {
     std::string pattern = (std::filesystem::temp_directory_path() / "mainstay-cib-XXXXXX").string();
     directory_ = ::mkdtemp(pattern.data());
     lock_ = *cib_store::lock_directory(directory_);
-    writer_.emplace(linux_.system().processes,
+    writer_.emplace(linux_.parts(),
                     CibWriter::Place{MAINSTAY_PROGRAM_DIRECTORY "/mainstay-cib-writer", directory_,
                                      lock_.get()},
                     [this](const cib::Version& version, const std::optional<Error>& error) {
@@ -75,7 +75,7 @@ TEST_F(Writer, ReplacesAHungProcessAndAllowsASlowOneMoreTime) {
                             "exec " MAINSTAY_PROGRAM_DIRECTORY "/mainstay-cib-writer \"$@\"\n";
   std::filesystem::permissions(program, std::filesystem::perms::owner_all);
   writer_.reset();
-  writer_.emplace(linux_.system().processes,
+  writer_.emplace(linux_.parts(),
                   CibWriter::Place{program, directory_, lock_.get(), Duration{100}},
                   [this](const cib::Version& version, const std::optional<Error>& error) {
                     done_.push_back(error ? error->context : version.text());

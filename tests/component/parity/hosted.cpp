@@ -38,7 +38,7 @@ HostedResource::HostedResource(const std::string& plugin_file, agent::AgentCall 
   options.plugin_directory = folder_of(plugin_file);
   options.scripts.ocf_root = "/nonexistent";  // what is left to the script is not to be done here
   options.state_directory = call_.state_directory;
-  executor_.emplace(linux_.system(), options);
+  executor_.emplace(linux_.parts(), options);
   executor_->on_attribute([sink = std::move(attributes)](const model::AttributeUpdate& update) {
     if (!model::is_agent_report(update.name)) {
       sink(update.name, update.value, update.dampening);

@@ -32,6 +32,9 @@ class Generator {
     choose_setup(commands);
     add_steps(random_, commands, theme_, scenario_);
     maybe(40, "plan-time", {"20", "300", "2000"});
+    maybe(45, "agents", {"plugin", "plugin", "partial"});
+    maybe(25, "slow-rings");
+    maybe(scenario_.setting("quorum") == "device" ? 40 : 0, "device-time", {"1000", "3000"});
     return std::move(scenario_);
   }
 

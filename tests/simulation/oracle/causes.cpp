@@ -109,7 +109,9 @@ bool Causes::is_restart_seamless() const {
 
 void Causes::on_fault(Node& node, const Step& step, Reach reach) {
   const Scenario& scenario = world_.scenario;
-  const bool is_tolerated = reach == Reach::daemon && step.duration <= kShortOutage && !has_any() &&
+  // The next daemon waits for a write that has stalled.
+  const bool is_tolerated = reach == Reach::daemon && !node.suffers(Fault::disk_hang) &&
+                            step.duration <= kShortOutage && !has_any() &&
                             world_.loop.now() > last_activity_ + seconds(1) &&
                             is_restart_seamless() && !has_watchdog(scenario) && has_settled();
   // Under these settings, the nodes that lose quorum with this one are fenced as well.

@@ -217,7 +217,7 @@ Result<std::vector<std::string>> Disk::list(const std::string& directory) {
   return names;
 }
 
-Status Disk::make_directory(const std::string& path, mode_t mode) {
+Status Disk::make_directory(const std::string& path, std::optional<mode_t> mode) {
   if (path.empty() || state_->find(path) != nullptr) {
     return Done{};
   }
@@ -246,7 +246,8 @@ Status Disk::create(const std::string& path, std::string_view text, mode_t /*mod
 }
 
 Status Disk::sync_directory(const std::string& directory) {
-  return call(directory, {true, [directory](State& state) { state.sync_names(directory); }});
+  const std::string name = directory == "/" ? "" : directory;
+  return call(directory, {true, [name](State& state) { state.sync_names(name); }});
 }
 
 Status Disk::rename(const std::string& from, const std::string& to) {

@@ -51,7 +51,7 @@ class Disk final : public Files {
   Result<std::string> read(const std::string& path, std::size_t limit) override;
   std::optional<FileStatus> status(const std::string& path) override;
   Result<std::vector<std::string>> list(const std::string& directory) override;
-  Status make_directory(const std::string& path, mode_t mode) override;
+  Status make_directory(const std::string& path, std::optional<mode_t> mode) override;
   Status overwrite(const std::string& path, std::string_view text) override;
   Status create(const std::string& path, std::string_view text, mode_t mode) override;
   Status sync_directory(const std::string& directory) override;

@@ -222,14 +222,17 @@ TEST_F(Started, AnActionThatADaemonLeftUnfinishedHasFailedUntilAStop) {
       EXPECT_NE(next.doubt(probe, OperationStatus::done, rc).find(interrupted), std::string::npos);
     }
     perform(next, probe, 1);
-    EXPECT_NE(StartedResources(directory()).doubt(probe, OperationStatus::done, 7), "");
+    EXPECT_NE(StartedResources(mainstay::system_files(), directory())
+                  .doubt(probe, OperationStatus::done, 7),
+              "");
     perform(next, action("stop", old_));
     EXPECT_EQ(next.doubt(probe, OperationStatus::done, 7), "");
   }
 }
 
 TEST_F(Started, AnInterruptedActionThatBlocksItsResourceIsReportedOnce) {
-  ASSERT_TRUE(StartedResources(directory()).begins(action("start", old_)));
+  ASSERT_TRUE(
+      StartedResources(mainstay::system_files(), directory()).begins(action("start", old_)));
   StartedResources next(mainstay::system_files(), directory());
   ActionRequest probe = action("monitor", old_);
   probe.meta["on-fail"] = "block";
@@ -242,7 +245,8 @@ TEST_F(Started, FinishedActionsLeaveNoDoubt) {
   StartedResources first(mainstay::system_files(), directory());
   perform(first, action("start", old_));
   perform(first, action("promote", old_));
-  EXPECT_EQ(StartedResources(directory()).doubt(action("monitor", old_), OperationStatus::done, 8),
+  EXPECT_EQ(StartedResources(mainstay::system_files(), directory())
+                .doubt(action("monitor", old_), OperationStatus::done, 8),
             "");
   perform(first, action("stop", old_), 1);  // the cluster has this failure; a cleanup may clear it
   EXPECT_EQ(first.doubt(action("monitor", old_), OperationStatus::done, 7), "");

@@ -1,0 +1,178 @@
+// SPDX-License-Identifier: Apache-2.0
+// Every crash point of the CIB store, with every state that a power cut can leave there.
+#include <gtest/gtest.h>
+
+#include <cerrno>
+#include <set>
+
+#include "core/base/format.h"
+#include "core/base/log_outlet.h"
+#include "core/node/stored_cib.h"
+#include "tests/simulation/world/disk.h"
+
+namespace mainstay::simulation {
+namespace {
+
+using Steps = std::vector<Disk::Step>;
+using Epochs = std::set<std::uint64_t>;
+
+const std::string kStore = "/cib";
+constexpr std::uint64_t kUnreadable = 999;
+
+std::string configuration(std::uint64_t epoch) {
+  cib::Document document;
+  document.set_version({0, epoch, 0});
+  const cib::Change mark = {{.path = "/cib/configuration/nodes",
+                             .xml = formatted(R"(<node id="{0}" uname="n{0}"/>)", epoch)}};
+  MAINSTAY_CHECK(document.apply(mark, {}, {}));
+  document.set_version({0, epoch, 0});
+  return document.configuration_text();
+}
+
+/// The epoch with which mainstayd starts.
+std::uint64_t open(Disk& disk) {
+  const Result<node::StoredCib> stored = node::open_store(disk, kStore, false);
+  return stored ? stored->loaded.document.version().epoch : kUnreadable;
+}
+
+void for_each_power_cut(const Disk& disk, const std::function<void(Disk&)>& check) {
+  std::vector<std::pair<std::size_t, std::size_t>> choices;  // each with the number of its options
+  do {
+    Disk copy(disk);
+    std::size_t depth = 0;
+    copy.lose_power([&](std::size_t count) {
+      if (depth == choices.size()) {
+        choices.emplace_back(0, count);
+      }
+      return choices[depth++].first;
+    });
+    check(copy);
+    while (!choices.empty() && ++choices.back().first == choices.back().second) {
+      choices.pop_back();
+    }
+  } while (!choices.empty());
+}
+
+struct Outcomes {
+  Epochs during;              ///< after a power cut at any step
+  Epochs after;               ///< after a power cut that follows the last step
+  bool ends_damaged = false;  ///< that power cut can cause a warning
+};
+
+Outcomes outcomes_of(const Disk& initial, const Steps& steps) {
+  Outcomes outcomes;
+  Disk disk(initial);
+  for (const Disk::Step& step : steps) {
+    disk.apply(step);
+    for_each_power_cut(disk, [&](Disk& rebooted) { outcomes.during.insert(open(rebooted)); });
+  }
+  for_each_power_cut(disk, [&](Disk& rebooted) {
+    Disk copy(rebooted);
+    const Result<node::StoredCib> stored = node::open_store(copy, kStore, false);
+    outcomes.ends_damaged = outcomes.ends_damaged || !stored || !stored->loaded.notices.empty();
+    outcomes.after.insert(open(rebooted));
+  });
+  return outcomes;
+}
+
+class StoreCrash : public testing::Test {
+ protected:
+  StoreCrash() {
+    redirect_log([](std::string_view, const LogFields&) {});
+    MAINSTAY_CHECK(disk_.make_durable_directory(kStore));
+  }
+
+  Status store(std::uint64_t epoch) {
+    return cib_store::write_generation(disk_, kStore, configuration(epoch), 2);
+  }
+  void store_up_to(std::uint64_t epoch) {
+    for (std::uint64_t each = 1; each <= epoch; ++each) {
+      ASSERT_TRUE(store(each));
+    }
+  }
+  Steps steps_of_store(std::uint64_t epoch) {
+    return disk_.record([&] { EXPECT_TRUE(store(epoch)); });
+  }
+  Steps steps_of_start() {
+    return disk_.record([&] { open(disk_); });
+  }
+
+  Disk disk_;
+};
+
+TEST_F(StoreCrash, TheFirstWriteLeavesNothingOrAll) {
+  const Outcomes outcomes = outcomes_of(disk_, steps_of_store(5));
+  EXPECT_EQ(outcomes.during, (Epochs{cib::Document().version().epoch, 5}));
+  EXPECT_EQ(outcomes.after, Epochs{5});
+}
+
+TEST_F(StoreCrash, ALaterWriteLeavesTheOldOrTheNewConfiguration) {
+  store_up_to(4);
+  const Outcomes outcomes = outcomes_of(disk_, steps_of_store(5));
+  EXPECT_EQ(outcomes.during, (Epochs{4, 5}));
+  EXPECT_EQ(outcomes.after, Epochs{5});
+  EXPECT_FALSE(outcomes.ends_damaged);
+}
+
+/// The second sync is that of the copy, which only an edit by another program needs.
+TEST_F(StoreCrash, TheSyncsOfTheFileAndOfTheDirectoryAreNeeded) {
+  store_up_to(4);
+  const Steps steps = steps_of_store(5);
+  std::vector<bool> is_needed;
+  for (std::size_t index = 0; index < steps.size(); ++index) {
+    if (steps[index].is_sync) {
+      Steps without = steps;
+      without.erase(without.begin() + static_cast<std::ptrdiff_t>(index));
+      const Outcomes outcomes = outcomes_of(disk_, without);
+      is_needed.push_back(outcomes.after != Epochs{5} || outcomes.ends_damaged);
+    }
+  }
+  EXPECT_EQ(is_needed, (std::vector{true, false, true}));
+}
+
+TEST_F(StoreCrash, AWriteWithAFailedCallIsAcknowledgedOnlyIfItIsDurable) {
+  store_up_to(4);
+  for (int failing = 0, calls = 0; failing <= calls; ++failing) {
+    SCOPED_TRACE(failing);
+    calls = 0;
+    disk_.write_error = [&] { return calls++ == failing ? EIO : 0; };
+    bool is_acknowledged = false;
+    const Steps steps = disk_.record([&] { is_acknowledged = store(5).has_value(); });
+    Outcomes outcomes = outcomes_of(disk_, steps);
+    EXPECT_TRUE(!is_acknowledged || outcomes.after == Epochs{5});
+    outcomes.during.insert({4, 5});
+    EXPECT_EQ(outcomes.during, (Epochs{4, 5}));
+  }
+}
+
+/// The daemon then has the new configuration, and reports that as stored.
+TEST_F(StoreCrash, WhatAStartLoadsAfterAKilledWriterIsDurable) {
+  store_up_to(4);
+  for (const Disk::Step& step : steps_of_store(5)) {
+    disk_.apply(step);
+    Disk restarted(disk_);
+    const std::uint64_t loaded = open(restarted);
+    for_each_power_cut(restarted, [&](Disk& rebooted) { ASSERT_GE(open(rebooted), loaded); });
+  }
+}
+
+TEST_F(StoreCrash, AnEditByAnotherProgramIsAdoptedDespiteAPowerCut) {
+  store_up_to(4);
+  disk_.install(kStore + "/cib.xml", configuration(7));
+  EXPECT_EQ(outcomes_of(disk_, steps_of_start()).during, Epochs{7});
+}
+
+TEST_F(StoreCrash, AnOutdatedEditIsRejectedDespiteAPowerCut) {
+  store_up_to(4);
+  disk_.install(kStore + "/cib.xml", configuration(2));
+  EXPECT_EQ(outcomes_of(disk_, steps_of_start()).during, Epochs{4});
+}
+
+TEST_F(StoreCrash, ADamagedFileIsReplacedByItsCopyDespiteAPowerCut) {
+  store_up_to(4);
+  disk_.install(kStore + "/cib.xml", "<cib");
+  EXPECT_EQ(outcomes_of(disk_, steps_of_start()).during, Epochs{4});
+}
+
+}  // namespace
+}  // namespace mainstay::simulation
