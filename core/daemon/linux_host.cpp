@@ -9,7 +9,8 @@
 namespace mainstay::daemon {
 namespace {
 
-node::Settings with_cgroup(node::Settings settings) {
+node::Settings with_cgroup(const node::Settings& configured) {
+  node::Settings settings = configured;
   settings.cgroup = os::delegated_cgroup();
   return settings;
 }

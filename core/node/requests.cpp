@@ -5,6 +5,7 @@
 #include <type_traits>
 #include <utility>
 
+#include "core/cib/excerpt.h"
 #include "core/cib/query.h"
 #include "core/ipc/audited_command.h"
 #include "core/model/agent_report.h"

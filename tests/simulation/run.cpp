@@ -195,29 +195,8 @@ class Run {
            });
   }
 
-  /// Whether the cluster can recover without the administrator, provided that it has quorum.
-  bool is_self_sufficient(const NodeSet& members) {
-    // The first release cannot fence, and neither can a node without a path to the storage.
-    const bool may_fence = std::ranges::all_of(members,
-                                               [&](NodeId id) {
-                                                 const Node& node = world_.node(id);
-                                                 return !node.cut_off_since_boot &&
-                                                        (members.size() > 1 || node.reaches_data());
-                                               }) &&
-                           std::ranges::none_of(world_.nodes, [](const Node& node) {
-                             return node.daemon && node.daemon->level() == 0;
-                           });
-    // Nothing proves a reset of a node that never had quorum, that runs without mainstayd, or that
-    // may have withdrawn its watchdog for maintenance.
-    const bool is_watchdog_unknown =
-        has_watchdog(world_.scenario) &&
-        std::ranges::any_of(world_.corosync.nodelist(), [&](NodeId id) {
-          return !members.contains(id) &&
-                 (!world_.node(id).has_settled_with_quorum ||
-                  world_.administrator.restricts_resources() ||
-                  (!world_.node(id).is_enabled() && world_.corosync.is_running(id)));
-        });
-    // The same holds for a remote node, whose watchdog is known only while it is connected.
+  bool has_unrecoverable_remote(const NodeSet& members) {
+    // The watchdog of a remote node is known only while that node is connected.
     const bool is_remote_unfenceable =
         (has_watchdog(world_.scenario) || world_.scenario.has("unfenceable-remotes")) &&
         std::ranges::any_of(world_.remotes, [](const auto& entry) {
@@ -257,6 +236,32 @@ class Run {
     const bool awaits_remote =
         world_.scenario.has("old-level") && world_.administrator.restricts_resources() &&
         std::ranges::any_of(world_.remotes, [](const auto& entry) { return !entry.second.daemon; });
+    return awaits_remote || is_partly_fenced || (!members.empty() && is_fencing_forgotten) ||
+           is_remote_unfenceable || is_remote_unseen || is_remote_forgotten;
+  }
+
+  /// Whether the cluster can recover without the administrator, provided that it has quorum.
+  bool is_self_sufficient(const NodeSet& members) {
+    // The first release cannot fence, and neither can a node without a path to the storage.
+    const bool may_fence = std::ranges::all_of(members,
+                                               [&](NodeId id) {
+                                                 const Node& node = world_.node(id);
+                                                 return !node.cut_off_since_boot &&
+                                                        (members.size() > 1 || node.reaches_data());
+                                               }) &&
+                           std::ranges::none_of(world_.nodes, [](const Node& node) {
+                             return node.daemon && node.daemon->level() == 0;
+                           });
+    // Nothing proves a reset of a node that never had quorum, that runs without mainstayd, or that
+    // may have withdrawn its watchdog for maintenance.
+    const bool is_watchdog_unknown =
+        has_watchdog(world_.scenario) &&
+        std::ranges::any_of(world_.corosync.nodelist(), [&](NodeId id) {
+          return !members.contains(id) &&
+                 (!world_.node(id).has_settled_with_quorum ||
+                  world_.administrator.restricts_resources() ||
+                  (!world_.node(id).is_enabled() && world_.corosync.is_running(id)));
+        });
     // No node fences itself.
     const bool needs_peer = members.size() == 1 && world_.node(*members.begin()).deserves_fencing;
     // An added node may never have received the configuration.
@@ -274,9 +279,8 @@ class Run {
         std::ranges::any_of(members,
                             [&](NodeId id) { return world_.node(id).clock_skew != Duration{0}; });
     return !mixes_clocks && may_fence && !has_disabled_device() && has_configuration &&
-           !is_watchdog_unknown && !needs_peer && !awaits_remote && !is_partly_fenced &&
-           (members.empty() || !is_fencing_forgotten) && !is_remote_unfenceable &&
-           !is_remote_unseen && !is_remote_forgotten && !world_.oracle.needs_cleanup();
+           !is_watchdog_unknown && !needs_peer && !has_unrecoverable_remote(members) &&
+           !world_.oracle.needs_cleanup();
   }
 
   void recover_unattended() {

@@ -75,8 +75,7 @@ TEST_F(Writer, ReplacesAHungProcessAndAllowsASlowOneMoreTime) {
                             "exec " MAINSTAY_PROGRAM_DIRECTORY "/mainstay-cib-writer \"$@\"\n";
   std::filesystem::permissions(program, std::filesystem::perms::owner_all);
   writer_.reset();
-  writer_.emplace(linux_.parts(),
-                  CibWriter::Place{program, directory_, lock_.get(), Duration{100}},
+  writer_.emplace(linux_.parts(), CibWriter::Place{program, directory_, lock_.get(), Duration{100}},
                   [this](const cib::Version& version, const std::optional<Error>& error) {
                     done_.push_back(error ? error->context : version.text());
                   });

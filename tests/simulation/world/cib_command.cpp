@@ -227,7 +227,8 @@ struct CibCommand {
 cib_edit::Snapshot read_snapshot(const Node& node) {
   const controller::Controller& controller = *node.daemon->controller();
   ipc::ClusterStatus status;
-  static_cast<model::ClusterStatus&>(status) = controller.info();
+  const controller::ClusterInfo info = controller.info();
+  static_cast<model::ClusterStatus&>(status) = static_cast<const model::ClusterStatus&>(info);
   return {controller.cib(), std::move(status), node.name, node.clock().local()};
 }
 
