@@ -180,7 +180,7 @@ def test_reports(lab, cluster):
     cluster.cli("check", code=78, expect=f"no device can fence {FAR}")
     cluster.type("node1", lab.bmcs.device_commands([FAR])[0])
     add_services(cluster)
-    cluster.shows("3 resources running. 3 of 3 nodes online")
+    cluster.shows("3 resources running. db-clone cannot fail over. 3 of 3 nodes online")
     cluster.check_reports(FAR, "remote", "VIP")
     cluster.type(FAR, "mainstay status", expect=(*ON_FAR, "mainstay-remoted: active/enabled"))
     cluster.cli("check", expect="0 errors, 0 warnings")
