@@ -138,7 +138,13 @@ void Causes::on_command(Node& node, const Args& args) {
     if (starves_watchdog) {
       world_.oracle.on_fault(Duration{0});
     }
-    if (starves_watchdog || !is_restart_seamless()) {
+    // 0.3.0 acts on the dependents of a resource before its probe on a remote node has ended.
+    const bool outruns_probes = args[0] == "restart" && args.back() == "--all" &&
+                                !world_.remotes.empty() &&
+                                std::ranges::any_of(world_.nodes, [](const Node& each) {
+                                  return each.daemon && each.daemon->level() < controller::kLevel;
+                                });
+    if (starves_watchdog || outruns_probes || !is_restart_seamless()) {
       add_cluster(Duration{0});
     }
   } else if (is_harmless(args)) {

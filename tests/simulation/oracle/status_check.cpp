@@ -49,7 +49,7 @@ Facts shown_facts(const model::ClusterState& state) {
       continue;
     }
     for (const int index : resource.running_on) {
-      facts.insert(running_fact(resource.base, resource.role == model::Role::promoted,
+      facts.insert(running_fact(primitive_of(resource.base), resource.role == model::Role::promoted,
                                 state.nodes.at(static_cast<std::size_t>(index)).name));
     }
   }
