@@ -49,7 +49,7 @@ def set_up(lab, admin, nodes):
 
 
 def wait_idle(admin, node):
-    admin.type_until(node, f"{CRM}/crm_resource --wait")
+    admin.type(node, f"{CRM}/crm_resource --wait")
 
 
 def nobody_was_fenced(lab, admin):
