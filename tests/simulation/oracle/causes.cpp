@@ -144,7 +144,8 @@ void Causes::on_command(Node& node, const Args& args) {
                                 std::ranges::any_of(world_.nodes, [](const Node& each) {
                                   return each.daemon && each.daemon->level() < controller::kLevel;
                                 });
-    if (starves_watchdog || outruns_probes || !is_restart_seamless()) {
+    moves_everything_ = moves_everything_ || outruns_probes;
+    if (starves_watchdog || !is_restart_seamless()) {
       add_cluster(Duration{0});
     }
   } else if (is_harmless(args)) {
