@@ -61,13 +61,13 @@ mainstay_tests_of(core/cib_edit TESTS unit_cib_edit unit_cli)
 mainstay_tests_of(core/cib_store TESTS unit_cib_store simulation_store_crash)
 mainstay_tests_of(core/cli TESTS unit_cli component_daemon component_crm_mon component_crm_tools component_agent_conformance NEED product)
 mainstay_tests_of(core/config_yaml TESTS unit_config_yaml component_config_file night_config_examples NEED product)
-mainstay_tests_of(core/controller TESTS unit_controller simulation_written simulation_generated simulation_found
+mainstay_tests_of(core/controller TESTS unit_controller unit_formats simulation_written simulation_generated simulation_found
                   simulation_planted_patches)
 mainstay_tests_of(core/corosync_conf TESTS unit_corosync_conf)
 mainstay_tests_of(core/daemon TESTS component_daemon)
 mainstay_tests_of(core/executor TESTS unit_executor component_agents component_ocf_executable NEED product)
 mainstay_tests_of(core/fencing TESTS unit_fencing)
-mainstay_tests_of(core/ipc TESTS unit_ipc)
+mainstay_tests_of(core/ipc TESTS unit_ipc unit_formats)
 mainstay_tests_of(core/membership TESTS unit_membership component_membership simulation_written simulation_generated
                   NEED membership_probe mainstay-quorum mainstay-corosync)
 mainstay_tests_of(core/metrics TESTS unit_metrics component_daemon)

@@ -17,7 +17,7 @@ namespace {
 constexpr const char* kUsage =
     "usage: simulation_generated [--first=SEED] [--count=N] [--max-failures=N] [--promise=NAME]\n"
     "                            [--with=TEXT] [--no-shrink] [--trace] [--save-inputs=DIR]\n"
-    "                            [--seeds=N] [--line=N] [FILE]...\n";
+    "                            [--seeds=N] [--line=N] [--fingerprint] [FILE]...\n";
 constexpr std::size_t kMaxFileSize = 65'536;
 
 /// The scenario that is running, for the report of a crash.
@@ -95,17 +95,25 @@ class Search {
     }
   }
 
-  std::optional<Violation> run(const Scenario& scenario, bool trace) const {
+  std::optional<Violation> run(const Scenario& scenario, bool trace,
+                               std::uint64_t* fingerprint = nullptr) const {
     current_scenario() = "# CRASH\n" + to_text(scenario);
     const bool saves = trace && options_.contains("save-inputs");
-    return run_scenario(
-        scenario, {.trace = trace, .input_directory = saves ? options_.at("save-inputs") : ""});
+    return run_scenario(scenario, {.trace = trace,
+                                   .input_directory = saves ? options_.at("save-inputs") : "",
+                                   .fingerprint = fingerprint});
   }
 
   void check(Scenario scenario, const std::string& source) {
     ++scenarios_;
     const bool traces = options_.contains("trace");
-    Violation violation = run(scenario, traces).value_or(Violation{});
+    std::uint64_t fingerprint = 0;
+    const bool sums = options_.contains("fingerprint");
+    Violation violation =
+        run(scenario, traces, sums ? &fingerprint : nullptr).value_or(Violation{});
+    if (sums) {
+      print_to(stdout, "{:016x} {}\n", fingerprint, source);
+    }
     if (violation.promise.empty() ||
         (options_.contains("promise") && options_.at("promise") != violation.promise)) {
       return;
@@ -134,8 +142,9 @@ class Search {
 };
 
 int run_program(const Args& args) {
-  const std::set<std::string> known = {"first", "count", "max-failures", "promise", "no-shrink",
-                                       "trace", "with",  "save-inputs",  "seeds",   "line"};
+  const std::set<std::string> known = {"first",     "count", "max-failures", "promise",
+                                       "no-shrink", "trace", "with",         "save-inputs",
+                                       "seeds",     "line",  "fingerprint"};
   Options options;
   Args files;
   for (const std::string& arg : args) {

@@ -3,6 +3,7 @@
 
 #include <utility>
 
+#include "core/base/variants.h"
 #include "core/membership/corosync.h"
 #include "core/remote/remote_role.h"
 #include "tests/simulation/generator/initial_cib.h"
@@ -25,6 +26,25 @@ node::Settings settings_of(const World& world, const Node& node) {
   settings.watchdog = has_device ? "/dev/watchdog" : "";
   settings.watchdog_timeout = kWatchdogTimeout.count();
   return settings;
+}
+
+/// The other effects count by their type alone.
+std::string content_of(const controller::Effect& effect) {
+  using namespace controller;
+  return std::visit(
+      Overloaded{
+          [](const Broadcast& sent) { return sent.payload; },
+          [](const SendOnLink& sent) { return sent.frame; },
+          [](const SaveRestartRecord& saved) { return saved.record; },
+          [](const StoreCib& stored) { return stored.text; },
+          [](const Condition& condition) { return condition.text; },
+          [](const Reply& reply) { return reply.error ? reply.error->context : reply.detail; },
+          [](const Note& note) { return note.message; },
+          [](const ArmTimer& armed) {
+            return formatted("{} {}", armed.timer, armed.due.time_since_epoch().count());
+          },
+          [](const auto& /*other*/) { return std::string(); }},
+      effect);
 }
 
 }  // namespace
@@ -94,6 +114,9 @@ const controller::Controller* Daemon::controller() const {
 
 void Daemon::observe(const controller::Effect& effect) {
   world_.counters.on_effect(machine_.name, effect);
+  if (std::uint64_t* sum = world_.options.fingerprint) {
+    *sum = controller::fingerprint(formatted("{} {}", effect.index(), content_of(effect)), *sum);
+  }
   if (const auto* action = std::get_if<controller::RunAction>(&effect)) {
     world_.oracle.on_request(machine_, action->request);
   } else if (const auto* note = std::get_if<controller::Note>(&effect);

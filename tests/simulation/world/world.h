@@ -24,8 +24,9 @@
 namespace mainstay::simulation {
 
 struct RunOptions {
-  bool trace = false;                ///< Prints every event on stdout.
-  std::string input_directory = {};  ///< Receives the scheduler's inputs, unless it is empty.
+  bool trace = false;                    ///< Prints every event on stdout.
+  std::string input_directory = {};      ///< Receives the scheduler's inputs, unless it is empty.
+  std::uint64_t* fingerprint = nullptr;  ///< If set, every effect of every node changes it.
 };
 
 struct World {
