@@ -1,11 +1,25 @@
 # SPDX-License-Identifier: Apache-2.0
 mainstay_library(controller
-  SOURCES controller.cpp fence_steps.cpp leave_steps.cpp order_steps.cpp quorum_steps.cpp store_steps.cpp sync_steps.cpp watchdog_steps.cpp
-          context.cpp clients.cpp designated_controller.cpp durability.cpp fencing_coordinator.cpp latency.cpp local_operations.cpp
-          own_attributes.cpp packed_action.cpp plan.cpp real_planner.cpp replica.cpp replica_attributes.cpp replica_fencing.cpp
-          sync_round.cpp transition.cpp transport.cpp fence_wire.cpp messages.cpp replica_codec.cpp restart_record.cpp wire.cpp
-          history_steps.cpp link_protocol.cpp remote_deadlines.cpp remote_policy.cpp remote_sessions.cpp remote_steps.cpp
-          replica_connections.cpp replica_remotes.cpp background_plan.cpp packed_messages.cpp delivery_steps.cpp
-          in_flight_order.cpp probe_order.cpp replica_evidence.cpp restore_steps.cpp unseen_order.cpp
-          migration_order.cpp announcements.cpp
+  SOURCES
+    wire/cbor.cpp wire/codec.cpp wire/link_protocol.cpp wire/messages.cpp wire/packed_messages.cpp wire/restart_record.cpp
+    wire/transport.cpp
+    replica/actions.cpp replica/attributes.cpp replica/cluster_nodes.cpp replica/configurations.cpp replica/connections.cpp
+    replica/evidence.cpp replica/fencing_records.cpp replica/operation_records.cpp replica/remote_nodes.cpp replica/replica.cpp
+    replica/snapshot.cpp
+    context/context.cpp context/history.cpp context/inbox.cpp context/sync_round.cpp
+    local/attribute_sender.cpp local/latency.cpp local/local_operations.cpp local/own_attributes.cpp local/packed_action.cpp
+    quorum/authority.cpp quorum/contact.cpp quorum/votes.cpp
+    storage/configuration_storage.cpp storage/durability.cpp storage/live_migrations.cpp storage/predecessor.cpp
+    storage/restart_recorder.cpp
+    clients/clients.cpp clients/fencing_requests.cpp
+    transition/describe.cpp transition/in_flight_order.cpp transition/migration_order.cpp transition/plan.cpp
+    transition/probe_order.cpp transition/real_planner.cpp transition/transition.cpp transition/unseen_order.cpp
+    fencing/fencing_coordinator.cpp
+    remote/remote_deadlines.cpp remote/remote_policy.cpp remote/remote_sessions.cpp remote/remote_supervisor.cpp
+    dc/announcements.cpp dc/background_plan.cpp dc/designated_controller.cpp
+    departure/departure.cpp departure/watchdog_notice.cpp
+    join/join.cpp
+    handlers/action_handler.cpp handlers/attribute_handler.cpp handlers/change_handler.cpp handlers/fencing_handler.cpp
+    handlers/local_actions.cpp handlers/remote_handler.cpp
+    controller.cpp ordered_messages.cpp status.cpp
   DEPENDS mainstay_base mainstay_model mainstay_cib mainstay_scheduler mainstay_fencing)

@@ -7,12 +7,13 @@
 #include <string>
 #include <vector>
 
+#include "core/base/invariants.h"
 #include "core/base/time.h"
 #include "core/cib/document.h"
-#include "core/controller/effect.h"
-#include "core/controller/event.h"
-#include "core/controller/messages.h"
-#include "core/controller/plan.h"
+#include "core/controller/context/effect.h"
+#include "core/controller/context/event.h"
+#include "core/controller/transition/plan.h"
+#include "core/controller/wire/messages.h"
 #include "core/fencing/record.h"
 #include "core/model/cluster_status.h"
 #include "core/model/monitor_times.h"
@@ -36,8 +37,8 @@ class Controller {
   /// `stored` is the CIB found on disk, or a new one. `instance_id` is unique to this process.
   /// Without a planner the real scheduler plans. A lower `level` is that of an earlier release.
   /// `accepted` was found with `stored`.
-  Controller(model::Node self, cib::Document stored, std::string instance_id, Planner planner = {},
-             int level = kLevel, const cib::Accepted& accepted = {});
+  Controller(model::Node self, cib::Document stored, const std::string& instance_id,
+             Planner planner = {}, int level = kLevel, const cib::Accepted& accepted = {});
   Controller(Controller&&) noexcept;
   Controller& operator=(Controller&&) noexcept;
   ~Controller();
@@ -65,6 +66,9 @@ class Controller {
   bool expects_migration() const;
   /// Whether a change with that key (ChangeCib::once) was applied lately, through any node.
   bool has_done(const std::string& once) const;
+
+  /// Checks the invariants of all parts. Call it between events.
+  void check(Invariants& invariants);
 
  private:
   class State;

@@ -11,7 +11,7 @@
 #include <boost/asio/io_context.hpp>
 
 #include "core/base/while_alive.h"
-#include "core/controller/event.h"
+#include "core/controller/context/event.h"
 #include "core/daemon/link_pipe.h"
 #include "core/ipc/frame_socket.h"
 #include "core/node/links.h"

@@ -2,6 +2,8 @@
 #include "core/daemon/linux_host.h"
 
 #include <csignal>
+#include <cstdio>
+#include <cstdlib>
 #include <utility>
 
 #include "core/os/linux/host_cgroup.h"
@@ -13,6 +15,11 @@ node::Settings with_cgroup(const node::Settings& configured) {
   node::Settings settings = configured;
   settings.cgroup = os::delegated_cgroup();
   return settings;
+}
+
+void abort_test(const std::string& violation) {
+  std::fprintf(stderr, "invariant violated: %s\n", violation.c_str());
+  std::abort();
 }
 
 }  // namespace
@@ -34,7 +41,9 @@ LinuxHost::LinuxHost(boost::asio::io_context& io, os::System system, const Optio
              .exit = while_alive_([this](int status) {
                exit_status_ = status;
                io_.stop();
-             })},
+             }),
+             .on_violation =
+                 std::getenv("MAINSTAY_ABORT_ON_VIOLATION") != nullptr ? abort_test : nullptr},
             with_cgroup(options), service) {}
 
 Status LinuxHost::start(node::Role& role, std::function<void()> on_hangup) {

@@ -129,6 +129,21 @@ class AgentExecutor::Engine {
     return found == slots_.end() ? 0 : found->second->pid();
   }
 
+  void check(Invariants& invariants) const {
+    std::size_t known = 0;
+    for (const auto& [resource, queue] : queues_) {
+      invariants.require(!queue.empty(), "the executor keeps no empty queue", resource);
+      for (const JobPtr& job : queue) {
+        invariants.require(!job->routed || job == queue.front(),
+                           "a resource runs one action at a time", resource);
+        known += jobs_.count(job->request.call_id);
+      }
+    }
+    invariants.require(known == jobs_.size(),
+                       "each pending action is in the queue of its resource");
+    started_.check(invariants);
+  }
+
  private:
   void on_catalog(Result<Catalog> catalog) {
     if (catalog) {
@@ -563,6 +578,10 @@ std::vector<std::string> AgentExecutor::notices() const {
     }
   }
   return notices;
+}
+
+void AgentExecutor::check(Invariants& invariants) const {
+  engine_->check(invariants);
 }
 
 const Catalog& AgentExecutor::catalog() const {

@@ -5,6 +5,7 @@
 #include <memory>
 #include <string>
 
+#include "core/base/invariants.h"
 #include "core/executor/catalog.h"
 #include "core/executor/executor.h"
 #include "core/executor/scripts.h"
@@ -46,6 +47,8 @@ class AgentExecutor final : public Executor {
   void unwatch(const std::string& resource) override;
   std::vector<std::string> started() const override;
   std::vector<std::string> notices() const override;
+
+  void check(Invariants& invariants) const;
 
   /// Empty until it has been read.
   const Catalog& catalog() const;

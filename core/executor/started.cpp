@@ -369,6 +369,15 @@ void StartedResources::forget(const std::string& resource) {
   }
 }
 
+void StartedResources::check(Invariants& invariants) const {
+  for (const auto* resources : {&interrupted_, &unsaved_}) {
+    for (const std::string& resource : *resources) {
+      invariants.require(entries_.contains(resource),
+                         "an interrupted or unsaved start counts as started", resource);
+    }
+  }
+}
+
 std::string StartedResources::file_of(const std::string& resource) const {
   return directory_ + "/" + entry_file(resource);
 }

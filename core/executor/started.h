@@ -10,6 +10,7 @@
 #include <unordered_set>
 
 #include "core/base/files.h"
+#include "core/base/invariants.h"
 #include "core/base/result.h"
 #include "core/model/operation.h"
 
@@ -72,6 +73,7 @@ class StartedResources {
   void forget(const std::string& resource);
 
   const std::unordered_map<std::string, Started>& entries() const { return entries_; }
+  void check(Invariants& invariants) const;
 
  private:
   void read(const std::string& path);

@@ -8,7 +8,7 @@
 #include "core/base/log.h"
 #include "core/base/memory.h"
 #include "core/cib/node_names.h"
-#include "core/controller/restart_record.h"
+#include "core/controller/wire/restart_record.h"
 #include "core/corosync_conf/corosync_conf.h"
 #include "core/fencing/device.h"
 #include "core/fencing/watchdog_record.h"
@@ -116,6 +116,12 @@ bool ClusterRole::needs_watchdog() const {
   }
   const auto restarted = node_.restart_file().read();
   return restarted && !controller::decode_restart_record(restarted->record).arriving.empty();
+}
+
+void ClusterRole::check(Invariants& invariants) {
+  if (controller_) {
+    controller_->check(invariants);
+  }
 }
 
 void ClusterRole::on_shutdown() {
@@ -388,6 +394,7 @@ std::vector<std::string> ClusterRole::notices(const controller::ClusterInfo& inf
   }
   append(notices_.about_agents(cib()));
   append(node_.executor().notices());
+  append(node_.self_check().notices());
   if (const std::uint64_t dropped = alert_agents_.dropped(); dropped > 0) {
     notices.push_back(formatted(
         "{} alerts were dropped since mainstayd started because alert agents are too slow",

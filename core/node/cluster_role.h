@@ -67,6 +67,7 @@ class ClusterRole final : public Role, private membership::Listener {
   bool awaits_disk() const override { return writer_.may_take_long(); }
   bool needs_watchdog() const override;
   bool is_healthy() const override { return !planner_.is_stuck(); }
+  void check(Invariants& invariants) override;
   void on_beat() override;
   void on_agent_note(const std::string& resource, const std::string& note) override {
     notices_.set_agent_note(resource, note);

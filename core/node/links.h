@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <string_view>
 
-#include "core/controller/effect.h"
+#include "core/controller/context/effect.h"
 
 namespace mainstay::node {
 

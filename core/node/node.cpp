@@ -121,6 +121,21 @@ void Node::dispatch(const controller::Event& event) {
     std::visit(Performer{*this, effect}, effect);
   }
   role_->after_event();
+  if (host_.on_violation) {
+    const Invariants checked = check();
+    for (const Invariants::Violation& violation : checked.violations()) {
+      host_.on_violation(text_of(violation));
+    }
+  }
+}
+
+Invariants Node::check() {
+  Invariants invariants;
+  role_->check(invariants);
+  executor_.check(invariants);
+  invariants.require(postponed_.empty() || phase_ == Phase::handing_over,
+                     "actions are postponed only during a hand-over");
+  return invariants;
 }
 
 void Node::run(controller::RunAction&& action) {
@@ -149,6 +164,7 @@ void Node::beat() {
   }
   next_beat_.after(pause, [this] {
     role_->on_beat();  // This comes first, so that its event detects a stall.
+    self_check_.report(check());
     beat();
   });
 }

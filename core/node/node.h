@@ -11,6 +11,7 @@
 #include "core/node/restart_file.h"
 #include "core/node/restart_query.h"
 #include "core/node/role.h"
+#include "core/node/self_check.h"
 #include "core/node/settings.h"
 #include "core/node/timer_table.h"
 #include "core/node/watchdog.h"
@@ -28,6 +29,9 @@ struct Host {
   std::function<void(int status)> exit;
   /// If set, it receives each effect before that is performed.
   std::function<void(const controller::Effect&)> observe = {};
+  /// For tests. If set, the invariants are checked after every event, and it receives each
+  /// violation. Otherwise they are checked every few seconds, and SelfCheck reports them.
+  std::function<void(const std::string& violation)> on_violation = {};
 };
 
 /// The names under which a daemon is known on its machine.
@@ -55,6 +59,7 @@ class Node {
   const Host& host() const { return host_; }
   const Settings& settings() const { return settings_; }
   const executor::Executor& executor() const { return executor_; }
+  const SelfCheck& self_check() const { return self_check_; }
   Watchdog& watchdog() { return watchdog_; }
   RestartFile& restart_file() { return restart_file_; }
 
@@ -65,6 +70,7 @@ class Node {
 
   void dispatch(const controller::Event& event);
   void run(controller::RunAction&& action);
+  Invariants check();
   void beat();
   void stop_or_hand_over();
   void shut_down();
@@ -79,6 +85,7 @@ class Node {
   Watchdog watchdog_;
   RestartFile restart_file_;
   RestartQuery restart_query_;
+  SelfCheck self_check_;
   TimerTable timers_;
   os::Timer next_beat_;
   os::Timer next_disk_check_;

@@ -3,7 +3,7 @@
 
 #include <utility>
 
-#include "core/controller/link_protocol.h"
+#include "core/controller/wire/link_protocol.h"
 #include "core/ipc/audited_command.h"
 
 namespace mainstay::node {

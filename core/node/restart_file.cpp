@@ -6,7 +6,7 @@
 #include "core/base/log.h"
 #include "core/cib/evidence.h"
 #include "core/cib/history.h"
-#include "core/controller/restart_record.h"
+#include "core/controller/wire/restart_record.h"
 
 namespace mainstay::node {
 namespace {

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "core/base/files.h"
-#include "core/controller/event.h"
+#include "core/controller/context/event.h"
 
 namespace mainstay::node {
 

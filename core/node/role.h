@@ -6,8 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "core/controller/effect.h"
-#include "core/controller/event.h"
+#include "core/base/invariants.h"
+#include "core/controller/context/effect.h"
+#include "core/controller/context/event.h"
 #include "core/node/clients.h"
 
 namespace mainstay::node {
@@ -39,6 +40,9 @@ class Role {
   virtual bool needs_watchdog() const = 0;
   /// False asks the service manager to restart the daemon.
   virtual bool is_healthy() const { return true; }
+
+  /// Checks the invariants of the state machine, between two events.
+  virtual void check(Invariants& invariants) = 0;
 
   /// Every few seconds.
   virtual void on_beat() {}

@@ -6,8 +6,8 @@
 #include <unordered_map>
 #include <utility>
 
-#include "core/controller/effect.h"
-#include "core/controller/event.h"
+#include "core/controller/context/effect.h"
+#include "core/controller/context/event.h"
 #include "core/os/loop.h"
 
 namespace mainstay::node {

@@ -17,7 +17,7 @@
 #include "core/base/format.h"
 #include "core/base/secrets.h"
 #include "core/base/words.h"
-#include "core/controller/link_protocol.h"
+#include "core/controller/wire/link_protocol.h"
 #include "core/daemon/link_pipe.h"
 #include "core/ipc/frame_socket.h"
 #include "core/remote/tls_link.h"

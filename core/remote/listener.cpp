@@ -7,7 +7,7 @@
 
 #include "core/base/format.h"
 #include "core/base/log.h"
-#include "core/controller/link_protocol.h"
+#include "core/controller/wire/link_protocol.h"
 #include "core/ipc/protocol.h"
 
 namespace mainstay::remote {

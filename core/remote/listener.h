@@ -9,7 +9,7 @@
 
 #include <boost/asio/io_context.hpp>
 
-#include "core/controller/event.h"
+#include "core/controller/context/event.h"
 #include "core/node/links.h"
 #include "core/remote/tls_link.h"
 

@@ -367,4 +367,12 @@ void RemoteController::leave_if_due() {
       controller::Left{.watchdog_withdrawn = !relies_on_watchdog() || !runs_resources()});
 }
 
+void RemoteController::check(Invariants& invariants) const {
+  local_.check(invariants);
+  invariants.require(!is_resumed_ || link_ != 0, "a session has a link");
+  invariants.require(
+      !is_resumed_ || (sent_ >= acknowledged_ && sent_ - acknowledged_ <= reports_.size()),
+      "a report is kept from its sending until its acknowledgement");
+}
+
 }  // namespace mainstay::remote

@@ -10,10 +10,10 @@
 #include <string>
 #include <vector>
 
-#include "core/controller/event.h"
-#include "core/controller/link_protocol.h"
-#include "core/controller/local_operations.h"
-#include "core/controller/own_attributes.h"
+#include "core/controller/context/event.h"
+#include "core/controller/local/local_operations.h"
+#include "core/controller/local/own_attributes.h"
+#include "core/controller/wire/link_protocol.h"
 
 namespace mainstay::remote {
 
@@ -42,6 +42,8 @@ class RemoteController {
   bool relies_on_watchdog() const { return host_.relies_on_watchdog; }
   /// True while the node has a live session or runs nothing.
   bool may_feed_watchdog(TimePoint now) const;
+
+  void check(Invariants& invariants) const;
 
  private:
   struct Report {

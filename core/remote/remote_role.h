@@ -31,6 +31,7 @@ class RemoteRole final : public node::Role {
   bool may_restart() const override { return true; }
   /// The controller withdraws the watchdog with its Left effect.
   bool needs_watchdog() const override { return true; }
+  void check(Invariants& invariants) override { controller_->check(invariants); }
   void on_shutdown() override;
 
   void beat_links();

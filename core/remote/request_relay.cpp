@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/remote/request_relay.h"
 
-#include "core/controller/link_protocol.h"
+#include "core/controller/wire/link_protocol.h"
 #include "core/ipc/audited_command.h"
 
 namespace mainstay::remote {

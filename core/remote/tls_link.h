@@ -10,7 +10,7 @@
 #include <boost/asio/ip/tcp.hpp>
 
 #include "core/base/time.h"
-#include "core/controller/remote_messages.h"
+#include "core/controller/wire/remote_messages.h"
 #include "core/remote_key/remote_key.h"
 
 struct ssl_st;

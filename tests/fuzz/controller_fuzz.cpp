@@ -4,9 +4,9 @@
 #include <string>
 
 #include "core/base/check.h"
-#include "core/controller/messages.h"
-#include "core/controller/packed_messages.h"
-#include "core/controller/replica.h"
+#include "core/controller/replica/replica.h"
+#include "core/controller/wire/messages.h"
+#include "core/controller/wire/packed_messages.h"
 
 // NOLINTNEXTLINE(readability-identifier-naming): libFuzzer requires this name.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "core/base/check.h"
-#include "core/controller/remote_policy.h"
+#include "core/controller/remote/remote_policy.h"
 #include "core/remote/remote_controller.h"
 
 namespace mainstay::controller {

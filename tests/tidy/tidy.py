@@ -56,6 +56,8 @@ LAYERS = {
 ROOMS = {
     "core/scheduler": ["read", "place", "act", ""],
     "core/report": ["", "status", "plan", "config", "operations", "journal", "ui"],
+    "core/controller": ["wire", "replica", "context", "local", "quorum", "storage", "clients", "transition", "fencing", "remote", "dc",
+                        "departure", "join", "handlers", ""],
     "core/executor": ["", "host"],
     "core/os": ["", "linux"],
     "core/api": ["transport", "session", "server", ""],
@@ -65,7 +67,7 @@ ROOMS = {
 # In which product folders a costly or telling library header may be seen, also by way of our own headers.
 LIBRARIES = {
     r"pugixml\.hpp": ("core/cib/", "core/scheduler/", "core/report/", "core/fencing/", "core/cib_edit/", "core/cli/",
-                      "core/alerts/", "core/metrics/", "ocf-compat/", "core/controller/real_planner.cpp", "core/config_yaml/"),
+                      "core/alerts/", "core/metrics/", "ocf-compat/", "core/controller/transition/real_planner.cpp", "core/config_yaml/"),
     r"yaml-cpp/.*": ("core/config_yaml/yaml_parser.cpp",),
     r"boost/asio.*": ("core/os/linux/", "core/executor/host/", "core/daemon/", "core/ipc/", "core/metrics/main.cpp",
                       "core/api/", "core/cli/", "core/remote/", "plugins/"),

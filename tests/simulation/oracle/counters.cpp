@@ -5,8 +5,8 @@
 
 #include "core/base/format.h"
 #include "core/base/words.h"
-#include "core/controller/messages.h"
-#include "core/controller/transport.h"
+#include "core/controller/wire/messages.h"
+#include "core/controller/wire/transport.h"
 
 namespace mainstay::simulation {
 namespace {

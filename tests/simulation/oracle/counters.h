@@ -6,7 +6,7 @@
 #include <string>
 
 #include "core/base/time.h"
-#include "core/controller/effect.h"
+#include "core/controller/context/effect.h"
 #include "tests/simulation/world/event_loop.h"
 
 namespace mainstay::simulation {

@@ -7,7 +7,7 @@
 #include <string>
 #include <utility>
 
-#include "core/controller/plan.h"
+#include "core/controller/transition/plan.h"
 #include "core/model/operation.h"
 #include "tests/simulation/oracle/configuration.h"
 #include "tests/simulation/world/event_loop.h"

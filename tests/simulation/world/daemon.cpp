@@ -62,15 +62,20 @@ Daemon::~Daemon() = default;
 
 void Daemon::start() {
   world_.running_node = &machine_;
-  node_.emplace(
-      node::Host{.system = {loop_, machine_.disk, programs_},
-                 .watchdog = machine_.watchdog,
-                 .manager = *this,
-                 .clients = *this,
-                 .exit = [this](int status) { exit(status); },
-                 .observe = [this](const controller::Effect& effect) { observe(effect); }},
-      settings_of(world_, machine_),
-      machine_.is_remote() ? remote::RemoteRole::kService : node::ClusterRole::kService);
+  node_.emplace(node::Host{.system = {loop_, machine_.disk, programs_},
+                           .watchdog = machine_.watchdog,
+                           .manager = *this,
+                           .clients = *this,
+                           .exit = [this](int status) { exit(status); },
+                           .observe = [this](const controller::Effect& effect) { observe(effect); },
+                           .on_violation =
+                               [this](const std::string& violation) {
+                                 world_.oracle.report(
+                                     "invariant",
+                                     formatted("{} expects: {}", machine_.name, violation));
+                               }},
+                settings_of(world_, machine_),
+                machine_.is_remote() ? remote::RemoteRole::kService : node::ClusterRole::kService);
   Status started = Done{};
   if (machine_.is_remote()) {
     role_ = std::make_unique<remote::RemoteRole>(*node_, links_,

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/simulation/world/links.h"
 
-#include "core/controller/link_protocol.h"
+#include "core/controller/wire/link_protocol.h"
 #include "tests/simulation/world/world.h"
 
 namespace mainstay::simulation {

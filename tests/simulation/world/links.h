@@ -8,8 +8,8 @@
 #include <map>
 #include <memory>
 
-#include "core/controller/effect.h"
-#include "core/controller/event.h"
+#include "core/controller/context/effect.h"
+#include "core/controller/context/event.h"
 #include "core/node/links.h"
 #include "tests/simulation/generator/scenario.h"
 

@@ -7,7 +7,7 @@
 
 #include <deque>
 
-#include "core/controller/transport.h"
+#include "core/controller/wire/transport.h"
 #include "tests/support/cib_builder.h"
 
 namespace mainstay::controller {
@@ -46,6 +46,9 @@ class SoleMember : public ::testing::Test {
         begun_.push_back(run->request.action);
       }
     }
+    Invariants invariants;
+    node_.check(invariants);
+    EXPECT_TRUE(invariants.violations().empty()) << invariants.violations().front().statement;
   }
   void deliver_one() {
     handle(MessageArrived{1, in_transit_.front()});

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Which disks must hold a change, for each of votequorum's options.
-#include "core/controller/durability.h"
+#include "core/controller/storage/durability.h"
 
 #include <gtest/gtest.h>
 

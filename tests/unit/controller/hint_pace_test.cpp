@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/controller/hint_pace.h"
+#include "core/controller/local/hint_pace.h"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/controller/latency.h"
+#include "core/controller/local/latency.h"
 
 #include <gtest/gtest.h>
 

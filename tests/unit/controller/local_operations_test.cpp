@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/controller/local_operations.h"
+#include "core/controller/local/local_operations.h"
 
 #include <gtest/gtest.h>
 

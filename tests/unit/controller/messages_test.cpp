@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/controller/messages.h"
+#include "core/controller/wire/messages.h"
 
 #include <gtest/gtest.h>
 
 #include <nlohmann/json.hpp>
 
-#include "core/controller/packed_messages.h"
-#include "core/controller/replica.h"
+#include "core/controller/replica/replica.h"
+#include "core/controller/wire/packed_messages.h"
 
 namespace mainstay::controller {
 namespace {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // When the cluster hears of a node's attributes.
-#include "core/controller/own_attributes.h"
+#include "core/controller/local/own_attributes.h"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/controller/packed_action.h"
+#include "core/controller/local/packed_action.h"
 
 #include <gtest/gtest.h>
 

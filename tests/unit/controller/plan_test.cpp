@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Transitions that the real scheduler computes from a replica while actions or probes are pending.
-#include "core/controller/plan.h"
+#include "core/controller/transition/plan.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -8,7 +8,7 @@
 #include "core/base/format.h"
 #include "core/cib/history.h"
 #include "core/cib/node_state.h"
-#include "core/controller/replica.h"
+#include "core/controller/replica/replica.h"
 #include "core/model/operation_codes.h"
 #include "tests/support/cib_builder.h"
 
@@ -65,7 +65,7 @@ class Planning : public ::testing::Test {
   /// Computes a transition, and returns the actions that begin.
   Texts plan() {
     std::set<std::string> lost;
-    for (const auto& [id, member] : replica_.lost()) {
+    for (const auto& [id, member] : replica_.nodes().lost()) {
       lost.insert(member.name);
     }
     transition_ = *make_plan(real_planner(), replica_.document(), replica_.in_flight(), lost, {},

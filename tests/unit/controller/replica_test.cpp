@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/controller/replica.h"
+#include "core/controller/replica/replica.h"
 
 #include <gtest/gtest.h>
 
@@ -28,7 +28,7 @@ TEST(Replica, AppliesAChangeWithAKeyOnceAndTellsThoseWhoJoin) {
   ASSERT_TRUE(first.apply(creation("A", "key"), {}));
   auto joiner = Replica::decode(first.encode());
   ASSERT_TRUE(joiner);
-  EXPECT_TRUE(joiner->has_done("key"));
+  EXPECT_TRUE(joiner->configurations().has_done("key"));
   EXPECT_TRUE(joiner->apply(creation("A", "key"), {}));
   EXPECT_EQ(joiner->digest(), first.digest());
 }
@@ -37,16 +37,16 @@ TEST(Replica, RemembersNoKeyOfWhatWasRefused) {
   Replica replica = at_level(kLevel);
   ASSERT_TRUE(replica.apply(creation("A", ""), {}));
   EXPECT_FALSE(replica.apply(creation("A", "key"), {}));
-  EXPECT_FALSE(replica.has_done("key"));
+  EXPECT_FALSE(replica.configurations().has_done("key"));
 }
 
 TEST(Replica, ForgetsTheOldestKey) {
   Replica replica = at_level(kLevel);
-  for (std::size_t i = 0; i <= Replica::kDoneChanges; ++i) {
+  for (std::size_t i = 0; i <= Configurations::kDoneChanges; ++i) {
     ASSERT_TRUE(replica.apply(EditCib{.change = {}, .origin = {}, .once = std::to_string(i)}, {}));
   }
-  EXPECT_FALSE(replica.has_done("0"));
-  EXPECT_TRUE(replica.has_done("1"));
+  EXPECT_FALSE(replica.configurations().has_done("0"));
+  EXPECT_TRUE(replica.configurations().has_done("1"));
 }
 
 TEST(Replica, KnowsNoKeysBesideAnEarlierRelease) {
@@ -77,7 +77,8 @@ TEST(Replica, RecordsALostFencingExecutorWithTheTextOfEarlierReleases) {
   ASSERT_TRUE(replica.apply(
       FenceStep{"id", 0, {.device = "bmc", .action = "reboot", .executor = "node1"}}));
   replica.depart({1});
-  EXPECT_EQ(replica.fencings().at("node2").attempts.at(0).reason, "node1 was lost meanwhile");
+  EXPECT_EQ(replica.fencings().running().at("node2").attempts.at(0).reason,
+            "node1 was lost meanwhile");
 }
 
 }  // namespace

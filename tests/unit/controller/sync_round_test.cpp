@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/controller/sync_round.h"
+#include "core/controller/context/sync_round.h"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/controller/transition.h"
+#include "core/controller/transition/transition.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

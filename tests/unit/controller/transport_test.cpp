@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/controller/transport.h"
+#include "core/controller/wire/transport.h"
 
 #include <gtest/gtest.h>
 

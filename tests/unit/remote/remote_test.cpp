@@ -4,8 +4,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "core/controller/link_protocol.h"
-#include "core/controller/remote_policy.h"
+#include "core/controller/remote/remote_policy.h"
+#include "core/controller/wire/link_protocol.h"
 #include "core/remote/container_init.h"
 #include "core/remote/request_relay.h"
 

@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the parts of a controller share: this node, the time, the view and the replica to read, and
+// the means to send messages and emit effects. A part that changes the Place or the Replica gets
+// that object as well.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/controller/context/effect.h"
+#include "core/controller/context/peer_clocks.h"
+#include "core/controller/context/place.h"
+#include "core/controller/replica/replica.h"
+#include "core/controller/wire/transport.h"
+
+namespace mainstay::controller {
+
+/// The controller's own timers. LocalOperations uses the ids from its kFirstTimer on.
+enum Timer : std::uint64_t {
+  plan_timer = 1,
+  recheck,
+  sync_watch,
+  escalation,
+  deadline,
+  store,
+  attributes,
+  listen,
+  lost_daemon,
+  silent_host,
+  outage,
+  departure,
+  fence_delay,
+  fence_deadline,
+  fence_retry,
+  dampening,
+  store_watch,
+  answer_deadline,
+  heartbeat_overdue,
+  remote_review,
+  remote_deadline,
+  remote_heartbeat,
+  result_batch,
+  late_record
+};
+
+class Context {
+ public:
+  /// The arguments outlive it.
+  Context(const Place& place, const Replica& replica, Transport& transport)
+      : place_(place), replica_(replica), transport_(transport) {}
+
+  /// These two frame the handling of one event.
+  void begin(Now now) { now_ = now; }
+  std::vector<Effect> take_effects() { return std::exchange(out_, {}); }
+
+  const Now& now() const { return now_; }
+  const Place& place() const { return place_; }
+  const model::Node& self() const { return place_.self(); }
+  const model::View& view() const { return place_.view(); }
+  const std::string& session() const { return place_.session(); }
+  template <class Kind>
+  bool is() const {
+    return place_.in<Kind>() != nullptr;
+  }
+  bool synced() const { return place_.synced(); }
+  bool is_dc() const;
+  /// Whether the DC has reported that nothing is to be done in the current state.
+  bool is_idle() const;
+
+  const Replica& replica() const { return replica_; }
+  const cib::Document& cib() const { return replica_.document(); }
+  bool supports(Feature feature) const { return replica_.supports(feature); }
+  const ClusterNodes& nodes() const { return replica_.nodes(); }
+  const Attributes& attributes() const { return replica_.attributes(); }
+  const FencingRecords& fencings() const { return replica_.fencings(); }
+  const RemoteNodes& remotes() const { return replica_.remotes(); }
+  const InFlight& in_flight() const { return replica_.in_flight(); }
+
+  PeerClocks& clocks() { return clocks_; }
+  const PeerClocks& clocks() const { return clocks_; }
+
+  /// Queues a message for all members. `lasting`: see Transport::send().
+  void send(Message message, bool lasting = true);
+  /// The same for a change of the CIB that no client has requested.
+  void send_edit(cib::Change change);
+  /// The same for a result. If many other results of this node are `outstanding`, a good one waits
+  /// for them, at most until Timer::result_batch.
+  void send_result(OperationResult result, std::size_t outstanding);
+  void emit(std::vector<Effect> effects);
+  /// The Effect is made in its place.
+  template <class Kind>
+  void emit(Kind effect) {
+    out_.emplace_back(std::move(effect));
+  }
+  void note(LogLevel level, const char* event, std::string message, LogFields fields = {});
+  void arm(Timer timer, Duration delay) { emit(ArmTimer{timer, now_.steady + delay}); }
+
+  /// Empty if the node's name is not known yet.
+  std::string known_name(std::uint32_t id) const;
+  /// The same, or "node<id>".
+  std::string name_of(std::uint32_t id) const;
+
+ private:
+  Envelope envelope_of(Message message) const;
+  bool may_pack() const;
+
+  const Place& place_;
+  const Replica& replica_;
+  Transport& transport_;
+  Now now_{};
+  std::vector<Effect> out_;
+  PeerClocks clocks_;
+};
+
+}  // namespace mainstay::controller

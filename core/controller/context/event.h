@@ -1,0 +1,176 @@
+// SPDX-License-Identifier: Apache-2.0
+// Everything that can happen to a controller.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "core/base/error.h"
+#include "core/base/time.h"
+#include "core/cib/access.h"
+#include "core/cib/document.h"
+#include "core/controller/wire/remote_messages.h"
+#include "core/fencing/record.h"
+#include "core/model/attribute.h"
+#include "core/model/operation.h"
+#include "core/model/view.h"
+
+namespace mainstay::controller {
+
+struct ViewChanged {
+  model::View view;
+};
+
+/// The cluster engine is gone; the next ViewChanged begins a new history.
+struct Disconnected {
+  std::string reason;
+  /// How long other hosts take to miss this one and to start what runs here.
+  Duration until_missed{0};
+};
+
+/// This process stood still for seconds: what it hears may be long past.
+struct Resumed {};
+
+/// Given before the first view if another mainstayd ran on this boot and did not leave the cluster.
+/// `record`: its last SaveRestartRecord; empty if its release wrote none.
+struct Restarted {
+  std::string record;
+  WallTime saved = {};  ///< when the record was written
+};
+
+/// Given before the first view if no stored configuration was readable. This node then joins only a
+/// cluster that has a configuration. It may have had the only other copy of an acknowledged change,
+/// so it stores nothing and proves nothing until its partition has all changes.
+struct StoreLost {};
+
+/// Given every few seconds, so that a corosync that delivers nothing is noticed.
+struct Tick {};
+
+/// An ordered message of a member of the last view, ourselves included.
+struct MessageArrived {
+  std::uint32_t from = 0;
+  std::string payload;
+};
+
+/// The end of a RunAction effect.
+struct OperationFinished {
+  model::ActionOutcome outcome;
+};
+
+/// A watched resource may have changed: only a hint.
+struct ResourceChanged {
+  std::string resource;
+};
+
+/// The answer to ListStarted. It is also given before the first view.
+struct StartedHere {
+  std::vector<std::string> resources;
+};
+
+/// Agents may have been installed on this node, changed or removed.
+struct AgentsChanged {};
+
+/// An agent on this node sets one of its attributes.
+struct AttributeSet {
+  model::AttributeUpdate update;
+};
+
+struct TimerFired {
+  std::uint64_t timer = 0;
+};
+
+/// The end of a ComputePlan effect.
+struct PlanComputed {
+  std::uint64_t number = 0;
+};
+
+/// The end of a StoreCib effect: everything up to `version` is on disk, or it failed.
+struct CibStored {
+  cib::Version version;
+  std::optional<Error> error;
+};
+
+/// A client of the control socket. Each gets exactly one Reply effect with its id, sooner or later.
+/// `user`: whose rights count.
+struct ChangeCib {
+  std::uint64_t request = 0;
+  cib::Change change;
+  cib::Origin origin;
+  cib::User user = {};
+  std::string once = {};  ///< as EditCib's
+};
+struct ReplaceCib {
+  std::uint64_t request = 0;
+  std::string xml;
+  cib::Origin origin;
+  cib::User user = {};
+};
+/// A transient attribute of `node`; empty: of this one. Replies when every copy that follows the
+/// order has it, or, where it is to be dampened, that it is waited for.
+struct ChangeAttribute {
+  std::uint64_t request = 0;
+  std::string node;
+  model::AttributeUpdate update;
+  cib::User user = {};
+};
+/// Replies when nothing is planned or in flight any more, with what is blocked (if anything).
+struct AwaitIdle {
+  std::uint64_t request = 0;
+};
+/// A node is to be fenced, whatever runs there. Replies when that is done or has failed.
+struct RequestFencing {
+  std::uint64_t request = 0;
+  std::string target;
+  std::string action;  ///< reboot, off or on
+  std::string client;
+  cib::User user = {};
+  fencing::Timing timing = {};
+  bool allows_any_host = false;  ///< the target need not be a node
+};
+/// Somebody has switched the node off and takes responsibility for it.
+struct ConfirmFencing {
+  std::uint64_t request = 0;
+  std::string target;
+  std::string client;
+  cib::User user = {};
+};
+/// What is over of a node's fencings, or of all (empty), is to be forgotten: failures count anew.
+struct ForgetFencings {
+  std::uint64_t request = 0;
+  std::string target;
+  cib::User user = {};
+};
+/// The client went away: forget its request.
+struct ClientGone {
+  std::uint64_t request = 0;
+};
+
+/// This node is to leave in order: its resources are stopped or moved, then Effect Left is given.
+struct ShutdownRequested {};
+/// The daemon is about to exit for a restart, so no result may wait for a batch.
+struct HandingOver {};
+
+/// A frame has arrived on a link (link_protocol.h).
+struct LinkFrame {
+  std::uint64_t link = 0;
+  std::string frame;
+  std::string identity = {};  ///< on a remote node: the node name whose key the peer has used
+};
+/// A link has ended, other than by CloseLink.
+struct LinkClosed {
+  std::uint64_t link = 0;
+  LinkFault fault = LinkFault::closed;
+  std::string reason = {};
+};
+
+using Event =
+    std::variant<ViewChanged, Disconnected, Resumed, MessageArrived, OperationFinished,
+                 ResourceChanged, StartedHere, AgentsChanged, AttributeSet, TimerFired, CibStored,
+                 ChangeCib, ReplaceCib, ChangeAttribute, AwaitIdle, ClientGone, RequestFencing,
+                 ConfirmFencing, ForgetFencings, ShutdownRequested, Restarted, StoreLost, Tick,
+                 LinkFrame, LinkClosed, PlanComputed, HandingOver>;
+
+}  // namespace mainstay::controller

@@ -1,0 +1,194 @@
+// SPDX-License-Identifier: Apache-2.0
+// See sync_round.h.
+#include "core/controller/context/sync_round.h"
+
+#include <algorithm>
+#include <set>
+#include <tuple>
+
+#include "core/model/node_name.h"
+
+namespace mainstay::controller {
+namespace {
+
+struct Component {
+  std::vector<std::uint32_t> members;
+  const Offer* offer = nullptr;  ///< of its lowest id; the others' differ only in name and session
+  cib::Accepted accepted = {};   ///< the newest that one of them knows of
+};
+
+auto rank(const Component& component) {
+  const Offer& offer = *component.offer;
+  return std::make_tuple(offer.quorate, offer.version.admin_epoch, component.accepted,
+                         offer.version.epoch, !offer.standing.empty(), component.members.size(),
+                         offer.version.num_updates,
+                         -static_cast<std::int64_t>(component.members.front()));
+}
+
+/// The cluster forgets whom it has fenced when all survivors reboot, but their disks still show
+/// that they were confirmed in a later ring. A joiner that has missed that ring without leaving
+/// cleanly was to be fenced.
+bool has_missed_ring(const Offer& joiner, const cib::Accepted& winner) {
+  const bool was_in_this_ring = joiner.restart && joiner.restart->ring != 0;
+  return joiner.has_been_member && !joiner.started.empty() && joiner.accepted.ring < winner.ring &&
+         !was_in_this_ring;
+}
+
+std::map<std::string, std::string> agreed_idle_remotes(
+    const std::map<std::uint32_t, Offer>& offers) {
+  std::map<std::string, std::string> agreed = offers.begin()->second.idle_remotes.nodes;
+  for (const auto& [id, offer] : offers) {
+    const IdleRemotes& idle = offer.idle_remotes;
+    std::erase_if(agreed, [&](const auto& node) {
+      return idle.hosts != offers.size() || !idle.nodes.contains(node.first);
+    });
+  }
+  return agreed;
+}
+
+/// The target of a live migration may have left before it received the order.
+std::vector<std::string> resources_on(const Offer& joiner,
+                                      const std::map<std::uint32_t, Offer>& offers) {
+  std::vector<std::string> resources = joiner.started;
+  for (const auto& [id, offer] : offers) {
+    for (const Migration& migration : offer.migrations) {
+      if (migration.target == joiner.name) {
+        resources.push_back(migration.resource);
+      }
+    }
+  }
+  return resources;
+}
+
+/// What the joiners show of resources, fencing and remote nodes that the winner may not have seen.
+void add_evidence(SyncResult& result, const std::map<std::uint32_t, Offer>& offers) {
+  const bool inherits = supports(result.level, Feature::inherited_state);
+  for (const auto& [id, joiner] : result.joiners) {
+    result.started[id] = resources_on(offers.at(id), offers);
+    if (inherits && !result.quorate && std::ranges::count(result.winners, id) == 0 &&
+        has_missed_ring(offers.at(id), result.accepted)) {
+      result.suspects.insert(joiner.name);
+    }
+  }
+  if (inherits) {
+    result.idle_remotes = agreed_idle_remotes(offers);
+  }
+}
+
+}  // namespace
+
+bool SyncRound::complete() const {
+  return silent().empty();
+}
+
+std::vector<std::uint32_t> SyncRound::silent() const {
+  std::vector<std::uint32_t> missing;
+  for (const std::uint32_t id : members_) {
+    if (!offers_.contains(id)) {
+      missing.push_back(id);
+    }
+  }
+  return missing;
+}
+
+int SyncRound::level() const {
+  const auto lowest = std::min_element(
+      offers_.begin(), offers_.end(),
+      [](const auto& a, const auto& b) { return a.second.level < b.second.level; });
+  return lowest == offers_.end() ? 0 : lowest->second.level;
+}
+
+void SyncRound::pass_over_silent() {
+  std::erase_if(members_, [this](std::uint32_t id) { return !offers_.contains(id); });
+}
+
+std::vector<std::uint32_t> SyncRound::exclude_too_old() {
+  std::vector<std::uint32_t> old;
+  if (supports(level(), Feature::remote_nodes) ||
+      !offers_.at(decide().winners.front()).uses_remotes) {
+    return old;
+  }
+  for (const std::uint32_t id : members_) {
+    if (!supports(offers_.at(id).level, Feature::remote_nodes)) {
+      old.push_back(id);
+      offers_.erase(id);
+    }
+  }
+  pass_over_silent();
+  return old;
+}
+
+bool SyncRound::has_rival(const std::vector<std::uint32_t>& standing) const {
+  return std::any_of(offers_.begin(), offers_.end(), [&](const auto& entry) {
+    return !entry.second.standing.empty() && entry.second.standing != standing;
+  });
+}
+
+SyncResult SyncRound::decide() const {
+  std::map<std::uint64_t, Component> components;
+  SyncResult result;
+  std::string all = std::to_string(ballot_);
+  result.level = level();
+  for (const std::uint32_t id : members_) {
+    const Offer& offer = offers_.at(id);
+    Component& component = components[offer.state_digest];
+    component.members.push_back(id);
+    if (component.offer == nullptr) {
+      component.offer = &offer;
+    }
+    result.levels[id] = offer.level;
+    if (offer.store_lost) {
+      result.without_store.insert(id);
+    }
+    if (supports(result.level, Feature::store_reports)) {
+      component.accepted = std::max(component.accepted, offer.accepted);
+    }
+    all +=
+        "/" + std::to_string(id) + ":" + offer.session + ":" + std::to_string(offer.state_digest);
+  }
+  result.round = fingerprint(all);
+  const auto winner = std::max_element(
+      components.begin(), components.end(),
+      [](const auto& a, const auto& b) { return rank(a.second) < rank(b.second); });
+  result.winners = winner->second.members;
+  result.quorate = winner->second.offer->quorate;
+  result.anew = winner->second.offer->standing.empty();
+  result.accepted = winner->second.accepted;
+  const auto won = [&](std::uint32_t id) {
+    return std::find(result.winners.begin(), result.winners.end(), id) != result.winners.end();
+  };
+  for (const std::uint32_t id : winner->second.offer->standing) {
+    if (won(id)) {
+      result.standing.push_back(id);
+    }
+  }
+  std::set<std::string> names;
+  for (const std::uint32_t id : result.standing) {
+    names.insert(offers_.at(id).name);
+  }
+  for (const std::uint32_t id : members_) {
+    if (std::find(result.standing.begin(), result.standing.end(), id) == result.standing.end()) {
+      result.standing.push_back(id);
+      const Offer& offer = offers_.at(id);
+      result.fenced.insert(offer.fenced.begin(), offer.fenced.end());
+      std::string name = offer.name;
+      while (!names.insert(name).second && supports(result.level, Feature::distinct_names)) {
+        name = model::distinct_name(name, id);
+      }
+      result.joiners[id] = {.name = name, .session = offer.session, .leaving = false};
+      if (offer.restart && supports(result.level, Feature::seamless_restart)) {
+        result.restarts[id] = *offer.restart;
+      }
+    }
+  }
+  if (result.quorate || !supports(result.level, Feature::safe_unfencing)) {
+    result.fenced.clear();  // a confirmed winner has newer knowledge
+  }
+  add_evidence(result, offers_);
+  if (components.size() > 1) {
+    result.sender = *std::find_if(result.standing.begin(), result.standing.end(), won);
+  }
+  return result;
+}
+
+}  // namespace mainstay::controller

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+// Timeouts on which several parts of the controller must agree.
+#pragma once
+
+#include "core/base/time.h"
+#include "core/cib/query.h"
+
+namespace mainstay::controller {
+
+/// How long the cluster waits for a mainstayd whose host is a corosync member.
+inline Duration lost_daemon_timeout(const cib::Document& document) {
+  return cib::cluster_duration(document, "lost-daemon-timeout");
+}
+
+/// How long the cluster waits for an unreachable node in maintenance mode before it stops probing
+/// it.
+inline constexpr Duration kAbsenceTimeout{10'000};
+
+}  // namespace mainstay::controller

@@ -1,0 +1,186 @@
+// SPDX-License-Identifier: Apache-2.0
+// The work of the DC: it publishes the facts of its view, plans, dispatches actions, gives up on
+// lost daemons and unanswered actions, and reports progress. Every node has one of these objects;
+// it is idle except on the DC.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "core/base/time.h"
+#include "core/controller/context/context.h"
+#include "core/controller/dc/announcements.h"
+#include "core/controller/dc/background_plan.h"
+#include "core/controller/dc/pace.h"
+#include "core/controller/fencing/fencing_coordinator.h"
+#include "core/controller/transition/plan.h"
+#include "core/controller/transition/transition.h"
+#include "core/scheduler/used_attributes.h"
+
+namespace mainstay::controller {
+
+class DesignatedController {
+ public:
+  /// `node`, `fencer` and `migrations` outlive it. `uuid` ends the transition keys of this process.
+  DesignatedController(Context& node, FencingCoordinator& fencer, const Migrations& migrations,
+                       Planner planner, std::string uuid)
+      : node_(node),
+        fencer_(fencer),
+        migrations_(migrations),
+        planner_(std::move(planner)),
+        uuid_(std::move(uuid)) {}
+
+  void explain_with(Explainer explain) { explain_ = explain; }
+  /// See Controller::plan_in_background().
+  void plan_in_background(std::size_t above_elements) { inline_limit_ = above_elements; }
+  void plan_computed(std::uint64_t number);
+  /// Whether ordered messages should wait for the plan that is being computed, because they have
+  /// overtaken the previous plans. For the protocol, that is only a slow delivery to this node.
+  bool defers_messages() const;
+
+  /// Does all that is due. Nothing is planned until the replica has these `facts`. `silent_hosts`:
+  /// the names of those that the cluster waits for. `alone`: this node has left its cluster, and
+  /// only stops its own resources.
+  void lead(const Facts& facts, const std::vector<std::string>& silent_hosts, bool alone);
+  /// This node is not the DC, or not any more.
+  void resign();
+  bool is_leading() const { return term_.has_value(); }
+
+  /// The current plan is out of date.
+  void replan();
+  /// Every member calls these before and after a change of the configuration.
+  FormerRelations::Snapshot relations_before_change() const;
+  void relations_may_differ(const FormerRelations::Snapshot& before);
+  /// Causes a new plan if the scheduler can read this transient attribute.
+  void attribute_changed(const std::string& node, const std::string& name);
+  /// Advances the plan, or causes a new one if the result is not expected.
+  void take_result(const OperationResult& result);
+  /// The action of the current plan that an operation in flight stands for; null if there is none.
+  const model::GraphAction* wanted_action(const std::string& key) const;
+  void finish(const std::string& key, bool success);
+  /// A dispatched action has its place in the order. False: this DC did not wait for it.
+  bool delivered(const std::string& key);
+  /// The replica has not accepted a dispatched action.
+  void action_dropped(const OrderedAction& action);
+  /// An edit that this node sent for no client was applied or refused.
+  void own_edit_applied(const cib::Change& change, const Status& done);
+  /// A new mainstayd runs on that host, so the lost-daemon timeout begins again.
+  void daemon_returned(std::uint32_t id) { log_.lost_since.erase(id); }
+  void give_up_delivered(std::uint32_t id);
+  /// The history of that remote node was erased. Nothing starts or stops until it is probed.
+  void await_probes(const std::string& remote);
+  /// See RemoteDeadlines::is_any_uncertain().
+  void hold_starts(bool holds) { holds_starts_ = holds; }
+  /// For Timer::recheck.
+  void recheck_due();
+  /// For Timer::deadline.
+  void give_up_overdue();
+
+ private:
+  struct DampeningTimer {
+    std::uint64_t serial = 0;
+    std::optional<TimePoint> due;  ///< none: the write is ordered
+  };
+  struct PendingPlan {
+    BackgroundPlan plan;
+    TimePoint began;
+    TimePoint defers_until;  ///< see defers_messages()
+    bool is_computed = false;
+  };
+  /// An earlier transition that must still announce the end of its actions in flight, because the
+  /// current one does not have them.
+  struct Replaced {
+    Transition transition;
+    std::uint64_t number = 0;
+  };
+  /// A transition after which the scheduler has run once more.
+  struct Review {
+    std::uint64_t plan = 0;
+    std::uint64_t actions = 0;  ///< their fingerprint
+  };
+  /// Exists only while this node is the DC.
+  struct Term {
+    bool outdated = true;  ///< something happened that the plan does not include
+    std::optional<Transition> transition;
+    std::vector<Replaced> replaced;
+    std::optional<Review> review;
+    std::optional<PendingPlan> pending;  ///< There is no transition meanwhile.
+    bool superseded = false;             ///< see BackgroundPlan::Outcome
+    /// Until then, the transition finishes its probes although some have found active resources.
+    TimePoint probes_until;
+    bool only_probes = false;  ///< it does so now
+    int wasted_plans = 0;  ///< consecutive background plans whose ready actions could not all start
+    Duration plan_time{0};                                     ///< of the last background plan
+    std::optional<scheduler::UsedAttributes> used_attributes;  ///< a cache
+    bool logged = false;                                       ///< its decisions
+    std::set<std::string> undelivered;  ///< keys of actions that are sent and not yet delivered
+    std::map<std::string, TimePoint> deadlines;
+    std::optional<Facts> sent_facts;
+    std::optional<PlanReport> sent_report;
+    cib::Change tried_names;                      ///< the last correction of the list of nodes
+    bool correcting_names = false;                ///< it is sent and not yet delivered
+    std::set<std::uint32_t> given_up;             ///< GiveUp is sent and not yet delivered
+    std::map<std::uint32_t, std::string> probed;  ///< sessions of restarted members, once probed
+    std::set<std::string> unprobed_remotes;
+    /// By remote node: the round in which it last had no connection for an action.
+    std::map<std::string, std::uint64_t> dropped_in;
+    Announcements announcements;
+    std::string unseen_host;  ///< for which the transition holds actions
+    std::map<std::string, DampeningTimer> dampening;
+  };
+  /// Outlives a term, so that no number is reused, nothing is logged twice and no timeout restarts.
+  struct PlanLog {
+    Pace pace;
+    std::uint64_t plans = 0;
+    std::uint64_t background_plans = 0;
+    std::set<model::Decision> decisions;
+    std::vector<std::string> warnings;
+    std::string error;
+    bool hurry = false;
+    std::map<std::uint32_t, TimePoint> lost_since;  ///< hosts whose mainstayd is gone
+  };
+
+  bool correct_names();
+  std::set<std::string> remotes_out_of_reach(bool alone) const;
+  std::optional<cib::Document> document_for_plan(bool alone) const;
+  std::set<std::string> nodes_without_executor(bool alone);
+  InFlight dispatched_tasks() const;
+  void review_ended_transition();
+  void plan(bool alone);
+  void install(Result<Transition> made);
+  bool awaits_plan(bool alone);
+  bool awaits_probes();
+  bool continues_probes();
+  void dispatch(Transition::Only only);
+  void dispatch(Transition& transition, std::uint64_t number, Transition::Only only);
+  void send_late_notifications();
+  void hold_for_unseen_hosts();
+  void hold_dropped_connections();
+  void report_if_slow(const std::vector<std::string>& silent_hosts);
+  void watch_lost();
+  void watch_deadlines();
+  void watch_dampening();
+  void report(const std::vector<std::string>& silent_hosts);
+  void note_decisions();
+  std::string reason_for(const std::string& resource) const;
+  void arm_recheck();
+
+  Context& node_;
+  FencingCoordinator& fencer_;
+  const Migrations& migrations_;
+  Planner planner_;
+  Explainer explain_ = nullptr;
+  std::optional<std::size_t> inline_limit_;
+  Reasons reasons_;  ///< of the last plan
+  std::string uuid_;
+  std::optional<Term> term_;
+  PlanLog log_;
+  FormerRelations former_relations_;
+  bool holds_starts_ = false;
+};
+
+}  // namespace mainstay::controller

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+// Leaving in order: ask the cluster to move everything away, be told do_shutdown, say farewell,
+// end. A node that could not stop a resource stays until it could: once it is gone, the others
+// would start what still runs here. Without a cluster the same is done alone: a cluster of one
+// whose messages come straight back.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "core/controller/clients/clients.h"
+#include "core/controller/dc/designated_controller.h"
+#include "core/controller/departure/watchdog_notice.h"
+#include "core/controller/local/local_operations.h"
+#include "core/controller/quorum/contact.h"
+#include "core/controller/storage/predecessor.h"
+
+namespace mainstay::controller {
+
+class Departure {
+ public:
+  struct Parts {
+    Place& place;
+    Replica& replica;
+    Transport& transport;
+    Contact& contact;
+    LocalOperations& local;
+    Predecessor& predecessor;
+    Clients& clients;
+    DesignatedController& dc;
+    WatchdogNotice& watchdog;
+  };
+  /// `rejoin` receives the current view when this node has been alone and joins again.
+  Departure(Context& node, Parts parts, std::string instance,
+            std::function<void(const model::View&)> rejoin)
+      : node_(node), parts_(parts), instance_(std::move(instance)), rejoin_(std::move(rejoin)) {}
+
+  bool is_leaving() const { return progress_.has_value(); }
+  /// What keeps a leaving node of the cluster here, in few words.
+  std::string waits_for(const std::string& node) const;
+  /// See Condition.
+  std::string condition() const;
+
+  /// For ShutdownRequested.
+  void request();
+  /// The DC has ordered do_shutdown.
+  void release();
+  /// The cluster has fenced this node, and the others start what runs here.
+  void react_to_own_fencing();
+  /// The cluster does not know of the departure any more.
+  void start_over();
+  /// Stops the local resources without the cluster. `missed`: the node stays, and only corosync is
+  /// gone.
+  void go_solo(std::optional<Missed> missed = {});
+  /// After each event: sends the next message of the departure if that is due.
+  void advance();
+  /// Ends the departure. `why_early` is empty if all resources have stopped.
+  void leave(const std::string& why_early);
+
+  /// For Timer::departure.
+  void remind();
+  /// For Timer::outage.
+  void judge_outage();
+
+ private:
+  enum class Stage { wanted, requested, released, said };
+  struct Progress {
+    Stage stage = Stage::wanted;
+    std::string held_by = {};     ///< failed stops that hold it up, as last logged
+    std::string waited_for = {};  ///< as last logged
+  };
+
+  void begin();
+  bool gives_up_alone();
+  void say_farewell();
+  void come_back();
+  void end_solo();
+
+  Context& node_;
+  Parts parts_;
+  std::string instance_;
+  std::function<void(const model::View&)> rejoin_;
+  std::optional<Progress> progress_;
+};
+
+}  // namespace mainstay::controller

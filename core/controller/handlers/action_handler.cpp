@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/controller/handlers/action_handler.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/base/format.h"
+#include "core/cib/history.h"
+#include "core/controller/transition/describe.h"
+#include "core/model/operation_codes.h"
+
+namespace mainstay::controller {
+
+void ActionHandler::apply(WallTime sent, const RunActions& message) {
+  parts_.replica.apply(message, sent);
+  parts_.history.record_withdrawals(message);
+  for (const OrderedAction& action : message.actions) {
+    const bool waits = node_.in_flight().contains(action.key);
+    if (parts_.dc.delivered(action.key) && !waits) {
+      // Any other action was dropped because its node is not a member, and has not happened.
+      const bool done = only_changes_status(action);
+      parts_.dc.finish(action.key, done);
+      if (!done) {
+        parts_.dc.action_dropped(action);
+      }
+    }
+    if (only_changes_status(action)) {
+      parts_.sessions.align(action.node);
+    }
+    if (is_of_connection(action) && node_.supports(Feature::remote_nodes)) {
+      continue;
+    }
+    if (waits && parts_.sessions.holds(action.node)) {
+      parts_.sessions.send(action.node, link::Run{action});
+    }
+    if (waits) {
+      parts_.migrations.note_action(action);
+    }
+    if (waits && action.node == node_.self().name) {
+      parts_.local.run(action);
+    }
+  }
+  if (std::any_of(message.actions.begin(), message.actions.end(), only_changes_status)) {
+    parts_.local.align_monitors_with_history();
+  }
+}
+
+void ActionHandler::note_result(const OperationResult& result) {
+  const bool good = is_expected(result);
+  const bool probe = result.action.task == "monitor" && result.action.interval == Duration{0};
+  if (result.status == model::OperationStatus::cancelled) {
+    return;
+  }
+  const model::ResourceEvent event{.node = result.action.node,
+                                   .resource = result.action.resource,
+                                   .task = result.action.task,
+                                   .interval = result.action.interval,
+                                   .expected_rc = cib::expected_rc(result.action.key),
+                                   .rc = result.rc,
+                                   .status = result.status,
+                                   .took = result.took};
+  const bool is_own =
+      result.action.node == node_.self().name || parts_.sessions.holds(result.action.node);
+  node_.emit(Happened{event, is_own});
+  parts_.history.add(
+      model::observed::ActionEnded{event, result.exit_reason, result.action.on_fail == "ignore"});
+  if (!is_own) {
+    return;
+  }
+  LogFields fields{{"resource", result.action.resource},
+                   {"action", result.action.task},
+                   {"rc", std::to_string(result.rc)},
+                   {"took_ms", std::to_string(result.took.count())}};
+  if (result.action.node != node_.self().name) {
+    fields.emplace_back("node", result.action.node);
+  }
+  if (!result.exit_reason.empty()) {
+    fields.emplace_back("reason", result.exit_reason);
+  }
+  node_.note(good || probe ? LogLevel::info : LogLevel::warning,
+             good || probe ? "action_ended" : "action_failed",
+             good || probe ? "action completed" : "action failed", std::move(fields));
+}
+
+void ActionHandler::apply(WallTime sent, const OperationResult& message) {
+  const OrderedAction& action = message.action;
+  const std::string count =
+      formatted("fail-count-{}#{}_{}", action.resource, action.task, action.interval.count());
+  const bool may_count = !is_expected(message);
+  const auto failures = may_count ? node_.attributes().value(action.node, count) : std::nullopt;
+  parts_.replica.apply(message, sent);
+  if (may_count && node_.attributes().value(action.node, count) != failures) {
+    parts_.attributes.announce(action.node, count);
+  }
+  parts_.migrations.note_end(action);
+  note_result(message);
+  parts_.dc.take_result(message);
+}
+
+void ActionHandler::apply(const OperationCancelled& message) {
+  parts_.replica.apply(message);
+  const bool wanted = parts_.dc.wanted_action(message.key) != nullptr;
+  parts_.dc.finish(message.key, true);
+  if (!wanted) {
+    parts_.dc.replan();
+  }
+}
+
+void ActionHandler::apply(WallTime sent, const OperationLost& message) {
+  const auto lost = node_.in_flight().find(message.key);
+  if (lost != node_.in_flight().end() && is_of_connection(lost->second) &&
+      node_.supports(Feature::remote_nodes)) {
+    return;  // It ends with the search for its node, or with the actions there.
+  }
+  if (lost != node_.in_flight().end()) {
+    node_.note(LogLevel::error, "action_lost",
+               "no result was received for an action; treating it as failed",
+               {{"action", describe(lost->second)}});
+    if (const OrderedAction& action = lost->second;
+        !action.resource.empty() && action.task != "cancel") {
+      parts_.history.add(model::observed::ActionEnded{{.node = action.node,
+                                                       .resource = action.resource,
+                                                       .task = action.task,
+                                                       .interval = action.interval,
+                                                       .rc = model::kOcfErrGeneric,
+                                                       .status = model::OperationStatus::timed_out},
+                                                      "no result was received"});
+    }
+  }
+  parts_.replica.apply(message, sent);
+  parts_.dc.finish(message.key, false);
+  parts_.dc.replan();
+}
+
+}  // namespace mainstay::controller

@@ -1,0 +1,166 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/controller/handlers/change_handler.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/base/format.h"
+#include "core/cib/change_text.h"
+
+namespace mainstay::controller {
+namespace {
+
+bool touches(const cib::Change& change, std::string_view section) {
+  return std::any_of(change.begin(), change.end(),
+                     [section](const cib::Edit& edit) { return edit.path.starts_with(section); });
+}
+
+bool removes(const cib::Change& change) {
+  using Kind = cib::Edit::Kind;
+  return std::any_of(change.begin(), change.end(), [](const cib::Edit& edit) {
+    return edit.kind == Kind::remove || edit.kind == Kind::remove_all || edit.kind == Kind::replace;
+  });
+}
+
+cib::AffectedValues affected_values(const cib::Document& document, const EditCib& edit) {
+  return {document, edit.change};
+}
+cib::AffectedValues affected_values(const cib::Document& document, const SwapCib&) {
+  return cib::AffectedValues(document);
+}
+
+bool may_configure(const EditCib& edit) {
+  return !std::ranges::all_of(
+      edit.change, [](const cib::Edit& each) { return each.path.starts_with("/cib/status"); });
+}
+bool may_configure(const SwapCib&) {
+  return true;
+}
+
+std::string change_summary(const EditCib& edit) {
+  return cib::change_text(edit.change);
+}
+std::string change_summary(const SwapCib&) {
+  return "replace the configuration";
+}
+
+}  // namespace
+
+void ChangeHandler::on(const ChangeCib& event) {
+  const auto changed = [&] {
+    cib::Document copy = node_.cib();
+    static_cast<void>(copy.apply(event.change, event.origin, node_.now().wall));
+    return copy;
+  };
+  if (parts_.clients.accept(event) &&
+      parts_.clients.permit(event.request, cib::may_apply(node_.cib(), event.change, event.user)) &&
+      parts_.clients.permit(event.request, check_new_remotes(changed))) {
+    parts_.clients.sent(event.request);
+    node_.send(EditCib{event.request, event.change, event.origin, event.once});
+  }
+}
+
+void ChangeHandler::on(const ReplaceCib& event) {
+  const auto changed = [&] { return cib::Document::parse(event.xml, "the new CIB"); };
+  if (parts_.clients.accept(event) &&
+      parts_.clients.permit(event.request, cib::may_replace(node_.cib(), event.xml, event.user)) &&
+      parts_.clients.permit(event.request, check_new_remotes(changed))) {
+    parts_.clients.sent(event.request);
+    node_.send(SwapCib{event.request, event.xml, event.origin});
+  }
+}
+
+/// An earlier release would run Pacemaker's script for the connection, and fence the node.
+Status ChangeHandler::check_new_remotes(
+    const std::function<Result<cib::Document>()>& changed) const {
+  if (node_.supports(Feature::remote_nodes)) {
+    return Done{};
+  }
+  const Result<cib::Document> after = changed();
+  std::vector<std::string> old;
+  for (const auto& [id, level] : parts_.join.member_levels()) {
+    if (!supports(level, Feature::remote_nodes)) {
+      old.push_back(node_.name_of(id));
+    }
+  }
+  for (const auto& [name, definition] :
+       after ? cib::remote_definitions(*after) : cib::RemoteDefinitions{}) {
+    if (!node_.remotes().definitions().contains(name)) {
+      return fail(Errc::unsupported,
+                  formatted("cannot add {}: remote nodes, guest nodes and bundles require this "
+                            "release on all nodes. Upgrade {} first",
+                            name, join(old, ", ")));
+    }
+  }
+  return Done{};
+}
+
+void ChangeHandler::answer_change(std::uint32_t from, std::uint64_t request, const Status& done,
+                                  bool is_configuration) {
+  if (done) {
+    parts_.dc.replan();
+    parts_.local.align_monitors_with_history();
+  }
+  if (request == 0 || from != node_.self().id) {
+    return;
+  }
+  if (!done) {
+    parts_.clients.refused(request, done.error());
+    return;
+  }
+  if (is_configuration) {
+    parts_.clients.await_storage(request);
+  } else {
+    parts_.clients.done(request, node_.cib().version().text());
+  }
+}
+
+/// Only the node of the client audits a change, so only that node compares the values.
+template <class Request>
+Status ChangeHandler::apply_and_record(std::uint32_t from, WallTime sent, const Request& message) {
+  std::optional<cib::AffectedValues> before;
+  if (from == node_.self().id && message.request != 0) {
+    before = affected_values(node_.cib(), message);
+  }
+  const FormerRelations::Snapshot relations =
+      may_configure(message) ? parts_.dc.relations_before_change() : nullptr;
+  Status done = parts_.replica.apply(message, sent);
+  parts_.dc.relations_may_differ(relations);
+  if (done && before) {
+    node_.emit(
+        ValuesChanged{message.request, before->changes_to(affected_values(node_.cib(), message))});
+  }
+  if (std::string summary = done ? change_summary(message) : ""; !summary.empty()) {
+    parts_.history.add(model::observed::CibChanged{message.origin.user, node_.name_of(from),
+                                                   node_.cib().version().text(),
+                                                   std::move(summary)});
+  }
+  return done;
+}
+
+void ChangeHandler::apply(std::uint32_t from, WallTime sent, const EditCib& message) {
+  const std::string before = node_.replica().configurations().digest();
+  const bool was_busy = !node_.is_idle();  // a deleted resource may not have been probed here yet
+  const Status done = apply_and_record(from, sent, message);
+  if (from == node_.self().id && message.request == 0) {
+    parts_.dc.own_edit_applied(message.change, done);
+  }
+  if (done && (touches(message.change, "/cib/status") || (was_busy && removes(message.change)))) {
+    node_.emit(ListStarted{});
+    parts_.sessions.align_all();
+  }
+  // An edit that changes nothing still depends on the earlier change that it repeats.
+  answer_change(from, message.request, done,
+                node_.replica().configurations().digest() != before ||
+                    touches(message.change, "/cib/configuration") || !message.once.empty());
+}
+
+void ChangeHandler::apply(std::uint32_t from, WallTime sent, const SwapCib& message) {
+  if (!node_.is_idle()) {
+    node_.emit(ListStarted{});  // as for an edit that deletes a resource
+    parts_.sessions.align_all();
+  }
+  answer_change(from, message.request, apply_and_record(from, sent, message), true);
+}
+
+}  // namespace mainstay::controller

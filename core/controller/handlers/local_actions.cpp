@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/controller/handlers/local_actions.h"
+
+#include "core/base/format.h"
+#include "core/cib/evidence.h"
+#include "core/cib/history.h"
+#include "core/cib/query.h"
+#include "core/controller/transition/describe.h"
+#include "core/model/operation_codes.h"
+
+namespace mainstay::controller {
+
+void LocalActions::run(const OrderedAction& action) {
+  // The DC may have planned a start before it received the request to shut down.
+  if (node_.place().is_behind() ||
+      (parts_.departure.is_leaving() && (action.task == "start" || action.task == "promote"))) {
+    refuse(action);
+    return;
+  }
+  if (action.task == "do_shutdown") {
+    parts_.departure.release();
+    return;
+  }
+  if (action.task == "cancel") {
+    std::vector<Effect> effects;
+    OperationCancelled cancelled = parts_.local.cancel(action, effects);
+    node_.emit(std::move(effects));
+    node_.send(std::move(cancelled));
+    return;
+  }
+  if (action.resource.empty()) {
+    node_.note(
+        LogLevel::warning, "action_unknown",
+        "the DC requested an action that this node does not support; treating it as failed. Check "
+        "that all nodes run the same release",
+        {{"action", describe(action)}});
+    node_.send(OperationLost{action.key});
+    return;
+  }
+  node_.emit(parts_.local.order(action, node_.now().steady));
+  if (auto assumed = parts_.local.assumed(action)) {
+    node_.send(std::move(*assumed));
+  }
+}
+
+/// The DC plans anew, and orders what is still wanted.
+void LocalActions::refuse(const OrderedAction& action) {
+  OperationResult refused;
+  refused.action = action;
+  refused.status = model::OperationStatus::cancelled;
+  node_.send(std::move(refused));
+}
+
+void LocalActions::finished(const model::ActionOutcome& outcome) {
+  std::vector<Effect> effects;
+  std::optional<OperationResult> result =
+      parts_.local.finished(outcome, node_.now().steady, effects);
+  node_.emit(std::move(effects));
+  // A live migration does not need the target's agent. "Not installed" would count as stopped.
+  if (result && is_probe(result->action) && result->rc == model::kOcfErrInstalled &&
+      parts_.migrations.arriving().contains(result->action.resource)) {
+    result->status = model::OperationStatus::done;
+    result->rc = model::kOcfErrGeneric;
+  }
+  // Only the cluster's plan ensures that the action follows the end of the migration.
+  if (result && node_.is<InCluster>() && result->action.interval == Duration{0} &&
+      result->action.task != "notify" && is_expected(*result)) {
+    parts_.migrations.note_settled_here(result->action.resource);
+  }
+  if (result && (node_.is<InCluster>() || node_.is<Solo>())) {
+    if (!node_.supports(Feature::full_history)) {
+      result->kinds.reset();
+    }
+    node_.send_result(std::move(*result), parts_.local.awaited());
+  }
+}
+
+/// No plan probes a deleted resource whose history was erased, by a join or by a refresh.
+void LocalActions::probe_forgotten(const std::vector<std::string>& started) {
+  if (!node_.supports(Feature::lasting_evidence) && cib::may_hide_resources(node_.cib())) {
+    probe_hidden(started);
+  }
+  for (const std::string& resource : cib::undefined_resources(node_.cib(), started)) {
+    if (cib::has_history(node_.cib(), node_.self().name, resource)) {
+      continue;
+    }
+    node_.emit(parts_.local.order(probe_of_started(resource, node_.self().name, "0:0:7:" + uuid_),
+                                  node_.now().steady));
+  }
+}
+
+/// A cluster with an earlier release keeps no evidence of erased history. Its DC does not act on a
+/// resource that has an action in flight, and the empty edit makes it plan again.
+void LocalActions::probe_hidden(const std::vector<std::string>& started) {
+  constexpr std::uint64_t kFirstKey = 1'000'000;  // RemoteSessions uses the lower ones.
+  RunActions probes;
+  for (const std::string& resource : started) {
+    if (!cib::has_history(node_.cib(), node_.self().name, resource)) {
+      probes.actions.push_back(probe_of_started(
+          resource, node_.self().name, formatted("{}:0:7:{}", kFirstKey + ++own_probes_, uuid_)));
+    }
+  }
+  if (!probes.actions.empty()) {
+    node_.send(std::move(probes));
+    node_.send_edit({});
+  }
+}
+
+void LocalActions::align_monitors_with_history() {
+  if (parts_.local.recurring() == 0) {
+    return;
+  }
+  node_.emit(parts_.local.keep_only([this](const OrderedAction& action) {
+    return node_.in_flight().contains(action.key) ||
+           cib::has_recurring_history(node_.cib(), node_.self().name, action.resource, action.task,
+                                      action.interval);
+  }));
+  parts_.local.report_again([this](const std::string& resource) {
+    return !cib::has_failed(node_.cib(), node_.self().name, resource);
+  });
+}
+
+/// A failure may still be on its way to the CIB, so the next heartbeat triggers a second look.
+void LocalActions::review_agents() {
+  forget_missing_agents();
+  agents_changed_before_ = parts_.contact.next_echo();
+}
+
+void LocalActions::echo_returned(std::uint64_t number) {
+  if (agents_changed_before_ && number >= *agents_changed_before_ && node_.synced()) {
+    agents_changed_before_.reset();
+    forget_missing_agents();
+  }
+}
+
+/// The resources whose agents were missing are probed again.
+void LocalActions::forget_missing_agents() {
+  cib::Change forget =
+      node_.synced() ? cib::forget_not_installed(node_.cib(), node_.self().name) : cib::Change{};
+  if (!forget.empty()) {
+    node_.send_edit(std::move(forget));
+  }
+}
+
+}  // namespace mainstay::controller

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+// The actions of this node: it runs those that the DC orders, reports their results, and probes
+// what no plan would probe.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/controller/departure/departure.h"
+#include "core/controller/storage/live_migrations.h"
+
+namespace mainstay::controller {
+
+class LocalActions {
+ public:
+  struct Parts {
+    LocalOperations& local;
+    LiveMigrations& migrations;
+    const Contact& contact;
+    Departure& departure;
+  };
+  /// `uuid` ends the keys of the probes that it orders.
+  LocalActions(Context& node, Parts parts, std::string uuid)
+      : node_(node), parts_(parts), uuid_(std::move(uuid)) {}
+
+  void run(const OrderedAction& action);
+  void finished(const model::ActionOutcome& outcome);
+  /// Probes the `started` resources that have no history and that no plan would probe.
+  void probe_forgotten(const std::vector<std::string>& started);
+  /// Ends the monitors that the history lacks, and repeats the failures that it has lost.
+  void align_monitors_with_history();
+
+  /// For AgentsChanged.
+  void review_agents();
+  void echo_returned(std::uint64_t number);
+
+ private:
+  void refuse(const OrderedAction& action);
+  void probe_hidden(const std::vector<std::string>& started);
+  void forget_missing_agents();
+
+  Context& node_;
+  Parts parts_;
+  std::string uuid_;
+  std::uint64_t own_probes_ = 0;
+  std::optional<std::uint64_t> agents_changed_before_;  ///< that Echo
+};
+
+}  // namespace mainstay::controller

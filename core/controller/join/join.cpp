@@ -1,0 +1,550 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/controller/join/join.h"
+
+#include <algorithm>
+
+#include "core/base/format.h"
+#include "core/cib/query.h"
+#include "core/cib/tickets.h"
+#include "core/cib/unfencing.h"
+
+namespace mainstay::controller {
+namespace {
+
+constexpr Duration kSyncPatience{10'000};
+constexpr std::uint64_t kNextRing = 4;  ///< so far apart are the numbers of two rings in succession
+/// More rounds than a cluster ever has.
+constexpr std::uint64_t kFarAhead = 1ULL << 32U;
+
+std::vector<std::uint32_t> ids_of(const std::vector<model::Member>& members) {
+  std::vector<std::uint32_t> ids;
+  for (const model::Node& node : members) {
+    ids.push_back(node.id);
+  }
+  return ids;
+}
+
+/// Members of both views who were there all the time between them.
+std::vector<std::uint32_t> stayed(const model::View& before, const model::View& after) {
+  std::vector<std::uint32_t> ids;
+  for (const model::Member& member : after.members) {
+    if (std::any_of(before.members.begin(), before.members.end(),
+                    [&](const model::Member& known) { return known.same_process(member); })) {
+      ids.push_back(member.id);
+    }
+  }
+  return ids;
+}
+
+bool contains(const std::vector<std::uint32_t>& ids, std::uint32_t id) {
+  return std::find(ids.begin(), ids.end(), id) != ids.end();
+}
+
+/// With fabric fencing, the winners may have unfenced one of their own nodes since a loser fenced
+/// it. Only a new fencing proves that such a node is cut off.
+void learn_of_fencings(Replica& replica, const SyncResult& result) {
+  std::set<std::string> fenced = result.fenced;
+  std::set<std::string> suspects = result.suspects;
+  if (replica.supports(Feature::inherited_state) && !fenced.empty() &&
+      cib::uses_unfencing(replica.document())) {
+    for (const auto& [id, member] : replica.nodes().members()) {
+      if (!result.joiners.contains(id) && fenced.erase(member.name) > 0) {
+        suspects.insert(member.name);
+      }
+    }
+  }
+  replica.learn_of_fencings(fenced, suspects);
+}
+
+}  // namespace
+
+void Join::change_view(const model::View& view) {
+  if (auto* solo = parts_.place.in<Solo>()) {
+    solo->view = view;
+    return;
+  }
+  const std::vector<std::uint32_t> remaining = stayed(node_.view(), view);
+  const bool same_members =
+      remaining.size() == node_.view().members.size() && remaining.size() == view.members.size();
+  auto* cluster = parts_.place.in<InCluster>();
+  // This host may have stood still while others went on. Then corosync may say that they stayed.
+  const bool after_gap = view.ring_seq > node_.view().ring_seq + kNextRing;
+  if (cluster != nullptr) {
+    parts_.authority.review(view, after_gap);
+  }
+  parts_.contact.note_delivery();
+  const model::View before = parts_.place.change_view(view);
+  if (cluster != nullptr) {
+    tell_of_hosts(before);
+  }
+  const auto names = [this](const auto& nodes) {
+    std::vector<std::string> all;
+    all.reserve(nodes.size());
+    for (const model::Node& node : nodes) {
+      all.push_back(node_.name_of(node.id));
+    }
+    return join(all, " ");
+  };
+  node_.note(LogLevel::notice, "membership_changed", "cluster membership changed",
+             {{"members", names(node_.view().members)},
+              {"hosts", names(node_.view().hosts)},
+              {"quorum", node_.view().quorate ? "yes" : "no"}});
+  parts_.dc.replan();
+  if (same_members && !after_gap) {
+    return;
+  }
+  parts_.transport.restart();
+  // Whose mainstayd is back, if only to hang, is waited for anew.
+  for (const std::uint32_t id : ids_of(node_.view().members)) {
+    if (!contains(remaining, id)) {
+      parts_.dc.daemon_returned(id);
+    }
+  }
+  if (cluster != nullptr) {
+    std::vector<std::uint32_t> gone;
+    for (const auto& [id, member] : node_.nodes().members()) {
+      if (!contains(remaining, id)) {
+        gone.push_back(id);
+        parts_.storage.forget(id);
+      }
+    }
+    parts_.replica.depart(gone);
+  }
+  const bool somebody_new = std::any_of(
+      node_.view().members.begin(), node_.view().members.end(),
+      [this](const model::Member& member) { return !node_.nodes().members().contains(member.id); });
+  if (cluster == nullptr || cluster->admission || somebody_new || after_gap || can_raise_level()) {
+    begin_round(ballot_ + 1);
+  }
+}
+
+/// The level changes only in a round, so one is due when the last member of an older release left.
+bool Join::can_raise_level() const {
+  return std::all_of(
+      node_.view().members.begin(), node_.view().members.end(), [this](const model::Node& member) {
+        const auto level = member_levels_.find(member.id);
+        return level != member_levels_.end() && level->second > node_.replica().level();
+      });
+}
+
+void Join::disconnect(const Disconnected& event) {
+  if (auto* solo = parts_.place.in<Solo>()) {
+    solo->view.reset();
+    return;
+  }
+  const auto* joining = parts_.place.in<Joining>();
+  std::optional<Missed> missed =
+      joining != nullptr && node_.view().hosts.size() == 1 ? joining->missed : std::nullopt;
+  if (!missed && node_.place().was_in_cluster() && node_.view().hosts.size() > 1 &&
+      event.until_missed > Duration{0}) {
+    missed = {.stop_at = node_.now().steady + event.until_missed / 2,
+              .started_elsewhere = node_.now().steady + event.until_missed};
+  }
+  if (missed) {
+    node_.emit(ArmTimer{Timer::outage, missed->stop_at});
+  }
+  node_.note(LogLevel::error, "corosync_lost",
+             "lost the connection to corosync; resources keep running for now",
+             {{"reason", event.reason}});
+  parts_.place.enter(Outside{missed});
+  parts_.place.set_behind(false);
+  parts_.contact.note_delivery();
+  parts_.storage.forget_all();
+  parts_.place.change_view({});
+  parts_.transport.clear();
+  parts_.replica.forget_cluster();
+  parts_.departure.start_over();
+  node_.emit(parts_.local.abandon());
+  parts_.clients.refuse_all("mainstayd lost the connection to corosync (" + event.reason + ")");
+  node_.emit(CancelTimer{Timer::sync_watch});
+  if (parts_.departure.is_leaving()) {
+    parts_.departure.go_solo();
+  }
+}
+
+/// The executor's records are the evidence for earlier daemons, and the replica for this one.
+std::vector<std::string> Join::started_to_offer() const {
+  std::set<std::string> names = parts_.migrations.arriving();
+  names.insert(parts_.predecessor.started().begin(), parts_.predecessor.started().end());
+  for (cib::ActiveResource& active : cib::active_resources(node_.cib(), node_.self().name)) {
+    names.insert(std::move(active.resource));
+  }
+  for (const auto& [key, action] : node_.in_flight()) {
+    if (action.node == node_.self().name && changes_state(action.task) &&
+        !is_of_connection(action)) {
+      names.insert(action.resource);
+    }
+  }
+  return {names.begin(), names.end()};
+}
+
+/// Every member tells, as each sees for itself who is there.
+void Join::tell_of_hosts(const model::View& before) {
+  const auto tell = [this](const model::View& one, const model::View& other, bool present) {
+    for (const model::Node& host : one.hosts) {
+      if (std::none_of(other.hosts.begin(), other.hosts.end(),
+                       [&](const model::Node& known) { return known.id == host.id; })) {
+        node_.emit(Happened{model::NodeEvent{{host.id, node_.name_of(host.id)}, present}});
+      }
+    }
+  };
+  tell(before, node_.view(), false);
+  tell(node_.view(), before, true);
+}
+
+std::uint64_t Join::view_fingerprint() const {
+  std::string text;  // without ring_seq: a new ring of the same members voids no offer
+  for (const model::Node& member : node_.view().members) {
+    text += "/" + std::to_string(member.id);
+  }
+  return fingerprint(text);
+}
+
+Offer Join::make_offer() const {
+  const auto* cluster = parts_.place.in<InCluster>();
+  return {.ballot = ballot_,
+          .view = view_fingerprint(),
+          .name = node_.self().name,
+          .session = instance_ + "/" + std::to_string(ballot_),
+          .standing = cluster != nullptr ? node_.nodes().standing() : std::vector<std::uint32_t>{},
+          .quorate = cluster != nullptr && cluster->knows_all && cluster->confirmed &&
+                     !node_.place().is_behind(),
+          .version = node_.replica().document().version(),
+          .state_digest = node_.replica().digest(),
+          .level = level_,
+          .accepted = node_.replica().configurations().accepted(),
+          .restart = parts_.predecessor.record_to_offer(),
+          .store_lost = parts_.authority.is_store_lost(),
+          .fenced = node_.nodes().fenced(),
+          .uses_remotes =
+              cluster != nullptr && node_.remotes().idle().size() < node_.remotes().all().size(),
+          .started = started_to_offer(),
+          .has_been_member = node_.place().was_in_cluster() || parts_.predecessor.exists(),
+          .idle_remotes = parts_.predecessor.idle_remotes_to_offer(),
+          .migrations = parts_.migrations.all()};
+}
+
+/// The round under way, if any.
+SyncRound* Join::round() {
+  if (auto* joining = parts_.place.in<Joining>()) {
+    return &joining->round;
+  }
+  auto* cluster = parts_.place.in<InCluster>();
+  return cluster != nullptr && cluster->admission ? &cluster->admission->round : nullptr;
+}
+
+void Join::begin_round(std::uint64_t ballot) {
+  ballot_ = ballot;
+  SyncRound round(ballot, ids_of(node_.view().members));
+  if (auto* cluster = parts_.place.in<InCluster>()) {
+    cluster->admission = Admission{std::move(round)};
+    node_.send(make_offer());
+    node_.arm(Timer::sync_watch, kSyncPatience);
+  } else {
+    Joining next{.round = std::move(round)};
+    if (const auto* joining = parts_.place.in<Joining>()) {
+      next.was_apart = joining->was_apart;
+      next.listens_until = joining->listens_until;
+      next.missed = joining->missed;
+    } else if (const auto* receiving = parts_.place.in<Receiving>()) {
+      next.was_apart = receiving->was_apart;
+    } else {
+      next.listens_until = node_.now().steady + node_.view().gathering;
+      next.missed = parts_.place.in<Outside>()->missed;
+    }
+    parts_.place.enter(std::move(next));
+    offer_when_met();
+    node_.arm(Timer::sync_watch,
+              kSyncPatience + node_.view().gathering);  // others may listen as well
+  }
+}
+
+/// With their mainstayd: what runs on a host without one is not known.
+bool Join::all_hosts_are_there() const {
+  const std::vector<std::uint32_t> members = ids_of(node_.view().members);
+  return !node_.view().configured.empty() &&
+         std::all_of(node_.view().configured.begin(), node_.view().configured.end(),
+                     [&](const auto& node) { return contains(members, node.id); });
+}
+
+void Join::offer_when_met() {
+  auto* joining = parts_.place.in<Joining>();
+  if (joining == nullptr || joining->offered) {
+    return;
+  }
+  if (all_hosts_are_there() || joining->listens_until <= node_.now().steady) {
+    joining->offered = true;
+    node_.send(make_offer());
+  } else {
+    node_.emit(ArmTimer{Timer::listen, joining->listens_until});
+  }
+}
+
+void Join::receive_offer(std::uint32_t from, const Offer& offer) {
+  if (offer.view != view_fingerprint()) {
+    return;  // of a view that is over
+  }
+  auto* joining = parts_.place.in<Joining>();
+  if (joining != nullptr && !offer.standing.empty()) {
+    joining->listens_until = node_.now().steady;  // a cluster runs, and waits for our word
+  }
+  if (offer.ballot > ballot_) {
+    begin_round(offer.ballot);
+  } else if (node_.is<InCluster>() && round() == nullptr) {
+    // Somebody does not know what we agreed on: he was silent then, or corosync did not tell that
+    // he went and came.
+    begin_round(ballot_ + 1);
+  } else {
+    offer_when_met();
+  }
+  if (offer.ballot < ballot_ || round() == nullptr) {
+    return;  // of a round that is over
+  }
+  parts_.migrations.learn(offer.migrations);
+  round()->add(from, offer);
+  if (round()->complete()) {
+    conclude_round();
+  }
+}
+
+/// Everybody has heard the same offers by here.
+void Join::end_round(const EndRound& end) {
+  SyncRound* const open = round();
+  if (open != nullptr && open->ballot() == end.ballot && open->has_offer_of(node_.self().id)) {
+    const std::vector<std::uint32_t> silent = open->silent();
+    open->pass_over_silent();
+    conclude_round(silent);
+  }
+}
+
+void Join::conclude_round(std::vector<std::uint32_t> silent) {
+  too_old_ = supports(level_, Feature::remote_nodes) ? round()->exclude_too_old()
+                                                     : std::vector<std::uint32_t>{};
+  silent.insert(silent.end(), too_old_.begin(), too_old_.end());
+  const SyncResult result = round()->decide();
+  if (parts_.authority.awaits_configuration() && contains(result.winners, node_.self().id)) {
+    return;  // an empty configuration would stop every resource; sync_overdue() tries again
+  }
+  member_levels_ = result.levels;
+  parts_.authority.set_members_without_store(result.without_store);
+  if (!result.idle_remotes.empty()) {
+    parts_.predecessor.discard_idle_remotes();
+  }
+  for (const auto& [id, joiner] : result.joiners) {
+    parts_.storage.forget(id);
+  }
+  if (result.level < level_) {
+    node_.note(LogLevel::notice, "mixed_versions",
+               "some nodes run an older release; newer features stay disabled until all nodes are "
+               "upgraded",
+               {{"level", std::to_string(result.level)}});
+  }
+  const std::vector<std::uint32_t> strangers = result.anew ? silent : std::vector<std::uint32_t>{};
+  if (!contains(result.winners, node_.self().id)) {
+    lose_round(result, strangers);
+    return;
+  }
+  const auto joiner = result.joiners.find(node_.self().id);
+  if (joiner != result.joiners.end()) {
+    begin_anew(joiner->second);
+  }
+  parts_.replica.admit(result.joiners, result.standing, result.level, result.accepted,
+                       result.restarts, result.started);
+  parts_.replica.learn_of_idle_remotes(result.idle_remotes);
+  parts_.replica.miss(silent);
+  learn_of_fencings(parts_.replica, result);
+  if (result.sender == node_.self().id) {
+    node_.send(Snapshot{result.round, node_.replica().encode()}, false);
+  }
+  const std::optional<RestartRecord> restart = parts_.predecessor.record_to_offer();
+  if (restart && !restart->tickets.empty()) {  // ordered before the first plan
+    node_.send_edit(cib::restore_tickets(restart->tickets, node_.now().wall));
+  }
+  // The disk shows that the previous daemon was confirmed in this same ring.
+  const bool was_sole_survivor =
+      node_.view().hosts.size() == 1 && result.accepted.ring == node_.view().ring_seq;
+  enter_cluster(result.quorate || was_sole_survivor, strangers);
+}
+
+/// A new history: what ran before is found by probes.
+void Join::begin_anew(const Member& self) {
+  if (self.name != node_.self().name) {
+    node_.note(LogLevel::warning, "duplicate_node_name",
+               "another node has the same name as this node. Give each node a unique name in "
+               "corosync.conf",
+               {{"name", node_.self().name}, {"now", self.name}});
+  }
+  parts_.place.begin_session(self);
+  if (node_.place().is_behind()) {
+    parts_.contact.send_barrier();  // what was said before is void
+  }
+  parts_.departure.start_over();
+  node_.emit(parts_.local.abandon());
+  parts_.predecessor.restore_attributes(member_levels_);
+}
+
+void Join::lose_round(const SyncResult& result, const std::vector<std::uint32_t>& strangers) {
+  const auto* joining = parts_.place.in<Joining>();
+  parts_.place.enter(Receiving{.round = result.round,
+                               .was_apart = joining == nullptr || joining->was_apart,
+                               .knows_all = result.quorate,
+                               .strangers = strangers});
+  parts_.clients.lost("this node is adopting the state of another partition");
+  parts_.transport.drop_queued();
+  parts_.storage.forget_all();
+  parts_.replica.forget_cluster();
+  begin_anew(result.joiners.at(node_.self().id));
+  node_.arm(Timer::sync_watch, kSyncPatience);
+}
+
+Join::Kept Join::receive_snapshot(const Snapshot& snapshot) {
+  auto* receiving = parts_.place.in<Receiving>();
+  if (receiving == nullptr || receiving->round != snapshot.round) {
+    return {};
+  }
+  Result<Replica> cluster = Replica::decode(snapshot.replica);
+  if (!cluster) {
+    node_.note(LogLevel::error, "sync_invalid",
+               "received an invalid cluster state; requesting it again",
+               {{"reason", cluster.error().context}});
+    begin_round(ballot_ + 1);
+    return {};
+  }
+  keep_aside_if_diverged(*cluster, receiving->was_apart);
+  parts_.replica = std::move(*cluster);
+  Kept after = std::move(receiving->after);
+  enter_cluster(receiving->knows_all, receiving->strangers);
+  return after;
+}
+
+void Join::keep(std::uint32_t from, Envelope envelope) {
+  Kept& kept = parts_.place.in<Receiving>()->after;
+  kept.emplace_back(from, std::move(envelope));
+  if (kept.size() > Receiving::kMaxKept) {
+    node_.note(
+        LogLevel::error, "sync_overflow",
+        "too many messages arrived while waiting for the cluster state; requesting it again");
+    begin_round(ballot_ + 1);
+  }
+}
+
+void Join::keep_aside_if_diverged(const Replica& cluster, bool was_apart) {
+  const cib::Version ours = node_.cib().version();
+  const cib::Version theirs = cluster.document().version();
+  const std::optional<bool> known =
+      cluster.configurations().had(ours, node_.replica().configurations().digest());
+  // Older than all that the cluster remembers, and unchanged since this node was last in a quorate
+  // cluster: the node was only away for long.
+  const cib::Version& accepted = node_.replica().configurations().accepted().version;
+  const bool unchanged =
+      !was_apart ||
+      (ours.admin_epoch == accepted.admin_epoch && ours.epoch == accepted.epoch &&
+       node_.replica().configurations().accepted() < cluster.configurations().accepted());
+  const bool was_away =
+      !known && unchanged &&
+      std::pair(ours.admin_epoch, ours.epoch) < std::pair(theirs.admin_epoch, theirs.epoch);
+  if (cib::is_unconfigured(node_.cib()) || known.value_or(was_away)) {
+    return;
+  }
+  const std::string why = "this node had configuration " + ours.text() +
+                          ", which is not part of the history of the cluster's configuration " +
+                          theirs.text();
+  node_.note(
+      LogLevel::error, "cib_diverged",
+      "local configuration diverged from the cluster's; using the cluster's and saving the local "
+      "one as a backup",
+      {{"ours", ours.text()}, {"cluster", theirs.text()}});
+  node_.emit(KeepAside{.text = node_.cib().configuration_text(), .why = why});
+}
+
+void Join::enter_cluster(bool knows_all, std::vector<std::uint32_t> strangers) {
+  parts_.place.enter(
+      InCluster{.knows_all = knows_all, .confirmed = knows_all, .strangers = std::move(strangers)});
+  parts_.predecessor.complete(member_levels_);
+  for (const auto& [key, action] : node_.in_flight()) {
+    parts_.migrations.note_action(action);
+  }
+  parts_.fencer.forget_undelivered();
+  parts_.dc.replan();
+  parts_.attributes.forget_told();
+  node_.emit(ListStarted{});
+  node_.emit(CancelTimer{Timer::sync_watch});
+  parts_.storage.report_if_current();
+  node_.note(LogLevel::notice, "sync_done", "this node is synchronized with the cluster",
+             {{"version", node_.cib().version().text()},
+              {"dc", node_.name_of(node_.nodes().standing().front())}});
+}
+
+void Join::sync_overdue() {
+  if (parts_.authority.awaits_configuration() && round() != nullptr && round()->complete()) {
+    parts_.clients.refuse_held(
+        "the stored configuration of this node is damaged, and no other member has provided one "
+        "yet; nothing was changed. Start the other nodes");
+    begin_round(ballot_ + 1);
+    return;
+  }
+  if (round() != nullptr) {
+    go_on_without_silent();
+  }
+  if (parts_.departure.is_leaving() && !node_.synced()) {
+    parts_.departure.go_solo();
+  } else if (node_.is<Receiving>()) {
+    node_.note(LogLevel::warning, "sync_timeout",
+               "timed out waiting for the cluster state; requesting it again");
+    begin_round(ballot_ + 1);
+  } else if (node_.is<Joining>() && round()->silent().size() + 1 == node_.view().members.size()) {
+    // Members of the first release that saw nobody come ignore a newcomer's low ballots.
+    begin_round(ballot_ + kFarAhead);
+  } else if (round() != nullptr) {
+    node_.arm(Timer::sync_watch, kSyncPatience);
+  }
+}
+
+/// Who is silent is of no running cluster.
+bool Join::may_close_round() const {
+  const auto* cluster = parts_.place.in<InCluster>();
+  if (cluster == nullptr || cluster->admission->round.has_rival(node_.nodes().standing())) {
+    return false;
+  }
+  const std::vector<std::uint32_t> silent = cluster->admission->round.silent();
+  return std::none_of(silent.begin(), silent.end(),
+                      [this](std::uint32_t id) { return contains(node_.nodes().standing(), id); });
+}
+
+/// A newcomer that hangs must not stop those who work; one of ours that hangs is waited for.
+void Join::go_on_without_silent() {
+  const std::vector<std::uint32_t> silent = round()->silent();
+  std::string names;
+  for (const std::uint32_t id : silent) {
+    names += (names.empty() ? "" : " ") + node_.name_of(id);
+  }
+  node_.note(LogLevel::error, "join_stalled",
+             "join is stalled because some members do not respond; their mainstayd may be hung",
+             {{"silent", names}});
+  if (may_close_round()) {
+    if (supports(round()->level(), Feature::closable_rounds)) {
+      node_.send(EndRound{ballot_});
+    } else {
+      parts_.place.in<InCluster>()->admission->overdue = true;
+    }
+  }
+  if (!node_.synced()) {
+    parts_.clients.refuse_held(
+        "this node is still joining the cluster and has received no response from " + names +
+        "; nothing was changed");
+  }
+}
+
+std::vector<std::string> Join::notices() const {
+  std::vector<std::string> all;
+  for (const model::Node& member : node_.view().members) {
+    if (std::ranges::count(too_old_, member.id) > 0) {
+      all.push_back(node_.name_of(member.id) +
+                    " cannot join: its release does not support the remote nodes or bundles of "
+                    "this cluster. Upgrade it");
+    }
+  }
+  return all;
+}
+
+}  // namespace mainstay::controller

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+// Views and joining. A view that only loses members is taken as it is. Anybody new (a process that
+// went and came is gone and new), or anybody who offers, starts a round: all offer, all decide
+// alike, the oldest winner sends its replica to those who lost. Winners go on at the decision;
+// losers keep what is ordered after it until they have the replica as of the decision.
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/controller/departure/departure.h"
+#include "core/controller/quorum/authority.h"
+#include "core/controller/storage/live_migrations.h"
+
+namespace mainstay::controller {
+
+class Join {
+ public:
+  struct Parts {
+    Place& place;
+    Replica& replica;
+    Transport& transport;
+    Contact& contact;
+    Authority& authority;
+    LocalOperations& local;
+    OwnAttributes& attributes;
+    ConfigurationStorage& storage;
+    LiveMigrations& migrations;
+    Predecessor& predecessor;
+    Clients& clients;
+    FencingCoordinator& fencer;
+    DesignatedController& dc;
+    Departure& departure;
+  };
+  /// `instance` identifies this process. `level`: the highest protocol level that it understands.
+  Join(Context& node, Parts parts, std::string instance, int level)
+      : node_(node), parts_(parts), instance_(std::move(instance)), level_(level) {}
+
+  void change_view(const model::View& view);
+  void disconnect(const Disconnected& event);
+
+  void receive_offer(std::uint32_t from, const Offer& offer);
+  void end_round(const EndRound& end);
+  using Kept = std::deque<std::pair<std::uint32_t, Envelope>>;
+  /// If this node waits for the snapshot, it returns the messages that must be applied to it.
+  Kept receive_snapshot(const Snapshot& snapshot);
+  /// For any other message while this node is Receiving.
+  void keep(std::uint32_t from, Envelope envelope);
+
+  /// For Timer::listen.
+  void offer_when_met();
+  /// For Timer::sync_watch.
+  void sync_overdue();
+
+  /// As offered in the last round.
+  const std::map<std::uint32_t, int>& member_levels() const { return member_levels_; }
+  /// For `status`: the members that the last round has not admitted.
+  std::vector<std::string> notices() const;
+
+ private:
+  SyncRound* round();
+  void begin_round(std::uint64_t ballot);
+  void begin_anew(const Member& self);
+  bool all_hosts_are_there() const;
+  bool can_raise_level() const;
+  Offer make_offer() const;
+  std::vector<std::string> started_to_offer() const;
+  void tell_of_hosts(const model::View& before);
+  std::uint64_t view_fingerprint() const;
+  void conclude_round(std::vector<std::uint32_t> silent = {});
+  void lose_round(const SyncResult& result, const std::vector<std::uint32_t>& strangers);
+  void keep_aside_if_diverged(const Replica& cluster, bool was_apart);
+  void enter_cluster(bool knows_all, std::vector<std::uint32_t> strangers);
+  void go_on_without_silent();
+  bool may_close_round() const;
+
+  Context& node_;
+  Parts parts_;
+  std::string instance_;
+  int level_;
+  std::uint64_t ballot_ = 0;  ///< highest seen
+  std::map<std::uint32_t, int> member_levels_;
+  std::vector<std::uint32_t> too_old_;
+};
+
+}  // namespace mainstay::controller

@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: Apache-2.0
+// What runs on this node: single operations until they end, recurring ones until they are
+// cancelled. Only changed results of recurring ones are worth telling.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <unordered_map>
+#include <utility>
+#include <vector>
+
+#include "core/base/invariants.h"
+#include "core/base/time.h"
+#include "core/controller/context/effect.h"
+#include "core/controller/local/hint_pace.h"
+#include "core/controller/local/latency.h"
+#include "core/controller/local/packed_action.h"
+#include "core/controller/wire/messages.h"
+#include "core/model/monitor_times.h"
+
+namespace mainstay::controller {
+
+/// How long after its order an operation begins: its option start-delay, which the scheduler gives
+/// in milliseconds.
+Duration start_delay(const OrderedAction& action);
+
+/// A probe without agent and parameters. The executor uses those with which it started the
+/// resource.
+OrderedAction probe_of_started(std::string resource, std::string node, std::string key);
+
+class LocalOperations {
+ public:
+  /// First timer id that is used here; all above it are ours.
+  static constexpr std::uint64_t kFirstTimer = 1000;
+
+  /// Runs an ordered action. A recurring one keeps running until it is cancelled; what changes the
+  /// resource's state (start, stop, promote, …) ends the recurring ones of that resource. It begins
+  /// after its start_delay().
+  std::vector<Effect> order(const OrderedAction& action, TimePoint now);
+
+  /// What is to be told at once of a recurring operation that was ordered to begin later: nobody
+  /// waits for it, and until then it counts as good.
+  std::optional<OperationResult> assumed(const OrderedAction& ordered);
+
+  /// The end of a RunAction; gives the result to be told, if any. With the meta attribute (or the
+  /// operation's option) monitor-tolerance=N a recurring monitor that was good counts as failed
+  /// only when it has timed out N times in a row.
+  std::optional<OperationResult> finished(const model::ActionOutcome& outcome, TimePoint now,
+                                          std::vector<Effect>& effects);
+
+  /// A recurring operation may be due.
+  std::vector<Effect> timer_fired(std::uint64_t timer, TimePoint now);
+
+  /// A hint that the resource has changed: its most frequent monitor runs as soon as HintPace lets
+  /// it, beside its usual times.
+  std::vector<Effect> changed(const std::string& resource, TimePoint now);
+
+  /// A monitor whose failure the cluster has forgotten reports its next result, changed or not.
+  void report_again(const std::function<bool(const std::string& resource)>& is_forgotten);
+
+  /// Ends one recurring operation; false if there is none.
+  bool cancel(const std::string& resource, const std::string& operation, Duration interval,
+              std::vector<Effect>& effects);
+
+  /// The same for an ordered "cancel"; gives its answer.
+  OperationCancelled cancel(const OrderedAction& action, std::vector<Effect>& effects);
+
+  /// Ends the recurring operations for which `wanted` says no.
+  std::vector<Effect> keep_only(const std::function<bool(const OrderedAction&)>& wanted);
+
+  /// Ends everything recurring and forgets who waits for what still runs.
+  std::vector<Effect> abandon();
+
+  /// The ordered actions that change the state of a resource and have not ended.
+  std::vector<OrderedAction> unfinished_changes() const;
+
+  /// Of every recurring operation that has run.
+  std::vector<model::MonitorTimes> times() const;
+
+  std::size_t recurring() const { return recurring_.size(); }
+  std::size_t running() const { return running_.size(); }
+  /// The ordered actions among those, without the repetitions of monitors.
+  std::size_t awaited() const { return awaited_; }
+
+  void check(Invariants& invariants) const;
+
+ private:
+  /// Names what an action keeps; a key in a map looks into the action that it leads to.
+  struct Key {
+    std::string_view resource;
+    std::string_view operation;
+    Duration interval{0};
+    auto operator<=>(const Key&) const = default;
+  };
+  struct Recurring {
+    PackedAction action;
+    std::uint64_t timer = 0;
+    std::uint64_t running = 0;  ///< executor's call id while it runs
+    TimePoint due = {};         ///< of the next run by the clock
+    HintPace pace = {};         ///< of runs because of hints
+    Latency latency = {};
+    int timeouts = 0;  ///< in a row
+    int rc = 0;
+    model::OperationStatus status = model::OperationStatus::done;
+    bool reported = false;
+    bool failed = false;   ///< in its last report
+    bool watched = false;  ///< in its last run
+    bool hinted = false;   ///< a hint came while it ran
+  };
+  struct Running {
+    /// Null: a repetition, which nobody waits for.
+    std::unique_ptr<const OrderedAction> awaited = {};
+    std::uint64_t timer = 0;  ///< of a recurring one; 0: a single one
+  };
+  using TimerByKey = std::map<Key, std::uint64_t>;
+
+  Effect run(OrderedAction action, Running running);
+  Effect run_awaited(const OrderedAction& action, std::uint64_t timer = 0);
+  Effect repeat(Recurring& entry);
+  void end(TimerByKey::iterator entry, std::vector<Effect>& effects);
+  void end_watch_unless_monitored(const std::string& resource, std::vector<Effect>& effects) const;
+  void follow_hint(Recurring& entry, TimePoint now, std::vector<Effect>& effects);
+  static bool tolerated(const model::ActionOutcome& outcome, Recurring& entry,
+                        std::vector<Effect>& effects);
+  static void remark(const model::ActionOutcome& outcome, Recurring& entry,
+                     std::vector<Effect>& effects);
+  static void schedule_next(Recurring& entry, TimePoint now, std::vector<Effect>& effects);
+
+  std::uint64_t next_call_ = 1;
+  std::uint64_t next_timer_ = kFirstTimer;
+  std::map<std::uint64_t, Running> running_;
+  std::size_t awaited_ = 0;
+  /// By their timer: a run, of which there are thousands a second, compares no names.
+  std::unordered_map<std::uint64_t, Recurring> recurring_;
+  TimerByKey timers_;
+  /// Single ones that have not begun, by their timer.
+  std::map<std::uint64_t, OrderedAction> delayed_;
+};
+
+}  // namespace mainstay::controller

@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: Apache-2.0
+// Ordered messages: every member does the same to its replica; then the one whom it concerns acts.
+#include <utility>
+
+#include "core/base/variants.h"
+#include "core/controller/controller_state.h"
+
+namespace mainstay::controller {
+namespace {
+
+/// Frequent messages that leave the RestartRecord as it is, or that a PlanReport follows.
+bool is_routine(const Message& message) {
+  const auto* result = std::get_if<OperationResult>(&message);
+  return result != nullptr ? is_expected(*result)
+                           : holds_one_of<RunActions, RemoteReport, RemoteConnected,
+                                          RemoteUnreachable, Echo, Stored>(message);
+}
+
+}  // namespace
+
+void Controller::State::deliver(std::uint32_t from, const std::string& payload) {
+  std::optional<Inbox::Delivery> delivery = inbox_.decode(from, payload);
+  if (!delivery) {
+    return;
+  }
+  if (!node_.is<Solo>() && (inbox_.has_deferred() || dc_.defers_messages())) {
+    receive_deferred(!inbox_.defer(std::move(*delivery)));
+    return;
+  }
+  for (Envelope& envelope : delivery->envelopes) {
+    receive(from, std::move(envelope));
+  }
+}
+
+/// Each payload is handled as if corosync had delivered it only now.
+void Controller::State::receive_deferred(bool is_urgent) {
+  while (inbox_.has_deferred() && (is_urgent || !dc_.defers_messages())) {
+    Inbox::Delivery& next = inbox_.oldest();
+    if (!node_.is<Outside>() && !node_.is<Solo>() && !node_.is<Gone>()) {
+      for (Envelope& envelope : next.envelopes) {
+        receive(next.from, std::move(envelope));
+      }
+      settle();
+      history_.record_progress();
+    }
+    inbox_.drop_oldest();
+  }
+}
+
+void Controller::State::receive(std::uint32_t from, Envelope envelope) {
+  if (!holds_one_of<Offer, EndRound, Snapshot>(envelope.message)) {
+    if (node_.is<Receiving>()) {
+      join_.keep(from, std::move(envelope));
+      return;
+    }
+    const auto member = node_.nodes().members().find(from);
+    if ((!node_.is<InCluster>() && !node_.is<Solo>()) || member == node_.nodes().members().end() ||
+        member->second.session != envelope.session) {
+      return;  // sent before its sender took over our state, or in another partition
+    }
+    observe(from, envelope);
+  }
+  apply(from, envelope.sent, envelope.message);
+  remote_handler_.apply_connection_results(envelope.sent);
+}
+
+/// What any valid message shows beside its content.
+void Controller::State::observe(std::uint32_t from, const Envelope& envelope) {
+  if (!is_routine(envelope.message)) {
+    history_.members_may_differ();
+    if (std::holds_alternative<OperationResult>(envelope.message)) {
+      recorder_.may_differ_after_failure();
+    } else {
+      recorder_.may_differ();
+    }
+  }
+  const bool has_senders_time = holds_one_of<Echo, Facts>(envelope.message);
+  if (has_senders_time && from != node_.self().id && !place_.is_behind() &&
+      !inbox_.has_deferred() && node_.supports(Feature::heartbeats)) {
+    node_.clocks().observe(from, envelope.sent - node_.now().wall);
+  }
+}
+
+void Controller::State::apply(std::uint32_t from, WallTime sent, const Message& message) {
+  const bool is_own = from == node_.self().id;
+  std::visit(
+      Overloaded{
+          [&](const Offer& offer) { join_.receive_offer(from, offer); },
+          [&](const EndRound& end) { join_.end_round(end); },
+          [&](const Snapshot& snapshot) {
+            for (auto& [sender, envelope] : join_.receive_snapshot(snapshot)) {
+              receive(sender, std::move(envelope));
+            }
+          },
+          [&](const Facts& facts) { apply_facts(sent, facts); },
+          [&](const PlanReport& report) { replica_.apply(report); },
+          [&](const GiveUp& given_up) {
+            replica_.apply(given_up);
+            dc_.give_up_delivered(given_up.node);
+            dc_.replan();
+          },
+          [&](const ShutdownNode&) { apply_shutdown(from, sent); },
+          [&](const Leaving&) { apply_leaving(from); },
+          [&](const Echo& echo) {
+            if (is_own) {
+              contact_.echo_returned(echo.number);
+              local_actions_.echo_returned(echo.number);
+            }
+          },
+          [&](const Stored& report) {
+            if (!is_own) {
+              storage_.note_report(from, report);
+            }
+          },
+          [&](const EditCib& edit) { change_handler_.apply(from, sent, edit); },
+          [&](const SwapCib& swap) { change_handler_.apply(from, sent, swap); },
+          [&](const RunActions& run) { action_handler_.apply(sent, run); },
+          [&](const OperationResult& result) { action_handler_.apply(sent, result); },
+          [&](const OperationCancelled& cancelled) { action_handler_.apply(cancelled); },
+          [&](const OperationLost& lost) { action_handler_.apply(sent, lost); },
+          [&](const NodeAttribute& update) { attribute_handler_.apply(from, update); },
+          [&](const WriteDampened& write) { attribute_handler_.apply(from, write); },
+          [&](const FenceAsked& asked) { fencing_handler_.apply(asked); },
+          [&](const FenceStep& step) { fencing_handler_.apply(from, step); },
+          [&](const FenceStepEnded& ended) { replica_.apply(ended); },
+          [&](const FenceEnded& ended) { fencing_handler_.apply(from, sent, ended); },
+          [&](const PowerOnEnded& ended) { fencing_handler_.apply(from, sent, ended); },
+          [&](const ForgetPast& forget) { fencing_handler_.apply(from, forget); },
+          [&](const Returned& returned) { fencing_handler_.apply(from, returned); },
+          [&](const RemoteConnected& connected) { remote_handler_.apply(from, sent, connected); },
+          [&](const RemoteUnreachable& fault) { remote_handler_.apply(from, fault); },
+          [&](const RemoteLost& lost) { remote_handler_.apply(lost); },
+          [&](const RemoteReturned& returned) { remote_handler_.apply(returned); },
+          [&](const RemoteReport& report) { remote_handler_.apply(from, sent, report); }},
+      message);
+}
+
+void Controller::State::apply_facts(WallTime sent, const Facts& facts) {
+  if (!authority_.accept(facts)) {
+    return;
+  }
+  const Status done = replica_.apply(facts, sent);
+  if (!done) {
+    node_.note(
+        LogLevel::warning, "node_not_listed",
+        "cannot add a node to the CIB; no resource can run on that node. Compare the nodes in the "
+        "CIB with corosync.conf",
+        {{"reason", done.error().context}});
+  }
+  watchdog_.record();
+  dc_.replan();
+}
+
+void Controller::State::apply_shutdown(std::uint32_t from, WallTime sent) {
+  node_.note(LogLevel::notice, "shutdown_requested", "node requested shutdown",
+             {{"node", node_.name_of(from)}});
+  replica_.apply_shutdown(from, sent);
+  attribute_handler_.announce(node_.name_of(from), "shutdown");
+  dc_.replan();
+}
+
+void Controller::State::apply_leaving(std::uint32_t from) {
+  replica_.apply_leaving(from);
+  dc_.replan();
+  if (from == node_.self().id) {
+    departure_.leave("");
+  }
+}
+
+}  // namespace mainstay::controller

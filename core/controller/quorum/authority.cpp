@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/controller/quorum/authority.h"
+
+#include <algorithm>
+
+#include "core/base/format.h"
+#include "core/cib/query.h"
+#include "core/controller/context/timeouts.h"
+
+namespace mainstay::controller {
+namespace {
+
+constexpr Duration kRestart{15'000};  ///< more than a mainstayd needs to be back in its cluster
+
+}  // namespace
+
+/// Without members that were fenced and still run.
+NodeIds Authority::active_members() const {
+  return {node_.nodes().standing().begin(), node_.nodes().standing().end()};
+}
+
+/// Whether a member must have every change that was acknowledged without a warning. This is the
+/// counterpart of reaches_every_quorum().
+bool Authority::has_all_changes() const {
+  const auto* cluster = place_.in<InCluster>();
+  const NodeIds members = active_members();
+  NodeIds witnesses = members;
+  std::erase_if(witnesses, [this](std::uint32_t id) { return without_store_.contains(id); });
+  return cluster != nullptr && node_.view().quorate &&
+         (cluster->knows_all || is_majority(node_.view(), witnesses) ||
+          others_are_down(node_.view(), members, {}) ||
+          (node_.view().hosts.size() == witnesses.size() && !survivor_acknowledges(node_.view())));
+}
+
+/// Whether no other partition can be confirmed at the same time. Without fencing nothing can rule
+/// that out; changes of a minority then get a warning, and the newer ring wins a later round.
+bool Authority::is_confirmed() const {
+  const NodeIds members = active_members();
+  return has_all_changes() && (is_majority(node_.view(), members) ||
+                               others_are_down(node_.view(), members, node_.nodes().down()) ||
+                               !cib::is_fencing_enabled(node_.cib()));
+}
+
+std::vector<std::string> Authority::silent_hosts() const {
+  const auto* cluster = place_.in<InCluster>();
+  std::vector<std::string> names;
+  if (cluster == nullptr || !node_.view().quorate || cluster->stopped_waiting) {
+    return names;
+  }
+  for (const model::Node& host : node_.view().hosts) {
+    const bool stranger = std::find(cluster->strangers.begin(), cluster->strangers.end(),
+                                    host.id) != cluster->strangers.end();
+    if (!node_.nodes().members().contains(host.id) && (stranger || !has_all_changes())) {
+      names.push_back(node_.name_of(host.id));
+    }
+  }
+  return names;
+}
+
+/// Until they have joined, or until lost-daemon-timeout, the cluster acts as if without quorum.
+bool Authority::waits_for_silent_hosts() {
+  if (silent_hosts().empty()) {
+    return false;
+  }
+  std::optional<TimePoint>& since = place_.in<InCluster>()->silent_since;
+  since = since.value_or(node_.now().steady);
+  const TimePoint due = *since + lost_daemon_timeout(node_.cib());
+  if (due <= node_.now().steady) {
+    return false;
+  }
+  node_.emit(ArmTimer{Timer::silent_host, due});
+  return true;
+}
+
+Facts Authority::wanted_facts() {
+  Facts facts{.dc = node_.self().id,
+              .quorate = node_.view().quorate && !waits_for_silent_hosts(),
+              .hosts = node_.view().hosts,
+              .configured = {}};
+  for (const model::Node& node : node_.view().configured) {
+    if (std::string name = node_.known_name(node.id); !name.empty()) {
+      facts.configured.push_back({node.id, std::move(name)});
+    }
+  }
+  for (const auto& member : node_.nodes().members()) {
+    const bool listed =
+        std::any_of(facts.configured.begin(), facts.configured.end(),
+                    [&](const model::Node& node) { return node.id == member.first; });
+    if (!listed) {
+      facts.configured.push_back({member.first, member.second.name});
+    }
+  }
+  if (node_.supports(Feature::store_reports) && is_confirmed()) {
+    facts.ring = node_.view().ring_seq;
+  }
+  return facts;
+}
+
+bool Authority::accept(const Facts& facts) {
+  const bool of_this_view =
+      std::ranges::equal(facts.hosts, node_.view().hosts, {}, &model::Node::id, &model::Node::id);
+  const auto* cluster = place_.in<InCluster>();
+  const bool admits = cluster != nullptr && cluster->admission && !cluster->admission->overdue;
+  if ((!of_this_view || admits) && node_.supports(Feature::view_bound_facts)) {
+    return false;  // The members have changed since, and the DC sends new facts.
+  }
+  if (cluster != nullptr && !admits) {
+    take_authority_from(facts);
+  }
+  return true;
+}
+
+void Authority::take_authority_from(const Facts& facts) {
+  auto& cluster = *place_.in<InCluster>();
+  cluster.confirmed =
+      node_.supports(Feature::store_reports) ? facts.ring.has_value() : facts.quorate;
+  if (!facts.quorate) {
+    return;
+  }
+  if (const std::vector<std::string> silent = silent_hosts(); !silent.empty()) {
+    node_.note(LogLevel::error, "unsynced_nodes_ignored",
+               "continuing without nodes whose mainstayd does not respond; if they have a newer "
+               "configuration, it takes effect when they join",
+               {{"hosts", join(silent, " ")}});
+  }
+  cluster.knows_all = cluster.confirmed || has_all_changes();
+  if (cluster.knows_all) {
+    store_lost_ = false;
+    without_store_.clear();
+  }
+  cluster.stopped_waiting = true;
+  cluster.strangers.clear();
+  cluster.silent_since.reset();
+}
+
+/// A sole survivor that has fenced all other nodes sees a gap whenever one of them returns, and
+/// keeps its authority.
+void Authority::review(const model::View& next, bool after_gap) {
+  auto& cluster = *place_.in<InCluster>();
+  const bool sole_survivor = cluster.confirmed && node_.view().hosts.size() == 1 && next.quorate &&
+                             others_are_down(node_.view(), {node_.self().id}, node_.nodes().down());
+  if (!node_.view().quorate || (after_gap && !sole_survivor)) {
+    cluster.knows_all = cluster.stopped_waiting = false;
+  }
+}
+
+/// Members of the first release, or with a short timeout, immediately start what ran here.
+bool Authority::may_restart() const {
+  return node_.is<InCluster>() &&
+         (node_.view().members.size() == 1 || (node_.supports(Feature::lost_daemon_grace) &&
+                                               lost_daemon_timeout(node_.cib()) >= kRestart));
+}
+
+}  // namespace mainstay::controller

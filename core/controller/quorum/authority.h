@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+// What this partition may do. corosync's quorum counts hosts, so it proves neither that the members
+// have all acknowledged changes nor, with two_node, that no other partition is at work.
+#pragma once
+
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/controller/context/context.h"
+#include "core/controller/quorum/votes.h"
+
+namespace mainstay::controller {
+
+class Authority {
+ public:
+  Authority(Context& node, Place& place) : node_(node), place_(place) {}
+
+  /// See StoreLost. It ends when the partition has all changes.
+  void lose_store() { store_lost_ = true; }
+  bool is_store_lost() const { return store_lost_; }
+  /// Whether this node has no configuration with which it could begin a cluster.
+  bool awaits_configuration() const { return store_lost_ && !place_.was_in_cluster(); }
+  /// The members that offered a lost store in the last round.
+  void set_members_without_store(NodeIds members) { without_store_ = std::move(members); }
+
+  /// Hosts that contribute to the quorum and whose mainstayd may have acknowledged changes that no
+  /// member has. Also hosts whose mainstayd was silent when this cluster began: they may run
+  /// anything.
+  std::vector<std::string> silent_hosts() const;
+  /// What this node would publish as the DC. It may arm Timer::silent_host.
+  Facts wanted_facts();
+  /// Takes the DC's facts. False if they are about another view, and void.
+  bool accept(const Facts& facts);
+  /// Call it before the view of a member is replaced by `next`. `after_gap`: this host has missed
+  /// rings, so it may have been stalled while others continued.
+  void review(const model::View& next, bool after_gap);
+  /// See ClusterInfo::may_restart.
+  bool may_restart() const;
+
+ private:
+  NodeIds active_members() const;
+  bool has_all_changes() const;
+  bool is_confirmed() const;
+  bool waits_for_silent_hosts();
+  void take_authority_from(const Facts& facts);
+
+  Context& node_;
+  Place& place_;
+  bool store_lost_ = false;
+  NodeIds without_store_;
+};
+
+}  // namespace mainstay::controller

@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/controller/replica/actions.h"
+
+#include <algorithm>
+
+#include "core/base/unix_time.h"
+#include "core/cib/node_state.h"
+#include "core/cib/query.h"
+#include "core/cib/unfinished.h"
+#include "core/controller/replica/operation_records.h"
+
+namespace mainstay::controller {
+namespace {
+
+/// A probe leaves no pending entry: it would stand for a result that nobody has yet.
+bool leaves_pending_entry(const OrderedAction& action) {
+  const auto wanted = action.meta.find("record-pending");
+  return !is_probe(action) && (wanted == action.meta.end() || wanted->second != "false");
+}
+
+}  // namespace
+
+bool Actions::has_any_on(const std::string& node) const {
+  return std::ranges::any_of(in_flight_,
+                             [&](const auto& entry) { return entry.second.node == node; });
+}
+
+void Actions::begin(const OrderedAction& action, WallTime sent) {
+  if (action.task.starts_with("reload") && cib_.supports(Feature::lasting_evidence)) {
+    cib::keep_role(cib_.document(), action.node, action.resource);
+  }
+  evidence_.note_arrival(action);
+  OrderedAction& kept = in_flight_[action.key] = action;
+  if (!cib_.supports(Feature::full_history)) {
+    kept.own_parameters.reset();
+  }
+  record_pending(action, sent);
+}
+
+void Actions::record_pending(const OrderedAction& action, WallTime sent) {
+  if (action.resource.empty() || action.task == "cancel" || !leaves_pending_entry(action)) {
+    return;
+  }
+  cib::OperationRecord record = pending_record(action, cib_.level());
+  record.last_rc_change = sent;
+  cib::record_operation(cib_.document(), record);
+}
+
+bool Actions::end(const OperationResult& result, WallTime sent) {
+  in_flight_.erase(result.action.key);
+  cib_.advance();
+  if (result.status == model::OperationStatus::cancelled) {
+    cib::forget_operation(cib_.document(), result.action.node, result.action.resource,
+                          result.action.task, result.action.interval);
+    return false;
+  }
+  // A connection moves with its migrate_from. Without that, this entry would cause a fencing.
+  if (result.action.task == "migrate_to" && is_of_connection(result.action) &&
+      cib_.supports(Feature::lasting_evidence)) {
+    return false;
+  }
+  cib::OperationRecord record = record_of(result.action, cib_.level());
+  record.rc = result.rc;
+  record.op_status = static_cast<int>(result.status);
+  record.call_id = result.call_id;
+  record.exit_reason = result.exit_reason;
+  record.last_rc_change = sent;
+  record.exec_time = result.took;
+  record.queue_time = result.queued;
+  record.watched = result.watched;
+  if (record.complete) {
+    record.kinds = result.kinds;
+  }
+  cib::record_operation(cib_.document(), record);
+  evidence_.note_arrival(result.action);
+  if (!is_expected(result)) {
+    record_failure(result, sent);
+  }
+  return true;
+}
+
+void Actions::record_failure(const OperationResult& result, WallTime sent) {
+  const OrderedAction& action = result.action;
+  const bool counted = action.interval > Duration{0} || action.task == "promote" ||
+                       action.task == "demote" || action.task == "start" || action.task == "stop";
+  if (!counted) {
+    return;
+  }
+  if (action.on_fail == "ignore") {  // shown, not counted
+    cib::set_transient_attribute(cib_.document(), action.node,
+                                 "last-failure-" + action.resource + "#" + action.task + "_" +
+                                     std::to_string(action.interval.count()),
+                                 std::to_string(to_unix_seconds(sent)));
+    return;
+  }
+  const bool fatal_start =
+      action.task == "start" &&
+      cib::cluster_option(cib_.document(), "start-failure-is-fatal") != "false";
+  cib::count_failure(cib_.document(), action.node, action.resource, action.task, action.interval,
+                     sent, fatal_start || action.task == "stop");
+}
+
+void Actions::end(const OperationCancelled& cancelled) {
+  in_flight_.erase(cancelled.key);
+  cib::forget_operation(cib_.document(), cancelled.node, cancelled.resource, cancelled.operation,
+                        cancelled.interval);
+}
+
+void Actions::drop_all_on(const std::string& node) {
+  std::erase_if(in_flight_, [&](const auto& entry) { return entry.second.node == node; });
+}
+
+/// The history may lack these actions, because of record-pending or a refresh.
+void Actions::abandon_all_on(const std::string& node) {
+  std::erase_if(in_flight_, [&](const auto& entry) {
+    const OrderedAction& action = entry.second;
+    if (action.node != node) {
+      return false;
+    }
+    if (cib_.supports(Feature::lasting_evidence) && is_unrecorded(cib_.document(), action)) {
+      cib::record_operation(cib_.document(), pending_record(action, cib_.level()));
+    }
+    return true;
+  });
+}
+
+/// Monitors change nothing, so their results are not needed. The next session cancels those that
+/// the history lacks.
+void Actions::take_as_absent(const std::string& node) {
+  std::erase_if(in_flight_, [&](const auto& entry) {
+    const OrderedAction& action = entry.second;
+    if (action.node != node || (action.task != "monitor" && action.task != "cancel")) {
+      return false;
+    }
+    if (!is_probe(action)) {
+      cib::forget_operation(cib_.document(), node, action.resource, "monitor", action.interval);
+    }
+    return true;
+  });
+  cib::set_absent(cib_.document(), node, true);
+  cib_.advance();
+}
+
+void Actions::prepare_level(int level) {
+  if (cib_.loses(Feature::full_history, level)) {
+    cib::simplify_history(cib_.document());
+    for (auto& [key, action] : in_flight_) {
+      action.own_parameters.reset();
+    }
+  }
+}
+
+void Actions::check(Invariants& invariants, const NodeFilter& accepts_actions) const {
+  for (const auto& [key, action] : in_flight_) {
+    invariants.require(key == action.key, "an action in flight is listed under its key", key);
+    invariants.require(accepts_actions(action.node),
+                       "an action is in flight only on a member or an active remote node",
+                       action.node);
+  }
+}
+
+}  // namespace mainstay::controller

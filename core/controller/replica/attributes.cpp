@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/controller/replica/attributes.h"
+
+#include <algorithm>
+
+#include "core/cib/history.h"
+
+namespace mainstay::controller {
+
+std::optional<std::string> Attributes::value(const std::string& node,
+                                             const std::string& name) const {
+  if (const auto own = private_.find(node); own != private_.end()) {
+    if (const auto found = own->second.find(name); found != own->second.end()) {
+      return found->second;
+    }
+  }
+  return cib::transient_attribute(cib_.document(), node, name);
+}
+
+bool Attributes::is_private(const std::string& attribute) const {
+  return std::any_of(private_.begin(), private_.end(),
+                     [&](const auto& of_node) { return of_node.second.contains(attribute); });
+}
+
+std::optional<std::string> Attributes::latest(const std::string& node,
+                                              const std::string& name) const {
+  const auto held = dampened_.find(name);
+  return held != dampened_.end() && held->second.values.contains(node)
+             ? held->second.values.at(node)
+             : value(node, name);
+}
+
+bool Attributes::apply(const NodeAttribute& update) {
+  if (update.dampening > Duration{0} && cib_.supports(Feature::shared_dampening)) {
+    DampenedAttribute& held = dampened_[update.name];
+    held.delay = update.dampening;
+    held.serial = ++dampened_changes_;
+    held.values[update.node] = update.value;
+    return false;
+  }
+  if (const auto held = dampened_.find(update.name); held != dampened_.end()) {
+    held->second.values.erase(update.node);
+  }
+  const auto present = value(update.node, update.name);
+  std::optional<std::string> wanted = update.value;
+  if (wanted) {
+    wanted = cib::counted_value(*wanted, present);
+  }
+  if (wanted == present) {
+    return false;
+  }
+  if (is_private(update.name) || (update.is_private && !present)) {
+    if (wanted) {
+      private_[update.node][update.name] = *wanted;
+    } else {
+      private_[update.node].erase(update.name);
+    }
+    return true;
+  }
+  cib::set_transient_attribute(cib_.document(), update.node, update.name, wanted);
+  cib_.advance();
+  return true;
+}
+
+std::vector<NodeAttribute> Attributes::take_dampened(const WriteDampened& write) {
+  std::vector<NodeAttribute> updates;
+  const auto held = dampened_.find(write.name);
+  if (held != dampened_.end() && held->second.serial == write.serial) {
+    for (const auto& [node, held_value] : held->second.values) {
+      updates.push_back({.node = node, .name = write.name, .value = held_value});
+    }
+    dampened_.erase(held);
+  }
+  return updates;
+}
+
+void Attributes::forget(const std::string& node) {
+  private_.erase(node);
+  for (auto& [name, held] : dampened_) {
+    held.values.erase(node);
+  }
+}
+
+void Attributes::forget_cluster() {
+  private_.clear();
+  dampened_.clear();
+}
+
+void Attributes::prepare_level(int level) {
+  if (cib_.loses(Feature::shared_dampening, level)) {
+    dampened_.clear();  // each node sends its own values again after the round
+    dampened_changes_ = 0;
+  }
+}
+
+void Attributes::check(Invariants& invariants) const {
+  for (const auto& [name, held] : dampened_) {
+    invariants.require(held.serial <= dampened_changes_ && held.delay > Duration{0},
+                       "a dampened attribute has a delay and the number of a past change", name);
+  }
+}
+
+}  // namespace mainstay::controller

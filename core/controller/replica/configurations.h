@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+// What a replica remembers of its recent configurations and changes.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/base/invariants.h"
+#include "core/cib/accepted.h"
+#include "core/controller/replica/replicated_cib.h"
+
+namespace mainstay::controller {
+
+class Configurations {
+ public:
+  static constexpr std::size_t kPastConfigurations = 32;
+  static constexpr std::size_t kDoneChanges = 256;
+
+  Configurations(const ReplicatedCib& cib, const cib::Accepted& accepted);
+
+  /// From level 2 on.
+  const cib::Accepted& accepted() const { return accepted_; }
+  /// Digest of the stored form, computed once per configuration.
+  const std::string& digest() const { return past_.back().digest; }
+  /// Whether a configuration of that version and digest was once ours; unknown when too old.
+  std::optional<bool> had(const cib::Version& version, const std::string& digest) const;
+  /// Whether one of the last kDoneChanges changes that had a key had this one.
+  bool has_done(const std::string& once) const;
+
+  /// Call it when the configuration or Facts::ring may have changed.
+  void review(std::optional<std::uint64_t> confirmed_ring);
+  void set_accepted(const cib::Accepted& accepted) { accepted_ = accepted; }
+  void note_done(const std::string& once);
+
+  void code(Codec& codec);
+  void check(Invariants& invariants) const;
+
+ private:
+  struct Past {
+    std::uint64_t admin_epoch = 0;
+    std::uint64_t epoch = 0;
+    std::string digest;
+  };
+  friend void fields(Codec& codec, Past& past);
+  bool is_current(const Past& past) const;
+
+  const ReplicatedCib& cib_;
+  std::vector<Past> past_;  ///< the oldest first
+  cib::Accepted accepted_;
+  std::vector<std::uint64_t> done_;  ///< fingerprints of keys, the oldest first
+};
+
+}  // namespace mainstay::controller

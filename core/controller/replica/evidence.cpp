@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/controller/replica/evidence.h"
+
+#include <algorithm>
+
+#include "core/cib/history.h"
+#include "core/cib/query.h"
+#include "core/cib/unfinished.h"
+#include "core/controller/replica/operation_records.h"
+
+namespace mainstay::controller {
+
+void Evidence::forget_history(const std::string& node) {
+  if (cib_.supports(Feature::protected_history)) {
+    auto targets = cib::forget_migration_targets(cib_.document(), node, cib_.evidence());
+    std::erase_if(targets, [this](const auto& target) { return !accepts_actions_(target.node); });
+    mark_unprobed(targets, cib::Erasure::join);
+  }
+  cib::forget_node_history(cib_.document(), node);
+}
+
+void Evidence::renew_history(const std::string& node, const std::vector<std::string>& started) {
+  std::vector<cib::ActiveResource> active = cib::active_resources(cib_.document(), node);
+  for (const std::string& resource : started) {
+    active.push_back({.node = node, .resource = resource});
+  }
+  forget_history(node);
+  mark_unprobed(active, cib::Erasure::join);
+}
+
+void Evidence::mark_unprobed(const std::vector<cib::ActiveResource>& resources,
+                             cib::Erasure erasure) {
+  if (cib_.supports(Feature::lasting_evidence)) {
+    cib::mark_unprobed(cib_.document(), resources, erasure);
+  }
+}
+
+/// Clearing a failure also removes a failed probe, which may have been the only evidence.
+void Evidence::clear_history(const OrderedAction& action) {
+  const std::vector<cib::ActiveResource> active =
+      cib::active_resources(cib_.document(), action.node, action.resource);
+  if (forgets_history(action)) {
+    // The stop of a surplus instance would wait for a new probe, after which this is planned again.
+    if (active.empty() || !cib_.supports(Feature::lasting_evidence)) {
+      cib::forget_resource(cib_.document(), action.node, action.resource);
+    }
+  } else {
+    cib::clear_failures(cib_.document(), action.node, action.resource, "", std::nullopt);
+    if (cib_.supports(Feature::full_history)) {
+      cib::forget_failure(cib_.document(), action.node, action.resource);
+    }
+    // The stop has ended the monitors. Their last results must not count again.
+    if (cib_.supports(Feature::lasting_evidence) && !is_of_connection(action) &&
+        accepts_actions_(action.node) &&
+        cib::has_failed_stop(cib_.document(), action.node, action.resource)) {
+      cib::forget_resource(cib_.document(), action.node, action.resource);
+    }
+  }
+  mark_unprobed(active, cib::Erasure::join);
+}
+
+Status Evidence::edit(const EditCib& edit, WallTime sent, const std::set<std::string>& online,
+                      const NodeFilter& is_present) {
+  std::vector<cib::SavedHistory> saved;
+  if (cib_.supports(Feature::protected_history) && cib::is_fencing_enabled(cib_.document())) {
+    saved = cib::active_histories(cib_.document(), online, cib_.evidence());
+  }
+  std::vector<cib::ActiveResource> active;
+  if (!std::ranges::all_of(edit.change, [](const cib::Edit& each) {
+        return each.path.starts_with("/cib/configuration");
+      })) {
+    active = cib::active_resources(cib_.document(), "");
+    std::erase_if(active, [&](const cib::ActiveResource& each) {
+      return !is_present(each.node) && !accepts_actions_(each.node);
+    });
+  }
+  Status done = cib_.document().apply(edit.change, edit.origin, sent);
+  cib::restore_histories(cib_.document(), saved, cib_.evidence());
+  std::erase_if(active, [this](const cib::ActiveResource& each) {
+    return cib::is_unprobed(cib_.document(), each.node, each.resource);
+  });
+  mark_unprobed(active, cib::Erasure::refresh);
+  return done;
+}
+
+/// A target that is not a member is either marked already, or was fenced.
+void Evidence::note_arrival(const OrderedAction& action) {
+  if (action.task == "migrate_to" && cib_.supports(Feature::protected_history) &&
+      !is_of_connection(action) && accepts_actions_(migration_target(action))) {
+    cib::record_arrival(cib_.document(), record_of(action, cib_.level()));
+  }
+}
+
+void Evidence::prepare_level(int level) {
+  if (cib_.loses(Feature::protected_history, level)) {
+    cib::forget_arrivals(cib_.document());
+  }
+  if (cib_.loses(Feature::lasting_evidence, level)) {
+    cib::forget_marks(cib_.document());
+  }
+}
+
+}  // namespace mainstay::controller

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+// A resource that was started on a node stays known until a stop succeeds, a probe does not find it
+// or the node is fenced. This class keeps that true when operation history is erased.
+#pragma once
+
+#include <functional>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/controller/replica/replicated_cib.h"
+#include "core/controller/wire/messages.h"
+
+namespace mainstay::controller {
+
+using NodeFilter = std::function<bool(const std::string& node)>;
+
+class Evidence {
+ public:
+  /// `accepts_actions`: whether a node can be probed.
+  Evidence(ReplicatedCib& cib, NodeFilter accepts_actions)
+      : cib_(cib), accepts_actions_(std::move(accepts_actions)) {}
+
+  /// For a node that runs nothing.
+  void forget_history(const std::string& node);
+  /// For a node that may run the resources in its history, and those that it reports as `started`.
+  void renew_history(const std::string& node, const std::vector<std::string>& started);
+  /// Carries out an action of which only_changes_status() is true.
+  void clear_history(const OrderedAction& action);
+  /// Marks the target of a live migration. Does nothing for other actions.
+  void note_arrival(const OrderedAction& action);
+  /// Applies a client's edit. The history of the nodes that are not `online` is the only evidence
+  /// of what they run, so it stays. The resources of `present` nodes are marked for a probe.
+  Status edit(const EditCib& edit, WallTime sent, const std::set<std::string>& online,
+              const NodeFilter& is_present);
+
+  void prepare_level(int level);
+
+ private:
+  void mark_unprobed(const std::vector<cib::ActiveResource>& resources, cib::Erasure erasure);
+
+  ReplicatedCib& cib_;
+  NodeFilter accepts_actions_;
+};
+
+}  // namespace mainstay::controller

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/controller/replica/operation_records.h"
+
+#include "core/cib/evidence.h"
+#include "core/cib/unfinished.h"
+#include "core/model/operation_codes.h"
+
+namespace mainstay::controller {
+
+bool is_expected(const OperationResult& result, int expected_rc) {
+  const bool degraded =
+      (result.rc == model::kOcfDegraded && expected_rc == model::kOcfOk) ||
+      (result.rc == model::kOcfDegradedPromoted && expected_rc == model::kOcfRunningPromoted);
+  return result.status == model::OperationStatus::done && (result.rc == expected_rc || degraded);
+}
+
+bool is_expected(const OperationResult& result) {
+  return is_expected(result, cib::expected_rc(result.action.key));
+}
+
+bool has_found_active(const OperationResult& result) {
+  return result.action.task == "monitor" && result.action.interval == Duration{0} &&
+         (is_expected(result, model::kOcfOk) || is_expected(result, model::kOcfRunningPromoted));
+}
+
+bool forgets_history(const OrderedAction& action) {
+  return action.task == "lrm_delete" || action.task == "delete";
+}
+
+bool only_changes_status(const OrderedAction& action) {
+  return action.task == "clear_failcount" || forgets_history(action);
+}
+
+cib::OperationRecord record_of(const OrderedAction& action, int level) {
+  cib::OperationRecord record;
+  record.node = action.node;
+  record.resource = action.resource;
+  record.agent = action.agent;
+  record.operation = action.task;
+  record.interval = action.interval;
+  record.transition_key = action.key;
+  record.parameters = action.parameters;
+  record.timeout = action.timeout;
+  record.complete = supports(level, Feature::full_history);
+  if (record.complete) {
+    record.meta = action.meta;
+  }
+  return record;
+}
+
+cib::OperationRecord pending_record(const OrderedAction& action, int level) {
+  cib::OperationRecord record = record_of(action, level);
+  record.rc = model::kOcfUnknown;
+  record.op_status = model::kOpPending;
+  record.call_id = -1;
+  return record;
+}
+
+bool is_unrecorded(const cib::Document& document, const OrderedAction& action) {
+  return changes_state(action.task) && !is_of_connection(action) &&
+         !cib::is_recorded(document, action.node, action.resource, action.key);
+}
+
+}  // namespace mainstay::controller

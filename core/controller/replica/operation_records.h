@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+// What ordered actions and their results mean for the operation history. Pure.
+#pragma once
+
+#include "core/cib/history.h"
+#include "core/controller/wire/messages.h"
+
+namespace mainstay::controller {
+
+/// Whether this outcome is what `expected_rc` asked for (degraded counts as running).
+bool is_expected(const OperationResult& result, int expected_rc);
+/// The same for the exit code in the key of its action.
+bool is_expected(const OperationResult& result);
+/// Whether this is a probe that has found its resource active and healthy.
+bool has_found_active(const OperationResult& result);
+
+/// Whether all that an ordered action does is to forget what is recorded of its resource.
+bool forgets_history(const OrderedAction& action);
+/// Whether applying an ordered action to the replica completes it, so that no node runs it.
+bool only_changes_status(const OrderedAction& action);
+/// The history entry of an action at that protocol level, without a result.
+cib::OperationRecord record_of(const OrderedAction& action, int level);
+/// The history entry of an action in flight, at that protocol level.
+cib::OperationRecord pending_record(const OrderedAction& action, int level = kLevel);
+/// Whether an action in flight may change the state of its resource, and has no history entry.
+bool is_unrecorded(const cib::Document& document, const OrderedAction& action);
+
+}  // namespace mainstay::controller

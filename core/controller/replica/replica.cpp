@@ -1,0 +1,444 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/controller/replica/replica.h"
+
+#include "core/base/unix_time.h"
+#include "core/cib/node_names.h"
+#include "core/cib/node_state.h"
+#include "core/cib/query.h"
+#include "core/cib/unfencing.h"
+#include "core/model/operation_codes.h"
+
+namespace mainstay::controller {
+
+// Members
+
+void Replica::forget_cluster() {
+  for (const auto& [id, member] : nodes().members()) {
+    parts_->remotes.lose_holder(member);
+    parts_->actions.abandon_all_on(member.name);
+  }
+  parts_->nodes.forget_cluster();
+  parts_->actions.forget_cluster();
+  parts_->attributes.forget_cluster();
+  parts_->fencings.forget_cluster();
+  parts_->report = {};
+}
+
+void Replica::stand_alone(std::uint32_t id, const Member& self,
+                          const std::vector<OrderedAction>& running) {
+  forget_cluster();
+  for (const OrderedAction& action : running) {
+    parts_->actions.add(action);
+  }
+  parts_->nodes.stand_alone(id, self);
+  parts_->cib.advance();
+}
+
+/// The members have changed, so the DC must send new facts and a new report.
+void Replica::await_facts() {
+  parts_->nodes.forget_facts();
+  parts_->report = {};
+  parts_->cib.advance();
+}
+
+void Replica::take_as_gone(std::uint32_t id, const Member& member) {
+  parts_->nodes.take_as_gone(id, member);
+  parts_->remotes.hand_over_connections(member.name);
+}
+
+void Replica::depart(const std::vector<std::uint32_t>& gone) {
+  for (const std::uint32_t id : gone) {
+    const std::optional<Member> member = parts_->nodes.remove(id);
+    if (!member) {
+      continue;
+    }
+    const bool stays_behind = nodes().stays_behind(*member);
+    if (!stays_behind || !supports(Feature::seamless_restart)) {
+      parts_->attributes.forget(member->name);
+    }
+    parts_->fencings.lose_executor(member->name);
+    parts_->remotes.lose_holder(*member);
+    parts_->actions.abandon_all_on(member->name);
+    if (!member->leaving && supports(Feature::protected_history)) {
+      // The scheduler would take the loss for the requested shutdown, and not fence the node,
+      // although an action may be unfinished there or a resource not probed yet.
+      cib::set_transient_attribute(parts_->cib.document(), member->name, "shutdown", std::nullopt);
+    }
+    if (stays_behind) {
+      parts_->nodes.take_as_lost(id, *member);  // the next Facts tell whether its host is there
+    } else {
+      take_as_gone(id, *member);
+    }
+  }
+  await_facts();
+}
+
+/// The scheduler leaves a node in maintenance alone: what runs there stays, nothing new begins.
+void Replica::judge_lost(const std::vector<model::Node>& hosts) {
+  const auto set = [this](const Member& member, const char* name,
+                          const std::optional<std::string>& value) {
+    if (cib::transient_attribute(document(), member.name, name) != value) {
+      cib::set_transient_attribute(parts_->cib.document(), member.name, name, value);
+    }
+  };
+  for (const auto& [id, member] : std::map(nodes().lost())) {
+    if (lists_host(hosts, id)) {
+      set(member, "maintenance", "true");
+      set(member, "shutdown", std::nullopt);  // that is done
+    } else {
+      set(member, "maintenance", std::nullopt);
+      if (supports(Feature::seamless_restart)) {
+        parts_->attributes.forget(member.name);
+      }
+      take_as_gone(id, member);
+    }
+  }
+}
+
+void Replica::apply(const GiveUp& given_up) {
+  if (given_up.is_tolerated) {
+    const auto found = nodes().lost().find(given_up.node);
+    if (supports(Feature::absent_nodes) && found != nodes().lost().end() &&
+        cib::is_in_maintenance(document(), found->second.name)) {
+      parts_->actions.take_as_absent(found->second.name);
+    }
+    return;
+  }
+  std::vector<model::Node> others;
+  for (const auto& [id, member] : nodes().lost()) {
+    if (id != given_up.node) {
+      others.push_back({id, member.name});
+    }
+  }
+  judge_lost(others);
+  parts_->cib.advance();
+}
+
+/// Removes what members of a lower level cannot keep equal.
+void Replica::change_level(int level) {
+  if (!controller::supports(level, Feature::lost_daemon_grace)) {
+    judge_lost({});
+  }
+  parts_->actions.prepare_level(level);
+  parts_->evidence.prepare_level(level);
+  parts_->fencings.prepare_level(level);
+  parts_->attributes.prepare_level(level);
+  parts_->nodes.prepare_level(level);
+  parts_->cib.set_level(level);
+}
+
+/// The transient attributes with which a restarted member joins. The cluster's values take
+/// precedence, because a client may have changed them while the daemon was down.
+std::map<std::string, std::string> Replica::attributes_after(std::uint32_t id,
+                                                             const std::string& name,
+                                                             const RestartRecord& restart) const {
+  std::map<std::string, std::string> values;
+  if (nodes().is_tracked(id)) {
+    values = cib::transient_attributes(document(), name);
+    values.erase("maintenance");  // judge_lost() has overwritten it
+    if (const auto own = restart.attributes.find("maintenance"); own != restart.attributes.end()) {
+      values.insert(*own);
+    }
+  } else if (!nodes().fenced().contains(name)) {
+    values = restart.attributes;
+  }
+  values.erase("shutdown");  // a request of the previous daemon
+  return values;
+}
+
+void Replica::admit(std::uint32_t id, const Member& member, const RestartRecord* restart,
+                    const std::vector<std::string>& started) {
+  const std::string& name = member.name;
+  std::map<std::string, std::string> values;
+  if (restart != nullptr) {
+    values = attributes_after(id, name, *restart);
+  } else {
+    parts_->attributes.forget(name);
+  }
+  parts_->actions.abandon_all_on(name);
+  parts_->fencings.lose_executor(name);
+  parts_->remotes.lose_holder(member);
+  parts_->nodes.mark_online(id, member);
+  parts_->evidence.renew_history(name, started);
+  for (const auto& [attribute, value] : values) {
+    cib::set_transient_attribute(parts_->cib.document(), name, attribute, value);
+  }
+  parts_->nodes.add(id, member, restart != nullptr);
+}
+
+void Replica::admit(const std::map<std::uint32_t, Member>& joiners,
+                    const std::vector<std::uint32_t>& standing, int level,
+                    const cib::Accepted& accepted,
+                    const std::map<std::uint32_t, RestartRecord>& restarts,
+                    const std::map<std::uint32_t, std::vector<std::string>>& started) {
+  const bool is_new_cluster = nodes().standing().empty();
+  if (is_new_cluster || !controller::supports(level, Feature::remote_nodes)) {
+    parts_->remotes.forget_all();
+  }
+  change_level(level);
+  parts_->configurations.set_accepted(accepted);
+  for (const auto& [id, member] : joiners) {
+    const auto restart = restarts.find(id);
+    admit(id, member, restart == restarts.end() ? nullptr : &restart->second,
+          started.contains(id) ? started.at(id) : std::vector<std::string>{});
+  }
+  for (const auto& [id, restart] : restarts) {
+    for (const std::uint32_t other : restart.down) {
+      parts_->nodes.take_as_down({other, cib::name_of_node(document(), other)});
+    }
+    if (is_new_cluster) {  // otherwise the running cluster has newer knowledge
+      parts_->nodes.learn_of_fencings(restart.fenced);
+      parts_->remotes.learn_of_idle(restart.idle_remotes);
+      for (const fencing::Fencing& reboot : restart.power_ons) {
+        parts_->fencings.add_power_on(reboot);
+      }
+    }
+  }
+  parts_->remotes.restore_connections();
+  parts_->nodes.set_standing(standing);
+  await_facts();
+}
+
+void Replica::miss(const std::vector<std::uint32_t>& silent) {
+  for (const std::uint32_t id : silent) {
+    parts_->nodes.miss(id);
+  }
+}
+
+void Replica::apply_shutdown(std::uint32_t from, WallTime sent) {
+  cib::set_transient_attribute(parts_->cib.document(), nodes().members().at(from).name, "shutdown",
+                               std::to_string(to_unix_seconds(sent)));
+  parts_->cib.advance();
+}
+
+void Replica::apply_leaving(std::uint32_t from) {
+  const Member& member = parts_->nodes.set_leaving(from);
+  parts_->actions.abandon_all_on(member.name);
+  if (!nodes().stays_behind(member)) {
+    take_as_gone(from, member);
+  }
+  parts_->cib.advance();
+}
+
+Status Replica::apply(const Facts& facts, WallTime sent) {
+  parts_->nodes.set_facts(facts);
+  judge_lost(facts.hosts);
+  Status done = parts_->nodes.record_hosts(sent);
+  parts_->cib.advance();
+  return done;
+}
+
+// The configuration and attributes
+
+void Replica::follow_configuration(WallTime sent, bool are_new_remotes_clean) {
+  parts_->cib.advance();
+  parts_->nodes.review_configuration(sent);
+  parts_->remotes.reconfigure(are_new_remotes_clean);
+  // A node that is no longer tolerated is fenced soon. Until then, starts wait for its probes.
+  for (const std::string& name : cib::absent_nodes(document())) {
+    if (remotes().find(name) != nullptr ? !remotes().tolerates_loss(name)
+                                        : !cib::is_in_maintenance(document(), name)) {
+      cib::set_absent(parts_->cib.document(), name, false);
+    }
+  }
+}
+
+Status Replica::apply(const EditCib& edit, WallTime sent) {
+  const bool has_key = supports(Feature::idempotent_changes) && !edit.once.empty();
+  if (has_key && configurations().has_done(edit.once)) {
+    return Done{};
+  }
+  std::set<std::string> online;
+  for (const auto& [id, member] : nodes().members()) {
+    online.insert(member.name);
+  }
+  for (const auto& [name, node] : remotes().all()) {
+    if (node.is<remote_state::Connected>() && !node.owner.empty()) {
+      online.insert(name);
+    }
+  }
+  Status done = parts_->evidence.edit(
+      edit, sent, online, [this](const std::string& node) { return nodes().is_present(node); });
+  parts_->nodes.review_status();
+  if (done && has_key) {
+    parts_->configurations.note_done(edit.once);
+  }
+  if (done) {
+    // A node that is added to a running cluster has never run anything in it.
+    follow_configuration(sent, true);
+    parts_->remotes.restore_connections();
+  }
+  return done;
+}
+
+Status Replica::apply(const SwapCib& swap, WallTime sent) {
+  const Result<cib::Document> replacement = cib::Document::parse(swap.xml, "the new CIB");
+  if (!replacement) {
+    return replacement.error();
+  }
+  Status done = parts_->cib.document().replace_configuration(*replacement, swap.origin, sent);
+  if (done) {
+    // The configuration may come from a cluster that has used its remote nodes.
+    follow_configuration(sent, false);
+  }
+  return done;
+}
+
+bool Replica::apply(const NodeAttribute& update) {
+  const bool has_changed = parts_->attributes.apply(update);
+  if (has_changed && update.name == "maintenance") {
+    parts_->remotes.mark_changed(update.node);
+  }
+  return has_changed;
+}
+
+// Actions
+
+void Replica::apply(const RunActions& run, WallTime sent) {
+  for (const OrderedAction& action : run.actions) {
+    if (only_changes_status(action)) {
+      parts_->evidence.clear_history(action);
+      continue;
+    }
+    if (!parts_->accepts_actions(action.node)) {
+      continue;
+    }
+    if (is_of_connection(action) && supports(Feature::remote_nodes)) {
+      parts_->remotes.run_connection(action, sent);
+      continue;
+    }
+    // Nothing would record that the resource arrives on such a target.
+    if (action.task == "migrate_to" && supports(Feature::lasting_evidence) &&
+        !parts_->accepts_actions(migration_target(action))) {
+      continue;
+    }
+    parts_->remotes.follow(action);
+    parts_->actions.begin(action, sent);
+  }
+  parts_->cib.advance();
+}
+
+void Replica::apply(const OperationResult& result, WallTime sent) {
+  if (parts_->actions.end(result, sent)) {
+    parts_->remotes.follow(result);
+  }
+  parts_->remotes.stop_connection_if_due(result.action.node);
+}
+
+void Replica::apply(const OperationCancelled& cancelled) {
+  parts_->actions.end(cancelled);
+  parts_->remotes.stop_connection_if_due(cancelled.node);
+  parts_->cib.advance();
+}
+
+void Replica::apply(const OperationLost& lost, WallTime sent) {
+  const auto found = in_flight().find(lost.key);
+  if (found == in_flight().end()) {
+    return;
+  }
+  OperationResult result;
+  result.action = found->second;
+  result.rc = model::kOcfErrGeneric;
+  result.status = model::OperationStatus::timed_out;
+  // This text is part of the replica's digest, so all releases must write the same one.
+  result.exit_reason = "no answer from " + result.action.node;
+  result.took = result.action.timeout;
+  const RemoteNode* node = remotes().find(result.action.node);
+  const bool awaits_session = supports(Feature::absent_nodes) && is_probe(result.action) &&
+                              node != nullptr && node->is<remote_state::Searching>();
+  if (result.action.resource.empty() || result.action.task == "cancel" || awaits_session) {
+    parts_->actions.drop(lost.key);
+    parts_->cib.advance();
+    return;
+  }
+  apply(result, sent);
+}
+
+Connection Replica::apply(const RemoteConnected& connected, const std::string& from,
+                          WallTime sent) {
+  return fencings().is_being_fenced(connected.node) ? Connection::ignored
+                                                    : parts_->remotes.apply(connected, from, sent);
+}
+
+// Fencing. A node counts as switched off in one place only: where a success is applied.
+
+void Replica::apply(const FenceAsked& requested) {
+  parts_->remotes.mark_changed(requested.target);
+  parts_->fencings.apply(requested);
+}
+
+bool Replica::apply(const FenceEnded& ended, WallTime sent) {
+  const std::string& target = ended.result.target;
+  const RemoteNode* remote = remotes().find(target);
+  if (ended.id.empty() && (nodes().find(target) != nullptr ||
+                           (remote != nullptr && remote->is<remote_state::Connected>()))) {
+    return false;  // The node is online, so the confirmation is wrong.
+  }
+  const std::optional<FencingRecords::End> end = parts_->fencings.end(ended, sent);
+  if (!end || end->is_needless) {
+    return end.has_value();
+  }
+  const bool is_off = ended.result.succeeded && ended.result.action != "on";
+  if (remotes().is_remote(target)) {
+    parts_->remotes.mark_changed(target);
+    if (is_off) {
+      parts_->remotes.take_as_down(target, true);
+    }
+  } else if (is_off &&
+             (cib::lists_node(document(), target) || !supports(Feature::operator_fencing))) {
+    take_as_fenced(target, end->session);
+  }
+  return true;
+}
+
+/// `session`: the life that was ended. One that has begun since is another.
+void Replica::take_as_fenced(const std::string& target, const std::string& session) {
+  const bool is_cut_off =
+      supports(Feature::safe_unfencing) && attributes().value(target, "#node-unfenced");
+  if (!parts_->nodes.expel(target, session, is_cut_off)) {
+    return;
+  }
+  parts_->actions.drop_all_on(target);
+  parts_->attributes.forget(target);
+  parts_->remotes.lose_holder({.name = target, .session = session});
+  parts_->remotes.hand_over_connections(target);
+  parts_->evidence.forget_history(target);
+  parts_->remotes.end_guests(target);
+  parts_->nodes.mark_fenced(target);
+}
+
+bool Replica::apply_return(std::uint32_t from, const Returned& returned) {
+  const Member member = nodes().members().at(from);
+  if (!parts_->nodes.forget_fencing(member.name)) {
+    return false;
+  }
+  if (returned.survived) {
+    take_as_fenced(member.name, member.session);
+    parts_->nodes.write_off(from);
+  }
+  parts_->cib.advance();
+  return true;
+}
+
+void Replica::learn_of_fencings(const std::set<std::string>& fenced,
+                                const std::set<std::string>& suspects) {
+  parts_->nodes.learn_of_fencings(fenced);
+  for (const std::string& name : suspects) {
+    if (!nodes().fenced().contains(name) && cib::uses_unfencing(document())) {
+      cib::set_transient_attribute(parts_->cib.document(), name, "terminate", "true");
+    }
+  }
+}
+
+void Replica::check(Invariants& invariants) const {
+  configurations().check(invariants);
+  nodes().check(invariants);
+  attributes().check(invariants);
+  fencings().check(invariants);
+  parts_->actions.check(invariants,
+                        [this](const std::string& node) { return parts_->accepts_actions(node); });
+  remotes().check(invariants);
+  invariants.require(report().position <= position(), "the DC reports on a past position");
+}
+
+}  // namespace mainstay::controller

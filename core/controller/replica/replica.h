@@ -1,0 +1,167 @@
+// SPDX-License-Identifier: Apache-2.0
+// The replicated state: the CIB and what goes with it. Changes only by what every member sees at
+// the same place of the order, so that the replicas of synced members are equal to the byte.
+//
+// The parts own the state. This class applies each message to the parts that it concerns.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/base/result.h"
+#include "core/controller/replica/fencing_records.h"
+#include "core/controller/replica/operation_records.h"
+#include "core/controller/replica/remote_nodes.h"
+
+namespace mainstay::controller {
+
+class Replica {
+ public:
+  explicit Replica(cib::Document document, const cib::Accepted& accepted = {})
+      : parts_(std::make_unique<Parts>(std::move(document), accepted)) {}
+
+  const cib::Document& document() const { return parts_->cib.document(); }
+  /// What every member understands; new forms and new results begin with it (see kLevel).
+  int level() const { return parts_->cib.level(); }
+  bool supports(Feature feature) const { return parts_->cib.supports(feature); }
+  /// Grows with everything that a plan may depend on.
+  std::uint64_t position() const { return parts_->cib.position(); }
+  const Configurations& configurations() const { return parts_->configurations; }
+  const ClusterNodes& nodes() const { return parts_->nodes; }
+  const Attributes& attributes() const { return parts_->attributes; }
+  const FencingRecords& fencings() const { return parts_->fencings; }
+  const RemoteNodes& remotes() const { return parts_->remotes; }
+  /// Ordered and not ended, by key. Recurring operations are here until their first result.
+  const InFlight& in_flight() const { return parts_->actions.in_flight(); }
+  const PlanReport& report() const { return parts_->report; }
+
+  /// The connection is lost: what other members do is not known from here on.
+  void forget_cluster();
+  /// This node alone, with what is known about what runs on it. The `running` actions stay in
+  /// flight, so that its stops are ordered after them.
+  void stand_alone(std::uint32_t id, const Member& self, const std::vector<OrderedAction>& running);
+  /// Members that are gone from the view.
+  void depart(const std::vector<std::uint32_t>& gone);
+  /// Members that start anew: nothing that was known about what runs there holds. From here on all
+  /// understand `level`. A joiner in `restarts` keeps its transient attributes. The resources that
+  /// a joiner may run, by its history or by `started`, are marked for a probe.
+  void admit(const std::map<std::uint32_t, Member>& joiners,
+             const std::vector<std::uint32_t>& standing, int level, const cib::Accepted& accepted,
+             const std::map<std::uint32_t, RestartRecord>& restarts = {},
+             const std::map<std::uint32_t, std::vector<std::string>>& started = {});
+
+  /// Members of the view that say nothing. Who was in the cluster before may still run what it ran
+  /// then: it counts as lost. From level 2 on.
+  void miss(const std::vector<std::uint32_t>& silent);
+  /// See RemoteNodes::learn_of_idle().
+  void learn_of_idle_remotes(const std::map<std::string, std::string>& nodes) {
+    parts_->remotes.learn_of_idle(nodes);
+  }
+  /// Adds to ClusterNodes::fenced(). With fabric fencing, requests the fencing of the `suspects`
+  /// that are not in it. They must not be unfenced, and nothing proves that they are cut off.
+  void learn_of_fencings(const std::set<std::string>& fenced,
+                         const std::set<std::string>& suspects);
+
+  Status apply(const EditCib& edit, WallTime sent);
+  Status apply(const SwapCib& swap, WallTime sent);
+  /// Records what is to be run by members; actions that are no node's work (clear_failcount,
+  /// lrm_delete) are done by this and not in flight afterwards.
+  void apply(const RunActions& run, WallTime sent);
+  void apply(const OperationResult& result, WallTime sent);
+  void apply(const OperationCancelled& cancelled);
+  void apply(const OperationLost& lost, WallTime sent);
+  /// False: it had that value already, or the value is held back by dampening.
+  bool apply(const NodeAttribute& update);
+  /// Removes and returns the held values, which the caller applies. Empty if the order is void.
+  std::vector<NodeAttribute> take_dampened(const WriteDampened& write) {
+    return parts_->attributes.take_dampened(write);
+  }
+  void apply(const FenceAsked& requested);
+  /// False, here and below: its sender did not know what has happened meanwhile, and it is void.
+  bool apply(const FenceStep& step) { return parts_->fencings.apply(step); }
+  bool apply(const FenceStepEnded& ended) { return parts_->fencings.apply(ended); }
+  /// A success is where the node counts as switched off, and not before.
+  bool apply(const FenceEnded& ended, WallTime sent);
+  void apply(const ForgetPast& forget) { parts_->fencings.apply(forget); }
+  /// False: there is no such record in FencingRecords::power_ons().
+  bool apply(const PowerOnEnded& ended, WallTime sent) {
+    return parts_->fencings.apply(ended, sent);
+  }
+  /// False: the member is not in ClusterNodes::fenced().
+  bool apply_return(std::uint32_t from, const Returned& returned);
+  void apply_shutdown(std::uint32_t from, WallTime sent);
+  void apply_leaving(std::uint32_t from);
+  void apply(const GiveUp& given_up);
+  Status apply(const Facts& facts, WallTime sent);
+  void apply(const PlanReport& report) { parts_->report = report; }
+
+  /// `from`, here and below: the name of the sender.
+  Connection apply(const RemoteConnected& connected, const std::string& from, WallTime sent);
+  /// False, here and below: the message is void.
+  bool apply(const RemoteUnreachable& unreachable, const std::string& from) {
+    return parts_->remotes.apply(unreachable, from);
+  }
+  bool apply(const RemoteLost& lost) { return parts_->remotes.apply(lost); }
+  bool apply(const RemoteReturned& returned) { return parts_->remotes.apply(returned); }
+  /// Only counts it. The caller applies its content.
+  bool apply(const RemoteReport& report) { return parts_->remotes.apply(report); }
+  /// The results of connection resources that the last message has caused, which the caller must
+  /// apply before the next message.
+  std::vector<OperationResult> take_connection_results() { return parts_->remotes.take_results(); }
+  /// The remote nodes that have changed since the last call. This is not replicated state.
+  std::set<std::string> take_changed_remotes() { return parts_->remotes.take_changed(); }
+
+  /// A time for housekeeping; changes nothing that can be seen.
+  void rest() { parts_->cib.document().rest(); }
+
+  std::string encode() const;
+  static Result<Replica> decode(const std::string& bytes);
+  /// Of everything; costs as much as encode().
+  std::uint64_t digest() const { return fingerprint(encode()); }
+
+  void check(Invariants& invariants) const;
+
+ private:
+  /// They refer to each other, so they stay in place when the replica moves.
+  struct Parts {
+    Parts(mainstay::cib::Document document, const mainstay::cib::Accepted& accepted)
+        : cib(std::move(document)), configurations(cib, accepted) {}
+
+    /// Whether the node is a member or an active remote node.
+    bool accepts_actions(const std::string& node) const {
+      const RemoteNode* remote = remotes.find(node);
+      return nodes.find(node) != nullptr || (remote != nullptr && remote->is_active());
+    }
+
+    ReplicatedCib cib;
+    Configurations configurations;
+    ClusterNodes nodes{cib, configurations};
+    Attributes attributes{cib};
+    FencingRecords fencings{cib, nodes};
+    Evidence evidence{cib, [this](const std::string& node) { return accepts_actions(node); }};
+    Actions actions{cib, evidence};
+    RemoteNodes remotes{cib, {nodes, attributes, evidence, actions}};
+    PlanReport report;
+  };
+  friend void fields(Codec& codec, Parts& parts);
+
+  void admit(std::uint32_t id, const Member& member, const RestartRecord* restart,
+             const std::vector<std::string>& started);
+  std::map<std::string, std::string> attributes_after(std::uint32_t id, const std::string& name,
+                                                      const RestartRecord& restart) const;
+  void change_level(int level);
+  void judge_lost(const std::vector<model::Node>& hosts);
+  void take_as_gone(std::uint32_t id, const Member& member);
+  void take_as_fenced(const std::string& target, const std::string& session);
+  void await_facts();
+  void follow_configuration(WallTime sent, bool are_new_remotes_clean);
+
+  std::unique_ptr<Parts> parts_;
+};
+
+}  // namespace mainstay::controller

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+// The CIB that all parts of a replica write to, with its protocol level and its position.
+#pragma once
+
+#include <cstdint>
+#include <utility>
+
+#include "core/cib/document.h"
+#include "core/cib/evidence.h"
+#include "core/controller/wire/codec_fwd.h"
+#include "core/controller/wire/features.h"
+
+namespace mainstay::controller {
+
+class ReplicatedCib {
+ public:
+  explicit ReplicatedCib(cib::Document document) : document_(std::move(document)) {}
+
+  const cib::Document& document() const { return document_; }
+  cib::Document& document() { return document_; }
+
+  int level() const { return level_; }
+  bool supports(Feature feature) const { return controller::supports(level_, feature); }
+  /// Whether the feature ends if the cluster changes to that level.
+  bool loses(Feature feature, int level) const {
+    return supports(feature) && !controller::supports(level, feature);
+  }
+  void set_level(int level) { level_ = level; }
+  /// What shows, at this level, that a resource may be active.
+  cib::Evidence evidence() const {
+    return supports(Feature::lasting_evidence) ? cib::Evidence::all_operations
+                                               : cib::Evidence::last_action;
+  }
+
+  std::uint64_t position() const { return position_; }
+  /// Something has changed that a plan may depend on. Returns the new position.
+  std::uint64_t advance() { return ++position_; }
+
+  /// The fields in a snapshot, except for the document.
+  void code(Codec& codec);
+
+ private:
+  cib::Document document_;
+  int level_ = 0;
+  std::uint64_t position_ = 0;
+};
+
+}  // namespace mainstay::controller

@@ -1,0 +1,219 @@
+// SPDX-License-Identifier: Apache-2.0
+// The replica as bytes: what a joiner is sent, and what equality of replicas is judged by. A level
+// adds its keys only while all members support it, because earlier releases compare the digests.
+#include "core/controller/replica/replica.h"
+#include "core/controller/wire/codec.h"
+
+namespace mainstay::controller {
+namespace {
+
+void code_members(Codec codec, std::map<std::uint32_t, Member>& members) {
+  codec.rows(members, [](Codec row, std::uint32_t& id, Member& member) {
+    row.list(id, member.name, member.session, member.leaving);
+  });
+}
+
+/// A list of values, each of which contains its key.
+template <class Value>
+void code_values(Codec codec, std::map<std::string, Value>& map, std::string Value::*key_field) {
+  codec.rows(map, [key_field](Codec row, std::string& key, Value& value) {
+    row.whole(value);
+    key = value.*key_field;
+  });
+}
+
+/// The state of a remote node, as the independent fields that a snapshot has.
+struct FlatState {
+  std::size_t state = 0;
+  remote_state::Searching searching;
+  remote_state::Connected connected;
+  bool is_clean = false;
+  bool is_new = false;
+};
+
+FlatState flat_state_of(const RemoteNode& node) {
+  FlatState flat{.state = node.state.index(),
+                 .searching = {},
+                 .connected = {},
+                 .is_clean = node.is_clean(),
+                 .is_new = node.resources == RemoteNode::Resources::never_used};
+  std::visit(Overloaded{[&](const remote_state::Searching& state) { flat.searching = state; },
+                        [&](const remote_state::Connected& state) { flat.connected = state; },
+                        [](const auto& /*empty*/) {}},
+             node.state);
+  return flat;
+}
+
+void restore_state(RemoteNode& node, const FlatState& flat) {
+  using Resources = RemoteNode::Resources;
+  node.state = variant_of_index<RemoteState>(flat.state);
+  std::visit(Overloaded{[&](remote_state::Searching& state) { state = flat.searching; },
+                        [&](remote_state::Connected& state) { state = flat.connected; },
+                        [](auto& /*empty*/) {}},
+             node.state);
+  node.resources = !flat.is_clean ? Resources::possible
+                   : flat.is_new  ? Resources::never_used
+                                  : Resources::none;
+}
+
+struct BytesByKey {
+  std::map<std::string, std::optional<std::string>>& values;
+};
+
+void fields(Codec& codec, BytesByKey field) {
+  codec.object(field.values, [](Codec each, auto& value) { each.whole(Bytes{value}); });
+}
+
+/// It is read first, because the other parts are built on it.
+struct CibText {
+  std::string text;
+};
+
+void fields(Codec& codec, CibText& cib) {
+  codec("cib", Bytes{cib.text});
+}
+
+}  // namespace
+
+static void fields(Codec& codec, RemoteNode& node) {
+  FlatState flat = flat_state_of(node);
+  codec("state", flat.state);
+  codec("is_uncertain", flat.searching.is_uncertain);
+  codec("was_silent", flat.searching.was_silent);
+  codec("holder", flat.connected.holder);
+  codec("is_clean", flat.is_clean);
+  codec("is_new", flat.is_new);
+  if (codec.is_reading()) {
+    codec.require(flat.state < std::variant_size_v<RemoteState>, "unknown state of a remote node");
+    restore_state(node, flat);
+  }
+  codec("round", node.round);
+  codec("faults", node.faults);
+  codec("reason", node.reason);
+  codec("owner", node.owner);
+  codec("start", node.start);
+  codec("monitor", node.monitor);
+  codec("stop", node.stop);
+  codec("container", node.container);
+  codec("host", node.host);
+  codec("is_replica", node.is_replica);
+  codec("boot", node.boot);
+  codec("life", node.life);
+  codec("session", node.session);
+  codec("history", node.history);
+  codec("applied", node.applied);
+  codec("was_fenced", node.was_fenced);
+  codec("may_have_survived", node.may_have_survived);
+}
+
+void ReplicatedCib::code(Codec& codec) {
+  codec("position", position_);
+  codec.optional("level", level_, supports(Feature::lost_daemon_grace));
+}
+
+void fields(Codec& codec, Configurations::Past& past) {
+  codec.list(past.admin_epoch, past.epoch, past.digest);
+}
+
+void Configurations::code(Codec& codec) {
+  codec("past", past_);
+  codec.require(!past_.empty(), "'past' is empty");
+  if (cib_.supports(Feature::fencing)) {
+    codec("accepted", accepted_);
+    codec.added("done", done_);
+  }
+}
+
+void ClusterNodes::code(Codec& codec) {
+  codec("standing", standing_);
+  code_members(codec.member("members"), members_);
+  codec("known", known_);
+  codec("facts", facts_);
+  if (cib_.supports(Feature::lost_daemon_grace)) {
+    code_members(codec.member("lost"), lost_);
+  }
+  if (cib_.supports(Feature::seamless_restart)) {
+    codec("fenced", fenced_);
+    codec("restarted", restarted_);
+    codec("configured", configured_);
+  }
+  if (codec.is_reading()) {
+    note_down_nodes();
+  }
+}
+
+void Attributes::code(Codec& codec) {
+  std::map<std::pair<std::string, std::string>, std::string> flat;
+  for (const auto& [node, values] : private_) {
+    for (const auto& [name, text] : values) {
+      flat[{node, name}] = text;
+    }
+  }
+  codec.member("private").rows(flat, [&](Codec row, auto& key, std::string& text) {
+    row.list(key.first, Bytes{key.second}, Bytes{text});
+    if (row.is_reading()) {
+      private_[key.first][key.second] = text;
+    }
+  });
+  if (!cib_.supports(Feature::seamless_restart)) {
+    return;
+  }
+  codec("dampened_changes", dampened_changes_);
+  codec.member("dampened").rows(dampened_, [](Codec row, auto& name, DampenedAttribute& held) {
+    row.list(Bytes{name}, held.delay, held.serial, BytesByKey{held.values});
+  });
+}
+
+void FencingRecords::code(Codec& codec) {
+  if (cib_.supports(Feature::fencing)) {
+    code_values(codec.member("fencings"), running_, &fencing::Fencing::target);
+    codec("past_fencings", past_);
+  }
+  if (cib_.supports(Feature::deferred_power_on)) {
+    code_values(codec.member("power_ons"), power_ons_, &fencing::Fencing::target);
+  }
+}
+
+void Actions::code(Codec& codec) {
+  code_values(codec.member("in_flight"), in_flight_, &OrderedAction::key);
+}
+
+void RemoteNodes::code(Codec& codec) {
+  if (cib_.supports(Feature::remote_nodes)) {
+    const auto [calls, time] = connections_.state();
+    codec.member("remotes").list(all_, guests_, calls, time);
+  }
+}
+
+void fields(Codec& codec, Replica::Parts& parts) {
+  parts.cib.code(codec);
+  parts.configurations.code(codec);
+  parts.nodes.code(codec);
+  parts.attributes.code(codec);
+  parts.fencings.code(codec);
+  parts.actions.code(codec);
+  parts.remotes.code(codec);
+  codec("report", parts.report);
+}
+
+std::string Replica::encode() const {
+  Json json = Codec::write(CibText{document().compact_text()});
+  json.update(Codec::write(*parts_));
+  return to_cbor(json);
+}
+
+Result<Replica> Replica::decode(const std::string& bytes) {
+  const auto read = [](const Json& json) -> Result<Replica> {
+    Result<cib::Document> document =
+        cib::Document::parse(Codec::read<CibText>(json).text, "the cluster's CIB");
+    if (!document) {
+      return document.error();
+    }
+    Replica replica(std::move(*document));
+    Codec::read_into(json, *replica.parts_);
+    return replica;
+  };
+  return decode_cbor(bytes, "cannot decode the cluster state", read);
+}
+
+}  // namespace mainstay::controller

@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/controller/storage/predecessor.h"
+
+#include <algorithm>
+
+#include "core/cib/history.h"
+#include "core/fencing/device.h"
+
+namespace mainstay::controller {
+namespace {
+
+/// The cluster removes these without a NodeAttribute message, so OwnAttributes would revive them.
+bool is_cluster_maintained(const std::string& name) {
+  return name.starts_with("fail-count-") || name.starts_with("last-failure-") ||
+         (name.starts_with('#') && !name.starts_with("#health")) || name == "terminate" ||
+         name == "shutdown";
+}
+
+}  // namespace
+
+void Predecessor::take_over(RestartRecord record, WallTime saved) {
+  record.arriving.clear();  // LiveMigrations has these two.
+  record.migrations.clear();
+  idle_remotes_ = std::exchange(record.shared_idle_remotes, {});
+  idle_remotes_ring_ = record.ring;
+  record_ = std::move(record);
+  saved_ = saved;
+}
+
+IdleRemotes Predecessor::idle_remotes_to_offer() const {
+  return idle_remotes_ring_ == node_.view().ring_seq ? idle_remotes_ : IdleRemotes{};
+}
+
+std::optional<RestartRecord> Predecessor::record_to_offer() const {
+  if (!record_ || !supports(level_, Feature::seamless_restart)) {
+    return std::nullopt;
+  }
+  return record_->ring == node_.view().ring_seq
+             ? *record_
+             : RestartRecord{.attributes = record_->attributes, .fenced = record_->fenced};
+}
+
+/// Empty if the members of the last round restore the attributes from this node's offer.
+std::map<std::string, std::string> Predecessor::attributes_to_restore(const Levels& levels) const {
+  const auto restores = [](const auto& member) {
+    return supports(member.second, Feature::seamless_restart);
+  };
+  if (!record_to_offer() || std::ranges::all_of(levels, restores)) {
+    return {};
+  }
+  std::map<std::string, std::string> recorded = record_->attributes;
+  std::erase_if(recorded, [this](const auto& attribute) {
+    const auto& [name, value] = attribute;
+    return name == "shutdown" || name == fencing::kWatchdogAttribute ||
+           (attributes_.contains(name) && attributes_.value(name) != value);
+  });
+  return recorded;
+}
+
+/// The DC schedules immediately after the round, so this does not wait for the snapshot.
+void Predecessor::restore_attributes(const Levels& levels) {
+  for (const auto& [name, value] : attributes_to_restore(levels)) {
+    node_.send(NodeAttribute{node_.self().name, name, value});
+  }
+}
+
+/// Only the snapshot shows that this node was fenced. The attributes are then withdrawn before its
+/// first probe. Otherwise they become its own, which it sends again after every later join.
+void Predecessor::adopt_attributes(const Levels& levels) {
+  if (!record_to_offer()) {
+    return;
+  }
+  const auto is_later_fencing = [this](const fencing::PastFencing& past) {
+    return past.target == node_.self().name && past.succeeded && past.action != "on" &&
+           past.ended >= saved_;
+  };
+  const bool was_fenced = std::ranges::any_of(node_.fencings().past(), is_later_fencing);
+  const auto adopt = [this](const std::string& name, const std::optional<std::string>& value) {
+    if (!is_cluster_maintained(name) && !attributes_.contains(name)) {
+      attributes_.adopt(name, value, false);
+    }
+  };
+  for (const auto& [name, value] : attributes_to_restore(levels)) {
+    if (!was_fenced) {
+      adopt(name, value);
+    } else if (!attributes_.contains(name)) {
+      node_.send(NodeAttribute{node_.self().name, name, std::nullopt});
+    }
+  }
+  if (node_.supports(Feature::seamless_restart)) {
+    for (const auto& [name, value] : cib::transient_attributes(node_.cib(), node_.self().name)) {
+      adopt(name, node_.attributes().latest(node_.self().name, name));
+    }
+  }
+}
+
+void Predecessor::complete(const Levels& levels) {
+  adopt_attributes(levels);
+  record_.reset();
+  started_.clear();
+}
+
+}  // namespace mainstay::controller

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+// The scheduler as the controller's planner.
+#include <new>
+
+#include <pugixml.hpp>
+
+#include "core/controller/transition/plan.h"
+#include "core/scheduler/place/placement.h"
+#include "core/scheduler/read/reader.h"
+#include "core/scheduler/schedule.h"
+#include "core/scheduler/unsupported.h"
+
+namespace mainstay::controller {
+
+Planner real_planner(Explainer explain, Reasons* reasons) {
+  return [=](const cib::Document& document, LocalTime now) -> Result<model::TransitionGraph> {
+    // Every next DC would run out of memory too, so the daemon must stay up for the correction.
+    try {
+      auto state = scheduler::read_cluster_state(document.root(), now);
+      if (!state) {
+        return state.error();
+      }
+      if (!document.attribute(kRemotesUnsupported).empty()) {
+        if (auto reduced = scheduler::without_unsupported(*state)) {
+          *state = std::move(*reduced);
+        }
+      }
+      if (explain == nullptr) {
+        return scheduler::schedule_possible(*state);
+      }
+      scheduler::PlacementTrace trace{scheduler::PlacementTrace::Detail::current_nodes};
+      model::TransitionGraph graph = scheduler::schedule_possible(*state, &trace);
+      *reasons = explain(*state, trace, graph);
+      return graph;
+    } catch (const std::bad_alloc&) {
+      return fail(Errc::limit_exceeded,
+                  "the scheduler ran out of memory. Undo the last configuration change");
+    }
+  };
+}
+
+}  // namespace mainstay::controller

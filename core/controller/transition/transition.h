@@ -1,0 +1,185 @@
+// SPDX-License-Identifier: Apache-2.0
+// Walks one transition graph: what is done, in flight, ready. What was in flight before the graph
+// was made is taken as given: the graph's own action if it asks for the same, else something that
+// only its resource has to wait for. An event costs what depends on it, not the size of the graph.
+// Pure.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/controller/replica/actions.h"
+#include "core/controller/transition/describe.h"
+#include "core/model/transition_graph.h"
+
+namespace mainstay::controller {
+
+/// How many more actions may be in flight: in all, and per node.
+class Room {
+ public:
+  Room(std::size_t batch_limit, std::size_t node_limit, const InFlight& in_flight);
+  bool any() const { return all_ > 0; }
+  bool on(const std::string& node) const;
+  void take(const std::string& node);
+
+ private:
+  std::size_t all_;
+  std::size_t node_limit_;
+  std::map<std::string, std::size_t> used_;
+};
+
+/// What can be done about nodes that must be fenced.
+struct Fencings {
+  struct Running {
+    std::string id;
+    std::string action;
+  };
+  bool possible = false;                      ///< every member knows how
+  std::map<std::string, Running> running;     ///< by target
+  std::map<std::string, std::string> failed;  ///< why, by target: not tried again for now
+  std::map<std::string, std::string> not_unfenced = {};  ///< why a node must stay cut off
+};
+
+class Transition {
+ public:
+  Transition() = default;
+  /// Nobody can be told to do anything on the `lost` nodes.
+  Transition(model::TransitionGraph graph, const InFlight& in_flight,
+             std::set<std::string> lost = {}, Fencings fencings = {});
+
+  const model::TransitionGraph& graph() const { return graph_; }
+
+  struct Dispatch {
+    const model::GraphAction* action = nullptr;
+    std::string key;
+  };
+  enum class Only {
+    everything,
+    late_news,  ///< notifications of what has happened, which are sent although a new plan is due
+    harmless,   ///< probes, monitors and fencing: nothing that starts or stops a resource
+    no_starts,  ///< nothing that starts or promotes a resource
+    probes,
+  };
+  /// Hands out actions that may start now, the most urgent first, as long as `room` has place for
+  /// them; what is given counts as in flight under the key that `name` gives.
+  template <class Name>
+  std::vector<Dispatch> take_ready(Room room, Name name, Only only = Only::everything) {
+    std::vector<Dispatch> taken;
+    while (const auto index = only == Only::everything ? next_ready(room) : next_of(only, room)) {
+      const model::GraphAction& action = graph_.actions[*index];
+      room.take(action.node);
+      taken.push_back({&action, name(action)});
+      begin(*index, taken.back().key);
+    }
+    return taken;
+  }
+
+  /// The action that an operation in flight stands for; null if the graph does not want it.
+  const model::GraphAction* action_of(const std::string& key) const;
+  /// Ends it. Failed actions hold back whatever waits for them.
+  void finish(const std::string& key, bool success);
+
+  /// The same by a result. Returns false if the graph does not expect that result.
+  bool finish(const OperationResult& result);
+  /// Makes finish() return false for that action in flight, so that a new transition follows.
+  void replan_after(const std::string& key) { last_keys_.insert(key); }
+
+  using Filter = std::function<bool(const model::GraphAction&)>;
+  /// These actions of resources do not start in this transition. Returns whether there are any.
+  bool hold(const Filter& is_held);
+  /// Completes that action without running it, if it is waiting and unobstructed.
+  void skip(std::size_t index);
+  /// The indices in graph() of the actions of resources that wait or are in flight.
+  std::vector<std::size_t> select(const Filter& is_meant) const;
+  /// Whether that action waits for no other.
+  bool is_unobstructed(std::size_t index) const { return steps_[index].missing == 0; }
+  bool can_ever_start(const model::GraphAction& action) const;
+
+  /// Orders each of `thens` after all of `firsts`. Both are results of select().
+  struct Barrier {
+    std::vector<std::size_t> firsts{};
+    std::vector<std::size_t> thens{};
+  };
+  /// Leaves out those `thens` that are in flight, or that `firsts` wait for. Call it before
+  /// take_ready().
+  void add(const Barrier& barrier);
+
+  /// Whether notifications may become ready when the actions in flight end.
+  bool owes_notifications() const;
+  /// The other actions in flight never end in this transition.
+  void keep_only(const std::set<std::string>& keys);
+
+  /// For a graph that is about to be replaced. Drops the ready actions of these resources, and all
+  /// ready promotions and shutdowns. Returns whether there were any.
+  bool withhold(const std::set<std::string>& resources);
+  /// In flight before and asked for by nobody in this graph.
+  const std::set<std::string>& unwanted() const { return unwanted_; }
+  bool has_ready() const { return !ready_.empty(); }
+  bool has_ready_probe() const { return next_of(Only::probes, Room(1, 1, {})).has_value(); }
+  /// Whether a probe on that node is in flight or ready to start.
+  bool is_probing(const std::string& node) const;
+  /// Nothing is in flight and nothing can start any more.
+  bool ended() const;
+  /// Whether an action other than a notification was ever handed out or adopted.
+  bool moved() const { return moved_; }
+  /// What will never run, one sentence per cause with what waits for it.
+  const std::vector<std::string>& blocked() const { return blocked_; }
+  void report_blocked(std::string sentence) { blocked_.push_back(std::move(sentence)); }
+
+ private:
+  enum class Phase { waiting, held, in_flight, done, failed };
+  struct Step {
+    Phase phase = Phase::waiting;
+    std::size_t missing = 0;  ///< inputs that are not done
+    std::vector<std::size_t> dependents;
+  };
+  /// Most urgent first, then in the graph's order.
+  using Ready = std::set<std::pair<int, std::size_t>>;
+
+  void link();
+  void link_probes();
+  void link_guest_fencing();
+  void link_migration_targets();
+  void link_reloads();
+  void hold_guest_fencing(const InFlight& in_flight);
+  void order(std::size_t first, std::size_t then);
+  std::vector<bool> steps_after_changes() const;
+  void adopt(const InFlight& in_flight);
+  void pass_old_news();
+  std::vector<std::size_t> complete(std::size_t index);
+  void release(std::vector<std::size_t> free);
+  bool is_held(const model::GraphAction& action) const;
+  std::set<std::size_t> prerequisites_of(std::vector<std::size_t> indices);
+  void unready(std::size_t index);
+  std::string why_not_fenced(const model::GraphAction& action) const;
+  std::optional<std::size_t> next_ready(const Room& room) const;
+  std::optional<std::size_t> next_of(Only only, const Room& room) const;
+  void begin(std::size_t index, const std::string& key);
+  std::vector<std::size_t> steps_behind_loops() const;
+  std::vector<std::size_t> dependents_of(std::size_t index) const;
+  std::string names_of(const std::vector<std::size_t>& indices) const;
+  std::string why_blocked(std::size_t index) const;
+
+  model::TransitionGraph graph_;
+  std::vector<Step> steps_;             ///< of the graph's actions, in their order
+  std::map<std::string, Ready> ready_;  ///< by node; no empty ones
+  std::map<std::string, std::size_t> keys_;
+  std::set<std::string> last_keys_;               ///< see replan_after()
+  std::vector<std::vector<std::size_t>> inputs_;  ///< by step; empty until a Barrier needs them
+  std::set<std::string> lost_;
+  Fencings fencings_;
+  std::set<std::string> held_;      ///< resources with unwanted operations in flight
+  std::set<std::string> demoting_;  ///< clones with an unwanted demotion: no instance is promoted
+  std::set<std::string>
+      busy_nodes_;  ///< on which those may start a resource: they do not leave yet
+  std::set<std::string> unwanted_;
+  std::vector<std::string> blocked_;
+  bool moved_ = false;
+};
+
+}  // namespace mainstay::controller

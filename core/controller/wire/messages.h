@@ -1,0 +1,264 @@
+// SPDX-License-Identifier: Apache-2.0
+// What controllers say to each other through the cluster's total order, and its wire form (CBOR).
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+#include "core/base/result.h"
+#include "core/base/time.h"
+#include "core/cib/accepted.h"
+#include "core/cib/document.h"
+#include "core/controller/wire/action_kinds.h"
+#include "core/controller/wire/features.h"
+#include "core/controller/wire/remote_messages.h"
+#include "core/controller/wire/restart_record.h"
+#include "core/fencing/record.h"
+#include "core/model/agent_name.h"
+#include "core/model/operation.h"
+#include "core/model/values.h"
+#include "core/model/view.h"
+
+namespace mainstay::controller {
+
+/// The frame of every message; another one is refused with a reason, so it stays as it is.
+inline constexpr int kWireVersion = 5;
+
+/// What a member knows, sent when a view brings somebody new. `ballot` orders rounds: a higher one
+/// replaces a lower one, equal ones belong together. `view` names the view it was made in.
+struct Offer {
+  std::uint64_t ballot = 0;
+  std::uint64_t view = 0;
+  std::string name;
+  std::string session;  ///< the session of this member if it joins with somebody else's state
+  std::vector<std::uint32_t> standing;  ///< empty: not part of a running cluster
+  bool quorate = false;  ///< its partition was confirmed (InCluster) before this view
+  cib::Version version;
+  std::uint64_t state_digest = 0;  ///< equal digests: equal replicas
+  int level = 0;                   ///< the highest that it understands
+  cib::Accepted accepted = {};     ///< from level 2 on
+  /// Set in the first join of a mainstayd that replaces another one on the same boot.
+  std::optional<RestartRecord> restart = {};
+  bool store_lost = false;            ///< see StoreLost; earlier releases ignore it
+  std::set<std::string> fenced = {};  ///< see Replica::fenced(); earlier releases ignore it
+  bool uses_remotes = false;  ///< its cluster admits no member without Feature::remote_nodes
+  /// The resources that may be active on the sender. Earlier releases ignore this and the rest.
+  std::vector<std::string> started = {};
+  bool has_been_member = false;   ///< on this boot, and has not left cleanly since
+  IdleRemotes idle_remotes = {};  ///< of an earlier mainstayd in this ring
+  Migrations migrations = {};
+};
+
+/// The round ends here, without those who have not offered yet. From level 1 on.
+struct EndRound {
+  std::uint64_t ballot = 0;
+};
+
+/// A whole replica for those who joined in the round of that id.
+struct Snapshot {
+  std::uint64_t round = 0;
+  std::string replica;
+};
+
+struct EditCib {
+  std::uint64_t request = 0;  ///< of the sender's client; 0: nobody waits
+  cib::Change change;
+  cib::Origin origin;
+  std::string once = {};  ///< of changes with one such key the first alone counts. From level 2 on
+};
+struct SwapCib {
+  std::uint64_t request = 0;
+  std::string xml;
+  cib::Origin origin;
+};
+
+/// One action that a node is told to do. `key` is Pacemaker's transition key and unique.
+struct OrderedAction {
+  std::string key;
+  std::string node;
+  std::string resource;
+  std::string task;
+  model::AgentName agent;
+  Duration interval{0};
+  Duration timeout{0};
+  std::string on_fail;
+  model::Values parameters;
+  /// Names of those that only the operation has. From level 2 on.
+  std::optional<std::vector<std::string>> own_parameters = {};
+  model::Values meta;
+  bool operator==(const OrderedAction&) const = default;
+};
+struct RunActions {
+  std::vector<OrderedAction> actions;
+  /// By key: why a role is withdrawn. Only logs use it, and earlier releases ignore it.
+  std::map<std::string, std::string> reasons = {};
+};
+
+/// The end of an ordered action, or a changed result of a recurring one. `action.node` ran it.
+struct OperationResult {
+  OrderedAction action;
+  std::int64_t call_id = 0;
+  int rc = 0;
+  model::OperationStatus status = model::OperationStatus::done;
+  std::string exit_reason;
+  Duration took{0};
+  Duration queued{0};
+  bool watched = false;                             ///< recurring: its agent tells of changes, too
+  std::optional<model::ParameterKinds> kinds = {};  ///< from level 2 on, if the agent tells
+};
+/// A recurring operation was ended as ordered.
+struct OperationCancelled {
+  std::string key;  ///< of the cancel action
+  std::string node;
+  std::string resource;
+  std::string operation;
+  Duration interval{0};
+};
+/// The DC gave up waiting for an answer.
+struct OperationLost {
+  std::string key;
+};
+
+/// A transient attribute of a node; no value: it is deleted. One that is private stays so as long
+/// as a node has it.
+struct NodeAttribute {
+  std::string node;
+  std::string name;
+  std::optional<std::string> value;
+  std::uint64_t request = 0;  ///< of the sender's client that wants it; 0: the node's own agents do
+  bool is_private = false;
+  /// Feature::shared_dampening: the value is held until no node has changed the attribute for this
+  /// long.
+  Duration dampening{0};
+};
+/// The DC's order to write the held values of an attribute. It is void if a node has changed the
+/// attribute since: `serial` counts the changes.
+struct WriteDampened {
+  std::string name;
+  std::uint64_t serial = 0;
+};
+
+/// The coordinator has done what it could to switch a fenced node on. From level 3 on.
+struct PowerOnEnded {
+  std::string id;       ///< of the reboot
+  std::string failure;  ///< empty if the node is on, or must stay off
+};
+
+/// The first message of a node that joins after it was fenced. From level 3 on.
+struct Returned {
+  /// Fabric fencing has left its resources running, so it must not regain access to storage.
+  bool survived = false;
+};
+
+/// The sender wants to leave in order: its resources are to be stopped first.
+struct ShutdownNode {};
+/// The sender's last word: it has nothing left to do.
+struct Leaving {};
+/// The DC has waited long enough for the mainstayd of a host that is in the ring. From level 1 on.
+struct GiveUp {
+  std::uint32_t node = 0;
+  bool is_tolerated = false;  ///< Feature::absent_nodes: the node only becomes absent
+};
+/// The sender has the configuration up to that version on disk. From level 2 on.
+struct Stored {
+  cib::Version version;
+  std::optional<std::uint64_t> ring = {};  ///< of the cib::Accepted note; 0.2.0 omits it
+  std::string error = {};  ///< Feature::store_failures: the write failed for this reason
+};
+
+/// Back at its sender it says: all that was ordered before is known here. Nobody else needs to
+/// understand it.
+struct Echo {
+  std::uint64_t number = 0;  ///< grows with each Echo of the sender
+};
+
+/// A node is to be fenced, or unfenced ("on"). What is under way for that node goes on, and does
+/// more where more is wanted now. This and the next four: from level 2 on.
+struct FenceAsked {
+  std::string id;
+  std::string target;
+  std::string action;
+  std::string client;
+  std::string origin;
+  fencing::Timing timing{};
+};
+/// The next attempt of a fencing, its `number`th; the node that it names runs the device's agent.
+struct FenceStep {
+  std::string id;
+  std::uint64_t number = 0;
+  fencing::Attempt attempt;
+};
+struct FenceStepEnded {
+  std::string id;
+  std::uint64_t number = 0;
+  fencing::Outcome outcome = fencing::Outcome::lost;
+  std::string reason;
+  bool declined = false;  ///< as Attempt's
+};
+/// A fencing is over; or, without an id, somebody says that the node is off.
+struct FenceEnded {
+  std::string id;
+  fencing::PastFencing result;  ///< without its time
+};
+/// A client of the sender wants no more to be known of a node's past fencings; empty: of all.
+struct ForgetPast {
+  std::uint64_t request = 0;
+  std::string target;
+};
+
+/// What the DC knows from its view; replicas take it from here and not from their own views, whose
+/// quorum may change at another place of the order.
+struct Facts {
+  std::uint32_t dc = 0;
+  bool quorate = false;
+  std::vector<model::Node> hosts;
+  std::vector<model::Node> configured;
+  /// The ring's number, if this partition is confirmed (InCluster). From level 2 on.
+  std::optional<std::uint64_t> ring = {};
+  bool operator==(const Facts&) const = default;
+};
+
+/// How the DC's last plan stands. `position`: the replica's position that it had seen.
+struct PlanReport {
+  std::uint64_t position = 0;
+  bool idle = false;
+  std::vector<std::string> blocked;
+  bool operator==(const PlanReport&) const = default;
+};
+
+using Message =
+    std::variant<Offer, Snapshot, EditCib, SwapCib, RunActions, OperationResult, OperationCancelled,
+                 OperationLost, NodeAttribute, ShutdownNode, Leaving, Facts, PlanReport, GiveUp,
+                 Stored, EndRound, Echo, FenceAsked, FenceStep, FenceStepEnded, FenceEnded,
+                 ForgetPast, WriteDampened, Returned, PowerOnEnded, RemoteConnected,
+                 RemoteUnreachable, RemoteLost, RemoteReturned, RemoteReport>;
+
+/// `session` is the sender's; messages of another session than the replica knows are void.
+struct Envelope {
+  std::string session;
+  WallTime sent;
+  Message message;
+};
+
+std::string encode(const Envelope& envelope);
+/// Errors: invalid_input names what is wrong; unsupported for another wire version.
+Result<Envelope> decode(std::string_view bytes);
+
+/// 64-bit FNV-1a: names views, rounds and replicas. Not a defence against forgery.
+std::uint64_t fingerprint(std::string_view bytes, std::uint64_t seed = 14695981039346656037ULL);
+
+/// Empty unless the action is the first half of a live migration.
+template <class Action>
+std::string migration_target(const Action& action) {
+  const auto target =
+      action.task == "migrate_to" ? action.meta.find("migrate_target") : action.meta.end();
+  return target == action.meta.end() ? "" : target->second;
+}
+
+}  // namespace mainstay::controller

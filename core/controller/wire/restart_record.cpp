@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/controller/wire/restart_record.h"
+
+#include "core/controller/wire/codec.h"
+
+namespace mainstay::controller {
+
+static void fields(Codec& codec, RestartRecord& record) {
+  codec.member("attributes").rows(record.attributes, [](Codec row, auto& name, auto& value) {
+    row.list(Bytes{name}, Bytes{value});
+  });
+  codec("fenced", record.fenced);
+  codec("ring", record.ring);
+  codec("down", record.down);
+  codec("tickets", Bytes{record.tickets});
+  codec.added("power_ons", record.power_ons);
+  codec.added("idle_remotes", record.idle_remotes);
+  codec.added("shared_idle_remotes", record.shared_idle_remotes);
+  codec.added("arriving", record.arriving);
+  codec.added("migrations", record.migrations);
+}
+
+std::string encode(const RestartRecord& record) {
+  return encode_cbor(record);
+}
+
+RestartRecord decode_restart_record(const std::string& bytes) {
+  return decode_cbor<RestartRecord>(bytes).value_or(RestartRecord{});
+}
+
+}  // namespace mainstay::controller
