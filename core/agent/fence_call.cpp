@@ -5,10 +5,10 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <utility>
 
 #include "core/agent/fence_meta.h"
+#include "core/base/number.h"
 
 namespace mainstay::agent {
 namespace {
@@ -153,8 +153,7 @@ std::optional<int> configured_tries(const AgentCall& call, const AgentInfo& info
   constexpr int kMaxTries = 20;
   const std::string text =
       value_of(call.parameters, "pcmk_" + fence_action(call, info) + "_retries");
-  int tries = 0;
-  std::from_chars(text.data(), text.data() + text.size(), tries);
+  const int tries = leading_number<int>(text).value_or(0);
   return tries < 1 ? std::nullopt : std::optional(std::min(tries, kMaxTries));
 }
 

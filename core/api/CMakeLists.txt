@@ -13,7 +13,7 @@ find_package(OpenSSL 3.0 REQUIRED)
 
 # Apart: who links it loads OpenSSL.
 mainstay_library(api_tls SOURCES transport/host_client.cpp transport/host_key.cpp transport/https_server.cpp DEPENDS mainstay_api_transport)
-target_link_libraries(mainstay_api_tls PUBLIC OpenSSL::SSL Boost::headers)
+target_link_libraries(mainstay_api_tls PUBLIC mainstay_http_tls OpenSSL::SSL Boost::headers)
 # Alone: only the gate is to carry it.
 set_source_files_properties(transport/https_server.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 

@@ -20,7 +20,7 @@ bool holds_one_of(const Variant& variant) {
   return (std::holds_alternative<Types>(variant) || ...);
 }
 
-/// The empty alternative with that index, which must be valid.
+/// The empty alternative with that index. A larger index gives the last one.
 template <class Variant, std::size_t kIndex = 0>
 Variant variant_of_index(std::size_t index) {
   if constexpr (kIndex + 1 < std::variant_size_v<Variant>) {

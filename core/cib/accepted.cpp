@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/cib/accepted.h"
 
-#include <charconv>
-
 #include "core/base/format.h"
+#include "core/base/number.h"
 
 namespace mainstay::cib {
 namespace {
@@ -13,9 +12,9 @@ constexpr std::string_view kRing = " ring ";
 
 /// Takes a number off the front of `text`.
 bool take_number(std::string_view& text, std::uint64_t& number) {
-  const auto [rest, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  text.remove_prefix(static_cast<std::size_t>(rest - text.data()));
-  return error == std::errc();
+  const auto taken = mainstay::take_number<std::uint64_t>(text);
+  number = taken.value_or(number);
+  return taken.has_value();
 }
 
 bool take(std::string_view& text, std::string_view expected) {

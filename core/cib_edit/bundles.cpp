@@ -4,12 +4,12 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <span>
 #include <string_view>
 
 #include <pugixml.hpp>
 
+#include "core/base/number.h"
 #include "core/cib_edit/cib_index.h"
 
 namespace mainstay::cib_edit {
@@ -44,10 +44,8 @@ constexpr std::array kRuntimes = {"docker", "podman", "rkt"};
 constexpr std::array kParts = {"container", "network", "port-map", "storage-map", "meta"};
 
 bool is_number(std::string_view text, int least, int limit) {
-  int number = -1;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  return error == std::errc() && end == text.data() + text.size() && number >= least &&
-         number <= limit;
+  const auto number = parse_number<int>(text);
+  return number && *number >= least && *number <= limit;
 }
 
 /// What would be right; null: it is.

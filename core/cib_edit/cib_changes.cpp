@@ -2,13 +2,13 @@
 #include "core/cib_edit/cib_changes.h"
 
 #include <algorithm>
-#include <charconv>
 #include <optional>
 #include <string_view>
 #include <utility>
 
 #include <pugixml.hpp>
 
+#include "core/base/number.h"
 #include "core/cib/value_kind.h"
 #include "core/cib_edit/cib_index.h"
 
@@ -46,7 +46,7 @@ void count_up(pugi::xml_node given, const pugi::xml_node& object) {
     const std::string_view value = attribute.value();
     int step = value == name + "++" ? 1 : 0;
     if (value.starts_with(name + "+=")) {
-      std::from_chars(value.data() + name.size() + 2, value.data() + value.size(), step);
+      step = leading_number<int>(value.substr(name.size() + 2)).value_or(0);
     }
     if (step != 0) {
       attribute = object.attribute(name.c_str()).as_int() + step;
@@ -168,9 +168,7 @@ CibChange erase() {
 std::pair<int, int> schema_version(std::string_view name) {
   const auto number_behind = [name](char mark) {
     const std::string_view rest = name.substr(std::min(name.find(mark), name.size() - 1) + 1);
-    int number = 0;
-    std::from_chars(rest.data(), rest.data() + rest.size(), number);
-    return number;
+    return leading_number<int>(rest).value_or(0);
   };
   return name.empty() ? std::pair(0, 0) : std::pair(number_behind('-'), number_behind('.'));
 }

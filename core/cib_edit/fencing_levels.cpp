@@ -2,12 +2,12 @@
 #include "core/cib_edit/fencing_levels.h"
 
 #include <algorithm>
-#include <charconv>
 #include <sstream>
 #include <string_view>
 
 #include <pugixml.hpp>
 
+#include "core/base/number.h"
 #include "core/cib/duration.h"
 #include "core/cib/query.h"
 #include "core/cib_edit/cib_index.h"
@@ -70,10 +70,8 @@ Options own_target(const pugi::xml_node& level) {
 }
 
 Result<int> level_number(const std::string& word) {
-  int level = 0;
-  const auto [end, failure] = std::from_chars(word.data(), word.data() + word.size(), level);
-  if (failure != std::errc() || end != word.data() + word.size() || level < 1 ||
-      level > kMaxLevels) {
+  const int level = parse_number<int>(word).value_or(0);
+  if (level < 1 || level > kMaxLevels) {
     return fail(Errc::invalid_input, "'" + word + "' is not a valid fencing level. Use 1 to 9");
   }
   return level;

@@ -2,12 +2,12 @@
 #include "core/cib_edit/history.h"
 
 #include <algorithm>
-#include <charconv>
 #include <set>
 #include <string_view>
 
 #include <pugixml.hpp>
 
+#include "core/base/number.h"
 #include "core/cib/duration.h"
 #include "core/cib/evidence.h"
 #include "core/cib/history.h"
@@ -187,9 +187,8 @@ bool Failures::are_of(std::string_view its_operation, Duration its_interval) con
 
 bool Failures::are_of(std::string_view key) const {
   const std::size_t end = std::min(key.rfind('_'), key.size());
-  Duration::rep milliseconds = 0;
-  std::from_chars(key.data() + std::min(end + 1, key.size()), key.data() + key.size(),
-                  milliseconds);
+  const auto milliseconds =
+      leading_number<Duration::rep>(key.substr(std::min(end + 1, key.size()))).value_or(0);
   return are_of(key.substr(0, end), Duration(milliseconds));
 }
 

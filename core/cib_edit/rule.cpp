@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <iomanip>
 #include <limits>
 #include <optional>
@@ -13,6 +12,7 @@
 #include <pugixml.hpp>
 
 #include "core/base/format.h"
+#include "core/base/number.h"
 #include "core/cib/value_kind.h"
 #include "core/scheduler/read/date.h"
 
@@ -54,10 +54,8 @@ const DatePart* find_date_part(std::string_view word) {
 }
 
 std::optional<int> number_in(std::string_view text) {
-  int number = 0;
-  const auto [end, failure] = std::from_chars(text.data(), text.data() + text.size(), number);
-  const bool is_whole = failure == std::errc() && end == text.data() + text.size() && number >= 0;
-  return is_whole ? std::optional(number) : std::nullopt;
+  const auto number = parse_number<int>(text);
+  return number >= 0 ? number : std::nullopt;
 }
 
 /// "9", or "9-16" of a date-spec.

@@ -8,12 +8,12 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <charconv>
 #include <cstdint>
 #include <utility>
 
 #include "core/base/format.h"
 #include "core/base/log.h"
+#include "core/base/number.h"
 #include "core/cib/accepted.h"
 #include "core/cib/digest.h"
 #include "core/cib/query.h"
@@ -52,11 +52,9 @@ std::vector<Generation> generations(Files& files, const std::string& directory,
     if (name.compare(0, prefix.size(), prefix) != 0) {
       continue;
     }
-    std::uint64_t number = 0;
-    const char* const begin = name.data() + prefix.size();
-    const auto [end, failed] = std::from_chars(begin, name.data() + name.size(), number);
-    if (failed == std::errc() && std::string_view(end) == ".xml") {
-      found.push_back({number, formatted("{}/{}", directory, name)});
+    std::string_view rest = std::string_view(name).substr(prefix.size());
+    if (const auto number = take_number<std::uint64_t>(rest); number && rest == ".xml") {
+      found.push_back({*number, formatted("{}/{}", directory, name)});
     }
   }
   std::sort(found.begin(), found.end(),
@@ -257,8 +255,7 @@ Result<std::string> write_for_daemon(Files& files, const std::string& directory,
   if (kind == "aside") {
     return keep_aside(files, directory, text);
   }
-  int keep = 0;
-  std::from_chars(kind.data(), kind.data() + kind.size(), keep);
+  const int keep = leading_number<int>(kind).value_or(0);
   const Status written = write_generation(files, directory, text, keep);
   return written ? Result<std::string>("") : written.error();
 }

@@ -11,9 +11,10 @@
 #include <string_view>
 #include <vector>
 
+#include "core/base/number.h"
 #include "core/base/secrets.h"
-#include "core/cli/context/invocation.h"
-#include "core/cli/crm/tool.h"
+#include "core/client/invocation.h"
+#include "core/crm_tools/tool.h"
 #include "core/ipc/audited_command.h"
 
 namespace {
@@ -63,7 +64,7 @@ int main(int argc, char** argv) {
     }
     // NOLINTNEXTLINE(concurrency-mt-unsafe): one thread
     if (const char* const given = std::getenv(mainstay::ipc::kReportVariable)) {
-      const int descriptor = std::stoi(given);
+      const int descriptor = mainstay::parse_number<int>(given).value_or(-1);
       ::unsetenv(mainstay::ipc::kReportVariable);  // NOLINT(concurrency-mt-unsafe)
       return run_with_report(argc, copies.data(), descriptor);
     }

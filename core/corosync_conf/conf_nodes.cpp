@@ -3,11 +3,11 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <string_view>
 #include <utility>
 
 #include "core/base/format.h"
+#include "core/base/number.h"
 #include "core/corosync_conf/conf_profile.h"
 #include "core/corosync_conf/corosync_conf.h"
 #include "core/corosync_conf/corosync_options.h"
@@ -82,10 +82,8 @@ Conf* interface_of(Conf& conf, int link) {
 }
 
 Result<int> link_number(const std::string& word) {
-  int number = 0;
-  const auto [end, failure] = std::from_chars(word.data(), word.data() + word.size(), number);
-  return failure == std::errc() && end == word.data() + word.size() && number >= 0 &&
-                 number < kMaxLinks
+  const int number = parse_number<int>(word).value_or(-1);
+  return number >= 0 && number < kMaxLinks
              ? Result<int>(number)
              : fail(Errc::invalid_input, "'" + word + "' is not a valid link number, use 0 to 7");
 }

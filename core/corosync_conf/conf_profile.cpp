@@ -1,15 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/corosync_conf/conf_profile.h"
 
-#include <charconv>
+#include "core/base/number.h"
 
 namespace mainstay::corosync_conf {
 namespace {
 
 unsigned number_of(const ConfSection& totem, const char* name, unsigned otherwise) {
-  const std::string text = totem.value_of(name);
-  std::from_chars(text.data(), text.data() + text.size(), otherwise);
-  return otherwise;
+  return leading_number<unsigned>(totem.value_of(name)).value_or(otherwise);
 }
 
 }  // namespace

@@ -11,7 +11,6 @@
 
 namespace mainstay::corosync_conf {
 
-inline constexpr const char* kCorosyncConfPath = "/etc/corosync/corosync.conf";
 inline constexpr std::size_t kMaxCorosyncConf = std::size_t{1} << 20U;  // bytes
 inline constexpr const char* kAuthkeyPath = "/etc/corosync/authkey";
 inline constexpr std::size_t kMaxConfNodes = 128;  // CPG_MEMBERS_MAX

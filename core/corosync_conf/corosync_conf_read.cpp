@@ -2,9 +2,9 @@
 // corosync.conf as corosync itself reads it (exec/coroparse.c of corosync 3.1, and its map of
 // settings): what it takes is taken, with the same meaning, and what it refuses is refused.
 #include <algorithm>
-#include <charconv>
 
 #include "core/base/format.h"
+#include "core/base/number.h"
 #include "core/corosync_conf/conf_section.h"
 #include "core/corosync_conf/corosync_conf.h"
 #include "core/corosync_conf/corosync_conf_line.h"
@@ -27,10 +27,7 @@ void read_node(const ConfSection& section, ConfNode& node) {
 }  // namespace
 
 std::optional<std::uint32_t> parse_node_id(std::string_view text) {
-  std::uint32_t id = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), id);
-  return error == std::errc() && end == text.data() + text.size() ? std::optional(id)
-                                                                  : std::nullopt;
+  return parse_number<std::uint32_t>(text);
 }
 
 Result<CorosyncConf> parse_corosync_conf(std::string_view text) {

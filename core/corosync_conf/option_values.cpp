@@ -3,13 +3,13 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <cstdint>
 #include <limits>
 #include <optional>
 #include <string_view>
 
 #include "core/base/format.h"
+#include "core/base/number.h"
 #include "core/base/words.h"
 
 namespace mainstay::corosync_conf {
@@ -73,10 +73,8 @@ ValueRule rule_for(std::string_view group, std::string_view name) {
 }
 
 bool is_in_range(std::string_view value, const IntegerRange& range) {
-  std::uint32_t number = 0;
-  const char* const end = value.data() + value.size();
-  const auto [stop, error] = std::from_chars(value.data(), end, number);
-  return error == std::errc() && stop == end && number >= range.min && number <= range.max;
+  const auto number = parse_number<std::uint32_t>(value);
+  return number && *number >= range.min && *number <= range.max;
 }
 
 }  // namespace

@@ -7,6 +7,7 @@
 #include <map>
 #include <string>
 
+#include "core/base/saved_state.h"
 #include "core/base/write_file.h"
 #include "core/corosync_conf/corosync_conf.h"
 #include "core/daemon/options.h"
@@ -45,7 +46,7 @@ int main(int argc, char** argv) {
   }
   const auto options = mainstay::daemon::parse_options({argv, 1}).options;
   if (!mainstay::node::uses_corosync(mainstay::system_files(), options.membership,
-                                     mainstay::corosync_conf::kCorosyncConfPath)) {
+                                     mainstay::RebootState::kCorosyncConf)) {
     return 0;
   }
   for (const auto& [name, text] : drop_ins()) {

@@ -8,6 +8,7 @@
 
 #include "core/base/log.h"
 #include "core/base/log_outlet.h"
+#include "core/base/saved_state.h"
 #include "core/corosync_conf/corosync_conf.h"
 #include "core/daemon/link_process.h"
 #include "core/daemon/linux_host.h"
@@ -75,7 +76,7 @@ Result<int> run(const Options& options) {
     return made.error();
   }
   const bool corosync =
-      node::uses_corosync(system_files(), options.membership, corosync_conf::kCorosyncConfPath);
+      node::uses_corosync(system_files(), options.membership, RebootState::kCorosyncConf);
 
   boost::asio::io_context io;
   os::LinuxSystem machine(io);

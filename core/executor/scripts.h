@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/base/files.h"
+#include "core/base/saved_state.h"
 #include "core/model/agent_name.h"
 
 namespace mainstay::executor {
@@ -17,7 +18,7 @@ struct ScriptPlaces {
   std::string init_directory() const { return system_root + "/etc/init.d"; }
   std::string fence_directory() const { return system_root + "/usr/sbin"; }
   /// Where Pacemaker's cibsecret keeps what "lrm://" stands for.
-  std::string secrets_directory() const { return system_root + "/var/lib/pacemaker/lrm/secrets"; }
+  std::string secrets_directory() const { return system_root + RebootState::kSecretsDirectory; }
   /// Where packages and administrators put units; those of /run come and go by themselves.
   std::vector<std::string> unit_directories() const;
 };

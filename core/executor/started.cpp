@@ -168,13 +168,13 @@ StartedResources::StartedResources(Files& files, std::string directory)
   }
   for (const std::string& name : files_.list(directory_).value_or({})) {
     if (name.ends_with(kSuffix) && entries_.size() < kMaxCount) {
-      read(directory_ + "/" + name);
+      read({files_, directory_ + "/" + name, kMaxFile});
     }
   }
 }
 
-void StartedResources::read(const std::string& path) {
-  const Result<std::string> text = files_.read(path, kMaxFile);
+void StartedResources::read(const RestartFile& file) {
+  const Result<std::string> text = file.read();
   try {
     if (!text) {
       throw std::runtime_error(text.error().context);
@@ -197,7 +197,7 @@ void StartedResources::read(const std::string& path) {
     log(LogLevel::warning, "started_record_unreadable",
         "cannot read the saved start parameters of a resource; probing it with the configured "
         "ones. If they changed since it started, check that the old instance is not still active",
-        {{"file", path}, {"reason", error.what()}});
+        {{"file", file.path()}, {"reason", error.what()}});
   }
 }
 
@@ -347,9 +347,7 @@ Status StartedResources::keep(const std::string& resource, Started entry) {
         {{"resource", resource}, {"most", std::to_string(kMaxCount)}});
     return fail(Errc::limit_exceeded, "too many resources are active on this node");
   }
-  Status written = directory_.empty()
-                       ? Done{}
-                       : files_.replace_unsynced(file_of(resource), text_of(resource, entry));
+  Status written = directory_.empty() ? Done{} : file_of(resource).save(text_of(resource, entry));
   unsaved_.erase(resource);
   if (!written) {
     unsaved_.insert(resource);
@@ -365,7 +363,7 @@ void StartedResources::forget(const std::string& resource) {
   interrupted_.erase(resource);
   unsaved_.erase(resource);
   if (entries_.erase(resource) > 0 && !directory_.empty()) {
-    files_.remove(file_of(resource));
+    file_of(resource).remove();
   }
 }
 
@@ -378,8 +376,8 @@ void StartedResources::check(Invariants& invariants) const {
   }
 }
 
-std::string StartedResources::file_of(const std::string& resource) const {
-  return directory_ + "/" + entry_file(resource);
+RestartFile StartedResources::file_of(const std::string& resource) const {
+  return {files_, directory_ + "/" + entry_file(resource), kMaxFile};
 }
 
 }  // namespace mainstay::executor

@@ -9,9 +9,8 @@
 #include <unordered_map>
 #include <unordered_set>
 
-#include "core/base/files.h"
 #include "core/base/invariants.h"
-#include "core/base/result.h"
+#include "core/base/saved_state.h"
 #include "core/model/operation.h"
 
 namespace mainstay::executor {
@@ -76,10 +75,10 @@ class StartedResources {
   void check(Invariants& invariants) const;
 
  private:
-  void read(const std::string& path);
+  void read(const RestartFile& file);
   Status keep(const std::string& resource, Started entry);
   Status set_unfinished(const std::string& resource, const std::string& action);
-  std::string file_of(const std::string& resource) const;
+  RestartFile file_of(const std::string& resource) const;
 
   Files& files_;
   std::string directory_;

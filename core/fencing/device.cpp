@@ -5,12 +5,12 @@
 #include <strings.h>
 
 #include <algorithm>
-#include <charconv>
 #include <limits>
 #include <optional>
 #include <utility>
 
 #include "core/base/format.h"
+#include "core/base/number.h"
 #include "core/cib/duration.h"
 
 namespace mainstay::fencing {
@@ -130,9 +130,7 @@ Duration timeout_of(const Device& device, std::string_view action, Duration usua
 }
 
 std::size_t action_limit(const Device& device) {
-  const std::string written = parameter(device, "pcmk_action_limit");
-  int limit = 1;
-  std::from_chars(written.data(), written.data() + written.size(), limit);
+  const int limit = leading_number<int>(parameter(device, "pcmk_action_limit")).value_or(1);
   return limit < 0 ? std::numeric_limits<std::size_t>::max()
                    : static_cast<std::size_t>(std::max(limit, 1));
 }

@@ -1,37 +1,33 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/ipc/command_report.h"
 
-#include "core/ipc/json_fields.h"
+#include "core/ipc/codec.h"
 
 namespace mainstay::ipc {
-namespace {
 
-CommandReport read_report(const Json& json) {
-  CommandReport report{.messages = texts(json, "messages"),
-                       .warnings = texts(json, "warnings"),
-                       .version = text(json, "version")};
-  if (json.contains("error")) {
-    report.error = fail(static_cast<Errc>(number(json, "code")), text(json, "error"));
+static void fields(Codec& codec, CommandReport& report) {
+  codec("messages", report.messages);
+  codec("warnings", report.warnings);
+  codec("version", report.version);
+  if (codec.is_reading() ? !codec.has("error") : !report.error) {
+    return;
   }
-  return report;
+  Error& error = report.error ? *report.error : report.error.emplace();
+  const bool is_ours = error.code.category() == make_error_code(Errc::internal).category();
+  int code = is_ours ? error.code.value() : 0;
+  codec("code", code);
+  codec("error", error.context);
+  if (codec.is_reading()) {
+    error.code = make_error_code(static_cast<Errc>(code));
+  }
 }
 
-}  // namespace
-
 std::string encode(const CommandReport& report) {
-  Json json{
-      {"messages", report.messages}, {"warnings", report.warnings}, {"version", report.version}};
-  if (report.error) {
-    const std::error_code code = report.error->code;
-    const bool is_ours = code.category() == make_error_code(Errc::internal).category();
-    json["code"] = is_ours ? static_cast<unsigned>(code.value()) : 0U;
-    json["error"] = report.error->context;
-  }
-  return to_line(json);
+  return to_line(Codec::write(report));
 }
 
 Result<CommandReport> decode_command_report(std::string_view text) {
-  return decode(text, "report", read_report);
+  return decode_message<CommandReport>(text, "report");
 }
 
 }  // namespace mainstay::ipc

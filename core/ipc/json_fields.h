@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Reading JSON of the other side: every field is asked for with its kind.
+// Reads single fields of JSON. These functions throw Malformed, which decode() turns into an Error.
+// A message with both directions has a fields() function instead (core/base/json_codec.h).
 #pragma once
 
 #include <cstdint>
@@ -7,17 +8,13 @@
 #include <string_view>
 #include <vector>
 
-#include "core/base/json.h"
+#include "core/base/json_codec.h"
 #include "core/base/result.h"
 #include "core/base/time.h"
 
 namespace mainstay::ipc {
 
-/// Thrown inside decode() only: nlohmann's own access throws as well, and one catch turns both
-/// into an Error.
-struct Malformed {
-  std::string what;
-};
+using mainstay::Malformed;
 
 inline const Json& member(const Json& object, const char* name) {
   if (!object.is_object() || !object.contains(name)) {

@@ -115,9 +115,9 @@ struct Reply {
   bool is_cib_raw = false;
 };
 
+/// decode_audited_request() reads it (audited_command.h).
 std::string encode(const Request& request);
 std::string encode(const Reply& reply);
-Result<Request> decode_request(std::string_view json);
 Result<Reply> decode_reply(std::string json);
 /// frame(encode(reply)) in two parts, so that a large CIB is not copied.
 std::array<std::string, 2> framed_parts(Reply reply);

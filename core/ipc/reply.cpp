@@ -1,183 +1,104 @@
 // SPDX-License-Identifier: Apache-2.0
 // Replies as JSON.
-#include <limits>
+#include <array>
 #include <utility>
 
-#include "core/ipc/fencing_json.h"
-#include "core/ipc/json_fields.h"
+#include "core/ipc/codec.h"
 #include "core/ipc/protocol.h"
 
 namespace mainstay::ipc {
-namespace {
 
-constexpr int kFirstErrc = static_cast<int>(Errc::invalid_input);
-constexpr int kLastErrc = static_cast<int>(Errc::internal);
+// Argument-dependent lookup would not find these in an unnamed namespace.
 
-Json to_json(const model::Node& node) {
-  return {{"id", node.id}, {"name", node.name}};
+static void fields(Codec& codec, model::Node& node) {
+  codec("id", node.id);
+  codec("name", node.name);
 }
 
-model::Node node_from(const Json& json) {
-  const std::uint64_t id = number(json, "id");
-  if (id > std::numeric_limits<std::uint32_t>::max()) {
-    throw Malformed{"'id' is not a valid node ID"};
+static void fields(Codec& codec, fencing::Attempt& attempt) {
+  static constexpr std::array kOutcomes{"running", "succeeded", "failed", "timed_out", "lost"};
+  codec("device", attempt.device);
+  codec("action", attempt.action);
+  codec("node", attempt.executor);
+  codec("delay_ms", attempt.delay);
+  codec("timeout_ms", attempt.timeout);
+  codec("outcome", Named{attempt.outcome, kOutcomes, fencing::Outcome::lost});
+  codec("reason", attempt.reason);
+}
+
+static void fields(Codec& codec, fencing::Fencing& fencing) {
+  codec("target", fencing.target);
+  codec("action", fencing.action);
+  codec("client", fencing.client);
+  codec("origin", fencing.origin);
+  codec("attempts", fencing.attempts);
+}
+
+static void fields(Codec& codec, fencing::PastFencing& past) {
+  codec("target", past.target);
+  codec("action", past.action);
+  codec("client", past.client);
+  codec("origin", past.origin);
+  codec("delegate", past.delegate);
+  codec("succeeded", past.succeeded);
+  codec("reason", past.reason);
+  codec("ended_ms", past.ended);
+}
+
+static void fields(Codec& codec, ClusterStatus& status) {
+  codec("self", status.self);
+  codec("membership", status.membership);
+  codec("connected", status.connected);
+  codec("synced", status.synced);
+  codec("ring_seq", status.view.ring_seq);
+  codec("quorate", status.view.quorate);
+  codec("hosts", status.view.hosts);
+  codec("members", status.view.members);
+  codec("configured", status.view.configured);
+  codec("dc", status.dc);
+  codec("idle", status.idle);
+  codec.added("stale", status.stale);
+  codec("in_flight", status.in_flight);
+  codec("blocked", status.blocked);
+  codec("notices", status.notices);
+  codec("daemon_version", status.daemon_version);
+  codec("private_attributes", status.private_attributes);
+  if (codec.has("fencings")) {  // 0.1.0 sends neither.
+    codec("fencings", status.fencings);
+    codec("past_fencings", status.past_fencings);
   }
-  return {.id = static_cast<std::uint32_t>(id), .name = text(json, "name")};
 }
 
-template <class NodeOrMember>
-Json to_json(const std::vector<NodeOrMember>& nodes) {
-  Json out = Json::array();
-  for (const model::Node& node : nodes) {
-    out.push_back(to_json(node));
-  }
-  return out;
-}
-
-std::vector<model::Node> nodes_from(const Json& object, const char* name) {
-  std::vector<model::Node> out;
-  for (const Json& node : list(object, name)) {
-    out.push_back(node_from(node));
-  }
-  return out;
-}
-
-template <class Fencing>
-Json fencings_to_json(const std::vector<Fencing>& fencings) {
-  Json out = Json::array();
-  for (const Fencing& fencing : fencings) {
-    out.push_back(ipc::to_json(fencing));
-  }
-  return out;
-}
-
-Json to_json(const ClusterStatus& status) {
-  return {{"self", to_json(status.self)},
-          {"membership", status.membership},
-          {"connected", status.connected},
-          {"synced", status.synced},
-          {"ring_seq", status.view.ring_seq},
-          {"quorate", status.view.quorate},
-          {"hosts", to_json(status.view.hosts)},
-          {"members", to_json(status.view.members)},
-          {"configured", to_json(status.view.configured)},
-          {"dc", status.dc},
-          {"idle", status.idle},
-          {"stale", status.stale},
-          {"in_flight", status.in_flight},
-          {"blocked", status.blocked},
-          {"notices", status.notices},
-          {"daemon_version", status.daemon_version},
-          {"private_attributes", status.private_attributes},
-          {"fencings", fencings_to_json(status.fencings)},
-          {"past_fencings", fencings_to_json(status.past_fencings)}};
-}
-
-model::PrivateAttributes attributes_from(const Json& by_node) {
-  model::PrivateAttributes all;
-  for (const auto& [node, attributes] : by_node.items()) {
-    for (const auto& item : attributes.items()) {
-      all[node][item.key()] = text(attributes, item.key().c_str());
-    }
-  }
-  return all;
-}
-
-ClusterStatus status_from(const Json& json) {
-  ClusterStatus status;
-  status.self = node_from(member(json, "self"));
-  status.membership = text(json, "membership");
-  status.connected = flag(json, "connected");
-  status.synced = flag(json, "synced");
-  status.view.ring_seq = number(json, "ring_seq");
-  status.view.quorate = flag(json, "quorate");
-  status.view.hosts = nodes_from(json, "hosts");
-  for (model::Node& member : nodes_from(json, "members")) {
-    status.view.members.push_back({std::move(member)});
-  }
-  status.view.configured = nodes_from(json, "configured");
-  status.dc = text(json, "dc");
-  status.idle = flag(json, "idle");
-  status.stale = json.contains("stale") && flag(json, "stale");  // 0.2.0 does not send it
-  status.in_flight = texts(json, "in_flight");
-  status.blocked = texts(json, "blocked");
-  status.notices = texts(json, "notices");
-  status.daemon_version = text(json, "daemon_version");
-  status.private_attributes = attributes_from(member(json, "private_attributes"));
-  if (json.contains("fencings")) {  // not before a daemon that can fence was started
-    for (const Json& fencing : list(json, "fencings")) {
-      status.fencings.push_back(fencing_from(fencing));
-    }
-    for (const Json& fencing : list(json, "past_fencings")) {
-      status.past_fencings.push_back(past_fencing_from(fencing));
-    }
-  }
-  return status;
-}
-
-Json to_json(const model::MonitorTimes& times) {
-  return {{"resource", times.resource},
-          {"operation", times.operation},
-          {"interval_ms", times.interval.count()},
-          {"timeout_ms", times.timeout.count()},
-          {"runs", times.runs},
-          {"last_ms", times.last.count()},
-          {"recent_ms", times.recent.count()},
-          {"usual_ms", times.usual.count()},
-          {"longest_ms", times.longest.count()},
-          {"samples_ms", times.samples_ms}};
-}
-
-model::MonitorTimes times_from(const Json& json) {
-  return {.resource = text(json, "resource"),
-          .operation = text(json, "operation"),
-          .interval = milliseconds(json, "interval_ms"),
-          .timeout = milliseconds(json, "timeout_ms"),
-          .runs = number(json, "runs"),
-          .last = milliseconds(json, "last_ms"),
-          .recent = milliseconds(json, "recent_ms"),
-          .usual = milliseconds(json, "usual_ms"),
-          .longest = milliseconds(json, "longest_ms"),
-          .samples_ms = json.value("samples_ms", std::vector<std::uint32_t>())};
+static void fields(Codec& codec, model::MonitorTimes& times) {
+  codec("resource", times.resource);
+  codec("operation", times.operation);
+  codec("interval_ms", times.interval);
+  codec("timeout_ms", times.timeout);
+  codec("runs", times.runs);
+  codec("last_ms", times.last);
+  codec("recent_ms", times.recent);
+  codec("usual_ms", times.usual);
+  codec("longest_ms", times.longest);
+  codec.added("samples_ms", times.samples_ms);
 }
 
 /// Errors of the system keep their number, ours their meaning.
-Json to_json(const Error& error) {
-  const bool ours = error.code.category() == make_error_code(Errc::internal).category();
-  return {{"ours", ours},
-          {"code", static_cast<std::uint64_t>(error.code.value())},
-          {"context", error.context}};
+static void fields(Codec& codec, Error& error) {
+  bool ours = error.code.category() == make_error_code(Errc::internal).category();
+  int code = error.code.value();
+  codec("ours", ours);
+  codec("code", code);
+  codec("context", error.context);
+  if (codec.is_reading()) {
+    codec.require(!ours || (code >= static_cast<int>(Errc::invalid_input) &&
+                            code <= static_cast<int>(Errc::internal)),
+                  "'code' is not a known error code");
+    error.code = ours ? make_error_code(static_cast<Errc>(code))
+                      : std::error_code(code, std::generic_category());
+  }
 }
 
-Error error_from(const Json& json) {
-  const std::uint64_t code = number(json, "code");
-  const bool ours = flag(json, "ours");
-  if (ours && (code < kFirstErrc || code > kLastErrc)) {
-    throw Malformed{"'code' is not a known error code"};
-  }
-  const int value = static_cast<int>(code & 0xFFFFU);
-  return {ours ? make_error_code(static_cast<Errc>(value))
-               : std::error_code(value, std::generic_category()),
-          text(json, "context")};
-}
-
-Reply reply_from(const Json& json) {
-  Reply reply;
-  if (json.contains("error")) {
-    reply.error = error_from(json.at("error"));
-  }
-  reply.detail = text(json, "detail");
-  reply.cib = text(json, "cib");
-  if (json.contains("status")) {
-    reply.status = status_from(json.at("status"));
-  }
-  if (json.contains("times")) {
-    for (const Json& times : list(json, "times")) {
-      reply.times.push_back(times_from(times));
-    }
-  }
-  return reply;
-}
+namespace {
 
 bool has_raw_cib(const Reply& reply) {
   return reply.is_cib_raw && reply.cib.starts_with('<');
@@ -191,23 +112,21 @@ std::string frame_header(std::size_t length) {
   return header;
 }
 
-/// All that precedes a raw CIB.
-std::string encode_head(const Reply& reply) {
-  const bool is_raw = has_raw_cib(reply);
-  Json json{{"detail", reply.detail}, {"cib", is_raw ? std::string() : reply.cib}};
-  if (reply.error) {
-    json["error"] = to_json(*reply.error);
-  }
-  if (reply.status) {
-    json["status"] = to_json(*reply.status);
-  }
-  for (const model::MonitorTimes& times : reply.times) {
-    json["times"].push_back(to_json(times));
-  }
-  return is_raw ? to_line(json) + '\n' : to_line(json);
+}  // namespace
+
+static void fields(Codec& codec, Reply& reply) {
+  std::string none;
+  codec("cib", has_raw_cib(reply) ? none : reply.cib);
+  codec("detail", reply.detail);
+  codec.optional("error", reply.error, reply.error.has_value());
+  codec.optional("status", reply.status, reply.status.has_value());
+  codec.optional("times", reply.times);
 }
 
-}  // namespace
+/// All that precedes a raw CIB.
+static std::string encode_head(const Reply& reply) {
+  return to_line(Codec::write(reply)) + (has_raw_cib(reply) ? "\n" : "");
+}
 
 std::string encode(const Reply& reply) {
   return has_raw_cib(reply) ? encode_head(reply) + reply.cib : encode_head(reply);
@@ -221,7 +140,7 @@ std::array<std::string, 2> framed_parts(Reply reply) {
 
 Result<Reply> decode_reply(std::string json) {
   const std::size_t end = json.find("\n<");  // Valid JSON cannot contain this.
-  Result<Reply> reply = decode<Reply>(std::string_view(json).substr(0, end), "reply", reply_from);
+  Result<Reply> reply = decode_message<Reply>(std::string_view(json).substr(0, end), "reply");
   if (reply && end != std::string_view::npos) {
     reply->cib = std::move(json.erase(0, end + 1));
     reply->is_cib_raw = true;

@@ -4,7 +4,8 @@
 #include <arpa/inet.h>
 
 #include <algorithm>
-#include <charconv>
+
+#include "core/base/number.h"
 
 namespace mainstay::model {
 namespace {
@@ -23,9 +24,7 @@ std::optional<std::string> numeric_address(std::string_view host) {
 
 /// 0 if it is no port.
 std::uint16_t port_number(std::string_view text) {
-  std::uint16_t port = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), port);
-  return error == std::errc() && end == text.data() + text.size() ? port : 0;
+  return parse_number<std::uint16_t>(text).value_or(0);
 }
 
 }  // namespace

@@ -7,6 +7,7 @@
 #include "core/base/format.h"
 #include "core/base/log.h"
 #include "core/base/memory.h"
+#include "core/base/saved_state.h"
 #include "core/cib/node_names.h"
 #include "core/controller/wire/restart_record.h"
 #include "core/corosync_conf/corosync_conf.h"
@@ -18,6 +19,9 @@
 
 namespace mainstay::node {
 namespace {
+
+constexpr Duration kFirstViewTimeout{3'000};
+constexpr std::size_t kMaxEarlyRequests = 256;
 
 constexpr const char* kNoCorosyncConf =
     "this node manages no resources: its stored configuration belongs to a cluster, but "
@@ -78,6 +82,8 @@ Status ClusterRole::start() {
     node_.host().manager.notify("READY=1\nSTATUS=Waiting for corosync.conf");
     return Done{};
   }
+  early_requests_.emplace();
+  early_deadline_.after(kFirstViewTimeout, [this] { release_early_requests(); });
   if (const Status joined = parts_.membership.join(*this); !joined) {
     return within("cannot join the cluster", joined.error());
   }
@@ -93,7 +99,7 @@ void ClusterRole::on_beat() {
   if (parts_.has_corosync) {
     node_.handle(controller::Tick{});
   } else if (awaits_corosync_conf_ && uses_corosync(system_.files, node_.settings().membership,
-                                                    corosync_conf::kCorosyncConfPath)) {
+                                                    RebootState::kCorosyncConf)) {
     // The membership is chosen at the start.
     log(LogLevel::notice, "corosync_conf_restored",
         "corosync.conf was restored; mainstayd exits so that systemd restarts it");
@@ -156,8 +162,7 @@ void ClusterRole::create_controller(const model::View& view) {
     node_.handle(controller::StoreLost{});
   }
   const std::vector<std::string> started = node_.executor().started();
-  const auto restarted = node_.restart_file().read_after_upgrade(
-      settings.run_dir + "/upgrade-cib.xml", self.name, !started.empty());
+  const auto restarted = node_.restart_file().read_after_upgrade(self.name, !started.empty());
   // An empty record means that the last daemon has left the cluster. Earlier releases write none,
   // but their started resources show that they ran on this boot.
   if (restarted ? !restarted->record.empty() : !started.empty()) {
@@ -181,6 +186,7 @@ void ClusterRole::on_view(const model::View& view) {
         {.name = model::kVersionAttribute, .value = node_.settings().version, .is_private = true}});
   }
   announce_watchdog(view);
+  release_early_requests();
 }
 
 void ClusterRole::announce_watchdog(const model::View& view) {
@@ -213,16 +219,35 @@ std::vector<controller::Effect> ClusterRole::decide(const controller::Event& eve
   if (const auto* closed = std::get_if<controller::LinkClosed>(&event)) {
     relayed_.remove_link(closed->link);
   }
-  return controller_ ? controller_->handle(event, now) : refuse(event);
+  return controller_ ? controller_->handle(event, now) : hold_or_refuse(event);
+}
+
+void ClusterRole::release_early_requests() {
+  if (const auto requests = std::exchange(early_requests_, std::nullopt)) {
+    early_deadline_.cancel();
+    for (const controller::Event& request : *requests) {
+      node_.handle(request);
+    }
+  }
 }
 
 /// Before the first view, only clients and signals require an effect.
-std::vector<controller::Effect> ClusterRole::refuse(const controller::Event& event) const {
+std::vector<controller::Effect> ClusterRole::hold_or_refuse(const controller::Event& event) {
   if (std::holds_alternative<controller::ShutdownRequested>(event)) {
     return {controller::Left{}};
   }
+  if (const auto* gone = std::get_if<controller::ClientGone>(&event);
+      gone != nullptr && early_requests_) {
+    std::erase_if(*early_requests_,
+                  [&](const auto& held) { return request_of(held) == gone->request; });
+    return {};
+  }
   const std::optional<std::uint64_t> request = request_of(event);
   if (!request) {
+    return {};
+  }
+  if (early_requests_ && early_requests_->size() < kMaxEarlyRequests) {
+    early_requests_->push_back(event);
     return {};
   }
   return {controller::Reply{

@@ -81,7 +81,8 @@ class ClusterRole final : public Role, private membership::Listener {
 
   void create_controller(const model::View& view);
   void announce_watchdog(const model::View& view);
-  std::vector<controller::Effect> refuse(const controller::Event& event) const;
+  std::vector<controller::Effect> hold_or_refuse(const controller::Event& event);
+  void release_early_requests();
   const cib::Document& cib() const {
     return controller_ ? controller_->cib() : stored_.loaded.document;
   }
@@ -99,6 +100,10 @@ class ClusterRole final : public Role, private membership::Listener {
   Notices notices_;
   StoredCib stored_;  ///< until there is a controller
   std::optional<controller::Controller> controller_;
+  /// systemd reports the daemon as started before the first view, which usually follows at once.
+  /// The requests wait for it, at most until `early_deadline_`.
+  std::optional<std::vector<controller::Event>> early_requests_;
+  os::Timer early_deadline_{system_.loop};
   CibWriter writer_;
   ClusterEngine engine_;
   os::Worker planner_{system_.loop};

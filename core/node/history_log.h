@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
+#include "core/history/recorder.h"
 #include "core/os/worker.h"
-#include "core/report/journal/recorder.h"
 
 namespace mainstay::node {
 

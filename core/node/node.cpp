@@ -16,13 +16,14 @@ constexpr int kBeats = 4;
 /// Load does not delay a beat by more than this: the process was stalled.
 constexpr Duration kLate{2'000};
 
-executor::AgentExecutorOptions executor_options(const Settings& settings) {
+executor::AgentExecutorOptions executor_options(const Settings& settings,
+                                                const RestartState& state) {
   return {.host_program = settings.libexec_dir + "/mainstay-agent-host",
           .plugin_directory = settings.agent_dir,
           .cgroup = settings.cgroup,
-          .started_directory = settings.run_dir + "/started",
-          .processes_directory = settings.run_dir + "/processes",
-          .actions_directory = settings.run_dir + "/actions"};
+          .started_directory = state.started,
+          .processes_directory = state.processes,
+          .actions_directory = state.actions};
 }
 
 }  // namespace
@@ -30,10 +31,11 @@ executor::AgentExecutorOptions executor_options(const Settings& settings) {
 Node::Node(Host host, const Settings& settings, Service service)
     : host_(std::move(host)),
       settings_(settings),
-      executor_(host_.system, executor_options(settings)),
-      watchdog_(host_.system, host_.watchdog, settings.run_dir + "/had-quorum",
+      state_(settings.run_dir, service.restart_file),
+      executor_(host_.system, executor_options(settings, state_)),
+      watchdog_(host_.system, host_.watchdog, state_.last_feed,
                 [this] { return role_->is_in_contact(); }),
-      restart_file_(host_.system.files, settings.run_dir + "/" + service.restart_file),
+      restart_file_(host_.system.files, state_),
       restart_query_(host_.system.processes, service.unit),
       timers_(host_.system.loop, [this](const controller::Event& event) { handle(event); }),
       next_beat_(host_.system.loop),

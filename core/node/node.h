@@ -8,8 +8,8 @@
 
 #include "core/base/while_alive.h"
 #include "core/executor/agent_executor.h"
-#include "core/node/restart_file.h"
 #include "core/node/restart_query.h"
+#include "core/node/restart_record_file.h"
 #include "core/node/role.h"
 #include "core/node/self_check.h"
 #include "core/node/settings.h"
@@ -61,7 +61,7 @@ class Node {
   const executor::Executor& executor() const { return executor_; }
   const SelfCheck& self_check() const { return self_check_; }
   Watchdog& watchdog() { return watchdog_; }
-  RestartFile& restart_file() { return restart_file_; }
+  RestartRecordFile& restart_file() { return restart_file_; }
 
  private:
   /// During a hand-over no action begins, and the running ones complete.
@@ -80,10 +80,11 @@ class Node {
 
   Host host_;
   Settings settings_;
+  RestartState state_;
   Role* role_ = nullptr;
   executor::AgentExecutor executor_;
   Watchdog watchdog_;
-  RestartFile restart_file_;
+  RestartRecordFile restart_file_;
   RestartQuery restart_query_;
   SelfCheck self_check_;
   TimerTable timers_;

@@ -2,23 +2,25 @@
 #include "core/node/watchdog.h"
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
 #include "core/base/log.h"
 #include "core/base/log_outlet.h"
+#include "core/base/number.h"
 
 namespace mainstay::node {
 
 using std::chrono::seconds;
 
+constexpr std::size_t kMaxRecord = 32;
+
 Watchdog::Watchdog(os::System system, os::WatchdogDevice& device, std::string record,
                    std::function<bool()> is_in_contact)
     : system_(system),
       device_(device),
-      record_(std::move(record)),
+      record_(system.files, std::move(record), kMaxRecord),
       is_in_contact_(std::move(is_in_contact)),
-      had_quorum_(system.files.exists(record_)),
+      had_quorum_(record_.status().has_value()),
       next_feed_(system.loop) {}
 
 Status Watchdog::open(const std::string& path, seconds timeout) {
@@ -37,14 +39,12 @@ Status Watchdog::open(const std::string& path, seconds timeout) {
 /// Opening the device feeds it. The other nodes count on a reset one timeout after the last proof
 /// of quorum, however often the daemon restarts.
 void Watchdog::keep_earlier_deadline() {
-  constexpr std::size_t kMaxRecord = 32;
-  const std::string text = system_.files.read(record_, kMaxRecord).value_or("");
-  Duration::rep fed = 0;
-  if (std::from_chars(text.data(), text.data() + text.size(), fed).ec != std::errc()) {
+  const auto fed = leading_number<Duration::rep>(record_.read().value_or(""));
+  if (!fed) {
     return;  // This node never had quorum, or 0.2.0 wrote the record.
   }
   const seconds left =
-      timeout_ - std::chrono::floor<seconds>(system_.loop.steady() - TimePoint(Duration{fed}));
+      timeout_ - std::chrono::floor<seconds>(system_.loop.steady() - TimePoint(Duration{*fed}));
   // Some drivers have a minimum.
   for (seconds shorter = std::max(left, seconds(1)); shorter < timeout_ && !is_shortened_;
        ++shorter) {
@@ -54,9 +54,10 @@ void Watchdog::keep_earlier_deadline() {
 
 void Watchdog::write_record() const {
   const std::string uptime = std::to_string(system_.loop.steady().time_since_epoch().count());
-  if (!system_.files.overwrite(record_, uptime)) {
+  if (!record_.save_in_place(uptime)) {
     log(LogLevel::error, "watchdog_record_failed",
-        "cannot write the watchdog state file. Check the free space in /run", {{"file", record_}});
+        "cannot write the watchdog state file. Check the free space in /run",
+        {{"file", record_.path()}});
   }
 }
 
@@ -86,7 +87,7 @@ void Watchdog::feed() {
 
 void Watchdog::suspend() {
   had_quorum_ = false;
-  system_.files.remove(record_);
+  record_.remove();
 }
 
 void Watchdog::release() {
@@ -94,7 +95,7 @@ void Watchdog::release() {
     return;
   }
   next_feed_.cancel();
-  system_.files.remove(record_);
+  record_.remove();
   if (!device_.disarm()) {
     log(LogLevel::error, "watchdog_stop_failed",
         "cannot disarm the watchdog; it will reset this node");

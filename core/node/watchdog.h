@@ -7,6 +7,7 @@
 #include <functional>
 #include <string>
 
+#include "core/base/saved_state.h"
 #include "core/os/system.h"
 #include "core/os/watchdog_device.h"
 
@@ -46,7 +47,7 @@ class Watchdog {
 
   os::System system_;
   os::WatchdogDevice& device_;
-  std::string record_;
+  RestartFile record_;
   std::function<bool()> is_in_contact_;
   std::chrono::seconds timeout_{0};
   bool is_open_ = false;

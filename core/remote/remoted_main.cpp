@@ -7,6 +7,7 @@
 
 #include "core/base/format.h"
 #include "core/base/log_outlet.h"
+#include "core/base/number.h"
 #include "core/daemon/linux_host.h"
 #include "core/daemon/startup.h"
 #include "core/os/linux/linux_system.h"
@@ -47,7 +48,7 @@ int run_program(std::vector<std::string> arguments) {
   }
   daemon::Options options;
   std::string address;
-  int port = std::stoi(controller::link::kDefaultPort);
+  int port = *parse_number<int>(controller::link::kDefaultPort);
   const CommandLine command_line("mainstay-remoted",
                                  "Runs resources on a remote node of a mainstay cluster");
   command_line.set_version(formatted("mainstay-remoted {}", daemon::kVersion));

@@ -4,13 +4,14 @@
 #include <nettle/hmac.h>
 #include <unistd.h>
 
-#include <charconv>
 #include <cstdlib>
 #include <sstream>
 #include <vector>
 
 #include "core/base/format.h"
+#include "core/base/number.h"
 #include "core/base/read_file.h"
+#include "core/base/saved_state.h"
 
 namespace mainstay::remote_key {
 namespace {
@@ -34,11 +35,12 @@ std::string hmac(std::string_view key, std::string_view text) {
 /// Ends at the first pair that is not hexadecimal.
 std::string from_hex(std::string_view hex) {
   std::string bytes;
-  for (std::uint8_t byte = 0;
-       hex.size() >= 2 &&
-       std::from_chars(hex.data(), hex.data() + 2, byte, 16).ptr == hex.data() + 2;
-       hex.remove_prefix(2)) {
-    bytes += static_cast<char>(byte);
+  for (; hex.size() >= 2; hex.remove_prefix(2)) {
+    const auto byte = parse_number<std::uint8_t>(hex.substr(0, 2), 16);
+    if (!byte) {
+      break;
+    }
+    bytes += static_cast<char>(*byte);
   }
   return bytes;
 }
@@ -109,8 +111,9 @@ std::string secret_path() {
 }
 
 std::string own_path() {
-  return configured_path() == nullptr && ::access(kNodeKeyFile, F_OK) == 0 ? kNodeKeyFile
-                                                                           : secret_path();
+  return configured_path() == nullptr && ::access(RebootState::kRemoteKey, F_OK) == 0
+             ? RebootState::kRemoteKey
+             : secret_path();
 }
 
 }  // namespace mainstay::remote_key

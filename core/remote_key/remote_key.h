@@ -7,13 +7,12 @@
 #include <string_view>
 
 #include "core/base/result.h"
+#include "core/base/saved_state.h"
 
 namespace mainstay::remote_key {
 
 /// The cluster's secret, in any length and format. Pacemaker uses the same file.
 inline constexpr const char* kSecretFile = "/etc/pacemaker/authkey";
-/// The key of this host as a remote or guest node.
-inline constexpr const char* kNodeKeyFile = "/etc/mainstay/remote.key";
 
 struct Key {
   std::string node;  ///< empty: `bytes` is the cluster's secret
@@ -37,8 +36,8 @@ Result<Key> read(const std::string& path);
 
 /// The file that has this host's secret: $PCMK_authkey_location, or kSecretFile.
 std::string secret_path();
-/// The file that mainstay-remoted uses: kNodeKeyFile if it exists and $PCMK_authkey_location is not
-/// set, otherwise secret_path().
+/// The file that mainstay-remoted uses: RebootState::kRemoteKey if it exists and
+/// $PCMK_authkey_location is not set, otherwise secret_path().
 std::string own_path();
 
 }  // namespace mainstay::remote_key

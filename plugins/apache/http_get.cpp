@@ -1,29 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// The HTTP client: sockets that wait until the deadline, answers read by Boost.Beast.
 #include "plugins/apache/http_get.h"
 
-#include <netdb.h>
-#include <netinet/in.h>
-#include <poll.h>
-#include <sys/socket.h>
-
-#include <array>
-#include <cerrno>
-#include <cstring>
-#include <memory>
-
-#include <boost/asio/buffer.hpp>
-#include <boost/beast/http/parser.hpp>
-#include <boost/beast/http/string_body.hpp>
-
-#include "core/base/unique_fd.h"
+#include "core/http/client.h"
 
 namespace mainstay::apache {
 namespace {
 
-namespace http = boost::beast::http;
 using Clock = std::chrono::steady_clock;
-using Addresses = std::unique_ptr<addrinfo, void (*)(addrinfo*)>;
 
 constexpr int kMostRedirects = 5;
 
@@ -32,178 +15,23 @@ struct Answer {
   std::string location;  ///< of a redirect; empty: it is none
 };
 
-Result<Addresses> find_addresses(const Url& url) {
-  addrinfo hints{};
-  hints.ai_socktype = SOCK_STREAM;
-  addrinfo* found = nullptr;
-  if (const int code = ::getaddrinfo(url.host.c_str(), url.port.c_str(), &hints, &found)) {
-    return fail(Errc::unavailable, ::gai_strerror(code));
-  }
-  return Addresses(found, ::freeaddrinfo);
-}
-
-/// Each call waits until the deadline at most.
-class Connection {
- public:
-  explicit Connection(Clock::time_point deadline) : deadline_(deadline) {}
-
-  /// The first of the addresses that answers.
-  Status connect(const addrinfo* targets) {
-    Status status = fail(Errc::unavailable, "the host name has no IP address");
-    for (const addrinfo* target = targets; target != nullptr; target = target->ai_next) {
-      status = connect_to(*target);
-      if (status || status.error().code == Errc::timed_out) {
-        break;
-      }
-    }
-    return status;
-  }
-
-  Status write(std::string_view bytes) {
-    while (!bytes.empty()) {
-      const ssize_t sent = ::send(socket_.get(), bytes.data(), bytes.size(), MSG_NOSIGNAL);
-      if (sent >= 0) {
-        bytes.remove_prefix(static_cast<std::size_t>(sent));
-      } else if (const Status ready = wait_after(errno, POLLOUT); !ready) {
-        return ready.error();
-      }
-    }
-    return Done{};
-  }
-
-  /// How much there is now; 0: the server has closed.
-  Result<std::size_t> read(char* into, std::size_t size) {
-    while (true) {
-      const ssize_t got = ::recv(socket_.get(), into, size, 0);
-      if (got >= 0) {
-        return static_cast<std::size_t>(got);
-      }
-      if (const Status ready = wait_after(errno, POLLIN); !ready) {
-        return ready.error();
-      }
-    }
-  }
-
- private:
-  Status connect_to(const addrinfo& target) {
-    socket_.reset(::socket(target.ai_family, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0));
-    if (!socket_ || !bind_to_loopback(target.ai_family)) {
-      return failed(errno);
-    }
-    if (::connect(socket_.get(), target.ai_addr, target.ai_addrlen) == 0) {
-      return Done{};
-    }
-    if (errno != EINPROGRESS) {
-      return failed(errno);
-    }
-    if (const Status ready = wait_after(EAGAIN, POLLOUT); !ready) {
-      return ready.error();
-    }
-    int error = 0;
-    socklen_t size = sizeof error;
-    ::getsockopt(socket_.get(), SOL_SOCKET, SO_ERROR, &error, &size);
-    return error == 0 ? Status(Done{}) : failed(error);
-  }
-
-  [[nodiscard]] bool bind_to_loopback(int family) const {
-    // Else the kernel would take a port already here, of which there are fewer than connections.
-    const int on = 1;
-    ::setsockopt(socket_.get(), IPPROTO_IP, IP_BIND_ADDRESS_NO_PORT, &on, sizeof on);
-    const char* self = family == AF_INET6 ? "::1" : "127.0.0.1";
-    addrinfo hints{};
-    hints.ai_flags = AI_NUMERICHOST;
-    hints.ai_socktype = SOCK_STREAM;
-    addrinfo* found = nullptr;
-    if (::getaddrinfo(self, nullptr, &hints, &found) != 0) {
-      return false;
-    }
-    const Addresses owner(found, ::freeaddrinfo);
-    return ::bind(socket_.get(), found->ai_addr, found->ai_addrlen) == 0;
-  }
-
-  /// Waits if the call had nothing to do yet; else its error.
-  [[nodiscard]] Status wait_after(int error, short events) const {
-    if (error == EINTR) {
-      return Done{};
-    }
-    if (error != EAGAIN) {
-      return failed(error);
-    }
-    const auto left =
-        std::chrono::duration_cast<std::chrono::milliseconds>(deadline_ - Clock::now()).count();
-    pollfd wanted{.fd = socket_.get(), .events = events, .revents = 0};
-    if (left <= 0 || ::poll(&wanted, 1, static_cast<int>(left)) == 0) {
-      return fail(Errc::timed_out, "the request timed out");
-    }
-    return Done{};
-  }
-
-  static Status failed(int error) { return fail(Errc::unavailable, std::strerror(error)); }
-
-  Clock::time_point deadline_;
-  UniqueFd socket_;
-};
-
-std::string request_for(const Url& url, bool head) {
-  const bool is_ipv6 = url.host.find(':') != std::string::npos;
-  return (head ? "HEAD " : "GET ") + url.path +
-         " HTTP/1.1\r\nHost: " + (is_ipv6 ? "[" + url.host + "]" : url.host) +
-         (url.port == "80" ? "" : ":" + url.port) +
-         "\r\nUser-Agent: mainstay\r\nConnection: close\r\n\r\n";
-}
-
-Result<http::response<http::string_body>> read_response(Connection& connection, bool head) {
-  http::response_parser<http::string_body> parser;
-  parser.eager(true);
-  parser.body_limit(kLargestPage);
-  parser.skip(head);
-  std::string unread;
-  std::array<char, std::size_t{16} * 1024> piece{};
-  boost::beast::error_code code;
-  while (!parser.is_done()) {
-    const Result<std::size_t> got = connection.read(piece.data(), piece.size());
-    if (!got) {
-      return got.error();
-    }
-    if (*got == 0) {
-      parser.put_eof(code);
-    } else {
-      unread.append(piece.data(), *got);
-      unread.erase(0, parser.put(boost::asio::buffer(unread), code));
-    }
-    if (code == http::error::need_more) {
-      code = {};
-    }
-    if (code) {
-      return fail(code == http::error::body_limit ? Errc::limit_exceeded : Errc::unavailable,
-                  code.message());
-    }
-  }
-  return parser.release();
-}
-
 Result<Answer> ask_server(const Url& url, bool head, Clock::time_point deadline) {
-  const Result<Addresses> addresses = find_addresses(url);
-  if (!addresses) {
-    return addresses.error();
-  }
-  Connection connection(deadline);
-  if (const Status connected = connection.connect(addresses->get()); !connected) {
-    return connected.error();
-  }
-  if (const Status sent = connection.write(request_for(url, head)); !sent) {
-    return sent.error();
-  }
-  auto response = read_response(connection, head);
+  auto connection = http::Connection::open({url.host, url.port, true}, deadline);
+  const http::Request request{.method = head ? "HEAD" : "GET",
+                              .host = http::host_header(url.host, url.port == "80" ? "" : url.port),
+                              .path = url.path};
+  Result<http::Response> response =
+      connection ? http::exchange(*connection, request, kLargestPage, deadline)
+                 : connection.error();
   if (!response) {
     return response.error();
   }
   Answer answer;
-  answer.page.status = response->result_int();
+  answer.page.status = response->status;
   if (answer.page.status >= 301 && answer.page.status <= 308 && answer.page.status != 304) {
-    answer.location = std::string((*response)[http::field::location]);
+    answer.location = std::move(response->location);
   }
-  answer.page.body = std::move(response->body());
+  answer.page.body = std::move(response->body);
   return answer;
 }
 

@@ -5,12 +5,12 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <cstring>
 #include <filesystem>
 #include <fstream>
 #include <sstream>
 
+#include "core/base/number.h"
 #include "core/base/read_file.h"
 
 namespace mainstay::apache {
@@ -40,11 +40,9 @@ std::string address_of(const std::string& text) {
   std::array<std::uint32_t, 4> words{};
   const std::size_t count = std::min(colon, words.size() * kDigits) / kDigits;
   for (std::size_t i = 0; i < count; ++i) {
-    const char* digits = text.data() + i * kDigits;
-    std::from_chars(digits, digits + kDigits, words.at(i), 16);
+    words.at(i) = parse_number<std::uint32_t>(text.substr(i * kDigits, kDigits), 16).value_or(0);
   }
-  unsigned port = 0;
-  std::from_chars(text.data() + colon + 1, text.data() + text.size(), port, 16);
+  const unsigned port = leading_number<unsigned>(text.substr(colon + 1), 16).value_or(0);
   std::array<char, INET6_ADDRSTRLEN> name{};
   ::inet_ntop(count == 1 ? AF_INET : AF_INET6, words.data(), name.data(), name.size());
   const bool anywhere =

@@ -4,21 +4,16 @@
 #include <openssl/evp.h>
 
 #include <algorithm>
+#include <memory>
 #include <utility>
 #include <vector>
 
-#include <boost/asio/ssl.hpp>
-#include <boost/beast/core.hpp>
-#include <boost/beast/http.hpp>
-
 #include "core/base/format.h"
+#include "core/http/client.h"
 
 namespace mainstay::redfish {
 namespace {
 
-namespace asio = boost::asio;
-namespace http = boost::beast::http;
-using boost::system::error_code;
 using power::Clock;
 
 constexpr std::size_t kMaxBody = std::size_t{1} << 20U;
@@ -32,58 +27,26 @@ std::string base64(const std::string& text) {
 
 }  // namespace
 
-class HttpsClient::Connection {
- public:
-  error_code open(const Server& server, Clock::time_point deadline) {
-    error_code error;
-    const auto address = asio::ip::make_address(server.address, error);
-    if (!error && server.verifies_certificate) {
-      tls_.set_default_verify_paths(error);
-      stream_.set_verify_mode(asio::ssl::verify_peer);
-      stream_.set_verify_callback(asio::ssl::host_name_verification(server.host));
-    }
-    if (error) {
-      return error;
-    }
-    socket().expires_at(deadline);
-    error = await([&](auto done) { socket().async_connect({address, server.port}, done); });
-    if (error) {
-      return error;
-    }
-    socket().socket().set_option(asio::ip::tcp::no_delay(true), error);
-    return await([&](auto done) { stream_.async_handshake(asio::ssl::stream_base::client, done); });
+Status HttpsClient::connect(Clock::time_point deadline) {
+  const std::unique_ptr<SSL_CTX, void (*)(SSL_CTX*)> context(SSL_CTX_new(TLS_client_method()),
+                                                             SSL_CTX_free);
+  if (!context ||
+      (server_.verifies_certificate && SSL_CTX_set_default_verify_paths(context.get()) != 1)) {
+    return fail(Errc::unavailable, "cannot set up TLS");
   }
-
-  error_code exchange(const http::request<http::string_body>& request,
-                      http::response_parser<http::string_body>& response,
-                      Clock::time_point deadline) {
-    socket().expires_at(deadline);
-    const error_code error = await([&](auto done) { http::async_write(stream_, request, done); });
-    return error ? error
-                 : await([&](auto done) { http::async_read(stream_, buffer_, response, done); });
+  auto socket = http::Connection::open({server_.address, std::to_string(server_.port)}, deadline);
+  if (!socket) {
+    return socket.error();
   }
-
- private:
-  boost::beast::tcp_stream& socket() { return stream_.next_layer(); }
-
-  /// Only asynchronous operations have a deadline.
-  template <class Start>
-  error_code await(const Start& start) {
-    error_code result;
-    start([&result](error_code error, auto... /*size*/) { result = error; });
-    io_.restart();
-    io_.run();
-    return result;
+  http::TlsConnection& tls = connection_.emplace(std::move(*socket), *context);
+  if (server_.verifies_certificate) {
+    SSL_set_verify(tls.ssl(), SSL_VERIFY_PEER, nullptr);
+    if (SSL_set1_host(tls.ssl(), server_.host.c_str()) != 1) {  // It also takes an IP address.
+      return fail(Errc::unavailable, "cannot set up TLS");
+    }
   }
-
-  asio::io_context io_{1};
-  asio::ssl::context tls_{asio::ssl::context::tls_client};
-  asio::ssl::stream<boost::beast::tcp_stream> stream_{io_, tls_};
-  boost::beast::flat_buffer buffer_{kMaxBody};
-};
-
-HttpsClient::HttpsClient(Server server) : server_(std::move(server)) {}
-HttpsClient::~HttpsClient() = default;
+  return tls.handshake(deadline);
+}
 
 Result<std::string> HttpsClient::request(const std::string& path, const std::string& body,
                                          Clock::time_point deadline) {
@@ -92,38 +55,32 @@ Result<std::string> HttpsClient::request(const std::string& path, const std::str
                 "a Redfish URI is invalid: it must be an absolute path without spaces or control "
                 "characters");
   }
-  constexpr unsigned kHttp11 = 11;
-  http::request<http::string_body> request(body.empty() ? http::verb::get : http::verb::post, path,
-                                           kHttp11, body);
-  const bool is_ipv6 = server_.host.find(':') != std::string::npos;
-  request.set(http::field::host,
-              formatted("{}:{}", is_ipv6 ? "[" + server_.host + "]" : server_.host, server_.port));
-  request.set(http::field::authorization, "Basic " + base64(server_.user + ":" + server_.password));
-  request.set(http::field::accept, "application/json");
-  request.set("OData-Version", "4.0");
+  http::Request request{
+      .method = body.empty() ? "GET" : "POST",
+      .host = http::host_header(server_.host, std::to_string(server_.port)),
+      .path = path,
+      .headers = {{"Authorization", "Basic " + base64(server_.user + ":" + server_.password)},
+                  {"Accept", "application/json"},
+                  {"OData-Version", "4.0"}},
+      .body = body,
+      .keeps_connection = true};
   if (!body.empty()) {
-    request.set(http::field::content_type, "application/json");
+    request.headers.emplace_back("Content-Type", "application/json");
   }
-  request.prepare_payload();
-  http::response_parser<http::string_body> parser;
-  parser.body_limit(kMaxBody);
-  error_code error;
-  if (!connection_) {
-    connection_ = std::make_unique<Connection>();
-    error = connection_->open(server_, deadline);
-  }
-  error = error ? error : connection_->exchange(request, parser, deadline);
-  if (error || !parser.keep_alive()) {
+  const Status connected = connection_ ? Done{} : connect(deadline);
+  Result<http::Response> response =
+      connected ? http::exchange(*connection_, request, kMaxBody, deadline) : connected.error();
+  if (!response || !response->keeps_connection) {
     connection_.reset();
   }
-  if (error) {
-    return fail(Errc::unavailable, formatted("{}: {}", server_.host, error.message()));
+  if (!response) {
+    return fail(Errc::unavailable, formatted("{}: {}", server_.host, response.error().context));
   }
-  if (http::to_status_class(parser.get().result_int()) != http::status_class::successful) {
-    return fail(Errc::unavailable, formatted("the request for {} returned HTTP status {}", path,
-                                             parser.get().result_int()));
+  if (response->status / 100 != 2) {
+    return fail(Errc::unavailable,
+                formatted("the request for {} returned HTTP status {}", path, response->status));
   }
-  return parser.release().body();
+  return std::move(response->body);
 }
 
 Result<Json> HttpsClient::get(const std::string& path, Clock::time_point deadline) {

@@ -2,10 +2,12 @@
 // JSON requests to one HTTPS server, with basic authentication, over one connection if possible.
 #pragma once
 
-#include <memory>
+#include <optional>
 #include <string>
+#include <utility>
 
 #include "core/base/json.h"
+#include "core/http/tls_connection.h"
 #include "plugins/shared/power/power_agent.h"
 
 namespace mainstay::redfish {
@@ -21,23 +23,20 @@ struct Server {
 
 class HttpsClient {
  public:
-  explicit HttpsClient(Server server);
-  ~HttpsClient();
-  HttpsClient(const HttpsClient&) = delete;
-  HttpsClient& operator=(const HttpsClient&) = delete;
+  explicit HttpsClient(Server server) : server_(std::move(server)) {}
 
   /// Errors: no answer by the deadline, a status other than 2xx, or a body above 1 MiB.
   Result<Json> get(const std::string& path, power::Clock::time_point deadline);
   Status post(const std::string& path, const Json& body, power::Clock::time_point deadline);
 
  private:
-  class Connection;
+  Status connect(power::Clock::time_point deadline);
   /// An empty body makes a GET request.
   Result<std::string> request(const std::string& path, const std::string& body,
                               power::Clock::time_point deadline);
 
   Server server_;
-  std::unique_ptr<Connection> connection_;
+  std::optional<http::TlsConnection> connection_;
 };
 
 }  // namespace mainstay::redfish

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // stonith:fence_redfish. The script serves every parameter that is not listed here.
 #include <array>
-#include <charconv>
 #include <utility>
 
+#include "core/base/number.h"
 #include "plugins/fence_redfish/https_client.h"
 
 namespace mainstay::redfish {
@@ -104,10 +104,9 @@ class RedfishAgent final : public power::PowerAgent {
   Result<std::unique_ptr<power::PowerSwitch>> connect(const ActionContext& context,
                                                       Clock::time_point deadline) override {
     const std::string host = power::parameter(context, "ip", "ipaddr");
-    const std::string_view port_text = context.parameter("ipport");
-    unsigned short port = 0;
-    const auto [end, error] = std::from_chars(port_text.begin(), port_text.end(), port);
-    if (host.empty() || error != std::errc() || end != port_text.end()) {
+    const auto parsed_port = parse_number<unsigned short>(context.parameter("ipport"));
+    const unsigned short port = parsed_port.value_or(0);
+    if (host.empty() || !parsed_port) {
       return fail(Errc::unsupported, "the native agent requires ip and a numeric ipport");
     }
     const Result<std::string> address = power::resolve(host, deadline);

@@ -3,10 +3,10 @@
 
 #include <arpa/inet.h>
 
-#include <charconv>
 #include <cstdint>
 #include <string_view>
 
+#include "core/base/number.h"
 #include "core/base/words.h"
 
 namespace mainstay::portblock {
@@ -14,8 +14,7 @@ namespace {
 
 /// Nothing for a leading zero, which iptables reads as octal.
 std::optional<unsigned> number_up_to(std::string_view text, unsigned most) {
-  unsigned value = 0;
-  std::from_chars(text.data(), text.data() + text.size(), value);
+  const unsigned value = parse_number<unsigned>(text).value_or(0);
   return value <= most && std::to_string(value) == text ? std::optional(value) : std::nullopt;
 }
 

@@ -2,9 +2,9 @@
 #include "plugins/sysinfo/disk_space.h"
 
 #include <algorithm>
-#include <charconv>
 
 #include "core/base/format.h"
+#include "core/base/number.h"
 
 namespace mainstay::sysinfo {
 
@@ -25,12 +25,12 @@ std::optional<std::int64_t> unit_bytes(std::string_view unit) {
 
 std::optional<std::int64_t> parse_megabytes(std::string_view size, std::int64_t default_unit) {
   constexpr double kMostBytes = 1e18;
-  double number = 0;
-  const auto [end, error] = std::from_chars(size.data(), size.data() + size.size(), number);
-  const std::string_view suffix(end, size.data() + size.size());
+  std::string_view suffix = size;
+  const std::optional<double> parsed = take_number<double>(suffix);
+  const double number = parsed.value_or(0);
   const auto unit = suffix.empty() ? default_unit : unit_bytes(suffix);
   const double bytes = number * static_cast<double>(unit.value_or(0));
-  if (error != std::errc() || !unit || !(bytes >= 0 && bytes <= kMostBytes)) {
+  if (!parsed || !unit || !(bytes >= 0 && bytes <= kMostBytes)) {
     return std::nullopt;
   }
   return static_cast<std::int64_t>(bytes) / kMegabyte;

@@ -3,7 +3,7 @@
 # The simulator as a program of its own, for scoring: build/<preset>/tests/mainstay-simulate.
 add_executable(mainstay-simulate simulate_main.cpp)
 target_include_directories(mainstay-simulate PRIVATE ${CMAKE_SOURCE_DIR})
-target_link_libraries(mainstay-simulate PRIVATE mainstay_cli)
+target_link_libraries(mainstay-simulate PRIVATE mainstay_crm_tools)
 set_target_properties(mainstay-simulate PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 
 # How long the scheduler itself takes, for scheduler_compare.py: build/<preset>/tests/schedule-times.

@@ -13,7 +13,7 @@ from pathlib import Path
 
 import sync_trace
 
-ORDERS = Path(__file__).resolve().parents[2] / "core/cli/nodes/orders.sh"
+ORDERS = Path(__file__).resolve().parents[2] / "core/hosts/orders.sh"
 WATCHED = ("/etc", "/var/lib")
 STORE = "/var/lib/mainstay/cib"
 KNOWN_HOSTS = "/var/lib/mainstay/known-hosts"

@@ -23,17 +23,18 @@ SELF_EXPLANATORY = "These errors include their remedy:\n\n"
 ENTRY = re.compile(r"^(?:- |\| )(?:`` (.+?) ``|`([^`\n]+)`)(?: \|(.*)\|)?\n", re.M)
 
 ERROR_DIRECTORIES = ("api", "cib", "cib_edit", "cib_store", "cli", "controller", "corosync_conf", "daemon", "ipc", "model", "node",
-                     "os", "report", "scheduler", "config_yaml", "remote_key")
+                     "os", "report", "scheduler", "config_yaml", "remote_key", "forecast", "history", "operations", "client", "hosts",
+                     "agent_kit", "procedures", "commands", "crm_tools")
 # The first pattern that occurs in the path of a source, relative to core/, selects the heading in errors.md.
 TOPICS = (
-    ("Pacemaker's tools", r"^cli/crm/|mon_sections|cib_changes"),
+    ("Pacemaker's tools", r"^crm_tools/|mon_sections|cib_changes"),
     ("Fencing", r"stonith|fenc|sbd"),
     ("Booth and disaster recovery", r"booth|/dr\.|recovery_sites|tickets"),
     ("Remote management", r"^api/|/host\.|gates|ssh|verbs|journals|cluster_hosts"),
     ("Nodes, corosync and quorum", r"corosync|(?<!^node)/cluster|quorum|qdevice|uidgid|/nodes?\.|import|remote_key"),
     ("Constraints and rules", r"constraint|locations|/rule|resource_sets"),
     ("Tags, ACLs and alerts", r"tags|acls|^cib/access|alerts|labels"),
-    ("Resources and agents", r"resource|agent|clones|groups|bundles|bans|operations|create_|secrets|moves|history|instance_limits"),
+    ("Resources and agents", r"resource|agent|clones|groups|bundles|bans|operations|create_|secrets|moves|/history|^procedures/|instance_limits"),
     ("The CIB, properties and backups", r"^cib/|/file_|/cib(_\w+)?\.|checkpoint|config|archive|replacement|settings|propert|^scheduler/"),
     ("mainstayd", r"^(controller|daemon|node|os|ipc|cib_store)/"),
     ("Command line", r""),
@@ -42,7 +43,7 @@ TOPICS = (
 ERROR_CALLS = {"fail": (1, ""), "fail_errno": (0, f": {VARIABLE}"), "within": (0, f": {VARIABLE}"), "usage_error": (0, ""),
                "print_error": (0, "")}
 # Texts that reach one of those functions through a variable: sources, with the functions in them. No function means the whole file.
-INDIRECT_ERRORS = {"cib/parse.cpp": (), "cib/check_text.cpp": (), "controller/clients.cpp": ()}
+INDIRECT_ERRORS = {"cib/parse.cpp": (), "cib/check_text.cpp": (), "controller/clients/clients.cpp": ("answer_stored", "lost")}
 # No command prints these errors: they only end a loop, or go into a log field.
 NOT_ERRORS = {"interrupted", "the change was not applied", "the resource was not deleted", "chown: …", "inotify: …", "WDIOC_KEEPALIVE: …",
               "… timed out"}
@@ -54,20 +55,25 @@ REMEDY = re.compile(r"\. (?!The |It |This |An? )[A-Z]|[,;] (use|try|see|please|y
 WARNING_SOURCES = {
     "report/status/advice.cpp": (),
     "report/config/verify.cpp": (),
-    "report/plan/fencing_faults.cpp": ("unfenceable_nodes", "fencing_faults"),
-    "report/plan/fencing_forecast.cpp": ("forecast_fencing",),
-    "cli/agents/agent_verdict.cpp": ("device_errors", "devices_without_targets"),
-    "cli/agents/unit_activation.cpp": ("warnings_about_unit",),
+    "forecast/fencing_faults.cpp": ("unfenceable_nodes", "fencing_faults"),
+    "forecast/fencing_forecast.cpp": ("forecast_fencing",),
+    "agent_kit/agent_verdict.cpp": ("device_errors", "devices_without_targets"),
+    "agent_kit/unit_activation.cpp": ("warnings_about_unit",),
     "fencing/choice.cpp": ("why_none",),
-    "controller/controller.cpp": ("notices", "condition"),
-    "controller/remote_policy.cpp": ("notice_about",),
-    "controller/designated_controller.cpp": ("report",),
-    "controller/durability.cpp": ("failures",),
-    "controller/fencing_coordinator.cpp": ("retries_in_progress",),
-    "controller/transition.cpp": ("loop_text", "why_blocked", "why_not_fenced", "failed_fencing_text"),
-    "controller/unseen_order.cpp": ("unseen_text",),
+    "controller/status.cpp": ("notices",),
+    "controller/departure/departure.cpp": ("condition",),
+    "controller/join/join.cpp": ("notices",),
+    "controller/quorum/contact.cpp": ("stale_notice",),
+    "controller/remote/remote_policy.cpp": ("notice_about",),
+    "controller/dc/designated_controller.cpp": ("report",),
+    "controller/storage/durability.cpp": ("failures",),
+    "controller/fencing/fencing_coordinator.cpp": ("retries_in_progress",),
+    "controller/transition/describe.cpp": ("failed_fencing_text",),
+    "controller/transition/transition.cpp": ("loop_text", "why_blocked", "why_not_fenced"),
+    "controller/transition/unseen_order.cpp": ("unseen_text",),
     "daemon/config_check.cpp": (),
     "node/cluster_role.cpp": ("notices",),
+    "node/self_check.cpp": ("notices",),
     "node/stored_cib.cpp": ("without_configuration",),
     "node/versions.cpp": (),
     "cib/node_names.cpp": (),

@@ -3,7 +3,7 @@
 
 add_executable(simulate-as-2.1 older/main.cpp older/reading.cpp older/placement.cpp older/actions.cpp)
 target_include_directories(simulate-as-2.1 PRIVATE ${CMAKE_SOURCE_DIR})
-target_link_libraries(simulate-as-2.1 PRIVATE mainstay_cli mainstay_scheduler)
+target_link_libraries(simulate-as-2.1 PRIVATE mainstay_crm_tools mainstay_scheduler)
 set_target_properties(simulate-as-2.1 PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 
 # How many random CIBs, changed scenarios and outputs of crm_mon are compared. Pacemaker's programs take most of the time.

@@ -5,10 +5,10 @@
 #include <string_view>
 
 #include "core/base/check.h"
-#include "core/cli/nodes/verbs.h"
-#include "core/report/journal/audit.h"
-#include "core/report/journal/availability.h"
-#include "core/report/journal/events.h"
+#include "core/history/audit.h"
+#include "core/history/availability.h"
+#include "core/history/events.h"
+#include "core/hosts/verbs.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace mainstay::command;

@@ -4,15 +4,15 @@
 #include <string_view>
 
 #include "core/base/check.h"
-#include "core/ipc/protocol.h"
+#include "core/ipc/audited_command.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   namespace ipc = mainstay::ipc;
   const std::string_view input(reinterpret_cast<const char*>(data), size);  // NOLINT
-  if (const auto request = ipc::decode_request(input)) {
-    const std::string text = ipc::encode(*request);
-    const auto again = ipc::decode_request(text);
-    MAINSTAY_CHECK(again.has_value() && ipc::encode(*again) == text);
+  if (const auto request = ipc::decode_audited_request(input)) {
+    const std::string text = ipc::encode(request->request);
+    const auto again = ipc::decode_audited_request(text);
+    MAINSTAY_CHECK(again.has_value() && ipc::encode(again->request) == text);
   }
   if (const auto reply = ipc::decode_reply(std::string(input))) {
     const std::string text = ipc::encode(*reply);

@@ -11,7 +11,7 @@ import sys
 
 import pytest
 
-from harness import CannotRun, Lab, cannot_run_reason
+from harness import CannotRun, Lab, LabError, cannot_run_reason
 from harness.host import Host
 from harness.narrator import Narrator
 from harness.running import ROOT, built_package, say_how_to_log_in
@@ -77,6 +77,13 @@ def save_journals(lab, node):
     Narrator(lab).save_journals(f"{ROOT}/out/lab/{name}")
 
 
+def expect_no_violated_invariant(lab):
+    for name, host in lab.hosts.items():
+        with contextlib.suppress(LabError):  # The test may have left the host frozen.
+            logged = host.run("journalctl -q -p err", check=False, timeout=10).out if host.pid is not None else ""
+            assert "event=invariant_violated" not in logged, f"an invariant was violated on {name}:\n{logged}"
+
+
 @pytest.fixture(scope="session")
 def bootable():
     """Skips the test if this machine cannot boot hosts."""
@@ -99,6 +106,7 @@ def open_lab(bootable, pytestconfig):
             pytestconfig.stash[OPEN_LABS].append(lab)
             try:
                 yield lab
+                expect_no_violated_invariant(lab)
             except Exception:
                 save_journals(lab, node)
                 raise

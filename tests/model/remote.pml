@@ -30,7 +30,7 @@ inline run_agent() {
   r_result = (on_remote -> started : stopped)
 }
 
-/* Replica::continues_history() */
+/* RemoteNodes::continues_history() */
 #ifdef TRUST_SAME_LIFE
 #define continues (history != 0 && history == r_history)
 #else
@@ -99,7 +99,7 @@ end:
       :: end_daemon()
       :: end_daemon(); on_remote = false
       :: state == searching -> state = lost; uncertain = false; history = 0; in_flight = none /* RemoteLost */
-      :: has_link -> /* Replica::lose_holder(): its last start may have reached only itself. */
+      :: has_link -> /* RemoteNodes::lose_holder(): its last start may have reached only itself. */
         has_link = false; old_link = true; old_start = may_start; state = searching;
 #ifndef NO_UNCERTAINTY
         uncertain = true

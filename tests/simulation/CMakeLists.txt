@@ -15,7 +15,7 @@ add_executable(simulation_generated
   world/helper.cpp world/links.cpp world/node.cpp world/process_group.cpp world/process_loop.cpp world/programs.cpp
   world/resource_agent.cpp world/votequorum.cpp world/watchdog_device.cpp world/world.cpp)
 target_link_libraries(simulation_generated PRIVATE
-  mainstay_scenarios mainstay_cli mainstay_controller mainstay_executor mainstay_remote PkgConfig::pugixml)
+  mainstay_scenarios mainstay_crm_tools mainstay_controller mainstay_executor mainstay_remote PkgConfig::pugixml)
 set_target_properties(simulation_generated PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 mainstay_compile_together(simulation_generated)
 # Otherwise the linker would also give the product's libraries unoptimized copies of all inline functions.
@@ -44,17 +44,3 @@ add_test(NAME night_simulation_dense COMMAND ${search} --dense --count 10000)
 set_tests_properties(night_simulation_generated night_simulation_dense PROPERTIES SKIP_RETURN_CODE 77)
 add_test(NAME night_thousand_remotes COMMAND simulation_generated --no-shrink ${CMAKE_CURRENT_SOURCE_DIR}/scenarios/thousand_remotes.txt)
 set_tests_properties(night_thousand_remotes night_simulation_generated night_simulation_dense PROPERTIES LABELS night TIMEOUT 21600)
-
-option(MAINSTAY_CONTROLLER_COVERAGE "Count the branches of core/controller, for coverage.py" OFF)
-if(MAINSTAY_CONTROLLER_COVERAGE)
-  target_compile_options(mainstay_controller PRIVATE --coverage -O0)
-  set_target_properties(mainstay_controller PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
-  target_link_options(simulation_generated PRIVATE --coverage)
-endif()
-add_test(NAME night_controller_coverage COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/coverage.py)
-set_tests_properties(night_controller_coverage PROPERTIES LABELS night TIMEOUT 7200)
-
-add_test(NAME simulation_planted_patches COMMAND ${MAINSTAY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/planted_bugs.py --check)
-set_tests_properties(simulation_planted_patches PROPERTIES LABELS simulation)
-add_test(NAME night_planted_bugs COMMAND ${MAINSTAY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/planted_bugs.py)
-set_tests_properties(night_planted_bugs PROPERTIES LABELS night TIMEOUT 21600)

@@ -17,12 +17,16 @@ PRODUCT = ("core/", "netlink/", "plugins/", "ocf-compat/")
 BASE, VALUES = ["core/base"], ["core/base", "core/model", "core/agent"]
 CIB = VALUES + ["core/cib"]
 DECISIONS = CIB + ["core/scheduler", "core/fencing"]
-TEXT = DECISIONS + ["core/ipc", "core/cib_edit", "core/report"]
+TEXT = DECISIONS + ["core/ipc", "core/cib_edit", "core/forecast", "core/report"]
 OS = ["core/timer", "core/os"]
 PARTS = OS + ["core/cib_store", "core/corosync_conf", "core/membership", "core/executor", "core/remote_key"]
 NODE = DECISIONS + PARTS + ["core/controller", "core/ipc", "core/node"]
+# The directories of the `mainstay` command. Each may include those before it.
+COMMAND = ("core/client/", "core/hosts/", "core/agent_kit/", "core/procedures/", "core/commands/", "core/crm_tools/", "core/cli/")
+BELOW_COMMAND = TEXT + PARTS + ["core/history", "core/operations", "core/api", "core/config_yaml", "ocf-compat"]
 LAYERS = {
     "core/base": [],
+    "core/http": BASE,
     "core/agent": BASE,
     "core/remote_key": BASE,
     "core/model": BASE + ["core/agent"],
@@ -38,46 +42,50 @@ LAYERS = {
     "core/membership": VALUES + OS,
     "core/cib_edit": CIB + ["core/scheduler", "core/ipc"],
     "core/config_yaml": CIB + ["core/cib_edit"],
+    "core/forecast": DECISIONS + ["core/cib_edit"],
     "core/report": TEXT,
+    "core/history": TEXT,
+    "core/operations": TEXT,
     "core/metrics": TEXT,
-    "core/executor": VALUES + OS + ["core/remote_key", "ocf-compat"],
+    "core/executor": VALUES + OS + ["core/http", "core/remote_key", "ocf-compat"],
     "core/alerts": CIB + OS,
-    "core/node": NODE + ["core/alerts", "core/metrics", "core/report"],
+    "core/node": NODE + ["core/alerts", "core/metrics", "core/history"],
     "core/daemon": NODE,
     "core/remote": NODE + ["core/daemon"],
-    "core/api": VALUES + OS + ["core/ipc"],
-    "core/cli": TEXT + PARTS + ["core/api", "core/config_yaml", "ocf-compat"],
+    "core/api": VALUES + OS + ["core/http", "core/ipc"],
+    **{path[:-1]: BELOW_COMMAND + [lower[:-1] for lower in COMMAND[:index]] for index, path in enumerate(COMMAND)},
     "netlink": BASE,
     "ocf-compat": ["core/base", "core/agent"],
-    "plugins": ["core/base", "core/agent", "netlink"],
+    "plugins": ["core/base", "core/http", "core/agent", "netlink"],
 }
 
 # Each subdirectory may include itself and those before it. "" are the directory's own files.
 ROOMS = {
     "core/scheduler": ["read", "place", "act", ""],
-    "core/report": ["", "status", "plan", "config", "operations", "journal", "ui"],
+    "core/report": ["", "status", "config", "plan", "ui"],
     "core/controller": ["wire", "replica", "context", "local", "quorum", "storage", "clients", "transition", "fencing", "remote", "dc",
                         "departure", "join", "handlers", ""],
     "core/executor": ["", "host"],
     "core/os": ["", "linux"],
     "core/api": ["transport", "session", "server", ""],
-    "core/cli": ["context", "nodes", "agents", "operations", "commands", "crm", ""],
 }
 
 # In which product folders a costly or telling library header may be seen, also by way of our own headers.
 LIBRARIES = {
-    r"pugixml\.hpp": ("core/cib/", "core/scheduler/", "core/report/", "core/fencing/", "core/cib_edit/", "core/cli/",
+    r"pugixml\.hpp": ("core/cib/", "core/scheduler/", "core/report/", "core/fencing/", "core/cib_edit/", *COMMAND,
+                      "core/forecast/", "core/history/", "core/operations/",
                       "core/alerts/", "core/metrics/", "ocf-compat/", "core/controller/transition/real_planner.cpp", "core/config_yaml/"),
     r"yaml-cpp/.*": ("core/config_yaml/yaml_parser.cpp",),
     r"boost/asio.*": ("core/os/linux/", "core/executor/host/", "core/daemon/", "core/ipc/", "core/metrics/main.cpp",
-                      "core/api/", "core/cli/", "core/remote/", "plugins/"),
+                      "core/http/client.cpp", "core/api/", *COMMAND, "core/remote/", "plugins/"),
     # The node and its parts reach the operating system only through interfaces, so that the simulation can run them.
     r"fcntl\.h|poll\.h|sys/(socket|stat|wait|ioctl|inotify)\.h": (
-        "core/base/", "core/os/linux/", "core/agent/", "core/remote_key/", "core/cib_store/cib_store.cpp", "core/executor/host/",
+        "core/base/", "core/http/", "core/os/linux/", "core/agent/", "core/remote_key/", "core/cib_store/cib_store.cpp", "core/executor/host/",
         "core/membership/corosync_main.cpp", "core/ipc/", "core/metrics/main.cpp", "core/alerts/agent_main.cpp", "core/daemon/",
-        "core/remote/", "core/corosync_conf/", "core/api/", "core/cli/", "netlink/", "plugins/", "ocf-compat/"),
-    r"boost/asio/ssl.*": ("core/api/transport/", "plugins/fence_redfish/"),
-    r"openssl/.*": ("core/remote/tls_link.cpp", "core/api/transport/", "plugins/fence_redfish/"),
+        "core/remote/", "core/corosync_conf/", "core/api/", *COMMAND, "netlink/", "plugins/", "ocf-compat/"),
+    r"boost/asio/ssl.*": ("core/api/transport/",),
+    r"boost/beast.*": ("core/http/client.cpp", "core/api/transport/", "core/metrics/main.cpp"),  # one client, and the servers
+    r"openssl/.*": ("core/http/", "core/remote/tls_link.cpp", "core/api/transport/", "plugins/fence_redfish/"),
     r"security/pam.*": ("core/api/session/password",),
     r"boost/dll.*": ("core/executor/host/",),
     r"sdbus-c\+\+/.*": ("plugins/",),
@@ -88,24 +96,35 @@ LIBRARIES = {
 # (what, pattern on the code without comments and strings, folders where it is allowed)
 BANNED = [
     ("the clock is read only where time enters", r"\b(steady_clock|high_resolution_clock)::now\b",
-     ("core/cli/", "core/executor/host/", "core/os/linux/asio_loop", "core/api/server/gate_main.cpp",
+     (*COMMAND, "core/executor/host/", "core/os/linux/asio_loop", "core/api/server/gate_main.cpp",
       "core/api/session/session_main.cpp", "core/api/transport/connections.cpp", "core/ipc/daemon_client.cpp", "core/metrics/main.cpp",
+      "core/api/transport/host_client.cpp", "core/http/connection.cpp",
       "core/base/process.cpp", "core/membership/corosync_main.cpp", "plugins/", "ocf-compat/",
       "core/agent/mainstay_agent_descriptor.h", "core/agent/mainstay_agent_values.h", "tests/unit/agent/tools_test.cpp",
       "tests/component/", "tests/bench/", "tests/lab/", "tests/unit/plugins/")),
     ("sleeping instead of waiting for an event", r"\b(sleep|usleep|nanosleep|sleep_for|sleep_until)\s*\(",
      # No event exists for a random retry delay, for a route that returns with its link, or for a server's readiness.
-     ("core/cli/context/cib_access.cpp", "plugins/shared/network/outage.cpp", "plugins/shared/power/", "plugins/fence_ipmilan/",
+     ("core/client/cib_access.cpp", "plugins/shared/network/outage.cpp", "plugins/shared/power/", "plugins/fence_ipmilan/",
       "plugins/controld/", "core/executor/host/health_checks.cpp",
       "tests/component/", "tests/lab/")),
     ("rand() instead of a seeded generator", r"\b(s?rand|drand48)\s*\(", ()),
     ("coroutines", r"\bco_(await|yield|return)\b", ()),
     ("threads", r"\bstd::(thread|jthread|async)\b|\bpthread_create\b",
-     ("core/executor/host/", "core/os/linux/asio_loop.", "core/api/transport/connections.cpp", "plugins/", "tests/")),
+     ("core/executor/host/", "core/os/linux/asio_loop.", "core/api/transport/connections.cpp", "core/api/transport/host_client.cpp",
+      "plugins/", "tests/")),
     ("a shell as a helper", r"\b(system|popen)\s*\(", ("tests/",)),
     ("fork in a large process: posix_spawn", r"(?<![\w.>])v?fork\s*\(",
      # An agent host is small, and posix_spawn can neither detach a service nor set a parent-death signal.
      ("core/agent/mainstay_agent_program.h", "core/agent/mainstay_agent_service.h", "core/remote/container_init.cpp", "tests/")),
+    ("another way to start a process: start_child()", r"\bposix_spawnp?\b", ("core/base/child_process.cpp", "tests/")),
+    ("another parser of numbers: core/base/number.h", r"\bfrom_chars\b",
+     # The installed headers must stand alone. The other files are those of 0.1.0.
+     ("core/base/number.h", "core/agent/mainstay_agent_", "tests/", 
+      "core/agent/agent_call.cpp", "core/cib/document.cpp", "core/cib/duration.cpp", "core/cib/history.cpp", "core/cib/value_kind.cpp",
+      "core/scheduler/read/xml.cpp", "netlink/route_names.cpp", "ocf-compat/environment.cpp", "ocf-compat/metadata_parser.cpp",
+      "plugins/apache/installation.cpp", "plugins/delay/delay_agent.cpp", "plugins/dummy/pacemaker_dummy.cpp",
+      "plugins/filesystem/settings.cpp", "plugins/filesystem/users.cpp", "plugins/ipaddr2/settings.cpp", "plugins/ipsrcaddr/settings.cpp",
+      "plugins/route/route_agent.cpp", "plugins/stateful/stateful_agent.cpp")),
     ("using namespace std", r"\busing\s+namespace\s+std\s*;", ()),
     ("raw new", r"(?<!operator )(?<!\()\bnew\s+[A-Za-z_:]", ("core/agent/",)),
     ("raw delete", r"(?<!operator )\bdelete\b\s*(\[\s*\])?\s*[A-Za-z_]", ("core/agent/",)),
@@ -278,8 +297,8 @@ def check_unused(tree):
         if path not in named:
             yield path, 1, "in no CMakeLists.txt"
     included = set()
-    for path, text in tree.matching(r"\.(h|cpp)$").items():
-        included.update(re.findall(r'^\s*#\s*include\s+"([^"]+)"', text, re.M))
+    for path, text in tree.matching(r"\.(h|cpp)$|^tests/mutation/mutants\.py$").items():
+        included.update(re.findall(r'#\s*include\s+"([^"]+)"', text))
     for path in tree.matching(r"\.h$"):
         if path not in included:
             yield path, 1, "included by nobody"

@@ -18,6 +18,7 @@
 #include "core/api/transport/https_server.h"
 #include "core/base/command_line.h"
 #include "core/base/log.h"
+#include "core/base/saved_state.h"
 #include "core/base/secrets.h"
 #include "core/base/unique_fd.h"
 
@@ -28,7 +29,7 @@ constexpr std::chrono::seconds kBeat{15};
 constexpr int kIdleBeats = 6;
 
 struct Options {
-  std::string state = kGateDirectory;
+  std::string state = RebootState::kHostKeyDirectory;
   std::string session = "/run/mainstay-gate/session.sock";
   std::string page;
 };

@@ -1,85 +1,76 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/api/session/messages.h"
 
+#include <algorithm>
 #include <array>
 #include <utility>
 
-#include "core/base/json.h"
-#include "core/ipc/json_fields.h"
+#include "core/ipc/codec.h"
 
 namespace mainstay::api {
+
+// Argument-dependent lookup would not find these in an unnamed namespace.
+
+static void fields(ipc::Codec& codec, Login& login) {
+  codec("user", login.user);
+  codec("password", login.password);
+  codec("from", login.from);
+  codec("host_key", login.host_key);
+  codec("host_name", login.host_name);
+  codec("code", login.code);
+}
+
+static void fields(ipc::Codec& codec, HostLogin& host) {
+  codec("key", host.key);
+  codec("from", host.from);
+}
+
+static void fields(ipc::Codec& codec, ApiRequest& request) {
+  codec("id", request.id);
+  codec("method", request.method);
+  codec("path", request.path);
+  codec("query", request.query);
+  codec("body", request.body);
+  codec("if_match", request.if_match);
+  codec("repetition", request.repetition);
+}
+
+static void fields(ipc::Codec& codec, Watch& watch) {
+  codec.whole(watch.on);
+}
+
+static void fields(ipc::Codec& codec, ApiResponse& response) {
+  codec("id", response.id);
+  codec("status", response.status);
+  codec("body", response.body);
+  codec("type", response.type);
+  codec("tag", response.tag);
+}
+
+static void fields(ipc::Codec& codec, Changed& changed) {
+  codec.whole(changed.version);
+}
+
+/// A message is an object whose one key names its type.
+template <class Message, class Keys>
+static void keyed_fields(ipc::Codec& codec, Message& message, const Keys& keys) {
+  if (codec.is_reading()) {
+    const auto key = std::ranges::find_if(keys, [&](const char* each) { return codec.has(each); });
+    codec.require(key != keys.end(), "the type is unknown");
+    message = variant_of_index<Message>(static_cast<std::size_t>(key - keys.begin()));
+  }
+  std::visit([&](auto& body) { codec(keys.at(message.index()), body); }, message);
+}
+
+static void fields(ipc::Codec& codec, ToSession& message) {
+  keyed_fields(codec, message, std::array{"login", "host", "request", "watch"});
+}
+
+static void fields(ipc::Codec& codec, ToGate& message) {
+  keyed_fields(codec, message, std::array{"response", "changed"});
+}
+
 namespace {
-
-Json json_of(const Login& login) {
-  return {{"login",
-           {{"user", login.user},
-            {"password", login.password},
-            {"from", login.from},
-            {"host_key", login.host_key},
-            {"host_name", login.host_name},
-            {"code", login.code}}}};
-}
-Json json_of(const HostLogin& host) {
-  return {{"host", {{"key", host.key}, {"from", host.from}}}};
-}
-Json json_of(const ApiRequest& request) {
-  return {{"request",
-           {{"id", request.id},
-            {"method", request.method},
-            {"path", request.path},
-            {"query", request.query},
-            {"body", request.body},
-            {"if_match", request.if_match},
-            {"repetition", request.repetition}}}};
-}
-Json json_of(const Watch& watch) {
-  return {{"watch", watch.on}};
-}
-Json json_of(const ApiResponse& response) {
-  return {{"response",
-           {{"id", response.id},
-            {"status", response.status},
-            {"body", response.body},
-            {"type", response.type},
-            {"tag", response.tag}}}};
-}
-Json json_of(const Changed& changed) {
-  return {{"changed", changed.version}};
-}
-
-template <class Message>
-std::string encoded(const Message& message) {
-  return std::visit([](const auto& one) { return to_line(json_of(one)); }, message);
-}
-
-ToSession read_to_session(const Json& json) {
-  using namespace ipc;
-  if (json.is_object() && json.contains("login")) {
-    const Json& login = json.at("login");
-    return Login{text(login, "user"),     text(login, "password"),  text(login, "from"),
-                 text(login, "host_key"), text(login, "host_name"), text(login, "code")};
-  }
-  if (json.is_object() && json.contains("host")) {
-    return HostLogin{text(json.at("host"), "key"), text(json.at("host"), "from")};
-  }
-  if (json.is_object() && json.contains("watch")) {
-    return Watch{flag(json, "watch")};
-  }
-  const Json& request = member(json, "request");
-  return ApiRequest{number(request, "id"),      text(request, "method"), text(request, "path"),
-                    text(request, "query"),     text(request, "body"),   text(request, "if_match"),
-                    text(request, "repetition")};
-}
-
-ToGate read_to_gate(const Json& json) {
-  using namespace ipc;
-  if (json.is_object() && json.contains("changed")) {
-    return Changed{text(json, "changed")};
-  }
-  const Json& response = member(json, "response");
-  return ApiResponse{number(response, "id"), static_cast<unsigned>(number(response, "status")),
-                     text(response, "body"), text(response, "type"), text(response, "tag")};
-}
 
 struct Meaning {
   Errc code;
@@ -127,16 +118,16 @@ const char* name_of(unsigned status) {
 }  // namespace
 
 std::string encode(const ToSession& message) {
-  return encoded(message);
+  return to_line(ipc::Codec::write(message));
 }
 std::string encode(const ToGate& message) {
-  return encoded(message);
+  return to_line(ipc::Codec::write(message));
 }
 Result<ToSession> decode_to_session(std::string_view json) {
-  return ipc::decode(json, "message", read_to_session);
+  return ipc::decode_message<ToSession>(json, "message");
 }
 Result<ToGate> decode_to_gate(std::string_view json) {
-  return ipc::decode(json, "message", read_to_gate);
+  return ipc::decode_message<ToGate>(json, "message");
 }
 
 unsigned http_status(std::error_code code) {

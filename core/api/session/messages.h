@@ -24,7 +24,7 @@ struct Login {
   std::string code = {};  ///< the secret of an invitation, which a host may have instead of a user
 };
 
-/// A known host, which may have done to this one what core/cli/nodes/verbs.h has.
+/// A known host, which may have done to this one what core/hosts/verbs.h has.
 struct HostLogin {
   std::string key;
   std::string from;

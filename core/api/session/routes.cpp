@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <functional>
 #include <optional>
 #include <string_view>
@@ -11,6 +10,7 @@
 
 #include "core/base/format.h"
 #include "core/base/json.h"
+#include "core/base/number.h"
 #include "core/base/secrets.h"
 #include "core/base/words.h"
 #include "core/ipc/audited_command.h"
@@ -72,20 +72,15 @@ ApiResponse done(const CommandResult& result) {
   return {.body = to_line(answer)};
 }
 
-int hexadecimal(char digit) {
-  int value = -1;
-  std::from_chars(&digit, &digit + 1, value, 16);
-  return value;
-}
-
 /// "%41%2" is "A%2".
 std::string unescaped(std::string_view text) {
   std::string plain;
   for (std::size_t i = 0; i < text.size(); ++i) {
-    const bool escape = text[i] == '%' && i + 2 < text.size() && hexadecimal(text[i + 1]) >= 0 &&
-                        hexadecimal(text[i + 2]) >= 0;
-    if (escape) {
-      plain += static_cast<char>(hexadecimal(text[i + 1]) * 16 + hexadecimal(text[i + 2]));
+    const auto escaped = text[i] == '%' && i + 2 < text.size()
+                             ? parse_number<unsigned>(text.substr(i + 1, 2), 16)
+                             : std::nullopt;
+    if (escaped) {
+      plain += static_cast<char>(*escaped);
       i += 2;
     } else {
       plain += text[i] == '+' ? ' ' : text[i];

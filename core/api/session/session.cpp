@@ -141,7 +141,7 @@ void Session::log_in(const HostLogin& host) {
   answer(0, {});
 }
 
-/// The command knows all orders that there are (core/cli/nodes/verbs.h).
+/// The command knows all orders that there are (core/hosts/verbs.h).
 void Session::on_order(const ApiRequest& request) {
   start({.id = request.id,
          .call = {.args = {"host", "order"},

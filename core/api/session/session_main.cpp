@@ -18,6 +18,7 @@
 #include "core/base/command_line.h"
 #include "core/base/log.h"
 #include "core/base/own_program.h"
+#include "core/base/saved_state.h"
 #include "core/base/secrets.h"
 #include "core/ipc/protocol.h"
 
@@ -44,7 +45,7 @@ mainstay::TimePoint now() {
 int main(int argc, char** argv) try {
   using namespace mainstay;
   std::string pam_directory;
-  std::string known_hosts = api::kKnownHostsPath;
+  std::string known_hosts = RebootState::kKnownHosts;
   std::string invitations = api::kInvitationsPath;
   const CommandLine command_line(
       "mainstay-session",

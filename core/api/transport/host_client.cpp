@@ -4,31 +4,22 @@
 #include <openssl/ssl.h>
 
 #include <algorithm>
-#include <list>
+#include <chrono>
 #include <string_view>
+#include <thread>
 #include <utility>
 #include <vector>
-
-#include <boost/asio/io_context.hpp>
-#include <boost/asio/ip/tcp.hpp>
-#include <boost/asio/ssl/stream.hpp>
-#include <boost/beast/core/flat_buffer.hpp>
-#include <boost/beast/http/read.hpp>
-#include <boost/beast/http/string_body.hpp>
-#include <boost/beast/http/write.hpp>
 
 #include "core/api/transport/connections.h"
 #include "core/api/transport/http.h"
 #include "core/api/transport/openssl.h"
 #include "core/api/transport/tokens.h"
 #include "core/base/format.h"
+#include "core/http/client.h"
+#include "core/http/tls_connection.h"
 
 namespace mainstay::api {
 namespace {
-
-namespace asio = boost::asio;
-namespace http = boost::beast::http;
-using boost::system::error_code;
 
 constexpr std::size_t kMaxResponse = 16UL << 20U;
 
@@ -48,105 +39,62 @@ Result<Context> client_context(const HostKey& own) {
   return context;
 }
 
+/// Sets the key of the response.
+Status check_peer(SSL* ssl, const HostRequest& request, HostResponse& response) {
+  const unsigned char* protocol = nullptr;
+  unsigned size = 0;
+  SSL_get0_alpn_selected(ssl, &protocol, &size);
+  if (size == 0) {
+    return fail(Errc::unsupported, kNoGate);
+  }
+  const Certificate shown(SSL_get1_peer_certificate(ssl));
+  response.key = digest_of_key(shown.get());
+  if (!request.keys.empty() && std::ranges::count(request.keys, response.key) == 0) {
+    return fail(
+        Errc::conflict,
+        formatted(
+            "the host key has changed, so the request was not sent. Known key: {}, received key: "
+            "{}. If the host was reinstalled, run: mainstay host auth {} --replace",
+            key_text(request.keys.front()), key_text(response.key), request.host));
+  }
+  return Done{};
+}
+
 /// One request over one connection. Nothing is sent before the host has shown a known key.
-class Exchange {
- public:
-  Exchange(asio::io_context& io, asio::ssl::context& tls, const HostRequest& request)
-      : request_(request), stream_(io, tls) {}
-
-  void start(Result<UniqueFd> socket) {
-    if (!socket) {
-      response_.error = socket.error();
-      finished_ = true;
-      return;
-    }
-    // The protocol matters only for opening a socket, so this also serves for IPv6.
-    stream_.next_layer().assign(asio::ip::tcp::v4(), socket->release());
-    stream_.async_handshake(asio::ssl::stream_base::client, [this](const error_code& failure) {
-      if (is_trusted(failure)) {
-        send();
-      }
-    });
+Status ask_host(http::TlsConnection& tls, const HostRequest& request, Duration timeout,
+                HostResponse& response) {
+  const http::Deadline deadline = std::chrono::steady_clock::now() + timeout;
+  const auto failure = [timeout](const Error& error, Errc code, const char* why) {
+    return error.code == Errc::timed_out
+               ? fail(Errc::timed_out, formatted("no response within {} s", timeout.count() / 1000))
+               : fail(code, why);
+  };
+  if (const Status secured = tls.handshake(deadline); !secured) {
+    return failure(secured.error(), Errc::unsupported, kNoGate);
   }
-
-  HostResponse take_response(Duration waited) {
-    if (!finished_) {
-      fail_with(Errc::timed_out, formatted("no response within {} s", waited.count() / 1000));
-    }
-    return std::move(response_);
+  if (Status trusted = check_peer(tls.ssl(), request, response); !trusted || request.body.empty()) {
+    return trusted;
   }
-
- private:
-  void fail_with(Errc code, const std::string& why) {
-    response_.error = fail(code, request_.host + ": " + why);
-    finished_ = true;
+  const http::Request message{.method = "POST",
+                              .host = request.host,
+                              .path = request.path,
+                              .headers = {{"Content-Type", "application/json"}},
+                              .body = request.body};
+  if (const Status sent = http::send(tls, message, deadline); !sent) {
+    return failure(sent.error(), Errc::unavailable,
+                   "the connection was lost while sending the request");
   }
-
-  bool is_trusted(const error_code& handshake) {
-    const unsigned char* protocol = nullptr;
-    unsigned size = 0;
-    SSL_get0_alpn_selected(stream_.native_handle(), &protocol, &size);
-    if (handshake || size == 0) {
-      fail_with(Errc::unsupported, kNoGate);
-      return false;
-    }
-    const Certificate shown(SSL_get1_peer_certificate(stream_.native_handle()));
-    response_.key = digest_of_key(shown.get());
-    if (!request_.keys.empty() && std::ranges::count(request_.keys, response_.key) == 0) {
-      fail_with(
-          Errc::conflict,
-          formatted(
-              "the host key has changed, so the request was not sent. Known key: {}, received key: "
-              "{}. If the host was reinstalled, run: mainstay host auth {} --replace",
-              key_text(request_.keys.front()), key_text(response_.key), request_.host));
-      return false;
-    }
-    return true;
+  Result<http::Response> answer = http::receive(tls, message, kMaxResponse, deadline);
+  if (!answer) {
+    return answer.error().code == Errc::limit_exceeded
+               ? fail(Errc::limit_exceeded, "the response exceeds the size limit")
+               : failure(answer.error(), Errc::unavailable,
+                         "the connection was lost before the response was complete");
   }
-
-  void send() {
-    if (request_.body.empty()) {
-      finished_ = true;
-      return;
-    }
-    message_ = {http::verb::post, request_.path, 11, request_.body};
-    message_.set(http::field::host, request_.host);
-    message_.set(http::field::content_type, "application/json");
-    message_.keep_alive(false);
-    message_.prepare_payload();
-    http::async_write(stream_, message_, [this](const error_code& failure, std::size_t) {
-      if (failure) {
-        fail_with(Errc::unavailable, "the connection was lost while sending the request");
-      } else {
-        receive();
-      }
-    });
-  }
-
-  void receive() {
-    parser_.body_limit(kMaxResponse);
-    buffer_.reserve(std::size_t{16} << 10U);  // Beast otherwise reads 512 bytes at a time
-    http::async_read(stream_, buffer_, parser_, [this](const error_code& failure, std::size_t) {
-      if (failure == http::error::body_limit) {
-        fail_with(Errc::limit_exceeded, "the response exceeds the size limit");
-      } else if (failure) {
-        fail_with(Errc::unavailable, "the connection was lost before the response was complete");
-      } else {
-        response_.status = parser_.get().result_int();
-        response_.body = std::move(parser_.get().body());
-        finished_ = true;
-      }
-    });
-  }
-
-  const HostRequest& request_;
-  asio::ssl::stream<asio::ip::tcp::socket> stream_;
-  http::request<http::string_body> message_;
-  boost::beast::flat_buffer buffer_;
-  http::response_parser<http::string_body> parser_;
-  HostResponse response_;
-  bool finished_ = false;
-};
+  response.status = answer->status;
+  response.body = std::move(answer->body);
+  return Done{};
+}
 
 }  // namespace
 
@@ -157,17 +105,21 @@ std::vector<HostResponse> ask_hosts(const std::vector<HostRequest>& requests, co
     return std::vector<HostResponse>(requests.size(), HostResponse{.error = context.error()});
   }
   std::vector<Result<UniqueFd>> sockets = connect_to(requests, timeout.connect);
-  asio::io_context io;
-  asio::ssl::context tls(context->release());
-  std::list<Exchange> exchanges;
+  std::vector<HostResponse> responses(requests.size());
+  std::vector<std::jthread> exchanges;
   for (std::size_t i = 0; i < requests.size(); ++i) {
-    exchanges.emplace_back(io, tls, requests[i]).start(std::move(sockets[i]));
+    if (!sockets[i]) {
+      responses[i].error = sockets[i].error();
+      continue;
+    }
+    exchanges.emplace_back([&, i] {
+      http::TlsConnection tls(http::Connection(std::move(*sockets[i])), **context);
+      if (const Status done = ask_host(tls, requests[i], timeout.all, responses[i]); !done) {
+        responses[i].error = within(requests[i].host, done.error());
+      }
+    });
   }
-  io.run_for(timeout.all);
-  std::vector<HostResponse> responses;
-  for (Exchange& exchange : exchanges) {
-    responses.push_back(exchange.take_response(timeout.all));
-  }
+  exchanges.clear();  // This waits for them.
   return responses;
 }
 

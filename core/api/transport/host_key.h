@@ -9,9 +9,6 @@
 
 namespace mainstay::api {
 
-/// Where the gate keeps it.
-inline constexpr const char* kGateDirectory = "/var/lib/mainstay-gate";
-
 struct HostKey {
   std::string pem;     ///< private key and certificate
   std::string digest;  ///< of the public key: what others remember

@@ -2,10 +2,10 @@
 #include "core/api/transport/host_request.h"
 
 #include <array>
-#include <charconv>
 #include <utility>
 
 #include "core/base/format.h"
+#include "core/base/number.h"
 #include "core/base/words.h"
 
 namespace mainstay::api {
@@ -20,21 +20,13 @@ void append_record(std::string& bytes, const Record& record) {
   }
 }
 
-template <class Number>
-std::optional<Number> number_in(std::string_view text) {
-  Number number = 0;
-  const auto [end, failure] = std::from_chars(text.data(), text.data() + text.size(), number);
-  return failure == std::errc() && end == text.data() + text.size() ? std::optional(number)
-                                                                    : std::nullopt;
-}
-
 template <class Value>
 Result<std::vector<Value>> decode_records(std::string_view bytes, Value (*value_of)(Record)) {
   std::vector<Value> values;
   while (!bytes.empty()) {
     Record record;
     for (std::string& field : record) {
-      const auto size = number_in<std::size_t>(take_until(bytes, ':'));
+      const auto size = parse_number<std::size_t>(take_until(bytes, ':'));
       if (!size || *size > bytes.size()) {
         return fail(Errc::invalid_input,
                     "the data exchanged with mainstay-tls is truncated. Try again, and reinstall "
@@ -61,9 +53,9 @@ HostRequest request_in(Record record) {
 
 HostResponse response_in(Record record) {
   HostResponse response{.key = std::move(record[2]),
-                        .status = number_in<unsigned>(record[3]).value_or(0),
+                        .status = parse_number<unsigned>(record[3]).value_or(0),
                         .body = std::move(record[4])};
-  if (const auto code = number_in<int>(record[0])) {
+  if (const auto code = parse_number<int>(record[0])) {
     response.error = fail(static_cast<Errc>(*code), std::move(record[1]));
   }
   return response;

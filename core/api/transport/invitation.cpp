@@ -5,11 +5,11 @@
 #include <unistd.h>
 
 #include <cctype>
-#include <charconv>
 #include <cstdint>
 #include <filesystem>
 
 #include "core/api/transport/tokens.h"
+#include "core/base/number.h"
 #include "core/base/read_file.h"
 #include "core/base/write_file.h"
 
@@ -27,9 +27,7 @@ std::string file_of(const std::string& directory, std::string_view secret) {
 
 bool is_valid(const std::string& path, TimePoint now) {
   const std::string text = read_file(path, kMaxFile).value_or("");
-  std::int64_t end = 0;
-  std::from_chars(text.data(), text.data() + text.size(), end);
-  return now < TimePoint(Duration(end));
+  return now < TimePoint(Duration(leading_number<Duration::rep>(text).value_or(0)));
 }
 
 }  // namespace

@@ -2,11 +2,11 @@
 #include "core/api/transport/known_hosts.h"
 
 #include <algorithm>
-#include <charconv>
 #include <optional>
 #include <utility>
 
 #include "core/base/format.h"
+#include "core/base/number.h"
 #include "core/base/read_file.h"
 #include "core/base/words.h"
 #include "core/base/write_file.h"
@@ -47,10 +47,8 @@ Result<Endpoint> parse_endpoint(std::string_view address) {
   }
   Endpoint endpoint{.host = std::string(host)};
   endpoint.port = port.value_or(endpoint.port);
-  unsigned number = 0;
-  const char* const end = endpoint.port.data() + endpoint.port.size();
-  if (!is_name(host) || std::from_chars(endpoint.port.data(), end, number).ptr != end ||
-      number == 0 || number > kHighestPort) {
+  const unsigned number = parse_number<unsigned>(endpoint.port).value_or(0);
+  if (!is_name(host) || number == 0 || number > kHighestPort) {
     return fail(Errc::invalid_input,
                 formatted("'{}' is not a valid ADDRESS or ADDRESS:PORT", std::string(address)));
   }

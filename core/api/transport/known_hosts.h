@@ -19,8 +19,6 @@ struct KnownHost {
 };
 using KnownHosts = std::vector<KnownHost>;
 
-/// Written by root alone, and read by root alone: what the gate is told it checks nowhere itself.
-inline constexpr const char* kKnownHostsPath = "/var/lib/mainstay/known-hosts";
 inline constexpr std::size_t kMaxKnownHosts = 1024;
 
 struct Endpoint {

@@ -8,7 +8,9 @@
 
 #include "core/api/transport/host_client.h"
 #include "core/base/format.h"
+#include "core/base/number.h"
 #include "core/base/read_file.h"
+#include "core/base/saved_state.h"
 #include "core/base/secrets.h"
 
 namespace mainstay::api {
@@ -17,18 +19,18 @@ namespace {
 constexpr std::size_t kMaxInput = 256UL << 20U;
 
 Duration milliseconds_in(const std::string& word) {
-  return Duration(std::strtoll(word.c_str(), nullptr, 10));
+  return Duration(parse_number<Duration::rep>(word).value_or(0));
 }
 
 Result<std::string> ask(const std::string& input, const HostTimeouts& timeout) {
   const auto requests = decode_requests(input);
-  const auto own = requests ? open_host_key(kGateDirectory) : requests.error();
+  const auto own = requests ? open_host_key(RebootState::kHostKeyDirectory) : requests.error();
   return own ? Result<std::string>(encode(ask_hosts(*requests, *own, timeout))) : own.error();
 }
 
 Result<std::string> serve(const std::vector<std::string>& args, const std::string& input) {
   if (args.size() == 2 && args[0] == "key") {
-    const auto key = open_host_key(kGateDirectory, args[1].c_str());
+    const auto key = open_host_key(RebootState::kHostKeyDirectory, args[1].c_str());
     return key ? Result<std::string>(key->digest) : key.error();
   }
   if (args.size() == 3 && args[0] == "ask") {

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/format.h"
+#include "core/base/number.h"
 #include "core/base/printable.h"
 #include "core/cib/excerpt.h"
 #include "core/cib/history.h"
@@ -30,14 +31,7 @@ constexpr Duration kRecheckDelay{1'000};  ///< see recheck_due()
 constexpr int kMaxWastedPlans = 2;        ///< see defers_messages()
 
 std::size_t limit_of(const cib::Document& cib, const std::string& option, std::size_t fallback) {
-  const std::string text = cib::cluster_option(cib, option);
-  std::size_t value = 0;
-  for (const char c : text) {
-    if (c < '0' || c > '9' || value > fallback) {
-      return fallback;
-    }
-    value = value * 10 + static_cast<std::size_t>(c - '0');
-  }
+  const auto value = parse_number<std::size_t>(cib::cluster_option(cib, option)).value_or(0);
   return value == 0 ? fallback : std::min(value, fallback);
 }
 

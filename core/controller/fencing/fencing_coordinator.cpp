@@ -3,10 +3,10 @@
 #include "core/controller/fencing/fencing_coordinator.h"
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
 #include "core/base/format.h"
+#include "core/base/number.h"
 #include "core/base/unix_time.h"
 #include "core/cib/query.h"
 #include "core/controller/quorum/votes.h"
@@ -25,8 +25,7 @@ constexpr Duration kLongestPause{60'000};
 
 std::size_t attempts_allowed(const cib::Document& cib) {
   const std::string text = cib::cluster_option(cib, "fencing-max-attempts");
-  std::size_t value = 0;
-  std::from_chars(text.data(), text.data() + text.size(), value);
+  const auto value = leading_number<std::size_t>(text).value_or(0);
   return value == 0 ? kMaxAttempts : value;
 }
 

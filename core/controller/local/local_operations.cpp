@@ -5,8 +5,8 @@
 #include "core/controller/local/local_operations.h"
 
 #include <algorithm>
-#include <charconv>
 
+#include "core/base/number.h"
 #include "core/cib/history.h"
 
 namespace mainstay::controller {
@@ -43,11 +43,7 @@ constexpr int kMostTolerance = 1'000;
 /// 1 where nothing (or nothing sensible) is said.
 int tolerance_of(const OrderedAction& action) {
   const auto found = action.meta.find("monitor-tolerance");
-  int value = 1;
-  if (found != action.meta.end()) {
-    const std::string& text = found->second;
-    std::from_chars(text.data(), text.data() + text.size(), value);
-  }
+  const int value = found == action.meta.end() ? 1 : leading_number<int>(found->second).value_or(1);
   return std::clamp(value, 1, kMostTolerance);
 }
 
@@ -67,11 +63,8 @@ OperationResult result_of(OrderedAction action, const model::ActionOutcome& outc
 
 Duration start_delay(const OrderedAction& action) {
   const auto found = action.meta.find("start-delay");
-  std::int64_t value = 0;
-  if (found != action.meta.end()) {
-    const std::string& text = found->second;
-    std::from_chars(text.data(), text.data() + text.size(), value);
-  }
+  const auto value =
+      found == action.meta.end() ? 0 : leading_number<Duration::rep>(found->second).value_or(0);
   return std::clamp(Duration{value}, Duration{0}, kLongestDelay);
 }
 

@@ -46,7 +46,7 @@ struct Offer {
   /// Set in the first join of a mainstayd that replaces another one on the same boot.
   std::optional<RestartRecord> restart = {};
   bool store_lost = false;            ///< see StoreLost; earlier releases ignore it
-  std::set<std::string> fenced = {};  ///< see Replica::fenced(); earlier releases ignore it
+  std::set<std::string> fenced = {};  ///< see ClusterNodes::fenced(); earlier releases ignore it
   bool uses_remotes = false;  ///< its cluster admits no member without Feature::remote_nodes
   /// The resources that may be active on the sender. Earlier releases ignore this and the rest.
   std::vector<std::string> started = {};

@@ -14,7 +14,7 @@
 
 namespace mainstay::controller {
 
-/// Replica::idle_remotes(), as one host of a ring last saw them. Another host's daemon may have run
+/// RemoteNodes::idle(), as one host of a ring last saw them. Another host's daemon may have run
 /// longer, so a node is idle only if all hosts agree.
 struct IdleRemotes {
   std::uint32_t hosts = 0;  ///< in the ring
@@ -24,7 +24,7 @@ struct IdleRemotes {
 
 struct RestartRecord {
   std::map<std::string, std::string> attributes{};  ///< this node's transient attributes
-  std::set<std::string> fenced{};                   ///< see Replica::fenced()
+  std::set<std::string> fenced{};                   ///< see ClusterNodes::fenced()
   std::set<std::string> arriving{};  ///< resources that a live migration may have brought here
   Migrations migrations{};
   /// The fields below are valid only while corosync still has this ring: no node outside it
@@ -32,8 +32,8 @@ struct RestartRecord {
   std::uint64_t ring = 0;
   std::set<std::uint32_t> down{};  ///< nodes outside the ring that are known to run nothing
   std::string tickets{};           ///< see cib::tickets_text(); only if the ring has no other node
-  std::vector<fencing::Fencing> power_ons{};  ///< see Replica::power_ons()
-  /// See Replica::idle_remotes(); only if the ring has no other node.
+  std::vector<fencing::Fencing> power_ons{};  ///< see FencingRecords::power_ons()
+  /// See RemoteNodes::idle(); only if the ring has no other node.
   std::map<std::string, std::string> idle_remotes{};
   IdleRemotes shared_idle_remotes{};  ///< if the ring has other nodes
   bool operator==(const RestartRecord&) const = default;

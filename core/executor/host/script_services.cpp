@@ -11,8 +11,7 @@
 
 #include "core/base/format.h"
 #include "core/base/log.h"
-#include "core/base/read_file.h"
-#include "core/base/write_file.h"
+#include "core/base/saved_state.h"
 #include "core/executor/host/exit_watch.h"
 #include "core/executor/host/leftovers.h"
 #include "core/executor/host/subreaper.h"
@@ -30,6 +29,10 @@ constexpr Duration kStableAfter{10'000};
 constexpr int kZombieChecks = 8;
 /// The time beyond the action's timeout for terminating leftovers. mainstayd allows 3 s.
 constexpr Duration kOvertime{1'000};
+
+RestartFile record_file(const std::string& directory, const std::string& resource) {
+  return {system_files(), directory + "/" + resource + ".json", kMaxRecordFile};
+}
 
 bool may_leave_processes(const std::string& action) {
   return action == "start" || action == "promote" || action == "demote" || action == "reload" ||
@@ -296,7 +299,7 @@ std::shared_ptr<ScriptServices::Service> ScriptServices::service_of(const std::s
     service = std::make_shared<Service>();
     service->resource = resource;
     // Without a readable record, no process is signalled.
-    if (const auto text = read_file(places_.records + "/" + resource + ".json", kMaxRecordFile)) {
+    if (const auto text = record_file(places_.records, resource).read()) {
       service->record = parse_record(*text).value_or({});
     }
   }
@@ -308,14 +311,14 @@ std::string ScriptServices::cgroup_for(const std::string& resource) const {
 }
 
 void ScriptServices::save(const Service& service) const {
-  const std::string file = places_.records + "/" + service.resource + ".json";
+  const RestartFile file = record_file(places_.records, service.resource);
   if (service.record == ServiceRecord{}) {
-    ::unlink(file.c_str());
+    file.remove();
     return;
   }
   ::mkdir(places_.records.c_str(), 0700);
-  if (const Status written = write_file(file, record_text(service.record), 0600); !written) {
-    ::unlink(file.c_str());  // An outdated record could lack a root that must be spared.
+  // An outdated record could lack a root that must be spared.
+  if (const Status written = file.save_or_remove(record_text(service.record)); !written) {
     log(LogLevel::warning, "process_record_not_saved",
         "cannot save the list of a resource's processes; they will not be watched after a restart "
         "of mainstayd",

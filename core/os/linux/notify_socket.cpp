@@ -5,12 +5,13 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-#include <charconv>
 #include <cstddef>
 #include <cstdint>
 #include <cstdlib>
 #include <cstring>
 #include <string_view>
+
+#include "core/base/number.h"
 
 namespace mainstay::os {
 namespace {
@@ -18,13 +19,6 @@ namespace {
 std::string_view variable(const char* name) {
   const char* const value = std::getenv(name);  // NOLINT(concurrency-mt-unsafe): before any thread
   return value == nullptr ? std::string_view() : value;
-}
-
-std::optional<std::int64_t> number(std::string_view text) {
-  std::int64_t value = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-  return error == std::errc() && end == text.data() + text.size() ? std::optional(value)
-                                                                  : std::nullopt;
 }
 
 /// A path, or a name that is no file: '@' stands for its first byte, 0.
@@ -51,9 +45,10 @@ UniqueFd connect_to(std::string_view name) {
 NotifySocket::NotifySocket()
     : socket_(connect_to(variable("NOTIFY_SOCKET"))),
       is_systemd_(variable("NOTIFY_SOCKET") == "/run/systemd/notify") {
-  const auto timeout = number(variable("WATCHDOG_USEC"));
+  const auto timeout = parse_number<std::int64_t>(variable("WATCHDOG_USEC"));
   const std::string_view meant = variable("WATCHDOG_PID");
-  if (timeout.value_or(0) > 0 && (meant.empty() || number(meant) == ::getpid())) {
+  if (timeout.value_or(0) > 0 &&
+      (meant.empty() || parse_number<std::int64_t>(meant) == ::getpid())) {
     timeout_ = std::chrono::microseconds(*timeout);
   }
   ::unsetenv("NOTIFY_SOCKET");  // NOLINT(concurrency-mt-unsafe): programs that we start are not us

@@ -10,9 +10,9 @@
 #include "core/base/format.h"
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/option_check.h"
+#include "core/forecast/fencing_faults.h"
+#include "core/model/node_kind.h"
 #include "core/report/config/verify.h"
-#include "core/report/node_kind.h"
-#include "core/report/plan/fencing_faults.h"
 #include "core/scheduler/read/reader.h"
 
 namespace mainstay::report {
@@ -87,12 +87,12 @@ Result<ImportFindings> judge_import(const cib::Document& cib,
   }
   ImportFindings findings{.differences = doubts_about_options(cib), .obstacles = {}};
   for (const model::NodeState& node : state->nodes) {
-    if (node.type == model::NodeType::remote && is_wanted_online(*state, node)) {
+    if (node.type == model::NodeType::remote && model::is_wanted_online(*state, node)) {
       findings.obstacles.push_back(
           formatted("{} node {} runs Pacemaker Remote, to which mainstay cannot connect. Disable "
                     "its connection, virtual machine or bundle for the takeover. Set "
                     "startup-fencing=false for that time, or a disabled remote node is fenced",
-                    node_kind_text(node_kind(*state, node)), node.name));
+                    model::node_kind_text(model::node_kind(*state, node)), node.name));
     }
   }
   for (const auto& [agent, why] : unknown_agents) {
@@ -108,7 +108,7 @@ Result<ImportFindings> judge_import(const cib::Document& cib,
   }
   // Without a watchdog, Pacemaker could not fence such a node either.
   add_new(state->options.have_watchdog ? findings.obstacles : findings.differences,
-          unfenceable_nodes(cib, *state));
+          forecast::unfenceable_nodes(cib, *state));
   for (const std::string& line : verify_cib(cib, "cib", now).lines) {
     if (line.find("\terror: ") != std::string::npos) {
       add_new(findings.differences, {line.substr(line.find("\terror: ") + 8)});

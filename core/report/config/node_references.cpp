@@ -9,7 +9,7 @@
 #include "core/cib_edit/cib_index.h"
 #include "core/cib_edit/fencing_levels.h"
 #include "core/fencing/device.h"
-#include "core/report/plan/fencing_forecast.h"
+#include "core/forecast/fencing_forecast.h"
 #include "core/scheduler/read/reader.h"
 
 namespace mainstay::report {
@@ -92,7 +92,7 @@ std::optional<std::string> new_node_warning(cib::Document cib, const std::string
   const auto state = scheduler::read_cluster_state(cib.root(), now);
   // A node reports its watchdog only when it has joined.
   if (!state || !state->options.fencing_enabled || state->options.have_watchdog ||
-      forecast_fencing(cib, *state, node, fencing::Places::all).impossible.empty()) {
+      forecast::forecast_fencing(cib, *state, node, fencing::Places::all).impossible.empty()) {
     return std::nullopt;
   }
   return formatted(

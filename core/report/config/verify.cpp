@@ -10,7 +10,7 @@
 #include "core/cib/node_names.h"
 #include "core/cib/validate.h"
 #include "core/cib_edit/shared_addresses.h"
-#include "core/report/plan/fencing_faults.h"
+#include "core/forecast/fencing_faults.h"
 #include "core/scheduler/act/contradictions.h"
 #include "core/scheduler/read/lookup.h"
 #include "core/scheduler/read/reader.h"
@@ -99,7 +99,7 @@ Verdict verify_state(const cib::Document& cib, const std::string& source,
       add(verdict, "unpack_resources", "error", line);
     }
   }
-  for (const std::string& fault : fencing_faults(cib, *state)) {
+  for (const std::string& fault : forecast::fencing_faults(cib, *state)) {
     add_warning(verdict, "fencing", fault);
   }
   check_probe_count(verdict, *state);

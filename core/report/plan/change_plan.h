@@ -5,7 +5,7 @@
 #include <string>
 
 #include "core/cib_edit/cib_change.h"
-#include "core/report/plan/what_if.h"
+#include "core/forecast/assumptions.h"
 
 namespace mainstay::report {
 
@@ -21,11 +21,11 @@ struct ChangePlan {
 /// The warnings include the findings of `verify` that the change adds.
 /// `events` are the effects of the command that are not changes of the configuration.
 Result<ChangePlan> plan_change(const cib::Document& cib, const cib_edit::CibChange& change,
-                               LocalTime now, const Assumptions& events = {});
+                               LocalTime now, const forecast::Assumptions& events = {});
 /// The same for a caller that has already applied the change to a copy, `changed`.
 Result<ChangePlan> plan_applied_change(const cib::Document& cib, const cib::Document& changed,
                                        const cib_edit::CibChange& change, LocalTime now,
-                                       const Assumptions& events);
+                                       const forecast::Assumptions& events);
 
 /// "0.42" of 0.42.7: the status does not count.
 std::string configuration_version(const cib::Document& cib);

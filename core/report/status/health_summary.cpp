@@ -6,8 +6,8 @@
 #include <set>
 
 #include "core/base/format.h"
+#include "core/model/node_kind.h"
 #include "core/report/name_list.h"
-#include "core/report/node_kind.h"
 #include "core/report/status/advice.h"
 #include "core/report/status/promotion_reserve.h"
 #include "core/report/status/resource_tree.h"
@@ -88,7 +88,7 @@ std::string hosts_text(const StatusView& view, Strings& missing) {
   Strings maintenance;
   std::size_t all = 0;
   for (const model::NodeState& node : view.state.nodes) {
-    if (node.of_bundle || !is_wanted_online(view.state, node)) {
+    if (node.of_bundle || !model::is_wanted_online(view.state, node)) {
       continue;
     }
     ++all;

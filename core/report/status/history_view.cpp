@@ -3,13 +3,13 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <ctime>
 #include <iterator>
 #include <sstream>
 #include <string_view>
 
 #include "core/base/format.h"
+#include "core/base/number.h"
 #include "core/model/operation_codes.h"
 #include "core/report/status/status_text.h"
 
@@ -156,9 +156,7 @@ std::optional<int> expected_connectivity(const ClusterState& state, int node,
     if (resource.agent.type == "ping" && value("name", "pingd") == attribute) {
       std::istringstream hosts(value("host_list", ""));
       const auto count = std::distance(std::istream_iterator<std::string>(hosts), {});
-      int multiplier = 1;
-      const std::string text = value("multiplier", "1");
-      std::from_chars(text.data(), text.data() + text.size(), multiplier);
+      const int multiplier = leading_number<int>(value("multiplier", "1")).value_or(1);
       return static_cast<int>(count) * multiplier;
     }
   }
@@ -169,8 +167,7 @@ namespace {
 
 /// What is wrong with the connectivity that a ping agent keeps as `value`.
 std::string connectivity_text(std::optional<int> expected, const std::string& value) {
-  int reached = 0;
-  std::from_chars(value.data(), value.data() + value.size(), reached);
+  const int reached = leading_number<int>(value).value_or(0);
   if (!expected || reached >= *expected) {
     return "";
   }

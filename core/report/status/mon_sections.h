@@ -45,7 +45,6 @@ class Sections {
   Status exclude(std::string_view names);
 
   const std::string& ban_prefix() const { return ban_prefix_; }
-  void set_ban_prefix(std::string prefix) { ban_prefix_ = std::move(prefix); }
 
  private:
   unsigned bits_ = 0;

@@ -4,8 +4,8 @@
 #include <algorithm>
 
 #include "core/base/json.h"
+#include "core/model/node_kind.h"
 #include "core/model/operation_codes.h"
-#include "core/report/node_kind.h"
 #include "core/report/status/advice.h"
 #include "core/report/status/agent_reports.h"
 #include "core/report/status/health_summary.h"
@@ -67,7 +67,7 @@ Json node_json(const model::ClusterState& state, const model::NodeState& node,
   }
   return {{"id", node.id},
           {"name", node.name},
-          {"kind", node_kind_text(node_kind(state, node))},
+          {"kind", model::node_kind_text(model::node_kind(state, node))},
           {"online", node.online},
           {"pending", node.pending},
           {"unclean", node.unclean},

@@ -9,7 +9,7 @@
 #include "core/base/format.h"
 #include "core/base/secrets.h"
 #include "core/cib_edit/cib_index.h"
-#include "core/report/node_kind.h"
+#include "core/model/node_kind.h"
 #include "core/report/status/agent_reports.h"
 #include "core/report/status/fencing_text.h"
 #include "core/report/status/health_summary.h"
@@ -69,13 +69,14 @@ Json node_rows(const StatusView& view, const FencingForecasts& forecasts) {
     const auto load = std::ranges::count_if(node.running, [&](int resource) {
       return view.state.resource(resource).agent.standard != "stonith";
     });
-    if (const NodeKind kind = node_kind(view.state, node); kind != NodeKind::bundle) {
+    if (const model::NodeKind kind = model::node_kind(view.state, node);
+        kind != model::NodeKind::bundle) {
       rows.push_back(
           {{"name", node.name},
-           {"kind", node_kind_text(kind)},
+           {"kind", model::node_kind_text(kind)},
            {"state", node_badge(view, node)},
-           {"fencing", kind == NodeKind::guest ? badge("by its resource", "ok")
-                                               : fencing_badge(view, node.name, forecasts)},
+           {"fencing", kind == model::NodeKind::guest ? badge("by its resource", "ok")
+                                                      : fencing_badge(view, node.name, forecasts)},
            {"online", node.online},
            {"standby", node.standby},
            {"maintenance", node.maintenance},
@@ -191,14 +192,14 @@ const char* severity_of(RunState state) {
 Json cluster_page(const cib_edit::Snapshot& at, const StatusView& view) {
   const ResourceTree tree = resource_tree(view.state);
   const bool can_fence = view.state.options.fencing_enabled && view.state.nodes.size() > 1;
-  FencingForecasts forecasts = forecast_remote_fencing(at.cib, view.state);
+  FencingForecasts forecasts = forecast::forecast_remote_fencing(at.cib, view.state);
   for (const model::NodeState& node : view.state.nodes) {
     if (node.type == model::NodeType::member) {
-      forecasts[node.name] =
-          can_fence ? forecast_fencing(at.cib, view.state, node.name, fencing::Places::all)
-                    : FencingForecast();
-    } else if (node_kind(view.state, node) == NodeKind::guest &&
-               is_wanted_online(view.state, node)) {
+      forecasts[node.name] = can_fence ? forecast::forecast_fencing(at.cib, view.state, node.name,
+                                                                    fencing::Places::all)
+                                       : forecast::FencingForecast();
+    } else if (model::node_kind(view.state, node) == model::NodeKind::guest &&
+               model::is_wanted_online(view.state, node)) {
       forecasts[node.name] = {};
     }
   }

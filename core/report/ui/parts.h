@@ -7,13 +7,13 @@
 
 #include "core/base/json.h"
 #include "core/cib/options.h"
-#include "core/report/plan/fencing_forecast.h"
+#include "core/forecast/fencing_forecast.h"
 #include "core/report/status/resource_tree.h"
 #include "core/report/status/status_view.h"
 
 namespace mainstay::report {
 
-using FencingForecasts = std::map<std::string, FencingForecast>;  ///< by node
+using FencingForecasts = std::map<std::string, forecast::FencingForecast>;  ///< by node
 
 /// The current problems with their remedies, the most severe first. Resources that are down for
 /// the same root cause are one problem.

@@ -52,7 +52,7 @@ void add_advice_rows(const StatusView& view, ProblemRows& rows) {
   }
 }
 
-void add_node_rows(const model::NodeState& node, const FencingForecast& fencing,
+void add_node_rows(const model::NodeState& node, const forecast::FencingForecast& fencing,
                    ProblemRows& rows) {
   const auto add = [&](const char* severity, const char* condition, const std::string& detail) {
     rows.push_back({.severity = severity,

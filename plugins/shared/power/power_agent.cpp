@@ -5,12 +5,12 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <future>
 #include <optional>
 #include <thread>
 
 #include "core/base/format.h"
+#include "core/base/number.h"
 
 namespace mainstay::power {
 namespace {
@@ -32,10 +32,8 @@ constexpr milliseconds kMargin{100};
 /// Zero if it is not configured, and nothing if it is not a whole number of seconds.
 std::optional<seconds> seconds_of(const ActionContext& context, const char* name) {
   const std::string_view text = context.configured(name).value_or("0");
-  unsigned value = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-  return error == std::errc() && end == text.data() + text.size() ? std::optional(seconds(value))
-                                                                  : std::nullopt;
+  const auto value = parse_number<unsigned>(text);
+  return value ? std::optional(seconds(*value)) : std::nullopt;
 }
 
 /// No device announces a change of the power state, so the callers poll.

@@ -3,17 +3,16 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <utility>
+
+#include "core/base/number.h"
 
 namespace mainstay::pseudo {
 
 std::optional<long> read_number(std::string_view text) {
-  long value = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-  const bool whole = error == std::errc() && end == text.data() + text.size();
+  const auto value = parse_number<long>(text);
   constexpr long kMost = 1'000'000;  // a score; products of two fit
-  return whole && value >= -kMost && value <= kMost ? std::optional(value) : std::nullopt;
+  return value >= -kMost && value <= kMost ? value : std::nullopt;
 }
 
 std::optional<std::chrono::milliseconds> read_interval(std::string_view text) {

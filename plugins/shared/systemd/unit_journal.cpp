@@ -9,10 +9,10 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <memory>
 #include <string_view>
 
+#include "core/base/number.h"
 #include "core/base/unique_fd.h"
 
 namespace mainstay::systemd {
@@ -64,8 +64,7 @@ std::vector<JournalLine> read_back(sd_journal* journal, microseconds since) {
       break;
     }
     JournalLine line;
-    const std::string priority = field(journal, "PRIORITY");
-    std::from_chars(priority.data(), priority.data() + priority.size(), line.priority);
+    line.priority = leading_number<int>(field(journal, "PRIORITY")).value_or(line.priority);
     line.text = field(journal, "MESSAGE");
     lines.push_back(std::move(line));
   }

@@ -3,7 +3,7 @@
 #include <iostream>
 #include <string>
 
-#include "core/cli/commands/simulate.h"
+#include "core/commands/simulate.h"
 #include "tests/differential/older/rules.h"
 
 int main(int argc, char** argv) {

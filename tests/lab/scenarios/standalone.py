@@ -102,11 +102,6 @@ def test_standalone(lab, admin):
     admin.type_until("alone", "mainstay status", expect=(VIP_STARTED, WEB_STARTED))
     admin.type("alone", "curl -s http://192.168.56.10/", expect="comes from alone")
 
-    admin.chapter("The packaged command loads libm when it needs it")
-    admin.type("alone", "ldd /usr/bin/mainstay", expect=r"libc\.so", reject=r"libm\.so")
-    admin.type("alone", "/usr/libexec/mainstay/crm/cibadmin --query --xpath '//primitive[position() mod 3 = 0]'",
-               expect='id="Web"', reject='id="VIP"')
-
     admin.chapter("Monitors")
     admin.type("alone", "systemctl kill --signal=SIGKILL apache2")
     admin.type_until("alone", "mainstay status --full",

@@ -8,8 +8,8 @@
 #include "core/cib_edit/create_resource.h"
 #include "core/cib_edit/nodes.h"
 #include "core/cib_edit/resources.h"
-#include "core/cli/commands/commands.h"
-#include "core/cli/context/conditional_change.h"
+#include "core/client/conditional_change.h"
+#include "core/commands/commands.h"
 #include "tests/simulation/world/world.h"
 
 namespace mainstay::simulation {

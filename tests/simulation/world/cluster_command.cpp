@@ -5,7 +5,7 @@
 #include <memory>
 #include <utility>
 
-#include "core/cli/nodes/cluster.h"
+#include "core/hosts/cluster.h"
 #include "tests/simulation/generator/initial_cib.h"
 #include "tests/simulation/world/cib_command.h"
 #include "tests/simulation/world/world.h"

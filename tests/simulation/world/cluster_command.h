@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Runs `mainstay cluster …` by interpreting the real procedures of core/cli/nodes.
+// Runs `mainstay cluster …` by interpreting the real procedures of core/hosts.
 #pragma once
 
 #include <functional>

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Which checks an agent gets, and what its answers mean.
-#include "core/cli/agents/checks.h"
+#include "core/agent_kit/checks.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <algorithm>
 
-#include "core/cli/agents/verdict.h"
+#include "core/agent_kit/verdict.h"
 
 namespace mainstay::conformance {
 namespace {

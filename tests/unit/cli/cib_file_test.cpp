@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // CIBs are read from files as they are, and as Pacemaker keeps them: compressed.
-#include "core/cli/context/cib_file.h"
+#include "core/client/cib_file.h"
 
 #include <bzlib.h>
 #include <gtest/gtest.h>

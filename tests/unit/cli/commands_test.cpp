@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Commands as they are typed, from the words to the answer.
-#include "core/cli/commands/commands.h"
+#include "core/commands/commands.h"
 
 #include <gmock/gmock.h>
 
@@ -12,8 +12,8 @@
 #include "core/base/format.h"
 #include "core/cib/options.h"
 #include "core/cib_edit/settings.h"
-#include "core/cli/commands/completion.h"
-#include "core/cli/crm/daemon_metadata.h"
+#include "core/commands/completion.h"
+#include "core/crm_tools/daemon_metadata.h"
 #include "core/report/config/properties.h"
 #include "core/scheduler/read/reader.h"
 #include "tests/unit/cib_edit/small_cluster.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/cli/commands/corosync_view.h"
+#include "core/commands/corosync_view.h"
 
 #include <gmock/gmock.h>
 

@@ -5,6 +5,7 @@
 #include <pugixml.hpp>
 
 #include "core/cib_edit/unit_triggers.h"
+#include "core/forecast/assumptions.h"
 #include "core/report/config/import_text.h"
 #include "core/report/config/verify.h"
 #include "core/report/plan/change_plan.h"
@@ -67,7 +68,7 @@ class Forecast : public testing::Test {
   std::string plan_without_node2() const {
     pugi::xml_document copy;
     const pugi::xml_node root = copy.append_copy(cib_.root());
-    EXPECT_TRUE(report::assume(root, {.node_down = "node2"}));
+    EXPECT_TRUE(forecast::assume(root, {.node_down = "node2"}));
     return report::plan_text(*scheduler::read_cluster_state(cib_.root(), {}), root, {})
         .value_or("");
   }

@@ -5,8 +5,8 @@
 #include <optional>
 
 #include "core/cib_edit/resources.h"
-#include "core/cli/nodes/sbd.h"
-#include "core/cli/nodes/verbs.h"
+#include "core/hosts/sbd.h"
+#include "core/hosts/verbs.h"
 #include "tests/support/cib_builder.h"
 #include "tests/unit/cib_edit/small_cluster.h"
 #include "tests/unit/cli/typed.h"

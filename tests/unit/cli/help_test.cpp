@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The help of every command, its examples, and the reference page that is generated from it.
-#include "core/cli/commands/help.h"
+#include "core/commands/help.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -13,7 +13,7 @@
 #include <sstream>
 
 #include "core/base/format.h"
-#include "core/cli/commands/commands.h"
+#include "core/commands/commands.h"
 #include "tests/support/cib_builder.h"
 
 namespace mainstay::cli {

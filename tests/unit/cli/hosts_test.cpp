@@ -8,10 +8,10 @@
 #include <sstream>
 
 #include "core/base/process.h"
-#include "core/cli/nodes/backup.h"
-#include "core/cli/nodes/cluster.h"
-#include "core/cli/nodes/import.h"
-#include "core/cli/nodes/verbs.h"
+#include "core/hosts/backup.h"
+#include "core/hosts/cluster.h"
+#include "core/hosts/import.h"
+#include "core/hosts/verbs.h"
 #include "tests/unit/cib_edit/small_cluster.h"
 
 namespace mainstay::cli {

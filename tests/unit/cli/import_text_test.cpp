@@ -5,7 +5,7 @@
 
 #include "core/cib_edit/bundles.h"
 #include "core/cib_edit/settings.h"
-#include "core/cli/nodes/import.h"
+#include "core/hosts/import.h"
 #include "tests/unit/cib_edit/small_cluster.h"
 
 namespace mainstay::report {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/cli/crm/injections.h"
+#include "core/crm_tools/injections.h"
 
 #include <gmock/gmock.h>
 

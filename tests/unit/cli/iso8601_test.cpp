@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <gtest/gtest.h>
 
-#include "core/cli/crm/dates.h"
+#include "core/crm_tools/dates.h"
 #include "core/scheduler/read/date.h"
 
 namespace mainstay::cli::crm {

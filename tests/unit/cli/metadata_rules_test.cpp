@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Each rule of OCF 1.1 meta-data can be broken, and is named then.
-#include "core/cli/agents/metadata_rules.h"
+#include "core/agent_kit/metadata_rules.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

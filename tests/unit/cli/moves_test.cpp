@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Moves, what --wait finds and what is forgotten, on the cluster of the small commands' comparison:
 // the group Shop and Mail on node1, Db promoted there, node3 in standby.
-#include "core/report/plan/moves.h"
+#include "core/forecast/moves.h"
 
 #include <gmock/gmock.h>
 
 #include <pugixml.hpp>
 
 #include "core/base/read_file.h"
-#include "core/report/plan/places.h"
+#include "core/forecast/places.h"
 #include "core/report/status/advice.h"
 #include "tests/unit/cib_edit/small_cluster.h"
 #include "tests/unit/cli/typed.h"
@@ -35,14 +35,15 @@ class Shop : public testing::Test {
   }
 
   /// Empty: it may be done.
-  std::string objection(const report::Move& wanted, bool strict = false) const {
-    const auto move = report::plan_move(at_.cib, at_.now, wanted);
-    const Status foreseen = move ? report::foresee(at_.cib, at_.now, *move, strict) : move.error();
+  std::string objection(const forecast::Move& wanted, bool strict = false) const {
+    const auto move = forecast::plan_move(at_.cib, at_.now, wanted);
+    const Status foreseen =
+        move ? forecast::foresee(at_.cib, at_.now, *move, strict) : move.error();
     return foreseen ? "" : foreseen.error().context;
   }
 
   std::string outcome(const cib_edit::Expectation& expected) const {
-    const auto output = report::outcomes(at_.cib, at_.now, {expected});
+    const auto output = forecast::outcomes(at_.cib, at_.now, {expected});
     return output ? "met: " + output->front() : output.error().context;
   }
 
@@ -51,7 +52,7 @@ class Shop : public testing::Test {
 };
 
 TEST_F(Shop, AMemberMovesWithItsGroup) {
-  const auto move = report::plan_move(at_.cib, at_.now, {"Web", "node2"});
+  const auto move = forecast::plan_move(at_.cib, at_.now, {"Web", "node2"});
   ASSERT_TRUE(move) << move.error().context;
   EXPECT_EQ(move->resource, "Shop");
   EXPECT_EQ(move->from, "node1");

@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/cli/commands/commands.h"
+#include "core/commands/commands.h"
 #include "tests/unit/cib_edit/small_cluster.h"
 
 namespace mainstay::cli {

@@ -9,8 +9,8 @@
 #include "core/base/write_file.h"
 #include "core/cib_edit/resources.h"
 #include "core/cib_edit/rule.h"
-#include "core/cli/context/invocation.h"
-#include "core/cli/context/temporary_directory.h"
+#include "core/client/invocation.h"
+#include "core/client/temporary_directory.h"
 #include "tests/unit/cib_edit/small_cluster.h"
 
 namespace mainstay::cli {

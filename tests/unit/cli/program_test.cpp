@@ -6,7 +6,7 @@
 #include <filesystem>
 
 #include "core/base/write_file.h"
-#include "core/cli/context/invocation.h"
+#include "core/client/invocation.h"
 #include "tests/unit/cib_edit/small_cluster.h"
 
 namespace mainstay::cli {

@@ -3,7 +3,7 @@
 
 #include <pugixml.hpp>
 
-#include "core/cli/crm/resource_text.h"
+#include "core/crm_tools/resource_text.h"
 #include "core/scheduler/read/reader.h"
 #include "tests/support/cib_builder.h"
 #include "tests/unit/cib_edit/small_cluster.h"

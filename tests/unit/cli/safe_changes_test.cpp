@@ -5,7 +5,7 @@
 #include "core/cib_edit/instance_limits.h"
 #include "core/cib_edit/nodes.h"
 #include "core/cib_edit/replacement.h"
-#include "core/cli/context/conditional_change.h"
+#include "core/client/conditional_change.h"
 #include "tests/support/cib_builder.h"
 #include "tests/unit/cib_edit/small_cluster.h"
 #include "tests/unit/cli/typed.h"

@@ -3,9 +3,9 @@
 #include <gmock/gmock.h>
 
 #include "core/cib_edit/tickets.h"
-#include "core/cli/nodes/booth.h"
-#include "core/cli/nodes/recovery_sites.h"
-#include "core/cli/nodes/verbs.h"
+#include "core/hosts/booth.h"
+#include "core/hosts/recovery_sites.h"
+#include "core/hosts/verbs.h"
 #include "tests/unit/cib_edit/small_cluster.h"
 
 namespace mainstay::cli {

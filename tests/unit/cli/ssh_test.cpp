@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The real transport is ssh; here a shell takes its place at the same command line, so that words,
 // streams, ends and limits are those of real processes.
-#include "core/cli/nodes/ssh.h"
+#include "core/hosts/ssh.h"
 
 #include <gmock/gmock.h>
 #include <sys/stat.h>

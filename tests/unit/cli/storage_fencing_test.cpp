@@ -3,7 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "core/cli/nodes/verbs.h"
+#include "core/hosts/verbs.h"
 #include "core/report/status/fence_history.h"
 
 namespace mainstay::report {

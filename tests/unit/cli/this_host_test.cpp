@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/cli/nodes/this_host.h"
+#include "core/hosts/this_host.h"
 
 #include <gtest/gtest.h>
 

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <string>
 
-#include "core/cli/commands/commands.h"
+#include "core/commands/commands.h"
 
 namespace mainstay::cli {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/cli/nodes/unit_state.h"
+#include "core/hosts/unit_state.h"
 
 #include <gtest/gtest.h>
 

@@ -2,11 +2,11 @@
 // Text from users, agents and other hosts must stay text, and secrets must stay out of reports.
 #include <gmock/gmock.h>
 
-#include "core/cli/nodes/backup.h"
-#include "core/cli/nodes/quorum_device.h"
-#include "core/report/journal/audit.h"
-#include "core/report/journal/events.h"
-#include "core/report/journal/journal.h"
+#include "core/history/audit.h"
+#include "core/history/events.h"
+#include "core/history/journal.h"
+#include "core/hosts/backup.h"
+#include "core/hosts/quorum_device.h"
 #include "tests/unit/cib_edit/small_cluster.h"
 
 namespace mainstay::cli {

@@ -4,8 +4,15 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "core/ipc/audited_command.h"
+
 namespace mainstay::ipc {
 namespace {
+
+Result<Request> decode_request(std::string_view json) {
+  const Result<AuditedRequest> audited = decode_audited_request(json);
+  return audited ? Result<Request>(audited->request) : audited.error();
+}
 
 using testing::HasSubstr;
 

@@ -6,4 +6,4 @@ mainstay_test(unit_report LABEL unit
           outline_test.cpp cause_chain_test.cpp
           host_checks_test.cpp operations_test.cpp incidents_test.cpp ui_test.cpp
           promotion_reserve_test.cpp waits_test.cpp
-  DEPENDS mainstay_report)
+  DEPENDS mainstay_history mainstay_operations)

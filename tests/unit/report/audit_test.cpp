@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/report/journal/audit.h"
+#include "core/history/audit.h"
 
 #include <gmock/gmock.h>
 

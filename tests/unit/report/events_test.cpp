@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/report/journal/events.h"
+#include "core/history/events.h"
 
 #include <gmock/gmock.h>
 

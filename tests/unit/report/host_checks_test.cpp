@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/report/operations/host_checks.h"
+#include "core/operations/host_checks.h"
 
 #include <gmock/gmock.h>
 

@@ -2,10 +2,10 @@
 #include <gmock/gmock.h>
 
 #include "core/base/format.h"
-#include "core/report/journal/availability.h"
-#include "core/report/journal/events.h"
-#include "core/report/journal/incident_report.h"
-#include "core/report/journal/recorder.h"
+#include "core/history/availability.h"
+#include "core/history/events.h"
+#include "core/history/incident_report.h"
+#include "core/history/recorder.h"
 
 namespace mainstay::history {
 namespace {

@@ -8,10 +8,10 @@
 #include "core/cib_edit/defaults.h"
 #include "core/cib_edit/initial_cib.h"
 #include "core/cib_edit/settings.h"
+#include "core/operations/cluster_checks.h"
+#include "core/operations/drill_report.h"
+#include "core/operations/reboot_steps.h"
 #include "core/report/config/node_references.h"
-#include "core/report/operations/cluster_checks.h"
-#include "core/report/operations/drill_report.h"
-#include "core/report/operations/reboot_steps.h"
 #include "core/scheduler/read/reader.h"
 #include "tests/support/cib_builder.h"
 
@@ -48,7 +48,7 @@ class Operations : public testing::Test {
     ASSERT_TRUE(change) << change.error().context;
     const Status applied = cib_.apply(change->edits, {}, {});
     ASSERT_TRUE(applied) << applied.error().context;
-    ASSERT_TRUE(settle(cib_, {}, {}));
+    ASSERT_TRUE(forecast::settle(cib_, {}, {}));
     state_ = *scheduler::read_cluster_state(cib_.root(), {});
   }
   void edit(cib::Edit edit) { change(cib_edit::CibChange{{std::move(edit)}, {}, {}}); }
@@ -62,9 +62,11 @@ class Operations : public testing::Test {
     add("constraints", test::location(resource + node, resource, node, "-INFINITY"));
   }
 
-  Situation cluster() const { return {cib_, state_, {}, "node1", needed_}; }
+  forecast::Situation cluster() const { return {cib_, state_, {}, "node1", needed_}; }
   DrillPlan plan(const DrillTarget& target) const { return *plan_drill(cluster(), target, true); }
-  Strings nodes_of(const std::string& resource) const { return providers_of(state_)[{resource}]; }
+  Strings nodes_of(const std::string& resource) const {
+    return forecast::providers_of(state_)[{resource}];
+  }
 
   cib::Document cib_;
   model::ClusterState state_;
@@ -158,22 +160,22 @@ TEST_F(Operations, TheSeriesCoversAgentsAndNodesAndSkipsTheLocalFencing) {
 
 TEST_F(Operations, ADrillRestoresConfigurationAndPlacement) {
   const std::string configuration = cib_edit::xml_text(cib_.root().child("configuration"));
-  const Providers before = providers_of(state_);
+  const forecast::Providers before = forecast::providers_of(state_);
   const DrillTarget target{Fault::standby, "node2"};
   change(begin_drill(cib_, target));
   EXPECT_EQ(drill_record(cib_), target);
   EXPECT_THAT(degradations(cluster()),
               ElementsAre(HasSubstr("another drill"), "node2 is in standby"));
   change(end_fault(cib_, state_, target));
-  EXPECT_NE(providers_of(state_), before);
+  EXPECT_NE(forecast::providers_of(state_), before);
   change(fail_back(cib_, before, {}));
   change(end_drill(cib_));
-  EXPECT_EQ(providers_of(state_), before);
+  EXPECT_EQ(forecast::providers_of(state_), before);
   EXPECT_EQ(cib_edit::xml_text(cib_.root().child("configuration")), configuration);
 }
 
 TEST_F(Operations, NoFailbackIsTriedIfTheResourceWouldMoveAwayAgain) {
-  const Providers before = providers_of(state_);
+  const forecast::Providers before = forecast::providers_of(state_);
   add("constraints", test::location("prefer", "Site", "node3", "100"));
   EXPECT_THAT(fail_back(cib_, before, {})->edits, IsEmpty());
 }
@@ -194,7 +196,7 @@ TEST_F(Operations, ARebootKeepsAnEarlierStandbyAndEndsItsOwn) {
       next.record.stage = stage;
       change(store_records(cib_, {next.record}));
       EXPECT_EQ(reboot_records(cib_, next.record.node).front(), next.record);
-      EXPECT_EQ(node_named(state_, next.record.node)->standby,
+      EXPECT_EQ(forecast::node_named(state_, next.record.node)->standby,
                 stage != RebootStage::restoring || next.record.node == "node3");
     }
     change(store_records(cib_, {{next.record.node, RebootStage::done}}));
@@ -218,17 +220,17 @@ TEST_F(Operations, ForceAcceptsStoppedResourcesButNoLossOfQuorum) {
 TEST(NeededForQuorum, FollowsTheRulesOfVotequorum) {
   model::View view{
       .hosts = {{1, "a"}, {2, "b"}}, .members = {}, .configured = {{1, "a"}, {2, "b"}}};
-  EXPECT_THAT(needed_for_quorum(view, 0), ElementsAre("a", "b"));
-  EXPECT_THAT(needed_for_quorum(view, 1), ElementsAre("a"));
+  EXPECT_THAT(forecast::needed_for_quorum(view, 0), ElementsAre("a", "b"));
+  EXPECT_THAT(forecast::needed_for_quorum(view, 1), ElementsAre("a"));
   view.quorum = {.two_node = true};
-  EXPECT_THAT(needed_for_quorum(view, 0), IsEmpty());
+  EXPECT_THAT(forecast::needed_for_quorum(view, 0), IsEmpty());
   view.quorum = {.device_votes = 1};
-  EXPECT_THAT(needed_for_quorum(view, 0), IsEmpty());
+  EXPECT_THAT(forecast::needed_for_quorum(view, 0), IsEmpty());
   view.quorum = {};
   view.configured.push_back({3, "c"});
-  EXPECT_THAT(needed_for_quorum(view, 0), ElementsAre("a", "b"));
+  EXPECT_THAT(forecast::needed_for_quorum(view, 0), ElementsAre("a", "b"));
   view.votes = {{1, 3}};
-  EXPECT_THAT(needed_for_quorum(view, 0), ElementsAre("a"));
+  EXPECT_THAT(forecast::needed_for_quorum(view, 0), ElementsAre("a"));
 }
 
 TimePoint at_ms(int milliseconds) {

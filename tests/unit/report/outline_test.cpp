@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "core/base/json.h"
+#include "core/forecast/assumptions.h"
 #include "core/report/plan/change_plan.h"
 #include "tests/unit/report/running_cluster.h"
 
@@ -33,7 +34,7 @@ cib_edit::CibChange appending(const std::string& path, const test::Element& elem
 }
 
 ChangePlan planned(const test::Cib& cib, const cib_edit::CibChange& change,
-                   const Assumptions& events = {}) {
+                   const forecast::Assumptions& events = {}) {
   const auto plan = plan_change(cib.document(), change, {}, events);
   EXPECT_TRUE(plan) << plan.error().context;
   return plan ? *plan : ChangePlan();

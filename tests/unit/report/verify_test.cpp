@@ -7,7 +7,7 @@
 #include <pugixml.hpp>
 
 #include "core/cib/digest.h"
-#include "core/report/plan/fencing_faults.h"
+#include "core/forecast/fencing_faults.h"
 #include "core/scheduler/read/reader.h"
 #include "tests/support/cib_builder.h"
 
@@ -172,7 +172,7 @@ TEST(Verify, AsksOnlyAgentsWhoseParametersHaveNotWorkedYet) {
     const cib::Document document = cib.document();
     const auto state = scheduler::read_cluster_state(document.root(), LocalTime{});
     EXPECT_TRUE(state);
-    return untried_devices(*state);
+    return forecast::untried_devices(*state);
   };
   EXPECT_THAT(untried("onoff", 0), IsEmpty());
   EXPECT_THAT(untried("onoff", 1), ElementsAre("ipmi-node1"));

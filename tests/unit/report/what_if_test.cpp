@@ -9,6 +9,8 @@
 
 #include <pugixml.hpp>
 
+#include "core/forecast/assumptions.h"
+#include "core/forecast/side_effects.h"
 #include "core/report/plan/explain.h"
 #include "core/scheduler/read/reader.h"
 #include "tests/support/cib_builder.h"
@@ -60,11 +62,11 @@ class WhatIf : public testing::Test {
     EXPECT_TRUE(document_.load_string(cib.xml().c_str()));
   }
 
-  std::string plan(const Assumptions& assumptions) {
+  std::string plan(const forecast::Assumptions& assumptions) {
     const pugi::xml_node cib = document_.child("cib");
     const auto before = scheduler::read_cluster_state(cib, LocalTime{});
     EXPECT_TRUE(before);
-    const Status assumed = assume(cib, assumptions);
+    const Status assumed = forecast::assume(cib, assumptions);
     if (!assumed) {
       return "Error: " + assumed.error().context;
     }
@@ -110,7 +112,7 @@ TEST_F(WhatIf, KnowsWhatOnlyStaysSinceItIsThere) {
   const auto cib = cib::Document::parse(text.str(), "test");
   ASSERT_TRUE(cib);
   const auto state = scheduler::read_cluster_state(cib->root(), LocalTime{});
-  EXPECT_THAT(better_places(*cib, *state),
+  EXPECT_THAT(forecast::better_places(*cib, *state),
               testing::ElementsAre(testing::Pair("VIP", "node2"), testing::Pair("Web", "node2")));
 }
 
@@ -168,7 +170,7 @@ TEST_F(WhatIf, NamesTheRoleThatStopsAResource) {
 }
 
 TEST_F(WhatIf, NamesTheConditionThatLeavesNoNode) {
-  ASSERT_TRUE(assume(document_.child("cib"), {.standby = "node2"}));
+  ASSERT_TRUE(forecast::assume(document_.child("cib"), {.standby = "node2"}));
   EXPECT_EQ(
       plan({.standby = "node1"}),
       "VIP would be stopped (node1), because node1 is in standby and no other node is eligible.\n"

@@ -13,7 +13,7 @@
 
 #include <pugixml.hpp>
 
-#include "core/cli/commands/simulate.h"
+#include "core/commands/simulate.h"
 #include "tests/support/cib_builder.h"
 
 namespace mainstay {

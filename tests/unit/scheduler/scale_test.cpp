@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "core/cli/context/cib_file.h"
+#include "core/client/cib_file.h"
 #include "core/fencing/fencing_config.h"
 #include "core/fencing/fencing_excerpt.h"
 #include "core/scheduler/place/placement.h"

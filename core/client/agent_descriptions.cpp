@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/client/agent_descriptions.h"
+
+#include <algorithm>
+#include <sstream>
+
+#include "core/base/format.h"
+#include "core/base/nearest_word.h"
+#include "core/base/process.h"
+#include "core/base/words.h"
+#include "core/cib_edit/fencing_levels.h"
+#include "core/executor/catalog.h"
+#include "ocf-compat/metadata_parser.h"
+#include "ocf-compat/shell_agent.h"
+
+namespace mainstay::cli {
+namespace {
+
+std::string blame(const model::AgentName& name) {
+  return "Agent '" + name.text() + "' is not installed or does not provide valid metadata";
+}
+
+std::string reason_of(const std::string& errors) {
+  const std::string_view program = "mainstay-agent-host: ";
+  const std::string line = last_line(errors);
+  return line.substr(line.starts_with(program) ? program.size() : 0);
+}
+
+/// Empty if no other type is similar.
+std::string agent_suggestion(const std::string& type, const Strings& agents) {
+  Strings types;
+  for (const std::string& agent : agents) {
+    types.push_back(agent.substr(agent.rfind(':') + 1));
+  }
+  const std::string nearest = nearest_word(type, types);
+  return nearest.empty() || nearest == type ? "" : ". Did you mean '" + nearest + "'?";
+}
+
+}  // namespace
+
+Result<std::vector<std::string>> AgentDescriptions::list(std::string_view wanted) const {
+  auto ended = run_captured({program_, "--list"});
+  if (!ended) {
+    return ended.error();
+  }
+  const bool has_wanted =
+      !ended->output.empty() &&
+      (wanted.starts_with("ocf") || wanted.starts_with("lsb") || wanted.starts_with("stonith"));
+  if (ended->exit_status != 0 && !has_wanted) {
+    return fail(Errc::unavailable, "cannot list the agents: " + reason_of(ended->errors) +
+                                       ". Check 'systemctl status' and retry");
+  }
+  std::vector<std::string> names;
+  std::istringstream lines(ended->output);
+  for (std::string line; std::getline(lines, line);) {
+    if (!line.empty()) {
+      names.push_back(line);
+    }
+  }
+  return names;
+}
+
+Result<agent::AgentInfo> AgentDescriptions::metadata(const model::AgentName& name) const {
+  auto ended = run_captured({program_, "--describe", name.text()});
+  if (!ended) {
+    return within(blame(name), ended.error());
+  }
+  if (ended->exit_status != 0) {
+    return fail(Errc::not_found, blame(name) + ": " + reason_of(ended->errors) +
+                                     agent_suggestion(name.type, list("ocf").value_or({})));
+  }
+  auto info = ocf::parse_metadata(ended->output);
+  return info ? info : within(blame(name), info.error());
+}
+
+Result<agent::AgentInfo> AgentDescriptions::describe(const model::AgentName& name) const {
+  auto info = metadata(name);
+  return info && name.standard == "stonith" ? cib_edit::as_device(std::move(*info)) : info;
+}
+
+Result<std::string> AgentDescriptions::plugin_for(const model::AgentName& name,
+                                                  const Options& parameters, bool script,
+                                                  bool by_file_name) const {
+  const auto ended =
+      run_captured(by_file_name ? Strings{program_, "--agent", name.text(), "--catalog"}
+                                : Strings{program_, "--catalog"});
+  if (!ended) {
+    return ended.error();
+  }
+  const auto catalog = executor::parse_catalog(ended->output);
+  if (!catalog) {
+    return catalog.error();
+  }
+  model::ActionRequest request;
+  request.agent = executor::resolved(*catalog, name);
+  request.parameters = {parameters.begin(), parameters.end()};
+  request.force_shell = script;
+  const executor::Route route =
+      executor::route(*catalog, request, [](const model::AgentName& wanted) {
+        return ocf::script_exists({}, wanted.provider, wanted.type);
+      });
+  if (!route.missing.empty()) {
+    return fail(Errc::not_found, route.missing);
+  }
+  return route.host;
+}
+
+Result<model::AgentName> AgentDescriptions::complete(const std::string& name) const {
+  if (name.find(':') != std::string::npos) {
+    return model::AgentName::parse(name);
+  }
+  auto known = list("ocf");
+  if (!known) {
+    return known.error();
+  }
+  for (const char* prefix : {"ocf:heartbeat:", "ocf:pacemaker:"}) {
+    if (std::find(known->begin(), known->end(), prefix + name) != known->end()) {
+      return model::AgentName::parse(prefix + name);
+    }
+  }
+  const auto type_of = [](const std::string& agent) { return agent.substr(agent.rfind(':') + 1); };
+  Strings fitting = *known;
+  std::erase_if(fitting, [&](const std::string& agent) {
+    return lower_case(type_of(agent)) != lower_case(name);
+  });
+  if (std::ranges::count(fitting, name, type_of) > 0) {
+    std::erase_if(fitting, [&](const std::string& agent) { return type_of(agent) != name; });
+  }
+  if (fitting.size() == 1) {
+    return model::AgentName::parse(fitting[0]);
+  }
+  if (fitting.empty()) {
+    return fail(Errc::not_found, "Unable to find agent '" + name +
+                                     "', try specifying its full name (CLASS:[PROVIDER:]TYPE); "
+                                     "'mainstay agents' lists the installed agents" +
+                                     agent_suggestion(name, *known));
+  }
+  return fail(Errc::invalid_input, "Multiple agents match '" + name +
+                                       "', please specify full name: " + quoted_list(fitting));
+}
+
+}  // namespace mainstay::cli

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/client/name_suggestion.h"
+
+#include <algorithm>
+
+#include <pugixml.hpp>
+
+#include "core/base/nearest_word.h"
+#include "core/cib_edit/cib_index.h"
+
+namespace mainstay::cli {
+namespace {
+
+void add_resource_ids(Strings& ids, const pugi::xml_node& parent) {
+  for (const pugi::xml_node child : parent.children()) {
+    if (cib_edit::is_resource(child)) {
+      ids.push_back(cib_edit::id_of(child));
+      add_resource_ids(ids, child);
+    }
+  }
+}
+
+}  // namespace
+
+Strings missing_names(const Error& error, const Strings& args) {
+  Strings missing;
+  for (const std::string& word : args) {
+    // The errors that imitate pcs name the object in one of these two ways.
+    const bool is_named = error.context.find("'" + word + "'") != std::string::npos ||
+                          error.context.ends_with(": " + word);
+    if (is_named && error.code == Errc::not_found) {
+      missing.push_back(word);
+    }
+  }
+  return missing;
+}
+
+std::string name_suggestion(const Strings& missing, const cib::Document& cib) {
+  Strings known = cib_edit::node_names(cib);
+  add_resource_ids(known, cib_edit::section(cib, "resources"));
+  for (const std::string& word : missing) {
+    if (std::ranges::find(known, word) != known.end()) {
+      continue;
+    }
+    if (const std::string nearest = nearest_word(word, known); !nearest.empty()) {
+      return "Did you mean '" + nearest + "'?";
+    }
+  }
+  return {};
+}
+
+}  // namespace mainstay::cli

@@ -1,0 +1,195 @@
+// SPDX-License-Identifier: Apache-2.0
+// `mainstay cluster start`, `stop`, `enable`, `disable`, `destroy`.
+#include <unistd.h>
+
+#include "core/base/saved_state.h"
+#include "core/cib_edit/cib_index.h"
+#include "core/cib_edit/remote_nodes.h"
+#include "core/client/invocation.h"
+#include "core/client/planned.h"
+#include "core/commands/groups.h"
+#include "core/hosts/cluster.h"
+#include "core/hosts/cluster_hosts.h"
+#include "core/hosts/confirmation.h"
+#include "core/hosts/remote_hosts.h"
+#include "core/procedures/preflight.h"
+
+namespace mainstay::cli {
+namespace {
+
+/// Every node of the cluster. Without a nodelist corosync finds its hosts by multicast, and only a
+/// running cluster knows them.
+Result<Strings> all_hosts(const Invocation& invocation) {
+  const auto conf = configured_cluster();
+  if (!conf) {
+    return conf.error();
+  }
+  if (!conf->nodes.empty()) {
+    return names_of(*conf);
+  }
+  const auto snapshot = CibAccess(invocation.socket, "").load();
+  Strings members = snapshot ? cib_edit::cluster_node_names(snapshot->cib) : Strings();
+  if (members.empty()) {
+    return fail(Errc::not_found, std::string("No nodes found in ") + RebootState::kCorosyncConf +
+                                     ", and mainstayd is not running on this node, so the "
+                                     "cluster's nodes cannot be determined. Name the nodes instead "
+                                     "of using --all, or add a nodelist to corosync.conf");
+  }
+  return members;
+}
+
+/// The nodes named, all of the cluster with --all, else this host.
+Result<Strings> hosts_of(const Invocation& invocation) {
+  if (!invocation.has("all")) {
+    return invocation.args.empty() ? Strings{host_name()} : invocation.args;
+  }
+  if (!invocation.args.empty()) {
+    return fail(Errc::invalid_input, "Cannot specify both --all and a list of nodes");
+  }
+  return all_hosts(invocation);
+}
+
+bool is_here_alone(const Strings& nodes) {
+  return nodes.size() == 1 && is_this_host(nodes[0]);
+}
+
+/// `make` says what is to be done on them, unless `may_proceed` declines.
+int on_hosts(const Invocation& invocation, Procedure (*make)(const Strings&),
+             bool (*may_proceed)(const Invocation&, const Strings&) = nullptr) {
+  const auto nodes = hosts_of(invocation);
+  const auto way = way_of(invocation);
+  if (!nodes || !way) {
+    return print_error(nodes ? way.error() : nodes.error());
+  }
+  if (may_proceed != nullptr && !may_proceed(invocation, *nodes)) {
+    return kFailed;
+  }
+  return execute(make(*nodes), *way);
+}
+
+int start(const Invocation& invocation) {
+  const auto nodes = hosts_of(invocation);
+  if (nodes && is_here_alone(*nodes) && ::access(RebootState::kCorosyncConf, F_OK) != 0) {
+    return execute(start_alone(nodes->front()));
+  }
+  const auto way = nodes ? way_of(invocation) : nodes.error();
+  if (!way) {
+    return print_error(way.error());
+  }
+  Procedure steps = start_cluster(*nodes);
+  if (const auto limit = wait_timeout(invocation)) {
+    steps.push_back(await_start(*nodes, *limit));
+  }
+  const int code = execute(steps, *way);
+  return code == kDone && invocation.has("all") ? verify_membership(*nodes, *way) : code;
+}
+
+int stop(const Invocation& invocation) {
+  const auto nodes = hosts_of(invocation);
+  if (!nodes) {
+    return print_error(nodes.error());
+  }
+  if (const auto end = look_before(invocation, {.stopped = *nodes})) {
+    if (const auto loss = quorum_loss(*nodes); loss && is_only_planned(invocation)) {
+      print_warning(*loss);
+    }
+    return *end;
+  }
+  return on_hosts(invocation, stop_cluster, confirm_quorum_loss);
+}
+
+int enable_at_boot(const Invocation& invocation) {
+  return on_hosts(invocation, enable_cluster);
+}
+
+int disable_at_boot(const Invocation& invocation) {
+  return on_hosts(invocation, disable_cluster);
+}
+
+bool confirm_destruction(const Invocation& invocation, const Strings& nodes) {
+  return confirm(invocation, "this stops the cluster on " + quoted_list(nodes) +
+                                 " and permanently removes its configuration there");
+}
+
+int destroy(const Invocation& invocation) {
+  const auto before = invocation.has("all") ? CibAccess(invocation.socket, "").load_now() : Error{};
+  const int code = on_hosts(invocation, destroy_cluster, confirm_destruction);
+  if (code == kDone && before) {
+    // Guests have stopped with the cluster. A key that remains on a host is useless without the
+    // secret.
+    for (const std::string& name : cib_edit::remote_node_names(before->cib)) {
+      if (const auto node = cib_edit::remote_node_named(before->cib, name); !node.is_guest()) {
+        tear_down_remote_host(invocation, node);
+      }
+    }
+  }
+  return code;
+}
+
+int kill_daemons(const Invocation& /*invocation*/) {
+  const Strings units = {"mainstayd", "corosync"};
+  for (const Strings& verb : {Strings{"kill", "--signal=KILL"}, Strings{"stop"}}) {
+    Strings argv = {"systemctl"};
+    argv.insert(argv.end(), verb.begin(), verb.end());
+    argv.insert(argv.end(), units.begin(), units.end());
+    if (const auto ended = run_attached(argv); !ended) {
+      return print_error(ended.error());
+    }
+  }
+  return kDone;
+}
+
+constexpr auto kAllHosts = std::to_array<OptionSpec>(
+    {{"--all", "Apply to all nodes of the cluster", OptionSpec::Kind::flag}, kVia});
+
+constexpr auto kStopOptions = std::to_array<OptionSpec>({kAllHosts[0], kVia, kYes});
+
+constexpr auto kClusterServiceCommands = command_table({
+    with_heading("Start and stop",
+                 {.names = "start",
+                  .text = "Start the cluster on nodes\n"
+                          "Without NODE or --all, the command applies to the local node. If the "
+                          "local node has no corosync.conf, mainstayd starts standalone. With "
+                          "--all, the command fails if the nodes cannot reach each other.",
+                  .args = "[NODE]…",
+                  .example = "mainstay cluster start --all\n"
+                             "mainstay cluster start node2",
+                  .run = start,
+                  .options = kAllHosts,
+                  .can_wait = true}),
+    {"stop",
+     "Stop the cluster on nodes\n"
+     "Without NODE or --all, the command applies to the local node. On a terminal, the command "
+     "prompts for confirmation if the remaining nodes would lose quorum.",
+     "[NODE]…",
+     "mainstay cluster stop node2\n"
+     "mainstay cluster stop --all",
+     with_dry_run(stop), kStopOptions, /*can_wait=*/true},
+    {"enable",
+     "Start the cluster at boot\n"
+     "Without NODE or --all, the command applies to the local node.",
+     "[NODE]…", "mainstay cluster enable --all", enable_at_boot, kAllHosts},
+    {"disable",
+     "Do not start the cluster at boot\n"
+     "Without NODE or --all, the command applies to the local node.",
+     "[NODE]…", "mainstay cluster disable node2", disable_at_boot, kAllHosts},
+    {"destroy",
+     "Stop the cluster on nodes and permanently remove its configuration\n"
+     "The command removes the CIB, corosync.conf and the keys. With --all, it also stops "
+     "mainstay-remoted on the remote nodes of a running cluster. Without NODE or --all, the "
+     "command applies to the local node.",
+     "[NODE]…", "mainstay cluster destroy --all", destroy, kStopOptions},
+    {"kill",
+     "Kill mainstayd and corosync on the local node immediately\n"
+     "Resources are not stopped. If fencing is enabled, the other nodes may fence this node. For a "
+     "graceful shutdown, use 'cluster stop'.",
+     "", "mainstay cluster kill", kill_daemons},
+});
+
+}  // namespace
+
+CommandList cluster_service_commands() {
+  return kClusterServiceCommands;
+}
+
+}  // namespace mainstay::cli

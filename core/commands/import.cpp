@@ -1,0 +1,175 @@
+// SPDX-License-Identifier: Apache-2.0
+// `mainstay import`: a cluster of Pacemaker becomes one of mainstay.
+#include "core/hosts/import.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <iterator>
+
+#include <pugixml.hpp>
+
+#include "core/agent_kit/agent_verdict.h"
+#include "core/base/read_file.h"
+#include "core/base/saved_state.h"
+#include "core/cib_edit/cib_index.h"
+#include "core/cib_edit/settings.h"
+#include "core/cib_store/cib_store.h"
+#include "core/client/cib_file.h"
+#include "core/client/invocation.h"
+#include "core/commands/groups.h"
+#include "core/forecast/side_effects.h"
+#include "core/hosts/backup.h"
+#include "core/hosts/cluster_hosts.h"
+#include "core/report/config/import_text.h"
+#include "core/report/plan/what_if.h"
+
+namespace mainstay::cli {
+namespace {
+
+constexpr const char* kPacemakersCib = "/var/lib/pacemaker/cib/cib.xml";
+constexpr const char* kMaintenance = "maintenance-mode";
+constexpr Duration kTakeOverTimeout{120'000};
+
+/// Of the running cluster, or what Pacemaker has stored here.
+Result<cib::Document> pacemakers_cib(const Invocation& invocation) {
+  if (invocation.cib().is_file()) {
+    return read_cib_file(invocation.cib_file);
+  }
+  const auto request = run_captured({"/usr/sbin/cibadmin", "--query"});
+  return request && request->exit_status == 0
+             ? cib::Document::parse(request->output, "Pacemaker's CIB")
+             : read_cib_file(kPacemakersCib);
+}
+
+std::map<std::string, std::string> unknown_agents(const Invocation& invocation,
+                                                  const cib::Document& cib) {
+  std::map<std::string, std::string> unknown;
+  const AgentDescriptions agents = invocation.agents();
+  for (const pugi::xml_node child : cib_edit::section(cib, "resources").children()) {
+    for (const pugi::xml_node primitive : cib_edit::primitives_of(child)) {
+      const model::AgentName name{.standard = primitive.attribute("class").value(),
+                                  .provider = primitive.attribute("provider").value(),
+                                  .type = primitive.attribute("type").value()};
+      if (!name.type.empty() && !unknown.contains(name.text())) {
+        const auto described = agents.describe(name);
+        if (!described) {
+          unknown[name.text()] = described.error().context;
+        }
+      }
+    }
+  }
+  return unknown;
+}
+
+report::PacemakerHost this_host() {
+  constexpr std::size_t kMaxSettings = 1UL << 20U;
+  report::PacemakerHost host;
+  std::error_code ignored;
+  for (const auto& entry :
+       std::filesystem::directory_iterator("/etc/systemd/system/pacemaker.service.d", ignored)) {
+    if (entry.path().extension() == ".conf") {
+      host.drop_ins.push_back(entry.path());
+    }
+  }
+  std::ranges::sort(host.drop_ins);
+  for (const char* path : {"/etc/default/pacemaker", "/etc/sysconfig/pacemaker"}) {
+    host.settings += read_file(path, kMaxSettings).value_or("") + "\n";
+  }
+  return host;
+}
+
+/// As it was before, if nothing that runs would be touched by that.
+int end_maintenance(const Invocation& invocation, const std::string& before) {
+  if (const auto idle = invocation.cib().await_idle(kTakeOverTimeout); !idle) {
+    return print_error(idle.error());
+  }
+  const auto now = invocation.cib().load();
+  const auto build = [&before](const Snapshot& at) {
+    return cib_edit::set_properties(at.cib, {{kMaintenance, before}}, false);
+  };
+  const auto change = now ? build(*now) : now.error();
+  const auto disturbed =
+      change ? forecast::others_disturbed(now->cib, change->edits, {}, now->now) : change.error();
+  if (!disturbed) {
+    return print_error(disturbed.error());
+  }
+  if (disturbed->empty()) {
+    return execute(invocation, *now, build);
+  }
+  print_notice(
+      "The cluster remains in maintenance mode, because leaving it would cause these actions:");
+  print(report::plan_of_change(now->cib, change->edits, now->now).value_or(""));
+  print_notice(
+      "To leave maintenance mode and run these actions: mainstay property set maintenance-mode=" +
+      (before.empty() ? std::string("false") : before));
+  return kFailed;
+}
+
+int take_over(const Invocation& invocation, const cib::Document& cib, const Strings& hosts) {
+  const std::string before = cib_edit::property(cib, kMaintenance);
+  const auto change = cib_edit::set_properties(cib, {{kMaintenance, "true"}}, false);
+  cib::Document resting = cib;
+  const Status applied =
+      change ? resting.apply(change->edits, {.client = "mainstay", .user = user_name(), .node = ""},
+                             local_now().utc)
+             : change.error();
+  if (!applied) {
+    return print_error(applied.error());
+  }
+  const int done =
+      execute(cli::take_over(hosts, {"cib.xml", RebootState::kCib, 0600,
+                                     cib_store::with_digest(resting.configuration_text())}));
+  return done == kDone ? end_maintenance(invocation, before) : done;
+}
+
+int import(const Invocation& invocation) {
+  const auto cib = pacemakers_cib(invocation);
+  const auto conf = configured_cluster();
+  if (!cib || !conf) {
+    return print_error(cib ? conf.error() : cib.error());
+  }
+  const Strings hosts = names_of(*conf);
+  auto findings = report::judge_import(*cib, unknown_agents(invocation, *cib), local_now());
+  if (!findings) {
+    return print_error(findings.error());
+  }
+  std::ranges::copy(report::settings_left_behind(this_host()),
+                    std::back_inserter(findings->differences));
+  std::ranges::copy(devices_without_targets(invocation, *cib),
+                    std::back_inserter(findings->obstacles));
+  print(report::import_text(*cib, hosts, *findings));
+  if (!invocation.has("take-over")) {
+    print(
+        "Nothing was changed. Use --take-over to replace Pacemaker with mainstay on all nodes "
+        "while the resources keep running.\n");
+    return kDone;
+  }
+  if (!findings->obstacles.empty() && !invocation.force) {
+    return print_error(fail(Errc::unsupported,
+                            "cannot take over the cluster: not all resources would keep running. "
+                            "Fix the problems listed above, or use --force to override"));
+  }
+  return take_over(invocation, *cib, hosts);
+}
+
+constexpr auto kImportOptions = std::to_array<OptionSpec>(
+    {{"--take-over", "Replace Pacemaker with mainstay on all nodes", OptionSpec::Kind::flag}});
+
+}  // namespace
+
+Command import_command() {
+  return {.names = "import",
+          .text =
+              "Check a Pacemaker cluster for migration to mainstay, or migrate it\n"
+              "Without --take-over, the command changes nothing and reports problems and "
+              "differences. With --take-over, it puts the cluster in maintenance mode, stops "
+              "Pacemaker and starts mainstay on all nodes while the resources keep running. The "
+              "cluster remains in maintenance mode if leaving it would disturb a running resource.",
+          .example =
+              "mainstay import\n"
+              "mainstay import --take-over",
+          .run = import,
+          .options = kImportOptions};
+}
+
+}  // namespace mainstay::cli

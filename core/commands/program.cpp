@@ -1,0 +1,287 @@
+// SPDX-License-Identifier: Apache-2.0
+// The command line: made of the commands as values, read, and carried out.
+#include <algorithm>
+#include <array>
+#include <filesystem>
+#include <iterator>
+#include <span>
+#include <string_view>
+
+#include "core/base/check.h"
+#include "core/base/command_line.h"
+#include "core/base/format.h"
+#include "core/base/saved_state.h"
+#include "core/cib/value_kind.h"
+#include "core/client/cib_file.h"
+#include "core/client/invocation.h"
+#include "core/client/name_suggestion.h"
+#include "core/client/planned.h"
+#include "core/client/remote_session.h"
+#include "core/commands/commands.h"
+#include "core/commands/help.h"
+#include "core/commands/pcs_version.h"
+#include "core/hosts/pcsd_files.h"
+#include "core/hosts/secrets.h"
+
+namespace mainstay::cli {
+namespace {
+
+/// What was chosen, and with what.
+struct Choice {
+  Invocation invocation;
+  const Command* command = nullptr;
+  std::string path;  ///< "resource create"
+};
+
+void uncover(std::string& word) {
+  if (word.starts_with(kShield)) {
+    word.erase(0, 1);
+  }
+}
+
+/// As with pcs, the file may be named anywhere on the command line.
+void add_cib_file(Grammar grammar, Invocation& invocation) {
+  grammar.add_option(kCibFileOption.names, invocation.cib_file, kCibFileOption.text);
+}
+
+/// "xml-file" of "-x,--xml-file".
+std::string key_of(std::string_view names) {
+  const std::string_view last = names.substr(names.rfind(',') + 1);
+  return std::string(last.substr(last.find_first_not_of('-')));
+}
+
+void add_options(Grammar grammar, Invocation& invocation, const Command& command) {
+  for (const OptionSpec& one : command.options) {
+    const auto keep = [&invocation, key = key_of(one.names)](const std::string& value) {
+      invocation.options[key] = value;
+    };
+    if (one.kind == OptionSpec::Kind::flag) {
+      grammar.add_flag(
+          one.names, [keep] { keep("true"); }, one.text);
+    } else {
+      const OptionRule rule = grammar.add_option(one.names, keep, one.text);
+      if (one.kind == OptionSpec::Kind::required_value) {
+        rule.required();
+      }
+    }
+  }
+}
+
+/// The words that are still to be read.
+using Rest = std::span<const std::string>;
+
+void add(Grammar parent, Choice& choice, const Command& command, const std::string& above,
+         Rest rest);
+
+/// The one that the next word calls, else all: to build all of them takes longer than most run.
+void add_some(Grammar parent, Choice& choice, std::span<const Command> all,
+              const std::string& above, Rest rest) {
+  static const Strings unknown = {""};  // whichever is chosen then has all its commands
+  const auto named = std::ranges::find_if(all, [&](const Command& command) {
+    return !rest.empty() && is_called(command, rest.front());
+  });
+  for (const Command& each : named == all.end() ? all : std::span(named, 1)) {
+    add(parent, choice, each, above, named == all.end() ? Rest(unknown) : rest.subspan(1));
+  }
+}
+
+void add(Grammar parent, Choice& choice, const Command& command, const std::string& above,
+         Rest rest) {
+  const std::string path = above + names_of(command).front();
+  const auto choose = [&choice, &command, path] {
+    choice.command = &command;
+    choice.path = path;
+  };
+  const bool can_run = command.run.is_set;
+  if (!command.commands.empty()) {
+    const auto fill = [&choice, &command, path, rest, can_run](Grammar group) {
+      add_cib_file(group, choice.invocation);
+      add_options(group, choice.invocation, command);
+      if (!can_run || !rest.empty()) {
+        add_some(group, choice, command.commands, path + " ", rest);
+      }
+    };
+    parent.add_group(command.names, command.text, fill,
+                     can_run ? std::function<void()>(choose) : nullptr);
+    return;
+  }
+  MAINSTAY_CHECK(can_run);
+  const Grammar added = parent.add_command(command.names, command.text, choose);
+  if (*command.args != '\0' || !command.verbs.empty()) {
+    added.add_words(choice.invocation.args, command.args);
+  }
+  add_cib_file(added, choice.invocation);
+  added.add_flag(kForceOption.names, choice.invocation.force, kForceOption.text);
+  add_options(added, choice.invocation, command);
+  if (command.can_wait) {
+    added.add_flag("--wait{3600}", choice.invocation.wait, kWaitOption.text);
+  }
+}
+
+/// Without "-f FILE" and the like, which stand in front.
+Rest command_in(const Strings& arguments) {
+  Rest rest = arguments;
+  while (rest.size() > 1 && rest.front().starts_with('-')) {
+    const bool is_whole = rest.front().find('=') != std::string::npos || rest.front() == "--plan";
+    rest = rest.subspan(is_whole ? 1 : 2);
+  }
+  return rest;
+}
+
+/// "resource defaults", said with "set create", is "resource defaults set create".
+void choose_verbs(Choice& choice) {
+  const Strings output = choice.invocation.args;
+  choice.command = &choose_verb(*choice.command, choice.invocation.args);
+  const auto chosen = output.size() - choice.invocation.args.size();
+  for (std::size_t i = 0; i < chosen; ++i) {
+    choice.path += " " + output[i];
+  }
+}
+
+/// Said before anything is done.
+std::string wait_error(const Invocation& invocation) {
+  if (invocation.wait.empty()) {
+    return {};
+  }
+  if (!invocation.cib_file.empty()) {
+    return "Only one of '--wait', '-f' can be used";
+  }
+  return cib::is_plain_duration(invocation.wait)
+             ? ""
+             : "'" + invocation.wait + "' is not a valid number of seconds to wait";
+}
+
+int run_effectful(const Choice& choice) {
+  const Handler& handler = choice.command->run;
+  if (!handler.is_set) {
+    return print_usage_error("'" + choice.path + "' requires a subcommand");
+  }
+  if (is_only_planned(choice.invocation) && !handler.supports_dry_run) {
+    return print_error(
+        fail(Errc::unsupported,
+             "'" + choice.path + "' does not support a dry run (--plan); nothing was changed"));
+  }
+  return handler.effectful(choice.invocation);
+}
+
+int run(const Choice& choice) {
+  const Invocation& invocation = choice.invocation;
+  if (is_remote_session() && !is_allowed_remotely(*choice.command, invocation)) {
+    return print_error(
+        fail(Errc::permission_denied,
+             "'" + choice.path +
+                 "' is not available through the REST API or the web UI, because it accesses local "
+                 "files or other hosts. Run it in a shell on a node"));
+  }
+  if (const auto end = look_for_repetition(invocation)) {
+    return *end;
+  }
+  if (choice.command->run.pure == nullptr) {
+    return run_effectful(choice);
+  }
+  auto snapshot = choice.command->needs_cib ? invocation.cib().load() : Snapshot{.cib = {}};
+  if (snapshot && invocation.has("show-secrets")) {
+    if (const Status revealed = reveal_secrets(snapshot->cib); !revealed) {
+      return print_error(revealed.error());
+    }
+  }
+  // Words that make no sense are named first, whether or not there is a cluster.
+  const auto answer =
+      choice.command->run.pure(snapshot ? *snapshot : Snapshot{.cib = {}}, invocation);
+  if (!answer && is_usage_error(answer.error())) {
+    return print_usage_error(answer.error().context);
+  }
+  if (!(answer && std::holds_alternative<CibChange>(*answer)) && choice.command->needs_cib &&
+      is_blank_file(invocation.cib_file)) {
+    return print_error(read_cib_file(invocation.cib_file).error());  // Only a change begins one.
+  }
+  if (!snapshot || !answer) {
+    return print_error(snapshot ? answer.error() : snapshot.error());
+  }
+  if (const auto* const text = std::get_if<std::string>(&*answer)) {
+    print(*text);
+    return kDone;
+  }
+  MAINSTAY_CHECK(choice.command->needs_cib);  // A change is conditional on the CIB that was read.
+  return execute(invocation, *snapshot,
+                 builder_for(*choice.command, invocation, *snapshot, std::get<CibChange>(*answer)));
+}
+
+/// The suggestion is a line of its own, so that the error keeps the wording of pcs.
+void suggest_name(const Invocation& invocation) {
+  const Strings missing = missing_names(last_printed_error(), invocation.args);
+  if (missing.empty()) {
+    return;
+  }
+  if (const auto snapshot = invocation.cib().load()) {
+    if (const std::string line = name_suggestion(missing, snapshot->cib); !line.empty()) {
+      print_notice(line);
+    }
+  }
+}
+
+/// Only root can read the known hosts, and only these commands change them.
+void update_pcsd_files(const Choice& choice) {
+  const bool may_change =
+      std::ranges::any_of(std::array{"host ", "cluster auth", "cluster setup", "cluster node "},
+                          [&](const char* prefix) { return choice.path.starts_with(prefix); });
+  if (!choice.invocation.is_pcs || !may_change) {
+    return;
+  }
+  const auto hosts = api::read_known_hosts(RebootState::kKnownHosts);
+  if (!hosts || (hosts->empty() && !std::filesystem::exists(RebootState::kKnownHosts))) {
+    return;
+  }
+  if (const Status written = mirror_known_hosts(*hosts, kPcsdKnownHostsPath); !written) {
+    print_warning(written.error().context);
+  }
+}
+
+}  // namespace
+
+int run_command_line(int argc, char** argv) {
+  if (const auto end = answer_as_pcs({argv, argv + argc})) {
+    return *end;
+  }
+  CommandLine command_line("mainstay", "");
+  command_line.set_help([](const Strings& path) { print(help_text(path)); });
+  const Grammar app = command_line.grammar();
+  Choice choice;
+  choice.invocation.is_pcs = argc > 0 && std::filesystem::path(argv[0]).filename() == "pcs";
+  command_line.require_command();
+  command_line.set_version(MAINSTAY_VERSION);
+  add_cib_file(app, choice.invocation);
+  app.add_option(kSocketOption.names, choice.invocation.socket, kSocketOption.text)
+      .from_environment("MAINSTAY_SOCKET");
+  add_conditions(app, choice.invocation);
+  const Strings arguments = in_current_syntax({argv + std::min(argc, 1), argv + argc});
+  if (arguments != Strings{"--version"}) {
+    add_some(app, choice, commands(), "", command_in(arguments));
+  }
+  if (const auto stop = command_line.read(arguments)) {
+    if (stop->served) {
+      return kDone;
+    }
+    Strings command = stop->command;
+    command.emplace_back("--help");
+    print_error(formatted("{}\nRun 'mainstay {}' for usage.", stop->fault, join(command, " ")));
+    return stop->command == Strings{"status", "query"} ? kFailed : kBadUsage;  // There, 2 is "no".
+  }
+  if (choice.command == nullptr) {
+    return kBadUsage;
+  }
+  std::for_each(choice.invocation.args.begin(), choice.invocation.args.end(), uncover);
+  choose_verbs(choice);
+  choice.invocation.may_begin_cib_file = choice.command->run.supports_dry_run;
+  if (const std::string wrong = wait_error(choice.invocation); !wrong.empty()) {
+    return print_usage_error(wrong);
+  }
+  const int exit_code = run(choice);
+  update_pcsd_files(choice);
+  if (exit_code == kFailed) {
+    suggest_name(choice.invocation);
+  }
+  return exit_code;
+}
+
+}  // namespace mainstay::cli

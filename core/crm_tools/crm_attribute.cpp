@@ -1,0 +1,292 @@
+// SPDX-License-Identifier: Apache-2.0
+// crm_attribute and crm_master: attributes of nodes, options of the cluster, scores for promotion.
+
+#include <cstdlib>
+#include <optional>
+#include <string>
+
+#include "core/base/format.h"
+#include "core/cib_edit/attributes.h"
+#include "core/crm_tools/answer.h"
+#include "core/crm_tools/attribute_target.h"
+#include "core/crm_tools/name_pattern.h"
+#include "core/crm_tools/option_lists.h"
+#include "core/crm_tools/tool.h"
+
+namespace mainstay::cli::crm {
+namespace {
+
+using Section = cib_edit::AttributePlace::Section;
+
+struct AttributeOptions {
+  std::string name;
+  std::string pattern;
+  std::optional<std::string> promotion;  ///< a resource; empty: the agent's own
+  std::optional<std::string> value;
+  std::optional<std::string> fallback;
+  std::string type;
+  std::string lifetime;
+  std::string node;
+  std::string set_id;
+  std::string id;
+  bool remove = false;
+  bool query = false;
+  bool utilization = false;
+};
+
+void add_options(Run& run, AttributeOptions& asked) {
+  const Grammar app = run.grammar();
+  app.add_option("-n,--name,--attr-name", asked.name, "Name of the attribute or option");
+  app.add_option("-v,--update,--attr-value", asked.value, "Set the attribute to this value");
+  app.add_flag("-D,--delete,--delete-attr", asked.remove, "Delete the attribute");
+  app.add_flag("-G,--query,--get-value", asked.query, "Show the attribute's value");
+  app.add_flag("-q,-Q,--quiet", run.quiet, "Print only the value");
+  app.add_option("-N,-U,--node,--uname,--node-uname", asked.node,
+                 "Node that the attribute belongs to");
+  app.add_option("-l,--lifetime", asked.lifetime,
+                 "Lifetime of the node attribute: reboot or forever");
+  app.add_option("-d,--default", asked.fallback, "Value to show if the attribute is not set");
+  app.add_option("-s,--set-name", asked.set_id, "ID of the attribute set");
+  app.add_option("-i,--id,--attr-id", asked.id, "ID of the attribute (nvpair)");
+}
+
+/// The one of this agent's resource; empty: there is none.
+std::string own_resource() {
+  const char* resource = std::getenv("OCF_RESOURCE_INSTANCE");  // NOLINT(concurrency-mt-unsafe)
+  return resource == nullptr ? "" : resource;
+}
+
+/// Nothing: there is no such section.
+std::optional<Section> section_of(const AttributeOptions& asked) {
+  if (asked.utilization) {
+    return Section::utilization;
+  }
+  if (asked.lifetime == "reboot" || asked.type == "status") {
+    return Section::status;
+  }
+  if (asked.lifetime == "forever" || asked.type == "nodes") {
+    return Section::nodes;
+  }
+  if (!asked.lifetime.empty()) {
+    return std::nullopt;
+  }
+  if (asked.type.empty()) {
+    return asked.promotion ? Section::status
+                           : (asked.node.empty() ? Section::crm_config : Section::nodes);
+  }
+  for (const Section section : {Section::crm_config, Section::rsc_defaults, Section::op_defaults}) {
+    if (asked.type == cib_edit::section_name(section)) {
+      return section;
+    }
+  }
+  return std::nullopt;
+}
+
+void tell(Run& run, const char* scope, const cib_edit::StoredAttribute& found, bool with_id) {
+  if (run.as_xml()) {
+    report::XmlLines::Attributes attributes = {
+        {"scope", scope}, {"name", found.name}, {"value", found.value}};
+    if (with_id) {
+      attributes.emplace_back("id", found.id);
+    }
+    run.xml().add("attribute", attributes);
+  } else if (run.quiet) {
+    run.print(found.value + "\n");
+  } else {
+    run.print(formatted("scope={} {} name={} value={}\n", scope,
+                        with_id ? "id=" + found.id : std::string(), found.name, found.value));
+  }
+}
+
+/// Those that the options name: by an id, or by names like a pattern.
+Result<std::vector<cib_edit::StoredAttribute>> find(const AttributeOptions& asked,
+                                                    const Snapshot& snapshot,
+                                                    const cib_edit::AttributePlace& place) {
+  auto found = cib_edit::stored_attributes(snapshot.cib, place, asked.name);
+  std::erase_if(found, [&](const auto& each) { return !asked.id.empty() && each.id != asked.id; });
+  if (asked.pattern.empty()) {
+    return found;
+  }
+  const auto matches = name_pattern(asked.pattern);
+  if (!matches) {
+    return matches.error();
+  }
+  std::erase_if(found, [&](const auto& each) { return !(*matches)(each.name); });
+  return found;
+}
+
+int show(Run& run, const AttributeOptions& asked, const Snapshot& snapshot,
+         const cib_edit::AttributePlace& place) {
+  auto found = find(asked, snapshot, place);
+  if (!found) {
+    return run.print_error(found.error());
+  }
+  if (found->empty() && asked.fallback) {
+    found->push_back({"", "", asked.name, *asked.fallback});
+  }
+  if (found->empty()) {
+    return run.nothing_there();
+  }
+  for (const auto& each : *found) {
+    tell(run, cib_edit::section_name(place.section), each, !asked.id.empty());
+  }
+  return kOk;
+}
+
+int change_transient(Run& run, const AttributeOptions& asked, const Words& names,
+                     const std::string& node) {
+  for (const std::string& name : names) {
+    const int code =
+        run.set_transient(node, {.name = name, .value = asked.remove ? std::nullopt : asked.value});
+    if (code != kOk) {
+      return code;
+    }
+  }
+  return kOk;
+}
+
+int refuse_ambiguous(Run& run, const std::vector<cib_edit::StoredAttribute>& found) {
+  Words ids;
+  for (const auto& each : found) {
+    ids.push_back(each.id);
+  }
+  return run.print_error(
+      kMultiple,
+      formatted("cannot change '{}': it is set more than once ({}). Select one with --id",
+                found.front().name, join(ids, ", ")));
+}
+
+int change(Run& run, const AttributeOptions& asked, const Snapshot& snapshot,
+           cib_edit::AttributePlace place) {
+  const auto found = find(asked, snapshot, place);
+  if (!found) {
+    return run.print_error(found.error());
+  }
+  Words names;
+  Options values;
+  for (const auto& each : *found) {
+    names.push_back(each.name);
+  }
+  if (!asked.name.empty()) {
+    names = {asked.name};
+  }
+  if (place.section == Section::status) {
+    return change_transient(run, asked, names, place.owner);
+  }
+  if (asked.pattern.empty() && !found->empty()) {
+    if (found->size() > 1) {
+      return refuse_ambiguous(run, *found);
+    }
+    place.set_id = found->front().set_id;
+  }
+  for (const std::string& name : names) {
+    values[name] = asked.remove ? "" : *asked.value;
+  }
+  const int code = run.carry_out(snapshot, [&](const Snapshot& at) {
+    return cib_edit::set_attributes(at.cib, place, values);
+  });
+  const bool is_of_node = !place.owner.empty();
+  for (const auto& each : *found) {
+    if (code == kOk && asked.remove) {
+      run.print(formatted("Deleted {} {}: id={} name={}\n", cib_edit::section_name(place.section),
+                          is_of_node ? "attribute" : "option", each.id, each.name));
+    }
+  }
+  return code;
+}
+
+int serve(Run& run, AttributeOptions& asked) {
+  if (asked.promotion) {
+    const std::string resource = asked.promotion->empty() ? own_resource() : *asked.promotion;
+    if (resource.empty()) {
+      return run.print_error(
+          fail(Errc::invalid_input,
+               "no resource specified. Give a resource ID or set OCF_RESOURCE_INSTANCE"));
+    }
+    asked.name = "master-" + resource;
+  }
+  const auto section = section_of(asked);
+  if (!section) {
+    return run.print_error(fail(Errc::invalid_input, "invalid combination of attribute type '" +
+                                                         asked.type + "' and lifetime '" +
+                                                         asked.lifetime + "'"));
+  }
+  const bool changes = asked.remove || asked.value;
+  if (changes && asked.name.empty() && asked.id.empty() && asked.pattern.empty()) {
+    return run.print_error(fail(Errc::invalid_input, "no attribute name specified. Use --name"));
+  }
+  asked.node = attribute_target(asked.node);
+  using Scope = ipc::QueryStatus::Scope;
+  const bool is_narrow =
+      *section == Section::status ||
+      (!changes && *section != Section::rsc_defaults && *section != Section::op_defaults);
+  const auto snapshot =
+      run.cib().load({is_narrow ? Scope::node_attributes : Scope::everything, asked.node});
+  if (!snapshot) {
+    return run.print_error(snapshot.error());
+  }
+  cib_edit::AttributePlace place{*section, "", asked.set_id, asked.id};
+  if (*section == Section::status || *section == Section::nodes ||
+      *section == Section::utilization) {
+    place.owner = asked.node.empty() ? local_node(*snapshot) : asked.node;
+  }
+  return changes ? change(run, asked, *snapshot, place) : show(run, asked, *snapshot, place);
+}
+
+}  // namespace
+
+int crm_attribute(int argc, char** argv) {
+  Run run("crm_attribute");
+  AttributeOptions asked;
+  add_options(run, asked);
+  run.grammar().add_option("-t,--type", asked.type,
+                           "CIB section: crm_config, nodes, status, rsc_defaults or op_defaults");
+  run.grammar().add_flag("-z,--utilization", asked.utilization,
+                         "Operate on a utilization attribute of the node");
+  run.grammar().add_option("-P,--pattern", asked.pattern,
+                           "Operate on all attributes whose names match this regular expression");
+  std::string listed;
+  bool of_no_effect = false;
+  run.grammar()
+      .add_option("-L,--list-options", listed, "List the options of this type: cluster")
+      .one_of({"cluster"});
+  run.grammar().add_flag("-a,--all,--score", of_no_effect,
+                         "Accepted for compatibility; has no effect");
+  run.offer_wait();
+  run.offer_xml();
+  const OptionRule promotion =
+      run.grammar()
+          .add_option(
+              "-p,--promotion", asked.promotion,
+              "Operate on the promotion score of this resource (default: OCF_RESOURCE_INSTANCE)")
+          .value_is_optional();
+  if (const auto ended = run.parse(argc, argv)) {
+    return *ended;
+  }
+  if (!listed.empty()) {
+    print_options(run, OptionList::cluster);
+    return run.end(kOk);
+  }
+  if (promotion.was_given() && !asked.promotion) {
+    asked.promotion.emplace();
+  }
+  return run.end(serve(run, asked));
+}
+
+int crm_master(int argc, char** argv) {
+  Run run("crm_master");
+  AttributeOptions asked;
+  asked.promotion.emplace();
+  add_options(run, asked);
+  run.grammar().add_option("-r,--resource", *asked.promotion,
+                           "Resource ID (default: OCF_RESOURCE_INSTANCE)");
+  if (const auto ended = run.parse(argc, argv)) {
+    return *ended;
+  }
+  if (asked.lifetime.empty()) {
+    asked.lifetime = "forever";  // unlike crm_attribute --promotion
+  }
+  return serve(run, asked);
+}
+
+}  // namespace mainstay::cli::crm

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/forecast/forecast.h"
+
+#include <algorithm>
+#include <utility>
+
+#include <pugixml.hpp>
+
+#include "core/base/format.h"
+#include "core/forecast/prediction.h"
+#include "core/scheduler/read/reader.h"
+
+namespace mainstay::forecast {
+namespace {
+
+/// Fencing, recovery and promotion each take at most one transition.
+constexpr int kMaxTransitions = 5;
+
+/// Returns whether the transition does anything.
+bool add_decisions(Forecast& result, const model::ClusterState& state,
+                   const model::TransitionGraph& graph) {
+  std::set<std::string> devices;
+  for (const model::Resource& resource : state.resources) {
+    if (resource.agent.standard == "stonith") {
+      devices.insert(resource.id);
+    }
+  }
+  bool is_active = false;
+  for (const model::Decision& decision : graph.decisions) {
+    if (decision.blocked) {
+      continue;
+    }
+    is_active = true;
+    if (decision.verb == model::Decision::Verb::fence && decision.fence_action != "on" &&
+        node_named(state, decision.subject) != nullptr) {
+      result.fenced.push_back(decision.subject);
+    }
+    if (decision.is_about_node() || !devices.contains(decision.subject)) {
+      result.actions.push_back(formatted("{} {} ({})", model::verb_text(decision.verb),
+                                         decision.subject, model::details_text(decision)));
+    }
+  }
+  return is_active;
+}
+
+Result<Providers> providers_in(const cib::Document& cib, LocalTime now) {
+  const auto state = scheduler::read_cluster_state(cib.root(), now);
+  return state ? Result<Providers>(providers_of(*state)) : state.error();
+}
+
+}  // namespace
+
+Result<Forecast> settle(cib::Document& cib, const Assumptions& event, LocalTime now) {
+  const auto before = providers_in(cib, now);
+  if (const Status assumed = before ? assume(cib.mutable_root(), event) : before.error();
+      !assumed) {
+    return assumed.error();
+  }
+  Forecast result;
+  for (int number = 0; number <= kMaxTransitions; ++number) {
+    auto next = play(cib, now);
+    if (!next) {
+      return next.error();
+    }
+    result.after = providers_of(next->state);
+    const bool is_active = add_decisions(result, next->state, next->graph);
+    if (number == 0) {
+      result.first_transition = std::move(next->graph);
+      result.fencing_faults = std::move(next->fencing_faults);
+    }
+    if (!is_active) {
+      break;
+    }
+  }
+  for (const auto& [service, nodes] : *before) {
+    if (!nodes.empty() && result.after[service].empty()) {
+      result.lost.push_back(service.name());
+    }
+  }
+  return result;
+}
+
+Result<Forecast> settle_copy(cib::Document cib, const Assumptions& event, LocalTime now) {
+  return settle(cib, event, now);
+}
+
+std::set<std::string> needed_for_quorum(const model::View& view, std::uint32_t tie_breaker) {
+  std::uint64_t present = view.quorum.device_votes;
+  for (const model::Node& host : view.hosts) {
+    present += view.votes_of(host.id);
+  }
+  const std::uint64_t expected = view.all_votes() + view.quorum.device_votes;
+  const bool has_tie_breaker = std::ranges::count(view.hosts, tie_breaker, &model::Node::id) > 0;
+  std::set<std::string> needed;
+  for (const model::Node& host : view.hosts) {
+    const std::uint64_t left = present - view.votes_of(host.id);
+    const bool wins_tie = view.quorum.two_node || (has_tie_breaker && host.id != tie_breaker);
+    if (2 * left < expected || (2 * left == expected && !wins_tie)) {
+      needed.insert(host.name);
+    }
+  }
+  return needed;
+}
+
+}  // namespace mainstay::forecast

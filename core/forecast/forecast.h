@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+// The state in which the cluster would settle after an event, computed by the real scheduler.
+#pragma once
+
+#include <set>
+
+#include "core/cib/document.h"
+#include "core/forecast/assumptions.h"
+#include "core/forecast/services.h"
+#include "core/model/transition_graph.h"
+#include "core/model/view.h"
+
+namespace mainstay::forecast {
+
+struct Forecast {
+  model::TransitionGraph first_transition;
+  Strings actions;         ///< "Move Web (node1 -> node2)"; fence devices are left out
+  Strings fenced;          ///< the nodes that the cluster would fence
+  Strings fencing_faults;  ///< why that fencing is impossible or likely to fail
+  Providers after;
+  Strings lost;  ///< the services that are up now and would stay down
+};
+
+/// Applies `event` to `cib`, then simulates transitions in it until none has actions.
+/// Errors: those of assume() and of reading the CIB.
+Result<Forecast> settle(cib::Document& cib, const Assumptions& event, LocalTime now);
+
+/// The same on a copy.
+Result<Forecast> settle_copy(cib::Document cib, const Assumptions& event, LocalTime now);
+
+/// The nodes whose loss would leave the other members of `view` without quorum. `tie_breaker` is
+/// the ID of the node that auto_tie_breaker prefers, or 0. A quorum device is assumed to vote.
+std::set<std::string> needed_for_quorum(const model::View& view, std::uint32_t tie_breaker);
+
+/// The facts from which drills, rolling reboots and the failover check are planned.
+struct Situation {
+  const cib::Document& cib;
+  const model::ClusterState& state;  ///< read from `cib`
+  LocalTime now = {};
+  std::string local_node = {};
+  std::set<std::string> needed_for_quorum = {};
+
+  /// False if no-quorum-policy=ignore makes quorum irrelevant.
+  bool loses_quorum_without(const std::string& node) const {
+    return needed_for_quorum.contains(node) &&
+           state.options.quorum_policy != model::QuorumPolicy::ignore;
+  }
+};
+
+}  // namespace mainstay::forecast

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+// The next transition for a CIB. Every forecast gets its decisions here, from the real scheduler
+// and the real choice of fence devices.
+#pragma once
+
+#include "core/base/words.h"
+#include "core/cib/document.h"
+#include "core/model/cluster_state.h"
+#include "core/model/transition_graph.h"
+#include "core/scheduler/place/placement.h"
+
+namespace mainstay::forecast {
+
+struct Prediction {
+  model::ClusterState state;  ///< before the transition
+  /// A fencing operation that is impossible is blocked, with all that waits for it.
+  model::TransitionGraph graph;
+  Strings fencing_faults;  ///< why such an operation is impossible or likely to fail
+};
+
+/// `cib` is a <cib> element. `trace` receives the scores. Errors: the CIB cannot be read.
+Result<Prediction> predict(const pugi::xml_node& cib, LocalTime now,
+                           scheduler::PlacementTrace* trace = nullptr);
+
+/// The same. `cib` then becomes what it is after that transition has succeeded.
+Result<Prediction> play(cib::Document& cib, LocalTime now);
+
+}  // namespace mainstay::forecast

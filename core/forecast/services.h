@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+// The services of a cluster and the nodes that provide them.
+#pragma once
+
+#include <compare>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "core/base/words.h"
+#include "core/model/cluster_state.h"
+
+namespace mainstay::forecast {
+
+/// A primitive resource with all its instances, or the promoted role of a clone. Fence devices are
+/// not services, because the cluster can use a device that is not started.
+struct Service {
+  std::string resource;
+  bool is_promoted_role = false;
+  auto operator<=>(const Service&) const = default;
+
+  /// "Web", or "DB-clone:promoted". A resource ID cannot contain a colon.
+  std::string name() const { return is_promoted_role ? resource + ":promoted" : resource; }
+};
+
+/// The nodes that provide each enabled service, sorted. A service without nodes is down.
+using Providers = std::map<Service, Strings>;
+
+/// An instance provides its service from the end of its start until its stop begins or it fails.
+Providers providers_of(const model::ClusterState& state);
+/// Adds the nodes on which the instance is available to the sorted `nodes`.
+void add_provider(const model::ClusterState& state, const model::Resource& instance,
+                  Strings& nodes);
+
+/// The names of the services that are down.
+Strings services_down(const Providers& providers);
+
+/// Whether the resource, or a group or clone around it, has target-role=Stopped.
+bool is_disabled(const model::ClusterState& state, const model::Resource& resource);
+
+/// Whether this is a configured, enabled primitive other than a fence device.
+bool is_service(const model::ClusterState& state, const model::Resource& resource);
+
+/// Whether the location and mandatory colocation constraints allow the resource on the node.
+/// Standby and failures are temporary, so they do not count.
+bool may_run(const model::ClusterState& state, int resource, int node);
+
+/// The full cluster nodes, without remote and guest nodes.
+std::vector<const model::NodeState*> cluster_nodes(const model::ClusterState& state);
+
+/// Null if the cluster has no such node.
+const model::NodeState* node_named(const model::ClusterState& state, const std::string& name);
+
+/// Joins at most ten items and counts the rest.
+std::string short_list(const Strings& items);
+
+}  // namespace mainstay::forecast

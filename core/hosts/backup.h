@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: Apache-2.0
+// `config restore`: a cluster becomes what it was; and what a support engineer wants to see of it.
+#pragma once
+
+#include "core/cib/document.h"
+#include "core/hosts/procedure.h"
+
+namespace mainstay::cli {
+
+/// The files take the place of what the hosts have; a configuration that was there is kept aside.
+/// Refused on hosts where a cluster runs.
+Procedure restore_cluster(const Strings& hosts, const std::vector<HostFile>& files);
+
+/// The CIB's text, with stars for the values of passwords and the like.
+std::string without_secrets(const cib::Document& cib);
+
+}  // namespace mainstay::cli

@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+// The hosts of the cluster as a whole: an order or a file for each, here directly and elsewhere by
+// their gates or over ssh, all at the same time.
+#pragma once
+
+#include "core/api/transport/host_request.h"
+#include "core/client/invocation.h"
+#include "core/corosync_conf/conf_section.h"
+#include "core/corosync_conf/corosync_conf.h"
+#include "core/hosts/ssh.h"
+#include "core/hosts/verbs.h"
+
+namespace mainstay::cli {
+
+/// Whether a node's name, or the address that stands for one, is this host's.
+bool is_this_host(const std::string& node);
+
+/// /etc/corosync/corosync.conf. Errors: there is none; configured_cluster(): it makes no sense.
+Result<std::string> corosync_conf_here();
+Result<corosync_conf::CorosyncConf> configured_cluster();
+Result<corosync_conf::ConfSection> corosync_sections_here();
+/// The file given with --corosync_conf, or else this host's corosync.conf.
+Result<corosync_conf::ConfSection> conf_of(const Invocation& invocation);
+/// The cluster name in that file; empty if it cannot be read.
+std::string configured_cluster_name(const Invocation& invocation);
+/// Writes the file given with --corosync_conf. Returns the exit code.
+int write_other_conf(const Invocation& invocation, const corosync_conf::ConfSection& conf);
+HostFile corosync_conf_file(std::string text);
+HostFile corosync_conf_file(const corosync_conf::ConfSection& conf);
+Strings names_of(const corosync_conf::CorosyncConf& conf);
+/// Those that corosync.conf names; a host without a cluster is alone.
+Strings hosts_of_cluster();
+
+/// The same; with --skip-offline without those that do not answer, which are told.
+Strings hosts_for(const Invocation& invocation);
+Strings those_reached(const Invocation& invocation, Strings hosts);
+
+/// 32 hexadecimal digits.
+Result<std::string> new_cluster_uuid();
+
+/// How other hosts are reached.
+enum class Way {
+  automatic,  ///< by their gates, where those are known (`mainstay host auth`), else over ssh
+  gate,
+  ssh,
+};
+/// --via. Errors: bad words.
+Result<Way> way_of(const Invocation& invocation);
+
+/// Does and tells each step in turn; the program's exit code. Ends at the first step that fails.
+int execute(const Procedure& procedure, Way way = Way::automatic);
+
+/// Outcomes stand in the order of the nodes.
+std::vector<RemoteOutcome> do_everywhere(const Strings& nodes, const HostAction& action,
+                                         const RemoteOptions& options = {},
+                                         Way way = Way::automatic);
+
+/// Why a gate refuses, in its words.
+std::string reason_in(const api::HostResponse& response);
+
+/// Whether a node command has failed because the node's release does not have it.
+bool is_older_release(const RemoteOutcome& outcome);
+
+/// What an order came to here.
+HostOutcome do_here(const HostAction& action);
+
+/// Tells what went wrong where; true if nothing did.
+bool all_well(const std::vector<RemoteOutcome>& outcomes, const std::string& what);
+
+}  // namespace mainstay::cli

@@ -1,0 +1,194 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/procedures/file_apply.h"
+
+#include <poll.h>
+
+#include <algorithm>
+#include <chrono>
+#include <set>
+
+#include <pugixml.hpp>
+
+#include "core/base/format.h"
+#include "core/client/held_signals.h"
+#include "core/client/planned.h"
+#include "core/config_yaml/target_roles.h"
+#include "core/report/name_list.h"
+#include "core/scheduler/read/reader.h"
+
+namespace mainstay::cli {
+namespace {
+
+constexpr Duration kDeletionStopTimeout = std::chrono::minutes(5);
+
+Error outdated_plan() {
+  return fail(Errc::conflict,
+              "the file was not applied: the cluster changed after the plan was made. Run the "
+              "command again");
+}
+
+/// Continues when mainstayd restarts. No event announces its return.
+Result<Snapshot> load_when_idle(const CibAccess& access, Duration limit, int interrupt) {
+  constexpr int kRetryMilliseconds = 200;
+  constexpr int kMaxRetries = 300;
+  const auto deadline = std::chrono::steady_clock::now() + limit;
+  for (int retries = 0;; ++retries) {
+    const auto left =
+        std::chrono::duration_cast<Duration>(deadline - std::chrono::steady_clock::now());
+    const auto idle = access.await_idle(std::max(left, Duration(1)), interrupt);
+    auto at = idle ? access.load() : idle.error();
+    pollfd signal{.fd = interrupt, .events = POLLIN, .revents = 0};
+    if (at || at.error().code != Errc::unavailable || left <= Duration(0) ||
+        retries == kMaxRetries || ::poll(&signal, 1, kRetryMilliseconds) != 0) {
+      return at;
+    }
+  }
+}
+
+bool has_same_differences(const FilePlan& a, const FilePlan& b) {
+  return config_yaml::difference_text(a.proposal.differences) ==
+         config_yaml::difference_text(b.proposal.differences);
+}
+
+class FileApplier {
+ public:
+  FileApplier(const Invocation& invocation, FilePlanner& planner, const Snapshot& read,
+              const FilePlan& plan, bool is_agreed)
+      : invocation_(invocation),
+        planner_(planner),
+        read_(read),
+        plan_(plan),
+        is_agreed_(is_agreed) {}
+
+  int run() {
+    const int code = plan_.stopped_first.empty()
+                         ? send(read_, [this](const Snapshot& at) { return first_change(at); })
+                         : stop_and_send();
+    return is_outdated_ ? kOtherPlan : code;
+  }
+
+ private:
+  int send(const Snapshot& at, const ChangeBuilder& build) const {
+    return apply_as_agreed(without_conditions(invocation_), at, build).exit_code.value_or(kDone);
+  }
+
+  Result<CibChange> first_change(const Snapshot& at) {
+    if (&at == &read_) {
+      return plan_.proposal.change;
+    }
+    auto again = planner_.plan(at);
+    if (!again) {
+      return again.error();
+    }
+    is_outdated_ = is_agreed_ || !has_same_differences(*again, plan_) ||
+                   again->stopped_first != plan_.stopped_first ||
+                   again->actions.interrupted != plan_.actions.interrupted;
+    return is_outdated_ ? outdated_plan() : Result<CibChange>(std::move(again->proposal.change));
+  }
+
+  /// Agents may change their attributes while they stop, so only the differences are compared.
+  Result<CibChange> change_after_stops(const Snapshot& at) {
+    auto again = planner_.plan(at);
+    if (!again) {
+      return again.error();
+    }
+    if (!again->stopped_first.empty()) {
+      return fail(
+          Errc::conflict,
+          formatted(
+              "the file was not applied: {} did not stop. Check 'mainstay status' for the cause",
+              report::listed_names(again->stopped_first)));
+    }
+    is_outdated_ = !has_same_differences(*again, plan_);
+    return is_outdated_ ? outdated_plan() : Result<CibChange>(std::move(again->proposal.change));
+  }
+
+  int stop_and_send() {
+    const HeldSignals signals;
+    const CibAccess access = invocation_.cib();
+    const bool is_partial = planner_.may_be_restricted();
+    config_yaml::RoleChange disabling;
+    const auto disabled = access.change(read_, [&](const Snapshot& at) -> Result<CibChange> {
+      if (const auto change = first_change(at); !change) {
+        return change.error();
+      }
+      disabling =
+          config_yaml::set_target_roles(at.cib, stopped_roles(plan_.stopped_first), is_partial);
+      return CibChange{disabling.edits, {}, {}};
+    });
+    if (!disabled) {
+      return print_error(disabled.error());
+    }
+    const std::string names = report::listed_names(plan_.stopped_first);
+    print_notice("Stopping " + names + " before the deletion...");
+    const auto idle = load_when_idle(
+        access, wait_timeout(invocation_).value_or(kDeletionStopTimeout), signals.fd());
+    const int code =
+        idle ? send(*idle, [this](const Snapshot& at) { return change_after_stops(at); })
+             : print_error(Error{idle.error().code,
+                                 formatted("the file was not applied: {}. Run the command again",
+                                           idle.error().context)});
+    if (code != kDone) {
+      const auto restored = access.change([&](const Snapshot& at) {
+        return CibChange{
+            config_yaml::set_target_roles(at.cib, disabling.previous, is_partial).edits, {}, {}};
+      });
+      print_notice(restored ? "Restored the target role of " + names
+                            : "The resources are still disabled. Repeat the command, or run: "
+                              "mainstay resource enable " +
+                                  join(plan_.stopped_first, " "));
+    }
+    return code;
+  }
+
+  const Invocation& invocation_;
+  FilePlanner& planner_;
+  const Snapshot& read_;
+  const FilePlan& plan_;
+  bool is_agreed_;
+  bool is_outdated_ = false;
+};
+
+}  // namespace
+
+int apply_file_plan(const Invocation& invocation, FilePlanner& planner, const Snapshot& read,
+                    const FilePlan& plan, bool is_agreed) {
+  return FileApplier(invocation, planner, read, plan, is_agreed).run();
+}
+
+int await_file_plan(const Invocation& invocation, const FilePlan& plan) {
+  const auto limit = wait_timeout(invocation);
+  if (!limit) {
+    return kDone;
+  }
+  const auto at = load_when_idle(invocation.cib(), *limit, -1);
+  const auto state = at ? scheduler::read_cluster_state(at->cib.root(), at->now) : at.error();
+  if (!state) {
+    return print_error(state.error());
+  }
+  std::set<std::string> missing(plan.proposal.created.begin(), plan.proposal.created.end());
+  for (const std::string& id : plan.actions.started) {
+    missing.insert(id.substr(0, id.find(':')));
+  }
+  for (const model::Resource& resource : state->resources) {
+    const bool is_held = resource.target_role == model::Role::stopped || !resource.managed ||
+                         state->options.stop_all_resources;
+    if (!resource.failed && (is_held || !resource.running_on.empty())) {
+      missing.erase(resource.base);
+    }
+  }
+  return missing.empty()
+             ? kDone
+             : print_error(fail(Errc::conflict,
+                                formatted("the file was applied, but {} did not start. See "
+                                          "'mainstay status' and 'mainstay explain {}'",
+                                          report::listed_names({missing.begin(), missing.end()}),
+                                          *missing.begin())));
+}
+
+int print_outdated_plan() {
+  print_error(outdated_plan());
+  return kOtherPlan;
+}
+
+}  // namespace mainstay::cli

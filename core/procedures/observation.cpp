@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/procedures/observation.h"
+
+#include <algorithm>
+#include <utility>
+
+#include <pugixml.hpp>
+
+#include "core/base/format.h"
+#include "core/base/number.h"
+#include "core/cib/duration.h"
+#include "core/cib/value_kind.h"
+#include "core/client/change_wait.h"
+#include "core/client/progress_line.h"
+#include "core/hosts/confirmation.h"
+#include "core/procedures/host_inspection.h"
+#include "core/scheduler/read/reader.h"
+
+namespace mainstay::cli {
+namespace {
+
+using corosync_conf::ConfSection;
+
+constexpr Duration kWatchTick{500};
+
+std::uint32_t conf_number(const ConfSection& section, const char* name, std::uint32_t usual) {
+  return leading_number<std::uint32_t>(section.value_of(name)).value_or(usual);
+}
+
+/// The daemon reports the members, and corosync.conf has the rules of votequorum(5).
+std::set<std::string> quorum_critical_nodes(model::View view) {
+  ConfSection conf = cluster_conf_here().value_or(ConfSection());
+  for (const ConfSection* node : conf.section("nodelist").sections("node")) {
+    view.votes[conf_number(*node, "nodeid", 0)] = conf_number(*node, "quorum_votes", 1);
+  }
+  ConfSection& quorum = conf.section("quorum");
+  view.quorum.two_node = conf_number(quorum, "two_node", 0) != 0 && view.configured.size() == 2;
+  if (const ConfSection& device = quorum.section("device"); !device.value_of("model").empty()) {
+    view.quorum.device_votes =
+        conf_number(device, "votes", static_cast<std::uint32_t>(view.all_votes() - 1));
+  }
+  std::uint32_t tie_breaker = 0;
+  if (conf_number(quorum, "auto_tie_breaker", 0) != 0 && !view.configured.empty()) {
+    const bool is_highest = quorum.value_of("auto_tie_breaker_node") == "highest";
+    tie_breaker = conf_number(quorum, "auto_tie_breaker_node",
+                              (is_highest ? view.configured.back() : view.configured.front()).id);
+    view.quorum.two_node = false;
+  }
+  std::set<std::string> needed = forecast::needed_for_quorum(view, tie_breaker);
+  for (const model::Node& host : view.hosts) {
+    // Only corosync can report whether the quorum device casts its vote.
+    if (view.quorum.device_votes > 0 && quorum_loss({host.name})) {
+      needed.insert(host.name);
+    }
+  }
+  return needed;
+}
+
+}  // namespace
+
+bool Observation::is_online(const std::string& node) const {
+  const model::NodeState* const found = forecast::node_named(state, node);
+  return found != nullptr && found->online && !found->unclean;
+}
+
+TimePoint monotonic_now() {
+  return TimePoint(
+      std::chrono::duration_cast<Duration>(std::chrono::steady_clock::now().time_since_epoch()));
+}
+
+forecast::Situation situation_of(const Snapshot& snapshot, const model::ClusterState& state) {
+  return {
+      snapshot.cib, state, snapshot.now, cib_edit::local_node(snapshot),
+      snapshot.cluster ? quorum_critical_nodes(snapshot.cluster->view) : std::set<std::string>()};
+}
+
+Result<Observation> ClusterWatch::observe() const {
+  const TimePoint at = monotonic_now();
+  auto snapshot = invocation_.cib().load_now();
+  if (!snapshot) {
+    return snapshot.error();
+  }
+  if (!snapshot->cluster || !snapshot->cluster->synced || snapshot->cluster->stale) {
+    return fail(Errc::unavailable,
+                "this node has no current cluster status. For the cause, run: mainstay status");
+  }
+  auto state = scheduler::read_cluster_state(snapshot->cib.root(), snapshot->now);
+  if (!state) {
+    return state.error();
+  }
+  return Observation{std::move(*snapshot), std::move(*state), at};
+}
+
+bool ClusterWatch::take_signal() {
+  const bool has_signal = signals_.take();
+  was_interrupted_ = was_interrupted_ || has_signal;
+  return has_signal;
+}
+
+bool ClusterWatch::was_interrupted() {
+  take_signal();
+  return was_interrupted_;
+}
+
+Status ClusterWatch::until(const std::string& goal, const Condition& condition) {
+  const TimePoint begin = monotonic_now();
+  ProgressLine line(goal);
+  std::string seen;
+  Result<Observation> current = Error{};
+  for (;;) {
+    if (await_status_change(invocation_.socket, seen, kWatchTick, signals_.fd()) || !current) {
+      current = observe();
+    } else {
+      current->at = monotonic_now();
+    }
+    if (current && on_observation) {
+      on_observation(*current);
+    }
+    line.erase();  // The condition may print.
+    const Result<bool> is_met = current ? condition(*current) : false;
+    if (!is_met || *is_met) {
+      return is_met ? Status(Done{}) : is_met.error();
+    }
+    if (const bool is_first = !was_interrupted_;
+        take_signal() && !(is_first && survives_first_signal)) {
+      return Error{std::make_error_code(std::errc::interrupted), "interrupted"};
+    }
+    const auto waited = std::chrono::duration_cast<std::chrono::seconds>(monotonic_now() - begin);
+    const std::string activity =
+        current ? join(current->snapshot.cluster->in_flight, ", ") : current.error().context;
+    if (waited >= timeout_) {
+      return fail(Errc::timed_out,
+                  formatted("timed out after {} s while waiting for {}. Check 'mainstay status'",
+                            waited.count(), goal));
+    }
+    line.show(activity);
+  }
+}
+
+Status ClusterWatch::until_idle() {
+  return until("the cluster to settle", [](const Observation& now) { return now.is_idle(); });
+}
+
+Result<Duration> timeout_option(const Invocation& invocation, Duration usual) {
+  if (!invocation.has("timeout")) {
+    return usual;
+  }
+  const std::string text = invocation.value_of("timeout");
+  const Duration given = cib::parse_duration(text).value_or(Duration(0));
+  if (!cib::is_plain_duration(text) || given < std::chrono::seconds(1)) {
+    return usage_error("--timeout requires a duration of at least one second, such as 10min");
+  }
+  return given;
+}
+
+}  // namespace mainstay::cli

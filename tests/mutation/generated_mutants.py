@@ -1,0 +1,103 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: Apache-2.0
+"""Applies a seeded sample of mutants to a copy of the sources, and reports how many the tests detect.
+
+All mutants are compiled at once. Each runs the tests that reach it, the quickest first, until one fails. Exits with 1 if less than
+the goal is detected."""
+import argparse
+import concurrent.futures
+import contextlib
+import dataclasses
+import os
+import pathlib
+import signal
+import subprocess
+import sys
+import tempfile
+import time
+
+import mutants
+import source_copy
+import suite
+
+GOAL = 0.9
+SURVIVORS = pathlib.Path(__file__).with_name("survivors.txt")
+MAX_MEMORY = 8 << 30  # A mutant may allocate without end.
+
+
+@dataclasses.dataclass
+class Baseline:
+    test: suite.Test
+    seconds: float
+    reached: set[int]
+
+
+def passes(test: suite.Test, variables: dict[str, str], timeout: float) -> bool:
+    with subprocess.Popen(["prlimit", f"--as={MAX_MEMORY}", "--core=0", *test.command], stdout=subprocess.DEVNULL,
+                          stderr=subprocess.DEVNULL, env=os.environ | variables | {"MAINSTAY_ABORT_ON_VIOLATION": "1"},
+                          start_new_session=True) as process:
+        try:
+            return process.wait(timeout) == 0
+        except subprocess.TimeoutExpired:
+            return False
+        finally:
+            with contextlib.suppress(ProcessLookupError):
+                os.killpg(process.pid, signal.SIGKILL)
+
+
+def baseline_of(test: suite.Test) -> Baseline:
+    with tempfile.NamedTemporaryFile("r") as reached:
+        began = time.monotonic()
+        if not passes(test, {"MAINSTAY_REACHED": reached.name}, 600):
+            sys.exit(f"{test.name} fails without any mutant")
+        return Baseline(test, time.monotonic() - began, {int(line) for line in reached})
+
+
+def detector_of(number: int, baselines: list[Baseline], budget: float) -> str | None:
+    """The name of a test that fails. A test with real processes must fail twice, because load can also fail it."""
+    for baseline in baselines:
+        if number in baseline.reached and (budget := budget - baseline.seconds) >= 0:
+            tries = 2 if baseline.test.name.startswith("component") else 1
+            if not any(passes(baseline.test, {"MAINSTAY_MUTANT": str(number)}, 10 + 5 * baseline.seconds) for _ in range(tries)):
+                return baseline.test.name
+    return None
+
+
+def build(sample: list[mutants.Mutant], copy: pathlib.Path) -> pathlib.Path:
+    changed = {}
+    for path in {mutant.path for mutant in sample}:
+        sites = {number: mutant.site for number, mutant in enumerate(sample) if mutant.path == path}
+        changed[path] = mutants.rewritten((source_copy.SOURCE / path).read_text(), sites)
+    return source_copy.build(copy, changed, suite.TARGETS)
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("names", nargs="*", metavar="name", help="run only these mutants of the sample")
+    parser.add_argument("--seed", type=int, default=1, help="selects the sample (default: 1)")
+    parser.add_argument("--count", type=int, default=300, help="the size of the sample (default: 300)")
+    parser.add_argument("--scenarios", type=int, default=300, help="the number of generated scenarios (default: 300)")
+    parser.add_argument("--budget", type=float, default=300, help="the seconds of tests for one mutant (default: 300)")
+    parser.add_argument("--copy", type=pathlib.Path, default=source_copy.SOURCE / "build/mutants", help="the directory of the copy")
+    options = parser.parse_args()
+    everything = [mutant for path in suite.sources(".cpp")
+                  for mutant in mutants.find(path, (source_copy.SOURCE / path).read_text(), options.seed)]
+    sample = sorted(everything, key=lambda mutant: mutant.name)[:options.count]
+    tests = suite.tests(build(sample, options.copy.resolve()), options.scenarios)
+    chosen = [number for number, mutant in enumerate(sample) if not options.names or mutant.name in options.names]
+    reasons = dict(line.split(" ", 1) for line in SURVIVORS.read_text().splitlines() if line and not line.startswith("#"))
+    detected = 0
+    with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
+        baselines = sorted(pool.map(baseline_of, tests), key=lambda baseline: baseline.seconds)
+        for number, detector in zip(chosen, pool.map(lambda number: detector_of(number, baselines, options.budget), chosen)):
+            mutant = sample[number]
+            detected += detector is not None
+            unexplained = "SURVIVES" if any(number in baseline.reached for baseline in baselines) else "NOT REACHED"
+            verdict = f"detected by {detector}" if detector else reasons.get(mutant.name, unexplained)
+            print(f"{mutant.name} {mutant.path}:{mutant.line}: {mutant.text[:100]}\n    {verdict}", flush=True)
+    print(f"{detected} of {len(chosen)} mutants detected; the sources have {len(everything)}")
+    sys.exit(0 if detected >= GOAL * len(chosen) else 1)
+
+
+if __name__ == "__main__":
+    main()
